@@ -367,6 +367,8 @@ phrases! {
     EndSlowVotes = "Every candidate needs votes that can take longer to arrive than the election timeout.",
     EndFaultyLinks = "Every candidate needs a faulty link to reach a majority, and no election produces a working \
         leader.",
+    EndSwitchingMonmaps = "The peers of {mons} have different monmaps. A monitor that has never joined a quorum adopts \
+        each one that it receives and probes again, so it keeps switching between them.",
     EndUntested = "The simulation has not established the cause.",
     EndRepeated = "The elections keep repeating.",
     EndRivals = "{mons} can each reach a majority, so each wins without the other, and no quorum lasts.",

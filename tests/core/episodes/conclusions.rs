@@ -131,6 +131,20 @@ fn conclusions_give_the_reason_of_their_run() {
 }
 
 #[test]
+fn a_joining_monitor_that_keeps_switching_monmaps_is_named() {
+    let joining = "monitors 3; at 10s partition a | b c; at 40s boot d";
+    for latency in ["1ms..5ms", "100us", "0ms"] {
+        let player = play_until(&format!("{joining}; latency {latency}"), 70);
+        let episodes = Episodes::new(&player);
+        let text = episodes.current(&player).expect("an episode").text(&player, Lang::En).latest(Lang::En);
+        assert!(text.contains("The peers of mon.d have different monmaps."), "{latency}: {text}");
+    }
+    for script in ["monitors 3; at 40s boot d", &format!("{joining}; at 60s heal")] {
+        assert!(!last_conclusion(script).contains("monmaps"), "{script}");
+    }
+}
+
+#[test]
 fn no_fault_is_blamed_if_testing_them_is_too_expensive() {
     let cuts: String = (10..30).map(|mon| format!("; at 10s cut {} - {mon}", mon / 20)).collect();
     let text = last_conclusion(&format!("monitors 31{cuts}"));

@@ -221,6 +221,7 @@ impl AnalysisJob {
             had_election: after.victories > before.victories || !before.has_leader,
             is_provisional,
             stalled_link: stalled_link(&forecast.run.world).filter(|_| !is_complete),
+            switching_monitors: forecast.switching_monitors(),
             persistent_faults: forecast.has_recurring_faults().then(|| persistent_faults(&self.run)),
             has_uncommitted_request,
             failed_requests: if has_uncommitted_request {

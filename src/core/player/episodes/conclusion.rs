@@ -65,6 +65,8 @@ pub struct Conclusion {
     pub is_provisional: bool,
     /// The ends of a repaired link whose next retransmission comes after the forecast.
     pub stalled_link: Option<MonSet>,
+    /// The joining monitors that keep switching between the monmaps of their peers.
+    pub switching_monitors: MonSet,
     /// If periodic actions keep changing the faults, the ones that stay in force.
     pub persistent_faults: Option<Vec<Fault>>,
     /// Whether an action requested a change that was not committed.

@@ -25,6 +25,9 @@ const TRANSIENT_TIMEOUTS: u64 = 3;
 const CATCH_UP_TIMEOUTS: u64 = 60;
 /// Connection scores drift slowly, so the connectivity strategy gets this many times longer to settle.
 const SCORE_DRIFT_FACTOR: u64 = 3;
+/// The number of monmaps that a monitor must adopt from probe replies to count as switching between them. A monitor
+/// that is catching up adopts only a few.
+const MIN_MONMAP_SWITCHES: u32 = 20;
 
 /// Returns the longest time for which a monitor waits before it reacts to a fault.
 pub(super) fn longest_timeout(world: &World) -> Span {
@@ -146,6 +149,8 @@ pub(crate) struct Forecast {
     failed_round_event: Option<u32>,
     second_victory_event: Option<u32>,
     last_victory: Option<(MonId, MonSet)>,
+    /// For each monitor, how often and when it last adopted the monmap in a probe reply.
+    monmap_switches: Vec<(u32, Time)>,
 }
 
 impl Forecast {
@@ -172,6 +177,7 @@ impl Forecast {
             failed_round_event: None,
             second_victory_event: None,
             last_victory: None,
+            monmap_switches: vec![(0, Time::ZERO); world.monitors().len()],
             run,
         }
     }
@@ -228,6 +234,15 @@ impl Forecast {
         self.leader_change.0
     }
 
+    /// Returns the monitors that are still switching between the monmaps of their peers when the forecast ends.
+    pub(super) fn switching_monitors(&self) -> MonSet {
+        let is_switching = |mon: &MonId| {
+            let (count, last_at) = self.monmap_switches[mon.index()];
+            count >= MIN_MONMAP_SWITCHES && self.run.now().since(last_at) < self.timeout
+        };
+        self.run.world.by_addr().filter(is_switching).collect()
+    }
+
     /// Returns the time after which a victory means that the elections are repeating.
     fn deadline(&self) -> Time {
         self.start + self.quiet_period + self.quiet_period
@@ -263,6 +278,11 @@ impl Forecast {
             if !world.monitors().iter().any(is_unaware) {
                 self.failed_round_event.get_or_insert(event.id.get());
             }
+        }
+        if event.message == Some(Kind::ProbeReply) && event.branches().any(|branch| branch == Branch::Reply2) {
+            let (count, last_at) = &mut self.monmap_switches[mon.index()];
+            *count += 1;
+            *last_at = event.at;
         }
         if event.branch() == Some(Branch::Propose5aOff) && event.at < self.catch_up_deadline {
             // The quorum has yet to react: it will once the sender's failed rounds have raised its epoch.

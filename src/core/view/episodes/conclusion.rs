@@ -75,6 +75,10 @@ impl Names<'_> {
         sentences.extend(
             conclusion.stalled_link.map(|ends| Phrase::EndStalledLink.with("mons", self.mons(ends)).text(lang)),
         );
+        if !conclusion.switching_monitors.is_empty() {
+            let mons = self.mons(conclusion.switching_monitors);
+            sentences.push(Phrase::EndSwitchingMonmaps.with("mons", mons).text(lang));
+        }
         let conflict = conclusion.conflicting_version.map(|version| Phrase::Conflict.with("version", version));
         sentences.extend(conflict.map(|conflict| conflict.text(lang)));
         if let Some(version) = conclusion.earlier_conflicting_version {
