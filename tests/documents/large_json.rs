@@ -49,6 +49,24 @@ fn an_error_in_a_large_list_is_reported() {
 }
 
 #[test]
+fn a_note_that_quotes_ceph_does_not_replace_the_scenario() {
+    let note = r#""notes": [{"at_ms": 0, "text": "mon: 3 daemons, quorum a,b,c (age 4d)"}], "script""#;
+    let with_note = |items| large_scenario("script", items).replace(r#""script""#, note);
+    for text in surroundings(&with_note(&[HEAL; 100])) {
+        assert_eq!(open(&text).map(|scenario| scenario.script.len()), Ok(100));
+    }
+
+    let misspelled = with_note(&[HEAL, r#"{"at_ms": 2000, "do": "hael"}"#]);
+    let too_large = with_note(&[HEAL; 100]).replace("\n]", &(" ".repeat(DOCUMENT_MAX) + "]"));
+    for (json, message) in [(misspelled, "hael"), (too_large, "size limit")] {
+        for text in surroundings(&json) {
+            let error = open(&text).map(|_| ()).expect_err(message);
+            assert!(error.to_string().contains(message), "{error}");
+        }
+    }
+}
+
+#[test]
 fn a_scenario_above_the_size_limit_is_refused() {
     let json = large_scenario("script", &[HEAL; 100]).replace("\n]", &(" ".repeat(DOCUMENT_MAX) + "]"));
     for text in surroundings(&json) {

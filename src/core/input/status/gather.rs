@@ -40,6 +40,8 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
             log_messages.extend(message.map(|message| message.trim_end_matches('\n').to_owned()));
         }
         match value {
+            // A scenario's notes may quote Ceph. A cluster derived from them would replace the scenario and its errors.
+            Ok(value) if Node::root(&value).get("monscope").is_some() => {}
             Ok(value) if is_detached_monmap(&value, text, &fragment) => {
                 outputs.record_error(DocError::new(
                     first_field_position(&non_json_text).unwrap_or(value.at),
