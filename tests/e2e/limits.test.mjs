@@ -19,6 +19,9 @@ for (const [name, applyRemedy] of Object.entries(remedies)) {
       await page.expectVerdict("Simulation stopped at 11");
       assert.equal(await page.now(), 20_000);
 
+      const status = page.region.getByText("no more events");
+      assert.ok(await status.evaluate((element) => element.scrollHeight <= element.clientHeight), "not cut off");
+
       await applyRemedy(page);
       await page.verdict.filter({ hasNotText: "Simulation stopped" }).waitFor({ timeout: 180_000 });
       await page.seek(60_000);

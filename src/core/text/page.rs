@@ -222,7 +222,7 @@ phrases! {
     TimeSpeedLabel = "speed ×",
     TimeSlowDown = "slow down",
     TimeWhileFlying = " for messages",
-    TimeEnd = "Nothing more will happen in this simulation.",
+    TimeEnd = "no more events",
     TimeLeft = "Return to the previous run",
     TimeSection = "looping {from} to {to} s",
     TimeSectionEnd = "End the loop",
