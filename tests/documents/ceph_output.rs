@@ -6,6 +6,7 @@
 use std::fs;
 
 use monscope_core::experiment::as_printed;
+use monscope_core::internal::Document;
 use monscope_core::mon::MonId;
 use monscope_core::mon::{Span, Time};
 use monscope_core::paste;
@@ -280,4 +281,15 @@ fn releases_after_pacific_print_their_own_fields() {
         let Data::Object(fields) = &status.data else { panic!("expected a JSON object") };
         assert!(fields.iter().any(|field| field.name == "uptime"));
     }
+}
+
+#[test]
+fn output_that_a_scenario_quotes_does_not_hide_its_errors() {
+    let status = "mon: 3 daemons, quorum a,b,c (age 4d)";
+    for quotation in [format!("# {status}"), format!("note 0s \"{status}\"")] {
+        let text = format!("monitors 3\n{quotation}\nat 5s kill a\nat 6s hael\n");
+        let error = Document::open(text.as_bytes()).map(|_| ()).expect_err("a misspelled action");
+        assert!(error.to_string().contains("hael"), "{error}");
+    }
+    assert_eq!(read(&format!("on my cluster:\n# ceph -s\n{status}\n")).monitors.len(), 3);
 }

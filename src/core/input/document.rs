@@ -76,9 +76,23 @@ fn is_scenario(document: &str) -> bool {
             Err(_) => has_scenario_fields(document) || !document.contains("mon"),
         };
     }
-    let first_word = first_statement.split_whitespace().next().unwrap_or_default();
+    is_statement(first_statement)
+}
+
+fn is_statement(line: &str) -> bool {
+    let first_word = line.split_whitespace().next().unwrap_or_default();
     // Exclude `fsid` and `cluster`, which also start lines in Ceph's output, and `rule`, which starts sentences.
     format::text::statement_keywords().contains(&first_word) && !matches!(first_word, "fsid" | "cluster" | "rule")
+}
+
+/// Whether the text is a scenario with no Ceph output, except what its comments, notes and questions quote.
+fn only_quotes_output(text: &str) -> bool {
+    if !scenario::first_statement(text).is_some_and(is_statement) {
+        return false;
+    }
+    let may_quote = |line: &str| ["#", "note ", "ask "].iter().any(|start| line.trim_start().starts_with(start));
+    let other_lines: Vec<&str> = text.lines().filter(|line| !may_quote(line)).collect();
+    Outputs::from_text(&surroundings::strip_formatting(&other_lines.join("\n"))).is_empty()
 }
 
 fn has_scenario_fields(json: &str) -> bool {
@@ -145,7 +159,11 @@ pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, 
     }
     let text = whitespace::normalize(document);
     let stripped_text = surroundings::strip_formatting(&text);
-    let outputs = Outputs::from_text(&stripped_text);
+    let mut outputs = Outputs::from_text(&stripped_text);
+    // A cluster derived from a quotation would replace the scenario and its errors.
+    if !outputs.is_empty() && only_quotes_output(&text) {
+        outputs = Outputs::default();
+    }
     let found_scenario = outputs.merge().map(FoundScenario::Derived).or_else(|error| {
         find_scenario(document, &text, &stripped_text, error, scenario_error).map(FoundScenario::Written)
     });
