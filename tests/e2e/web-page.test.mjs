@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { LESSON, download, openFile, writeDraft } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { CRASH, fill, openExperiment, scenarioOf, summary, urlOf } from "./states/experiments.mjs";
-import { diagnose, monStat, reportOf, simulateCluster } from "./states/troubleshoot.mjs";
+import { diagnose, monStat, openModel, reportOf } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
 const FIRST_NOTE = "Its host is overloaded.";
@@ -169,7 +169,10 @@ test("from disk, a real cluster is never stored, and is exported with the chosen
     await diagnose(page, evidence);
     await expectText(page, "stores no data from a real cluster");
     assert.doesNotMatch((await page.page.pdf()).toString("latin1"), /file:/);
-    await simulateCluster(page, evidence);
+    await page.drop(evidence);
+    // The previous report stays until the file has been read.
+    await expectText(page, "dropped.json");
+    await openModel(page);
     await page.page.goBack();
     await reportOf(page).getByRole("heading", { level: 2 }).waitFor();
     await page.page.goForward();

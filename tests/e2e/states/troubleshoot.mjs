@@ -79,6 +79,14 @@ export async function diagnose(page, text) {
  */
 export async function simulateCluster(page, text) {
   await page.drop(text);
+  await openModel(page);
+}
+
+/**
+ * Opens the model of the cluster in the current report.
+ * @param {MonscopePage} page
+ */
+export async function openModel(page) {
   await reportOf(page).getByRole("listitem").filter({ hasText: "A model of your cluster" }).getByRole("button").click();
   await page.button("Back to the report").waitFor();
 }
