@@ -121,6 +121,22 @@ fn a_status_in_another_file_is_assumed_to_follow_a_restart_but_not_a_final_stop(
 }
 
 #[test]
+fn a_running_process_does_not_show_that_a_stopped_monitor_has_rejoined() {
+    let restart_of_c = log(&[SHUTDOWN]) + "$ systemctl status ceph-mon@c\n     Active: active (running)\n";
+    let restart_of_b = restart_of_c.replace("mon.c@2", "mon.b@1").replace("mon.c", "mon.b").replace("mon@c", "mon@b");
+    let beside_status =
+        |text: String| diagnose_files(&[("status.txt".into(), HEALTHY.into()), ("logs.txt".into(), text.into())]);
+
+    let one = beside_status(restart_of_c.clone());
+    assert_eq!((one.quorum.state, faults_in(&one)), (QuorumState::Shown, vec!["disagreement c".to_owned()]));
+    let majority = beside_status(restart_of_b + &restart_of_c);
+    assert_eq!(majority.quorum.state, QuorumState::Unknown);
+    for report in [one, majority] {
+        assert!(!is_all_clear(&report) && !says_rejoined(&report), "{report:#?}");
+    }
+}
+
+#[test]
 fn a_timeout_is_an_error_if_only_the_monitors_own_log_shows_it_in_quorum() {
     let report = diagnose_files(&load("collected/no-quorum/monscope-c.txt"));
     assert_eq!((report.findings[0].cause, report.findings[0].severity), ("hung", Severity::Error));

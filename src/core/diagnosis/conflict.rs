@@ -247,7 +247,7 @@ fn find_in_logs<'a>(
         return None;
     }
     let is_logged_departure = |failure: &&Failure<'a>| {
-        matches!(failure.kind, FailureKind::Exit | FailureKind::Stuck)
+        matches!(failure.kind, FailureKind::Exit | FailureKind::UnloggedRestart | FailureKind::Stuck)
             && failure.evidence.period.is_some()
             && last_election.as_ref().is_none_or(|election| failure.evidence.is_after(election.observation))
     };

@@ -27,6 +27,8 @@ pub(super) enum FailureKind {
     Exit,
     /// The monitor exited and has started again, but was not seen in a quorum since.
     Restart,
+    /// The log ends with an exit, but the process is running again.
+    UnloggedRestart,
     /// The log ends with a long time out of quorum.
     Stuck,
     /// Any other sign that the monitor is out of quorum or unreachable.
@@ -54,7 +56,11 @@ impl FailureKind {
 
     /// Whether the monitor's process may have stopped.
     pub const fn is_stop(self) -> bool {
-        matches!(self, Self::Query | Self::Exit | Self::Restart)
+        matches!(self, Self::Query | Self::Exit) || self.is_restart()
+    }
+
+    pub const fn is_restart(self) -> bool {
+        matches!(self, Self::Restart | Self::UnloggedRestart)
     }
 }
 
@@ -100,10 +106,11 @@ impl History<'_, '_> {
         }
 
         match kind {
-            FailureKind::Exit if self.log.is_superseded(line) || self.is_running_after(line) => {
+            FailureKind::Exit if self.log.is_superseded(line) => {
                 let is_unconfirmed = self.is_below_status(line) && !self.has_logged_return(line);
                 is_unconfirmed.then_some(FailureKind::Restart)
             }
+            FailureKind::Exit if self.is_running_after(line) => Some(FailureKind::UnloggedRestart),
             FailureKind::Departure if self.has_departure_ended(line) => None,
             _ => Some(kind),
         }

@@ -300,7 +300,7 @@ fn detect_disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     }
 
     let mut stop_kinds = monitor.failures.iter().map(|failure| failure.kind).filter(|kind| kind.is_stop());
-    if stop_kinds.all(|kind| kind == FailureKind::Restart) {
+    if stop_kinds.all(FailureKind::is_restart) {
         return Some(detection.with_title(Phrase::DisagreementRestarted).with_steps(&[GET_CURRENT_STATUS]));
     }
     Some(detection)
