@@ -105,7 +105,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if !scenario.compare.is_empty() {
         output::note(lang.say(Phrase::FindFirstRunOnly));
     }
-    output::note(scenario.rules_off.release_note(&scenario.release_name()).text(lang));
+    output::note(scenario.release_note().text(lang));
     let scan = scan_until_match(&search, &workers);
     let Some(matching_run_index) = scan.hit else {
         let was_interrupted = scan.runs < args.runs;

@@ -93,7 +93,7 @@ pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, prog
     let mut report = Report::default();
     report.line(BOLD, still::title(player.scenario(), lang));
     report.line(PLAIN, still::facts(player.scenario(), lang).join(" · "));
-    if let Some(notice) = player.scenario().rules_off.notice() {
+    if let Some(notice) = player.scenario().rules_off_notice() {
         report.line(WARNING, notice.text(lang));
     }
     if player.scenario().origin != Origin::Written {

@@ -32,7 +32,7 @@ pub use format::read::read_action;
 pub use model::*;
 pub use overlays::{Overlay, Overlays};
 pub use rank_order::*;
-pub(crate) use release::connectivity_caveat;
+pub(crate) use release::{connectivity_caveat, release_note, rule_names, rules_off_notice};
 pub use syntax::error::{DocError, Mistake, Place};
 pub use variant::Change;
 

@@ -1,4 +1,4 @@
-//! Names the Ceph release that a scenario simulates.
+//! Names the Ceph release that a scenario simulates, and the election rules that it turns off.
 
 use super::{Edition, Scenario};
 use crate::mon::{Release, RulesOff};
@@ -9,31 +9,43 @@ pub(crate) fn connectivity_caveat(release: Release) -> Option<Phrase> {
     (release < Release::TENTACLE).then_some(Phrase::CaveatConnectivity)
 }
 
-#[doc(hidden)]
-impl RulesOff {
-    /// Says that the simulated monitors are not Ceph's, if any rule is off.
-    pub fn notice(self) -> Option<Said> {
-        let phrase = if self.iter().nth(1).is_some() { Phrase::RulesOffNotice } else { Phrase::RuleOffNotice };
-        (!self.is_empty()).then(|| phrase.with("rules", self.names()))
-    }
+/// Lists the names of the rules.
+pub(crate) fn rule_names(rules: RulesOff) -> Said {
+    let names: Vec<Said> = rules.iter().map(|rule| Phrase::RuleName.with("rule", rule.name())).collect();
+    Said::list(names.into_iter(), Phrase::ListAnd)
+}
 
-    pub(crate) fn names(self) -> Said {
-        let names: Vec<Said> = self.iter().map(|rule| Phrase::RuleName.with("rule", rule.name())).collect();
-        Said::list(names.into_iter(), Phrase::ListAnd)
-    }
+/// Says that the simulated monitors are not Ceph's, if any rule is off.
+pub(crate) fn rules_off_notice(rules_off: RulesOff) -> Option<Said> {
+    let phrase = match rules_off.iter().count() {
+        0 => return None,
+        1 => Phrase::RuleOffNotice,
+        _ => Phrase::RulesOffNotice,
+    };
+    Some(phrase.with("rules", rule_names(rules_off)))
+}
 
-    /// Says what an experiment simulates: `release` with these rules off.
-    pub fn release_note(self, release: &str) -> Said {
-        let note = Phrase::SimulatedRelease.with("release", release);
-        self.notice().map_or_else(
-            || note.clone(),
-            |notice| Phrase::ReactionWithDetails.with("step", note.clone()).with("details", notice),
-        )
+/// Says what an experiment simulates: `release` with these rules off.
+pub(crate) fn release_note(release: &str, rules_off: RulesOff) -> Said {
+    let note = Phrase::SimulatedRelease.with("release", release);
+    match rules_off_notice(rules_off) {
+        Some(notice) => Phrase::ReactionWithDetails.with("step", note).with("details", notice),
+        None => note,
     }
 }
 
 #[doc(hidden)]
 impl Scenario {
+    /// Says that the monitors are not Ceph's, if the scenario turns off any rule.
+    pub fn rules_off_notice(&self) -> Option<Said> {
+        rules_off_notice(self.rules_off)
+    }
+
+    /// Says which release the scenario simulates, and which rules are off.
+    pub fn release_note(&self) -> Said {
+        release_note(&self.release_name(), self.rules_off)
+    }
+
     /// Returns the release that the monitors run, such as `Squid`, or `Reef + Squid` if they differ.
     pub fn release_name(&self) -> String {
         self.release_name_in(self.edition)

@@ -23,8 +23,8 @@ use super::{Known, Provenance, Source};
 use crate::mon::{MonId, RulesOff, Time};
 use crate::player::Player;
 use crate::player::phases::Phases;
-use crate::scenario::Scenario;
 use crate::scenario::gallery::Entry;
+use crate::scenario::{Scenario, rules_off_notice};
 
 /// A self-contained image that any rendering backend can draw.
 #[derive(Clone, Debug, PartialEq)]
@@ -253,7 +253,7 @@ pub(crate) fn verdict_shapes(verdict: &Verdict, max_width: f32, text_scale: f32)
 #[doc(hidden)]
 pub fn rules_notice(rules_off: RulesOff, width: f32, text_scale: f32, lang: Lang) -> Option<Shape> {
     let draw = |notice: Said| Shape::text(notice.line(lang), (20.0, 14.0), Type::new("ink", 12.0).weight(600));
-    let (notice, count) = (draw(rules_off.notice()?), rules_off.iter().count() as u64);
+    let (notice, count) = (draw(rules_off_notice(rules_off)?), rules_off.iter().count() as u64);
     let fits = count == 1 || text_bounds(&notice, text_scale).right <= width;
     Some(if fits { notice } else { draw(Phrase::RulesOffCount.with("count", count)) })
 }

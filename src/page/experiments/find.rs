@@ -133,7 +133,7 @@ fn start_search(handle: &FindHandle) -> Result<(), Said> {
         finished_runs: 0,
         max_runs: spec.runs,
         is_comparison,
-        release_note: scenario.rules_off.release_note(&scenario.release_name()),
+        release_note: scenario.release_note(),
         release_caveat: None,
         report: None,
     };

@@ -24,7 +24,7 @@ pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
 
 /// Renders the notice that an election rule is off, if one is.
 pub fn rules_notice(run: &RunHandle, lang: Lang) -> Option<Html> {
-    let notice = run.with_player(|player| player.scenario().rules_off.notice()).filter(|_| !run.is_recorded())?;
+    let notice = run.with_player(|player| player.scenario().rules_off_notice()).filter(|_| !run.is_recorded())?;
     Some(html! { <div class="rules-off">{ line(&notice.line(lang)) }</div> })
 }
 

@@ -2,6 +2,7 @@
 
 use super::{Sweep, Tally, Variant};
 use crate::mon::{ElectionRule, RulesOff};
+use crate::scenario;
 use crate::text::{Arg, Phrase, Said};
 
 impl Sweep {
@@ -21,7 +22,8 @@ impl Sweep {
         }
         // A rule that the sweep varies is in the variants' labels.
         let is_always_off = |rule: &ElectionRule| self.variants.iter().all(|it| it.scenario.rules_off.contains(*rule));
-        RulesOff::from_iter(ElectionRule::ALL.into_iter().filter(is_always_off)).release_note(&names.join(" / "))
+        let rules_off: RulesOff = ElectionRule::ALL.into_iter().filter(is_always_off).collect();
+        scenario::release_note(&names.join(" / "), rules_off)
     }
 
     /// Whether the scenario's `compare` lines make a change that the sweep does not include.

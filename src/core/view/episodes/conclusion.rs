@@ -10,6 +10,7 @@ use crate::player::episodes::fault::Fault;
 use crate::player::episodes::rule_blame::{Improvement, RuleBlame};
 use crate::player::episodes::scores::Penalty;
 use crate::player::episodes::{Episode, MonSet};
+use crate::scenario::rule_names;
 use crate::view::inspect::fields::{Names, name};
 use crate::view::wording::{Phrase, Said};
 
@@ -141,7 +142,7 @@ impl Names<'_> {
             Improvement::Sooner(gain) => Phrase::EndRuleSooner.with("span", self.lang.span_left(gain)),
             Improvement::NoConflict => Phrase::EndRuleNoConflict.into(),
         };
-        let sentences = rules.iter().map(rule_effect).chain([comparison.with("rules", rules.names())]);
+        let sentences = rules.iter().map(rule_effect).chain([comparison.with("rules", rule_names(rules))]);
         join_sentences(&sentences.map(|sentence| sentence.text(self.lang)).collect::<Vec<_>>())
     }
 

@@ -3,7 +3,7 @@
 use super::rounds::MAX_ROUNDS;
 use super::rows::{DeliveryOutcome, GapEnd, Message, MessageFamily, MonitorSet, Row, RowContent, Sequence};
 use crate::mon::{Kind, MonId, Span, Time, Timer};
-use crate::scenario::Action;
+use crate::scenario::{Action, rules_off_notice};
 use crate::text::{Lang, Phrase};
 use crate::view::draw::glyph;
 use crate::view::verdict::{self, Telling};
@@ -135,7 +135,7 @@ impl<'a> Labels<'a> {
                 Phrase::SequenceHidden.with("mons", self.name_list(hidden_monitors)).text(self.lang),
             ),
         ];
-        let notice = self.sequence.rules_off.notice().map(|notice| notice.text(self.lang));
+        let notice = rules_off_notice(self.sequence.rules_off).map(|notice| notice.text(self.lang));
         notice.into_iter().chain(notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note)).collect()
     }
 
