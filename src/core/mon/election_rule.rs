@@ -5,7 +5,6 @@ use super::{Branch, named};
 named! {
     /// A rule of Ceph's election that can be turned off in the simulator. Ceph itself has no such setting.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum ElectionRule by name {
         /// An election needs a majority.
         Majority => "majority",

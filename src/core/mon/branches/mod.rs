@@ -88,7 +88,7 @@ impl Branch {
     }
 
     /// Returns the edition that this branch belongs to, or `None` if both have it.
-    pub(crate) fn only_edition(self) -> Option<Edition> {
+    pub fn only_edition(self) -> Option<Edition> {
         use Procedure::{Ack, Bump, Defer, Expire, Init, Propose, Start, Victory, VictoryClaim};
         match (self, self.procedure(), self.id().as_bytes()) {
             (Self::TimerFire | Self::RequestRules1, ..) => None,
@@ -104,12 +104,12 @@ impl Branch {
     }
 
     /// Whether this step drops the election that an earlier choice called, because the monitor is not participating.
-    pub(crate) const fn cancels_election(self) -> bool {
+    pub const fn cancels_election(self) -> bool {
         matches!(self, Self::Start1 | Self::AStart1)
     }
 
     /// Whether a candidate counts an ack as a vote in this branch.
-    pub(crate) const fn counts_vote(self) -> bool {
+    pub const fn counts_vote(self) -> bool {
         matches!(self, Self::Hack6 | Self::Hack6Off | Self::AAck3)
     }
 

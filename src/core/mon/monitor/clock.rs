@@ -40,7 +40,7 @@ impl Monitor {
 
     /// Reschedules the pending timers after the clock has jumped from `old_offset` to its current offset. Returns their
     /// new deadlines, earliest first. Pings keep their schedule, because the elector does not use the offset.
-    pub(crate) fn reschedule_timers(&mut self, now: Time, old_offset: ClockOffset) -> Vec<(Timer, Time)> {
+    pub fn reschedule_timers(&mut self, now: Time, old_offset: ClockOffset) -> Vec<(Timer, Time)> {
         let timer_kinds = Timer::ALL.into_iter().filter(|timer| *timer != Timer::Ping);
         let mut pending_timers: Vec<(Timer, Armed)> =
             timer_kinds.filter_map(|timer| Some((timer, self.armed(timer)?))).collect();

@@ -287,7 +287,7 @@ impl Monitor {
     }
 
     /// Returns how many votes win an election at the timeout: a majority, unless that rule is off.
-    pub(crate) fn votes_needed(&self) -> usize {
+    pub fn votes_needed(&self) -> usize {
         self.rules_off.votes_needed(self.monmap.len())
     }
 

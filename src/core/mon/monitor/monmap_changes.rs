@@ -147,7 +147,7 @@ impl Monitor {
     }
 
     /// Returns the newest monmap that is waiting to be committed, or else the current one.
-    pub(crate) fn newest_map(&self) -> Arc<MonMap> {
+    pub fn newest_map(&self) -> Arc<MonMap> {
         let pending_map =
             self.paxos.proposals.iter().chain(&self.paxos.new_value).rev().find_map(|value| match value {
                 Value::Monmap(map) => Some(map),

@@ -84,7 +84,7 @@ impl Release {
     pub const PACIFIC: Self = Self(16);
 
     /// The first release whose timers use a monotonic clock.
-    pub(crate) const QUINCY: Self = Self(17);
+    pub const QUINCY: Self = Self(17);
 
     /// The first release that prints the keys `disallowed_leaders` and `removed_ranks` without a stray colon.
     pub const REEF: Self = Self(18);
