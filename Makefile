@@ -162,7 +162,7 @@ lint-installer: ## lint the build script that compiles the page for `cargo insta
 
 doc: ## build the Rust API documentation; warnings are errors
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --profile wasm-quick --no-deps --lib \
-		--package monscope-core $(wasm)
+		--package monscope-mon --package monscope-core $(wasm)
 
 test-api: ## check that no released Rust path is gone
 	$(env) node --test --test-reporter=spec tests/released/rust/paths.test.mjs

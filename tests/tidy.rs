@@ -13,7 +13,6 @@ const FILE_LINES_MAX: usize = 600;
 type DependencyRules = &'static [(&'static str, &'static [&'static str])];
 
 const CORE_DEPENDENCIES: DependencyRules = &[
-    ("mon", &[]),
     ("text", &[]),
     ("shell", &[]),
     ("scenario", &["mon", "sim", "text"]),
@@ -161,8 +160,10 @@ fn leading_identifier(text: &str) -> String {
 /// Maps each dependency between the modules in `root` to a file that has it. `crate_path` is the Rust path of `root`.
 fn dependencies(root: &str, crate_path: &str) -> BTreeMap<(String, String), String> {
     let files = files();
-    let top_modules: BTreeSet<&str> =
+    let mut top_modules: BTreeSet<&str> =
         files.iter().filter_map(|file| modules(&file.path, root).first().copied()).collect();
+    // The core re-exports the crate `monscope-mon` under this name.
+    top_modules.insert("mon");
     let mut dependencies = BTreeMap::new();
     for file in &files {
         let modules = modules(&file.path, root);
@@ -219,17 +220,20 @@ fn check_dependencies(dependencies: &BTreeMap<(String, String), String>, rules: 
 }
 
 #[test]
-fn the_core_depends_on_no_web_crate() {
-    let manifest = read("src/core/Cargo.toml");
+fn the_monitor_and_the_core_depend_on_no_web_crate() {
+    let files = files();
     let mut errors = Vec::new();
-    for name in WEB_CRATES {
-        if manifest.lines().any(|line| line.trim_start().starts_with(name)) {
-            errors.push(format!("src/core/Cargo.toml: {name}"));
-        }
-        let path_prefix = format!("{}::", name.replace('-', "_"));
-        for file in files().iter().filter(|file| !modules(&file.path, "src/core/").is_empty()) {
-            if file.text.contains(&path_prefix) {
-                errors.push(format!("{}: {path_prefix}", file.path));
+    for root in ["src/mon/", "src/core/"] {
+        let manifest = read(&format!("{root}Cargo.toml"));
+        for name in WEB_CRATES {
+            if manifest.lines().any(|line| line.trim_start().starts_with(name)) {
+                errors.push(format!("{root}Cargo.toml: {name}"));
+            }
+            let path_prefix = format!("{}::", name.replace('-', "_"));
+            for file in files.iter().filter(|file| !modules(&file.path, root).is_empty()) {
+                if file.text.contains(&path_prefix) {
+                    errors.push(format!("{}: {path_prefix}", file.path));
+                }
             }
         }
     }

@@ -74,8 +74,6 @@ pub mod input;
 pub mod internal;
 #[doc(hidden)]
 pub mod lesson;
-#[doc(hidden)]
-pub mod mon;
 mod page_url;
 #[doc(hidden)]
 pub mod player;
@@ -99,6 +97,8 @@ pub mod view;
 #[doc(hidden)]
 #[allow(deprecated, reason = "released paths")]
 pub use compat::{frame, logs, order, paste, phrase, play, words};
+#[doc(hidden)]
+pub use monscope_mon as mon;
 #[doc(inline)]
 pub use {
     mon::{MonId, Span, Time},

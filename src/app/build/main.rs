@@ -51,7 +51,9 @@ fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<String> {
     for source_path in wasm::SOURCE_PATHS {
         rerun_if_changed(&sources.page.join(source_path));
     }
-    rerun_if_changed(&sources.core);
+    for (_, source_dir) in wasm::page_dependencies(sources)? {
+        rerun_if_changed(&source_dir);
+    }
     let is_optimized = wasm::build(sources, site_dir, out_dir)?;
     fs::write(site_dir.join("index.html"), fs::read(sources.page.join("index.html"))?)?;
     monscope_site::assemble(sources, site_dir, monscope_site::Profile::Release)?;

@@ -11,7 +11,7 @@ use wasm_bindgen_cli_support::Bindgen;
 
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
-/// Paths in the page's package that trigger a rebuild when they change. `www` and the core crate are watched
+/// Paths in the page's package that trigger a rebuild when they change. `www` and the other crates are watched
 /// separately.
 pub const SOURCE_PATHS: [&str; 9] = [
     "Cargo.lock",
@@ -40,6 +40,12 @@ const SORT_FUNCTIONS_FLAG: &str = "--reorder-functions-by-name";
 /// Environment variables that configure the native build, and so are cleared for the wasm build.
 const NATIVE_BUILD_ENV_VARS: [&str; 5] =
     ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "RUSTC_WORKSPACE_WRAPPER", "RUSTC_WRAPPER", "CLIPPY_ARGS"];
+
+/// Returns the name and source directory of each monscope crate that the page depends on.
+pub fn page_dependencies(sources: &Sources) -> Result<[(&'static str, PathBuf); 2]> {
+    let mon_dir = env::var("DEP_MONSCOPE_MON_ROOT")?;
+    Ok([("monscope-core", sources.core.clone()), ("monscope-mon", mon_dir.into())])
+}
 
 pub fn is_target_installed() -> Result<bool> {
     let output = Command::new(env::var("RUSTC")?).args(["--print", "target-libdir", "--target", TARGET]).output()?;
@@ -107,6 +113,9 @@ fn cargo_build_command(sources: &Sources, out_dir: &Path) -> Result<Command> {
     copy_dir(&sources.page, &page_copy)?;
     let manifest_path = page_copy.join("Cargo.toml");
     fs::write(&manifest_path, fs::read_to_string(&manifest_path)? + "\n[workspace]\n")?;
-    cargo.current_dir(page_copy).arg("--config").arg(format!("patch.crates-io.monscope-core.path={:?}", sources.core));
+    cargo.current_dir(page_copy);
+    for (name, source_dir) in page_dependencies(sources)? {
+        cargo.arg("--config").arg(format!("patch.crates-io.{name}.path={source_dir:?}"));
+    }
     Ok(cargo)
 }

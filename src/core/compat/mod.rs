@@ -31,7 +31,6 @@ pub mod paste;
 // These modules need not be public, because their items are re-exported at their original paths.
 mod experiment;
 pub(crate) mod input;
-pub(crate) mod mon;
 pub(crate) mod narrators;
 pub(crate) mod report;
 mod retired;

@@ -30,7 +30,7 @@ use std::ops::Range;
 
 use super::Player;
 use super::phases::Phase;
-use crate::mon::rank::bit_set;
+use crate::mon::bit_set;
 use crate::mon::{MonId, Time};
 use crate::scenario::{Action, Scripted};
 use analysis::{Analysis, AnalysisJob};

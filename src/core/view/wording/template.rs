@@ -8,7 +8,7 @@
 pub use crate::compat::text::{Val, fill};
 pub use crate::text::{decimal, push_decimal};
 
-use crate::mon::named::named;
+use crate::mon::named;
 use crate::scenario::StateName;
 use crate::text::{Lang, Said, TemplatePiece, parse_template};
 
