@@ -5,7 +5,7 @@ use std::path::Path as FsPath;
 
 use divan::Bencher;
 use divan::counter::ItemsCount;
-use monscope_test_support::conformance::{Recording, luminous, modern, tracker};
+use monscope_mon_test_support::conformance::{Recording, luminous, modern, tracker};
 use serde_json::Value;
 
 fn main() {

@@ -7,7 +7,7 @@
 use monscope_core::mon::Rank;
 use monscope_core::mon::elector::modern::Strategy;
 use monscope_core::mon::tracker::Real;
-use monscope_test_support::conformance::world::{World, WorldConfig};
+use monscope_mon_test_support::conformance::world::{World, WorldConfig};
 
 fn world(monitors: usize, strategy: Strategy) -> World {
     World::new(WorldConfig { monitors, strategy, ping_interval: 1, half_life: Real::of(5.0) })

@@ -248,9 +248,9 @@ fn check_cargo_command(location: &str, words: &[&str]) {
     };
     for (option, folder) in [("--example", "examples"), ("--test", "tests"), ("--bench", "benches")] {
         let Some(name) = value_of(option) else { continue };
-        let file = format!("{folder}/{name}.rs");
-        let main = format!("{folder}/{name}/main.rs");
-        let file = if exists(&file) { file } else { main };
+        let targets = [format!("{folder}/{name}"), format!("src/mon/{folder}/{name}")];
+        let mut files = targets.iter().flat_map(|target| [format!("{target}.rs"), format!("{target}/main.rs")]);
+        let file = files.find(|file| exists(file)).unwrap_or_else(|| panic!("{location}: no target named {name}"));
         let text = read_file(&file);
         let example_args = words.iter().skip_while(|word| **word != "--").skip(1);
         for flag in example_args.filter(|word| word.starts_with("--") && option == "--example") {

@@ -4,8 +4,6 @@
 pub mod branches;
 pub mod cases;
 pub mod cluster;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod conformance;
 pub mod dice;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod field;

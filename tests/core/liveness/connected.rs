@@ -4,7 +4,7 @@ use monscope_core::mon::Rank;
 use monscope_core::mon::tracker::Real;
 
 use super::*;
-use monscope_test_support::conformance::world::{World, WorldConfig};
+use monscope_mon_test_support::conformance::world::{World, WorldConfig};
 
 fn apply_random_action(player: &mut Player, n: usize, dice: &mut Dice) {
     let mon = MonId(dice.below(n as u64) as u8);

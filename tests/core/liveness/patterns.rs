@@ -4,7 +4,7 @@ use monscope_core::mon::Rank;
 use monscope_core::mon::tracker::Real;
 
 use super::*;
-use monscope_test_support::conformance::world::{World, WorldConfig};
+use monscope_mon_test_support::conformance::world::{World, WorldConfig};
 
 const CONNECTIVITY: Variant = (Edition::Modern, Strategy::Connectivity);
 

@@ -7,11 +7,12 @@ use monscope_core::mon::{Branch, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario;
 use monscope_core::scenario::gallery::GALLERY;
+use monscope_mon_test_support::conformance;
 
 use super::monitor::{editions, forged, learning, steps, values};
 use super::stories::{joining, modern};
 use super::taken;
-use crate::{conformance, transcript};
+use crate::transcript;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SourceKind {

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use monscope_test_support::conformance::tally::Tally;
-use monscope_test_support::conformance::{Kind, Recording, name_of, recordings, replay_scenario};
+use monscope_mon_test_support::conformance::tally::Tally;
+use monscope_mon_test_support::conformance::{Kind, Recording, name_of, recordings, replay_scenario};
 
 /// Whether the replay detects the mutation of every scenario in the folder.
 pub(crate) fn all_are_detected(folder: &Path) -> bool {

@@ -3,7 +3,7 @@
 //! A state is an array of interned IDs: one per monitor, one per directed link, and one for the remaining budget. A
 //! monitor's reaction depends only on its own state and the input, so it is memoized.
 
-use monscope_core::mon::{Branch, Rank, RankSet};
+use monscope_mon::{Branch, Rank, RankSet};
 
 use super::adapter::{Call, Message, Rules};
 use super::interner::Interner;
@@ -14,21 +14,54 @@ const LINK_CAPACITY: usize = 8;
 
 /// The initial state and the bounds of a search. A limit of `None` means unlimited.
 #[derive(Clone, Debug)]
-pub(crate) struct SearchConfig {
-    pub(crate) rules: Rules,
+pub struct SearchConfig {
+    pub rules: Rules,
     /// Starts with a full quorum in epoch 2 instead of at first boot.
-    pub(crate) settled: bool,
+    pub settled: bool,
     /// Makes links lossy, and keeps at most this many messages on each. `None` makes them lossless.
-    pub(crate) lossy_capacity: Option<usize>,
+    pub lossy_capacity: Option<usize>,
     /// The maximum number of process restarts.
-    pub(crate) crashes: u8,
+    pub crashes: u8,
     /// The maximum number of elections called by quorum members, as after a lease timeout or a command.
-    pub(crate) election_calls: Option<u8>,
+    pub election_calls: Option<u8>,
     /// The maximum number of election timeouts that do not end in a victory.
-    pub(crate) failed_timeouts: Option<u8>,
-    pub(crate) epoch_max: u32,
+    pub failed_timeouts: Option<u8>,
+    pub epoch_max: u32,
     /// Disables the pruning of messages that can no longer have an effect.
-    pub(crate) keep_obsolete: bool,
+    pub keep_obsolete: bool,
+}
+
+impl SearchConfig {
+    /// For three monitors: first boot, arbitrary message loss, and one restart that keeps the store.
+    ///
+    /// A link keeps its latest four messages, and drops a duplicate of the latest. With a capacity of eight, which is
+    /// never reached, luminous has 3.2 million cluster states but no additional monitor states.
+    pub const fn lossy_first_boot(rules: Rules) -> Self {
+        Self {
+            rules,
+            settled: false,
+            lossy_capacity: Some(4),
+            crashes: 1,
+            election_calls: Some(0),
+            failed_timeouts: None,
+            epoch_max: 5,
+            keep_obsolete: false,
+        }
+    }
+
+    /// For five monitors: a quorum in epoch 2, no message loss, and up to two elections called by any monitor.
+    pub const fn lossless_settled(rules: Rules) -> Self {
+        Self {
+            rules,
+            settled: true,
+            lossy_capacity: None,
+            crashes: 0,
+            election_calls: Some(2),
+            failed_timeouts: None,
+            epoch_max: 5,
+            keep_obsolete: false,
+        }
+    }
 }
 
 /// The unused part of the limits in [`SearchConfig`].

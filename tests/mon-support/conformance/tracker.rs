@@ -1,8 +1,8 @@
 //! Tracker: calls on a [`ConnectionTracker`] in isolation.
 
-use monscope_core::mon::decision::Path;
-use monscope_core::mon::tracker::{ConnectionTracker, Real};
-use monscope_core::mon::{Branch, Rank};
+use monscope_mon::decision::Path;
+use monscope_mon::tracker::{ConnectionTracker, Real};
+use monscope_mon::{Branch, Rank};
 use serde_json::{Value, json};
 
 use super::read::{Tables, maybe_rank, rank, real, uint};

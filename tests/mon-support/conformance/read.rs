@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use monscope_core::mon::tracker::{ConnectionReport, ConnectionTracker, Held, PeerReports, Real};
-use monscope_core::mon::{Rank, RankSet};
+use monscope_mon::tracker::{ConnectionReport, ConnectionTracker, Held, PeerReports, Real};
+use monscope_mon::{Rank, RankSet};
 use serde_json::Value;
 
 /// An unsigned integer; 0 if absent.

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use monscope_core::mon::decision::Path;
-use monscope_core::mon::elector::modern::{ElectionLogic, LogicEffect, LogicView, Out, Store, Strategy};
-use monscope_core::mon::tracker::{ConnectionTracker, Real};
-use monscope_core::mon::{Rank, RankSet};
+use monscope_mon::decision::Path;
+use monscope_mon::elector::modern::{ElectionLogic, LogicEffect, LogicView, Out, Store, Strategy};
+use monscope_mon::tracker::{ConnectionTracker, Real};
+use monscope_mon::{Rank, RankSet};
 
 /// How many steps a candidate waits, a deferring owner waits, and a winner waits for its quorum.
 const TIMER_STEPS: i64 = 3;

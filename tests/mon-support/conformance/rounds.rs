@@ -1,7 +1,7 @@
 //! Rounds: replays Ceph's election unit tests, one time step at a time.
 
-use monscope_core::mon::Rank;
-use monscope_core::mon::tracker::{ConnectionTracker, Held};
+use monscope_mon::Rank;
+use monscope_mon::tracker::{ConnectionTracker, Held};
 use serde_json::{Value, json};
 
 use super::modern::strategy;
@@ -180,7 +180,7 @@ fn message(message: &Message) -> Value {
     }
 }
 
-fn list(set: monscope_core::mon::RankSet) -> Vec<u8> {
+fn list(set: monscope_mon::RankSet) -> Vec<u8> {
     set.iter().map(|rank| rank.0).collect()
 }
 

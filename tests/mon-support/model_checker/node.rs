@@ -1,7 +1,7 @@
 //! A model of one monitor, with the safety properties that are checked after every input.
 
-use monscope_core::mon::decision::Path;
-use monscope_core::mon::{Branch, Rank, RankSet};
+use monscope_mon::decision::Path;
+use monscope_mon::{Branch, Rank, RankSet};
 
 use super::adapter::{Call, ElectorAdapter, Message, MonitorView, Request, Rules};
 

@@ -2,10 +2,10 @@
 
 use std::fmt::Write;
 
-use monscope_core::mon::Rank;
-use monscope_core::mon::decision::Path;
-use monscope_core::mon::elector::modern::{ElectionLogic, LogicEffect, LogicView, Out, Store, Strategy};
-use monscope_core::mon::tracker::{ConnectionTracker, Real};
+use monscope_mon::Rank;
+use monscope_mon::decision::Path;
+use monscope_mon::elector::modern::{ElectionLogic, LogicEffect, LogicView, Out, Store, Strategy};
+use monscope_mon::tracker::{ConnectionTracker, Real};
 use serde_json::{Value, json};
 
 use super::read::{Tables, maybe_rank, rank, ranks, real, uint};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use monscope_core::mon::{Branch, Rank};
+use monscope_mon::{Branch, Rank};
 
 use super::adapter::{Call, Message};
 use super::cluster::{Action, Cluster, SearchConfig, StateView, Visitor};
@@ -12,7 +12,7 @@ use super::node::{Input, Reaction};
 
 /// A situation that every search must reach, to show that it did not pass vacuously.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Goal {
+pub enum Goal {
     Victory,
     /// All monitors are in quorum in the same epoch.
     FullQuorum,
@@ -20,24 +20,24 @@ pub(crate) enum Goal {
     TwoVictories,
 }
 
-pub(crate) const GOALS: [Goal; 3] = [Goal::Victory, Goal::FullQuorum, Goal::TwoVictories];
+pub const GOALS: [Goal; 3] = [Goal::Victory, Goal::FullQuorum, Goal::TwoVictories];
 
 #[derive(Debug)]
-pub(crate) struct SearchResult {
-    pub(crate) states: usize,
-    pub(crate) transitions: u64,
+pub struct SearchResult {
+    pub states: usize,
+    pub transitions: u64,
     /// The distinct states of individual monitors, in `Debug` format.
-    pub(crate) monitor_states: BTreeSet<String>,
-    /// A shortest trace to each of [`GOALS`], or `None` if it is unreachable. [`Cluster::expand`] breaks ties.
-    pub(crate) traces: [Option<Vec<TraceStep>>; GOALS.len()],
-    pub(crate) branches: Vec<Branch>,
+    pub monitor_states: BTreeSet<String>,
+    /// A shortest trace to each of [`GOALS`], or `None` if it is unreachable. `Cluster::expand` breaks ties.
+    pub traces: [Option<Vec<TraceStep>>; GOALS.len()],
+    pub branches: Vec<Branch>,
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct TraceStep {
-    pub(crate) line: String,
+pub struct TraceStep {
+    pub line: String,
     /// Sender, receiver and message.
-    pub(crate) sent: Vec<(Rank, Rank, Message)>,
+    pub sent: Vec<(Rank, Rank, Message)>,
 }
 
 struct Explorer {
@@ -85,7 +85,7 @@ fn is_reached(goal: Goal, state: &[u16], action: Action, reaction: &Reaction, vi
 ///
 /// # Panics
 /// If a property is violated. The message contains the shortest trace.
-pub(crate) fn search(config: SearchConfig) -> SearchResult {
+pub fn search(config: SearchConfig) -> SearchResult {
     let mut cluster = Cluster::new(config);
     let mut explorer = Explorer {
         states: StateSet::new(cluster.width()),

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use monscope_core::mon::decision::Path;
-use monscope_core::mon::elector::luminous::Elector;
-use monscope_core::mon::elector::modern::Watch;
-use monscope_core::mon::elector::{Arrival, ElectorEffect, Out, Surroundings};
-use monscope_core::mon::message::{Election, ElectionOp, Features};
-use monscope_core::mon::monmap::{Addr, Member, MonMap, Name, Rules};
-use monscope_core::mon::{Rank, RankSet, RulesOff, Span};
+use monscope_mon::decision::Path;
+use monscope_mon::elector::luminous::Elector;
+use monscope_mon::elector::modern::Watch;
+use monscope_mon::elector::{Arrival, ElectorEffect, Out, Surroundings};
+use monscope_mon::message::{Election, ElectionOp, Features};
+use monscope_mon::monmap::{Addr, Member, MonMap, Name, Rules};
+use monscope_mon::{Rank, RankSet, RulesOff, Span};
 use serde_json::{Value, json};
 
 use super::read::{rank, ranks, uint};

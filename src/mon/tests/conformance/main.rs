@@ -8,13 +8,15 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use monscope_test_support::conformance::{self, tally::Tally};
+use monscope_mon_test_support::conformance::{self, tally::Tally};
 
 mod mutant;
 
 fn main() -> ExitCode {
+    // Cargo starts a test in its package's folder, but `CONFORMANCE_DIR` is relative to the repository.
+    std::env::set_current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../..")).expect("the root of the repository");
     let custom_dir = std::env::var_os("CONFORMANCE_DIR").map(PathBuf::from);
-    let bundled_dir = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/conformance");
+    let bundled_dir = PathBuf::from("tests/conformance");
     let mut tally = Tally::default();
     match conformance::recordings(custom_dir.as_ref().unwrap_or(&bundled_dir)) {
         Ok(files) => files.iter().for_each(|file| conformance::replay_file(file, &mut tally)),

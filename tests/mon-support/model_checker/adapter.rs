@@ -2,33 +2,33 @@
 
 use std::sync::Arc;
 
-use monscope_core::mon::decision::Path;
-use monscope_core::mon::elector::luminous::Elector;
-use monscope_core::mon::elector::modern::{self, ElectionLogic, Strategy, Watch};
-use monscope_core::mon::elector::{self, Arrival};
-use monscope_core::mon::message::{Election, ElectionOp, Features};
-use monscope_core::mon::monmap::{Addr, Member, MonMap, Name, Rules as MapRules};
-use monscope_core::mon::tracker::{ConnectionTracker, Real};
-use monscope_core::mon::{Branch, Kind, Rank, RankSet, RulesOff, Span};
+use monscope_mon::decision::Path;
+use monscope_mon::elector::luminous::Elector;
+use monscope_mon::elector::modern::{self, ElectionLogic, Strategy, Watch};
+use monscope_mon::elector::{self, Arrival};
+use monscope_mon::message::{Election, ElectionOp, Features};
+use monscope_mon::monmap::{Addr, Member, MonMap, Name, Rules as MapRules};
+use monscope_mon::tracker::{ConnectionTracker, Real};
+use monscope_mon::{Branch, Kind, Rank, RankSet, RulesOff, Span};
 
 const ALL_FEATURES: Features = Features { con: 1, mon: 1 };
 
 /// An election message, reduced to the fields that the model needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Message {
+pub enum Message {
     Propose(u32),
     Ack(u32),
     Victory(u32, RankSet),
 }
 
 impl Message {
-    pub(crate) const fn epoch(self) -> u32 {
+    pub const fn epoch(self) -> u32 {
         match self {
             Self::Propose(epoch) | Self::Ack(epoch) | Self::Victory(epoch, _) => epoch,
         }
     }
 
-    pub(crate) const fn kind(self) -> Kind {
+    pub const fn kind(self) -> Kind {
         match self {
             Self::Propose(_) => Kind::Propose,
             Self::Ack(_) => Kind::Ack,
@@ -62,7 +62,7 @@ pub(crate) enum Request {
 
 /// The edition, strategy and cluster settings, which are constant during a search.
 #[derive(Clone, Debug)]
-pub(crate) struct Rules {
+pub struct Rules {
     /// `None` selects the luminous edition.
     pub(crate) strategy: Option<Strategy>,
     pub(crate) monitors: usize,
@@ -74,7 +74,7 @@ pub(crate) struct Rules {
 
 impl Rules {
     /// `dead_links` only affects the scores; those links still deliver messages.
-    pub(crate) fn new(strategy: Option<Strategy>, monitors: usize, disallowed: &[u8], dead_links: &[(u8, u8)]) -> Self {
+    pub fn new(strategy: Option<Strategy>, monitors: usize, disallowed: &[u8], dead_links: &[(u8, u8)]) -> Self {
         let ranks = || (0..).take(monitors);
         let members = ranks().map(|rank| Member::new(Name(rank), Addr(rank)));
         let own = ranks().map(|rank| {

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use monscope_core::mon::Branch;
-use monscope_core::mon::decision::Path;
-use monscope_core::mon::tracker::{ConnectionReport, ConnectionTracker, Real};
+use monscope_mon::Branch;
+use monscope_mon::decision::Path;
+use monscope_mon::tracker::{ConnectionReport, ConnectionTracker, Real};
 use serde_json::Value;
 
 /// Two reals agree if they differ by no more than this.
