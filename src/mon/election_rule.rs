@@ -47,7 +47,6 @@ impl RulesOff {
     }
 
     /// Returns whether a monitor's code has `branch` under these rules.
-    #[doc(hidden)]
     pub fn has_branch(self, branch: Branch) -> bool {
         branch.rule().is_none_or(|(rule, is_off)| self.contains(rule) == is_off)
     }
@@ -61,7 +60,6 @@ impl FromIterator<ElectionRule> for RulesOff {
 
 impl Branch {
     /// Returns the rule on which this branch depends, and whether the branch exists only while that rule is off.
-    #[doc(hidden)]
     pub const fn rule(self) -> Option<(ElectionRule, bool)> {
         Some(match self {
             Self::Reply11c | Self::Reply11e | Self::Expire1 | Self::Begin1 => (ElectionRule::Majority, false),

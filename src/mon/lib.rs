@@ -4,6 +4,11 @@
 //! expired timer, and fills in an [`Outcome`](effect::Outcome): the effects for the simulator to apply, and the
 //! branches that the code took.
 //!
+//! **This crate's API is unstable.** monscope's compatibility promise covers only `monscope-core`, which adds the
+//! network, the clock and scenarios. Use that crate to simulate a cluster. It re-exports this one as `mon`, so
+//! contributors must keep the paths and signatures that it promises: see `docs/rust-compatibility.md` in the
+//! repository.
+//!
 //! # Mapping to Ceph
 //!
 //! | Ceph class | Purpose | Here |
@@ -17,6 +22,58 @@
 //!
 //! Ceph split `Elector` in two after luminous (v12), and later added strategies and scores. The [`Edition`] selects
 //! which design is simulated.
+//!
+//! # Example
+//!
+//! Three new monitors probe each other, and elect the one with the lowest rank. No message is lost, and a candidate
+//! that has every vote wins at once, so this example can ignore the timers.
+//!
+//! ```
+//! # use std::collections::VecDeque;
+//! # use std::sync::Arc;
+//! # use monscope_mon::effect::{Effect, Outcome};
+//! # use monscope_mon::message::Message;
+//! # use monscope_mon::monitor::Store;
+//! # use monscope_mon::monmap::Member;
+//! # use monscope_mon::{Addr, Edition, Input, MonId, MonMap, Monitor, Name, Options, Rank, State, Time};
+//! type Network = VecDeque<(Addr, Message)>;
+//!
+//! /// Lets `monitor` handle `input`, and queues the messages that it sends.
+//! fn handle(monitor: &mut Monitor, input: Input<'_>, network: &mut Network) {
+//!     let mut outcome = Outcome::default();
+//!     monitor.handle(Time::ZERO, input, &mut outcome);
+//!     for effect in outcome.effects {
+//!         if let Effect::Send { to, body } = effect {
+//!             network.push_back((to, monitor.message(body)));
+//!         }
+//!     }
+//! }
+//!
+//! // Ids, names and addresses are small numbers. A rank is a position in the monmap.
+//! let members = (0..3).map(|index| Member::new(Name(index), Addr(index))).collect();
+//! let monmap = Arc::new(MonMap { members, ..MonMap::default() });
+//! let store = Store { monmap, ..Store::default() };
+//!
+//! // Each monitor supports the features of Luminous, and requires them of its peers.
+//! let features = (Edition::Luminous.features(), Edition::Luminous.features());
+//! let config = (Edition::Luminous, Options::default());
+//! let mut monitors = [0, 1, 2].map(|index| {
+//!     Monitor::new(MonId(index), Addr(index), features, config, store.clone())
+//! });
+//!
+//! let mut network = Network::new();
+//! for monitor in &mut monitors {
+//!     handle(monitor, Input::Boot, &mut network);
+//! }
+//! while let Some((Addr(to), message)) = network.pop_front() {
+//!     handle(&mut monitors[usize::from(to)], Input::Message(&message), &mut network);
+//! }
+//!
+//! let [a, b, c] = &monitors;
+//! assert_eq!([a.state, b.state, c.state], [State::Leader, State::Peon, State::Peon]);
+//! assert_eq!([a.leader, b.leader, c.leader], [Some(Rank(0)); 3]);
+//! assert_eq!(a.quorum.len(), 3);
+//! ```
 //!
 //! # Where to start
 //!
@@ -33,8 +90,8 @@
 //! such as `BUMP`, means the whole procedure. A branch whose id ends in `-OFF` is not Ceph's: a monitor takes it only
 //! while an [`ElectionRule`] is turned off.
 //!
-//! A call such as `out.path.take3(Branch::Propose5a, ..)` records the branch and the values that it compared, for the
-//! trace and the Why panel. These calls do not affect the protocol, so you can skip them on a first reading.
+//! A call such as `out.path.take3(Branch::Propose5a, ..)` records the branch and the values that it compared, so that
+//! monscope can explain each decision. These calls do not affect the protocol, so you can skip them on a first reading.
 
 pub mod branches;
 mod clock;

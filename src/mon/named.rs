@@ -15,11 +15,13 @@ macro_rules! named {
         $( #[$meta] )*
         pub enum $type { $( $( #[$attr] )* $variant $( = $number )?, )+ }
 
-        #[doc(hidden)]
         impl $type {
+            /// The names of the variants, in declaration order.
             pub const NAMES: [$names; [ $( stringify!($variant) ),+ ].len()] = [ $( $name ),+ ];
+            /// The variants, in declaration order.
             pub const ALL: [Self; Self::NAMES.len()] = [ $( Self::$variant ),+ ];
 
+            /// Returns the variant's name.
             pub const fn $method(self) -> $names {
                 match self { $( Self::$variant => $name, )+ }
             }

@@ -9,7 +9,6 @@ pub const MONITORS_MAX: usize = 31;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MonId(pub u8);
 
-#[doc(hidden)]
 impl MonId {
     pub const fn index(self) -> usize {
         self.0 as usize

@@ -43,7 +43,6 @@ impl Span {
     }
 
     /// Multiplies by a factor given in thousandths, rounding down. Ceph's factors are decimals such as 0.6.
-    #[doc(hidden)]
     pub const fn times_milli(self, thousandths: u64) -> Self {
         Self(self.0.saturating_mul(thousandths) / 1_000)
     }

@@ -280,6 +280,19 @@ impl Monitor {
         };
     }
 
+    /// Wraps the `body` of an [`Effect::Send`] in a message from this monitor, with its current rank.
+    pub const fn message(&self, body: Body) -> Message {
+        Message {
+            from: self.id,
+            source: self.rank,
+            addr: self.addr,
+            con_features: self.supported.con,
+            from_monitor: true,
+            capable: true,
+            body,
+        }
+    }
+
     /// Returns the rank of this monitor's address in the current monmap. This can differ from the `rank` field, which
     /// is updated only on bootstrap.
     pub fn seat(&self) -> Option<Rank> {

@@ -112,7 +112,6 @@ impl Release {
     }
 
     /// Returns the name with a capital letter, as it is written in prose.
-    #[doc(hidden)]
     pub fn title(self) -> String {
         let (initial, rest) = self.name().split_at_checked(1).unwrap_or_default();
         initial.to_ascii_uppercase() + rest

@@ -71,14 +71,10 @@ impl World {
         };
         let monitor = &self.monitors[mon.index()];
         let message = Message {
-            from: mon,
             // Use the rank from when the message was produced. `monitor.rank` may have changed since, in a bootstrap.
             source: self.processes[mon.index()].source_rank,
-            addr: monitor.addr,
-            con_features: monitor.supported.con,
-            from_monitor: true,
             capable: self.processes[mon.index()].capable,
-            body,
+            ..monitor.message(body)
         };
         let draft_event =
             Event { cause: Some(cause), ..self.draft_message_event(&message.body, EventKind::Send, mon, receiver) };
