@@ -106,7 +106,7 @@ mod tests {
     #[test]
     fn wrapped_report_fits_keeps_commands_intact_and_is_not_parsed_as_ceph_output() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
-        let folders = ["cases", "cases-2", "faults-20.2.4"].map(|name| root.join(name).read_dir().expect("a folder"));
+        let folders = ["cases", "faults-20.2.4"].map(|name| root.join(name).read_dir().expect("a folder"));
         for path in folders.into_iter().flatten().flatten().map(|entry| entry.path()) {
             let input = crate::evidence::load(&[path], 0, Window::default()).input;
             for lang in [Lang::En, Lang::Zh] {

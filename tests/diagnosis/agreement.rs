@@ -67,7 +67,7 @@ fn assert_agreement(files: &[File], name: &str) {
 
 #[test]
 fn all_formats_agree_on_every_fixture() {
-    for folder in ["faults", "faults-20.2.4", "cases", "cases-2", "../logs/fragments", "../logs/field"] {
+    for folder in ["faults", "faults-20.2.4", "cases", "../logs/fragments", "../logs/field"] {
         for entry in fixture_path(folder).read_dir().expect("a folder").flatten() {
             let name = format!("{folder}/{}", entry.file_name().to_string_lossy());
             let files = load(&name);
@@ -130,8 +130,10 @@ fn only_a_restart_plan_shows_guesses_and_simulated_times() {
 
 #[test]
 fn a_report_on_an_osd_problem_omits_monitor_advice() {
-    for (name, start) in [("06-control-osd-slow", "note: "), ("10-control-no-osds", "Quorum: 3 of 3")] {
-        let text = text_report(&load(&format!("cases-2/{name}.txt"))).join("\n");
+    for (name, start) in
+        [("healthy-monitors-slow-osd.txt", "note: "), ("healthy-monitors-no-osds.txt", "Quorum: 3 of 3")]
+    {
+        let text = text_report(&load(&format!("cases/{name}"))).join("\n");
         let unwanted = ["Checked", "Restart plan", "mon_status", "simulation", "leader would be"];
         assert!(text.starts_with(start) && !unwanted.iter().any(|it| text.contains(it)), "{text}");
     }
@@ -139,6 +141,6 @@ fn a_report_on_an_osd_problem_omits_monitor_advice() {
 
 #[test]
 fn a_state_at_the_start_of_an_excerpt_is_reported_as_since_at_least() {
-    let text = text_report(&load("cases-2/08-two-running-monitors-probe.txt")).join("\n");
+    let text = text_report(&load("cases/two-running-monitors-probe.txt")).join("\n");
     assert!(text.contains("probing since at least 2025"), "{text}");
 }

@@ -4,43 +4,95 @@ use monscope_core::diagnosis::{Method, QuorumState, Report};
 use monscope_core::input::{Instant, Window};
 
 use super::page::build_case;
-use super::{commands, diagnose_files, faults_in, load, pasted, read_in_window};
+use super::{commands, diagnose_files, faults_in, fixture_path, load, load_text, pasted, read_in_window};
 
 fn to_json(report: &Report) -> String {
     serde_json::to_string(report).expect("JSON")
 }
 
 #[test]
+fn each_file_in_cases_is_named_by_a_test() {
+    let mut sources = String::from(include_str!("../../src/cli/tests/cli/evidence.rs"));
+    for entry in fixture_path("").read_dir().expect("a folder").flatten() {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if name.ends_with(".rs") {
+            sources += &load_text(&name);
+        }
+    }
+
+    for (name, _) in load("cases") {
+        let is_named = sources.contains(&format!("\"{name}\"")) || sources.contains(&format!("\"cases/{name}\""));
+        assert!(is_named, "no test has the expected result of cases/{name}");
+    }
+}
+
+#[test]
 fn each_case_gets_its_cause_and_next_step() {
-    let cases: [(&str, &[&str], &[&str]); 14] = [
-        ("clock_skew f", &["time-sync-status", "NTP", "kubectl -n rook-ceph", "14-clock-skew"], &[]),
-        ("disk_low dock1,dock2,dock3", &["df -h /var/snap/microceph", "not about the OSDs"], &["systemctl"]),
-        ("own_cluster fig", &["systemctl stop ceph-mon@fig", "--mkfs -i fig"], &["not running"]),
+    // The file, its faults, and the words that its report must and must not have.
+    let cases: &[(&str, &str, &[&str], &[&str])] = &[
         (
+            "status-clock-skew.txt",
+            "clock_skew f",
+            &["time-sync-status", "NTP", "kubectl -n rook-ceph", "14-clock-skew"],
+            &[],
+        ),
+        (
+            "status-low-on-space.txt",
+            "disk_low dock1,dock2,dock3",
+            &["df -h /var/snap/microceph", "not about the OSDs"],
+            &["systemctl"],
+        ),
+        (
+            "two-statuses-one-leads-alone.txt",
+            "own_cluster fig",
+            &["systemctl stop ceph-mon@fig", "--mkfs -i fig"],
+            &["not running"],
+        ),
+        (
+            "mon-status-behind-a-firewall.txt",
             "isolated gate1",
             &["mon.gate2 and mon.gate3", "10.53.4.22 3300", "10.53.4.23 6789", "cephadm enter"],
             &["--mkfs"],
         ),
-        ("wrong_key cleo", &["is running", "sha256sum", "releases"], &["not running"]),
+        ("status-and-log-cephx.txt", "wrong_key cleo", &["is running", "sha256sum", "releases"], &["not running"]),
         (
+            "mon-status-of-a-newcomer.txt",
             "joining second",
             &["joins automatically", "does not show whether there is a quorum"],
             &["mon add", "the leader, "],
         ),
-        ("store_missing d", &["recreate the monitor", "Do not delete anything unless"], &["--replicas=0"]),
-        ("address_missing hut3", &["10.55.8.23", "ip addr", "systemctl reset-failed ceph-mon@hut3"], &[]),
-        ("loopback lab1", &["127.0.0.1", "public_addr", "public_network"], &[]),
-        ("disk_full shed2", &["4%", "df -h", "12:14:22 UTC"], &[]),
-        ("slow otter", &["65 s", "slow operations", "iostat"], &["normal"]),
-        ("absent rank 0", &["the leader, mon.q, plus mon.r", "14:41:40", "leader at 2012-08-02 14:41:03"], &[]),
-        ("flapping h", &["2 times", "left and rejoined", "logs deploy/rook-ceph-mon-h"], &[]),
-        ("clock_skew stork", &["0.34 s", "NTP"], &[]),
+        (
+            "store-missing.log",
+            "store_missing d",
+            &["recreate the monitor", "Do not delete anything unless"],
+            &["--replicas=0"],
+        ),
+        (
+            "cannot-bind.log",
+            "address_missing hut3",
+            &["10.55.8.23", "ip addr", "systemctl reset-failed ceph-mon@hut3"],
+            &[],
+        ),
+        ("listens-on-loopback.log", "loopback lab1", &["127.0.0.1", "public_addr", "public_network"], &[]),
+        ("journal-disk-full-at-start.log", "disk_full shed2", &["4%", "df -h", "12:14:22 UTC"], &[]),
+        ("leader-stalled.log", "slow otter", &["65 s", "slow operations", "iostat"], &["normal"]),
+        (
+            "ceph-w-victory-wrapped.log",
+            "absent rank 0",
+            &["the leader, mon.q, plus mon.r", "14:41:40", "leader at 2012-08-02 14:41:03"],
+            &[],
+        ),
+        (
+            "rook-operator-in-and-out.log",
+            "flapping h",
+            &["2 times", "left and rejoined", "logs deploy/rook-ceph-mon-h"],
+            &[],
+        ),
+        ("cluster-log-clock-skew.log", "clock_skew stork", &["0.34 s", "NTP"], &[]),
     ];
-    let files = load("cases");
-    assert_eq!(files.len(), cases.len());
-    for (file, (finding, present, absent)) in files.into_iter().zip(cases) {
-        let report = diagnose_files(std::slice::from_ref(&file));
-        let (name, text) = (file.0, to_json(&report));
+    for &(name, finding, present, absent) in cases {
+        let report = diagnose_files(&load(&format!("cases/{name}")));
+        let text = to_json(&report);
         assert_eq!(faults_in(&report), [finding], "{name}");
         assert!(report.restart_plan.is_none() && !commands(&report).is_empty(), "{name}");
         present.iter().for_each(|words| assert!(text.contains(words), "{name} lacks {words}: {text}"));
@@ -126,13 +178,13 @@ fn the_installation_is_detected() {
 
 #[test]
 fn an_assumed_year_is_noted_even_if_no_line_is_an_event() {
-    let page = build_case(&load("cases-5/03-unit-lines-without-a-year.txt")).named;
+    let page = build_case(&load("cases/unit-lines-without-a-year.txt")).named;
     assert!(page.report(Method::Packages).markdown.contains("Some timestamps have no year, so 2026 is assumed."));
 }
 
 #[test]
 fn kubectl_alone_does_not_select_rook() {
-    let files = load("cases-5/04-kubernetes-without-rook.txt");
+    let files = load("cases/kubernetes-without-rook.txt");
     assert_eq!(super::read(&files).evidence.install.namespace.as_deref(), Some("storage"), "for `--install rook`");
     let report = diagnose_files(&files);
     assert_eq!(report.install, Method::Packages);

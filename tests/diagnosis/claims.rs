@@ -5,18 +5,15 @@ use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
 
 use super::page::{build_case, run_session};
-use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
+use super::{File, commands, diagnose_files, faults_in, load, load_text, pasted, read};
 
 const LOG_PREFIX: &str = "2024-03-06T11:42:10.104+0000 7f3b52a1c640";
 const CLUSTER_LOG_PREFIX: &str = "2024-03-06T11:42:10.104123+0000 mon.dock1 (mon.0) 12 : cluster";
 
-fn load_example(number: usize) -> String {
-    String::from_utf8(load("cases-3").remove(number - 1).1).expect("UTF-8")
-}
-
 /// The `quorum_status` of three healthy monitors.
 fn healthy_status(epoch: u64) -> String {
-    load_example(1).lines().last().expect("a line").replace("40230", &epoch.to_string()) + "\n"
+    let paste = load_text("cases/epoch-rises-between-two-commands.txt");
+    paste.lines().last().expect("a line").replace("40230", &epoch.to_string()) + "\n"
 }
 
 fn render_markdown(files: &[File]) -> String {
@@ -38,7 +35,7 @@ fn is_read_only(report: &Report) -> bool {
 
 #[test]
 fn a_rapidly_rising_epoch_is_reported_as_repeated_elections() {
-    let storm = diagnose_files(&pasted(&load_example(1)));
+    let storm = diagnose_files(&pasted(&load_text("cases/epoch-rises-between-two-commands.txt")));
     assert_eq!(faults_in(&storm), ["repeated_elections", "client_timeout"]);
     assert!(storm.findings[0].title.contains("rose from 40217 to 40230"));
     assert!(storm.quorum.state == QuorumState::Unstable && storm.restart_plan.is_none() && is_read_only(&storm));
@@ -47,7 +44,8 @@ fn a_rapidly_rising_epoch_is_reported_as_repeated_elections() {
     assert_eq!((rise.quorum.state, faults_in(&rise)), (QuorumState::Shown, vec!["repeated_elections".to_owned()]));
     assert!(!rise.quorum.text.contains("tolerate"));
     assert!(has_restart_plan(&(healthy_status(10) + &healthy_status(14))));
-    let electing = load_example(1).lines().nth(3).expect("mon_status").to_owned();
+    let electing =
+        load_text("cases/epoch-rises-between-two-commands.txt").lines().nth(3).expect("mon_status").to_owned();
     let rising = [electing.clone(), electing.replace("40217", "40231")].join("\n");
     let has_plan_at_age =
         |age| has_restart_plan(&format!("{rising}\nmon: 3 daemons, quorum dock1,dock2,dock3 (age {age})"));
@@ -77,7 +75,7 @@ fn an_unrecognized_problem_prevents_a_healthy_verdict() {
         &format!("{CLUSTER_LOG_PREFIX} [WRN] mon.dock2 has a new problem"),
         &format!("{CLUSTER_LOG_PREFIX} [WRN] Health check failed: mon dock2 has a new problem (NEW_CHECK)"),
         &format!("{LOG_PREFIX}  1 mon.dock2@1(peon).paxos(paxos active c 1..3) lease_timeout -- calling new election"),
-        &load_example(5),
+        &load_text("cases/operator-waits-for-two-monitors.txt"),
         &(10..14).map(election).collect::<String>(),
         &[4, 2, 1].map(|age| format!("mon: 3 daemons, quorum dock1,dock2,dock3 (age {age}s)\n")).concat(),
     ] {
@@ -126,7 +124,7 @@ fn unrelated_warnings_do_not_prevent_a_restart_plan() {
 
 #[test]
 fn disallowed_leaders_are_not_a_network_fault() {
-    let report = diagnose_files(&pasted(&load_example(2)));
+    let report = diagnose_files(&pasted(&load_text("cases/only-disallowed-leaders-are-running.txt")));
     assert_eq!(faults_in(&report), ["no_eligible_leader mill3,mill4,mill5"]);
     assert!(report.findings[0].sentences(Lang::En).contains("mon.mill1 or mon.mill2"));
     assert!(commands(&report).iter().any(|command| command.ends_with("start ceph-mon@mill1")));
@@ -134,10 +132,11 @@ fn disallowed_leaders_are_not_a_network_fault() {
 
 #[test]
 fn a_fallback_does_not_guess_the_state_of_the_peers() {
-    let unanswered: String = load_example(3).split_inclusive('\n').step_by(2).collect();
+    let paste = load_text("cases/probing-although-a-peer-replies.txt");
+    let unanswered: String = paste.split_inclusive('\n').step_by(2).collect();
     for (text, title) in [
-        (load_example(3), "mon.k reaches a quorum, but is not in the monmap and has not joined"),
-        (load_example(3).replace("@-1", "@3"), "mon.k reaches a quorum, but has not joined it"),
+        (paste.clone(), "mon.k reaches a quorum, but is not in the monmap and has not joined"),
+        (paste.replace("@-1", "@3"), "mon.k reaches a quorum, but has not joined it"),
         (unanswered, "mon.k is probing, and has not formed a quorum with the other monitors"),
     ] {
         let report = diagnose_files(&pasted(&text));
@@ -149,8 +148,9 @@ fn a_fallback_does_not_guess_the_state_of_the_peers() {
 
 #[test]
 fn a_rank_is_not_reported_as_a_separate_monitor() {
-    let unnamed: String = load_example(4).split_inclusive('\n').take(4).collect();
-    for text in [load_example(4), unnamed + "mon: 3 daemons, quorum kiln1,kiln2,kiln3 (age 5m)"] {
+    let paste = load_text("cases/rank-counted-as-another-monitor.txt");
+    let unnamed: String = paste.split_inclusive('\n').take(4).collect();
+    for text in [paste, unnamed + "mon: 3 daemons, quorum kiln1,kiln2,kiln3 (age 5m)"] {
         let report = render_markdown(&pasted(&text));
         assert!(report.contains("mon.kiln1") && !report.contains("mon.0") && !report.contains("rank 0"), "{report}");
     }
@@ -173,8 +173,8 @@ fn a_logged_rank_does_not_add_a_monitor_to_status_output() {
 #[test]
 fn a_refusal_says_only_that_the_lines_were_not_recognized() {
     for text in [
-        load_example(5),
-        load_example(5).replace("running", "in mon_host"),
+        load_text("cases/operator-waits-for-two-monitors.txt"),
+        load_text("cases/operator-waits-for-two-monitors.txt").replace("running", "in mon_host"),
         format!("{LOG_PREFIX}  0 a new message\n").repeat(4),
     ] {
         let Outcome::Refused(reasons) = run_session(&[], &pasted(&text)) else { panic!("{text}") };
@@ -224,14 +224,14 @@ fn placement_groups_are_clean_only_if_all_are_listed() {
         ("512 pgs: 512 active+clean; 1 GiB data", true),
         ("512 pgs: 400 active+clean", false),
     ] {
-        let report = render_markdown(&[load("cases-2/09-five-large-stores.txt"), pasted(output)].concat());
+        let report = render_markdown(&[load("cases/five-large-stores.txt"), pasted(output)].concat());
         assert_eq!(report.contains("All placement groups are clean"), is_clean, "{output}");
     }
 }
 
 #[test]
 fn a_helper_pod_is_not_a_monitor() {
-    let text = String::from_utf8(load("cases-4").remove(3).1).expect("UTF-8");
+    let text = load_text("cases/debug-pod-becomes-a-monitor.txt");
     for kind in ["debug", "maintenance", "canary"] {
         let report = diagnose_files(&pasted(&text.replace("debug", kind)));
         assert_eq!(report.monitors.iter().map(|monitor| &monitor.name).collect::<Vec<_>>(), ["f", "g", "e"], "{kind}");

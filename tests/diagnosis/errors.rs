@@ -3,7 +3,7 @@
 use monscope_core::diagnosis::{Options, diagnose};
 
 use super::agreement::text_report;
-use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
+use super::{File, commands, diagnose_files, faults_in, load, load_text, pasted, read};
 
 const PREFIX: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640";
 const C_IS_OUT: &str = "mon: 3 daemons, quorum a,b (age 4h), out of quorum: c";
@@ -19,23 +19,73 @@ fn assert_report(files: &[File], present: &[&str], absent: &[&str]) {
 
 #[test]
 fn each_case_gets_its_expected_faults_and_advice() {
-    let cases: [(&str, &[&str], &[&str]); 10] = [
-        ("stopped", &["exited with an error", "snap logs"], &["systemctl", "each monitor"]),
-        ("store_permissions loft", &["cannot set permissions", "store.db", "owns", "file system"], &["monmaptool"]),
-        ("crashed", &["`MonMap::add`", "one address twice", "`mon_host`"], &["tail ", "start", "each monitor's host"]),
-        ("slow k", &["one operation", "17 days", "mon.k ops", "start ceph-mon@k"], &["iostat"]),
-        ("site_down east1,east2", &["data center", "degraded stretch", "power and network"], &["classic", "systemctl"]),
-        ("", &["the health checks in the input concern OSDs", "are on osd.14"], &["mon_status"]),
-        ("crash_loop barn2; client_setup", &["no keyring", "no response", "journalctl", "admin.keyring"], &["mon.0"]),
-        ("isolated a,b", &["15 h", "3.0 h", "mon.b has no committed monmap", "not found each other", "nc "], &["NAME"]),
-        ("store_large p,q,r,s,t", &["pg stat", "one store at a time", "mon.p compact", "mon.t compact"], &["free up"]),
-        ("", &["monitors are healthy", "OSDs, which monscope does not diagnose"], &["Restart"]),
+    // The file, its faults, and the words that its report must and must not have.
+    let cases: &[(&str, &str, &[&str], &[&str])] = &[
+        (
+            "microceph-unit-failed.txt",
+            "stopped",
+            &["exited with an error", "snap logs"],
+            &["systemctl", "each monitor"],
+        ),
+        (
+            "container-cannot-set-permissions.txt",
+            "store_permissions loft",
+            &["cannot set permissions", "store.db", "owns", "file system"],
+            &["monmaptool"],
+        ),
+        (
+            "assertion-duplicate-address.txt",
+            "crashed",
+            &["`MonMap::add`", "one address twice", "`mon_host`"],
+            &["tail ", "start", "each monitor's host"],
+        ),
+        (
+            "one-operation-stuck-for-weeks.txt",
+            "slow k",
+            &["one operation", "17 days", "mon.k ops", "start ceph-mon@k"],
+            &["iostat"],
+        ),
+        (
+            "stretch-site-down.txt",
+            "site_down east1,east2",
+            &["data center", "degraded stretch", "power and network"],
+            &["classic", "systemctl"],
+        ),
+        (
+            "healthy-monitors-slow-osd.txt",
+            "",
+            &["the health checks in the input concern OSDs", "are on osd.14"],
+            &["mon_status"],
+        ),
+        (
+            "client-errors-beside-a-failed-unit.txt",
+            "crash_loop barn2; client_setup",
+            &["no keyring", "no response", "journalctl", "admin.keyring"],
+            &["mon.0"],
+        ),
+        (
+            "two-running-monitors-probe.txt",
+            "isolated a,b",
+            &["15 h", "3.0 h", "mon.b has no committed monmap", "not found each other", "nc "],
+            &["NAME"],
+        ),
+        (
+            "five-large-stores.txt",
+            "store_large p,q,r,s,t",
+            &["pg stat", "one store at a time", "mon.p compact", "mon.t compact"],
+            &["free up"],
+        ),
+        (
+            "healthy-monitors-no-osds.txt",
+            "",
+            &["monitors are healthy", "OSDs, which monscope does not diagnose"],
+            &["Restart"],
+        ),
     ];
-    let files = load("cases-2");
-    assert_eq!(files.len(), cases.len());
-    for (file, (faults, present, absent)) in files.chunks(1).zip(cases) {
-        assert_eq!(faults_in(&diagnose_files(file)).join("; "), faults);
-        assert_report(file, present, absent);
+    for &(name, faults, present, absent) in cases {
+        let files = load(&format!("cases/{name}"));
+        assert_eq!(faults_in(&diagnose_files(&files)).join("; "), faults, "{name}");
+        assert_report(&files, present, absent);
     }
 }
 
@@ -161,7 +211,7 @@ fn an_unknown_health_check_is_quoted_and_prevents_a_healthy_verdict() {
 
 #[test]
 fn an_old_log_is_not_reported_as_the_current_state() {
-    let logs = String::from_utf8_lossy(&load("cases-2/08-two-running-monitors-probe.txt")[0].1).into_owned();
+    let logs = load_text("cases/two-running-monitors-probe.txt");
     let healthy = format!("{logs}$ ceph -s\n    health: HEALTH_OK\n\n  services:\n    mon: 3 daemons, quorum a,b,c");
     assert_report(&pasted(&healthy), &["Quorum: 3 of 3"], &["has 11040 slow"]);
     let months_apart = logs.replacen("debug 2025-09-03", "debug 2025-07-03", 3);
@@ -181,7 +231,7 @@ fn monitors_that_left_before_an_outage_have_a_finding() {
 
 #[test]
 fn a_crash_in_shared_code_belongs_to_the_program_that_it_names() {
-    let crash = String::from_utf8_lossy(&load("cases-2/03-assertion-duplicate-address.txt")[0].1).into_owned();
+    let crash = load_text("cases/assertion-duplicate-address.txt");
     for (program, faults) in [("ceph-mon", "crashed"), ("rbd", "client_error"), ("ceph-osd", "")] {
         let files = pasted(&crash.replace("thread_name:ceph-mon", &format!("thread_name:{program}")));
         assert_eq!(faults_in(&diagnose_files(&files)).concat(), faults);

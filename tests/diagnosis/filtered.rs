@@ -8,7 +8,7 @@ use monscope_test_support::cases::scaled;
 use serde_json::Value;
 
 use super::laws::{accused_monitors, is_all_clear};
-use super::{File, commands, diagnose_files, faults_in, fixture_path, load, pasted};
+use super::{File, commands, diagnose_files, faults_in, fixture_path, load, load_text, pasted};
 
 /// The patterns of `grep -iE`. None has a wildcard.
 const FILTERS: [&str; 20] = [
@@ -101,7 +101,7 @@ fn the_laws_hold_for_each_filtered_log_of_the_recorded_faults() {
 
 #[test]
 fn a_quorum_of_an_unknown_number_of_monitors_gets_no_all_clear() {
-    let report = diagnose_files(&load("cases-6/01-last-rank-missing.log"));
+    let report = diagnose_files(&load("cases/filtered-log-last-rank-missing.log"));
     assert_eq!((report.quorum.state, is_all_clear(&report)), (QuorumState::Shown, false));
     assert!(commands(&report)[0].contains("mon_status") && report.notes[0].contains("how many monitors"));
 }
@@ -116,7 +116,7 @@ fn complete_logs_of_a_healthy_cluster_keep_their_all_clear() {
 
 #[test]
 fn lease_timeouts_alone_do_not_show_that_monitors_are_still_probing() {
-    let log = String::from_utf8(load("cases-6/04-lease-timeouts-only.log").remove(0).1).expect("UTF-8");
+    let log = load_text("cases/filtered-log-lease-timeouts-only.log");
     let two_failovers = log.clone() + &log.replace("T09:", "T10:");
     let probing = "ceph-mon.holm2.log:2026-03-04T09:15:55.000+0000 7f51c27fc640  1 mon.holm2@1(probing) e3 tick\n";
     let first_probe = log.clone() + &probing.replace("55.000", "20.411");
@@ -130,7 +130,7 @@ fn lease_timeouts_alone_do_not_show_that_monitors_are_still_probing() {
 
 #[test]
 fn a_monitor_without_a_rank_is_not_counted_twice() {
-    let log = String::from_utf8(load("cases-6/05-counted-twice.log").remove(0).1).expect("UTF-8");
+    let log = load_text("cases/election-counted-twice.log");
     let report = diagnose_files(&pasted(&log));
     assert_eq!((faults_in(&report), report.monitors.len()), (vec!["absent holm2".to_owned()], 3));
 

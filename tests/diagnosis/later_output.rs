@@ -4,7 +4,7 @@ use monscope_core::diagnosis::{QuorumState, Report};
 
 use super::laws::is_all_clear;
 use super::page::build_case;
-use super::{diagnose_files, faults_in, load, pasted};
+use super::{diagnose_files, faults_in, load, load_text, pasted};
 
 const HEALTHY: &str = "$ ceph -s\n    health: HEALTH_OK\n    mon: 3 daemons, quorum a,b,c (age 6d)\n";
 const DEGRADED: &str = "$ ceph -s\n    mon: 3 daemons, quorum a,b (age 4m), out of quorum: c\n";
@@ -27,7 +27,7 @@ fn later_health_output_reports_a_failure_but_never_an_all_clear() {
     let three_of_five = |age| format!("    mon: 5 daemons, quorum a,b,c (age {age}), out of quorum: d, e\n");
     let text = |parts: &[&str]| pasted(&parts.concat());
     for (files, expected) in [
-        (load("cases-5/01-health-after-status.txt"), "holm1,holm2 of 3: absent holm3"),
+        (load("cases/health-after-status.txt"), "holm1,holm2 of 3: absent holm3"),
         (text(&[HEALTHY, &health("1/3", "a,b")]), "a,b of 3: absent c"),
         (text(&[DEGRADED, &health("1/3", "a,c")]), "a,c of 3: absent b"),
         (text(&[HEALTHY, &health("1/4", "a,b,c")]), "a,b,c of 4: absent_unnamed"),
@@ -61,7 +61,7 @@ fn a_last_healthy_status_keeps_its_restart_plan() {
 
 #[test]
 fn a_later_status_replaces_the_monmap() {
-    let removal = String::from_utf8(load("cases-5/02-status-after-a-removal.txt").remove(0).1).expect("UTF-8");
+    let removal = load_text("cases/status-after-a-removal.txt");
     let replacement = removal.replace("3 daemons", "4 daemons").replace("2m)", "2m), out of quorum: holm5");
     for (text, expected, removed) in [
         (removal, "holm1,holm2,holm3 of 3: ", "holm4"),
@@ -93,7 +93,7 @@ fn a_removal_in_a_later_mon_dump_outdates_the_status() {
 
 #[test]
 fn a_newer_monmap_with_another_monitor_outdates_the_status() {
-    let paste = String::from_utf8(load("cases-6/02-monitor-added.txt").remove(0).1).expect("UTF-8");
+    let paste = load_text("cases/monitor-added.txt");
     let (mon_stat, dump) = paste.split_once("$ ceph mon add holm4 192.0.2.4\n").expect("two outputs");
     let status = HEALTHY.replace("a,b,c", "holm1,holm2,holm3");
     let log = "2026-03-04T09:15:25.418+0000 7f51c27fc640  0 log_channel(cluster) log [DBG] : monmap e4: 4 mons at \
@@ -131,7 +131,7 @@ fn a_newer_monmap_with_another_monitor_outdates_the_status() {
 
 #[test]
 fn a_log_line_without_a_readable_time_does_not_replace_the_status() {
-    let report = diagnose_files(&load("cases-6/03-cleared-check-below-status.txt"));
+    let report = diagnose_files(&load("cases/cleared-check-below-status.txt"));
     assert_eq!(summary(&report), "holm1,holm2,holm3 of 3: disagreement");
     for line in [
         "Health check update: 1/3 mons down, quorum a,b (MON_DOWN)",

@@ -57,6 +57,10 @@ fn load(relative: &str) -> Vec<File> {
     paths.iter().map(read).collect()
 }
 
+fn load_text(relative: &str) -> String {
+    fs::read_to_string(fixture_path(relative)).unwrap_or_else(|error| panic!("{relative}: {error}"))
+}
+
 fn feed_reader(files: &[File], window: Window) -> Reader {
     let mut reader = Reader::new(Assumed { year: 2026, zone: 0 }, window);
     for (name, bytes) in files {

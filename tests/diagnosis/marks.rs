@@ -82,7 +82,7 @@ fn find_disagreements(files: &[File]) -> Vec<String> {
 #[test]
 fn the_last_picture_agrees_with_the_text() {
     let mut disagreements = Vec::new();
-    for folder in ["faults", "faults-20.2.4", "cases", "cases-2"] {
+    for folder in ["faults", "faults-20.2.4", "cases"] {
         let parts: &[&str] = if folder.starts_with("faults") { &["", ".log"] } else { &[""] };
         for entry in fs::read_dir(fixture_path(folder)).expect("a folder").flatten() {
             let fixture = format!("{folder}/{}", entry.file_name().display());

@@ -3,15 +3,11 @@
 use monscope_core::diagnosis::QuorumState;
 use monscope_core::scenario::{self, Scenario, Starts, Strategy};
 
-use super::{diagnose_files, load, pasted};
+use super::{diagnose_files, load_text, pasted};
 
 const MON_DUMP: &str = "epoch 3\nfsid f\nelection_strategy: 3\n\
     0: 10.1.0.1:6789/0 mon.a\n1: 10.1.0.2:6789/0 mon.b\n2: 10.1.0.3:6789/0 mon.c\n";
 const MONMAP_LINE: &str = "e3: 3 mons at {a=10.1.0.1:6789/0,b=10.1.0.2:6789/0,c=10.1.0.3:6789/0}";
-
-fn load_text(path: &str) -> String {
-    String::from_utf8_lossy(&load(path)[0].1).into_owned()
-}
 
 fn import(text: &str) -> Scenario {
     scenario::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
@@ -99,13 +95,13 @@ fn monitors_of_another_cluster_are_not_imported() {
 
 #[test]
 fn stretch_mode_is_not_simulated_with_the_classic_strategy() {
-    assert_eq!(import(&load_text("cases-2/05-stretch-site-down.txt")).strategy, Strategy::Connectivity);
+    assert_eq!(import(&load_text("cases/stretch-site-down.txt")).strategy, Strategy::Connectivity);
 }
 
 #[test]
 fn a_refusal_points_to_the_error_and_not_to_the_output_around_it() {
     for (text, line) in [
-        (&*load_text("cases-2/02-container-cannot-set-permissions.txt"), 5),
+        (&*load_text("cases/container-cannot-set-permissions.txt"), 5),
         ("[global]\n# failed before\nmon_host = 10.1.0.1\nmkdir: cannot create directory", 4),
         ("ceph version 18.2.7 (abc) reef (stable)\nError: no such container", 2),
     ] {

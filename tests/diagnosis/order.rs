@@ -7,15 +7,11 @@ use monscope_core::diagnosis::{Method, QuorumState};
 use monscope_core::view::case::SimulationKind;
 
 use super::page::build_case;
-use super::{File, diagnose_files, faults_in, load, pasted};
+use super::{File, diagnose_files, faults_in, load, load_text, pasted};
 
 const HEALTHY: &str = "    health: HEALTH_OK\n\n  services:\n    mon: 3 daemons, quorum a,b,c (age 6d)\n\n";
 const DEGRADED: &str = "    health: HEALTH_WARN\n            1 osds down\n            1/3 mons down, quorum a,b\n\n  \
     services:\n    mon: 3 daemons, quorum a,b (age 4m), out of quorum: c\n\n";
-
-fn load_text(path: &str) -> String {
-    String::from_utf8(load(path).remove(0).1).expect("UTF-8")
-}
 
 fn entry(second: u32, message: &str) -> String {
     format!("2026-03-02T10:00:{second:02}.100000+0000 mon.a {message}\n")
@@ -81,7 +77,7 @@ fn a_healthy_watch_keeps_its_restart_plan() {
 
 #[test]
 fn a_failure_below_the_status_is_current_however_it_is_pasted() {
-    let text = load_text("cases-4/01-ceph-w-monitor-goes-down.txt");
+    let text = load_text("cases/ceph-w-monitor-goes-down.txt");
     let (without_prompt, quoted) = (text.replace("root@tarn1:~# ceph -w\n", ""), text.replace('\n', "\r\n> "));
     for text in [text.replace("1 [", "1 (mon.0) 41 : cluster ["), without_prompt, quoted, text] {
         assert_eq!(faults_in(&diagnose_files(&pasted(&text))), ["absent tarn3"], "{text}");
@@ -92,7 +88,7 @@ fn a_failure_below_the_status_is_current_however_it_is_pasted() {
 
 #[test]
 fn a_watch_raises_and_clears_health_checks() {
-    let disk_fills = load_text("cases-4/02-ceph-w-disk-fills.txt");
+    let disk_fills = load_text("cases/ceph-w-disk-fills.txt");
     let fail = |check| HEALTHY.to_owned() + &entry(0, &format!("[WRN] Health check failed: {check}"));
     let cleared = entry(6, "[INF] Health check cleared: MON_DOWN (was: 1/3 mons down, quorum a,b)");
     for (text, expected) in [

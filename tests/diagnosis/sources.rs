@@ -85,7 +85,7 @@ fn client_errors_name_no_monitor() {
         let is_client_fault = |fault: &String| fault.starts_with("client_") && !fault.contains(' ');
         assert!(!faults.is_empty() && faults.iter().all(is_client_fault), "{client}: {faults:?}");
     }
-    let report = diagnose_files(&load("cases-2/07-client-errors-beside-a-failed-unit.txt"));
+    let report = diagnose_files(&load("cases/client-errors-beside-a-failed-unit.txt"));
     assert_eq!(report.monitors.iter().map(|it| it.name.as_str()).collect::<Vec<_>>(), ["barn2"]);
     assert!(!format!("{:?}", report.findings[0].evidence).contains("keyring"));
 }

@@ -130,7 +130,7 @@ fn a_report_says_once_that_a_tools_commands_have_not_been_run() {
 fn the_note_on_the_page_follows_the_selected_tool() {
     let mut session = Session::new(2026, Lang::En);
     session.begin_new_files();
-    for (name, bytes) in load("cases/13-rook-operator-in-and-out.log") {
+    for (name, bytes) in load("cases/rook-operator-in-and-out.log") {
         session.reader().begin(&name);
         session.reader().feed(&bytes);
     }

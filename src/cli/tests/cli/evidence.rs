@@ -127,10 +127,10 @@ fn an_anonymized_report_keeps_its_notes_and_redirected_output_has_no_real_names(
 #[test]
 fn the_report_says_when_its_commands_assume_packages() {
     let has_note =
-        |args| crate::stdout_of(&format!("why ../../../../tests/diagnosis/cases-4/{args}")).contains("assume packages");
-    assert!(has_note("03-cephadm-status-gets-package-commands.txt"));
-    assert!(!has_note("03-cephadm-status-gets-package-commands.txt --install packages"));
-    assert!(!has_note("04-debug-pod-becomes-a-monitor.txt"));
+        |args| crate::stdout_of(&format!("why ../../../../tests/diagnosis/cases/{args}")).contains("assume packages");
+    assert!(has_note("cephadm-status-gets-package-commands.txt"));
+    assert!(!has_note("cephadm-status-gets-package-commands.txt --install packages"));
+    assert!(!has_note("debug-pod-becomes-a-monitor.txt"));
 }
 
 #[test]
