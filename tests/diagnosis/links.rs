@@ -5,6 +5,8 @@ use std::rc::Rc;
 use monscope_core::diagnosis::{Options, QuorumState, diagnose};
 use monscope_core::experiment::as_printed;
 use monscope_core::input::Evidence;
+use monscope_core::internal::{Opening, Sender, Shared};
+use monscope_core::lesson::Lesson;
 use monscope_core::player::Player;
 use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::scenario::{self, Scenario};
@@ -41,7 +43,10 @@ fn facts_of_link(text: &str) -> Vec<String> {
 /// The text that Share puts into a link.
 fn to_shared_text(mut scenario: Scenario) -> String {
     as_printed(&mut scenario);
-    Player::new(scenario).document().to_text()
+    let lesson = Lesson::new(&scenario);
+    let player = Player::new(scenario);
+    let sender = Sender { player: &player, lesson: &lesson, draft: None, is_course_lesson: false };
+    Shared::new(&sender, Opening::Now).text
 }
 
 #[test]
