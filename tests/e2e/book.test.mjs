@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { describe, test } from "node:test";
+import { PRIMER_FIGURES } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { sample } from "./variants.mjs";
 
@@ -87,7 +88,7 @@ describe("the book", () => {
     test(`the links of the article control its figures in ${chapter}.html`, () =>
       withPage({}, async (page) => {
         await open(page, chapter);
-        assert.equal(await page.page.locator("mon-figure").count(), 13);
+        assert.equal(await page.page.locator("mon-figure").count(), PRIMER_FIGURES.length);
         const element = page.page.locator("mon-figure#rank");
         await start(page, element);
         await page.page.locator('a[href="#rank"][data-do="restart a"]').click();

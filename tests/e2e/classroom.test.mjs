@@ -2,8 +2,9 @@
 // By default, each screen gets one of them, and `make test-classroom` walks all of them on every screen.
 // MONSCOPE_SHOTS=FOLDER saves a screenshot of each step.
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { LESSONS, STORIES } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { crowded, outOfSight } from "./legibility.mjs";
 import { sample } from "./variants.mjs";
@@ -22,8 +23,6 @@ const SCREENS = [
 const SETUPS = SCREENS.flatMap((screen) => ["en", "zh"].map((lang) => ({ ...screen, lang })));
 
 const source = (path) => new URL(`../../${path}`, import.meta.url);
-const LESSONS = readFileSync(source("www/course/lessons.txt"), "utf8").trim().split("\n");
-const STORIES = readdirSync(source("src/core/scenario/gallery")).flatMap((file) => file.match(/.*(?=\.txt$)/) ?? []);
 const EXERCISE = "be-a-monitor";
 const ENTRIES = [EXERCISE, ...LESSONS, ...STORIES];
 /** Spreads the screens' samples over the whole list. */

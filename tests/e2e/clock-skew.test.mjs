@@ -1,6 +1,7 @@
 // Clock skew: setting a monitor's clock, and the links from a diagnosis to the story and the lesson.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { LESSONS } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { MonscopePage } from "./monscope-page.mjs";
 import { lessonOf } from "./states/lesson.mjs";
@@ -56,7 +57,7 @@ for (const { fault, evidence, files } of [
       await story.page.close();
 
       const lesson = await followInNewTab(page, report.getByRole("link", { name: "Take the lesson" }).first());
-      await lessonOf(lesson).story.getByText("Lesson 14 of 15").waitFor();
+      await lessonOf(lesson).story.getByText(`Lesson 14 of ${LESSONS.length}`).waitFor();
       await lessonOf(lesson).story.getByText("Clock skew", { exact: true }).waitFor();
       assert.ok(await report.isVisible(), "the report stays open");
       page.assertNoComplaints();

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { LESSONS } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { LESSON, lessonOf } from "./states/lesson.mjs";
 import { sample } from "./variants.mjs";
@@ -16,7 +17,7 @@ const SIZES = [
 /** Goes from the opening note of lesson 1 to its first question. */
 async function expectFirstLesson(page) {
   const { story, heading, goOn } = lessonOf(page);
-  await story.getByText("Lesson 1 of 15").waitFor();
+  await story.getByText(`Lesson 1 of ${LESSONS.length}`).waitFor();
   await goOn.click();
   await heading("What will mon.b and mon.c do first?").waitFor();
 }
@@ -141,7 +142,9 @@ test("the list shows solved tasks and finished lessons after a reload", () =>
     await story.getByText(/^Solved/).waitFor();
     await page.open("?mode=learn");
     await page.region.getByRole("link", { name: /Lesson 3.*finished.*1 of 2 tasks solved/ }).waitFor();
-    await page.region.getByRole("heading", { name: "First steps 1 of 13 finished" }).waitFor();
+    const topic = page.region.getByRole("heading", { name: /^First steps/ });
+    const entryCount = await topic.locator("..").getByRole("link").count();
+    assert.equal(await topic.textContent(), `First steps 1 of ${entryCount} finished`);
   }));
 
 test("whoever opens another run in the midst of a question sees all of it", () =>
@@ -260,8 +263,6 @@ on "stop a" at 6s kill 0\non "stop c" at 6s kill 2\nnote 8s "Done."`;
     );
     assert.deepEqual(states, ["down", "peon", "peon"]);
   }));
-
-const LESSONS = readFileSync(new URL("../../www/course/lessons.txt", import.meta.url), "utf8").trim().split("\n");
 
 for (const { lang, viewport } of [
   { lang: "en", viewport: SIZES[0] },

@@ -1,6 +1,7 @@
 // Figures with `steps`: a link always shows the same thing, whatever the reader did before.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PRIMER_FIGURES } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { sample } from "./variants.mjs";
 
@@ -54,7 +55,7 @@ test("each link of the primer ends in the same state, in random orders with butt
     const random = seededRandom(SEED);
     const pick = (items) => items[random(items.length)];
     const ids = await page.page.locator("mon-figure[steps]").evaluateAll((figures) => figures.map(({ id }) => id));
-    assert.equal(ids.length, 13);
+    assert.deepEqual(ids, PRIMER_FIGURES);
     for (const id of sample(ids, 6)) {
       const { figure, button, steps, current, play } = findFigure(page.page, id);
       await figure.scrollIntoViewIfNeeded();

@@ -1,6 +1,7 @@
 // <mon-figure>, the links that control it, and the article. Every page has a strict content security policy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PRIMER_FIGURES } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { POLICY } from "./server.mjs";
 import { until } from "./wait.mjs";
@@ -316,7 +317,7 @@ test("Learn opens the article, whose figures share one download and accept all t
     await page.page.getByRole("heading", { level: 1, name: "How Ceph monitors elect a leader" }).waitFor();
     await page.page.waitForLoadState();
     const figures = await page.page.locator("mon-figure").all();
-    assert.equal(figures.length, 13);
+    assert.equal(figures.length, PRIMER_FIGURES.length);
     for (const figure of figures) {
       for (const link of await page.page.locator(`a[href="#${await figure.getAttribute("id")}"]`).all()) {
         await link.press("Enter");

@@ -1,6 +1,7 @@
 // The list under Learn: its pictures, its search, its keys, and small screens.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { STORIES } from "./content.mjs";
 import { harness } from "./harness.mjs";
 
 const withPage = harness();
@@ -17,7 +18,8 @@ test("the gallery opens at once, and then gets its pictures", () =>
     assert.equal(urls.length, count, "each link is visible");
     // The story of each rule is also listed under its lesson.
     const repeated = urls.filter((url, index) => urls.indexOf(url) < index);
-    assert.deepEqual(repeated.map((url) => /scenario=why-/.test(url)), [true, true, true, true], repeated.join(" "));
+    const ruleStories = STORIES.filter((story) => story.startsWith("why-"));
+    assert.deepEqual(repeated.map((url) => /scenario=([\w-]+)/.exec(url)?.[1]).sort(), ruleStories.sort());
     const nested = page.region.getByRole("listitem").getByRole("listitem");
     const cardCount = count - (await nested.count());
     await page.until(async () => (await pictures.count()) === cardCount, "each card has its picture");

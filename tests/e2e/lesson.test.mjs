@@ -1,6 +1,7 @@
 // A lesson from its first note to a solved task. course.test.mjs has the slower tests.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { LESSONS } from "./content.mjs";
 import { harness } from "./harness.mjs";
 import { LESSON, lessonOf } from "./states/lesson.mjs";
 
@@ -29,7 +30,7 @@ for (const viewport of [
         const [box, frame] = [await control.boundingBox(), await page.region.boundingBox()];
         return [box.x - frame.x, box.y - frame.y];
       };
-      await story.getByText("Lesson 3 of 15").waitFor();
+      await story.getByText(`Lesson 3 of ${LESSONS.length}`).waitFor();
       const first = await corner(goOn);
       await goOn.click();
       await heading("When do the others detect the crash?").waitFor();
@@ -58,7 +59,7 @@ for (const viewport of [
       assert.deepEqual(await corner(next), first);
       assert.equal(await page.overhang(), 0);
       await next.click();
-      await story.getByText("Lesson 4 of 15").waitFor();
+      await story.getByText(`Lesson 4 of ${LESSONS.length}`).waitFor();
       page.assertNoComplaints();
     }));
 }

@@ -163,7 +163,9 @@ fn choosing_a_strategy_selects_tentacle_unless_the_release_has_strategies() {
 #[test]
 fn stories_with_the_connectivity_strategy_simulate_tentacle() {
     let stories = gallery::GALLERY.iter().filter(|entry| entry.text.contains("strategy connectivity"));
-    assert_eq!(stories.map(|entry| entry.scenario().release_name()).collect::<Vec<_>>(), ["Tentacle"; 4]);
+    let mut releases: Vec<_> = stories.map(|entry| entry.scenario().release_name()).collect();
+    releases.dedup();
+    assert_eq!(releases, ["Tentacle"]);
 }
 
 fn cut_link_in(release: &str) -> String {
