@@ -35,7 +35,7 @@ sampled_page = $(shell cd tests/e2e && grep -l variants.mjs ./*.test.mjs)
 sphinx_tests = $(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx
 page_tests = cd tests/e2e && node --test --test-concurrency=2 --test-reporter=spec
 
-help: ## list the targets
+help: ## list the main targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1	\2/p' Makefile | expand -t 18
 
 run: setup-run ## install missing tools, build the page and open it in the browser
