@@ -197,8 +197,9 @@ fn check_command(location: &str, line: &str) {
         }
         ["cargo", "build" | "run" | "test" | "bench", ..] => check_cargo_command(location, &words),
         ["cargo", "doc" | "install"] | ["cargo", "publish", "--workspace"] => {}
-        ["cargo", "add", package, ..] | ["cargo", "doc", "--package", package, ..] => {
-            assert!(read_file("src/core/Cargo.toml").contains(&format!("name = \"{package}\"")), "{location}: {line}");
+        ["cargo", "add", package, ..] | ["cargo", "doc", "--package" | "-p", package, ..] => {
+            let manifest = read_file(&format!("src/{}/Cargo.toml", package.trim_start_matches("monscope-")));
+            assert!(manifest.contains(&format!("name = \"{package}\"")), "{location}: {line}");
         }
         ["npm", "install", folder] => {
             assert_eq!(folder, concat!("./monscope-", env!("CARGO_PKG_VERSION")), "{location}")
