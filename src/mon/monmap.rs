@@ -30,14 +30,14 @@ bit_set!(AddrSet of Addr);
 
 impl NameSet {
     pub const fn or(self, other: Self) -> Self {
-        Self(self.0 | other.0)
+        self.union(other)
     }
 }
 
 impl AddrSet {
     /// Returns whether the two sets intersect.
     pub const fn meets(self, other: Self) -> bool {
-        self.0 & other.0 != 0
+        !self.intersection(other).is_empty()
     }
 }
 

@@ -42,6 +42,10 @@ macro_rules! bit_set {
         impl $set {
             pub const EMPTY: Self = Self(0);
 
+            pub const fn one(member: $member) -> Self {
+                Self(1 << (member.0 & 63))
+            }
+
             pub const fn insert(&mut self, member: $member) {
                 self.0 |= 1 << (member.0 & 63);
             }
@@ -62,12 +66,37 @@ macro_rules! bit_set {
                 self.0 == 0
             }
 
+            pub const fn union(self, other: Self) -> Self {
+                Self(self.0 | other.0)
+            }
+
+            pub const fn intersection(self, other: Self) -> Self {
+                Self(self.0 & other.0)
+            }
+
+            /// Returns the members that are not in `other`.
+            pub const fn difference(self, other: Self) -> Self {
+                Self(self.0 & !other.0)
+            }
+
+            pub const fn is_subset(self, other: Self) -> bool {
+                self.difference(other).is_empty()
+            }
+
+            /// Returns the lowest member.
+            pub fn first(self) -> Option<$member> {
+                self.iter().next()
+            }
+
             pub fn iter(self) -> impl Iterator<Item = $member> {
                 let mut rest = self.0;
                 std::iter::from_fn(move || {
-                    let low = (rest != 0).then(|| rest.trailing_zeros())?;
+                    if rest == 0 {
+                        return None;
+                    }
+                    let lowest = rest.trailing_zeros();
                     rest &= rest - 1;
-                    Some($member(low as u8))
+                    Some($member(lowest as u8))
                 })
             }
         }
@@ -75,7 +104,9 @@ macro_rules! bit_set {
         impl FromIterator<$member> for $set {
             fn from_iter<I: IntoIterator<Item = $member>>(members: I) -> Self {
                 let mut set = Self::EMPTY;
-                members.into_iter().for_each(|member| set.insert(member));
+                for member in members {
+                    set.insert(member);
+                }
                 set
             }
         }
@@ -90,21 +121,15 @@ impl RankSet {
         if count >= 64 { Self(u64::MAX) } else { Self((1 << count) - 1) }
     }
 
-    pub const fn one(rank: Rank) -> Self {
-        Self(1 << (rank.0 & 63))
-    }
-
     /// Returns the set without `removed`, with all higher ranks shifted down by one.
     pub const fn closed_up(self, removed: Rank) -> Self {
         if removed.0 >= 64 {
             return self;
         }
         let lower_ranks_mask = (1 << removed.0) - 1;
-        Self(self.0 & lower_ranks_mask | (self.0 >> 1) & !lower_ranks_mask)
-    }
-
-    pub fn first(self) -> Option<Rank> {
-        self.iter().next()
+        let lower_ranks = self.0 & lower_ranks_mask;
+        let shifted_ranks = (self.0 >> 1) & !lower_ranks_mask;
+        Self(lower_ranks | shifted_ranks)
     }
 }
 
@@ -123,7 +148,22 @@ impl fmt::Display for RankSet {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
+
+    #[test]
+    fn set_operations_agree_with_the_standard_library() {
+        let members = |set: RankSet| BTreeSet::from_iter(set.iter());
+        for a in (0..16).map(RankSet) {
+            for b in (0..16).map(RankSet) {
+                assert_eq!(members(a.union(b)), &members(a) | &members(b));
+                assert_eq!(members(a.intersection(b)), &members(a) & &members(b));
+                assert_eq!(members(a.difference(b)), &members(a) - &members(b));
+                assert_eq!(a.is_subset(b), members(a).is_subset(&members(b)));
+            }
+        }
+    }
 
     #[test]
     fn removing_a_rank_shifts_higher_ranks_down() {
