@@ -31,7 +31,7 @@ impl ClockOffset {
     /// Returns the time that this clock shows at virtual time `time`, in microseconds. The result can be negative if
     /// the clock is behind.
     pub const fn reading(self, time: Time) -> i64 {
-        (time.0 as i64).saturating_add(self.0 as i64 * 1_000)
+        (time.as_micros() as i64).saturating_add(self.0 as i64 * 1_000)
     }
 
     /// Returns the virtual time at which this clock shows `wall_time_us`, clamped to the start of the run.

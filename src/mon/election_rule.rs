@@ -25,7 +25,7 @@ impl RulesOff {
     pub const NONE: Self = Self(0);
 
     pub const fn contains(self, rule: ElectionRule) -> bool {
-        self.0 & 1 << rule as u8 != 0
+        self.0 & Self::bit(rule) != 0
     }
 
     pub const fn is_empty(self) -> bool {
@@ -34,7 +34,11 @@ impl RulesOff {
 
     /// Returns a copy in which `rule` is off or on.
     pub const fn with(self, rule: ElectionRule, is_off: bool) -> Self {
-        Self(self.0 & !(1 << rule as u8) | (is_off as u8) << rule as u8)
+        if is_off { Self(self.0 | Self::bit(rule)) } else { Self(self.0 & !Self::bit(rule)) }
+    }
+
+    const fn bit(rule: ElectionRule) -> u8 {
+        1 << rule as u8
     }
 
     pub fn iter(self) -> impl Iterator<Item = ElectionRule> {

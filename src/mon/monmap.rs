@@ -132,10 +132,12 @@ impl MonMap {
         if !edition.ranks_follow_addresses(self.epoch) {
             return;
         }
-        let sort_key = |member: &Member| {
-            u64::from(member.addr != Addr::BLANK) << 16 | u64::from(member.addr.0) << 8 | u64::from(member.name.0)
-        };
-        self.members.sort_by_cached_key(sort_key);
+
+        // All sorts by a `u64` key share their code in the wasm, whereas a tuple would add another copy.
+        self.members.sort_by_cached_key(|member| {
+            let has_addr = member.addr != Addr::BLANK;
+            u64::from_be_bytes([0, 0, 0, 0, 0, has_addr.into(), member.addr.0, member.name.0])
+        });
     }
 
     pub fn len(&self) -> usize {
@@ -155,15 +157,18 @@ impl MonMap {
     }
 
     pub fn ranks_of(&self, names: NameSet) -> RankSet {
-        let members = self.members.iter().zip(0..);
-        members.filter(|(member, _)| names.contains(member.name)).map(|(_, rank)| Rank(rank)).collect()
+        self.ranked_members().filter(|(_, member)| names.contains(member.name)).map(|(rank, _)| rank).collect()
+    }
+
+    fn ranked_members(&self) -> impl Iterator<Item = (Rank, &Member)> {
+        self.members.iter().zip(0..).map(|(member, rank)| (Rank(rank), member))
     }
 
     /// Returns the ranks that may not lead, including stretch mode's tiebreaker and marked-down monitors.
     pub fn disallowed_leaders(&self) -> RankSet {
         let mut names = self.rules.barred();
         if self.rules.tiebreaker.is_some() {
-            names = names.or(self.rules.marked_down);
+            names = names.union(self.rules.marked_down);
         }
         if names.is_empty() {
             return RankSet::EMPTY;
@@ -178,13 +183,17 @@ impl MonMap {
 
     /// Returns the sites that have no monitor in `quorum`. Monitors without a site are ignored.
     pub fn dead_sites(&self, quorum: RankSet) -> DeadSites {
-        let mut dead_sites = DeadSites::default();
-        let ranked_members = || self.members.iter().zip(0..);
         let site_bit = |site: Option<Site>| site.map_or(0, |site| 1 << (site.0 & 63));
-        let live_site_mask = ranked_members()
-            .filter(|(_, rank)| quorum.contains(Rank(*rank)))
-            .fold(0, |mask, (member, _)| mask | site_bit(member.site));
-        for (member, _) in ranked_members() {
+
+        let mut live_site_mask = 0;
+        for (rank, member) in self.ranked_members() {
+            if quorum.contains(rank) {
+                live_site_mask |= site_bit(member.site);
+            }
+        }
+
+        let mut dead_sites = DeadSites::default();
+        for member in &self.members {
             let site_mask = site_bit(member.site);
             if site_mask & !live_site_mask != 0 {
                 dead_sites.sites |= site_mask;

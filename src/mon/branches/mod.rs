@@ -90,17 +90,25 @@ impl Branch {
     /// Returns the edition that this branch belongs to, or `None` if both have it.
     pub fn only_edition(self) -> Option<Edition> {
         use Procedure::{Ack, Bump, Defer, Expire, Init, Propose, Start, Victory, VictoryClaim};
-        match (self, self.procedure(), self.id().as_bytes()) {
-            (Self::TimerFire | Self::RequestRules1, ..) => None,
-            (_, Init | Bump | Start | Defer | Victory | Expire | Propose | Ack | VictoryClaim, _) => {
-                Some(Edition::Luminous)
-            }
-            (Self::Reply11cOff | Self::ProbeTimeoutOff | Self::Begin1Off, ..) => Some(Edition::Luminous),
-            (Self::MonInit | Self::Boot4 | Self::Boot5b, ..)
-            | (_, Procedure::RequestRules, _)
-            | (.., [b'A', b'-', ..] | [b'B'..=b'D', b'0'..=b'9', ..]) => Some(Edition::Modern),
-            _ => None,
+
+        // These branches differ from the rest of their procedure.
+        match self {
+            Self::TimerFire | Self::RequestRules1 => return None,
+            Self::Reply11cOff | Self::ProbeTimeoutOff | Self::Begin1Off => return Some(Edition::Luminous),
+            Self::MonInit | Self::Boot4 | Self::Boot5b => return Some(Edition::Modern),
+            _ => {}
         }
+
+        match self.procedure() {
+            Init | Bump | Start | Defer | Victory | Expire | Propose | Ack | VictoryClaim => Some(Edition::Luminous),
+            Procedure::RequestRules => Some(Edition::Modern),
+            _ => self.has_modern_id().then_some(Edition::Modern),
+        }
+    }
+
+    /// Whether the id starts with `A-`, or with `B`, `C` or `D` and a digit.
+    fn has_modern_id(self) -> bool {
+        matches!(self.id().as_bytes(), [b'A', b'-', ..] | [b'B'..=b'D', b'0'..=b'9', ..])
     }
 
     /// Whether this step drops the election that an earlier choice called, because the monitor is not participating.

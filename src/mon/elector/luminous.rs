@@ -62,10 +62,13 @@ impl Elector {
     pub fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
-        let (voters, majority) = (self.voters(), view.monmap.majority());
+
+        let voters = self.voters();
+        let majority = view.monmap.majority();
         let needs_majority = !view.rules_off.contains(ElectionRule::Majority);
         if self.electing_me && (voters.len() >= majority || !needs_majority) {
-            out.path.take2(if needs_majority { Branch::Expire1 } else { Branch::Expire1Off }, voters, majority);
+            let branch = if needs_majority { Branch::Expire1 } else { Branch::Expire1Off };
+            out.path.take2(branch, voters, majority);
             // Ignore the error, because a failed assertion has already been recorded as an `Abort` effect.
             let _result = self.declare_victory(view, out);
         } else if view.has_ever_joined {
@@ -139,10 +142,12 @@ impl Elector {
     fn bump_epoch(&mut self, epoch: u32, out: &mut Out<'_>) -> ElectorResult {
         out.path.take2(Branch::Bump1, self.epoch, epoch);
         assert_that(self.epoch <= epoch, Branch::Bump1, out)?;
+
         self.epoch = epoch;
         out.path.take1(Branch::Bump2, epoch);
         self.persist_epoch(out);
         out.path.take1(Branch::Bump3, epoch);
+
         out.push_effect(ElectorEffect::JoinElection);
         out.path.take(Branch::Bump4);
         self.electing_me = false;
@@ -157,6 +162,7 @@ impl Elector {
             out.path.take(Branch::Start1);
             return Ok(());
         }
+
         self.acked_me.clear();
         out.path.take(Branch::Start2);
         out.path.take(Branch::Start3);
@@ -168,16 +174,19 @@ impl Elector {
             out.path.take1(Branch::Start4b, self.epoch);
             out.push_effect(ElectorEffect::ValidateStore);
         }
+
         self.electing_me = true;
         self.acked_me.push((view.me, view.supported));
         out.path.take1(Branch::Start5, self.epoch);
         self.leader_acked = None;
         out.path.take(Branch::Start6);
+
         let peers = view.monmap.others(Some(view.me));
         out.path.take1(Branch::Start7, peers);
         for peer in peers.iter() {
             self.send(peer, ElectionOp::Propose, view.supported.mon, view, out);
         }
+
         out.path.take(Branch::Start8);
         arm_timer(&mut self.timer_armed, view.election_timeout, out);
         Ok(())
@@ -190,10 +199,12 @@ impl Elector {
             self.acked_me.clear();
             self.electing_me = false;
         }
+
         self.leader_acked = Some(candidate);
         out.path.take1(Branch::Defer2, candidate);
         out.path.take2(Branch::Defer3, candidate, self.epoch);
         self.send(candidate, ElectionOp::Ack, view.supported.mon, view, out);
+
         let has_grace = !view.rules_off.contains(ElectionRule::VoterGrace);
         out.path.take(if has_grace { Branch::Defer4 } else { Branch::Defer4Off });
         let grace = if has_grace { DEFER_EXTRA_TIMEOUT } else { Span::ZERO };
@@ -205,17 +216,20 @@ impl Elector {
         self.leader_acked = None;
         self.electing_me = false;
         out.path.take(Branch::Victory1);
+
         let quorum = self.voters();
         let initial_features = Features { con: u64::MAX, mon: view.supported.mon };
         let common_features =
             self.acked_me.iter().fold(initial_features, |common, (_, peer_features)| common.and(*peer_features));
         out.path.take1(Branch::Victory2, quorum);
+
         out.path.take(Branch::Victory3);
         cancel_timer(&mut self.timer_armed, out);
         out.path.take1(Branch::Victory4, self.epoch);
         assert_that(self.epoch % 2 == 1, Branch::Victory4, out)?;
         out.path.take1(Branch::Victory5, self.epoch + 1);
         self.bump_epoch(self.epoch + 1, out)?;
+
         let mut peons = quorum;
         peons.remove(view.me);
         out.path.take1(Branch::Victory6, peons);
@@ -223,6 +237,7 @@ impl Elector {
             let op = ElectionOp::Victory { quorum, quorum_features: common_features.con, commands: true };
             self.send(peon, op, common_features.mon, view, out);
         }
+
         out.path.take2(Branch::Victory7, self.epoch, quorum);
         out.push_effect(ElectorEffect::Win { epoch: self.epoch, quorum, features: common_features });
         Ok(())
@@ -242,6 +257,7 @@ impl Elector {
         if is_stale_message(message, self.epoch, out) {
             return Ok(());
         }
+
         match message.election.op {
             ElectionOp::Propose => self.handle_propose(view, message, out),
             ElectionOp::Ack => self.handle_ack(view, message, out),
@@ -261,11 +277,13 @@ impl Elector {
         let proposal_epoch = message.election.epoch;
         out.path.take1(Branch::Propose1, proposal_epoch);
         assert_that(proposal_epoch % 2 == 1, Branch::Propose1, out)?;
+
         if lacks_features(message.con_features, view.required.con) {
             out.path.take2(Branch::Propose2, message.con_features, view.required.con);
             reject_incompatible_peer(view, message, None, out);
             return Ok(());
         }
+
         if lacks_features(message.election.mon_features, view.required.mon) {
             out.path.take2(Branch::Propose3, message.election.mon_features, view.required.mon);
             reject_incompatible_peer(view, message, None, out);
@@ -288,6 +306,7 @@ impl Elector {
                 return Ok(());
             }
         }
+
         self.compare_ranks(view, message.from, out)
     }
 
@@ -324,6 +343,7 @@ impl Elector {
         let ack_epoch = message.election.epoch;
         out.path.take1(Branch::Hack1, ack_epoch);
         assert_that(ack_epoch % 2 == 1, Branch::Hack1, out)?;
+
         if ack_epoch > self.epoch {
             out.path.take2(Branch::Hack2, ack_epoch, self.epoch);
             self.bump_epoch(ack_epoch, out)?;
@@ -331,6 +351,7 @@ impl Elector {
         }
         out.path.take2(Branch::Hack3, ack_epoch, self.epoch);
         assert_that(ack_epoch == self.epoch, Branch::Hack3, out)?;
+
         if lacks_features(message.con_features, view.required.con) {
             out.path.take2(Branch::Hack4, message.con_features, view.required.con);
             return Ok(());
@@ -340,17 +361,23 @@ impl Elector {
             out.path.take2(Branch::Hack5, peer_features.mon, view.required.mon);
             return Ok(());
         }
+
         if !self.electing_me {
             out.path.take1(Branch::Hack7, self.leader_acked);
             return assert_that(self.leader_acked.is_some(), Branch::Hack7, out);
         }
+
         match self.acked_me.iter_mut().find(|(rank, _)| *rank == message.from) {
-            Some(existing_ack) => existing_ack.1 = peer_features,
+            Some((_, features)) => *features = peer_features,
             None => self.acked_me.push((message.from, peer_features)),
         }
+
         let waits_for_all = !view.rules_off.contains(ElectionRule::WaitForAll);
-        out.path.take2(if waits_for_all { Branch::Hack6 } else { Branch::Hack6Off }, self.voters(), view.monmap.len());
-        if self.acked_me.len() == view.monmap.len() || !waits_for_all && self.acked_me.len() >= view.monmap.majority() {
+        let branch = if waits_for_all { Branch::Hack6 } else { Branch::Hack6Off };
+        out.path.take2(branch, self.voters(), view.monmap.len());
+        let has_all_acks = self.acked_me.len() == view.monmap.len();
+        let has_majority = self.acked_me.len() >= view.monmap.majority();
+        if has_all_acks || (has_majority && !waits_for_all) {
             return self.declare_victory(view, out);
         }
         Ok(())
@@ -362,10 +389,12 @@ impl Elector {
         };
         let features = Features { con: quorum_features, mon: message.election.mon_features };
         let epoch = message.election.epoch;
+
         out.path.take2(Branch::Hvic1, message.from, view.me);
         assert_that(message.from < view.me, Branch::Hvic1, out)?;
         out.path.take1(Branch::Hvic2, epoch);
         assert_that(epoch.is_multiple_of(2), Branch::Hvic2, out)?;
+
         self.leader_acked = None;
         out.path.take(Branch::Hvic3);
         if epoch != self.epoch + 1 {
@@ -373,12 +402,14 @@ impl Elector {
             self.bump_epoch(epoch, out)?;
             return self.try_start(view, out);
         }
+
         out.path.take2(Branch::Hvic5, epoch, self.epoch);
         self.bump_epoch(epoch, out)?;
         out.path.take2(Branch::Hvic6, message.from, quorum);
         out.push_effect(ElectorEffect::Lose { epoch, leader: message.from, quorum, features });
         out.path.take(Branch::Hvic7);
         cancel_timer(&mut self.timer_armed, out);
+
         out.path.take(Branch::Hvic8);
         assert_that(has_commands, Branch::Hvic8, out)?;
         out.push_effect(ElectorEffect::SetLeaderCommands);

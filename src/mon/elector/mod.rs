@@ -151,50 +151,63 @@ fn admit_message(
     message: &Arrival<'_>,
     out: &mut Out<'_>,
 ) -> bool {
-    let (peer_monmap, own_monmap) = (&message.election.monmap, view.monmap);
     if !participating {
         out.path.take(Branch::Dispatch1);
-    } else if message.from.index() >= own_monmap.len() {
+        return false;
+    }
+
+    let own_monmap = view.monmap;
+    let peer_monmap = &message.election.monmap;
+    if message.from.index() >= own_monmap.len() {
         out.path.take2(Branch::Dispatch2, message.from, own_monmap.len());
-    } else if peer_monmap.fsid != own_monmap.fsid {
+        return false;
+    }
+    if peer_monmap.fsid != own_monmap.fsid {
         out.path.take(Branch::Dispatch3);
-    } else if own_monmap.rank_of_addr(message.addr).is_none() {
+        return false;
+    }
+    if own_monmap.rank_of_addr(message.addr).is_none() {
         out.path.take1(Branch::Dispatch5, message.from);
-    } else if peer_monmap.epoch > own_monmap.epoch {
+        return false;
+    }
+
+    if peer_monmap.epoch > own_monmap.epoch {
         out.path.take2(Branch::Dispatch6, peer_monmap.epoch, own_monmap.epoch);
         out.push_effect(ElectorEffect::TakeMonmap(Arc::clone(peer_monmap)));
         cancel_timer(timer_armed, out);
         out.push_effect(ElectorEffect::Bootstrap);
-    } else {
-        if peer_monmap.epoch < own_monmap.epoch {
-            out.path.take2(Branch::Dispatch7, peer_monmap.epoch, own_monmap.epoch);
-        }
-        return true;
+        return false;
     }
-    false
+    if peer_monmap.epoch < own_monmap.epoch {
+        out.path.take2(Branch::Dispatch7, peer_monmap.epoch, own_monmap.epoch);
+    }
+    true
 }
 
 /// Returns whether to drop the message because its epoch is old (DISPATCH-8 to 10). Proposals are never dropped here,
 /// because an old proposal can still trigger an election.
 fn is_stale_message(message: &Arrival<'_>, own_epoch: u32, out: &mut Out<'_>) -> bool {
-    let is_proposal = message.election.op == ElectionOp::Propose;
-    let is_stale = !is_proposal && message.election.epoch < own_epoch;
-    if is_stale {
-        out.path.take2(Branch::Dispatch9, message.election.epoch, own_epoch);
-    } else {
-        out.path.take(if is_proposal { Branch::Dispatch8 } else { Branch::Dispatch10 });
+    if message.election.op == ElectionOp::Propose {
+        out.path.take(Branch::Dispatch8);
+        return false;
     }
-    is_stale
+    if message.election.epoch < own_epoch {
+        out.path.take2(Branch::Dispatch9, message.election.epoch, own_epoch);
+        return true;
+    }
+    out.path.take(Branch::Dispatch10);
+    false
 }
 
 fn arm_timer(timer_armed: &mut bool, timeout: Span, out: &mut Out<'_>) {
     *timer_armed = true;
-    out.path.take1(Branch::TimerSet, timeout.0);
+    out.path.take1(Branch::TimerSet, timeout.as_micros());
     out.push_effect(ElectorEffect::ArmTimer(timeout));
 }
 
 fn cancel_timer(timer_armed: &mut bool, out: &mut Out<'_>) {
-    if std::mem::take(timer_armed) {
+    if *timer_armed {
+        *timer_armed = false;
         out.path.take(Branch::TimerCancel);
         out.push_effect(ElectorEffect::CancelTimer);
     }

@@ -15,12 +15,14 @@ impl Monitor {
         if self.edition.begins_in_init() {
             out.path.take(Branch::MonInit);
         }
+
         let was_removed = self.has_ever_joined && !self.monmap.has_name(self.name);
         if was_removed && !self.options.mon_force_quorum_join {
             // A monitor that was removed from the monmap refuses to start.
             out.path.take(Branch::Preinit);
             return Self::end_process(Effect::Exit, out);
         }
+
         if self.store.sync.in_sync {
             // Wipe the Paxos state, because an interrupted full sync left it incomplete.
             out.path.take1(Branch::PreinitSync, self.store.sync.last_committed_floor);
@@ -29,15 +31,18 @@ impl Monitor {
         if !self.has_ever_joined && !self.options.mon_initial_members.is_empty() {
             self.apply_initial_members(out);
         }
-        let (own_rank, monitor_count) = (self.seat(), self.monmap.len());
+
         if let Some(scores) = self.elector.stored_scores() {
             out.path.take2(Branch::D5Load, scores.epoch, scores.version);
+            let own_rank = self.seat();
+            let monitor_count = self.monmap.len();
             if !scores.is_clean(own_rank, monitor_count) {
                 // Discard the stored scores, because they belong to a different monmap.
                 out.path.take2(Branch::D5Dirty, own_rank, monitor_count);
                 self.dispatch_ping(now, &PingCall::Clear, out)?;
             }
         }
+
         self.bootstrap(now, out)
     }
 
@@ -51,6 +56,7 @@ impl Monitor {
                 self.extra_probe_peers.insert(member.addr);
             }
         }
+
         monmap.members.retain(|member| initial_members.contains(member.name));
         for name in initial_members.iter() {
             if !monmap.has_name(name) {
@@ -58,6 +64,7 @@ impl Monitor {
                 monmap.members.push(Member::new(name, addr));
             }
         }
+
         monmap.sort(self.edition);
         out.path.take2(Branch::InitialMembers, initial_members.len(), monmap.len());
         self.monmap = Arc::new(monmap);
@@ -71,23 +78,52 @@ impl Monitor {
         self.syncing = None;
         out.path.take(Branch::Boot3);
         self.cancel_timer(Timer::Probe, out);
-        let (release, min_release) = (self.settings.release, self.monmap.rules.min_release);
+
         if self.monmap.epoch == 0 {
             self.sort_initial_monmap();
         }
+        let release = self.settings.release;
+        let min_release = self.monmap.rules.min_release;
         if !self.edition.can_use_map_of(release, min_release) {
             out.path.take2(Branch::Boot4, release.0, min_release.0);
             return Self::end_process(Effect::Exit, out);
         }
+        self.update_rank(now, out)?;
+
+        out.path.take(Branch::Boot6);
+        self.state = State::Probing;
+        self.reset(now, out);
+        self.update_disallowed_leaders(now, false, out)?;
+        if self.monmap.len() == 1 && self.rank == Some(Rank(0)) {
+            out.path.take(Branch::Boot10);
+            return self.win_standalone(now, out);
+        }
+
+        out.path.take(Branch::Boot11);
+        self.arm_timer(now, Timer::Probe, self.options.mon_probe_timeout, out);
+        out.path.take(Branch::Boot12);
+        if self.monmap.has_name(self.name) {
+            self.outside_quorum.insert(self.name);
+        }
+        self.probe_peers(out);
+        Ok(())
+    }
+
+    /// BOOT-5: takes the rank that the monmap gives this monitor's address. The process exits if the monitor was
+    /// removed, and respawns if its protocols changed.
+    fn update_rank(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         let new_rank = self.seat();
-        if new_rank.is_none() && self.rank.is_some() && self.has_ever_joined {
+        let has_lost_rank = new_rank.is_none() && self.rank.is_some();
+        if has_lost_rank && self.has_ever_joined {
             out.path.take1(Branch::Boot5a, self.rank);
             return Self::end_process(Effect::Exit, out);
         }
-        if new_rank.is_none() && self.rank.is_some() {
+        if has_lost_rank {
             self.dispatch_ping(now, &PingCall::Clear, out)?;
         }
-        if let Some(member) = new_rank.and_then(|rank| self.monmap.members.get(rank.index()))
+
+        if let Some(rank) = new_rank
+            && let Some(member) = self.monmap.members.get(rank.index())
             && self.edition.starts_again(self.settings.protocols, member.protocols)
         {
             out.path.take1(Branch::Boot5b, new_rank);
@@ -96,6 +132,7 @@ impl Monitor {
             Self::persist(Write::Monmap(self.monmap.epoch), out);
             return Self::end_process(Effect::StartAgain, out);
         }
+
         if new_rank != self.rank {
             out.path.take2(Branch::Boot5c, self.rank, new_rank);
             if self.state != State::Down {
@@ -106,21 +143,6 @@ impl Monitor {
             out.effects.push(Effect::SpeakAs(new_rank));
             self.dispatch_ping(now, &PingCall::RankChanged(new_rank), out)?;
         }
-        out.path.take(Branch::Boot6);
-        self.state = State::Probing;
-        self.reset(now, out);
-        self.update_disallowed_leaders(now, false, out)?;
-        if self.monmap.len() == 1 && self.rank == Some(Rank(0)) {
-            out.path.take(Branch::Boot10);
-            return self.win_standalone(now, out);
-        }
-        out.path.take(Branch::Boot11);
-        self.arm_timer(now, Timer::Probe, self.options.mon_probe_timeout, out);
-        out.path.take(Branch::Boot12);
-        if self.monmap.has_name(self.name) {
-            self.outside_quorum.insert(self.name);
-        }
-        self.probe_peers(out);
         Ok(())
     }
 
@@ -139,6 +161,7 @@ impl Monitor {
         self.cancel_timer(Timer::Probe, out);
         out.path.take(Branch::MonReset3);
         self.cancel_timer(Timer::Recovery, out);
+
         self.leader_since = Time::ZERO;
         out.path.take1(Branch::MonReset4, self.quorum);
         if !self.quorum.is_empty() {
@@ -148,6 +171,7 @@ impl Monitor {
         self.netsplits = Netsplits::default();
         self.quorum = RankSet::EMPTY;
         self.outside_quorum = NameSet::EMPTY;
+
         out.path.take(Branch::MonReset6);
         self.paxos_restart(out);
     }

@@ -6,13 +6,19 @@ use crate::{ClockOffset, LeaseState, Monitor, Span, Time, Timer};
 impl Monitor {
     /// Returns the lease's expiry timestamp on the leader's clock, in microseconds. (`lease_expire`)
     pub fn lease_stamp(&self) -> Option<i64> {
-        (self.paxos.lease_expire != Time::ZERO).then(|| self.paxos.lease_clock.reading(self.paxos.lease_expire))
+        if self.paxos.lease_expire == Time::ZERO {
+            return None;
+        }
+        Some(self.paxos.lease_clock.reading(self.paxos.lease_expire))
     }
 
     /// Returns the virtual time at which the lease expires according to this monitor's clock. Returns `None` out of
     /// quorum, before the first lease, during a write, and in a quorum of one, which needs no lease.
     pub fn lease_end(&self) -> Option<Time> {
-        self.lease_stamp().filter(|_| self.quorum.len() > 1).map(|expiry_us| self.clock.time_of(expiry_us))
+        if self.quorum.len() <= 1 {
+            return None;
+        }
+        self.lease_stamp().map(|expiry_us| self.clock.time_of(expiry_us))
     }
 
     /// Returns whether the lease is valid at `time` according to this monitor's clock, or `None` if there is no lease.
@@ -44,12 +50,14 @@ impl Monitor {
         let timer_kinds = Timer::ALL.into_iter().filter(|timer| *timer != Timer::Ping);
         let mut pending_timers: Vec<(Timer, Armed)> =
             timer_kinds.filter_map(|timer| Some((timer, self.armed(timer)?))).collect();
-        pending_timers.sort_by_cached_key(|(_, schedule)| schedule.at.0);
+        pending_timers.sort_by_cached_key(|(_, schedule)| schedule.at.as_micros());
+
         let mut new_deadlines = Vec::with_capacity(pending_timers.len());
         for (timer, schedule) in pending_timers {
             let deadline = self.clock.time_of(old_offset.reading(schedule.at)).max(now);
-            let started_at = Time(schedule.at.0.saturating_sub(schedule.length.0));
-            self.timers[timer as usize] = Some(Armed { at: deadline, length: deadline.since(started_at).max(Span(1)) });
+            let started_at = schedule.at - schedule.length;
+            let length = deadline.since(started_at).max(Span::MICROSECOND);
+            self.timers[timer as usize] = Some(Armed { at: deadline, length });
             new_deadlines.push((timer, deadline));
         }
         new_deadlines

@@ -41,6 +41,7 @@ impl Monitor {
         if self.rank.is_some() {
             self.start_election(now, out)?;
         }
+
         out.path.take(Branch::Exit2);
         self.elector.set_participating(false);
         Ok(())
@@ -50,6 +51,7 @@ impl Monitor {
     pub(super) fn quorum_enter(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::Enter1);
         self.elector.set_participating(true);
+
         out.path.take(Branch::Enter2);
         if self.rank.is_none() {
             // Skip the election, because peers ignore proposals from a monitor that is not in the monmap.
@@ -76,6 +78,7 @@ impl Monitor {
     /// Passes `call` to the elector, and applies the resulting effects. Does nothing if this monitor has no rank.
     pub(super) fn call_elector(&mut self, now: Time, call: &ElectorCall<'_>, out: &mut Outcome) -> MonitorResult {
         let Some(me) = self.rank else { return Ok(()) };
+
         let mut effects = std::mem::take(&mut self.effect_buffer);
         let view = Surroundings {
             me,
@@ -98,6 +101,7 @@ impl Monitor {
         let Some(modern_elector) = self.elector.modern_mut() else {
             return Ok(());
         };
+
         let mut effects = std::mem::take(&mut self.effect_buffer);
         modern_elector.ping(&context, call, &mut elector::Out { effects: &mut effects, path: &mut out.path });
         self.apply_effects(now, effects, out)
@@ -112,10 +116,12 @@ impl Monitor {
         if self.store.scores.as_ref() != self.elector.stored_scores() {
             self.store.scores = self.elector.stored_scores().cloned();
         }
+
         let mut result = Ok(());
         for effect in effects.drain(..) {
-            if result.is_ok() {
-                result = self.apply_effect(now, effect, out);
+            result = self.apply_effect(now, effect, out);
+            if result.is_err() {
+                break;
             }
         }
         self.effect_buffer = effects;
@@ -130,7 +136,8 @@ impl Monitor {
         &mut self,
         now: Time,
         monmap: Arc<MonMap>,
-        (removed_ranks, may_start_election): (Option<RankSet>, bool),
+        removed_ranks: Option<RankSet>,
+        may_start_election: bool,
         out: &mut Outcome,
     ) -> MonitorResult {
         self.monmap = monmap;
@@ -141,6 +148,7 @@ impl Monitor {
                 out.path.take2(Branch::C1, old_strategy as u32, strategy as u32);
             }
         }
+
         match removed_ranks {
             Some(RankSet::EMPTY) => {}
             Some(ranks) => self.dispatch_ping(now, &PingCall::Removed { ranks, now: self.seat() }, out)?,
@@ -166,11 +174,11 @@ impl Monitor {
                 Self::persist(Write::Monmap(monmap.epoch), out);
                 self.store.monmap = Arc::clone(&monmap);
                 let removed_ranks = monmap.rules.removed;
-                self.adopt_monmap(now, monmap, (Some(removed_ranks), false), out)?;
+                self.adopt_monmap(now, monmap, Some(removed_ranks), false, out)?;
             }
-            ElectorEffect::Win { epoch, quorum, features } => self.win_election(now, epoch, (quorum, features), out)?,
+            ElectorEffect::Win { epoch, quorum, features } => self.win_election(now, epoch, quorum, features, out)?,
             ElectorEffect::Lose { epoch, leader, quorum, features } => {
-                self.lose_election(now, (epoch, leader), (quorum, features), out)?;
+                self.lose_election(now, epoch, leader, quorum, features, out)?;
             }
             // The leader's command table is not modeled. The elector only asserts that the victory message includes it.
             ElectorEffect::SetLeaderCommands => {}
@@ -187,11 +195,13 @@ impl Monitor {
         &mut self,
         now: Time,
         epoch: u32,
-        (quorum, features): (RankSet, Features),
+        quorum: RankSet,
+        features: Features,
         out: &mut Outcome,
     ) -> MonitorResult {
         out.path.take(Branch::WinElection1);
         Self::assert_that(self.state == State::Electing, Branch::WinElection1, out)?;
+
         out.path.take2(Branch::WinElection2, epoch, quorum);
         self.state = State::Leader;
         self.leader_since = now;
@@ -200,9 +210,11 @@ impl Monitor {
         self.quorum = quorum;
         self.outside_quorum = NameSet::EMPTY;
         out.effects.push(Effect::Victory { epoch, quorum });
+
         out.path.take(Branch::WinElection5);
         self.leader_init(now, out)?;
         self.dispatch_ping(now, &PingCall::InQuorum(features.mon), out)?;
+
         out.path.take(Branch::WinElection10);
         self.finish_election(now, out)
     }
@@ -210,8 +222,10 @@ impl Monitor {
     fn lose_election(
         &mut self,
         now: Time,
-        (epoch, leader): (u32, Rank),
-        (quorum, features): (RankSet, Features),
+        epoch: u32,
+        leader: Rank,
+        quorum: RankSet,
+        features: Features,
         out: &mut Outcome,
     ) -> MonitorResult {
         out.path.take3(Branch::LoseElection1, epoch, leader, quorum);
@@ -221,9 +235,11 @@ impl Monitor {
         self.leader = Some(leader);
         self.quorum = quorum;
         self.outside_quorum = NameSet::EMPTY;
+
         out.path.take(Branch::LoseElection2);
         self.peon_init(now, out);
         self.dispatch_ping(now, &PingCall::InQuorum(features.mon), out)?;
+
         out.path.take(Branch::LoseElection6);
         self.finish_election(now, out)
     }
@@ -233,23 +249,24 @@ impl Monitor {
     fn finish_election(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::FinishElection3);
         self.exited_quorum = Time::ZERO;
+
         out.path.take(Branch::FinishElection4);
         for request in std::mem::take(&mut self.waiting) {
             self.handle_request(now, request, out)?;
         }
         self.resend_routed_requests(now, out)?;
+
         let own_entry = self.rank.and_then(|rank| self.monmap.members.get(rank.index()));
         let has_wrong_name = own_entry.is_some_and(|member| member.name != self.name);
         if (has_wrong_name || !self.site_matches_monmap())
-            && let Some((target_rank, addr)) = self
-                .edition
-                .asked_to_join(self.quorum, self.leader)
-                .and_then(|rank| self.monmap.addr(rank).map(|addr| (rank, addr)))
+            && let Some(target_rank) = self.edition.asked_to_join(self.quorum, self.leader)
+            && let Some(addr) = self.monmap.addr(target_rank)
         {
             out.path.take1(Branch::FinishElection7, target_rank);
             self.ask_to_join(addr, out);
             return Ok(());
         }
+
         self.check_stretch_sites(now, out)
     }
 

@@ -59,7 +59,10 @@ pub struct Store {
 impl Store {
     /// Returns the newest stored monmap, which a process uses at startup.
     pub fn latest_map(&self) -> &Arc<MonMap> {
-        self.paxos.latest_map().filter(|committed_map| committed_map.epoch >= self.monmap.epoch).unwrap_or(&self.monmap)
+        match self.paxos.latest_map() {
+            Some(committed_map) if committed_map.epoch >= self.monmap.epoch => committed_map,
+            _ => &self.monmap,
+        }
     }
 }
 
@@ -198,15 +201,16 @@ impl Monitor {
         (edition, options): (Edition, Options),
         store: Store,
     ) -> Self {
+        let (supported, required) = features;
         let monmap = store.latest_map();
-        let (epoch, scores) = (store.election_epoch, store.scores.clone());
-        let elector = edition.elector(monmap, &options, epoch, scores);
+        let elector = edition.elector(monmap, &options, store.election_epoch, store.scores.clone());
+
         Self {
             id,
             name: Name(id.0),
             addr,
-            supported: features.0,
-            required: features.1,
+            supported,
+            required,
             edition,
             options,
             rules_off: RulesOff::NONE,
@@ -345,7 +349,8 @@ impl Monitor {
             Body::Forward(forward) => self.handle_forward(now, message.addr, *forward, out)?,
             Body::Route(transaction_id) => self.handle_route(*transaction_id, out),
             Body::Ping(ping) => {
-                self.dispatch_ping(now, &PingCall::Message(self.monmap.rank_of_addr(message.addr), ping), out)?
+                let from = self.monmap.rank_of_addr(message.addr);
+                self.dispatch_ping(now, &PingCall::Message(from, ping), out)?;
             }
         }
         Ok(())
@@ -381,7 +386,8 @@ impl Monitor {
     }
 
     fn cancel_timer(&mut self, timer: Timer, out: &mut Outcome) {
-        if self.timers[timer as usize].take().is_some() {
+        if self.armed(timer).is_some() {
+            self.timers[timer as usize] = None;
             out.effects.push(Effect::Cancel(timer));
         }
     }

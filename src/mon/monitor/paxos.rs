@@ -27,11 +27,13 @@ impl Monitor {
         out.path.take(Branch::LeaderInit1);
         self.cancel_paxos_timers(out);
         self.discard_proposals();
+
         if self.quorum.len() == 1 {
             out.path.take1(Branch::LeaderInit2, self.quorum);
             self.become_active(out);
             return self.propose_next(now, out);
         }
+
         out.path.take1(Branch::LeaderInit3, self.quorum);
         self.paxos.phase = Phase::Recovering;
         self.paxos.lease_expire = Time::ZERO;
@@ -52,7 +54,8 @@ impl Monitor {
     fn discard_proposals(&mut self) {
         self.paxos.new_value = None;
         self.paxos.proposals.clear();
-        self.waiting.extend(self.under_way.drain(..).filter(|entry| entry.by.is_none()).map(|entry| entry.request));
+        let own_requests = self.under_way.drain(..).filter(|entry| entry.by.is_none());
+        self.waiting.extend(own_requests.map(|entry| entry.request));
     }
 
     /// MON-WAITWRITE: finishes all pending commit writes. Loops because finishing one commit can start the next.
@@ -76,6 +79,7 @@ impl Monitor {
             out.path.take(Branch::PaxosGate5);
             return Ok(());
         }
+
         let own_epoch = self.elector.epoch();
         if message.epoch > own_epoch {
             out.path.take2(Branch::PaxosGate1, message.epoch, own_epoch);
@@ -85,6 +89,7 @@ impl Monitor {
             out.path.take2(Branch::PaxosGate2, message.epoch, own_epoch);
             return Ok(());
         }
+
         if !self.state.in_quorum() {
             out.path.take(Branch::PaxosGate3);
             return Ok(());
@@ -93,13 +98,14 @@ impl Monitor {
         Self::assert_that(self.state == State::Leader || envelope.source == self.leader, Branch::PaxosGate4, out)?;
         // The `else` branch is unreachable: a sender with the quorum's epoch always has a rank.
         let Some(from) = envelope.source else { return Ok(()) };
+
         match &message.op {
             PaxosOp::Collect => self.handle_collect(now, from, message, out)?,
             PaxosOp::Last { .. } => self.handle_last(now, from, message, out)?,
             PaxosOp::Begin { value } => self.handle_begin(from, message, value, out)?,
             PaxosOp::Accept => self.handle_accept(from, message, out)?,
             PaxosOp::Commit => self.handle_commit(now, message, out)?,
-            PaxosOp::Lease { until, clock } => self.handle_lease(now, from, message, (*until, *clock), out)?,
+            PaxosOp::Lease { until, clock } => self.handle_lease(now, from, message, *until, *clock, out)?,
             PaxosOp::LeaseAck => self.handle_lease_ack(from, out),
         }
         Ok(())
@@ -145,6 +151,7 @@ impl Monitor {
         if latest_map.epoch <= self.monmap.epoch {
             return Ok(false);
         }
+
         out.path.take2(Branch::MonMonmap, latest_map.epoch, self.monmap.epoch);
         self.adopt_latest_map(now, out)?;
         self.bootstrap(now, out)?;
@@ -159,7 +166,7 @@ impl Monitor {
             let latest_map = Arc::clone(latest_map);
             Self::persist(Write::Monmap(latest_map.epoch), out);
             let removed_ranks = latest_map.rules.removed;
-            self.adopt_monmap(now, latest_map, (Some(removed_ranks), true), out)?;
+            self.adopt_monmap(now, latest_map, Some(removed_ranks), true, out)?;
         }
         Ok(())
     }
@@ -168,6 +175,7 @@ impl Monitor {
     /// joined the cluster (MON-JOINED).
     pub(super) fn become_active(&mut self, out: &mut Outcome) {
         self.paxos.phase = Phase::Active;
+
         let has_committed_map = self.store.paxos.latest_map().is_some();
         if !self.has_ever_joined && has_committed_map {
             out.path.take1(Branch::MonJoined, self.store.paxos.last_committed);
@@ -175,6 +183,7 @@ impl Monitor {
             self.store.joined = true;
             Self::persist(Write::Joined, out);
         }
+
         if self.state == State::Leader && !has_committed_map && self.paxos.proposals.is_empty() {
             // A new cluster commits its initial monmap as the first version.
             out.path.take(Branch::CreateInitial);

@@ -6,6 +6,7 @@ use super::{Effect, MonitorResult};
 use crate::effect::Outcome;
 use crate::elector::modern::PingCall;
 use crate::message::{Body, Message, Probe, ProbeOp};
+use crate::monmap::Member;
 use crate::paxos::sync::Extent;
 use crate::{Addr, Branch, ElectionRule, Monitor, Name, RankSet, Release, State, Time, Timer};
 
@@ -20,6 +21,7 @@ impl Monitor {
         for to in peers.iter() {
             self.send(to, self.probe_message(PROBE_REQUEST), out);
         }
+
         for addr in self.extra_probe_peers.iter() {
             if addr != self.addr {
                 out.effects.push(Effect::Send { to: addr, body: self.probe_message(PROBE_REQUEST) });
@@ -43,6 +45,7 @@ impl Monitor {
             out.path.take(Branch::ProbeTimeoutOff);
             return self.start_election(now, out);
         }
+
         out.path.take2(Branch::ProbeTimeout, self.outside_quorum.len(), self.monmap.majority());
         Self::assert_that(self.state.is_searching(), Branch::ProbeTimeout, out)?;
         self.bootstrap(now, out)
@@ -60,6 +63,7 @@ impl Monitor {
             out.path.take(Branch::ProbeFsid);
             return Ok(());
         }
+
         match &probe.op {
             ProbeOp::Probe { first_committed } => {
                 self.handle_probe_probe(now, message, probe.release, *first_committed, out)
@@ -88,12 +92,14 @@ impl Monitor {
             out.effects.push(Effect::Send { to: message.addr, body: self.probe_message(ProbeOp::MissingFeatures) });
             return Ok(());
         }
+
         out.path.take(Branch::Probe2);
         let own_last_version = self.store.paxos.last_committed;
         if !self.state.is_searching() && own_last_version + 1 < peer_first_version {
             out.path.take2(Branch::Probe3, own_last_version, peer_first_version);
             return self.bootstrap(now, out);
         }
+
         out.path.take1(Branch::Probe4, self.quorum);
         let reply = ProbeOp::Reply {
             quorum: self.quorum,
@@ -103,6 +109,7 @@ impl Monitor {
             last_committed: own_last_version,
         };
         out.effects.push(Effect::Send { to: message.addr, body: self.probe_message(reply) });
+
         let Some(peer_rank) = self.monmap.rank_of_addr(message.addr) else {
             out.path.take(Branch::Probe5);
             self.extra_probe_peers.insert(message.addr);
@@ -121,17 +128,19 @@ impl Monitor {
             out.path.take(Branch::Reply1);
             return Ok(());
         }
+
         let is_peer_map_newer = monmap.epoch > self.monmap.epoch || !self.has_ever_joined;
         if probe.has_ever_joined && is_peer_map_newer && **monmap != *self.monmap {
             out.path.take2(Branch::Reply2, monmap.epoch, self.monmap.epoch);
             let is_next_epoch = monmap.epoch == self.monmap.epoch + 1 && self.has_ever_joined;
             let removed_ranks = is_next_epoch.then_some(monmap.rules.removed);
-            self.adopt_monmap(now, Arc::clone(monmap), (removed_ranks, false), out)?;
+            self.adopt_monmap(now, Arc::clone(monmap), removed_ranks, false, out)?;
             return self.bootstrap(now, out);
         }
         if self.monmap.epoch == 0 && self.learn_peer_identity(from, probe, out) {
             return self.bootstrap(now, out);
         }
+
         if self.state != State::Probing {
             out.path.take(Branch::Reply5);
             return Ok(());
@@ -143,15 +152,19 @@ impl Monitor {
         if quorum.is_empty() {
             return self.add_outside_quorum(now, probe.name, out);
         }
+
         let member = self.monmap.members.iter().find(|member| member.name == self.name);
         if member.is_some_and(|member| member.addr != Addr::BLANK) && self.site_matches_monmap() {
             out.path.take1(Branch::Reply10a, *quorum);
             return self.start_election(now, out);
         }
+
         out.path.take1(Branch::Reply10b, *quorum);
         // Look up the peer's ranks in the local monmap. The two maps agree, because a monitor that has never joined has
         // already adopted the peer's map (REPLY-2).
-        if let Some(addr) = self.edition.asked_to_join(*quorum, *leader).and_then(|rank| self.monmap.addr(rank)) {
+        if let Some(rank) = self.edition.asked_to_join(*quorum, *leader)
+            && let Some(addr) = self.monmap.addr(rank)
+        {
             self.ask_to_join(addr, out);
         }
         Ok(())
@@ -161,17 +174,18 @@ impl Monitor {
     /// caller must bootstrap again.
     fn learn_peer_identity(&mut self, from: Addr, probe: &Probe, out: &mut Outcome) -> bool {
         let mut map = (*self.monmap).clone();
-        if let Some(member) = map.members.iter_mut().find(|member| member.addr == from && member.name.is_placeholder())
-        {
+
+        let lacks_name = |member: &Member| member.addr == from && member.name.is_placeholder();
+        if let Some(member) = map.members.iter_mut().find(|member| lacks_name(member)) {
             out.path.take1(Branch::Reply3, probe.name.0);
             member.name = probe.name;
             map.sort(self.edition);
             self.monmap = Arc::new(map);
             return self.state == State::Electing;
         }
-        if let Some(member) =
-            map.members.iter_mut().find(|member| member.name == probe.name && member.addr == Addr::BLANK)
-        {
+
+        let lacks_addr = |member: &Member| member.name == probe.name && member.addr == Addr::BLANK;
+        if let Some(member) = map.members.iter_mut().find(|member| lacks_addr(member)) {
             out.path.take1(Branch::Reply4, probe.name.0);
             member.addr = from;
             map.sort(self.edition);
@@ -192,11 +206,14 @@ impl Monitor {
             out.path.take2(Branch::Reply6, peer_last_version, self.sync_floor);
             return None;
         }
-        let (own_last_version, max_drift) = (self.store.paxos.last_committed, self.options.paxos_max_join_drift);
+
+        let own_last_version = self.store.paxos.last_committed;
         if own_last_version < peer_first_version && peer_first_version > 1 {
             out.path.take2(Branch::Reply7, own_last_version, peer_first_version);
             return Some(Extent::Full);
         }
+
+        let max_drift = self.options.paxos_max_join_drift;
         if own_last_version + max_drift < peer_last_version {
             out.path.take3(Branch::Reply8, own_last_version, peer_last_version, max_drift);
             return Some(Extent::Recent);
@@ -212,13 +229,16 @@ impl Monitor {
         }
         self.outside_quorum.insert(peer_name);
         out.path.take1(Branch::Reply11b, RankSet(self.outside_quorum.0));
-        let (alive_count, majority) = (self.outside_quorum.len(), self.monmap.majority());
+
+        let alive_count = self.outside_quorum.len();
+        let majority = self.monmap.majority();
         let needs_majority = !self.rules_off.contains(ElectionRule::Majority);
         if needs_majority && alive_count < majority {
             out.path.take2(Branch::Reply11e, alive_count, majority);
             Ok(())
         } else if self.outside_quorum.contains(self.name) {
-            out.path.take2(if needs_majority { Branch::Reply11c } else { Branch::Reply11cOff }, alive_count, majority);
+            let branch = if needs_majority { Branch::Reply11c } else { Branch::Reply11cOff };
+            out.path.take2(branch, alive_count, majority);
             self.start_election(now, out)
         } else {
             out.path.take2(Branch::Reply11d, alive_count, majority);

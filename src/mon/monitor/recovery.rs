@@ -3,7 +3,7 @@
 use super::MonitorResult;
 use crate::effect::{Outcome, Write};
 use crate::message::{Paxos as PaxosMessage, PaxosOp};
-use crate::paxos::{Accepted, PeerVersions, Phase};
+use crate::paxos::{Accepted, PaxosStore, PeerVersions, Phase};
 use crate::{Branch, Monitor, Rank, State, Time, Timer};
 
 /// The gap between a monitor's proposal numbers. Each number is a multiple of this step plus the monitor's rank.
@@ -15,22 +15,26 @@ impl Monitor {
         out.path.take(Branch::Collect1);
         self.paxos.phase = Phase::Recovering;
         Self::assert_that(self.state == State::Leader, Branch::Collect1, out)?;
+
         out.path.take(Branch::Collect2);
         self.paxos.peers.clear();
         self.paxos.uncommitted = self.store.paxos.uncommitted().cloned();
         if let Some(uncommitted) = &self.paxos.uncommitted {
             out.path.take2(Branch::Collect3, uncommitted.version, uncommitted.pn);
         }
+
         let pn = self.new_proposal_number(self.paxos.accepted_pn.max(old_pn), out);
         self.paxos.accepted_pn = pn;
         out.path.take1(Branch::Collect4, pn);
         self.paxos.num_last = 1;
         out.path.take(Branch::Collect5);
+
         let peons = self.members();
         out.path.take1(Branch::Collect6, peons);
         for to in peons.iter() {
             self.send_paxos(to, PaxosOp::Collect, pn, out);
         }
+
         out.path.take(Branch::Collect7);
         self.arm_timer(now, Timer::Collect, self.accept_timeout_duration(), out);
         Ok(())
@@ -42,6 +46,7 @@ impl Monitor {
         let last_pn = self.store.paxos.last_pn.max(floor);
         let rank = self.rank.map_or(0, |rank| u64::from(rank.0));
         let pn = (last_pn / PROPOSAL_NUMBER_STEP + 1) * PROPOSAL_NUMBER_STEP + rank;
+
         self.store.paxos.last_pn = pn;
         Self::persist(Write::LastPn(pn), out);
         out.path.take2(Branch::NewPn, floor, pn);
@@ -58,16 +63,19 @@ impl Monitor {
     ) -> MonitorResult {
         out.path.take(Branch::HandleCollect1);
         Self::assert_that(self.state == State::Peon, Branch::HandleCollect1, out)?;
+
         out.path.take(Branch::HandleCollect2);
         self.paxos.phase = Phase::Recovering;
         out.path.take(Branch::HandleCollect3);
         self.arm_timer(now, Timer::LeaseTimeout, self.lease_timeout_duration(), out);
+
         let last_committed = self.store.paxos.last_committed;
         if message.first_committed > last_committed + 1 {
             out.path.take2(Branch::HandleCollect4, message.first_committed, last_committed);
             return self.bootstrap(now, out);
         }
         out.path.take2(Branch::HandleCollect5, self.store.paxos.first_committed, last_committed);
+
         out.path.take2(Branch::HandleCollect6, message.pn, self.paxos.accepted_pn);
         if message.pn > self.paxos.accepted_pn {
             self.paxos.accepted_pn = message.pn;
@@ -76,22 +84,22 @@ impl Monitor {
         }
         let pn = self.paxos.accepted_pn;
         out.path.take1(Branch::HandleCollect7, pn);
+
         let missing_versions = self.store.paxos.share_beyond(message.last_committed);
         if missing_versions.is_some() {
             out.path.take2(Branch::HandleCollect8, message.last_committed, last_committed);
         }
-        let uncommitted = self.store.paxos.uncommitted().filter(|_| message.last_committed <= last_committed).cloned();
-        if let Some(uncommitted) = &uncommitted {
-            out.path.take2(Branch::HandleCollect9, uncommitted.version, uncommitted.pn);
+
+        let mut uncommitted = None;
+        if message.last_committed <= last_committed
+            && let Some(accepted) = self.store.paxos.uncommitted()
+        {
+            out.path.take2(Branch::HandleCollect9, accepted.version, accepted.pn);
+            uncommitted = Some(Box::new(accepted.clone()));
         }
+
         out.path.take1(Branch::HandleCollect10, pn);
-        self.send_paxos_with_versions(
-            from,
-            PaxosOp::Last { uncommitted: uncommitted.map(Box::new) },
-            pn,
-            missing_versions,
-            out,
-        );
+        self.send_paxos_with_versions(from, PaxosOp::Last { uncommitted }, pn, missing_versions, out);
         Ok(())
     }
 
@@ -107,26 +115,30 @@ impl Monitor {
             out.path.take(Branch::HandleLast1);
             return Ok(());
         }
+
         out.path.take2(Branch::HandleLast2, message.first_committed, message.last_committed);
         self.record_peer_versions(PeerVersions { peer: from, last: message.last_committed });
         if message.first_committed > self.store.paxos.last_committed + 1 {
             out.path.take2(Branch::HandleLast3, message.first_committed, self.store.paxos.last_committed);
             return self.bootstrap(now, out);
         }
+
         out.path.take2(Branch::HandleLast4, message.last_committed, self.store.paxos.last_committed);
-        let mut needs_refresh =
-            message.share.as_ref().is_some_and(|versions| self.store_committed_versions(versions, out));
-        let last_committed = self.store.paxos.last_committed;
-        self.paxos.uncommitted.take_if(|uncommitted| uncommitted.version <= last_committed);
-        if let Some(lagging_peer) = self.catch_up_peers(out) {
-            out.path.take3(
-                Branch::HandleLast5Gap,
-                lagging_peer.peer,
-                lagging_peer.last,
-                self.store.paxos.first_committed,
-            );
+        let mut needs_refresh = false;
+        if let Some(versions) = &message.share {
+            needs_refresh = self.store_committed_versions(versions, out);
+        }
+        if let Some(uncommitted) = &self.paxos.uncommitted
+            && uncommitted.version <= self.store.paxos.last_committed
+        {
+            self.paxos.uncommitted = None;
+        }
+
+        if let Some(PeerVersions { peer, last }) = self.catch_up_peers(out) {
+            out.path.take3(Branch::HandleLast5Gap, peer, last, self.store.paxos.first_committed);
             return self.bootstrap(now, out);
         }
+
         if message.pn > self.paxos.accepted_pn {
             out.path.take2(Branch::HandleLast6, message.pn, self.paxos.accepted_pn);
             self.cancel_timer(Timer::Collect, out);
@@ -136,11 +148,15 @@ impl Monitor {
             out.path.take2(Branch::HandleLast7, self.paxos.num_last, self.quorum);
             self.merge_uncommitted(message, out);
             if self.paxos.num_last == self.quorum.len() {
-                needs_refresh &= !self.finish_collect(now, out)?;
+                let has_refreshed = self.finish_collect(now, out)?;
+                if has_refreshed {
+                    needs_refresh = false;
+                }
             }
         } else {
             out.path.take2(Branch::HandleLast8, message.pn, self.paxos.accepted_pn);
         }
+
         if needs_refresh {
             out.path.take(Branch::HandleLast9);
             self.bootstrap_if_monmap_changed(now, out)?;
@@ -153,6 +169,7 @@ impl Monitor {
         let PaxosOp::Last { uncommitted: Some(uncommitted) } = &message.op else {
             return;
         };
+
         let (best_pn, best_version) = self.paxos.uncommitted.as_ref().map_or((0, 0), |best| (best.pn, best.version));
         let is_peer_up_to_date =
             message.last_committed >= self.store.paxos.last_committed && message.last_committed + 1 >= best_version;
@@ -167,6 +184,7 @@ impl Monitor {
     fn finish_collect(&mut self, now: Time, out: &mut Outcome) -> MonitorResult<bool> {
         self.cancel_timer(Timer::Collect, out);
         self.paxos.peers.clear();
+
         let next_version = self.store.paxos.last_committed + 1;
         if let Some(uncommitted) = self.paxos.uncommitted.take_if(|uncommitted| uncommitted.version == next_version) {
             out.path.take2(Branch::HandleLast7Previous, uncommitted.version, uncommitted.pn);
@@ -174,6 +192,7 @@ impl Monitor {
             self.begin_proposal(now, uncommitted.value, out)?;
             return Ok(false);
         }
+
         self.extend_lease(now, out);
         if !self.bootstrap_if_monmap_changed(now, out)? {
             self.finish_round(now, out)?;
@@ -184,20 +203,15 @@ impl Monitor {
     /// HANDLE-LAST-5: sends each peon the versions that it lacks. Stops at and returns the first peon whose missing
     /// versions have been trimmed.
     fn catch_up_peers(&self, out: &mut Outcome) -> Option<PeerVersions> {
-        let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
+        let PaxosStore { first_committed, last_committed, .. } = self.store.paxos;
         for peer_versions in &self.paxos.peers {
             if first_committed > 1 && peer_versions.last + 1 < first_committed {
                 return Some(*peer_versions);
             }
             if peer_versions.last < last_committed {
                 out.path.take3(Branch::HandleLast5, peer_versions.peer, peer_versions.last, last_committed);
-                self.send_paxos_with_versions(
-                    peer_versions.peer,
-                    PaxosOp::Commit,
-                    0,
-                    self.store.paxos.share_beyond(peer_versions.last),
-                    out,
-                );
+                let missing_versions = self.store.paxos.share_beyond(peer_versions.last);
+                self.send_paxos_with_versions(peer_versions.peer, PaxosOp::Commit, 0, missing_versions, out);
             }
         }
         None

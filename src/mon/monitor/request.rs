@@ -24,6 +24,7 @@ impl Monitor {
                     self.send(leader, Body::Request(request), out);
                     return Ok(());
                 }
+
                 self.routed_tid += 1;
                 let forward = Forward { tid: self.routed_tid, request };
                 self.routed.push(forward);
@@ -50,6 +51,7 @@ impl Monitor {
             out.path.take(Branch::RequestStray);
             return Ok(());
         }
+
         let forwarder = (from, forward.tid);
         if self.under_way.iter().any(|entry| entry.by == Some(forwarder)) {
             return Ok(());
@@ -61,7 +63,14 @@ impl Monitor {
     /// commit, so the command stays pending until its last commit.
     pub(super) fn handle_route(&mut self, tid: u64, out: &mut Outcome) {
         out.path.take1(Branch::RequestRoute, tid);
-        self.routed.retain_mut(|forward| forward.tid != tid || advance_request(&mut forward.request));
+        let Some(index) = self.routed.iter().position(|forward| forward.tid == tid) else {
+            return;
+        };
+
+        let has_more_commits = advance_request(&mut self.routed[index].request);
+        if !has_more_commits {
+            self.routed.remove(index);
+        }
     }
 
     /// FINISH-ELECTION-5: resends unanswered commands to the new leader, or executes them if this monitor now leads.
@@ -69,6 +78,7 @@ impl Monitor {
         if self.routed.is_empty() {
             return Ok(());
         }
+
         out.path.take1(Branch::FinishElection5, self.routed.len());
         if self.state == State::Leader {
             for forward in std::mem::take(&mut self.routed) {
@@ -87,9 +97,11 @@ impl Monitor {
         let Some(index) = self.under_way.iter().position(|entry| entry.value == *value) else {
             return;
         };
+
         let in_flight = &mut self.under_way[index];
         let forwarder = in_flight.by;
-        if !advance_request(&mut in_flight.request) {
+        let has_more_commits = advance_request(&mut in_flight.request);
+        if !has_more_commits {
             self.under_way.remove(index);
         } else if let Request::Commit { first, .. } = in_flight.request {
             in_flight.value = Value::Plain(first);
@@ -129,6 +141,7 @@ impl Monitor {
             };
             self.queue_monmap_proposal(new_monmap)
         };
+
         // Do not track a join as in flight, because it needs no reply.
         if !matches!(request, Request::Join { .. }) {
             self.under_way.push(UnderWay { request, value, by: forwarder });

@@ -24,7 +24,9 @@ impl Monitor {
         let Some(elector) = self.elector.modern_mut() else {
             return Ok(());
         };
-        let has_changed = std::mem::replace(&mut elector.disallowed, disallowed_ranks) != disallowed_ranks;
+
+        let has_changed = elector.disallowed != disallowed_ranks;
+        elector.disallowed = disallowed_ranks;
         out.path.take2(Branch::C4, disallowed_ranks, has_changed);
         if has_changed && may_start_election {
             out.path.take1(Branch::C4Start, disallowed_ranks);
@@ -39,15 +41,21 @@ impl Monitor {
             self.wants_degraded = false;
             return Ok(());
         }
+
         let dead_sites = self.monmap.dead_sites(self.quorum);
         let previous_dead_sites = std::mem::replace(&mut self.dead_sites, dead_sites);
         out.path.take2(Branch::C5, self.quorum, self.monmap.ranks_of(dead_sites.mons));
+
         // Keep `wants_degraded` set across elections, so that an interrupted switch to degraded mode is retried, as in
         // Ceph.
-        self.wants_degraded |= dead_sites != previous_dead_sites && dead_sites.len() >= previous_dead_sites.len();
+        let has_fewer_dead_sites = dead_sites.len() < previous_dead_sites.len();
+        if dead_sites != previous_dead_sites && !has_fewer_dead_sites {
+            self.wants_degraded = true;
+        }
         if self.wants_degraded {
             self.propose_degraded_mode(now, dead_sites, out)?;
         }
+
         // All OSDs are assumed to be up once no site is dead, so any recovery ratio below 1 (1,000 thousandths) is met.
         let enough_osds_up = self.options.mon_stretch_cluster_recovery_ratio < 1_000;
         if dead_sites.is_empty() && self.is_degraded() && enough_osds_up {
@@ -83,7 +91,7 @@ impl Monitor {
 
     /// Proposes a monmap in which exactly `mons` are marked down.
     fn propose_marked_down(&mut self, now: Time, mons: NameSet, out: &mut Outcome) -> MonitorResult {
-        let mut map = self.next_epoch_map(&self.newest_map(), |_| false);
+        let mut map = self.next_map();
         map.rules.marked_down = mons;
         self.queue_monmap_proposal(map);
         self.propose_next(now, out)

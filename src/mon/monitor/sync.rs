@@ -20,6 +20,7 @@ impl Monitor {
     pub(super) fn sync_start(&mut self, now: Time, provider: Addr, extent: Extent, out: &mut Outcome) -> MonitorResult {
         out.path.take2(Branch::SyncStart, provider.0, extent == Extent::Full);
         Self::assert_that(self.state.is_searching(), Branch::SyncStart, out)?;
+
         self.state = State::Synchronizing;
         self.sync_clients.clear();
         if extent == Extent::Full {
@@ -32,6 +33,7 @@ impl Monitor {
             Self::persist(Write::InSync, out);
             self.wipe_paxos();
         }
+
         self.syncing = Some(Requester { provider, cookie: None, extent, content: None, beside: None });
         self.arm_timer(now, Timer::Sync, self.options.mon_sync_timeout, out);
         self.send_sync(provider, SyncOp::GetCookie { extent, last_committed: self.store.paxos.last_committed }, out);
@@ -97,6 +99,7 @@ impl Monitor {
             out.path.take2(Branch::GetCookie2, message.con_features, self.required.con);
             return;
         }
+
         self.sync_counter += 1;
         let cookie = Cookie((u64::from(self.elector.epoch()) << COOKIE_EPOCH_SHIFT) + self.sync_counter);
         let store = &self.store.paxos;
@@ -110,6 +113,7 @@ impl Monitor {
                 (store.last_committed, Some(scan))
             }
         };
+
         out.path.take2(Branch::GetCookie3, cookie.0, start_version);
         self.sync_clients.push(Client {
             cookie,
@@ -123,15 +127,15 @@ impl Monitor {
 
     /// Returns the time at which a sync session that is used at `now` expires: after twice `mon_sync_timeout`.
     fn cookie_expiry(&self, now: Time) -> Time {
-        now + self.options.mon_sync_timeout + self.options.mon_sync_timeout
+        now + self.options.mon_sync_timeout * 2
     }
 
     /// Returns whether the client's sync session has expired. Ceph discards a session on the first periodic tick after
     /// its deadline, so the deadline is rounded up to a tick.
     fn is_cookie_expired(&self, client: &Client, now: Time) -> bool {
-        let (tick_interval_us, expiry_uptime_us) =
-            (self.options.mon_tick_interval.0.max(1), client.expires.since(self.started).0);
-        self.started + Span(expiry_uptime_us.div_ceil(tick_interval_us) * tick_interval_us) <= now
+        let tick_interval = self.options.mon_tick_interval.max(Span::MICROSECOND);
+        let uptime_at_expiry = client.expires.since(self.started);
+        self.started + uptime_at_expiry.round_up(tick_interval) <= now
     }
 
     /// Sends a requester its next chunk, or `NoCookie` if its session is gone or the versions that it needs are
@@ -140,13 +144,15 @@ impl Monitor {
         let mut clients = std::mem::take(&mut self.sync_clients);
         clients.retain(|client| !self.is_cookie_expired(client, now));
         self.sync_clients = clients;
+
         let is_sender = |client: &Client| client.cookie == cookie && client.addr == from;
         let Some(index) = self.sync_clients.iter().position(is_sender) else {
             out.path.take1(Branch::GetChunk1, cookie.0);
             self.send_sync(from, SyncOp::NoCookie, out);
             return;
         };
-        let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
+
+        let PaxosStore { first_committed, last_committed, .. } = self.store.paxos;
         let expires_at = self.cookie_expiry(now);
         let client = &mut self.sync_clients[index];
         let last_sent_version = client.position;
@@ -156,6 +162,7 @@ impl Monitor {
             self.send_sync(from, SyncOp::NoCookie, out);
             return;
         }
+
         let max_keys = (self.options.mon_sync_max_payload_size / BYTES_PER_PAXOS_VERSION).max(1);
         let max_keys = max_keys.min(self.edition.keys_in_a_chunk(&self.options));
         let chunk_end = last_committed.min(last_sent_version + max_keys).max(last_sent_version);
@@ -164,6 +171,7 @@ impl Monitor {
         // Fill the chunk with new versions first, and use any remaining room for the store snapshot.
         let snapshot = advance_scan(&mut client.scan, max_keys - (chunk_end - last_sent_version));
         let is_last_chunk = chunk_end >= last_committed && client.scan.is_none();
+
         out.path.take3(Branch::GetChunk3, last_sent_version, chunk_end, is_last_chunk);
         if is_last_chunk {
             self.sync_clients.remove(index);
@@ -181,6 +189,7 @@ impl Monitor {
             out.path.take(Branch::Cookie1);
             return;
         };
+
         session.cookie = Some(cookie);
         out.path.take1(Branch::Cookie2, cookie.0);
         self.arm_timer(now, Timer::Sync, self.options.mon_sync_timeout, out);
@@ -197,18 +206,23 @@ impl Monitor {
             out.path.take(Branch::Chunk1);
             return Ok(());
         };
+
         out.path.take1(Branch::Chunk2, share.as_ref().map_or(0, |versions| versions.to));
         if session.extent == Extent::Full {
-            session.content = content.clone().or(session.content.take());
-            match (&mut session.beside, share) {
-                (Some(buffered), Some(received)) => buffered.extend(received),
-                (slot @ None, Some(first_share)) => *slot = Some((**first_share).clone()),
-                (_, None) => {}
+            if let Some(snapshot) = content {
+                session.content = Some(Arc::clone(snapshot));
+            }
+            if let Some(received) = share.as_deref() {
+                match &mut session.beside {
+                    Some(buffered) => buffered.extend(received),
+                    None => session.beside = Some(received.clone()),
+                }
             }
         } else if let Some(share) = share {
             self.store_committed_versions(share, out);
             self.paxos = Paxos::of(&self.store.paxos);
         }
+
         if !*last {
             out.path.take(Branch::Chunk3);
             self.arm_timer(now, Timer::Sync, self.options.mon_sync_timeout, out);
@@ -229,14 +243,17 @@ impl Monitor {
                 self.store.paxos.apply(buffered_versions);
             }
             self.paxos = Paxos::of(&self.store.paxos);
-            let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
+
+            let PaxosStore { first_committed, last_committed, .. } = self.store.paxos;
             out.path.take2(Branch::Chunk4, first_committed, last_committed);
             Self::persist(Write::LastCommitted(last_committed), out);
         }
+
         if self.store.sync != SyncStore::default() {
             self.store.sync = SyncStore::default();
             Self::persist(Write::InSync, out);
         }
+
         out.path.take(Branch::Chunk5);
         self.adopt_latest_map(now, out)?;
         self.bootstrap(now, out)

@@ -73,15 +73,13 @@ impl PaxosStore {
 
     /// Returns the versions after `peer_last_version`, up to and including `to`, or `None` if there are none.
     pub fn share_between(&self, peer_last_version: u64, to: u64) -> Option<Share> {
-        let maps_in_range = || {
-            self.maps.iter().filter(|(version, _)| *version > peer_last_version && *version <= to).cloned().collect()
-        };
-        (peer_last_version < to).then(|| Share {
-            from: peer_last_version + 1,
-            to,
-            maps: maps_in_range(),
-            first_committed: self.first_committed,
-        })
+        if peer_last_version >= to {
+            return None;
+        }
+
+        let from = peer_last_version + 1;
+        let maps = self.maps.iter().filter(|(version, _)| (from..=to).contains(version)).cloned().collect();
+        Some(Share { from, to, maps, first_committed: self.first_committed })
     }
 
     /// STORE: appends the new versions in `share`, unless that would leave a gap. Returns whether the store changed.
@@ -91,6 +89,7 @@ impl PaxosStore {
         if share.from > self.last_committed + 1 || share.to <= self.last_committed {
             return false;
         }
+
         self.maps.extend(share.maps.iter().filter(|(version, _)| *version > self.last_committed).cloned());
         self.last_committed = share.to;
         self.first_committed = self.first_committed.max(share.first_committed).max(1);

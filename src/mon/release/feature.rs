@@ -101,10 +101,16 @@ impl Release {
     /// Parses a release name or major version. Versions that are too new map to the newest known release.
     pub fn find(text: &str) -> Option<Self> {
         let oldest_version = Self::LUMINOUS.0;
-        let index = RELEASES.iter().position(|name| *name == text);
-        let parse_version_index = || text.parse().ok().and_then(|version: u8| version.checked_sub(oldest_version));
-        let index = index.or_else(|| parse_version_index().map(usize::from))?;
-        Some(Self(oldest_version + index.min(RELEASES.len() - 1) as u8))
+        if let Some(index) = RELEASES.iter().position(|name| *name == text) {
+            return Some(Self(oldest_version + index as u8));
+        }
+
+        let version: u8 = text.parse().ok()?;
+        if version < oldest_version {
+            return None;
+        }
+        let newest_version = oldest_version + (RELEASES.len() - 1) as u8;
+        Some(Self(version.min(newest_version)))
     }
 
     pub fn name(self) -> &'static str {

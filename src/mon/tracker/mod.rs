@@ -127,9 +127,13 @@ impl ConnectionTracker {
     /// Sets the epoch and resets the version, if `epoch` is newer and the rank is known. Returns whether the epoch
     /// changed.
     pub fn increase_epoch(&mut self, epoch: u32) -> bool {
-        let Some(rank) = self.rank.filter(|_| epoch > self.epoch) else {
+        let Some(rank) = self.rank else {
             return false;
         };
+        if epoch <= self.epoch {
+            return false;
+        }
+
         let state = Arc::make_mut(&mut self.0);
         state.epoch = epoch;
         state.version = 0;
@@ -142,7 +146,10 @@ impl ConnectionTracker {
 
     /// Publishes a new version of this monitor's report. Returns whether the scores should be persisted.
     pub fn increase_version(&mut self) -> bool {
-        self.rank.is_some() && Arc::make_mut(&mut self.0).increase_version()
+        if self.rank.is_none() {
+            return false;
+        }
+        Arc::make_mut(&mut self.0).increase_version()
     }
 
     /// Records that the link to `peer` was alive for `duration_secs`. Returns whether the scores should be persisted.
@@ -160,12 +167,14 @@ impl ConnectionTracker {
         let Some(peer) = peer.filter(|peer| Some(*peer) != self.rank && peer.index() < 64) else {
             return false;
         };
+
         let state = Arc::make_mut(&mut self.0);
         let weight = duration_secs.get() / (2.0 * state.half_life.get());
         let report = state.own_report_mut();
         let old_score = report.score(peer).unwrap_or(Real::ONE).get();
         let decayed_score = old_score * (1.0 - weight);
         let new_score = if is_alive { (decayed_score + weight).min(1.0) } else { (decayed_score - weight).max(0.0) };
+
         report.set_score(peer, Real::of(new_score));
         report.set_alive(peer, is_alive);
         state.increase_version()
@@ -176,13 +185,18 @@ impl ConnectionTracker {
     /// Adopts each report in `other` that is newer than the local copy (branch D3).
     pub fn receive_peer_report(&mut self, other: &Self) -> Merge {
         let merge = self.plan_merge(other);
-        let RankSet(changed_mask) = RankSet(merge.replaced.0 | merge.created.0);
-        if changed_mask != 0 {
-            let state = Arc::make_mut(&mut self.0);
-            for rank in RankSet(changed_mask).iter() {
-                let report = other.peer_reports.get(rank).filter(|_| merge.replaced.contains(rank));
-                state.peer_reports.insert(rank, report.cloned().unwrap_or_default());
-            }
+        let changed_ranks = merge.replaced.union(merge.created);
+        if changed_ranks.is_empty() {
+            return merge;
+        }
+
+        let state = Arc::make_mut(&mut self.0);
+        for rank in changed_ranks.iter() {
+            let report = match other.peer_reports.get(rank) {
+                Some(report) if merge.replaced.contains(rank) => Arc::clone(report),
+                _ => Arc::default(),
+            };
+            state.peer_reports.insert(rank, report);
         }
         merge
     }
@@ -198,9 +212,10 @@ impl ConnectionTracker {
             if local_report.is_some_and(|report| Arc::ptr_eq(report, incoming_report)) {
                 continue;
             }
-            if (incoming_report.epoch, incoming_report.version)
-                > local_report.map_or((0, 0), |report| (report.epoch, report.version))
-            {
+
+            let incoming_version = (incoming_report.epoch, incoming_report.version);
+            let local_version = local_report.map_or((0, 0), |report| (report.epoch, report.version));
+            if incoming_version > local_version {
                 merge.replaced.insert(rank);
             } else if local_report.is_none() {
                 merge.created.insert(rank);
@@ -214,7 +229,9 @@ impl ConnectionTracker {
         let Some(peer) = peer else {
             return (Real::ZERO, 0);
         };
-        let (mut total_score, mut live_count) = (0.0, 0);
+
+        let mut total_score = 0.0;
+        let mut live_count = 0;
         for (rank, report) in self.peer_reports.iter() {
             if rank == peer {
                 continue;
@@ -254,10 +271,16 @@ impl ConnectionTracker {
         let state = Arc::make_mut(&mut self.0);
         state.own_report_mut().remove_rank(removed_rank);
         state.peer_reports.remove_rank(removed_rank);
-        if let Some(rank) = state.rank.filter(|rank| removed_rank < *rank) {
+        if let Some(rank) = state.rank
+            && removed_rank < rank
+        {
             state.set_rank(Some(Rank(rank.0 - 1)));
         }
-        if state.rank == new_rank { Ok(state.increase_version()) } else { Err(Branch::C3) }
+
+        if state.rank != new_rank {
+            return Err(Branch::C3);
+        }
+        Ok(state.increase_version())
     }
 
     /// Removes a rank as Ceph does since 20.2.4. Unlike [`Self::notify_rank_removed`], adopts `new_rank` from the
@@ -279,6 +302,7 @@ impl ConnectionTracker {
         if own_report.is_some_and(|own_report| Arc::ptr_eq(own_report, &self.my_report)) {
             return self.clone();
         }
+
         let own_report = own_report.cloned().unwrap_or_default();
         let mut state = (*self.0).clone();
         if let Some(rank) = state.rank {
@@ -331,6 +355,7 @@ impl Held {
         let Some(rank) = self.rank else {
             return false;
         };
+
         self.version += 1;
         let version = self.version;
         self.own_report_mut().version = version;

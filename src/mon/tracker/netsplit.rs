@@ -11,21 +11,20 @@ impl ConnectionTracker {
     /// Returns the split pairs among `up_ranks`, in ascending order. A pair is split if, according to the reports,
     /// neither monitor can reach the other, but each is reachable from some other monitor.
     pub fn splits(&self, up_ranks: RankSet) -> Vec<Pair> {
-        // Collect each rank's live peers, and a bit mask of the ranks that at least one other monitor can reach.
+        // Collect each rank's live peers, and the ranks that at least one other monitor can reach.
         let mut live_peers_by_rank = [RankSet::EMPTY; 64];
-        let mut reachable_mask = 0;
+        let mut reachable_ranks = RankSet::EMPTY;
         for (reporter, report) in self.peer_reports.iter() {
             if up_ranks.contains(reporter) && reporter.index() < live_peers_by_rank.len() {
-                let alive_ranks = RankSet(report.alive.0 & up_ranks.0);
-                live_peers_by_rank[reporter.index()] = alive_ranks;
-                reachable_mask |= alive_ranks.0 & !RankSet::one(reporter).0;
+                let live_peers = report.alive.intersection(up_ranks).difference(RankSet::one(reporter));
+                live_peers_by_rank[reporter.index()] = live_peers;
+                reachable_ranks = reachable_ranks.union(live_peers);
             }
         }
+
         let mut splits = Vec::new();
-        for lower_rank in RankSet(up_ranks.0 & reachable_mask).iter() {
-            for higher_rank in
-                RankSet(up_ranks.0 & reachable_mask).iter().filter(|higher_rank| *higher_rank > lower_rank)
-            {
+        for lower_rank in reachable_ranks.iter() {
+            for higher_rank in reachable_ranks.iter().filter(|rank| *rank > lower_rank) {
                 let is_linked = live_peers_by_rank[lower_rank.index()].contains(higher_rank)
                     || live_peers_by_rank[higher_rank.index()].contains(lower_rank);
                 if !is_linked {

@@ -32,7 +32,7 @@ impl Real {
 
     /// Converts a duration to seconds.
     pub const fn seconds(span: Span) -> Self {
-        Self::of(span.0 as f64 / 1e6)
+        Self::of(span.as_micros() as f64 / 1e6)
     }
 
     /// Creates a value from a fraction. `parts(5, 10_000)` has exactly the same bits as Ceph's 0.0005.
@@ -44,7 +44,8 @@ impl Real {
     pub const fn billionths(self) -> i64 {
         let billionths = self.get() * 1e9;
         // The cast truncates, so first move half a unit away from zero.
-        (billionths + if billionths < 0.0 { -0.5 } else { 0.5 }) as i64
+        let half_unit = if billionths < 0.0 { -0.5 } else { 0.5 };
+        (billionths + half_unit) as i64
     }
 }
 

@@ -29,7 +29,7 @@ impl ConnectionReport {
     }
 
     pub const fn peers(&self) -> RankSet {
-        RankSet(self.current.0 | self.history.0)
+        self.current.union(self.history)
     }
 
     /// Returns whether the link to `peer` is alive, or `None` if that is unknown.
@@ -44,7 +44,7 @@ impl ConnectionReport {
 
     /// Returns this report's contribution to the total score of `peer`: the link's score, if the link is alive.
     pub fn share(&self, peer: Rank) -> Option<Real> {
-        RankSet(self.alive.0 & self.history.0).contains(peer).then(|| self.scores[peer.index()])
+        if self.alive.contains(peer) { self.score(peer) } else { None }
     }
 
     pub const fn set_alive(&mut self, peer: Rank, is_alive: bool) {
@@ -69,6 +69,7 @@ impl ConnectionReport {
         self.current = self.current.closed_up(removed_rank);
         self.alive = self.alive.closed_up(removed_rank);
         self.history = self.history.closed_up(removed_rank);
+
         if removed_rank.index() < self.scores.len() {
             self.scores.remove(removed_rank.index());
         }

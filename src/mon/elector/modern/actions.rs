@@ -101,16 +101,17 @@ impl Owner {
     /// Runs `logic_call` on the election logic, and translates the effects that it requests.
     fn run_election_logic(&mut self, view: &Surroundings<'_>, logic_call: LogicCall<'_>, out: &mut Out<'_>) {
         let rules = &view.monmap.rules;
-        let tiebreaker = rules.tiebreaker;
+        let is_stretch_mode = rules.tiebreaker.is_some();
         let logic_view = LogicView {
             me: view.me,
             monitors: view.monmap.len(),
             quorum: view.quorum,
             ever_participated: view.has_ever_joined,
             disallowed: self.disallowed,
-            tiebreaker: tiebreaker.and_then(|name| view.monmap.rank_of_name(name)),
-            marked_down: tiebreaker.map_or(RankSet::EMPTY, |_| view.monmap.ranks_of(rules.marked_down)),
+            tiebreaker: rules.tiebreaker.and_then(|name| view.monmap.rank_of_name(name)),
+            marked_down: if is_stretch_mode { view.monmap.ranks_of(rules.marked_down) } else { RankSet::EMPTY },
         };
+
         let mut effects = std::mem::take(&mut self.effect_buffer);
         logic_call(&mut self.logic, &logic_view, &mut LogicOut { effects: &mut effects, path: out.path });
         for effect in effects.drain(..) {
@@ -128,9 +129,9 @@ impl Owner {
             LogicEffect::TriggerNewElection => out.push_effect(ElectorEffect::StartElection),
             LogicEffect::ResetElection => out.push_effect(ElectorEffect::Bootstrap),
             LogicEffect::ProposeToPeers { epoch, scores } => {
-                let epoch_and_features = (epoch, view.supported.mon);
                 for peer in view.monmap.others(Some(view.me)).iter() {
-                    self.send(self.release, (peer, ElectionOp::Propose), epoch_and_features, view, scores.clone(), out);
+                    let scoring = self.build_scoring(self.release, scores.clone(), out);
+                    Self::send(peer, ElectionOp::Propose, epoch, view.supported.mon, scoring, view, out);
                 }
             }
             LogicEffect::Start => {
@@ -139,7 +140,8 @@ impl Owner {
                 arm_timer(&mut self.timer_armed, view.election_timeout, out);
             }
             LogicEffect::DeferTo { to, epoch } => {
-                self.send(self.release, (to, ElectionOp::Ack), (epoch, view.supported.mon), view, None, out);
+                let scoring = self.build_scoring(self.release, None, out);
+                Self::send(to, ElectionOp::Ack, epoch, view.supported.mon, scoring, view, out);
                 arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_EXTRA_TIMEOUT, out);
             }
             LogicEffect::MessageVictory { epoch, quorum } => {
@@ -172,15 +174,19 @@ impl Owner {
         }
         out.path.take2(Branch::B4Features, quorum, min_release.0);
         assert_that(all_voters_known, Branch::B4Features, out)?;
+
         self.quorum_release = Some(min_release);
         cancel_timer(&mut self.timer_armed, out);
+
         let mut peons = quorum;
         peons.remove(view.me);
         out.path.take1(Branch::B4Send, peons);
         for peon in peons.iter() {
             let op = ElectionOp::Victory { quorum, quorum_features: features.con, commands: true };
-            self.send(min_release, (peon, op), (epoch, features.mon), view, None, out);
+            let scoring = self.build_scoring(min_release, None, out);
+            Self::send(peon, op, epoch, features.mon, scoring, view, out);
         }
+
         out.path.take2(Branch::B4Win, epoch, quorum);
         out.push_effect(ElectorEffect::Win { epoch, quorum, features });
         Ok(())
@@ -192,22 +198,22 @@ impl Owner {
     }
 
     fn send(
-        &self,
-        release: Release,
-        (to, op): (Rank, ElectionOp),
-        (epoch, mon_features): (u32, u64),
+        to: Rank,
+        op: ElectionOp,
+        epoch: u32,
+        mon_features: u64,
+        scoring: Scoring,
         view: &Surroundings<'_>,
-        frozen_scores: Option<ConnectionTracker>,
         out: &mut Out<'_>,
     ) {
-        let election = Election {
-            op,
-            epoch,
-            mon_features,
-            monmap: Arc::clone(view.monmap),
-            scoring: Some(self.build_scoring(release, frozen_scores, out)),
-        };
+        let election = Election { op, epoch, mon_features, monmap: Arc::clone(view.monmap), scoring: Some(scoring) };
         out.push_effect(ElectorEffect::Send { to, election });
+    }
+
+    /// Rejects a proposal, and tells its sender which features and release are required.
+    fn reject_proposal(&self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
+        let scoring = self.build_scoring(view.monmap.rules.min_release, None, out);
+        reject_incompatible_peer(view, message, Some(scoring), out);
     }
 
     // -- Message handlers
@@ -216,12 +222,14 @@ impl Owner {
         if !admit_message(self.logic.participating, &mut self.timer_armed, view, message, out) {
             return Ok(());
         }
+
         let scoring = message.election.scoring.as_ref();
         let peer_strategy = scoring.map_or(Strategy::Classic, |scoring| scoring.strategy);
         if peer_strategy != self.logic.strategy {
             out.path.take2(Branch::B2Strategy, peer_strategy as u32, self.logic.strategy as u32);
             return Ok(());
         }
+
         if let Some(scoring) = scoring {
             let merge_result = self.merge_scores(&scoring.live, out);
             out.path.take2(Branch::B2Merge, merge_result.replaced, merge_result.created);
@@ -230,6 +238,7 @@ impl Owner {
             self.begin_peer_ping(&view.watch, peer, out);
             self.arm_ping_timer(&view.watch, out);
         }
+
         if is_stale_message(message, self.logic.epoch, out) {
             return Ok(());
         }
@@ -254,27 +263,31 @@ impl Owner {
     }
 
     fn handle_propose(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
-        let (epoch, mon_features) = (message.election.epoch, message.election.mon_features);
+        let Election { epoch, mon_features, .. } = *message.election;
         out.path.take1(Branch::B3Epoch, epoch);
         assert_that(epoch % 2 == 1, Branch::B3Epoch, out)?;
-        let min_release = view.monmap.rules.min_release;
+
         if lacks_features(message.con_features, view.required.con) {
             out.path.take2(Branch::B3Con, message.con_features, view.required.con);
-            reject_incompatible_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
+            self.reject_proposal(view, message, out);
             return Ok(());
         }
+
+        let min_release = view.monmap.rules.min_release;
         let scoring = message.election.scoring.as_ref();
         let peer_release = scoring.map_or(Release::LUMINOUS, |scoring| scoring.release);
         if peer_release < min_release {
             out.path.take2(Branch::B3Release, peer_release.0, min_release.0);
-            reject_incompatible_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
+            self.reject_proposal(view, message, out);
             return Ok(());
         }
+
         if lacks_features(mon_features, view.required.mon) {
             out.path.take2(Branch::B3Mon, mon_features, view.required.mon);
-            reject_incompatible_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
+            self.reject_proposal(view, message, out);
             // Ceph lacks a `return` here, so the rejected proposal is still handled below.
         }
+
         let proposer_scores = scoring.and_then(|scoring| scoring.stable.as_ref());
         out.path.take1(Branch::B3Logic, proposer_scores.is_some());
         self.run_election_logic(
@@ -286,9 +299,11 @@ impl Owner {
     }
 
     fn handle_ack(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
-        let (epoch, own_epoch) = (message.election.epoch, self.logic.epoch);
+        let epoch = message.election.epoch;
+        let own_epoch = self.logic.epoch;
         out.path.take2(Branch::B5Epoch, epoch, own_epoch);
         assert_that(epoch == own_epoch, Branch::B5Epoch, out)?;
+
         let features = Features { con: message.con_features, mon: message.election.mon_features };
         if lacks_features(features.con, view.required.con) {
             out.path.take2(Branch::B5Con, features.con, view.required.con);
@@ -298,6 +313,7 @@ impl Owner {
             out.path.take2(Branch::B5Mon, features.mon, view.required.mon);
             return Ok(());
         }
+
         if self.logic.electing_me {
             out.path.take1(Branch::B5Features, message.from);
             self.peer_info.retain(|peer| peer.rank != message.from);
@@ -317,6 +333,7 @@ impl Owner {
         };
         let features = Features { con: quorum_features, mon: message.election.mon_features };
         let epoch = message.election.epoch;
+
         let mut is_claim_accepted = false;
         let receive_claim = &mut |logic: &mut ElectionLogic, view: &LogicView, out: &mut LogicOut<'_>| {
             is_claim_accepted = logic.receive_victory_claim(view, message.from, epoch, out);
@@ -325,10 +342,12 @@ impl Owner {
         if !is_claim_accepted {
             return Ok(());
         }
+
         self.quorum_release = message.election.scoring.as_ref().map(|scoring| scoring.release);
         out.path.take2(Branch::B6Lose, message.from, quorum);
         out.push_effect(ElectorEffect::Lose { epoch, leader: message.from, quorum, features });
         cancel_timer(&mut self.timer_armed, out);
+
         out.path.take(Branch::B6Commands);
         assert_that(has_commands, Branch::B6Commands, out)?;
         out.push_effect(ElectorEffect::SetLeaderCommands);

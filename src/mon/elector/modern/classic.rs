@@ -16,7 +16,9 @@ impl ElectionLogic {
         if self.handle_proposal_epoch(view, proposer, epoch, out)? {
             return Ok(());
         }
-        let (own_rank, leader_acked) = (view.me, self.leader_acked);
+
+        let own_rank = view.me;
+        let leader_acked = self.leader_acked;
         if own_rank > proposer {
             if leader_acked.is_none_or(|acked_rank| acked_rank >= proposer) {
                 out.path.take3(Branch::AClassic2a, own_rank, proposer, leader_acked);

@@ -8,7 +8,12 @@ use crate::{Branch, Rank};
 
 /// Returns whether a candidate with `score` beats its rival. The lower rank wins a tie.
 fn beats_rival(score: Real, rival_score: Real, has_lower_rank: bool) -> bool {
-    score > rival_score || has_lower_rank && score >= rival_score
+    if has_lower_rank { score >= rival_score } else { score > rival_score }
+}
+
+fn total_score(tracker: &ConnectionTracker, rank: Option<Rank>) -> Real {
+    let (score, _live_links) = tracker.total(rank);
+    score
 }
 
 impl ElectionLogic {
@@ -18,7 +23,7 @@ impl ElectionLogic {
         if rank.is_some_and(|rank| view.disallowed.contains(rank)) {
             return Real::DISALLOWED;
         }
-        self.stable_tracker.as_ref().unwrap_or(&self.peer_tracker).total(rank).0
+        total_score(self.stable_tracker.as_ref().unwrap_or(&self.peer_tracker), rank)
     }
 
     /// Returns the connectivity score of `rank`, and records it in the trace.
@@ -44,6 +49,7 @@ impl ElectionLogic {
         if self.should_ignore_proposal(view, from, out) {
             return Ok(());
         }
+
         let own_epoch = self.epoch;
         if epoch > own_epoch {
             out.path.take2(Branch::AConn3, epoch, own_epoch);
@@ -56,6 +62,7 @@ impl ElectionLogic {
             out.path.take3(Branch::AConn4b, epoch, own_epoch, view.quorum);
             return Ok(());
         }
+
         self.compare_scores(view, from, scores, out)
     }
 
@@ -65,16 +72,21 @@ impl ElectionLogic {
         if self.epoch % 2 == 1 || self.last_election_winner == Some(view.me) || view.quorum.contains(from) {
             return false;
         }
-        let (mut best_rank, mut best_score, mut last_voted_for_score) = (Rank(0), Real::ZERO, Real::ZERO);
+
+        let mut best_rank = Rank(0);
+        let mut best_score = Real::ZERO;
+        let mut last_voted_for_score = Real::ZERO;
         for rank in (0..).take(view.monitors).map(Rank) {
             let score = self.traced_score(view, Some(rank), out);
             if score > best_score {
-                (best_rank, best_score) = (rank, score);
+                best_rank = rank;
+                best_score = score;
             }
             if self.last_voted_for == Some(rank) {
                 last_voted_for_score = score;
             }
         }
+
         let score_advantage = best_score - last_voted_for_score;
         let should_ignore = self.last_voted_for == Some(best_rank) || score_advantage < self.ignore_propose_margin;
         let branch = if should_ignore { Branch::AConn2 } else { Branch::AConn2On };
@@ -90,6 +102,7 @@ impl ElectionLogic {
         self.bump_epoch(epoch, out)?;
         out.path.take(Branch::ACbump3);
         self.reset_stable_tracker(out);
+
         let own_score = self.traced_score(view, Some(view.me), out);
         let leader_score = self.traced_score(view, self.leader_acked, out);
         out.path.take3(Branch::ACbump4, own_score, leader_score, self.leader_acked);
@@ -108,12 +121,14 @@ impl ElectionLogic {
         scores: ProposalScores<'_>,
         out: &mut Out<'_>,
     ) -> ElectorResult {
-        let (own_rank, leader_acked) = (view.me, self.leader_acked);
+        let own_rank = view.me;
+        let leader_acked = self.leader_acked;
         let own_score = self.traced_score(view, Some(own_rank), out);
         let proposer_score = self.traced_score(view, Some(from), out);
         let leader_score =
             if leader_acked.is_some() { self.traced_score(view, leader_acked, out) } else { Real::DISALLOWED };
         out.path.take3(Branch::AConn5, own_score, proposer_score, leader_score);
+
         if own_score >= Real::ZERO && beats_rival(own_score, proposer_score, own_rank < from) {
             // A-CONN-6: this monitor beats the proposer.
             if leader_acked.is_some() {
@@ -127,24 +142,24 @@ impl ElectionLogic {
             out.path.take3(Branch::AConn6b, from, own_score, proposer_score);
             return self.trigger_new_election(view, out);
         }
+
         let beats_acked_leader =
             beats_rival(proposer_score, leader_score, leader_acked.is_some_and(|leader| from <= leader));
         let proposer_wins = proposer_score >= Real::ZERO
             && beats_rival(proposer_score, own_score, from < own_rank)
             && beats_acked_leader;
-        match leader_acked {
-            Some(leader) if leader != from && proposer_wins => {
-                self.consider_vote_switch(view, from, leader, scores, out)
-            }
-            _ if proposer_wins || leader_acked == Some(from) => {
-                out.path.take3(Branch::AConn7a, from, leader_acked, proposer_score);
-                self.defer_with_scores(view, from, scores, Branch::AConn7a, out)
-            }
-            _ => {
-                out.path.take3(Branch::AConn8, own_score, proposer_score, leader_score);
-                Ok(())
-            }
+        if proposer_wins
+            && let Some(leader) = leader_acked
+            && leader != from
+        {
+            return self.consider_vote_switch(view, from, leader, scores, out);
         }
+        if proposer_wins || leader_acked == Some(from) {
+            out.path.take3(Branch::AConn7a, from, leader_acked, proposer_score);
+            return self.defer_with_scores(view, from, scores, Branch::AConn7a, out);
+        }
+        out.path.take3(Branch::AConn8, own_score, proposer_score, leader_score);
+        Ok(())
     }
 
     /// A-CONN-7b: handles a proposer with a higher score than `leader`, the candidate that this monitor already acked.
@@ -159,18 +174,21 @@ impl ElectionLogic {
         scores: ProposalScores<'_>,
         out: &mut Out<'_>,
     ) -> ElectorResult {
-        // Unlike `score`, read the totals directly, without replacing a disallowed leader's score with -1.
-        let read_both_scores =
-            |tracker: &ConnectionTracker| (tracker.total(Some(from)).0, tracker.total(Some(leader)).0);
-        let Some((proposer_score, leader_score)) = self.leader_tracker.as_ref().map(read_both_scores) else {
+        let Some(leader_tracker) = &self.leader_tracker else {
             // Abort, as Ceph would crash here. This should be unreachable: acking a candidate saves its scores.
             return out.assert_that(false, Branch::AConn7b1);
         };
+
+        // Unlike `score`, read the totals directly, without replacing a disallowed leader's score with -1.
+        let proposer_score = total_score(leader_tracker, Some(from));
+        let leader_score = total_score(leader_tracker, Some(leader));
         if beats_rival(proposer_score, leader_score, from < leader) {
             out.path.take3(Branch::AConn7b1, leader, proposer_score, leader_score);
             return self.defer_with_scores(view, from, scores, Branch::AConn7b1, out);
         }
-        let (proposer_score, leader_score) = read_both_scores(&self.peer_tracker);
+
+        let proposer_score = total_score(&self.peer_tracker, Some(from));
+        let leader_score = total_score(&self.peer_tracker, Some(leader));
         if beats_rival(proposer_score, leader_score, from < leader) {
             out.path.take3(Branch::AConn7b2, leader, proposer_score, leader_score);
             self.bump_epoch(self.epoch.wrapping_add(1), out)?;

@@ -85,7 +85,8 @@ impl ElectionLogic {
 
     /// A-END: handles the election timeout. (`ElectionLogic::end_election_period`)
     pub fn end_election_period(&mut self, view: &LogicView, out: &mut Out<'_>) {
-        let (voters, majority) = (self.acked_me, view.monitors / 2 + 1);
+        let voters = self.acked_me;
+        let majority = view.monitors / 2 + 1;
         if self.electing_me && voters.len() >= majority {
             out.path.take2(Branch::AEnd1, voters, majority);
             let _result = self.declare_victory(view, out);
@@ -111,6 +112,7 @@ impl ElectionLogic {
             out.path.take2(Branch::AProp0, from, view.me);
             return;
         }
+
         out.path.take1(Branch::AProp1, self.strategy as u32);
         let _result = match self.strategy {
             Strategy::Classic => self.handle_classic_proposal(view, from, epoch, out),
@@ -133,10 +135,13 @@ impl ElectionLogic {
     /// normal victory, this may leave the epoch odd. (`ElectionLogic::declare_standalone_victory`)
     pub fn declare_standalone_victory(&mut self, view: &LogicView, out: &mut Out<'_>) {
         out.path.take2(Branch::AStandalone, view.monitors, view.me);
-        if out.assert_that(view.monitors == 1 && view.me == Rank(0), Branch::AStandalone).is_ok() {
-            self.load_epoch(out);
-            let _result = self.bump_epoch(self.next_epoch(), out);
+        let is_only_monitor = view.monitors == 1 && view.me == Rank(0);
+        if out.assert_that(is_only_monitor, Branch::AStandalone).is_err() {
+            return;
         }
+
+        self.load_epoch(out);
+        let _result = self.bump_epoch(self.next_epoch(), out);
     }
 
     /// Writes the live scores to the store. (`persist_connectivity_scores`)
@@ -180,6 +185,7 @@ impl ElectionLogic {
     pub(super) fn bump_epoch(&mut self, epoch: u32, out: &mut Out<'_>) -> ElectorResult {
         out.path.take2(Branch::ABump1, self.epoch, epoch);
         out.assert_that(self.epoch <= epoch, Branch::ABump1)?;
+
         self.epoch = epoch;
         out.path.take1(Branch::ABump2, epoch);
         let tracker_epoch = self.peer_tracker.epoch;
@@ -191,6 +197,7 @@ impl ElectionLogic {
         out.path.take1(Branch::ABump3, epoch);
         self.persist_epoch(out);
         out.path.take1(Branch::ABump4, epoch);
+
         self.electing_me = false;
         self.acked_me = RankSet::EMPTY;
         out.path.take(Branch::ABump5);
@@ -218,6 +225,7 @@ impl ElectionLogic {
             out.path.take(Branch::AStart1);
             return Ok(());
         }
+
         self.acked_me = RankSet::EMPTY;
         out.path.take(Branch::AStart2);
         out.path.take(Branch::AStart3);
@@ -229,6 +237,7 @@ impl ElectionLogic {
             out.path.take1(Branch::AStart4b, self.epoch);
             out.push_effect(LogicEffect::ValidateStore);
         }
+
         self.acked_me.insert(view.me);
         out.path.take1(Branch::AStart5, view.me);
         out.path.take(Branch::AStart6);
@@ -236,6 +245,7 @@ impl ElectionLogic {
         out.path.take(Branch::AStart7);
         self.reset_stable_tracker(out);
         self.electing_me = true;
+
         let mut peers = RankSet::below(view.monitors);
         peers.remove(view.me);
         out.path.take2(Branch::AStart8, self.epoch, peers);
@@ -244,6 +254,7 @@ impl ElectionLogic {
             epoch: self.epoch,
             scores: uses_scores.then(|| self.peer_tracker.decoded()),
         });
+
         out.path.take(Branch::AStart9);
         out.push_effect(LogicEffect::Start);
         Ok(())
@@ -263,11 +274,13 @@ impl ElectionLogic {
         };
         out.path.take3(Branch::ADefer1, candidate, view.me, view.disallowed);
         out.assert_that(may_lead, Branch::ADefer1)?;
+
         if self.electing_me {
             out.path.take1(Branch::ADefer2, self.acked_me);
             self.acked_me = RankSet::EMPTY;
             self.electing_me = false;
         }
+
         self.leader_acked = Some(candidate);
         out.path.take1(Branch::ADefer3, candidate);
         let epoch = self.epoch;
@@ -284,10 +297,12 @@ impl ElectionLogic {
         self.clear_live_election_state(out);
         let quorum = std::mem::take(&mut self.acked_me);
         out.path.take1(Branch::AVic3, quorum);
+
         out.path.take1(Branch::AVic4, self.epoch);
         out.assert_that(self.epoch % 2 == 1, Branch::AVic4)?;
         out.path.take1(Branch::AVic5, self.next_epoch());
         self.bump_epoch(self.next_epoch(), out)?;
+
         let epoch = self.epoch;
         out.path.take2(Branch::AVic6, epoch, quorum);
         out.push_effect(LogicEffect::MessageVictory { epoch, quorum });
@@ -326,6 +341,7 @@ impl ElectionLogic {
     fn try_receive_ack(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> ElectorResult {
         out.path.take1(Branch::AAck1, epoch);
         out.assert_that(epoch % 2 == 1, Branch::AAck1)?;
+
         if epoch > self.epoch {
             out.path.take2(Branch::AAck2, epoch, self.epoch);
             self.bump_epoch(epoch, out)?;
@@ -335,6 +351,7 @@ impl ElectionLogic {
             out.path.take1(Branch::AAck4, self.leader_acked);
             return out.assert_that(self.leader_acked.is_some(), Branch::AAck4);
         }
+
         self.acked_me.insert(from);
         out.path.take2(Branch::AAck3, self.acked_me, view.monitors);
         if self.acked_me.len() == view.monitors {
@@ -358,11 +375,13 @@ impl ElectionLogic {
             }
         };
         out.path.take2(Branch::AClaim1, from, victory_makes_sense);
+
         self.last_election_winner = Some(from);
         self.last_voted_for = self.leader_acked;
         out.path.take2(Branch::AClaim2, self.last_election_winner, self.last_voted_for);
         // Clear the election state even if the victory is rejected below, as Ceph does.
         self.clear_live_election_state(out);
+
         if !victory_makes_sense {
             out.path.take3(Branch::AClaim3, from, epoch, self.epoch);
             out.assert_that(self.strategy == Strategy::Connectivity, Branch::AClaim3)?;
@@ -373,6 +392,7 @@ impl ElectionLogic {
         } else {
             out.path.take2(Branch::AClaim4, epoch, self.epoch);
         }
+
         self.bump_epoch(epoch, out)?;
         self.try_start(view, out)?;
         Ok(false)

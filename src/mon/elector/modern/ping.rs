@@ -31,7 +31,7 @@ impl Watch {
     /// Creates the ping handlers' context from the monitor's state at `now`.
     pub fn new(now: Time, monmap: &MonMap, in_quorum: bool, options: &Options) -> Self {
         let timeout = options.mon_elector_ping_timeout;
-        let interval = Span(timeout.0 / options.mon_elector_ping_divisor.max(1));
+        let interval = timeout / options.mon_elector_ping_divisor.max(1);
         Self { now, monitors: monmap.len(), in_quorum, timeout, interval: interval.max(MIN_PING_INTERVAL) }
     }
 }
@@ -148,11 +148,12 @@ impl Owner {
         if earliest_deadline == self.pings.timer_deadline {
             return;
         }
+
         self.pings.timer_deadline = earliest_deadline;
-        out.push_effect(
-            earliest_deadline
-                .map_or(ElectorEffect::CancelPing, |deadline| ElectorEffect::ArmPing(deadline.since(context.now))),
-        );
+        match earliest_deadline {
+            Some(deadline) => out.push_effect(ElectorEffect::ArmPing(deadline.since(context.now))),
+            None => out.push_effect(ElectorEffect::CancelPing),
+        }
     }
 
     /// Reports to the tracker that the link to `peer` was alive or dead for `duration`.
@@ -164,6 +165,7 @@ impl Owner {
         } else {
             tracker.report_dead(Some(peer), duration_secs)
         };
+
         if tracker.rank == Some(peer) {
             out.path.take1(Branch::D2Own, peer);
         } else if tracker.rank.is_none() {
@@ -172,6 +174,7 @@ impl Owner {
             let branch = if is_alive { Branch::D2Live } else { Branch::D2Dead };
             out.path.take3(branch, peer, tracker.my_report.score(peer).unwrap_or(Real::ZERO), tracker.version);
         }
+
         if should_persist {
             self.store_scores(out);
         }
@@ -213,6 +216,7 @@ impl Owner {
             out.path.take1(Branch::B9Already, peer);
             return;
         }
+
         let quorum_features = self.pings.quorum_features;
         // Postpone pinging until this monitor has joined its first quorum.
         //
@@ -228,14 +232,16 @@ impl Owner {
             out.path.take1(Branch::B9Unable, peer);
             return;
         }
+
         out.path.take1(Branch::B9Begin, peer);
         self.pings.pending.remove(peer);
         self.report_connection(peer, Span::ZERO, true, out);
         self.pings.live.insert(peer);
         self.pings.dead.remove(peer);
+
         // Set `last_acked` just before `last_sent`, as happens in Ceph, which reads the clock twice. If they were
         // equal, `check_live_peer` would treat the first ping as answered.
-        self.pings.peer_times_mut(peer).last_acked = Some(Time(context.now.0.saturating_sub(1)));
+        self.pings.peer_times_mut(peer).last_acked = Some(context.now.just_before());
         if self.send_peer_ping(context, peer, out) {
             self.pings.schedule_check(context.now + context.interval, peer, false);
         }
@@ -248,6 +254,7 @@ impl Owner {
             self.pings.live.remove(peer);
             return false;
         }
+
         out.path.take1(Branch::B9Send, peer);
         self.send_ping(peer, false, context.now, out);
         self.pings.peer_times_mut(peer).last_sent = Some(context.now);
@@ -265,6 +272,7 @@ impl Owner {
             .into_iter()
             .partition(|check: &ScheduledCheck| check.deadline <= context.now);
         self.pings.checks = future_checks;
+
         for ScheduledCheck { peer, is_peer_dead, .. } in due_checks {
             if is_peer_dead {
                 self.check_dead_peer(context, peer, out);
@@ -280,17 +288,19 @@ impl Owner {
             out.path.take1(Branch::B9CheckStop, peer);
             return;
         }
+
         let PingTimes { last_acked, last_sent } = *self.pings.peer_times_mut(peer);
         if let Some(last_acked) = last_acked
             && last_acked + context.timeout < context.now
         {
             let time_since_ack = context.now.since(last_acked);
-            out.path.take2(Branch::B9CheckDead, peer, time_since_ack.0);
+            out.path.take2(Branch::B9CheckDead, peer, time_since_ack.as_micros());
             self.report_connection(peer, time_since_ack, false, out);
             self.pings.peer_times_mut(peer).last_acked = Some(context.now);
             self.mark_peer_dead(context, peer, out);
             return;
         }
+
         if last_acked == last_sent {
             out.path.take1(Branch::B9CheckAsk, peer);
             if !self.send_peer_ping(context, peer, out) {
@@ -307,6 +317,7 @@ impl Owner {
             out.path.take1(Branch::B9StillDead, peer);
             return;
         }
+
         out.path.take1(Branch::B9BeginDead, peer);
         self.pings.live.remove(peer);
         self.pings.dead.insert(peer);
@@ -319,12 +330,14 @@ impl Owner {
             out.path.take1(Branch::B9DeadStop, peer);
             return;
         }
+
         let last_acked = self.pings.peer_times_mut(peer).last_acked.unwrap_or_default();
         let time_since_ack = context.now.since(last_acked);
-        out.path.take2(Branch::B9Dead, peer, time_since_ack.0);
+        out.path.take2(Branch::B9Dead, peer, time_since_ack.as_micros());
         if assert_that(!self.pings.live.contains(peer), Branch::B9Dead, out).is_err() {
             return;
         }
+
         self.report_connection(peer, time_since_ack, false, out);
         self.pings.peer_times_mut(peer).last_acked = Some(context.now);
         self.pings.schedule_check(context.now + context.timeout, peer, true);
@@ -335,6 +348,7 @@ impl Owner {
             out.path.take(Branch::B9Unknown);
             return;
         };
+
         self.begin_peer_ping(context, from, out);
         self.merge_scores(&ping.scores, out);
         if !ping.reply {
@@ -343,20 +357,23 @@ impl Owner {
             self.send_ping(from, true, ping.stamp, out);
             return;
         }
+
         let PingTimes { last_acked, last_sent } = *self.pings.peer_times_mut(from);
         if last_sent.is_some_and(|last_sent| ping.stamp > last_sent) {
             out.path.take1(Branch::B9Late, from);
             return;
         }
+
         let previous_ack_time = last_acked.unwrap_or_default();
         if ping.stamp > previous_ack_time {
             let alive_duration = ping.stamp.since(previous_ack_time);
-            out.path.take2(Branch::B9Live, from, alive_duration.0);
+            out.path.take2(Branch::B9Live, from, alive_duration.as_micros());
             self.report_connection(from, alive_duration, true, out);
             self.pings.peer_times_mut(from).last_acked = Some(ping.stamp);
         } else {
             out.path.take1(Branch::B9Stale, from);
         }
+
         if context.now.since(ping.stamp) > context.interval {
             out.path.take1(Branch::B9Again, from);
             self.send_peer_ping(context, from, out);
@@ -369,7 +386,9 @@ impl Owner {
     /// ranks above it.
     fn remove_ranks(&mut self, context: &Watch, ranks: RankSet, new_rank: Option<Rank>, out: &mut Out<'_>) {
         let Some(new_rank) = new_rank else { return };
-        let (is_before_tentacle, old_rank) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
+        let is_before_tentacle = self.release < Release::TENTACLE;
+        let old_rank = self.logic.peer_tracker.rank;
+
         for removed_rank in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
             // Never remove this monitor's own rank. It is listed only if its monmap entry was replaced, and the next
             // bootstrap handles that change.
@@ -377,6 +396,7 @@ impl Owner {
             if own_rank == Some(removed_rank) {
                 continue;
             }
+
             out.path.take2(Branch::C3, removed_rank, new_rank);
             let tracker = &mut self.logic.peer_tracker;
             let result = if is_before_tentacle {
@@ -384,16 +404,16 @@ impl Owner {
             } else {
                 Ok(tracker.adopt_rank_after_removal(removed_rank, new_rank))
             };
-            match result {
-                Ok(should_persist) => {
-                    if should_persist {
-                        self.store_scores(out);
-                    }
-                }
+            let should_persist = match result {
+                Ok(should_persist) => should_persist,
                 Err(branch) => {
                     out.push_effect(ElectorEffect::Abort(branch));
                     return;
                 }
+            };
+
+            if should_persist {
+                self.store_scores(out);
             }
             self.shift_ranks_down(context, removed_rank, out);
         }
@@ -404,7 +424,8 @@ impl Owner {
     fn shift_ranks_down(&mut self, context: &Watch, removed_rank: Rank, out: &mut Out<'_>) {
         let old_highest_rank = context.monitors as u8;
         for old_rank in (removed_rank.0 + 1..=old_highest_rank).map(Rank) {
-            let (shifted_rank, rank_above) = (Rank(old_rank.0 - 1), Rank(old_rank.0 + 1));
+            let shifted_rank = Rank(old_rank.0 - 1);
+            let rank_above = Rank(old_rank.0 + 1);
             if self.pings.live.contains(old_rank) {
                 self.pings.dead.remove(shifted_rank);
                 self.begin_peer_ping(context, shifted_rank, out);
@@ -422,6 +443,7 @@ impl Owner {
                 self.pings.dead.remove(removed_rank);
             }
         }
+
         if removed_rank.0 >= old_highest_rank {
             self.pings.live.remove(removed_rank);
             self.pings.dead.remove(removed_rank);
