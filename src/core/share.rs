@@ -55,17 +55,14 @@ impl Shared {
                 let is_built_in = is_course_lesson || player.tells_built_in_story();
                 Self::from_changed_run(player, player.document(), is_built_in)
             }
-            None => {
-                let scenario = Scenario { engine: Some(ENGINE), ..player.begun_anew(false) };
-                let built_in = player.built_in().filter(|entry| entry.scenario().overlays == scenario.overlays);
-                Self { built_in, ..Self::from_run(player, scenario) }
-            }
+            None => Self::from_unchanged_run(player),
         };
 
         let opens_at_first_step = opening == Opening::FirstStep && shared.scenario.has_steps();
         if opens_at_first_step {
             shared.moment = None;
         }
+
         let is_skipped = |at: Time| !opens_at_first_step && (opening == Opening::Replay || at < player.now());
         if !has_actions && let Some(answered) = apply_answers(player, lesson, is_skipped) {
             shared.omissions.push(Phrase::ShareOmitsAnswered.into());
@@ -96,6 +93,12 @@ impl Shared {
             built_in: None,
             scenario,
         }
+    }
+
+    fn from_unchanged_run(player: &Player) -> Self {
+        let scenario = Scenario { engine: Some(ENGINE), ..player.begun_anew(false) };
+        let built_in = player.built_in().filter(|entry| entry.scenario().overlays == scenario.overlays);
+        Self { built_in, ..Self::from_run(player, scenario) }
     }
 
     /// Shares a run that has the user's actions. Even an earlier note can be false now, because notes also say what
@@ -130,11 +133,14 @@ impl Shared {
 
     /// Returns the options that open the run. An unchanged built-in scenario is named instead of included.
     pub fn options(&self) -> PageOptions {
-        let (seed, is_story) = (self.scenario.seed, self.scenario.has_steps());
+        let seed = self.scenario.seed;
+        let has_other_seed = self.built_in.is_some_and(|entry| entry.seed() != seed);
+        let is_story = self.scenario.has_steps();
+
         PageOptions {
             text: self.built_in.is_none().then(|| self.text.clone()),
             scenario: self.built_in.map(|entry| entry.slug),
-            seed: self.built_in.filter(|entry| entry.seed() != seed).map(|_| seed),
+            seed: has_other_seed.then_some(seed),
             at: self.moment.map(|(at, _)| at),
             events: self.moment.and_then(|(_, events)| events),
             waits_at_notes: is_story.then_some(true),
@@ -150,7 +156,9 @@ impl Shared {
 ///
 /// Such a question is removed: the recipient could go back to it, and any answer would then play the sender's actions.
 fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> bool) -> Option<Scenario> {
-    let (original, mut run) = (player.scenario(), player.single_run_document());
+    let original = player.scenario();
+    let mut run = player.single_run_document();
+
     for (index, ask) in original.asks.iter().enumerate().rev() {
         let actions = original.answer_script(index, lesson.chosen(index));
         if is_skipped(ask.at) && actions != original.answer_script(index, None) {
@@ -159,6 +167,7 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
             run.expects.retain(|expect| expect.when.time() <= ask.at);
             continue;
         }
+
         // The question's `on` lines provide these actions.
         for action in actions {
             if let Some(position) = run.script.iter().rposition(|entry| entry == action) {
@@ -167,5 +176,7 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
         }
     }
     run.drop_invalid_comparison();
-    (run.asks.len() < original.asks.len()).then_some(run)
+
+    let has_removed_question = run.asks.len() < original.asks.len();
+    has_removed_question.then_some(run)
 }
