@@ -34,7 +34,9 @@ impl ExportedPage {
     }
 
     fn parse_start(&self) -> PageUrl {
-        PageUrl::from_pairs(&Vec::from_iter(UrlPair::in_fragment(&self.start))).0
+        let pairs: Vec<_> = UrlPair::in_fragment(&self.start).collect();
+        let (url, _errors) = PageUrl::from_pairs(&pairs);
+        url
     }
 
     fn with_own_text(&self, mut url: PageUrl) -> PageUrl {
@@ -50,6 +52,7 @@ impl ExportedPage {
         if url.names_scenario() || url.mode.is_some() || url.opens_practice {
             return (url, errors);
         }
+
         let pairs: Vec<_> = UrlPair::in_fragment(&self.start).chain(pairs.iter().copied()).collect();
         PageUrl::from_pairs(&pairs)
     }
@@ -60,6 +63,7 @@ impl ExportedPage {
         if url.set(pair).is_err() {
             return false;
         }
+
         match pair.name {
             "s" => url.options.text.is_some() && url.scenario().is_ok(),
             "src" => url.src == self.parse_start().src || url.src.as_deref().is_some_and(self.has_lesson),
@@ -76,7 +80,9 @@ impl ExportedPage {
     fn has_monitor(&self, selection: &PageUrl, query: &str) -> bool {
         let is_other_option = |pair: &UrlPair<'_>| pair.name != "mon" && self.accepts(*pair, query);
         let other_options: Vec<_> = UrlPair::in_query(query).filter(is_other_option).collect();
-        let url = self.with_own_text(self.read(&other_options).0);
+        let (url, _errors) = self.read(&other_options);
+        let url = self.with_own_text(url);
+
         match (&selection.options.mon, url.scenario()) {
             (Some(mon), Ok(scenario)) => mon.find(&scenario).is_ok(),
             _ => false,
@@ -109,31 +115,39 @@ impl AddressBar<'_> {
     /// order. Everything else goes into the fragment, which is never sent to a server.
     pub fn rewrite(&self, url: &PageUrl) -> String {
         let wanted_pairs = url.encoded_pairs(None);
-        let still_applies = |pair: UrlPair<'_>| {
-            let mut alone = PageUrl::default();
-            alone.set(pair).is_ok()
-                && value_of(pair.name, &alone.encoded_pairs(None)) == value_of(pair.name, &wanted_pairs)
-        };
 
         let mut query_texts = Vec::new();
         let mut fragment_pairs = wanted_pairs.clone();
         for pair in UrlPair::in_query(self.query) {
             if self.belongs_to_host(pair) {
                 query_texts.push(pair.text);
-            } else if still_applies(pair) {
+            } else if has_wanted_value(pair, &wanted_pairs) {
                 query_texts.push(pair.text);
                 fragment_pairs.retain(|(name, _)| *name != pair.name);
             }
         }
 
         // A compressed scenario stays compressed.
-        let current_document =
-            UrlPair::in_fragment(self.fragment).find(|pair| pair.name == "s" && still_applies(*pair));
-        if let (Some(("s", value)), Some(document)) = (fragment_pairs.last_mut(), current_document) {
-            document.encoded_value.clone_into(value);
+        let is_wanted_document = |pair: &UrlPair<'_>| pair.name == "s" && has_wanted_value(*pair, &wanted_pairs);
+        if let Some(document) = UrlPair::in_fragment(self.fragment).find(is_wanted_document)
+            && let Some(("s", value)) = fragment_pairs.last_mut()
+        {
+            *value = document.encoded_value.to_owned();
         }
-        with_prefix('?', &query_texts.join("&")) + &with_prefix('#', &join_pairs(&fragment_pairs))
+
+        let query = with_prefix('?', &query_texts.join("&"));
+        let fragment = with_prefix('#', &join_pairs(&fragment_pairs));
+        query + &fragment
     }
+}
+
+/// Whether `pair` means the same as its namesake in `wanted_pairs`, however it is spelled.
+fn has_wanted_value(pair: UrlPair<'_>, wanted_pairs: &[(&str, String)]) -> bool {
+    let mut alone = PageUrl::default();
+    if alone.set(pair).is_err() {
+        return false;
+    }
+    value_of(pair.name, &alone.encoded_pairs(None)) == value_of(pair.name, wanted_pairs)
 }
 
 fn value_of<'a>(name: &str, pairs: &'a [(&str, String)]) -> Option<&'a String> {

@@ -48,7 +48,8 @@ impl PageUrl {
     /// Parses `?query#fragment`, in which both parts are optional. Skips the invalid parameters.
     pub fn parse(text: &str) -> Self {
         let (query, fragment) = text.split_once('#').unwrap_or((text, ""));
-        AddressBar { query, fragment, exported_page: None }.read().0
+        let (url, _errors) = AddressBar { query, fragment, exported_page: None }.read();
+        url
     }
 
     /// Returns the URL of a built-in story, which pauses at each note.
@@ -61,8 +62,11 @@ impl PageUrl {
         let mut url = Self::default();
         let mut errors = Vec::new();
         for pair in pairs {
-            if !is_replaced_by_fragment(pair, pairs) {
-                errors.extend(url.set(*pair).err());
+            if is_replaced_by_fragment(pair, pairs) {
+                continue;
+            }
+            if let Err(error) = url.set(*pair) {
+                errors.push(error);
             }
         }
 
@@ -104,17 +108,31 @@ impl PageUrl {
     fn encoded_pairs(&self, compressed: Option<&[u8]>) -> Vec<(&'static str, String)> {
         let encode = |value: &str| percent_encode(value, b"-_./");
         let mut pairs = Vec::new();
-        pairs.extend(self.mode.map(|mode| ("mode", mode.name().to_owned())));
-        pairs.extend(self.example.map(|example| ("example", example.id().to_owned())));
-        pairs.extend(self.open_token.as_deref().map(|token| ("open", encode(token))));
+
+        if let Some(mode) = self.mode {
+            pairs.push(("mode", mode.name().to_owned()));
+        }
+        if let Some(example) = self.example {
+            pairs.push(("example", example.id().to_owned()));
+        }
+        if let Some(token) = &self.open_token {
+            pairs.push(("open", encode(token)));
+        }
         if self.opens_practice {
             pairs.push(("practice", "1".to_owned()));
         }
-        pairs.extend(self.src.as_deref().map(|src| ("src", encode(src))));
+        if let Some(src) = &self.src {
+            pairs.push(("src", encode(src)));
+        }
         pairs.extend(self.options.told());
-        pairs.extend(self.lang.map(|lang| ("lang", lang.code().to_owned())));
+        if let Some(lang) = self.lang {
+            pairs.push(("lang", lang.code().to_owned()));
+        }
+
         // The scenario comes last, so that a truncated link loses as little as possible.
-        pairs.extend(self.options.text.as_deref().map(|text| ("s", encode_document(text, compressed))));
+        if let Some(text) = &self.options.text {
+            pairs.push(("s", encode_document(text, compressed)));
+        }
         pairs
     }
 
@@ -126,7 +144,7 @@ impl PageUrl {
     /// Returns the parameters that are kept when the user opens another run or mode.
     pub fn presentation_only(self) -> Self {
         let PageOptions { theme, show, embed, presents, speed_milli, autoplay, .. } = self.options;
-        let autoplay = autoplay.filter(|plays| !plays);
+        let autoplay = if autoplay == Some(false) { autoplay } else { None };
         let options = PageOptions { theme, show, embed, presents, speed_milli, autoplay, ..PageOptions::default() };
         Self { options, lang: self.lang, ..Self::default() }
     }
@@ -135,8 +153,11 @@ impl PageUrl {
 /// Whether `pair` is in the query, and the fragment selects another scenario in place of it. The scripts of the page
 /// apply the same rule to `src`.
 fn is_replaced_by_fragment(pair: &UrlPair<'_>, pairs: &[UrlPair<'_>]) -> bool {
+    if pair.is_in_fragment {
+        return false;
+    }
+
     let rival_names: &[&str] = match pair.name {
-        _ if pair.is_in_fragment => return false,
         "src" => &["scenario", "s"],
         "scenario" | "s" => &["src"],
         _ => return false,

@@ -21,18 +21,28 @@ pub enum StoryStart {
 impl PageUrl {
     /// Returns the scenario to load. The caller must have put the file at `src` into `options.text`.
     pub fn scenario(&self) -> Result<Scenario, DocError> {
-        let options = &self.options;
-        let mut scenario = match (&options.text, options.scenario.and_then(gallery::find)) {
-            (Some(text), _) => input::read(text)?,
-            (None, Some(entry)) => entry.scenario(),
-            (None, None) if self.mode == Some(Mode::Sandbox) => sandbox_scenario(),
-            (None, None) if self.opens_practice => Practice::exercise(options.seed.unwrap_or(1)),
-            (None, None) => gallery::first(),
+        let mut scenario = match &self.options.text {
+            Some(text) => input::read(text)?,
+            None => self.built_in_scenario(),
         };
-        if let Some(seed) = options.seed {
+        if let Some(seed) = self.options.seed {
             scenario.seed = seed;
         }
         Ok(scenario)
+    }
+
+    /// Returns the built-in scenario that the URL names, or else the default for its mode.
+    fn built_in_scenario(&self) -> Scenario {
+        if let Some(entry) = self.options.scenario.and_then(gallery::find) {
+            return entry.scenario();
+        }
+        if self.mode == Some(Mode::Sandbox) {
+            return sandbox_scenario();
+        }
+        if self.opens_practice {
+            return Practice::exercise(self.options.seed.unwrap_or(1));
+        }
+        gallery::first()
     }
 
     /// Returns the mode to open. Files from the CLI open in Troubleshoot.
@@ -51,15 +61,17 @@ impl PageUrl {
     /// Returns how the story starts, or `None` if the run does not pause at its notes. A URL without parameters opens
     /// the default story.
     pub fn story_start(&self, is_standalone: bool) -> Option<StoryStart> {
-        match self.options.waits_at_notes {
-            Some(true) => Some(StoryStart::Paused),
-            Some(false) => None,
-            None if !is_standalone || self.opens_practice || self.specifies_run() => None,
-            None => match self.requested_mode() {
-                None => Some(StoryStart::Playing),
-                Some(Mode::Sandbox) => None,
-                Some(_) => Some(StoryStart::Paused),
-            },
+        if let Some(waits_at_notes) = self.options.waits_at_notes {
+            return waits_at_notes.then_some(StoryStart::Paused);
+        }
+        if !is_standalone || self.opens_practice || self.specifies_run() {
+            return None;
+        }
+
+        match self.requested_mode() {
+            None => Some(StoryStart::Playing),
+            Some(Mode::Sandbox) => None,
+            Some(_) => Some(StoryStart::Paused),
         }
     }
 
