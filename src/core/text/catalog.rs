@@ -9,18 +9,24 @@ pub(super) type Catalog = BTreeMap<&'static str, &'static str>;
 ///
 /// Blank lines and `#` comments are skipped. Double quotes around a text preserve the spaces at its ends.
 pub fn parse_catalog(source: &str) -> impl Iterator<Item = Result<(&str, &str), &str>> {
-    source.lines().map(str::trim_ascii).filter(|line| !line.is_empty() && !line.starts_with('#')).map(|line| {
-        let (id, text) = line.split_once('=').ok_or(line)?;
-        let (id, text) = (id.trim_ascii(), text.trim_ascii());
-        if id.is_empty() || id.contains(' ') {
-            return Err(line);
-        }
-        Ok((id, text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(text)))
-    })
+    source.lines().map(str::trim_ascii).filter(|line| !line.is_empty() && !line.starts_with('#')).map(parse_entry)
+}
+
+fn parse_entry(line: &str) -> Result<(&str, &str), &str> {
+    let (id, text) = line.split_once('=').ok_or(line)?;
+    let id = id.trim_ascii();
+    if id.is_empty() || id.contains(' ') {
+        return Err(line);
+    }
+
+    let text = text.trim_ascii();
+    let unquoted = text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    Ok((id, unquoted.unwrap_or(text)))
 }
 
 /// Builds a catalog from the contents of its files. Skips malformed and empty entries, so those phrases fall back to
 /// English. The tests report such entries.
 pub(super) fn load(sources: &[&'static str]) -> Catalog {
-    sources.iter().flat_map(|source| parse_catalog(source)).flatten().filter(|(_, text)| !text.is_empty()).collect()
+    let entries = sources.iter().flat_map(|source| parse_catalog(source));
+    entries.filter_map(Result::ok).filter(|(_, text)| !text.is_empty()).collect()
 }

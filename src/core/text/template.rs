@@ -27,13 +27,17 @@ impl Said {
     }
 
     /// Joins messages as in "a, b and c", with `conjunction` before the last.
-    pub(crate) fn list(items: impl ExactSizeIterator<Item = Self>, conjunction: Phrase) -> Self {
-        let count = items.len();
-        let list = items.enumerate().reduce(|(_, list), (index, item)| {
-            let separator = if index + 1 == count { conjunction } else { Phrase::ListComma };
-            (index, Phrase::verbatim("{a}{by}{b}").with("a", list).with("by", separator).with("b", item))
-        });
-        list.map_or_else(|| Phrase::verbatim("").into(), |(_, list)| list)
+    pub(crate) fn list(mut items: impl ExactSizeIterator<Item = Self>, conjunction: Phrase) -> Self {
+        let Some(mut list) = items.next() else {
+            return Phrase::verbatim("").into();
+        };
+
+        while let Some(item) = items.next() {
+            let is_last = items.len() == 0;
+            let separator = if is_last { conjunction } else { Phrase::ListComma };
+            list = Phrase::verbatim("{a}{by}{b}").with("a", list).with("by", separator).with("b", item);
+        }
+        list
     }
 
     /// Renders the message as plain text, omitting style tags and placeholders that have no value.
@@ -50,9 +54,13 @@ impl Said {
     /// Renders the text before and after the unbound `placeholder`, so that the caller can insert its own content
     /// there.
     pub(crate) fn text_around(&self, placeholder: &str, lang: Lang) -> (String, String) {
-        let (mut before, mut after) = (String::new(), None);
+        let mut before = String::new();
+        let mut after: Option<String> = None;
         self.render(lang, &mut |piece| match piece {
-            TemplatePiece::Text(part) => after.as_mut().unwrap_or(&mut before).push_str(part),
+            TemplatePiece::Text(part) => match &mut after {
+                Some(after) => after.push_str(part),
+                None => before.push_str(part),
+            },
             TemplatePiece::Placeholder(name) if name == placeholder => after = Some(String::new()),
             TemplatePiece::Placeholder(_) => {}
         });
@@ -60,7 +68,7 @@ impl Said {
     }
 
     pub(crate) fn value(&self, name: &str) -> Option<&Arg> {
-        self.arguments.iter().find_map(|(key, value)| (*key == name).then_some(value))
+        self.arguments.iter().find(|(key, _)| *key == name).map(|(_, value)| value)
     }
 
     /// Whether this message, or a message among its values, uses `phrase`.
