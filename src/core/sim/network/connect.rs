@@ -42,6 +42,7 @@ impl Wire {
         if endpoint.is_half_open && endpoint.retry_schedule.is_none() {
             self.begin_retransmission(now, from, to, false);
         }
+
         let endpoint = self.endpoint_mut(from, to);
         let attempt_at = match &mut endpoint.retry_schedule {
             Some(retries) if endpoint.is_half_open => retries.advance_to(now),
@@ -60,14 +61,12 @@ impl Wire {
 
     /// Returns whether the connection attempt `token` is still pending, and is not blocked by a paused process.
     pub fn is_called(&self, from: MonId, to: MonId, token: u32) -> bool {
-        let attempt = self.messenger.endpoints[self.link_index(from, to)].connect_attempt;
-        attempt.is_some_and(|attempt| attempt.token == token && !attempt.is_blocked)
+        self.endpoint(from, to).connect_attempt.is_some_and(|attempt| attempt.token == token && !attempt.is_blocked)
     }
 
     /// Like [`Self::is_called`], but also `true` while the attempt is blocked.
     pub(in crate::sim) fn is_latest_attempt(&self, from: MonId, to: MonId, token: u32) -> bool {
-        let attempt = self.messenger.endpoints[self.link_index(from, to)].connect_attempt;
-        attempt.is_some_and(|attempt| attempt.token == token)
+        self.endpoint(from, to).connect_attempt.is_some_and(|attempt| attempt.token == token)
     }
 
     /// Starts a scheduled connection attempt, or handles the reply to its handshake.
@@ -77,32 +76,26 @@ impl Wire {
         let Some(attempt) = &mut self.messenger.endpoints[link_index].connect_attempt else {
             return;
         };
+        let seq = attempt.seq;
+
         let hosts = [from, to].map(|mon| self.messenger.hosts[mon.index()]);
         if hosts.iter().any(|host| host.is_up && host.is_paused) {
             attempt.is_blocked = true;
             return;
         }
-        let seq = attempt.seq;
+        if self.session_state(from, to) == SessionState::Open {
+            self.endpoint_mut(from, to).connect_attempt = None;
+            return;
+        }
+
         match self.connect_outcome(from, to, seq) {
-            _ if self.session_state(from, to) == SessionState::Open => {
-                self.messenger.endpoints[link_index].connect_attempt = None
-            }
             ConnectOutcome::Accepted => match seq {
                 Some(seq) => self.open_session(now, from, to, seq, queue),
-                None => {
-                    let initiator = &mut self.messenger.hosts[from.index()];
-                    initiator.connect_seq += 1;
-                    let seq = Some(initiator.connect_seq);
-                    // Reaching the new peer process reveals that the old one ended, so stop retransmitting to it.
-                    let endpoint = &mut self.messenger.endpoints[link_index];
-                    endpoint.is_half_open = false;
-                    endpoint.retry_schedule = None;
-                    self.start_handshake(now, from, to, seq, queue);
-                }
+                None => self.start_handshake(now, from, to, queue),
             },
             ConnectOutcome::PacketsDropped => self.retry_connect(now, from, to, queue),
             ConnectOutcome::WaitForPeer => {
-                self.messenger.endpoints[link_index].backoff = MAX_BACKOFF;
+                self.endpoint_mut(from, to).backoff = MAX_BACKOFF;
                 self.schedule_connect(now + MAX_BACKOFF, from, to, None, queue);
             }
             ConnectOutcome::Refused => {
@@ -115,28 +108,30 @@ impl Wire {
     /// Returns the outcome of a connection attempt. If `seq` is `None`, the handshake has not started, so this only
     /// checks whether the peer is reachable.
     fn connect_outcome(&self, from: MonId, to: MonId, seq: Option<u32>) -> ConnectOutcome {
-        let (link_index, reverse_index) = (self.link_index(from, to), self.link_index(to, from));
-        let cut_modes = [link_index, reverse_index].map(|link_index| self.cut_mode(link_index));
+        let initiator = self.messenger.hosts[from.index()];
+        let acceptor = self.messenger.hosts[to.index()];
+        let cut_modes = [self.cut_mode(self.link_index(from, to)), self.cut_mode(self.link_index(to, from))];
         if cut_modes.contains(&Some(How::Drop)) {
             return ConnectOutcome::PacketsDropped;
         }
-        let [initiator, acceptor] = [from, to].map(|mon| self.messenger.hosts[mon.index()]);
         if cut_modes.contains(&Some(How::Reset)) || !acceptor.is_up {
             return ConnectOutcome::Refused;
         }
-        let (endpoint, peer_endpoint) =
-            (&self.messenger.endpoints[link_index], &self.messenger.endpoints[reverse_index]);
-        let is_reconnect = (endpoint.peer_incarnation, peer_endpoint.peer_incarnation)
-            == (acceptor.incarnation, initiator.incarnation);
-        match seq {
-            Some(seq) if !is_reconnect && peer_endpoint.peer_incarnation > 0 && seq < peer_endpoint.peer_seq => {
-                ConnectOutcome::Refused
-            }
-            Some(_) if peer_endpoint.peer_incarnation == 0 && peer_endpoint.connect_attempt.is_some() && to < from => {
-                ConnectOutcome::WaitForPeer
-            }
-            _ => ConnectOutcome::Accepted,
+        let Some(seq) = seq else {
+            return ConnectOutcome::Accepted;
+        };
+
+        let acceptor_endpoint = self.endpoint(to, from);
+        let has_earlier_session = acceptor_endpoint.peer_incarnation > 0;
+        let is_reconnect = self.endpoint(from, to).peer_incarnation == acceptor.incarnation
+            && acceptor_endpoint.peer_incarnation == initiator.incarnation;
+        if has_earlier_session && !is_reconnect && seq < acceptor_endpoint.peer_seq {
+            return ConnectOutcome::Refused;
         }
+        if !has_earlier_session && acceptor_endpoint.connect_attempt.is_some() && to < from {
+            return ConnectOutcome::WaitForPeer;
+        }
+        ConnectOutcome::Accepted
     }
 
     fn retry_connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
@@ -153,32 +148,26 @@ impl Wire {
 
     /// Opens the connection after an accepted attempt, and sends the queued messages.
     fn open_session(&mut self, now: Time, from: MonId, to: MonId, seq: u32, queue: &mut Queue) {
-        let acceptor = &mut self.messenger.hosts[to.index()];
-        acceptor.connect_seq += 1;
-        let (acceptor_seq, acceptor_incarnation) = (acceptor.connect_seq, acceptor.incarnation);
-        let initiator_incarnation = self.messenger.hosts[from.index()].incarnation;
-        for (local, peer, peer_incarnation, peer_seq) in
-            [(from, to, acceptor_incarnation, acceptor_seq), (to, from, initiator_incarnation, seq)]
-        {
-            let endpoint = self.endpoint_mut(local, peer);
-            endpoint.clear_pending();
-            endpoint.peer_incarnation = peer_incarnation;
-            endpoint.peer_seq = peer_seq;
-            if local == from {
-                endpoint.backoff = Span::ZERO;
-            }
-        }
+        self.messenger.hosts[to.index()].connect_seq += 1;
+        let initiator = self.messenger.hosts[from.index()];
+        let acceptor = self.messenger.hosts[to.index()];
+
+        let initiator_endpoint = self.endpoint_mut(from, to);
+        initiator_endpoint.open(acceptor.incarnation, acceptor.connect_seq);
+        initiator_endpoint.backoff = Span::ZERO;
+        self.endpoint_mut(to, from).open(initiator.incarnation, seq);
         self.set_session_state(from, to, SessionState::Open);
-        for (a, b) in [(from, to), (to, from)] {
-            self.send_held_messages(now, a, b, queue);
-        }
+
+        self.send_held_messages(now, from, to, queue);
+        self.send_held_messages(now, to, from, queue);
     }
 
     /// Reschedules the connection attempts between two monitors that a pause had blocked.
     pub(super) fn resume_connects(&mut self, now: Time, a: MonId, b: MonId, queue: &mut Queue) {
         for (from, to) in [(a, b), (b, a)] {
-            let attempt = self.messenger.endpoints[self.link_index(from, to)].connect_attempt;
-            if let Some(attempt) = attempt.filter(|attempt| attempt.is_blocked) {
+            if let Some(attempt) = self.endpoint(from, to).connect_attempt
+                && attempt.is_blocked
+            {
                 self.schedule_connect(now, from, to, attempt.seq, queue);
             }
         }
@@ -190,6 +179,7 @@ impl Wire {
         if self.session_state(a, b) == SessionState::Broken {
             return;
         }
+
         for link_index in [self.link_index(a, b), self.link_index(b, a)] {
             let endpoint = &mut self.messenger.endpoints[link_index];
             if endpoint.resumes_at.is_some_and(|at| at <= now) {
@@ -200,45 +190,71 @@ impl Wire {
 
     /// Replaces a handshake that is waiting for a lost packet with a new attempt at its next retry.
     pub(super) fn restart_delayed_handshake(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        let attempt = self.endpoint_mut(from, to).connect_attempt;
-        let Some((mut retry_at, last_retry_at)) = attempt.and_then(|attempt| attempt.retry_period) else { return };
+        let Some(attempt) = self.endpoint(from, to).connect_attempt else { return };
+        let Some((started_at, last_retry_at)) = attempt.retry_period else { return };
+
+        let mut retry_at = started_at;
         let mut delay = CONNECT_TIMEOUT;
         while retry_at < now {
             retry_at += delay;
             // As during a cut, the messenger's maximum backoff limits the wait.
             delay = next_backoff(delay);
         }
+
         if retry_at < last_retry_at {
             self.schedule_connect(retry_at, from, to, None, queue);
         }
     }
 
-    /// Schedules the end of a handshake, after a random time that includes the timeouts for any lost packets.
-    fn start_handshake(&mut self, now: Time, from: MonId, to: MonId, seq: Option<u32>, queue: &mut Queue) {
-        let link_indices = [self.link_index(from, to), self.link_index(to, from)];
-        let latencies = [self.latency_of(from, to), self.latency_of(to, from)];
-        let loss_rates = link_indices.map(|link_index| self.links[link_index].loss);
-        let rng = &mut self.messenger.link_rngs[link_indices[0]];
-        let (mut reply_at, mut retry_period) = (now, None);
+    /// Starts a handshake with a new sequence number, and schedules its end.
+    fn start_handshake(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
+        let initiator = &mut self.messenger.hosts[from.index()];
+        initiator.connect_seq += 1;
+        let seq = initiator.connect_seq;
+
+        // Reaching the new peer process reveals that the old one ended, so stop retransmitting to it.
+        let endpoint = self.endpoint_mut(from, to);
+        endpoint.is_half_open = false;
+        endpoint.retry_schedule = None;
+
+        let (reply_at, last_retry_at) = self.sample_handshake(now, from, to);
+        self.schedule_connect(reply_at, from, to, Some(seq), queue);
+        if let Some(attempt) = &mut self.endpoint_mut(from, to).connect_attempt {
+            attempt.retry_period = last_retry_at.map(|last_retry_at| (now, last_retry_at));
+        }
+    }
+
+    /// Samples the latencies and losses of a handshake that starts at `now`. Returns the time at which it ends, and
+    /// that of its last retransmission if it loses any packets.
+    fn sample_handshake(&mut self, now: Time, from: MonId, to: MonId) -> (Time, Option<Time>) {
+        let request_latency = self.latency_of(from, to);
+        let reply_latency = self.latency_of(to, from);
+        let request_loss_rate = self.link(from, to).loss;
+        let reply_loss_rate = self.link(to, from).loss;
+        let link_index = self.link_index(from, to);
+        let rng = &mut self.messenger.link_rngs[link_index];
+
+        let mut reply_at = now;
+        let mut last_retry_at = None;
         for round_trip in 0..HANDSHAKE_ROUND_TRIPS {
             let mut retry_timeout =
-                if round_trip == 0 { CONNECT_TIMEOUT } else { sample_retransmit_timeout(latencies[0], rng) };
+                if round_trip == 0 { CONNECT_TIMEOUT } else { sample_retransmit_timeout(request_latency, rng) };
             for _ in 0..MAX_CONSECUTIVE_LOSSES {
-                if loss_rates.iter().filter(|loss| rng.hits(**loss)).count() == 0 {
+                let is_request_lost = rng.hits(request_loss_rate);
+                let is_reply_lost = rng.hits(reply_loss_rate);
+                if !is_request_lost && !is_reply_lost {
                     break;
                 }
                 reply_at += retry_timeout;
-                retry_period = Some((now, reply_at));
-                retry_timeout = Span(retry_timeout.0 * 2);
+                last_retry_at = Some(reply_at);
+                retry_timeout = retry_timeout * 2;
             }
-            for latency in latencies {
+
+            for latency in [request_latency, reply_latency] {
                 let (min, max) = packet_latency(latency);
                 reply_at += rng.span(min, max);
             }
         }
-        self.schedule_connect(reply_at, from, to, seq, queue);
-        if let Some(attempt) = &mut self.endpoint_mut(from, to).connect_attempt {
-            attempt.retry_period = retry_period;
-        }
+        (reply_at, last_retry_at)
     }
 }

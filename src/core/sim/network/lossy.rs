@@ -27,10 +27,12 @@ impl Wire {
         if cut_by.is_some() {
             return Some((Loss::Cut, cut_by));
         }
-        if self.lossy.link_rngs[link_index].hits(loss) {
+
+        let rng = &mut self.lossy.link_rngs[link_index];
+        if rng.hits(loss) {
             return Some((Loss::Network, loss_by));
         }
-        if self.lossy.link_rngs[link_index].hits(self.lossy.duplicate_rate) {
+        if rng.hits(self.lossy.duplicate_rate) {
             let duplicate_slot = self.insert_flight(flight.clone());
             self.transmit(now, duplicate_slot, queue);
         }
@@ -40,7 +42,6 @@ impl Wire {
 
     /// Removes and returns the messages that are still traveling on a link.
     pub(super) fn take_in_flight(&mut self, now: Time, from: MonId, to: MonId) -> Vec<Flight> {
-        let is_in_flight = |flight: &Flight| flight.due.is_some_and(|arrives_at| arrives_at > now);
-        self.take_matching_messages(&|flight| flight.message.from == from && flight.to == to && is_in_flight(flight))
+        self.take_matching_messages(&|flight| flight.is_on_link(from, to) && flight.is_due_after(now))
     }
 }

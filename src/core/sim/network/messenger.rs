@@ -115,6 +115,21 @@ impl Endpoint {
             ..Self::default()
         };
     }
+
+    /// Records that a connection to the given peer process has opened.
+    pub(super) fn open(&mut self, peer_incarnation: u32, peer_seq: u32) {
+        self.clear_pending();
+        self.peer_incarnation = peer_incarnation;
+        self.peer_seq = peer_seq;
+    }
+
+    /// Returns the state of the endpoint's link according to its retransmission schedule alone.
+    fn retry_state(&self, now: Time) -> LinkState {
+        match self.retry_schedule.clone() {
+            Some(mut retries) => LinkState::Retries { at: retries.advance_to(now) },
+            None => LinkState::Passes,
+        }
+    }
 }
 
 impl Wire {
@@ -131,6 +146,7 @@ impl Wire {
         if self.session != Session::Messenger {
             return;
         }
+
         self.messenger.hosts[mon.index()].is_paused = is_paused;
         for peer in self.peers(mon) {
             self.clear_finished_retries(now, mon, peer);
@@ -142,27 +158,32 @@ impl Wire {
 
     pub(super) fn end_messenger_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) {
         for peer in self.peers(mon) {
-            self.clear_finished_retries(now, mon, peer);
-            let (outgoing_link, incoming_link) = (self.link_index(mon, peer), self.link_index(peer, mon));
-            let is_peer_notified = disconnect_kind != End::Silent && !self.is_cut(outgoing_link);
-            let was_open = self.session_state(mon, peer) == SessionState::Open;
-            self.set_session_state(mon, peer, SessionState::Broken);
-            let endpoints = &mut self.messenger.endpoints;
-            endpoints[outgoing_link] = Endpoint::default();
-            endpoints[incoming_link].resumes_at = None;
-            endpoints[incoming_link].stalls_at = None;
-            match (was_open, is_peer_notified) {
-                (true, true) => endpoints[incoming_link].clear_pending(),
-                (true, false) => endpoints[incoming_link].is_half_open = true,
-                (false, _) => {}
-            }
-            if disconnect_kind == End::Dropped {
-                endpoints[incoming_link].clear_pending();
-                endpoints[incoming_link].peer_incarnation = 0;
-            }
+            self.end_session(now, mon, peer, disconnect_kind);
         }
         if disconnect_kind != End::Dropped {
             self.messenger.hosts[mon.index()].is_up = false;
+        }
+    }
+
+    fn end_session(&mut self, now: Time, mon: MonId, peer: MonId, disconnect_kind: End) {
+        self.clear_finished_retries(now, mon, peer);
+        let is_peer_notified = disconnect_kind != End::Silent && !self.is_cut(self.link_index(mon, peer));
+        let was_open = self.session_state(mon, peer) == SessionState::Open;
+
+        self.set_session_state(mon, peer, SessionState::Broken);
+        *self.endpoint_mut(mon, peer) = Endpoint::default();
+
+        let peer_endpoint = self.endpoint_mut(peer, mon);
+        peer_endpoint.resumes_at = None;
+        peer_endpoint.stalls_at = None;
+        match (was_open, is_peer_notified) {
+            (true, true) => peer_endpoint.clear_pending(),
+            (true, false) => peer_endpoint.is_half_open = true,
+            (false, _) => {}
+        }
+        if disconnect_kind == End::Dropped {
+            peer_endpoint.clear_pending();
+            peer_endpoint.peer_incarnation = 0;
         }
     }
 
@@ -173,38 +194,56 @@ impl Wire {
     pub(super) fn send_in_session(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
         let flight = self.flights[slot as usize].as_ref()?;
         let (from, to) = (flight.message.from, flight.to);
+
         self.clear_finished_retries(now, from, to);
-        let (forward_link, reverse_link) = (self.link_index(from, to), self.link_index(to, from));
         if self.session_state(from, to) != SessionState::Open {
             self.ensure_connecting(now, from, to, queue);
-            let (peer_incarnation, peer_host) =
-                (self.messenger.endpoints[forward_link].peer_incarnation, self.messenger.hosts[to.index()]);
-            // Drop the message if its session belongs to a peer process that has ended. Otherwise, hold it until a
-            // connection opens.
-            if peer_incarnation > 0 && !peer_host.is_up {
-                return Some((Loss::PeerDown, None));
-            }
-            if peer_incarnation > 0 && peer_incarnation != peer_host.incarnation {
-                return Some((Loss::StaleSession, None));
-            }
-            self.links[forward_link].held_slots.push_back(slot);
-            return None;
+            return self.hold_until_connected(slot, from, to);
         }
-        let (is_cut, is_reverse_cut) = (self.is_cut(forward_link), self.is_cut(reverse_link));
-        if self.messenger.endpoints[forward_link].retry_schedule.is_none() && (is_cut || is_reverse_cut) {
-            self.begin_retransmission(now, from, to, !is_cut);
+
+        let is_cut = self.is_cut(self.link_index(from, to));
+        let is_reverse_cut = self.is_cut(self.link_index(to, from));
+        if (is_cut || is_reverse_cut) && self.endpoint(from, to).retry_schedule.is_none() {
+            let is_only_ack_lost = !is_cut;
+            self.begin_retransmission(now, from, to, is_only_ack_lost);
         }
-        let endpoint = &self.messenger.endpoints[forward_link];
-        let departure = match (&endpoint.retry_schedule, endpoint.resumes_at) {
-            (None, _) => Some(now),
-            (Some(_), Some(resumes_at)) => Some(resumes_at),
-            (Some(_), None) => endpoint.stalls_at.filter(|stalls_at| now < *stalls_at && !is_cut).map(|_| now),
-        };
-        match departure {
+
+        match self.next_departure(now, from, to) {
             Some(departs_at) => self.transmit_with_retries(departs_at, slot, queue),
-            None => self.links[forward_link].held_slots.push_back(slot),
+            None => self.link_mut(from, to).held_slots.push_back(slot),
         }
         None
+    }
+
+    /// Holds a message until a connection opens, or drops it if its session belongs to a peer process that has ended.
+    fn hold_until_connected(&mut self, slot: u32, from: MonId, to: MonId) -> LostAtOnce {
+        let peer_incarnation = self.endpoint(from, to).peer_incarnation;
+        let peer_host = self.messenger.hosts[to.index()];
+        let has_session = peer_incarnation > 0;
+        if has_session && !peer_host.is_up {
+            return Some((Loss::PeerDown, None));
+        }
+        if has_session && peer_incarnation != peer_host.incarnation {
+            return Some((Loss::StaleSession, None));
+        }
+
+        self.link_mut(from, to).held_slots.push_back(slot);
+        None
+    }
+
+    /// Returns the time at which a new message in an open session can depart, or `None` if it must be held.
+    fn next_departure(&self, now: Time, from: MonId, to: MonId) -> Option<Time> {
+        let endpoint = self.endpoint(from, to);
+        if endpoint.retry_schedule.is_none() {
+            return Some(now);
+        }
+        if let Some(resumes_at) = endpoint.resumes_at {
+            return Some(resumes_at);
+        }
+
+        let has_yet_to_stall = endpoint.stalls_at.is_some_and(|stalls_at| now < stalls_at);
+        let is_delivering = has_yet_to_stall && !self.is_cut(self.link_index(from, to));
+        is_delivering.then_some(now)
     }
 
     /// Updates a session after its link is cut. `How::Reset` closes the connection; `How::Drop` leaves it open but
@@ -214,29 +253,39 @@ impl Wire {
         if self.session_state(from, to) != SessionState::Open {
             return;
         }
+
         if self.cut_mode(self.link_index(from, to)) == Some(How::Reset) {
-            self.set_session_state(from, to, SessionState::Broken);
-            for (sender, receiver) in [(from, to), (to, from)] {
-                self.hold_matching_messages(now, sender, receiver, &|_| true);
-                let link_index = self.link_index(sender, receiver);
-                self.messenger.endpoints[link_index].clear_pending();
-                if !self.links[link_index].held_slots.is_empty() {
-                    self.ensure_connecting(now, sender, receiver, queue);
-                }
-            }
-            return;
+            self.reset_session(now, from, to, queue);
+        } else {
+            self.stall_session(now, from, to);
         }
+    }
+
+    /// Closes a connection, and reconnects each endpoint that still has messages to deliver.
+    fn reset_session(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
+        self.set_session_state(from, to, SessionState::Broken);
+        for (sender, receiver) in [(from, to), (to, from)] {
+            self.hold_matching_messages(now, sender, receiver, &|_| true);
+            self.endpoint_mut(sender, receiver).clear_pending();
+            if !self.link(sender, receiver).held_slots.is_empty() {
+                self.ensure_connecting(now, sender, receiver, queue);
+            }
+        }
+    }
+
+    /// Holds the messages that a cut from `from` to `to` stops in either direction, and begins to retransmit.
+    fn stall_session(&mut self, now: Time, from: MonId, to: MonId) {
         for (sender, receiver, is_cut) in [(from, to, true), (to, from, false)] {
-            let link_index = self.link_index(sender, receiver);
             let first_departure = self.earliest_departure(now, sender, receiver);
             self.hold_matching_messages(now, sender, receiver, &|flight| is_cut || flight.left > now);
-            self.messenger.endpoints[link_index].resumes_at = None;
+            self.endpoint_mut(sender, receiver).resumes_at = None;
+
             // A message that was awaiting a retry has not departed, but needs a schedule too.
-            let is_holding = !self.links[link_index].held_slots.is_empty();
-            if let Some(sent_at) = first_departure.or(is_holding.then_some(now))
-                && self.messenger.endpoints[link_index].retry_schedule.is_none()
-            {
-                self.begin_retransmission(sent_at, sender, receiver, !is_cut && !is_holding);
+            let is_holding = !self.link(sender, receiver).held_slots.is_empty();
+            let needs_schedule = first_departure.is_some() || is_holding;
+            if needs_schedule && self.endpoint(sender, receiver).retry_schedule.is_none() {
+                let is_only_ack_lost = !is_cut && !is_holding;
+                self.begin_retransmission(first_departure.unwrap_or(now), sender, receiver, is_only_ack_lost);
             }
         }
     }
@@ -245,38 +294,43 @@ impl Wire {
     pub(super) fn heal_sessions(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) -> Time {
         self.clear_finished_retries(now, from, to);
         if self.session_state(from, to) != SessionState::Open {
-            let attempt_times = [self.link_index(from, to), self.link_index(to, from)]
-                .map(|link_index| self.messenger.endpoints[link_index].connect_attempt.map(|attempt| attempt.due_at));
-            return attempt_times.into_iter().flatten().min().unwrap_or(now);
+            let attempts = [self.endpoint(from, to).connect_attempt, self.endpoint(to, from).connect_attempt];
+            return attempts.into_iter().flatten().map(|attempt| attempt.due_at).min().unwrap_or(now);
         }
-        let (forward_link, reverse_link) = (self.link_index(from, to), self.link_index(to, from));
-        if self.is_cut(forward_link) || self.is_cut(reverse_link) {
+        if self.is_cut(self.link_index(from, to)) || self.is_cut(self.link_index(to, from)) {
             return now;
         }
-        for link_index in [forward_link, reverse_link] {
-            let endpoint = &mut self.messenger.endpoints[link_index];
-            let retries = endpoint.retry_schedule.as_mut();
-            endpoint.resumes_at = retries.map(|retries| retries.advance_to(now));
+
+        self.schedule_resumption(now, from, to);
+        let mut resumes_at = now;
+        for (sender, receiver) in [(from, to), (to, from)] {
+            if let Some(departs_at) = self.endpoint(sender, receiver).resumes_at {
+                resumes_at = resumes_at.max(departs_at);
+                self.send_held_messages(departs_at, sender, receiver, queue);
+            }
         }
-        for (link_index, opposite_index) in [(forward_link, reverse_link), (reverse_link, forward_link)] {
-            let peer_resumes_at = self.messenger.endpoints[opposite_index].resumes_at;
-            let endpoint = &mut self.messenger.endpoints[link_index];
-            // If only acknowledgments were lost, resume as soon as either side retransmits, because the peer's packet
-            // carries the missing acknowledgment.
+        resumes_at
+    }
+
+    /// Sets the time at which each endpoint of a healed session resumes, if it is retransmitting.
+    fn schedule_resumption(&mut self, now: Time, from: MonId, to: MonId) {
+        let directions = [(from, to), (to, from)];
+        for (sender, receiver) in directions {
+            let endpoint = self.endpoint_mut(sender, receiver);
+            endpoint.resumes_at = endpoint.retry_schedule.as_mut().map(|retries| retries.advance_to(now));
+        }
+
+        // If only acknowledgments were lost, resume as soon as either side retransmits, because the peer's packet
+        // carries the missing acknowledgment.
+        for (sender, receiver) in directions {
+            let peer_resumes_at = self.endpoint(receiver, sender).resumes_at;
+            let endpoint = self.endpoint_mut(sender, receiver);
             if endpoint.stalls_at.is_some()
                 && let (Some(resumes_at), Some(peer_resumes_at)) = (endpoint.resumes_at, peer_resumes_at)
             {
                 endpoint.resumes_at = Some(resumes_at.min(peer_resumes_at));
             }
         }
-        let mut resumes_at = now;
-        for (sender, receiver) in [(from, to), (to, from)] {
-            if let Some(departs_at) = self.messenger.endpoints[self.link_index(sender, receiver)].resumes_at {
-                resumes_at = resumes_at.max(departs_at);
-                self.send_held_messages(departs_at, sender, receiver, queue);
-            }
-        }
-        resumes_at
     }
 
     pub(super) fn send_held_messages(&mut self, departs_at: Time, from: MonId, to: MonId, queue: &mut Queue) {
@@ -286,11 +340,10 @@ impl Wire {
     }
 
     fn earliest_departure(&self, now: Time, from: MonId, to: MonId) -> Option<Time> {
-        let in_flight = self.flights().filter(|flight| {
-            let is_on_link = (flight.message.from, flight.to) == (from, to);
-            is_on_link && flight.due.is_some_and(|due| due > now) && flight.left <= now
-        });
-        in_flight.map(|flight| flight.left).min()
+        self.flights()
+            .filter(|flight| flight.is_on_link(from, to) && flight.left <= now && flight.is_due_after(now))
+            .map(|flight| flight.left)
+            .min()
     }
 
     pub(super) fn begin_retransmission(&mut self, sent_at: Time, from: MonId, to: MonId, is_only_ack_lost: bool) {
@@ -299,6 +352,10 @@ impl Wire {
         let endpoint = &mut self.messenger.endpoints[link_index];
         endpoint.retry_schedule = Some(RetrySchedule::new(sent_at, timeout));
         endpoint.stalls_at = is_only_ack_lost.then_some(sent_at + timeout);
+    }
+
+    pub(super) fn endpoint(&self, from: MonId, to: MonId) -> &Endpoint {
+        &self.messenger.endpoints[self.link_index(from, to)]
     }
 
     pub(super) fn endpoint_mut(&mut self, from: MonId, to: MonId) -> &mut Endpoint {
@@ -313,7 +370,13 @@ impl Wire {
     /// Returns how a link fails, if it delivers nothing.
     pub(super) fn cut_mode(&self, link_index: usize) -> Option<How> {
         let link = &self.links[link_index];
-        link.cut_by.map(|_| link.how).or((link.loss == Share::ALL).then_some(How::Drop))
+        if link.cut_by.is_some() {
+            Some(link.how)
+        } else if link.loss == Share::ALL {
+            Some(How::Drop)
+        } else {
+            None
+        }
     }
 
     pub(super) fn session_state(&self, a: MonId, b: MonId) -> SessionState {
@@ -329,19 +392,17 @@ impl Wire {
         if self.session != Session::Messenger {
             return LinkState::Passes;
         }
-        let mut endpoint = self.messenger.endpoints[self.link_index(from, to)].clone();
-        let find_next_retry = |endpoint: &mut Endpoint| Some(endpoint.retry_schedule.as_mut()?.advance_to(now));
+
+        let endpoint = self.endpoint(from, to);
         match self.session_state(from, to) {
-            SessionState::Open if endpoint.resumes_at.is_some_and(|at| at <= now) => LinkState::Passes,
-            SessionState::Open => {
-                let at = endpoint.resumes_at.or_else(|| find_next_retry(&mut endpoint));
-                at.map_or(LinkState::Passes, |at| LinkState::Retries { at })
-            }
+            SessionState::Open => match endpoint.resumes_at {
+                Some(at) if at <= now => LinkState::Passes,
+                Some(at) => LinkState::Retries { at },
+                None => endpoint.retry_state(now),
+            },
             // The sender does not know that its peer has ended, so report it as retransmitting rather than
             // disconnected.
-            SessionState::Broken if endpoint.is_half_open => {
-                find_next_retry(&mut endpoint).map_or(LinkState::Passes, |at| LinkState::Retries { at })
-            }
+            SessionState::Broken if endpoint.is_half_open => endpoint.retry_state(now),
             SessionState::Broken => {
                 LinkState::Broken { at: endpoint.connect_attempt.map(|attempt| attempt.due_at.max(now)) }
             }

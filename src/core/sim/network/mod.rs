@@ -4,6 +4,7 @@
 //! releases them in order. When a process dies, its messages in flight are lost; after a clean close, those that it has
 //! already sent still arrive.
 //!
+//! * `faults`: cuts, filters, changes of latency and loss, and the end of sessions.
 //! * `messenger`: adds the timing of real sessions: retransmission, backoff and stale sessions.
 //! * `connect`: connection setup for messenger sessions; `retries`: their retry schedules.
 //! * `packet_loss`: random loss in messenger sessions.
@@ -12,6 +13,7 @@
 //! * `tamper`: actions on a single message.
 
 mod connect;
+mod faults;
 mod lossy;
 mod messenger;
 mod packet_loss;
@@ -66,17 +68,33 @@ impl Flight {
         let Some(arrives_at) = self.due else {
             return self.from_way;
         };
-        let (elapsed_us, duration_us) = (now.since(self.left).0, arrives_at.since(self.left).0);
+        let elapsed_us = now.since(self.left).as_micros();
+        let duration_us = arrives_at.since(self.left).as_micros();
         if elapsed_us >= duration_us {
             return WAY;
         }
+
         let remaining_distance = u64::from(WAY - self.from_way);
         // The cast cannot overflow, because `elapsed_us < duration_us` keeps the sum below `WAY`.
         self.from_way + (remaining_distance * elapsed_us / duration_us) as u16
     }
 
+    fn is_on_link(&self, from: MonId, to: MonId) -> bool {
+        self.message.from == from && self.to == to
+    }
+
+    /// Returns whether the message is scheduled to arrive after `now`. A held message is not.
+    fn is_due_after(&self, now: Time) -> bool {
+        self.due.is_some_and(|arrives_at| arrives_at > now)
+    }
+
+    /// Returns whether the message has reached its receiver. It remains in flight while the receiver is paused.
+    fn has_arrived(&self, now: Time) -> bool {
+        self.due.is_some_and(|arrives_at| arrives_at <= now)
+    }
+
     fn is_identified_by(&self, address: Address) -> bool {
-        (self.message.from, self.to) == (address.from, address.to)
+        self.is_on_link(address.from, address.to)
             && self.ordinal == address.ordinal
             && self.message.body.kind() == address.kind
     }
@@ -128,8 +146,13 @@ pub struct Link {
 
 impl Link {
     pub fn loses(&self, kind: Kind) -> bool {
-        self.filter.is_some_and(|(kind_mask, _)| kind_mask >> kind as u32 & 1 == 1)
+        self.filter.is_some_and(|(kind_mask, _)| kind_mask & kind_bit(kind) != 0)
     }
+}
+
+/// Returns the bit of a message kind in the mask of [`Link::filter`].
+const fn kind_bit(kind: Kind) -> u32 {
+    1 << kind as u32
 }
 
 /// The state of all links and messages in flight.
@@ -200,6 +223,10 @@ impl Wire {
         &mut self.links[link_index]
     }
 
+    pub fn latency_of(&self, from: MonId, to: MonId) -> (Span, Span) {
+        self.link(from, to).latency.unwrap_or(self.latency)
+    }
+
     pub fn cuts(&self) -> impl Iterator<Item = Ends> + '_ {
         all_links(self.monitor_count).zip(&self.links).filter(|(_, link)| link.cut_by.is_some()).map(|(ends, _)| ends)
     }
@@ -210,8 +237,10 @@ impl Wire {
 
     /// Returns the approximate memory use in bytes.
     pub const fn weight(&self) -> usize {
+        let link_bytes = self.links.len() * size_of::<(Link, Chance)>();
+        let flight_bytes = self.flights.len() * size_of::<Flight>();
         let endpoint_bytes = self.messenger.endpoints.len() * size_of::<(messenger::Endpoint, Chance)>();
-        self.links.len() * size_of::<(Link, Chance)>() + self.flights.len() * size_of::<Flight>() + endpoint_bytes
+        link_bytes + flight_bytes + endpoint_bytes
     }
 
     /// Returns all messages in flight, including held ones, in arbitrary order.
@@ -260,29 +289,37 @@ impl Wire {
             lost_packet: None,
             arrival_token: 0,
         });
-        let immediate_loss = match self.session {
-            _ if self.links[link_index].loses(kind) => {
-                Some((Loss::ByHand, self.links[link_index].filter.map(|(_, cause)| cause)))
+
+        let link = &self.links[link_index];
+        let immediate_loss = if link.loses(kind) {
+            let filtered_by = link.filter.map(|(_, cause)| cause);
+            Some((Loss::ByHand, filtered_by))
+        } else {
+            match self.session {
+                Session::Lossless => self.send_lossless(now, link_index, slot, queue),
+                Session::Messenger => self.send_in_session(now, slot, queue),
+                Session::Lossy => self.send_lossy(now, slot, queue),
             }
-            Session::Lossless => {
-                if self.links[link_index].cut_by.is_some() {
-                    self.links[link_index].held_slots.push_back(slot);
-                } else {
-                    self.transmit(now, slot, queue);
-                }
-                None
-            }
-            Session::Messenger => self.send_in_session(now, slot, queue),
-            Session::Lossy => self.send_lossy(now, slot, queue),
         };
         if immediate_loss.is_some() {
             self.take(slot);
         }
+
         if self.pending_tamper_requests.is_empty() {
             immediate_loss
         } else {
             self.apply_pending_tamper_requests(now, slot, immediate_loss, queue)
         }
+    }
+
+    fn send_lossless(&mut self, now: Time, link_index: usize, slot: u32, queue: &mut Queue) -> LostAtOnce {
+        let link = &mut self.links[link_index];
+        if link.cut_by.is_some() {
+            link.held_slots.push_back(slot);
+        } else {
+            self.transmit(now, slot, queue);
+        }
+        None
     }
 
     /// Removes and returns a link's oldest held message if more than [`HELD_MAX`] messages are in flight.
@@ -294,40 +331,43 @@ impl Wire {
         if held_slots.len() <= MIN_HELD_PER_LINK {
             return None;
         }
+
         let slot = held_slots.pop_front()?;
         self.take(slot)
     }
 
     fn insert_flight(&mut self, flight: Flight) -> u32 {
         self.flight_counts_by_kind[flight.message.body.kind() as usize] += 1;
-        let slot = self.free_slots.pop().unwrap_or_else(|| {
-            self.flights.push(None);
-            self.flights.len() as u32 - 1
-        });
-        self.flights[slot as usize] = Some(flight);
-        slot
+
+        if let Some(slot) = self.free_slots.pop() {
+            self.flights[slot as usize] = Some(flight);
+            return slot;
+        }
+        self.flights.push(Some(flight));
+        self.flights.len() as u32 - 1
     }
 
     /// Samples a latency, and schedules the arrival of the message in `slot`.
     fn transmit(&mut self, departs_at: Time, slot: u32, queue: &mut Queue) {
-        let default_latency = self.latency;
         let Some(flight) = self.flights[slot as usize].as_mut() else {
             return;
         };
         let link_index = flight.message.from.index() * self.monitor_count + flight.to.index();
         let link = &mut self.links[link_index];
-        let (min, max) = link.latency.unwrap_or(default_latency);
+
+        let (min, max) = link.latency.unwrap_or(self.latency);
         flight.transit_time = self.latency_rngs[link_index].span(min, max) + flight.extra_delay;
+        flight.extra_delay = Span::ZERO;
+        flight.left = departs_at;
+
         let mut arrives_at = departs_at + flight.transit_time;
         if self.session == Session::Lossy {
             // Add at least 1 µs, so that simulated time advances even with zero latency.
-            arrives_at = arrives_at.max(departs_at + Span(1));
+            arrives_at = arrives_at.max(departs_at.just_after());
         } else {
-            arrives_at = arrives_at.max(link.last_arrival_time + Span(1));
+            arrives_at = arrives_at.max(link.last_arrival_time.just_after());
             link.last_arrival_time = arrives_at;
         }
-        flight.left = departs_at;
-        flight.extra_delay = Span::ZERO;
         self.schedule_arrival(slot, arrives_at, queue);
     }
 
@@ -336,9 +376,10 @@ impl Wire {
             return;
         };
         let token = self.next_token;
+        self.next_token = token.wrapping_add(1);
         flight.due = Some(arrives_at);
         flight.arrival_token = token;
-        self.next_token = token.wrapping_add(1);
+
         if let Err(index) = self.scheduled_slots.binary_search(&slot) {
             self.scheduled_slots.insert(index, slot);
         }
@@ -358,7 +399,8 @@ impl Wire {
     /// Returns the receiver of a queued arrival, or `None` if the message was since lost, held or rescheduled.
     pub fn receiver(&self, slot: u32, token: u32) -> Option<MonId> {
         let flight = self.in_slot(slot)?;
-        (flight.due.is_some() && flight.arrival_token == token).then_some(flight.to)
+        let is_current = flight.due.is_some() && flight.arrival_token == token;
+        is_current.then_some(flight.to)
     }
 
     pub fn take(&mut self, slot: u32) -> Option<Flight> {
@@ -368,6 +410,7 @@ impl Wire {
             self.cancel_arrival(slot);
             self.flight_counts_by_kind[flight.message.body.kind() as usize] -= 1;
         }
+
         // Clear `flights` once all slots are free, so that it does not stay large after a burst.
         if self.free_slots.len() == self.flights.len() {
             self.flights.clear();
@@ -376,154 +419,29 @@ impl Wire {
         flight
     }
 
-    /// Cuts one direction of a link, and returns the messages that are lost, oldest first. Only the lossy model loses
-    /// any; the other models hold them until the link is healed.
-    pub fn cut(
-        &mut self,
-        now: Time,
-        (from, to): Ends,
-        cut_mode: How,
-        cause: EventId,
-        queue: &mut Queue,
-    ) -> Vec<Flight> {
-        let link_index = self.link_index(from, to);
-        let existing_cut = self.links[link_index].cut_by;
-        if existing_cut.is_some() && self.links[link_index].how == cut_mode {
-            return Vec::new();
-        }
-        self.links[link_index].cut_by = existing_cut.or(Some(cause));
-        self.links[link_index].how = cut_mode;
-        match self.session {
-            Session::Lossless => self.hold_matching_messages(now, from, to, &|_| true),
-            Session::Messenger => self.cut_sessions(now, from, to, queue),
-            Session::Lossy => return self.take_in_flight(now, from, to),
-        }
-        Vec::new()
-    }
-
-    /// Suspends delivery of a link's messages from the first that matches `predicate`, and queues them in order.
-    fn hold_matching_messages(&mut self, now: Time, from: MonId, to: MonId, predicate: &dyn Fn(&Flight) -> bool) {
-        let (mut held_slots, mut last_arrival_time) = (VecDeque::new(), now);
-        for slot in self.slots_between(from, to) {
-            let Some(flight) = self.flights[slot as usize].as_mut() else {
-                continue;
-            };
-            match flight.due {
-                // Hold only messages that are still traveling. An overdue one has arrived, and is waiting for a paused
-                // receiver.
-                Some(arrives_at) if arrives_at > now && (predicate(flight) || !held_slots.is_empty()) => {
-                    flight.from_way = flight.progress(now);
-                    flight.due = None;
-                    self.cancel_arrival(slot);
-                    held_slots.push_back(slot);
-                }
-                Some(arrives_at) => last_arrival_time = last_arrival_time.max(arrives_at),
-                None => held_slots.push_back(slot),
-            }
-        }
-        let link = self.link_mut(from, to);
-        link.held_slots = held_slots;
-        link.last_arrival_time = last_arrival_time;
-    }
-
-    /// Drops all future messages of the given kinds in one direction.
-    pub fn filter(&mut self, from: MonId, to: MonId, kinds: &[Kind], cause: EventId) {
-        self.link_mut(from, to).filter = Some((kinds.iter().fold(0, |bits, kind| bits | 1 << *kind as u32), cause));
-    }
-
-    /// Heals one direction of a link: removes its filter, and releases held messages in order.
-    pub fn heal(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        let link_index = self.link_index(from, to);
-        self.links[link_index].filter = None;
-        let Some(cause) = self.links[link_index].cut_by.take() else {
-            return;
-        };
-        let resumes_at = match self.session {
-            Session::Messenger => self.heal_sessions(now, from, to, queue),
-            Session::Lossless | Session::Lossy => {
-                self.links[link_index].last_arrival_time = now;
-                self.release_held_messages(now, from, to, queue);
-                now
-            }
-        };
-        self.links[link_index].last_cut = Some((cause, resumes_at));
-    }
-
-    /// Transmits a link's held messages in order, starting at `departs_at`.
-    fn release_held_messages(&mut self, departs_at: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        for slot in std::mem::take(&mut self.link_mut(from, to).held_slots) {
-            self.transmit(departs_at, slot, queue);
-        }
-    }
-
-    pub fn latency_of(&self, from: MonId, to: MonId) -> (Span, Span) {
-        self.link(from, to).latency.unwrap_or(self.latency)
-    }
-
-    /// Returns both directions between two monitors, or all links if `ends` is `None`.
-    fn selected_links_mut(&mut self, ends: Option<Ends>) -> impl Iterator<Item = &mut Link> {
-        let is_selected = move |(from, to)| ends.is_none_or(|(a, b)| (from, to) == (a, b) || (from, to) == (b, a));
-        all_links(self.monitor_count)
-            .zip(&mut self.links)
-            .filter(move |(ends, _)| is_selected(*ends))
-            .map(|(_, link)| link)
-    }
-
-    pub fn set_latency(&mut self, ends: Option<Ends>, range: (Span, Span)) {
-        if ends.is_none() {
-            self.latency = range;
-        }
-        self.selected_links_mut(ends).for_each(|link| link.latency = ends.map(|_| range));
-    }
-
-    /// Sets the loss rate for messages that are sent from now on.
-    pub fn set_loss(&mut self, ends: Option<Ends>, loss_rate: Share, cause: EventId) {
-        for link in self.selected_links_mut(ends) {
-            link.loss = loss_rate;
-            link.loss_by = Some(cause);
-        }
-    }
-
-    /// Ends a monitor's sessions and returns the lost messages, oldest first. Outgoing messages that are waiting for a
-    /// paused receiver have already arrived, and are kept.
-    pub fn end_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) -> Vec<Flight> {
-        if self.session == Session::Lossy {
-            // Without sessions, only incoming messages are lost.
-            return self.take_matching_messages(&|flight| flight.to == mon);
-        }
-        if self.session == Session::Messenger {
-            self.end_messenger_sessions(now, mon, disconnect_kind);
-        }
-        for peer in (0..self.monitor_count).map(|i| MonId(i as u8)) {
-            let (outgoing_link, incoming_link) = (self.link_index(mon, peer), self.link_index(peer, mon));
-            self.links[outgoing_link].held_slots.clear();
-            self.links[incoming_link].held_slots.clear();
-            // Reset `last_arrival_time` on links whose messages are lost, so that new messages don't wait behind them.
-            self.links[incoming_link].last_arrival_time = Time::ZERO;
-            if matches!(disconnect_kind, End::Broken | End::Silent) {
-                self.links[outgoing_link].last_arrival_time = Time::ZERO;
-            }
-        }
-        let will_arrive = |flight: &Flight| match disconnect_kind {
-            End::Broken | End::Silent => flight.due.is_some_and(|arrives_at| arrives_at <= now),
-            End::Closed | End::Dropped => flight.due.is_some() && flight.left <= now,
-        };
-        self.take_matching_messages(&|flight| flight.to == mon || flight.message.from == mon && !will_arrive(flight))
-    }
-
     fn take_matching_messages(&mut self, predicate: &dyn Fn(&Flight) -> bool) -> Vec<Flight> {
-        self.slots_in_send_order(predicate).into_iter().filter_map(|slot| self.take(slot)).collect()
+        let mut taken_messages = Vec::new();
+        for slot in self.slots_in_send_order(predicate) {
+            taken_messages.extend(self.take(slot));
+        }
+        taken_messages
     }
 
     fn slots_between(&self, from: MonId, to: MonId) -> Vec<u32> {
-        self.slots_in_send_order(&|flight| flight.message.from == from && flight.to == to)
+        self.slots_in_send_order(&|flight| flight.is_on_link(from, to))
     }
 
     fn slots_in_send_order(&self, predicate: &dyn Fn(&Flight) -> bool) -> Vec<u32> {
-        let flights = self.flights.iter().zip(0..).filter_map(|(flight, slot)| Some((flight.as_ref()?, slot)));
-        let flights = flights.filter(|(flight, _)| predicate(flight));
-        let mut slots: Vec<(EventId, u32)> = flights.map(|(flight, slot)| (flight.sent_by, slot)).collect();
-        slots.sort_by_cached_key(|(sent_by, _)| u64::from(sent_by.get()));
-        slots.into_iter().map(|(_, slot)| slot).collect()
+        let mut matches: Vec<(EventId, u32)> = Vec::new();
+        for (slot, flight) in self.flights.iter().enumerate() {
+            if let Some(flight) = flight
+                && predicate(flight)
+            {
+                matches.push((flight.sent_by, slot as u32));
+            }
+        }
+
+        matches.sort_by_cached_key(|(sent_by, _)| u64::from(sent_by.get()));
+        matches.into_iter().map(|(_, slot)| slot).collect()
     }
 }

@@ -25,33 +25,50 @@ impl LostPacket {
     fn resample(&mut self, now: Time, succeeds_at: Time, loss_rate: Share, rng: &mut Chance) -> Time {
         let old_rate = self.loss_rate;
         self.loss_rate = old_rate.min(loss_rate);
+
         let mut retries = RetrySchedule::new(self.sent_at, self.retransmit_timeout);
         let mut attempt_at = if self.sent_at < now { retries.advance_to(now) } else { self.sent_at };
-        // These attempts all failed at the old rate, so the ratio of the rates is the chance that each still fails.
-        while attempt_at < succeeds_at && rng.below(old_rate.0.into()) < loss_rate.0.into() {
-            attempt_at = retries.advance_to(attempt_at + Span(1));
+        while attempt_at < succeeds_at {
+            // These attempts all failed at the old rate, so the ratio of the rates is the chance that each still fails.
+            let still_fails = rng.below(old_rate.0.into()) < loss_rate.0.into();
+            if !still_fails {
+                return attempt_at;
+            }
+            attempt_at = retries.advance_to(attempt_at.just_after());
         }
-        attempt_at.min(succeeds_at)
+        succeeds_at
+    }
+
+    /// Samples the outcome of each retry, and returns the time of the first one that succeeds.
+    fn sample_retries(&self, rng: &mut Chance) -> Time {
+        let mut retries = RetrySchedule::new(self.sent_at, self.retransmit_timeout);
+        for _ in 0..MAX_CONSECUTIVE_LOSSES {
+            if !rng.hits(self.loss_rate) {
+                break;
+            }
+            retries.back_off();
+        }
+        retries.advance_to(self.sent_at)
     }
 }
 
 impl Wire {
     /// Transmits a message at `departs_at`, or later if random packet loss forces retransmissions.
     pub(super) fn transmit_with_retries(&mut self, mut departs_at: Time, slot: u32, queue: &mut Queue) {
-        let Some((from, to)) = self.in_slot(slot).map(|flight| (flight.message.from, flight.to)) else { return };
-        let (link_index, latency) = (self.link_index(from, to), self.latency_of(from, to));
+        let Some(flight) = self.in_slot(slot) else { return };
+        let link_index = self.link_index(flight.message.from, flight.to);
+        let latency = self.latency_of(flight.message.from, flight.to);
         let loss_rate = self.links[link_index].loss;
+
         let rng = &mut self.messenger.link_rngs[link_index];
         let mut lost_packet = None;
         if rng.hits(loss_rate) {
             let retransmit_timeout = sample_retransmit_timeout(latency, rng);
-            lost_packet = Some(LostPacket { sent_at: departs_at, retransmit_timeout, loss_rate });
-            let mut retries = RetrySchedule::new(departs_at, retransmit_timeout);
-            for _ in (0..MAX_CONSECUTIVE_LOSSES).take_while(|_| rng.hits(loss_rate)) {
-                retries.back_off();
-            }
-            departs_at = retries.advance_to(departs_at);
+            let packet = LostPacket { sent_at: departs_at, retransmit_timeout, loss_rate };
+            departs_at = packet.sample_retries(rng);
+            lost_packet = Some(packet);
         }
+
         if let Some(flight) = &mut self.flights[slot as usize] {
             flight.lost_packet = lost_packet;
         }
@@ -69,11 +86,16 @@ impl Wire {
     ) {
         let old_rates: Vec<Share> = self.links.iter().map(|link| link.loss).collect();
         self.set_loss(ends, loss_rate, cause);
+        if self.session != Session::Messenger {
+            return;
+        }
+
         for ((from, to), old_rate) in all_links(self.monitor_count).zip(old_rates) {
             let new_rate = self.link(from, to).loss;
-            if self.session != Session::Messenger || new_rate == old_rate {
+            if new_rate == old_rate {
                 continue;
             }
+
             if new_rate == Share::ALL {
                 self.cut_sessions(now, from, to, queue);
             } else if old_rate == Share::ALL {
@@ -90,19 +112,27 @@ impl Wire {
     fn reschedule_messages(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         let link_index = self.link_index(from, to);
         let loss_rate = self.links[link_index].loss;
-        let (mut first_retry_at, mut last_arrival_time) = (None, now);
+
+        let mut first_retry_at = None;
+        let mut last_arrival_time = now;
         for slot in self.slots_between(from, to) {
-            let Some(flight) = self.flights[slot as usize].as_mut().filter(|flight| flight.due > Some(now)) else {
+            let Some(flight) = &mut self.flights[slot as usize] else { continue };
+            if !flight.is_due_after(now) {
                 continue;
-            };
-            if let Some(packet) = flight.lost_packet.as_mut().filter(|_| flight.left > now) {
+            }
+
+            if flight.left > now
+                && let Some(packet) = &mut flight.lost_packet
+            {
                 flight.left = packet.resample(now, flight.left, loss_rate, &mut self.messenger.link_rngs[link_index]);
                 // As after a cut, the retry of the oldest packet also delivers the later ones.
                 if loss_rate == Share::NONE {
-                    flight.left = flight.left.min(*first_retry_at.get_or_insert(flight.left));
+                    let oldest_retry_at = *first_retry_at.get_or_insert(flight.left);
+                    flight.left = flight.left.min(oldest_retry_at);
                 }
             }
-            last_arrival_time = (flight.left + flight.transit_time).max(last_arrival_time + Span(1));
+
+            last_arrival_time = (flight.left + flight.transit_time).max(last_arrival_time.just_after());
             self.schedule_arrival(slot, last_arrival_time, queue);
         }
         self.links[link_index].last_arrival_time = last_arrival_time;

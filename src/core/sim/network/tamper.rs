@@ -1,5 +1,7 @@
 //! Actions on a single message: drop, delay, duplicate or deliver immediately.
 
+use std::collections::VecDeque;
+
 use super::{Flight, LostAtOnce, Wire};
 use crate::mon::{Span, Time};
 use crate::sim::{Address, Deed, EventId, Loss, Queue, Session};
@@ -18,16 +20,21 @@ impl Wire {
     /// A request for a message that has not been sent yet is saved until it is. A request for a message that is no
     /// longer in flight is ignored.
     pub fn meddle(&mut self, now: Time, request: Order, queue: &mut Queue) -> Option<Flight> {
-        let message_id = request.message;
-        if message_id.ordinal > self.link(message_id.from, message_id.to).sent_counts_by_kind[message_id.kind as usize]
-        {
+        if !self.was_sent(request.message) {
             self.pending_tamper_requests.push(request);
             return None;
         }
+
         // Exclude overdue messages: they have arrived, and are only waiting for a paused receiver.
-        let is_in_flight = |flight: &Flight| flight.due.is_none_or(|arrives_at| arrives_at > now);
-        let slots = self.slots_in_send_order(&|flight| flight.is_identified_by(message_id) && is_in_flight(flight));
-        self.tamper_with_message(now, *slots.first()?, request.deed, queue)
+        let slots =
+            self.slots_in_send_order(&|flight| flight.is_identified_by(request.message) && !flight.has_arrived(now));
+        let slot = *slots.first()?;
+        self.tamper_with_message(now, slot, request.deed, queue)
+    }
+
+    fn was_sent(&self, message: Address) -> bool {
+        let sent_count = self.link(message.from, message.to).sent_counts_by_kind[message.kind as usize];
+        message.ordinal <= sent_count
     }
 
     /// Applies the saved tamper requests for the message that was just sent, unless `loss_reason` shows it is already
@@ -40,12 +47,8 @@ impl Wire {
         queue: &mut Queue,
     ) -> LostAtOnce {
         let mut ready_requests = Vec::new();
-        let is_sent = |wire: &Self, message_id: &Address| {
-            wire.link(message_id.from, message_id.to).sent_counts_by_kind[message_id.kind as usize]
-                >= message_id.ordinal
-        };
         for request in std::mem::take(&mut self.pending_tamper_requests) {
-            if is_sent(self, &request.message) {
+            if self.was_sent(request.message) {
                 ready_requests.push(request);
             } else {
                 self.pending_tamper_requests.push(request);
@@ -54,51 +57,60 @@ impl Wire {
         if loss_reason.is_some() {
             return loss_reason;
         }
+
         for request in ready_requests {
-            if self.tamper_with_message(now, slot, request.deed, queue).is_some() {
+            let dropped_message = self.tamper_with_message(now, slot, request.deed, queue);
+            if dropped_message.is_some() {
                 return Some((Loss::ByHand, Some(request.by)));
             }
         }
         None
     }
 
-    fn tamper_with_message(&mut self, now: Time, slot: u32, action: Deed, queue: &mut Queue) -> Option<Flight> {
+    /// Applies an operation to the message in `slot`, and returns the message if it is dropped.
+    fn tamper_with_message(&mut self, now: Time, slot: u32, operation: Deed, queue: &mut Queue) -> Option<Flight> {
         let flight = self.flights[slot as usize].as_ref()?;
-        let arrives_at = flight.due;
-        match (action, arrives_at) {
-            (Deed::Drop, _) => {
+        match operation {
+            Deed::Drop => {
                 self.remove_from_held(slot);
                 return self.take(slot);
             }
-            (Deed::Delay(extra_delay), None) => {
-                let flight = self.flights[slot as usize].as_mut()?;
-                flight.extra_delay = flight.extra_delay + extra_delay;
-            }
-            (Deed::Delay(extra_delay), Some(arrives_at)) => {
-                let flight = self.flights[slot as usize].as_mut()?;
-                flight.transit_time = flight.transit_time + extra_delay;
-                self.postpone(slot, arrives_at + extra_delay, queue);
-            }
-            (Deed::Duplicate, None) => {
-                let duplicate_slot = self.insert_flight(flight.clone());
-                let held_slots = self.held_queue_mut(slot)?;
-                let index = held_slots.iter().position(|other_slot| *other_slot == slot)?;
-                held_slots.insert(index + 1, duplicate_slot);
-            }
-            (Deed::Duplicate, Some(arrives_at)) => {
-                let duplicate_slot = self.insert_flight(flight.clone());
-                if self.session == Session::Lossy {
-                    self.transmit(now, duplicate_slot, queue);
-                } else {
-                    self.schedule_arrival(duplicate_slot, arrives_at, queue);
-                }
-            }
-            (Deed::Deliver, _) => self.deliver_now(now, slot, queue),
+            Deed::Delay(extra_delay) => self.delay(slot, extra_delay, queue),
+            Deed::Duplicate => self.insert_duplicate(now, slot, flight.clone(), queue),
+            Deed::Deliver => self.deliver_now(now, slot, queue),
         }
         None
     }
 
-    fn held_queue_mut(&mut self, slot: u32) -> Option<&mut std::collections::VecDeque<u32>> {
+    fn delay(&mut self, slot: u32, extra_delay: Span, queue: &mut Queue) {
+        let Some(flight) = &mut self.flights[slot as usize] else { return };
+        match flight.due {
+            Some(arrives_at) => {
+                flight.transit_time = flight.transit_time + extra_delay;
+                self.postpone(slot, arrives_at + extra_delay, queue);
+            }
+            None => flight.extra_delay = flight.extra_delay + extra_delay,
+        }
+    }
+
+    /// Sends `duplicate`, a copy of the message in `slot`, or holds it right behind that message.
+    fn insert_duplicate(&mut self, now: Time, slot: u32, duplicate: Flight, queue: &mut Queue) {
+        let due = duplicate.due;
+        let duplicate_slot = self.insert_flight(duplicate);
+        match due {
+            Some(_) if self.session == Session::Lossy => self.transmit(now, duplicate_slot, queue),
+            Some(arrives_at) => self.schedule_arrival(duplicate_slot, arrives_at, queue),
+            None => {
+                if let Some(held_slots) = self.held_queue_mut(slot)
+                    && let Some(index) = held_slots.iter().position(|other_slot| *other_slot == slot)
+                {
+                    held_slots.insert(index + 1, duplicate_slot);
+                }
+            }
+        }
+    }
+
+    fn held_queue_mut(&mut self, slot: u32) -> Option<&mut VecDeque<u32>> {
         let flight = self.flights[slot as usize].as_ref()?;
         Some(&mut self.link_mut(flight.message.from, flight.to).held_slots)
     }
@@ -114,8 +126,7 @@ impl Wire {
         let Some(flight) = &self.flights[slot as usize] else {
             return Vec::new();
         };
-        let (from, to) = (flight.message.from, flight.to);
-        self.slots_between(from, to)
+        self.slots_between(flight.message.from, flight.to)
     }
 
     /// Postpones a message until `arrives_at`. In an ordered session, also postpones later messages to keep their
@@ -125,22 +136,20 @@ impl Wire {
         if self.session == Session::Lossy {
             return;
         }
+
         let mut last_arrival_time = arrives_at;
-        for other_slot in self.slots_on_same_link(slot).into_iter().skip_while(|other_slot| *other_slot != slot).skip(1)
-        {
-            let other_arrival_time = self.flights[other_slot as usize].as_ref().and_then(|flight| flight.due);
-            if let Some(other_arrival_time) = other_arrival_time {
-                last_arrival_time += Span(1);
-                if other_arrival_time < last_arrival_time {
-                    self.schedule_arrival(other_slot, last_arrival_time, queue);
-                } else {
-                    last_arrival_time = other_arrival_time;
-                }
+        let later_slots = self.slots_on_same_link(slot).into_iter().skip_while(|other| *other != slot).skip(1);
+        for later_slot in later_slots {
+            let Some(due_at) = self.in_slot(later_slot).and_then(|flight| flight.due) else { continue };
+            last_arrival_time = last_arrival_time.just_after().max(due_at);
+            if due_at < last_arrival_time {
+                self.schedule_arrival(later_slot, last_arrival_time, queue);
             }
         }
-        if let Some(flight) = &self.flights[slot as usize] {
-            let link_index = self.link_index(flight.message.from, flight.to);
-            self.links[link_index].last_arrival_time = self.links[link_index].last_arrival_time.max(last_arrival_time);
+
+        if let Some(flight) = self.in_slot(slot) {
+            let link = self.link_mut(flight.message.from, flight.to);
+            link.last_arrival_time = link.last_arrival_time.max(last_arrival_time);
         }
     }
 
@@ -151,11 +160,12 @@ impl Wire {
         } else {
             self.slots_on_same_link(slot).into_iter().take_while(|other_slot| *other_slot != slot).collect()
         };
+
         for slot in earlier_slots.into_iter().chain([slot]) {
             let Some(flight) = self.flights[slot as usize].as_mut() else {
                 continue;
             };
-            if flight.due.is_none_or(|arrives_at| arrives_at > now) {
+            if !flight.has_arrived(now) {
                 flight.left = flight.left.min(now);
                 self.remove_from_held(slot);
                 self.schedule_arrival(slot, now, queue);
