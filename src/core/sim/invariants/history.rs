@@ -65,12 +65,14 @@ impl HistoryChecker {
         reporter: &mut ViolationReporter<'_>,
     ) {
         let mut violations = Vec::new();
-        let buffered_reporter = &mut ViolationReporter(&mut violations);
+        let buffered_reporter = &mut ViolationReporter { violations: &mut violations };
         self.check_durability(observation, buffered_reporter);
         self.check_commits(observation, mon_by_addr, buffered_reporter);
         self.check_quorums_intersect(observation, buffered_reporter);
+
+        // The checks also record commits and quorums, so they run even if their violations are discarded.
         if !has_wiped_store {
-            reporter.0.append(buffered_reporter.0);
+            reporter.violations.append(&mut violations);
         }
     }
 
@@ -81,22 +83,19 @@ impl HistoryChecker {
         if paxos.last_committed == previous_store.last_committed {
             return;
         }
-        let has_new_commits = paxos.last_committed > previous_store.last_committed;
-        reporter.ensure(
-            has_new_commits || observation.monitor.store.sync.in_sync,
-            Property::Committed,
-            previous_store.changed_by,
-        );
+
+        let has_lost_commits = paxos.last_committed < previous_store.last_committed;
+        if has_lost_commits && !observation.monitor.store.sync.in_sync {
+            reporter.report(Property::Committed, previous_store.changed_by);
+        }
+
         for version in &self.recent_commits {
             let Value::Monmap(map) = &version.value else {
                 continue;
             };
             let stored_map = paxos.maps.iter().find(|(number, _)| *number == version.number);
-            reporter.ensure(
-                stored_map.is_none_or(|(_, stored_map)| stored_map == map),
-                Property::Committed,
-                Some(version.event),
-            );
+            let is_same_map = stored_map.is_none_or(|(_, stored_map)| stored_map == map);
+            reporter.ensure(is_same_map, Property::Committed, Some(version.event));
         }
     }
 
@@ -111,7 +110,9 @@ impl HistoryChecker {
             let Effect::Committed { version, value, by: acceptors } = effect else {
                 continue;
             };
-            for peer in acceptors.iter().filter(|addr| *addr != observation.monitor.addr).filter_map(&mon_by_addr) {
+
+            let peers = acceptors.iter().filter(|addr| *addr != observation.monitor.addr).filter_map(&mon_by_addr);
+            for peer in peers {
                 let peer_store = &self.stores[peer.index()];
                 reporter.ensure(has_accepted(peer_store, *version, value), Property::Committed, peer_store.changed_by);
             }
@@ -130,35 +131,46 @@ impl HistoryChecker {
         if let Value::Plain(number) = *value {
             self.highest_value = self.highest_value.max(number);
         }
-        let recorded = self.recent_commits.iter().find(|version| version.number == version_number);
-        // A leader that resumes after a pause can commit a forgotten version again, but never with a new value.
-        let is_forgotten = self.recent_commits.len() == MAX_RECENT_ENTRIES
-            && self.recent_commits.iter().all(|version| version_number < version.number);
-        if recorded.is_some() || is_forgotten {
-            if recorded.map_or(is_new_value, |version| version.value != *value) {
-                reporter.ensure(false, Property::Committed, recorded.map(|version| version.event));
+
+        if let Some(recorded) = self.recent_commits.iter().find(|version| version.number == version_number) {
+            if recorded.value != *value {
+                reporter.report(Property::Committed, Some(recorded.event));
                 self.conflict = Some((version_number, event));
             }
             return;
         }
+
+        // A leader that resumes after a pause can commit a forgotten version again, but never with a new value.
+        let is_forgotten = self.recent_commits.len() == MAX_RECENT_ENTRIES
+            && self.recent_commits.iter().all(|version| version_number < version.number);
+        if is_forgotten {
+            if is_new_value {
+                reporter.report(Property::Committed, None);
+                self.conflict = Some((version_number, event));
+            }
+            return;
+        }
+
         reporter.ensure(version_number > self.newest_version, Property::Committed, None);
         self.newest_version = self.newest_version.max(version_number);
-        push_bounded(
-            &mut self.recent_commits,
-            CommittedVersion { number: version_number, value: value.clone(), event },
-        );
+        let version = CommittedVersion { number: version_number, value: value.clone(), event };
+        push_bounded(&mut self.recent_commits, version);
     }
 
     fn check_quorums_intersect(&mut self, observation: &Observation<'_>, reporter: &mut ViolationReporter<'_>) {
         let monmap_epoch = observation.monitor.monmap.epoch;
         // Skip monmap epoch 0: a new cluster's monitors can start with different monmaps, so their quorums need not
         // overlap.
-        for (_, quorum) in observation.victories().filter(|_| monmap_epoch > 0) {
+        if monmap_epoch == 0 {
+            return;
+        }
+
+        for (_, quorum) in observation.victories() {
             let members = observation.monitor.monmap.addrs_of(quorum);
             let is_disjoint =
                 |earlier: &&FormedQuorum| earlier.monmap_epoch == monmap_epoch && !earlier.members.meets(members);
             if let Some(earlier) = self.recent_quorums.iter().find(is_disjoint) {
-                reporter.ensure(false, Property::QuorumsMeet, Some(earlier.event));
+                reporter.report(Property::QuorumsMeet, Some(earlier.event));
             }
             push_bounded(&mut self.recent_quorums, FormedQuorum { monmap_epoch, members, event: observation.event.id });
         }
@@ -186,20 +198,25 @@ pub(super) fn check_proposal_numbers(
     reporter: &mut ViolationReporter<'_>,
 ) {
     let paxos = &observation.monitor.store.paxos;
-    let (mut last_pn, changed_by) = previous.last_pn;
-    if paxos.last_pn == last_pn && paxos.accepted_pn == previous.accepted_pn {
+    if paxos.last_pn == previous.last_pn && paxos.accepted_pn == previous.accepted_pn {
         return;
     }
-    let mut is_valid = paxos.last_pn >= last_pn && paxos.accepted_pn >= previous.accepted_pn;
+
     // Accept both the old and the new rank, because handling the input may have changed it.
-    let allowed_ranks = [observation.monitor.rank, previous.rank].map(|rank| rank.map(|rank| u64::from(rank.0)));
+    let allowed_ranks = [observation.monitor.rank, previous.rank];
+    let ends_in_own_rank = |pn: u64| allowed_ranks.iter().flatten().any(|rank| pn % 100 == u64::from(rank.0));
+
+    let mut is_valid = paxos.last_pn >= previous.last_pn && paxos.accepted_pn >= previous.accepted_pn;
+    let mut last_pn = previous.last_pn;
     for effect in observation.effects {
         if let Effect::Persist(Write::LastPn(pn)) = effect {
-            is_valid &= *pn > last_pn && allowed_ranks.contains(&Some(pn % 100));
+            is_valid &= *pn > last_pn && ends_in_own_rank(*pn);
             last_pn = *pn;
         }
     }
-    reporter.ensure(is_valid || observation.monitor.store.sync.in_sync, Property::ProposalNumbers, changed_by);
+
+    let is_syncing = observation.monitor.store.sync.in_sync;
+    reporter.ensure(is_valid || is_syncing, Property::ProposalNumbers, previous.last_pn_changed_by);
 }
 
 fn has_accepted(peer_store: &StoreState, version: u64, value: &Value) -> bool {

@@ -27,11 +27,19 @@ struct Role {
 /// The role of a monitor that has never run.
 const INITIAL_ROLE: Role = Role { epoch: 0, state: State::Down, leader: None };
 
+/// The event at which a monitor became the peon of a leader in an election epoch.
+#[derive(Clone, Copy, Debug)]
+struct FollowedLeader {
+    epoch: u32,
+    leader: Rank,
+    event: EventId,
+}
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeadershipChecker {
     roles: Vec<Role>,
-    /// For each monitor, the epoch, leader and event of the last time that it became a peon.
-    followed_leaders: Vec<Option<(u32, Rank, EventId)>>,
+    /// For each monitor, the last time that it became a peon.
+    followed_leaders: Vec<Option<FollowedLeader>>,
     /// The recent events at which a leader finished the Paxos collect phase.
     leader_activations: VecDeque<EpochEvent>,
     /// For each monitor, the last epoch in which it was an active leader.
@@ -66,29 +74,33 @@ impl LeadershipChecker {
         has_wiped_store: bool,
         reporter: &mut ViolationReporter<'_>,
     ) {
-        let (monitor, epoch) = (observation.monitor, observation.epoch());
-        for (epoch, _) in observation.victories().filter(|_| !observation.is_sole_member()) {
-            self.check_single_victory(monitor, epoch, reporter);
+        let monitor = observation.monitor;
+        if !observation.is_sole_member() {
+            for (epoch, _) in observation.victories() {
+                self.check_single_victory(monitor, epoch, reporter);
+            }
         }
         if observation.has_exited || !monitor.state.in_quorum() {
             return;
         }
+
         let mon_index = monitor.id.index();
-        if let (State::Peon, Some((followed_epoch, leader, follow_event))) =
-            (monitor.state, self.followed_leaders[mon_index])
+        let epoch = observation.epoch();
+        if monitor.state == State::Peon
+            && let Some(followed) = self.followed_leaders[mon_index]
+            && followed.epoch == epoch
         {
-            reporter.ensure(
-                followed_epoch != epoch || Some(leader) == monitor.leader,
-                Property::OneLeaderFollowed,
-                Some(follow_event),
-            );
+            let is_same_leader = monitor.leader == Some(followed.leader);
+            reporter.ensure(is_same_leader, Property::OneLeaderFollowed, Some(followed.event));
         }
+
         // Only the leader that becomes active later reports a pair, and only once.
         if is_active_leader(monitor) && !has_wiped_store && self.active_epochs[mon_index] != Some(epoch) {
             for rival in rivals(&self.leader_activations, epoch, monitor.id) {
-                reporter.ensure(false, Property::OneLeaderActive, Some(rival.event));
+                reporter.report(Property::OneLeaderActive, Some(rival.event));
             }
         }
+
         if role_of(monitor) != self.roles[mon_index] && !observation.is_sole_member() {
             reporter.ensure(has_valid_leader(monitor), Property::RankOrder, None);
         }
@@ -101,30 +113,40 @@ impl LeadershipChecker {
             return;
         };
         let round_epoch = epoch.wrapping_sub(1);
-        let round_start = self.round_starts.iter().find(|entry| entry.epoch == round_epoch);
-        // If the round is too old to be in `round_starts`, assume that messages were lost, and report nothing.
-        let is_undisturbed = round_start.is_some_and(|round_start| Some(round_start.event) > self.last_disturbance);
-        reporter.ensure(!is_undisturbed, Property::OneVictory, Some(rival.event));
+        let Some(round_start) = self.round_starts.iter().find(|entry| entry.epoch == round_epoch) else {
+            // The round is too old to be in `round_starts`, so assume that messages were lost, and report nothing.
+            return;
+        };
+
+        let was_disturbed = self.last_disturbance.is_some_and(|disturbance| disturbance >= round_start.event);
+        if !was_disturbed {
+            reporter.report(Property::OneVictory, Some(rival.event));
+        }
     }
 
     pub(super) fn record(&mut self, observation: &Observation<'_>) {
-        let (monitor, event) = (observation.monitor, observation.event.id);
+        let monitor = observation.monitor;
+        let event = observation.event.id;
         let entry_for_epoch = |epoch| EpochEvent { epoch, mon: monitor.id, event };
+
         for (epoch, _) in observation.victories() {
             push_bounded(&mut self.victories, entry_for_epoch(epoch));
         }
+
         // Record only the first proposal in each epoch.
         let epoch = observation.epoch();
         if monitor.elector.electing_me() && !self.round_starts.iter().any(|round| round.epoch == epoch) {
             push_bounded(&mut self.round_starts, entry_for_epoch(epoch));
         }
+
         let role = role_of(monitor);
         if role != self.roles[monitor.id.index()] {
             self.roles[monitor.id.index()] = role;
             if let (State::Peon, Some(leader)) = (monitor.state, monitor.leader) {
-                self.followed_leaders[monitor.id.index()] = Some((epoch, leader, event));
+                self.followed_leaders[monitor.id.index()] = Some(FollowedLeader { epoch, leader, event });
             }
         }
+
         let is_duplicate = |entry: &EpochEvent| entry.epoch == epoch && entry.mon == monitor.id;
         if is_active_leader(monitor) && !self.leader_activations.iter().any(is_duplicate) {
             push_bounded(&mut self.leader_activations, entry_for_epoch(epoch));
@@ -151,13 +173,12 @@ fn is_active_leader(monitor: &Monitor) -> bool {
 ///
 /// Using the current monmap is safe: had it changed since the election, the quorum would have ended.
 fn has_valid_leader(monitor: &Monitor) -> bool {
-    let (strategy, disallowed) = match monitor.monmap.rules.strategy {
-        Strategy::Classic => (Strategy::Classic, RankSet::EMPTY),
-        strategy => (strategy, monitor.monmap.disallowed_leaders()),
-    };
     let (Some(own_rank), Some(leader)) = (monitor.rank, monitor.leader) else {
         return false;
     };
+    let strategy = monitor.monmap.rules.strategy;
+    let disallowed = if strategy == Strategy::Classic { RankSet::EMPTY } else { monitor.monmap.disallowed_leaders() };
+
     let is_leader_allowed = !disallowed.contains(leader);
     match monitor.state {
         State::Leader => is_leader_allowed && leader == own_rank,

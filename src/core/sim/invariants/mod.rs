@@ -75,7 +75,11 @@ pub struct Broken {
 }
 
 /// An epoch, and the event at which it was observed.
-type ObservedEpoch = (u32, Option<EventId>);
+#[derive(Clone, Copy, Debug, Default)]
+struct ObservedEpoch {
+    number: u32,
+    event: Option<EventId>,
+}
 
 /// A monitor's state as of its previous input.
 #[derive(Clone, Debug, Default)]
@@ -89,12 +93,19 @@ struct PreviousState {
     leader_acked: Option<(Rank, EventId)>,
     /// The scores sent by the candidate that this monitor acked.
     leader_tracker: Option<ConnectionTracker>,
-    /// The last proposal number that the monitor generated, and the event that changed it.
-    last_pn: (u64, Option<EventId>),
+    /// The last proposal number that the monitor generated.
+    last_pn: u64,
+    last_pn_changed_by: Option<EventId>,
     accepted_pn: u64,
     rank: Option<Rank>,
     monmap_size: usize,
     score_checker: ScoreChecker,
+}
+
+impl PreviousState {
+    fn new(monitor_count: usize) -> Self {
+        Self { latest_acks: vec![ObservedEpoch::default(); monitor_count], ..Self::default() }
+    }
 }
 
 /// Checks every [`Property`] as the simulation runs.
@@ -198,13 +209,19 @@ fn push_bounded<T>(recent_entries: &mut VecDeque<T>, entry: T) {
 }
 
 /// Collects violations of safety properties.
-struct ViolationReporter<'a>(&'a mut Vec<Broken>);
+struct ViolationReporter<'a> {
+    violations: &'a mut Vec<Broken>,
+}
 
 impl ViolationReporter<'_> {
+    fn report(&mut self, property: Property, conflicting_event: Option<EventId>) {
+        self.violations.push(Broken { property, against: conflicting_event });
+    }
+
     /// Records a violation of `property` unless `is_satisfied` is true.
     fn ensure(&mut self, is_satisfied: bool, property: Property, conflicting_event: Option<EventId>) {
         if !is_satisfied {
-            self.0.push(Broken { property, against: conflicting_event });
+            self.report(property, conflicting_event);
         }
     }
 }
@@ -213,10 +230,9 @@ impl Checker {
     /// Creates a checker. `last_committed` is the highest Paxos version that a majority has.
     pub fn new(mons_by_addr: &[MonId], last_committed: u64) -> Self {
         let monitor_count = mons_by_addr.len();
-        let initial_state = PreviousState { latest_acks: vec![(0, None); monitor_count], ..PreviousState::default() };
         Self {
             mons_by_addr: mons_by_addr.to_vec(),
-            previous_states: vec![initial_state; monitor_count],
+            previous_states: vec![PreviousState::new(monitor_count); monitor_count],
             leadership_checker: LeadershipChecker::new(monitor_count),
             history_checker: HistoryChecker::new(monitor_count, last_committed),
             ..Self::default()
@@ -228,19 +244,18 @@ impl Checker {
         let previous = &mut self.previous_states[mon.index()];
         *previous = PreviousState {
             stored_epoch: previous.stored_epoch,
-            epoch: (0, previous.epoch.1),
-            latest_acks: vec![(0, None); self.mons_by_addr.len()],
+            epoch: ObservedEpoch { number: 0, event: previous.epoch.event },
             last_pn: previous.last_pn,
+            last_pn_changed_by: previous.last_pn_changed_by,
             accepted_pn: previous.accepted_pn,
             rank: previous.rank,
-            ..PreviousState::default()
+            ..PreviousState::new(self.mons_by_addr.len())
         };
     }
 
     pub fn disk_wiped(&mut self, mon: MonId) {
         self.has_wiped_store = true;
-        self.previous_states[mon.index()] =
-            PreviousState { latest_acks: vec![(0, None); self.mons_by_addr.len()], ..PreviousState::default() };
+        self.previous_states[mon.index()] = PreviousState::new(self.mons_by_addr.len());
         self.leadership_checker.forget_followed_leader(mon);
         self.history_checker.forget_store(mon);
     }
@@ -265,19 +280,20 @@ impl Checker {
     /// a [`Property::OneVictory`] violation if a fault is still in effect.
     pub fn observe(&mut self, monitor: &Monitor, event: &Event, outcome: &Outcome, violations: &mut Vec<Broken>) {
         let observation = Observation::new(monitor, event, outcome);
-        let reporter = &mut ViolationReporter(violations);
+        let reporter = &mut ViolationReporter { violations };
+        let mon_by_addr = |addr: Addr| self.mons_by_addr.get(addr.0 as usize).copied();
+        let previous = &mut self.previous_states[monitor.id.index()];
+
         if !self.has_unreliable_sessions {
             check_assertions(&observation, self.has_monmap_shrunk, reporter);
         }
-        let mons_by_addr = &self.mons_by_addr;
-        let mon_by_addr = |addr: Addr| mons_by_addr.get(addr.0 as usize).copied();
-        let previous = &mut self.previous_states[monitor.id.index()];
         round::check(&observation, previous, mon_by_addr, reporter);
         self.leadership_checker.check(&observation, self.has_wiped_store, reporter);
         history::check_proposal_numbers(&observation, previous, reporter);
         self.history_checker.check(&observation, self.has_wiped_store, mon_by_addr, reporter);
         self.has_monmap_shrunk |= monitor.monmap.len() < previous.monmap_size;
         previous.score_checker.check(&observation, self.has_monmap_shrunk, reporter);
+
         update_previous_state(&observation, previous);
         self.leadership_checker.record(&observation);
         self.history_checker.record(&observation);
@@ -292,32 +308,40 @@ fn check_assertions(observation: &Observation<'_>, has_monmap_shrunk: bool, repo
             // rank, which now belongs to another monitor. That monitor receives the acks meant for the stale one. It
             // also generates the same proposal numbers, and so mistakes promises to the stale one for its own.
             let uses_stale_rank = matches!(branch, Branch::B5Epoch | Branch::HandleBegin2);
-            let is_due_to_rank_change = *branch == Branch::C3 || has_monmap_shrunk && uses_stale_rank;
+            let is_due_to_rank_change = *branch == Branch::C3 || (has_monmap_shrunk && uses_stale_rank);
             reporter.ensure(is_due_to_rank_change, Property::Assertion, None);
         }
     }
 }
 
 fn update_previous_state(observation: &Observation<'_>, previous: &mut PreviousState) {
-    let (monitor, event) = (observation.monitor, observation.event.id);
+    let monitor = observation.monitor;
     let elector = &monitor.elector;
-    if observation.epoch() != previous.epoch.0 {
-        previous.epoch = (observation.epoch(), Some(event));
+    let event = observation.event.id;
+
+    if observation.epoch() != previous.epoch.number {
+        previous.epoch = ObservedEpoch { number: observation.epoch(), event: Some(event) };
     }
     previous.stored_epoch = monitor.store.election_epoch;
+
     previous.electing_me = elector.electing_me();
     previous.voters = round::voters(monitor);
     if elector.leader_acked() != previous.leader_acked.map(|(rank, _)| rank) {
         previous.leader_acked = elector.leader_acked().map(|rank| (rank, event));
     }
     if round::may_change_vote(observation) {
-        let leader_tracker = elector.modern().map(|modern_elector| &modern_elector.logic.leader_tracker);
-        previous.leader_tracker.clone_from(leader_tracker.unwrap_or(&None));
+        match elector.modern() {
+            Some(modern_elector) => previous.leader_tracker.clone_from(&modern_elector.logic.leader_tracker),
+            None => previous.leader_tracker = None,
+        }
     }
-    if monitor.store.paxos.last_pn != previous.last_pn.0 {
-        previous.last_pn = (monitor.store.paxos.last_pn, Some(event));
+
+    if monitor.store.paxos.last_pn != previous.last_pn {
+        previous.last_pn = monitor.store.paxos.last_pn;
+        previous.last_pn_changed_by = Some(event);
     }
     previous.accepted_pn = monitor.store.paxos.accepted_pn;
+
     previous.rank = monitor.rank;
     previous.monmap_size = monitor.monmap.len();
 }

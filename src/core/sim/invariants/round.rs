@@ -1,6 +1,6 @@
 //! Checks SAFE-1 to SAFE-5: one monitor's epochs, acks and votes.
 
-use super::{Observation, PreviousState, ViolationReporter};
+use super::{Observation, ObservedEpoch, PreviousState, ViolationReporter};
 use crate::mon::message::ElectionOp;
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Addr, Branch, Kind, MonId, Monitor, Rank, RankSet, State, Strategy};
@@ -42,27 +42,18 @@ fn record_ack(observation: &Observation<'_>, previous: &mut PreviousState) {
         && observation.decision_steps.iter().any(|step| step.branch.counts_vote())
         && let Some(ack) = previous.latest_acks.get_mut(from.index())
     {
-        *ack = (event.message_epoch, Some(event.id));
+        *ack = ObservedEpoch { number: event.message_epoch, event: Some(event.id) };
     }
 }
 
 fn check_epochs(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut ViolationReporter<'_>) {
-    let (previous_epoch, epoch_event) = previous.epoch;
-    let is_monotonic =
-        observation.epoch() >= previous_epoch && observation.monitor.store.election_epoch >= previous.stored_epoch;
-    reporter.ensure(is_monotonic, Property::EpochMonotone, epoch_event);
+    let is_monotonic = observation.epoch() >= previous.epoch.number
+        && observation.monitor.store.election_epoch >= previous.stored_epoch;
+    reporter.ensure(is_monotonic, Property::EpochMonotone, previous.epoch.event);
 }
 
 fn check_epoch_parity(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut ViolationReporter<'_>) {
-    let is_odd = |epoch: u32| epoch % 2 == 1;
-    let is_odd_epoch = is_odd(observation.epoch());
-    let is_state_valid = match observation.monitor.state {
-        _ if observation.has_exited => true,
-        State::Leader | State::Peon => !is_odd_epoch,
-        // Require an odd epoch only of participants. After `quorum exit`, a monitor can be in any epoch.
-        State::Electing if observation.monitor.elector.participating() => is_odd_epoch,
-        _ => true,
-    };
+    let is_state_valid = observation.has_exited || has_valid_parity(observation.monitor);
     let are_messages_valid = observation.election_messages().all(|election| match election.op {
         ElectionOp::Propose => is_odd(election.epoch),
         // Branch PROPOSE-3 falls through to the voting code, and so can send an ack in an even epoch.
@@ -70,9 +61,26 @@ fn check_epoch_parity(observation: &Observation<'_>, previous: &PreviousState, r
         ElectionOp::Victory { .. } => !is_odd(election.epoch),
         ElectionOp::Nak { .. } => true,
     });
-    let is_next_even_epoch = |(epoch, _): (u32, RankSet)| !is_odd(epoch) && epoch == previous.epoch.0.wrapping_add(1);
-    let is_valid = is_state_valid && are_messages_valid && observation.victories().all(is_next_even_epoch);
-    reporter.ensure(is_valid, Property::Parity, previous.epoch.1);
+    let next_epoch = previous.epoch.number.wrapping_add(1);
+    let are_victories_valid = observation.victories().all(|(epoch, _)| !is_odd(epoch) && epoch == next_epoch);
+
+    let is_valid = is_state_valid && are_messages_valid && are_victories_valid;
+    reporter.ensure(is_valid, Property::Parity, previous.epoch.event);
+}
+
+/// Returns whether the parity of the monitor's epoch fits its state.
+fn has_valid_parity(monitor: &Monitor) -> bool {
+    let epoch = monitor.elector.epoch();
+    match monitor.state {
+        State::Leader | State::Peon => !is_odd(epoch),
+        // Require an odd epoch only of participants. After `quorum exit`, a monitor can be in any epoch.
+        State::Electing if monitor.elector.participating() => is_odd(epoch),
+        _ => true,
+    }
+}
+
+const fn is_odd(epoch: u32) -> bool {
+    epoch % 2 == 1
 }
 
 fn check_majority(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut ViolationReporter<'_>) {
@@ -80,12 +88,14 @@ fn check_majority(observation: &Observation<'_>, previous: &PreviousState, repor
     for (_, quorum) in observation.victories() {
         let is_majority = quorum.len() >= monitor.monmap.majority();
         let includes_self = monitor.rank.is_some_and(|rank| quorum.contains(rank));
+
         // The quorum must be exactly the earlier voters, plus the sender if this input is an ack.
-        let new_voters = RankSet(quorum.0 & !previous.voters.0);
+        let new_voters = quorum.difference(previous.voters);
         let new_ack_count = usize::from(observation.event.message == Some(Kind::Ack));
-        let matches_voters = new_voters.len() <= new_ack_count && RankSet(previous.voters.0 & !quorum.0).is_empty();
+        let matches_voters = previous.voters.is_subset(quorum) && new_voters.len() <= new_ack_count;
+
         let is_valid = is_majority && includes_self && (observation.is_sole_member() || matches_voters);
-        reporter.ensure(is_valid, Property::Majority, previous.epoch.1);
+        reporter.ensure(is_valid, Property::Majority, previous.epoch.event);
     }
 }
 
@@ -96,47 +106,51 @@ fn check_acks(
     reporter: &mut ViolationReporter<'_>,
 ) {
     let monitor = observation.monitor;
-    // Skip the monitor's own vote. Match its previous rank too, in case a new monmap just changed its rank.
     let mut check_voters = |voters: RankSet, round_epoch: u32| {
-        for voter in voters.iter().filter(|voter| ![monitor.rank, previous.rank].contains(&Some(*voter))) {
+        for voter in voters.iter() {
+            // Skip the monitor's own vote. Match its previous rank too, in case a new monmap just changed its rank.
+            if monitor.rank == Some(voter) || previous.rank == Some(voter) {
+                continue;
+            }
             let voter_mon = monitor.monmap.addr(voter).and_then(&mon_by_addr);
-            let (ack_epoch, ack_event) =
-                voter_mon.and_then(|id| previous.latest_acks.get(id.index())).copied().unwrap_or((0, None));
-            reporter.ensure(ack_epoch == round_epoch, Property::AcksOfTheRound, ack_event);
+            let ack = voter_mon.and_then(|id| previous.latest_acks.get(id.index())).copied().unwrap_or_default();
+            reporter.ensure(ack.number == round_epoch, Property::AcksOfTheRound, ack.event);
         }
     };
+
     for (epoch, quorum) in observation.victories() {
         check_voters(quorum, epoch.wrapping_sub(1));
     }
+
     let voters = voters(monitor);
-    if !observation.has_exited && (voters != previous.voters || observation.epoch() != previous.epoch.0) {
+    let has_changed = voters != previous.voters || observation.epoch() != previous.epoch.number;
+    if has_changed && !observation.has_exited {
         check_voters(voters, observation.epoch());
     }
 }
 
 fn check_vote(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut ViolationReporter<'_>) {
     let elector = &observation.monitor.elector;
-    let (is_candidate, vote) = (elector.electing_me(), elector.leader_acked());
+    let is_candidate = elector.electing_me();
+    let vote = elector.leader_acked();
     if !is_candidate && vote.is_none() {
         return;
     }
+
     let (old_vote, vote_event) = previous.leader_acked.unzip();
-    reporter.ensure(!is_candidate || vote.is_none(), Property::OneVote, vote_event);
-    if is_candidate && !previous.electing_me {
-        reporter.ensure(
-            observation.took_branch(Branch::Start5) || observation.took_branch(Branch::AStart5),
-            Property::OneVote,
-            vote_event,
-        );
+    if is_candidate && vote.is_some() {
+        reporter.report(Property::OneVote, vote_event);
     }
-    if let (true, Some(old_vote), Some(new_vote)) = (observation.epoch() == previous.epoch.0, old_vote, vote)
+    if is_candidate && !previous.electing_me {
+        let has_started_election = observation.took_branch(Branch::Start5) || observation.took_branch(Branch::AStart5);
+        reporter.ensure(has_started_election, Property::OneVote, vote_event);
+    }
+    if observation.epoch() == previous.epoch.number
+        && let (Some(old_vote), Some(new_vote)) = (old_vote, vote)
         && old_vote != new_vote
     {
-        reporter.ensure(
-            is_better_vote(observation.monitor, previous.leader_tracker.as_ref(), old_vote, new_vote),
-            Property::OneVote,
-            vote_event,
-        );
+        let is_better = is_better_vote(observation.monitor, previous.leader_tracker.as_ref(), old_vote, new_vote);
+        reporter.ensure(is_better, Property::OneVote, vote_event);
     }
 }
 
@@ -152,9 +166,9 @@ fn is_better_vote(
         Strategy::Disallow => new_vote < old_vote && !monitor.monmap.disallowed_leaders().contains(new_vote),
         // The vote may move only if the old candidate's own scores favor the new one. The lower rank wins a tie.
         Strategy::Connectivity => leader_tracker.is_some_and(|scores| {
-            let total_score = |rank| scores.total(Some(rank)).0;
-            let (new_score, old_score) = (total_score(new_vote), total_score(old_vote));
-            new_score > old_score || new_vote < old_vote && new_score >= old_score
+            let (new_score, _) = scores.total(Some(new_vote));
+            let (old_score, _) = scores.total(Some(old_vote));
+            new_score > old_score || (new_vote < old_vote && new_score >= old_score)
         }),
     }
 }

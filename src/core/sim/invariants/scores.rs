@@ -34,6 +34,7 @@ impl ScoreChecker {
         };
         let peer_count = observation.monitor.monmap.others(observation.monitor.rank).len() as i64;
         let max_total_score = if has_monmap_shrunk { i64::MAX } else { peer_count * Real::ONE.billionths() };
+
         let mut is_rank_state_reset = observation.event.kind == EventKind::Boot;
         for step in observation.decision_steps {
             match step.branch {
@@ -51,6 +52,7 @@ impl ScoreChecker {
                 _ => {}
             }
         }
+
         if is_rank_state_reset {
             *self = Self::default();
         }
@@ -67,20 +69,22 @@ impl ScoreChecker {
             if self.versions_by_rank.len() <= rank.index() {
                 self.versions_by_rank.resize(rank.index() + 1, None);
             }
-            let (previous_version, version) = (self.versions_by_rank[rank.index()], (report.epoch, report.version));
-            if let Some(previous_version) = previous_version.filter(|_| has_previous_check) {
+            let previous_version = self.versions_by_rank[rank.index()];
+            let version = (report.epoch, report.version);
+
+            if has_previous_check && let Some(previous_version) = previous_version {
                 // A monitor's own report may only change together with its tracker's version.
-                let is_own_report = tracker.rank == Some(rank);
-                is_valid &= version >= previous_version
-                    && (!is_own_report || tracker_version != self.tracker_version || version == previous_version);
+                let must_not_change = tracker.rank == Some(rank) && tracker_version == self.tracker_version;
+                is_valid &= if must_not_change { version == previous_version } else { version >= previous_version };
             }
             if !has_previous_check || previous_version != Some(version) {
                 is_valid &= has_valid_scores(report);
                 self.versions_by_rank[rank.index()] = Some(version);
             }
         }
-        self.tracker_version = tracker_version;
+
         reporter.ensure(is_valid, Property::Scores, self.last_check_event);
+        self.tracker_version = tracker_version;
         self.last_check_event = Some(event);
     }
 }
