@@ -179,21 +179,13 @@ impl Action {
         {
             return Err(BadAction::SelfLink(from));
         }
+
         match self {
             Self::Loss { share, .. } if *share > Share::ALL => Err(BadAction::Number),
             Self::Loss { share, .. } if *share > Share::NONE && !session.may_lose() => Err(BadAction::Lossless),
             Self::Message { message, .. } if message.ordinal == 0 => Err(BadAction::Number),
             Self::Latency { range: (min, max), .. } if min > max => Err(BadAction::Range),
-            Self::Partition { groups, .. } => {
-                let mut seen_mask = 0_u64;
-                for mon in groups.iter().flatten() {
-                    if seen_mask >> mon.0 & 1 == 1 {
-                        return Err(BadAction::Twice(*mon));
-                    }
-                    seen_mask |= 1 << mon.0;
-                }
-                Ok(())
-            }
+            Self::Partition { groups, .. } => check_disjoint(groups),
             _ => Ok(()),
         }
     }
@@ -255,10 +247,25 @@ impl Action {
                 | Self::Loss { .. }
                 | Self::Message { .. }
         );
-        match self.monitors().collect::<Vec<_>>()[..] {
+
+        let mons: Vec<MonId> = self.monitors().collect();
+        match mons[..] {
             [from, to] if is_link => (Some(from), Some(to)),
             [mon] if !matches!(self, Self::Partition { .. }) => (Some(mon), None),
             _ => (None, None),
         }
     }
+}
+
+/// Fails if a monitor appears twice in the groups of a partition.
+fn check_disjoint(groups: &[Vec<MonId>]) -> Result<(), BadAction> {
+    let mut seen_mask = 0_u64;
+    for mon in groups.iter().flatten() {
+        let bit = 1 << mon.0;
+        if seen_mask & bit != 0 {
+            return Err(BadAction::Twice(*mon));
+        }
+        seen_mask |= bit;
+    }
+    Ok(())
 }

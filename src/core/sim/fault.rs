@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use super::network::{End, Order, all_links};
+use super::network::{End, Ends, Order, all_links};
 use crate::mon::message::Request;
 use crate::mon::monitor::Store;
-use crate::mon::{Input, MonId, MonMap, Monitor, State};
+use crate::mon::{Input, MonId, MonMap, State, Time};
 use crate::sim::{
     Action, BadAction, Due, Event, EventId, EventKind, HealLink, How, Loss, Session, Starts, Trace, World,
 };
@@ -20,39 +20,44 @@ impl World {
     /// Fails without changing the world if the action is invalid.
     pub fn act(&mut self, action: &Action, script_index: u32, trace: &mut Trace) -> Result<EventId, BadAction> {
         action.check(self.monitors.len(), self.wire.session())?;
-        let (mon, peer) = action.about();
-        let event = self.record(Event { peer, index: script_index, ..self.draft_event(EventKind::User, mon) }, trace);
-        if !matches!(action, Action::Boot(_)) {
-            self.last_action = Some((script_index, self.unwritable()));
-        }
-        self.checker.disturbed(event);
-        self.finish_startup();
+        let event = self.record_action(action, script_index, trace);
+
         match action {
-            Action::Boot(mons) => {
-                let boots_by_default = |monitor: &&Monitor| {
-                    let process = self.process(monitor.id);
-                    process.seat && process.starts == Starts::Up
-                };
-                let default_mons: Vec<MonId> =
-                    self.monitors.iter().filter(boots_by_default).map(|monitor| monitor.id).collect();
-                self.boot(if mons.is_empty() { &default_mons } else { mons }, event, trace);
-            }
+            Action::Boot(mons) if mons.is_empty() => self.boot(&self.default_boot_mons(), event, trace),
+            Action::Boot(mons) => self.boot(mons, event, trace),
             Action::Kill(mons) => self.kill(mons, End::Broken, event, trace),
             Action::KillHost(mons) => self.kill(mons, End::Silent, event, trace),
-            Action::Terminate(mons) => mons.iter().for_each(|mon| self.terminate(*mon, event, trace)),
+            Action::Terminate(mons) => {
+                for mon in mons {
+                    self.terminate(*mon, event, trace);
+                }
+            }
             Action::Restart(mons) => {
                 self.kill(mons, End::Broken, event, trace);
                 self.boot(mons, event, trace);
             }
             Action::Wipe(mons) => {
                 self.kill(mons, End::Broken, event, trace);
-                mons.iter().for_each(|mon| self.wipe(*mon));
+                for mon in mons {
+                    self.wipe(*mon);
+                }
                 self.boot(mons, event, trace);
             }
-            Action::Pause(mons) => mons.iter().for_each(|mon| self.pause(*mon, event)),
-            Action::Resume(mons) => mons.iter().for_each(|mon| self.resume(*mon, trace)),
+            Action::Pause(mons) => {
+                for mon in mons {
+                    self.pause(*mon, event);
+                }
+            }
+            Action::Resume(mons) => {
+                for mon in mons {
+                    self.resume(*mon, trace);
+                }
+            }
             Action::Cut { from, to, both, how: cut_mode } => {
-                self.cut_link((*from, *to, *both), *cut_mode, event, trace)
+                self.cut_link((*from, *to), *cut_mode, event, trace);
+                if *both {
+                    self.cut_link((*to, *from), *cut_mode, event, trace);
+                }
             }
             Action::Partition { groups, how: cut_mode } => self.apply_partition(groups, *cut_mode, event, trace),
             Action::Filter { from, to, both, kinds } => {
@@ -62,7 +67,8 @@ impl World {
                     self.wire.filter(*to, *from, kinds, event);
                 }
             }
-            Action::Heal(link) => self.heal(*link),
+            Action::Heal(Some(link)) => self.heal_link(*link),
+            Action::Heal(None) => self.heal_all_links(),
             Action::Latency { link, range } => self.wire.set_latency(*link, *range),
             Action::Loss { link, share: loss_rate } => {
                 self.wire.change_loss(self.now, *link, *loss_rate, event, &mut self.queue)
@@ -75,43 +81,60 @@ impl World {
                 }
             }
             Action::Commit { count, mon } => {
-                let first_value = self.next_commit_value;
-                self.next_commit_value = first_value.wrapping_add(*count);
-                let count = *count;
-                self.submit_request(*mon, Request::Commit { first: first_value, count }, event, trace);
+                let request = Request::Commit { first: self.next_commit_value, count: *count };
+                self.next_commit_value = self.next_commit_value.wrapping_add(*count);
+                self.submit_request(*mon, request, event, trace);
             }
             Action::Add(mon) => {
-                let added_monitor = self.monitor(*mon);
-                let (name, addr, site) = (added_monitor.name, added_monitor.addr, added_monitor.settings.site);
-                self.submit_request(None, Request::Add { name, addr, site }, event, trace);
+                let added = self.monitor(*mon);
+                let request = Request::Add { name: added.name, addr: added.addr, site: added.settings.site };
+                self.submit_request(None, request, event, trace);
             }
             Action::Remove(mon) => {
                 self.submit_request(None, Request::Remove { name: self.monitor(*mon).name }, event, trace)
             }
             Action::SetStrategy(strategy) => self.submit_request(None, Request::SetStrategy(*strategy), event, trace),
             Action::Disallow(mon) | Action::Allow(mon) => {
-                let (name, allow) = (self.monitor(*mon).name, matches!(action, Action::Allow(_)));
+                let name = self.monitor(*mon).name;
+                let allow = matches!(action, Action::Allow(_));
                 self.submit_request(None, Request::Disallow { name, allow }, event, trace);
             }
             Action::SetTiebreaker(mon) => {
                 self.submit_request(None, Request::SetTiebreaker(self.monitor(*mon).name), event, trace);
             }
-            Action::SetLocation { mon, location } => {
-                let site = self.intern_site(location);
-                let monitor = &mut self.monitors[mon.index()];
-                // Update the daemon's own setting too, or it would request the old location after each election.
-                monitor.settings.site = Some(site);
-                let name = monitor.name;
-                self.submit_request(None, Request::SetLocation { name, site }, event, trace);
-            }
+            Action::SetLocation { mon, location } => self.set_location(*mon, location, event, trace),
             Action::DisableStretch => self.submit_request(None, Request::DisableStretch, event, trace),
             Action::Clock { mon, offset } => self.set_clock(*mon, *offset, event),
             Action::QuorumExit(mon) => self.run_command(*mon, Input::QuorumExit, event, trace),
             Action::QuorumEnter(mon) => self.run_command(*mon, Input::QuorumEnter, event, trace),
         }
+
         self.update_serving_leader();
         self.skip_to_runnable();
         Ok(event)
+    }
+
+    /// Records an action's event, and notes the action in the statistics and the invariant checker.
+    fn record_action(&mut self, action: &Action, script_index: u32, trace: &mut Trace) -> EventId {
+        let (mon, peer) = action.about();
+        let draft_event = Event { peer, index: script_index, ..self.draft_event(EventKind::User, mon) };
+        let event = self.record(draft_event, trace);
+
+        if !matches!(action, Action::Boot(_)) {
+            self.last_action = Some((script_index, self.unwritable()));
+        }
+        self.checker.disturbed(event);
+        self.finish_startup();
+        event
+    }
+
+    /// Returns the monitors that a `boot` action without arguments starts.
+    fn default_boot_mons(&self) -> Vec<MonId> {
+        let boots_by_default = |mon: &MonId| {
+            let process = self.process(*mon);
+            process.seat && process.starts == Starts::Up
+        };
+        self.monitors.iter().map(|monitor| monitor.id).filter(boots_by_default).collect()
     }
 
     pub(super) fn boot(&mut self, mons: &[MonId], cause: EventId, trace: &mut Trace) {
@@ -128,6 +151,7 @@ impl World {
         for mon in &started_mons {
             self.wire.started(*mon);
         }
+
         for mon in started_mons {
             let draft_event = Event { cause: Some(cause), ..self.draft_event(EventKind::Boot, Some(mon)) };
             self.handle_input(mon, Input::Boot, draft_event, trace);
@@ -147,6 +171,7 @@ impl World {
         let monitor = &mut self.monitors[mon.index()];
         let mut seed_monmap = MonMap::clone(monitor.store.latest_map());
         seed_monmap.epoch = 0;
+
         monitor.store = Store { monmap: Arc::new(seed_monmap), ..Store::default() };
         monitor.end();
         self.checker.disk_wiped(mon);
@@ -162,24 +187,37 @@ impl World {
         }
     }
 
+    fn set_location(&mut self, mon: MonId, location: &str, cause: EventId, trace: &mut Trace) {
+        let site = self.intern_site(location);
+        let monitor = &mut self.monitors[mon.index()];
+        // Update the daemon's own setting too, or it would request the old location after each election.
+        monitor.settings.site = Some(site);
+
+        let request = Request::SetLocation { name: monitor.name, site };
+        self.submit_request(None, request, cause, trace);
+    }
+
     /// Submits a client request to `mon`. Defaults to the leader, or else to the first running monitor.
     fn submit_request(&mut self, mon: Option<MonId>, request: Request, cause: EventId, trace: &mut Trace) {
-        let latest_leader = self
-            .monitors
-            .iter()
-            .filter(|monitor| monitor.state == State::Leader)
-            .max_by_key(|monitor| monitor.elector.epoch());
-        let is_running = |mon: &MonId| {
-            let process = self.process(*mon);
-            process.up && process.paused_by.is_none()
-        };
-        let mon = mon
-            .or(self.leader())
-            .or(latest_leader.map(|monitor| monitor.id).filter(is_running))
-            .or_else(|| self.by_addr().find(is_running));
-        if let Some(mon) = mon {
+        if let Some(mon) = mon.or_else(|| self.default_request_target()) {
             self.run_command(mon, Input::Request(request), cause, trace);
         }
+    }
+
+    fn default_request_target(&self) -> Option<MonId> {
+        if let Some(leader) = self.leader() {
+            return Some(leader);
+        }
+
+        // A monitor can be in the leader state even though not all of its peons are following it.
+        let leaders = self.monitors.iter().filter(|monitor| monitor.state == State::Leader);
+        if let Some(latest_leader) = leaders.max_by_key(|monitor| monitor.elector.epoch())
+            && self.is_running(latest_leader.id)
+        {
+            return Some(latest_leader.id);
+        }
+
+        self.by_addr().find(|mon| self.is_running(*mon))
     }
 
     fn pause(&mut self, mon: MonId, cause: EventId) {
@@ -199,44 +237,47 @@ impl World {
         };
         process.last_pause = Some((paused_by, now));
         process.since = now;
-        self.wire.paused(now, mon, false, &mut self.queue);
-        let mut deferred_entries = std::mem::take(&mut process.deferred_tasks);
-        // Requeue the timers and messages that came due during the pause, oldest first. With messenger sessions, put
-        // all timers first: a real daemon fires its timers before it reads its sockets, even if a pending message would
-        // have canceled them.
-        let timers_first = self.wire.session() == Session::Messenger;
-        let sort_group = |event: &Due| u64::from(timers_first && matches!(event, Due::Arrival { .. }));
-        deferred_entries.sort_by_cached_key(|(due_at, due)| sort_group(due) << 63 | due_at.0);
+        let deferred_tasks = std::mem::take(&mut process.deferred_tasks);
         let terminated_by = process.terminated_by.take();
-        for (due_at, due) in deferred_entries {
-            self.queue.push(due_at.max(now), due);
-        }
+
+        self.wire.paused(now, mon, false, &mut self.queue);
+        self.requeue(deferred_tasks);
         if let Some(cause) = terminated_by {
             self.run_command(mon, Input::Terminate, cause, trace);
         }
     }
 
-    fn cut_link(
-        &mut self,
-        (from, to, both_directions): (MonId, MonId, bool),
-        cut_mode: How,
-        cause: EventId,
-        trace: &mut Trace,
-    ) {
-        let reverse_link = both_directions.then_some((to, from));
-        for (from, to) in [(from, to)].into_iter().chain(reverse_link) {
-            for lost_message in self.wire.cut(self.now, (from, to), cut_mode, cause, &mut self.queue) {
-                self.record_lost_message(&lost_message, Loss::Cut, cause, trace);
-            }
+    /// Requeues the timers and messages that came due during a pause, oldest first.
+    ///
+    /// With messenger sessions, puts all timers first: a real daemon fires its timers before it reads its sockets, even
+    /// if a pending message would have canceled them.
+    fn requeue(&mut self, mut deferred_tasks: Vec<(Time, Due)>) {
+        let timers_first = self.wire.session() == Session::Messenger;
+        deferred_tasks.sort_by_cached_key(|(due_at, task)| {
+            let goes_last = timers_first && matches!(task, Due::Arrival { .. });
+            u64::from(goes_last) << 63 | due_at.as_micros()
+        });
+
+        for (due_at, task) in deferred_tasks {
+            self.queue.push(due_at.max(self.now), task);
+        }
+    }
+
+    /// Cuts one direction of a link.
+    fn cut_link(&mut self, ends: Ends, cut_mode: How, cause: EventId, trace: &mut Trace) {
+        let lost_messages = self.wire.cut(self.now, ends, cut_mode, cause, &mut self.queue);
+        for lost_message in lost_messages {
+            self.record_lost_message(&lost_message, Loss::Cut, cause, trace);
         }
     }
 
     fn apply_partition(&mut self, groups: &[Vec<MonId>], cut_mode: How, cause: EventId, trace: &mut Trace) {
         for (i, group) in groups.iter().enumerate() {
             for other_group in &groups[i + 1..] {
-                for a in group {
-                    for b in other_group {
-                        self.cut_link((*a, *b, true), cut_mode, cause, trace);
+                for &a in group {
+                    for &b in other_group {
+                        self.cut_link((a, b), cut_mode, cause, trace);
+                        self.cut_link((b, a), cut_mode, cause, trace);
                     }
                 }
             }
@@ -244,30 +285,30 @@ impl World {
         self.partition_groups = groups.to_vec();
     }
 
-    fn heal(&mut self, link: Option<HealLink>) {
-        let now = self.now;
-        if let Some(HealLink { from, to, both }) = link {
-            self.wire.heal(now, from, to, &mut self.queue);
-            if both {
-                self.wire.heal(now, to, from, &mut self.queue);
-            }
-            return;
+    fn heal_link(&mut self, HealLink { from, to, both }: HealLink) {
+        self.wire.heal(self.now, from, to, &mut self.queue);
+        if both {
+            self.wire.heal(self.now, to, from, &mut self.queue);
         }
+    }
+
+    fn heal_all_links(&mut self) {
         for (from, to) in all_links(self.monitors.len()) {
-            self.wire.heal(now, from, to, &mut self.queue);
+            self.wire.heal(self.now, from, to, &mut self.queue);
         }
         self.partition_groups.clear();
     }
 
     /// Delivers an operator's command to `mon`. Does nothing if the daemon is down or paused.
     fn run_command(&mut self, mon: MonId, input: Input<'_>, cause: EventId, trace: &mut Trace) {
-        let process = self.process(mon);
-        if process.up && process.paused_by.is_none() {
-            let draft_event = Event { cause: Some(cause), ..self.draft_event(EventKind::Command, Some(mon)) };
-            let event = self.handle_input(mon, input, draft_event, trace);
-            let has_exited_quorum = !self.monitor(mon).elector.participating();
-            self.processes[mon.index()].exited_by = has_exited_quorum.then_some(event);
+        if !self.is_running(mon) {
+            return;
         }
+
+        let draft_event = Event { cause: Some(cause), ..self.draft_event(EventKind::Command, Some(mon)) };
+        let event = self.handle_input(mon, input, draft_event, trace);
+        let has_exited_quorum = !self.monitor(mon).elector.participating();
+        self.processes[mon.index()].exited_by = has_exited_quorum.then_some(event);
     }
 }
 

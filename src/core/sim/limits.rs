@@ -41,7 +41,7 @@ pub(super) struct EventRate {
 impl EventRate {
     pub fn record(&mut self, at: Time) {
         if at >= self.second_end {
-            self.second_end = at + Span::from_secs(1);
+            self.second_end = at + Span::SECOND;
             self.reset();
         }
         self.count += 1;

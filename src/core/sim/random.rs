@@ -29,12 +29,16 @@ impl Chance {
     /// Creates the stream for a link and a purpose.
     pub fn of_link(seed: u64, purpose: Purpose, from: MonId, to: MonId) -> Self {
         let stream_id = (purpose as u64) << 32 | u64::from(from.0) << 16 | u64::from(to.0);
-        Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream_id)), stream_id))
+        Self::of_stream(seed, stream_id)
     }
 
     /// Creates the stream for one run of an experiment. The stream is independent of all link streams.
     pub(crate) fn for_run(seed: u64, run_index: u32) -> Self {
         let stream_id = u64::from(u32::MAX) << 32 | u64::from(run_index);
+        Self::of_stream(seed, stream_id)
+    }
+
+    fn of_stream(seed: u64, stream_id: u64) -> Self {
         Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream_id)), stream_id))
     }
 
@@ -48,10 +52,13 @@ impl Chance {
         if bound <= 1 {
             return 0;
         }
+
         // Use rejection sampling to avoid modulo bias.
         let rejection_threshold = u64::MAX - u64::MAX % bound;
         loop {
-            let sample = u64::from(self.0.next_u32()) << 32 | u64::from(self.0.next_u32());
+            let high_bits = u64::from(self.0.next_u32());
+            let low_bits = u64::from(self.0.next_u32());
+            let sample = high_bits << 32 | low_bits;
             if sample < rejection_threshold {
                 return sample % bound;
             }
@@ -65,7 +72,8 @@ impl Chance {
 
     /// Returns a uniformly distributed duration in `min..=max`, in whole microseconds.
     pub fn span(&mut self, min: Span, max: Span) -> Span {
-        min + Span(self.below((max - min).0 + 1))
+        let value_count = (max - min).as_micros() + 1;
+        min + Span(self.below(value_count))
     }
 }
 

@@ -60,33 +60,32 @@ impl RecentLosses {
     }
 
     fn first_loss_between(&self, a: MonId, b: MonId, class: MessageClass, after_event: EventId) -> Option<EventId> {
-        let is_on_link = |loss: &&LostMessage| (loss.from, loss.to) == (a, b) || (loss.from, loss.to) == (b, a);
-        let mut matching_losses = self.0.iter().filter(|loss| loss.class == class && loss.event > after_event);
-        matching_losses.find(is_on_link).map(|loss| loss.event)
+        let is_on_link = |loss: &LostMessage| (loss.from, loss.to) == (a, b) || (loss.from, loss.to) == (b, a);
+        let loss = self.0.iter().find(|loss| loss.class == class && loss.event > after_event && is_on_link(loss))?;
+        Some(loss.event)
     }
 }
 
 /// Returns the peers from which `timer` is still awaiting a message, and the class of that message.
 fn awaited_peers(monitor: &Monitor, timer: Timer) -> (RankSet, MessageClass) {
     let peer_ranks = monitor.monmap.others(monitor.rank);
-    let difference = |set: RankSet, excluded: RankSet| RankSet(set.0 & !excluded.0);
     let quorum_members = monitor.members();
     match timer {
         Timer::Probe => (peer_ranks, MessageClass::Probe),
         Timer::Election => match monitor.elector.leader_acked() {
             Some(leader) => (RankSet::one(leader), MessageClass::Election),
-            None => (difference(peer_ranks, monitor.elector.voters()), MessageClass::Election),
+            None => (peer_ranks.difference(monitor.elector.voters()), MessageClass::Election),
         },
-        Timer::Collect => (
-            difference(quorum_members, monitor.paxos.peers.iter().map(|peer| peer.peer).collect()),
-            MessageClass::Collect,
-        ),
-        Timer::Accept => (difference(quorum_members, monitor.paxos.accepted), MessageClass::Commit),
+        Timer::Collect => {
+            let answered = monitor.paxos.peers.iter().map(|peer| peer.peer).collect();
+            (quorum_members.difference(answered), MessageClass::Collect)
+        }
+        Timer::Accept => (quorum_members.difference(monitor.paxos.accepted), MessageClass::Commit),
         Timer::Sync => {
             let provider = monitor.syncing.as_ref().and_then(|sync| monitor.monmap.rank_of_addr(sync.provider));
             (provider.map_or(RankSet::EMPTY, RankSet::one), MessageClass::Sync)
         }
-        Timer::LeaseAck => (difference(quorum_members, monitor.paxos.acked_lease), MessageClass::Lease),
+        Timer::LeaseAck => (quorum_members.difference(monitor.paxos.acked_lease), MessageClass::Lease),
         Timer::LeaseTimeout => (monitor.leader.map_or(RankSet::EMPTY, RankSet::one), MessageClass::Lease),
         // These timers do not wait for a peer.
         Timer::LeaseRenew => (RankSet::EMPTY, MessageClass::Lease),
@@ -98,56 +97,71 @@ fn awaited_peers(monitor: &Monitor, timer: Timer) -> (RankSet, MessageClass) {
 impl World {
     /// Returns the peers from which a timer of `monitor` is still awaiting a message.
     pub(crate) fn awaited_mons(&self, monitor: &Monitor, timer: Timer) -> impl Iterator<Item = MonId> {
-        let ranks = awaited_peers(monitor, timer).0.iter().filter(|rank| Some(*rank) != monitor.rank);
-        ranks.filter_map(|rank| self.owner(monitor.monmap.addr(rank)?))
+        let (mut peers, _) = awaited_peers(monitor, timer);
+        if let Some(own_rank) = monitor.rank {
+            peers.remove(own_rank);
+        }
+        mons_with_ranks(self, monitor, peers)
     }
+}
+
+/// Returns the monitors that have these ranks in the monmap of `monitor`.
+fn mons_with_ranks(world: &World, monitor: &Monitor, ranks: RankSet) -> impl Iterator<Item = MonId> {
+    ranks.iter().filter_map(|rank| world.owner(monitor.monmap.addr(rank)?))
 }
 
 /// Returns the event that explains why `timer` expired on `mon`, if any.
 pub(super) fn find_cause(world: &World, mon: MonId, timer: Timer, armed_timer: ArmedTimer) -> Option<EventId> {
     let monitor = world.monitor(mon);
-    let (peers, class) = awaited_peers(monitor, timer);
-    let peer_ids = || peers.iter().filter_map(|rank| monitor.monmap.addr(rank)).filter_map(|addr| world.owner(addr));
-    let loss_events =
-        peer_ids().filter_map(|peer| world.recent_losses.first_loss_between(mon, peer, class, armed_timer.armed_by));
-    loss_events
-        .min()
-        .or_else(|| {
-            peer_ids()
-                .find_map(|peer| world.find_silence_cause(mon, peer, (armed_timer.armed_by, armed_timer.armed_at)))
-        })
-        .or_else(|| peer_ids().find_map(|peer| leader_stall_cause(world, peer)))
-        .or_else(|| peer_ids().find_map(|peer| clock_jump_cause(world, (mon, peer), timer, armed_timer)))
+    let (peer_ranks, class) = awaited_peers(monitor, timer);
+    let peers = || mons_with_ranks(world, monitor, peer_ranks);
+
+    let first_loss_with = |peer| world.recent_losses.first_loss_between(mon, peer, class, armed_timer.armed_by);
+    if let Some(loss) = peers().filter_map(first_loss_with).min() {
+        return Some(loss);
+    }
+    if let Some(fault) = peers().find_map(|peer| world.find_silence_cause(mon, peer, armed_timer)) {
+        return Some(fault);
+    }
+    if let Some(fault) = peers().find_map(|peer| leader_stall_cause(world, peer)) {
+        return Some(fault);
+    }
+    peers().find_map(|peer| clock_jump_cause(world, mon, peer, timer, armed_timer))
 }
 
 /// Returns the clock change that made `timer` fire early, or that delayed the lease that the timer was waiting for.
-fn clock_jump_cause(
-    world: &World,
-    (mon, peer): (MonId, MonId),
-    timer: Timer,
-    armed_timer: ArmedTimer,
-) -> Option<EventId> {
-    let own_forward_jump = world.process(mon).jump.filter(|jump| jump.is_forward && jump.by > armed_timer.armed_by);
+fn clock_jump_cause(world: &World, mon: MonId, peer: MonId, timer: Timer, armed_timer: ArmedTimer) -> Option<EventId> {
+    if let Some(own_jump) = world.process(mon).jump
+        && own_jump.is_forward
+        && own_jump.by > armed_timer.armed_by
+    {
+        return Some(own_jump.by);
+    }
+    if timer != Timer::LeaseTimeout {
+        return None;
+    }
+
     // Include jumps since the leader's last lease renewal. That lease may have been in flight when the clock jumped, in
     // which case the jump precedes this timer.
-    let after_event = world
-        .armed_timer(peer, Timer::LeaseRenew)
-        .map_or(armed_timer.armed_by, |renewal| renewal.armed_by.min(armed_timer.armed_by));
-    let leader_backward_jump = world.process(peer).jump.filter(|jump| !jump.is_forward && jump.by > after_event);
-    own_forward_jump.or(leader_backward_jump.filter(|_| timer == Timer::LeaseTimeout)).map(|jump| jump.by)
+    let after_event = match world.armed_timer(peer, Timer::LeaseRenew) {
+        Some(renewal) => renewal.armed_by.min(armed_timer.armed_by),
+        None => armed_timer.armed_by,
+    };
+    let leader_jump = world.process(peer).jump?;
+    let has_delayed_lease = !leader_jump.is_forward && leader_jump.by > after_event;
+    has_delayed_lease.then_some(leader_jump.by)
 }
 
 /// Returns the fault that keeps a peon from answering `leader`, and so keeps `leader` from granting leases.
 fn leader_stall_cause(world: &World, leader: MonId) -> Option<EventId> {
-    if world.monitor(leader).state != State::Leader {
+    let monitor = world.monitor(leader);
+    if monitor.state != State::Leader {
         return None;
     }
+
     [Timer::Collect, Timer::Accept, Timer::LeaseAck].into_iter().find_map(|timer| {
         let armed_timer = world.armed_timer(leader, timer)?;
-        let monitor = world.monitor(leader);
-        let (peers, _) = awaited_peers(monitor, timer);
-        let mut peer_ids =
-            peers.iter().filter_map(|rank| monitor.monmap.addr(rank)).filter_map(|addr| world.owner(addr));
-        peer_ids.find_map(|peer| world.find_silence_cause(leader, peer, (armed_timer.armed_by, armed_timer.armed_at)))
+        let (peon_ranks, _) = awaited_peers(monitor, timer);
+        mons_with_ranks(world, monitor, peon_ranks).find_map(|peon| world.find_silence_cause(leader, peon, armed_timer))
     })
 }

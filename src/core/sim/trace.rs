@@ -136,8 +136,11 @@ impl Event {
 
     /// Returns the `index` that records the vote counted in `step`, if it counts one.
     pub(super) fn pack_vote_tally(step: &Step) -> Option<u32> {
+        if !step.branch.counts_vote() {
+            return None;
+        }
         let [voters, member_count, _] = step.values;
-        step.branch.counts_vote().then(|| voters.count_ones() << 16 | member_count as u32)
+        Some(voters.count_ones() << 16 | member_count as u32)
     }
 
     /// The monitors that a time check found to have clock skew. Empty for other events.
@@ -170,8 +173,9 @@ impl Event {
             | self.timer.map_or(255, |timer| timer as u64) << 16
             | self.loss.map_or(255, |loss| loss as u64) << 8
             | self.state as u64;
+
         [
-            self.at.0,
+            self.at.as_micros(),
             packed_discriminants << 16 | encode_mon(self.mon) << 8 | encode_mon(self.peer),
             u64::from(self.epoch) << 32 | u64::from(self.message_epoch),
             encode_event_id(self.cause) << 32 | encode_event_id(self.missing),
@@ -182,17 +186,22 @@ impl Event {
 
     /// Folds the event into a rolling hash that identifies the run's history.
     pub fn fold(&self, hash: u64) -> u64 {
-        let extra_branches = pack_branches(&self.path[BRANCHES_PER_WORD..]);
-        let words = self.hash_words().into_iter();
-        words.chain((extra_branches > 0).then_some(extra_branches)).fold(hash, |hash, word| {
-            let mixed = (hash ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-            mixed ^ (mixed >> 29)
-        })
+        let hash = self.hash_words().into_iter().fold(hash, mix_word);
+        match pack_branches(&self.path[BRANCHES_PER_WORD..]) {
+            0 => hash,
+            extra_branches => mix_word(hash, extra_branches),
+        }
     }
 }
 
+const fn mix_word(hash: u64, word: u64) -> u64 {
+    let mixed = (hash ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    mixed ^ (mixed >> 29)
+}
+
 fn pack_branches(path: &[Option<Branch>]) -> u64 {
-    path.iter().fold(0, |word, branch| word << 16 | branch.map_or(0, |branch| branch as u64 + 1))
+    let encode_branch = |branch: Option<Branch>| branch.map_or(0, |branch| branch as u64 + 1);
+    path.iter().fold(0, |word, branch| word << 16 | encode_branch(*branch))
 }
 
 /// The maximum number of consecutive events kept. At the limit, the oldest quarter is evicted. A ten-minute run with
@@ -228,14 +237,17 @@ impl Trace {
     /// Appends an event. Ignores an event whose id is at or before the end of the window, as happens during a replay.
     /// If ids were skipped, discards the window and starts a new one.
     pub fn record(&mut self, event: Event) {
-        let (id, last_window_id) = (event.id.get(), self.window_offset + self.events.len() as u32);
+        let id = event.id.get();
+        let last_window_id = self.window_offset + self.events.len() as u32;
         if self.is_disabled || id <= last_window_id {
             return;
         }
+
         if id > last_window_id + 1 || self.events.len() == self.events.capacity() {
             self.make_room(id);
         }
         self.events.push(event);
+
         if id > self.last_id {
             self.last_id = id;
             if event.is_kept() {
@@ -277,6 +289,7 @@ impl Trace {
                 last_state_changes[mon.index()] = Some(event.id);
             }
         }
+
         self.marks.retain(|event| {
             event.id >= cutoff_id || event.kind != EventKind::State || last_state_changes.contains(&Some(event.id))
         });
@@ -295,6 +308,7 @@ impl Trace {
     pub fn truncate(&mut self, last_id: u32) {
         self.events.truncate(last_id.saturating_sub(self.window_offset) as usize);
         self.window_offset = self.window_offset.min(last_id);
+
         let key_event_count = self.marks.partition_point(|event| event.id.get() <= last_id);
         self.marks.truncate(key_event_count);
         self.last_id = self.last_id.min(last_id);
@@ -309,16 +323,18 @@ impl Trace {
     pub fn between(&self, after_id: u32, last_id: u32) -> &[Event] {
         let index_after = |event_id: u32| self.events.len().min(event_id.saturating_sub(self.window_offset) as usize);
         let end_index = index_after(last_id);
-        &self.events[index_after(after_id).min(end_index)..end_index]
+        let start_index = index_after(after_id).min(end_index);
+        &self.events[start_index..end_index]
     }
 
     pub fn get(&self, id: EventId) -> Option<&Event> {
-        match (id.get() - 1).checked_sub(self.window_offset) {
-            Some(index) if (index as usize) < self.events.len() => self.events.get(index as usize),
-            _ => {
-                let index = self.marks.binary_search_by_key(&id, |event| event.id);
-                index.ok().map(|index| &self.marks[index])
-            }
+        if let Some(window_index) = (id.get() - 1).checked_sub(self.window_offset)
+            && let Some(event) = self.events.get(window_index as usize)
+        {
+            return Some(event);
         }
+
+        let mark_index = self.marks.binary_search_by_key(&id, |event| event.id).ok()?;
+        Some(&self.marks[mark_index])
     }
 }

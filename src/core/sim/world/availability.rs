@@ -57,7 +57,8 @@ impl Default for OutageStats {
 impl OutageStats {
     fn update(&mut self, is_outage: bool, now: Time) {
         if !is_outage {
-            (self.longest_finished, self.finished_total) = (self.longest(now), self.total(now));
+            self.longest_finished = self.longest(now);
+            self.finished_total = self.total(now);
             self.longest_recent = self.longest_recent(now);
             self.ongoing_since = None;
         } else if self.ongoing_since.is_none() {
@@ -109,31 +110,41 @@ impl World {
     /// Recomputes which leader, if any, can reach its whole quorum and so can update maps.
     pub(in crate::sim) fn update_serving_leader(&mut self) {
         let leader = self.serving_leaders().next().map(|monitor| monitor.id);
-        let was_serving = std::mem::replace(&mut self.serving_leader, leader).is_some();
-        self.map_update_outages.update(self.serving_leader.is_none(), self.now);
-        if self.startup.is_none_or(|startup| !startup.is_final && was_serving != self.serving_leader.is_some()) {
+        let has_started_or_stopped = self.serving_leader.is_some() != leader.is_some();
+        self.serving_leader = leader;
+        self.map_update_outages.update(leader.is_none(), self.now);
+
+        if self.startup.is_none_or(|startup| !startup.is_final && has_started_or_stopped) {
             self.track_startup();
         }
     }
 
     fn track_startup(&mut self) {
-        // Ignore quorums in monmap epoch 0: a new cluster holds another election after it commits its first monmap.
-        let Some(leader) =
-            self.serving_leader.map(|leader| self.monitor(leader)).filter(|leader| leader.monmap.epoch > 0)
-        else {
-            let race_window = ELECTION_RACE_WINDOW + self.wire.latency.1.times_milli(2_000);
-            if let Some(startup) = &mut self.startup {
-                startup.was_quorum_brief = self.now.since(startup.ended_at) < race_window;
-            }
-            return;
-        };
-        let (quorum, previous_stats) = (leader.quorum, self.startup.unwrap_or_default());
+        match self.serving_leader.map(|leader| self.monitor(leader)) {
+            // Ignore quorums in monmap epoch 0: a new cluster holds another election after it commits its first monmap.
+            Some(leader) if leader.monmap.epoch > 0 => self.record_startup_quorum(leader.quorum),
+            _ => self.record_end_of_startup_quorum(),
+        }
+    }
+
+    fn record_end_of_startup_quorum(&mut self) {
+        let Some(startup) = &mut self.startup else { return };
+        let (_, max_latency) = self.wire.latency;
+        let race_window = ELECTION_RACE_WINDOW + max_latency.times_milli(2_000);
+        startup.was_quorum_brief = self.now.since(startup.ended_at) < race_window;
+    }
+
+    /// Extends the startup to a quorum that has just formed, or ends the startup if that quorum is not part of it.
+    fn record_startup_quorum(&mut self, quorum: RankSet) {
+        let previous_stats = self.startup.unwrap_or_default();
         let is_reelection = quorum == previous_stats.quorum
             && previous_stats.was_quorum_brief
             && previous_stats.reelection_count < MAX_STARTUP_REELECTIONS;
         if quorum.len() <= previous_stats.quorum.len() && !is_reelection {
-            return self.finish_startup();
+            self.finish_startup();
+            return;
         }
+
         self.startup = Some(StartupStats {
             ended_at: self.now,
             victory_count: self.victory_count,
@@ -157,9 +168,13 @@ impl World {
         self.startup.is_none_or(|startup| !startup.is_final && self.serving_leader.is_none())
     }
 
+    /// Returns the peons in a leader's quorum. Yields `None` for a rank that belongs to no monitor.
     fn peons_of<'a>(&'a self, leader: &'a Monitor) -> impl Iterator<Item = Option<&'a Monitor>> {
         let peon_ranks = leader.quorum.iter().filter(|rank| Some(*rank) != leader.rank);
-        peon_ranks.map(|rank| Some(self.monitor(self.owner(leader.monmap.addr(rank)?)?)))
+        peon_ranks.map(|rank| {
+            let peon = self.owner(leader.monmap.addr(rank)?)?;
+            Some(self.monitor(peon))
+        })
     }
 
     /// Returns whether `leader` leads a large enough quorum of this cluster, and all its peons still follow it.
@@ -174,16 +189,17 @@ impl World {
     }
 
     fn can_reach_quorum(&self, leader: &Monitor) -> bool {
-        let is_running = |mon: MonId| self.process(mon).paused_by.is_none();
+        let is_paused = |mon: MonId| self.process(mon).paused_by.is_some();
         let can_deliver = |from, to, kind| {
             let link = self.wire.link(from, to);
             link.cut_by.is_none() && !link.loses(kind)
         };
         let is_reachable = |peon: &Monitor| {
-            is_running(peon.id)
+            !is_paused(peon.id)
                 && can_deliver(leader.id, peon.id, Kind::Begin)
                 && can_deliver(peon.id, leader.id, Kind::Accept)
         };
-        is_running(leader.id) && self.peons_of(leader).flatten().all(is_reachable)
+
+        !is_paused(leader.id) && self.peons_of(leader).flatten().all(is_reachable)
     }
 }

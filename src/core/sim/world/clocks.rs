@@ -3,7 +3,6 @@
 //! Checks follow the schedule of Ceph's `Monitor::timecheck_*`. A simulated check sends no messages and has no
 //! measurement error, so runs with correct clocks skip the checks entirely.
 
-use super::ArmedTimer;
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{ClockOffset, LeaseState, MonId, Options, Span, State, Time};
 use crate::sim::{Due, Event, EventId, EventKind, Trace, World};
@@ -60,32 +59,40 @@ impl World {
     }
 
     pub(in crate::sim) fn set_clock(&mut self, mon: MonId, offset: ClockOffset, cause: EventId) {
-        let (mon_index, now) = (mon.index(), self.now);
-        let old_offset = std::mem::replace(&mut self.monitors[mon_index].clock, offset);
+        let old_offset = self.clock_offset(mon);
         if old_offset == offset {
             return;
         }
-        if !std::mem::replace(&mut self.has_set_clocks, true) {
+        self.monitors[mon.index()].clock = offset;
+
+        if !self.has_set_clocks {
+            self.has_set_clocks = true;
             self.schedule_first_timechecks();
         }
+
         // Move pending timers only if a running daemon sees the clock jump. A clock set at time zero was already wrong
         // when the daemon started.
-        if now == Time::ZERO || !self.processes[mon_index].up || !self.monitors[mon_index].has_wall_clock_timers() {
-            return;
+        if self.now > Time::ZERO && self.process(mon).up && self.monitor(mon).has_wall_clock_timers() {
+            self.processes[mon.index()].jump = Some(Jump { by: cause, is_forward: offset > old_offset });
+            self.move_timers(mon, old_offset);
         }
-        self.processes[mon_index].jump = Some(Jump { by: cause, is_forward: offset > old_offset });
-        for (timer, due_at) in self.monitors[mon_index].reschedule_timers(now, old_offset) {
+    }
+
+    /// Reschedules a monitor's timers and its next time check, after its clock has jumped from `old_offset`.
+    fn move_timers(&mut self, mon: MonId, old_offset: ClockOffset) {
+        let new_deadlines = self.monitors[mon.index()].reschedule_timers(self.now, old_offset);
+        for (timer, due_at) in new_deadlines {
             let token = self.new_token();
-            let armed_timer = &mut self.processes[mon_index].timers[timer as usize];
-            *armed_timer = armed_timer.map(|armed_timer| ArmedTimer { token, ..armed_timer });
+            if let Some(armed_timer) = &mut self.processes[mon.index()].timers[timer as usize] {
+                armed_timer.token = token;
+            }
             self.queue.push(due_at, Due::Timer { mon, timer, token });
         }
-        if let Some(check) = self.processes[mon_index].next_timecheck {
-            self.schedule_timecheck(
-                mon,
-                offset.time_of(old_offset.reading(check.due_at)).max(now),
-                check.rounds_with_skew,
-            );
+
+        if let Some(check) = self.process(mon).next_timecheck {
+            let wall_clock_deadline = old_offset.reading(check.due_at);
+            let due_at = self.clock_offset(mon).time_of(wall_clock_deadline).max(self.now);
+            self.schedule_timecheck(mon, due_at, check.rounds_with_skew);
         }
     }
 
@@ -103,8 +110,9 @@ impl World {
         for mon_index in 0..self.monitors.len() {
             let monitor = &self.monitors[mon_index];
             if monitor.state == State::Leader {
-                let interval_us = monitor.options.mon_timecheck_interval.0.max(1);
-                let delay = Span(interval_us - self.now.since(monitor.leader_since).0 % interval_us);
+                let interval_us = monitor.options.mon_timecheck_interval.as_micros().max(1);
+                let us_since_last_check = self.now.since(monitor.leader_since).as_micros() % interval_us;
+                let delay = Span(interval_us - us_since_last_check);
                 self.schedule_timecheck(monitor.id, self.now + delay, 0);
             }
         }
@@ -136,12 +144,10 @@ impl World {
         if self.serving_leader == Some(mon) {
             return Some(self.run_timecheck(mon, rounds_with_skew, None, trace));
         }
+
         // Retry later without a result, because a check completes only when the whole quorum answers.
-        self.schedule_timecheck(
-            mon,
-            self.now + timecheck_delay(&self.monitor(mon).options, rounds_with_skew),
-            rounds_with_skew,
-        );
+        let delay = timecheck_delay(&self.monitor(mon).options, rounds_with_skew);
+        self.schedule_timecheck(mon, self.now + delay, rounds_with_skew);
         None
     }
 
@@ -152,26 +158,34 @@ impl World {
         cause: Option<EventId>,
         trace: &mut Trace,
     ) -> EventId {
-        let leader = self.monitor(mon);
-        let options = leader.options;
-        let peons = leader.members().iter().filter_map(|rank| self.owner(leader.monmap.addr(rank)?));
-        let skews = peons.map(|mon| Skew { mon, amount: self.clock_offset(mon).distance(leader.clock) });
-        self.clock_skews = skews.filter(|skew| skew.amount > options.mon_clock_drift_allowed).collect();
+        self.clock_skews = self.measure_skews(mon);
+
         // When skew first disappears, schedule one more early check to confirm that it is gone.
         let (backoff_steps, rounds_with_skew) = if self.clock_skews.is_empty() {
             (rounds_with_skew.min(1), 0)
         } else {
             (rounds_with_skew + 1, rounds_with_skew + 1)
         };
-        self.schedule_timecheck(mon, self.now + timecheck_delay(&options, backoff_steps), rounds_with_skew);
+        let delay = timecheck_delay(&self.monitor(mon).options, backoff_steps);
+        self.schedule_timecheck(mon, self.now + delay, rounds_with_skew);
+
         let skewed_mask = self.clock_skews.iter().fold(0, |bits, skew| bits | 1 << skew.mon.0);
-        self.record(Event { cause, index: skewed_mask, ..self.draft_event(EventKind::Timecheck, Some(mon)) }, trace)
+        let draft_event = Event { cause, index: skewed_mask, ..self.draft_event(EventKind::Timecheck, Some(mon)) };
+        self.record(draft_event, trace)
+    }
+
+    /// Returns the peons whose clocks differ from the leader's by more than the allowed drift.
+    fn measure_skews(&self, leader: MonId) -> Vec<Skew> {
+        let leader = self.monitor(leader);
+        let peons = leader.members().iter().filter_map(|rank| self.owner(leader.monmap.addr(rank)?));
+        let skews = peons.map(|mon| Skew { mon, amount: self.clock_offset(mon).distance(leader.clock) });
+        skews.filter(|skew| skew.amount > leader.options.mon_clock_drift_allowed).collect()
     }
 }
 
 /// Returns the delay until the next time check, as in Ceph's `timecheck_reset_event`.
 fn timecheck_delay(options: &Options, rounds_with_skew: u32) -> Span {
-    let backoff = Span(options.mon_timecheck_skew_interval.0.saturating_mul(rounds_with_skew.into()));
-    let interval = options.mon_timecheck_interval.max(Span(1));
+    let backoff = options.mon_timecheck_skew_interval * u64::from(rounds_with_skew);
+    let interval = options.mon_timecheck_interval.max(Span::MICROSECOND);
     if backoff == Span::ZERO { interval } else { backoff.min(interval) }
 }

@@ -33,13 +33,14 @@ impl World {
             Effect::DropSessions => self.drop_sessions(mon, End::Dropped, Loss::SessionDropped, cause, trace),
             Effect::Victory { epoch, quorum } => {
                 self.victory_count += 1;
-                let draft_event = self.draft_event(EventKind::Victory, Some(mon));
-                let victory_event = self.record(Event { cause: Some(cause), epoch, quorum, ..draft_event }, trace);
+                let draft_event =
+                    Event { cause: Some(cause), epoch, quorum, ..self.draft_event(EventKind::Victory, Some(mon)) };
+                let victory_event = self.record(draft_event, trace);
                 self.start_timechecks(mon, victory_event, trace);
             }
             Effect::Exit | Effect::StartAgain => {
-                let exit_event =
-                    self.record(Event { cause: Some(cause), ..self.draft_event(EventKind::Exit, Some(mon)) }, trace);
+                let draft_event = Event { cause: Some(cause), ..self.draft_event(EventKind::Exit, Some(mon)) };
+                let exit_event = self.record(draft_event, trace);
                 self.end_process(mon, End::Closed, exit_event, trace);
                 if matches!(effect, Effect::StartAgain) {
                     self.boot(&[mon], exit_event, trace);
@@ -69,6 +70,7 @@ impl World {
         let Some(receiver) = self.owner(to) else {
             return;
         };
+
         let monitor = &self.monitors[mon.index()];
         let message = Message {
             // Use the rank from when the message was produced. `monitor.rank` may have changed since, in a bootstrap.
@@ -79,24 +81,21 @@ impl World {
         let draft_event =
             Event { cause: Some(cause), ..self.draft_message_event(&message.body, EventKind::Send, mon, receiver) };
         let send_id = self.record(draft_event, trace);
-        let process = &self.processes[receiver.index()];
-        let (is_receiver_up, ended_by) = (process.up, process.ended_by);
-        let immediate_loss = if is_receiver_up || self.wire.session() == Session::Messenger {
+
+        let immediate_loss = if self.process(receiver).up || self.wire.session() == Session::Messenger {
             self.wire.send(self.now, send_id, receiver, message, &mut self.queue)
         } else {
             Some((Loss::PeerDown, None))
         };
-        if let Some((loss_reason, loss_cause)) = immediate_loss {
-            let loss_cause =
-                loss_cause.or(ended_by.filter(|_| matches!(loss_reason, Loss::PeerDown | Loss::StaleSession)));
+
+        if let Some((loss_reason, mut loss_cause)) = immediate_loss {
+            if loss_cause.is_none() && matches!(loss_reason, Loss::PeerDown | Loss::StaleSession) {
+                loss_cause = self.process(receiver).ended_by;
+            }
             self.record_loss(&draft_event, send_id, loss_reason, loss_cause, trace);
         } else if let Some(flight) = self.wire.crowded_out(mon, receiver) {
-            self.record_lost_message(
-                &flight,
-                Loss::Cut,
-                self.wire.link(mon, receiver).cut_by.unwrap_or(send_id),
-                trace,
-            );
+            let loss_cause = self.wire.link(mon, receiver).cut_by.unwrap_or(send_id);
+            self.record_lost_message(&flight, Loss::Cut, loss_cause, trace);
         }
     }
 
@@ -119,6 +118,7 @@ impl World {
         };
         let event = self.record(draft_event, trace);
         self.checker.disturbed(event);
+
         if let (Some(from), Some(to), Some(kind)) = (send_event.mon, send_event.peer, send_event.message)
             && kind != Kind::Ping
         {
@@ -158,9 +158,10 @@ impl World {
 
     /// Ends a process, discarding its memory and sessions but keeping its store.
     pub(in crate::sim) fn end_process(&mut self, mon: MonId, disconnect_kind: End, cause: EventId, trace: &mut Trace) {
-        let mon_index = mon.index();
+        // Draft the event first, so that it has the state and epoch from before the process ended.
         let draft_event = self.draft_event(EventKind::State, Some(mon));
-        let process = &mut self.processes[mon_index];
+
+        let process = &mut self.processes[mon.index()];
         process.up = false;
         process.paused_by = None;
         process.exited_by = None;
@@ -171,8 +172,9 @@ impl World {
         process.terminated_by = None;
         process.pending_write = None;
         process.timers = [None; Timer::ALL.len()];
-        self.monitors[mon_index].end();
+        self.monitors[mon.index()].end();
         self.checker.process_ended(mon);
+
         self.record(Event { cause: Some(cause), state: State::Down, epoch: 0, active: false, ..draft_event }, trace);
         self.drop_sessions(mon, disconnect_kind, Loss::EndDied, cause, trace);
         self.update_leader();

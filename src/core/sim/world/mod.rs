@@ -20,6 +20,7 @@ use crate::mon::decision::Step;
 use crate::mon::effect::Outcome;
 use crate::mon::message::Body;
 use crate::mon::monmap::Site;
+use crate::mon::paxos::Phase;
 use crate::mon::{Branch, Input, Kind, MonId, Monitor, Rank, Span, State, Time, Timer};
 use crate::sim::{Due, Event, EventId, EventKind, Property, Queue, Starts, Trace};
 use availability::{OutageStats, StartupStats};
@@ -61,6 +62,16 @@ pub struct Process {
     next_timecheck: Option<PendingTimecheck>,
     /// A bit set of the decision branches that this monitor has ever taken, indexed by `Branch`.
     taken_branches: [u64; BRANCHES.len().div_ceil(64)],
+}
+
+impl Process {
+    const fn record_branch(&mut self, branch: Branch) {
+        self.taken_branches[branch as usize / 64] |= 1 << (branch as usize % 64);
+    }
+
+    const fn has_taken(&self, branch: Branch) -> bool {
+        self.taken_branches[branch as usize / 64] & (1 << (branch as usize % 64)) != 0
+    }
 }
 
 /// A pending timer or disk write, and the event that started it.
@@ -135,11 +146,13 @@ pub struct Watched {
 
 impl World {
     pub(super) fn intern_site(&mut self, location: &str) -> Site {
-        let is_match = |site: &Option<String>| site.as_deref() == Some(location);
-        let index = self.site_names.iter().position(is_match).unwrap_or_else(|| {
-            self.site_names.push(Some(location.to_owned()));
-            self.site_names.len() - 1
-        });
+        let index = match self.site_names.iter().position(|name| name.as_deref() == Some(location)) {
+            Some(index) => index,
+            None => {
+                self.site_names.push(Some(location.to_owned()));
+                self.site_names.len() - 1
+            }
+        };
         Site(u8::try_from(index).unwrap_or(u8::MAX))
     }
 
@@ -164,8 +177,9 @@ impl World {
     pub fn step(&mut self, trace: &mut Trace) -> Option<EventId> {
         let (due_at, task) = self.queue.pop()?;
         self.now = due_at;
+
         let event = match task {
-            Due::Arrival { slot, .. } => self.wire.take(slot).map(|flight| self.deliver(&flight, trace)),
+            Due::Arrival { slot, .. } => self.handle_arrival(slot, trace),
             Due::Timer { mon, timer, .. } => Some(self.fire_timer(mon, timer, trace)),
             Due::Write { mon, .. } => Some(self.complete_write(mon, trace)),
             Due::Timecheck { mon, .. } => self.handle_timecheck(mon, trace),
@@ -174,6 +188,7 @@ impl World {
                 None
             }
         };
+
         self.skip_to_runnable();
         if self.queue.needs_compaction() {
             self.compact_queue();
@@ -198,32 +213,32 @@ impl World {
     /// Pops entries until the first one is runnable, discarding canceled ones and deferring those of paused processes.
     pub(super) fn skip_to_runnable(&mut self) {
         while let Some((due_at, task)) = self.queue.peek() {
+            // The monitor that must handle the task, or `None` if the task was canceled.
             let target_mon = match task {
-                Due::Call { from, to, token } => {
-                    if self.wire.is_called(from, to, token) {
-                        return;
-                    }
-                    None
-                }
+                // A connection attempt is never deferred here, because the network blocks it during a pause.
+                Due::Call { from, to, token } if self.wire.is_called(from, to, token) => return,
+                Due::Call { .. } => None,
                 Due::Arrival { slot, token } => self.wire.receiver(slot, token),
                 Due::Timer { mon, timer, token } => self.is_timer_pending(mon, timer, token).then_some(mon),
                 Due::Timecheck { mon, token } => self.is_timecheck_pending(mon, token).then_some(mon),
-                Due::Write { mon, token } => {
-                    let pending_write = self.processes[mon.index()].pending_write;
-                    // Skip the entry if the monitor already completed the write synchronously (branch MON-WAITWRITE).
-                    let is_writing = self.monitors[mon.index()].paxos.phase.is_writing();
-                    pending_write.is_some_and(|write| is_writing && write.token == token).then_some(mon)
-                }
+                Due::Write { mon, token } => self.is_write_pending(mon, token).then_some(mon),
             };
-            match target_mon {
-                Some(mon) if self.processes[mon.index()].paused_by.is_some() => {
-                    self.processes[mon.index()].deferred_tasks.push((due_at, task));
+
+            if let Some(mon) = target_mon {
+                let process = &mut self.processes[mon.index()];
+                if process.paused_by.is_none() {
+                    return;
                 }
-                Some(_) => return,
-                None => {}
+                process.deferred_tasks.push((due_at, task));
             }
             self.queue.pop();
         }
+    }
+
+    fn is_write_pending(&self, mon: MonId, token: u32) -> bool {
+        // The monitor may already have completed the write synchronously (branch MON-WAITWRITE).
+        let is_writing = self.monitor(mon).paxos.phase.is_writing();
+        is_writing && self.process(mon).pending_write.is_some_and(|write| write.token == token)
     }
 
     fn is_timer_pending(&self, mon: MonId, timer: Timer, token: u32) -> bool {
@@ -250,22 +265,30 @@ impl World {
         self.event_rate.reset();
     }
 
+    fn handle_arrival(&mut self, slot: u32, trace: &mut Trace) -> Option<EventId> {
+        let flight = self.wire.take(slot)?;
+        Some(self.deliver(&flight, trace))
+    }
+
     fn deliver(&mut self, flight: &Flight, trace: &mut Trace) -> EventId {
         let message = &flight.message;
+        let is_election_message = matches!(message.body, Body::Election(_));
         let draft_event = Event {
             cause: Some(flight.sent_by),
             // Record any `quorum exit` command as the reason why the monitor will discard this election message.
-            missing: self.processes[flight.to.index()].exited_by.filter(|_| matches!(message.body, Body::Election(_))),
+            missing: if is_election_message { self.process(flight.to).exited_by } else { None },
             ..self.draft_message_event(&message.body, EventKind::Deliver, flight.to, message.from)
         };
+
         if message.body.kind() == Kind::Victory {
             self.record_leader_clock(flight.to, message.from);
         }
         let event = self.handle_input(flight.to, Input::Message(message), draft_event, trace);
+
         if self.last_outcome.path.choices().any(discards_message) {
             self.record_discarded_message(event, flight);
         }
-        if matches!(message.body, Body::Election(_))
+        if is_election_message
             && (self.is_late(flight) || self.last_outcome.path.choices().any(rejects_election_message))
         {
             self.checker.disturbed(event);
@@ -282,6 +305,7 @@ impl World {
             ..self.draft_event(EventKind::Timer, Some(mon))
         };
         let event = self.handle_input(mon, Input::Timer(timer), draft_event, trace);
+
         let is_timeout = !matches!(timer, Timer::Probe | Timer::Ping);
         if is_timeout && self.monitors[mon.index()].state == State::Probing {
             self.processes[mon.index()].gave_up_by = Some(event);
@@ -304,38 +328,22 @@ impl World {
         draft_event: Event,
         trace: &mut Trace,
     ) -> EventId {
-        let mon_index = mon.index();
         let mut outcome = std::mem::take(&mut self.last_outcome);
-        let is_watched = self.watched_event.is_some_and(|event| event.get() == self.last_event_id + 1);
-        let snapshot_before = is_watched.then(|| {
-            let body = if let Input::Message(message) = input { Some(message.body.clone()) } else { None };
-            (self.monitors[mon_index].clone(), body)
-        });
-        self.monitors[mon_index].handle(self.now, input, &mut outcome);
-        let monitor = &self.monitors[mon_index];
-        if let Some((before, body)) = snapshot_before {
-            let steps = outcome.path.steps().to_vec();
-            self.captured_details = Some(Box::new(Watched { before, after: monitor.clone(), steps, said: body }));
-        }
-        let path = compact_path(outcome.path.choices());
+        self.run_handler(mon, input, &mut outcome);
         for step in outcome.path.steps() {
-            self.processes[mon_index].taken_branches[step.branch as usize / 64] |= 1 << (step.branch as usize % 64);
+            self.processes[mon.index()].record_branch(step.branch);
         }
-        let is_paxos_active = monitor.paxos.phase == crate::mon::paxos::Phase::Active;
-        let input_event = Event {
-            state: monitor.state,
-            epoch: monitor.elector.epoch(),
-            active: is_paxos_active,
-            path,
-            index: outcome.path.steps().iter().rev().find_map(Event::pack_vote_tally).unwrap_or(draft_event.index),
-            ..draft_event
-        };
+
+        let mut input_event = complete_input_event(draft_event, self.monitor(mon), &outcome);
         let event = self.record(input_event, trace);
-        let input_event = Event { id: event, ..input_event };
+        input_event.id = event;
+
+        // Check the monitor before its effects are applied, because they can end its process.
         let mut violations = std::mem::take(&mut self.violation_buffer);
         if self.checks_invariants {
-            self.checker.observe(&self.monitors[mon_index], &input_event, &outcome, &mut violations);
+            self.checker.observe(&self.monitors[mon.index()], &input_event, &outcome, &mut violations);
         }
+
         self.record_epoch_and_state_changes(event, &input_event, trace);
         for effect in outcome.effects.drain(..) {
             self.apply_effect(mon, effect, event, trace);
@@ -345,10 +353,40 @@ impl World {
         }
         self.violation_buffer = violations;
         self.last_outcome = outcome;
+
         if input_event.state != input_event.state_before || input_event.epoch != input_event.epoch_before {
             self.update_leader();
         }
         event
+    }
+
+    /// Lets a monitor handle an input, and captures the details if the next event is the watched one.
+    fn run_handler(&mut self, mon: MonId, input: Input<'_>, outcome: &mut Outcome) {
+        let monitor = &mut self.monitors[mon.index()];
+        let is_watched = self.watched_event.is_some_and(|event| event.get() == self.last_event_id + 1);
+        if !is_watched {
+            monitor.handle(self.now, input, outcome);
+            return;
+        }
+
+        let before = monitor.clone();
+        let said = if let Input::Message(message) = input { Some(message.body.clone()) } else { None };
+        monitor.handle(self.now, input, outcome);
+        let steps = outcome.path.steps().to_vec();
+        self.captured_details = Some(Box::new(Watched { before, after: monitor.clone(), steps, said }));
+    }
+}
+
+/// Adds to the event of an input what is known only once `monitor` has handled it.
+fn complete_input_event(draft_event: Event, monitor: &Monitor, outcome: &Outcome) -> Event {
+    let last_vote_tally = outcome.path.steps().iter().rev().find_map(Event::pack_vote_tally);
+    Event {
+        state: monitor.state,
+        epoch: monitor.elector.epoch(),
+        active: monitor.paxos.phase == Phase::Active,
+        path: compact_path(outcome.path.choices()),
+        index: last_vote_tally.unwrap_or(draft_event.index),
+        ..draft_event
     }
 }
 

@@ -27,9 +27,14 @@ impl World {
 
     /// Returns the monitor that listens on `addr`, if any.
     pub fn owner(&self, addr: Addr) -> Option<MonId> {
-        let default_owner = self.mons_by_addr.get(addr.0 as usize).copied().filter(|id| self.monitor(*id).addr == addr);
+        if let Some(&default_owner) = self.mons_by_addr.get(addr.0 as usize)
+            && self.monitor(default_owner).addr == addr
+        {
+            return Some(default_owner);
+        }
+
         // Fall back to a search, because `public_addr` can make a monitor listen on another address than its default.
-        default_owner.or_else(|| self.monitors.iter().find(|monitor| monitor.addr == addr).map(|monitor| monitor.id))
+        self.monitors.iter().find(|monitor| monitor.addr == addr).map(|monitor| monitor.id)
     }
 
     pub fn by_addr(&self) -> impl Iterator<Item = MonId> + '_ {
@@ -99,13 +104,18 @@ impl World {
 
     /// Returns the groups of the latest partition, or an empty slice if any link between them was healed.
     pub fn partition(&self) -> &[Vec<MonId>] {
-        let is_cut = |a: MonId, b: MonId| self.wire.link(a, b).cut_by.is_some();
-        let are_all_links_cut = self.partition_groups.iter().enumerate().all(|(i, group)| {
-            let other_group_mons =
-                || self.partition_groups.iter().enumerate().filter(|(j, _)| *j != i).flat_map(|(_, other)| other);
-            group.iter().all(|a| other_group_mons().all(|b| is_cut(*a, *b)))
-        });
-        if are_all_links_cut { &self.partition_groups } else { &[] }
+        for (i, senders) in self.partition_groups.iter().enumerate() {
+            for (j, receivers) in self.partition_groups.iter().enumerate() {
+                if i != j && !self.are_all_links_cut(senders, receivers) {
+                    return &[];
+                }
+            }
+        }
+        &self.partition_groups
+    }
+
+    fn are_all_links_cut(&self, senders: &[MonId], receivers: &[MonId]) -> bool {
+        senders.iter().all(|from| receivers.iter().all(|to| self.wire.link(*from, *to).cut_by.is_some()))
     }
 
     /// Returns the current leader, provided that every peon in its quorum follows it in the same epoch.
@@ -124,7 +134,7 @@ impl World {
 
     /// Returns [`Self::overwritten_commit`] if the majority rule is off. With it, the cause is a wiped store.
     pub(crate) fn conflicting_commit(&self) -> Option<(u64, EventId)> {
-        self.overwritten_commit().filter(|_| self.rules_off().contains(ElectionRule::Majority))
+        if self.rules_off().contains(ElectionRule::Majority) { self.overwritten_commit() } else { None }
     }
 
     pub const fn leaderless_since(&self) -> Option<Time> {
@@ -198,11 +208,9 @@ impl World {
     pub(in crate::sim) fn is_fault_free(&self, mon: MonId) -> bool {
         let map = &self.monitor(mon).monmap;
         let member_ids = || map.members.iter().filter_map(|member| self.owner(member.addr));
-        let is_participating = |id: MonId| {
-            let process = self.process(id);
-            process.up && process.paused_by.is_none() && self.monitor(id).elector.participating()
-        };
+        let is_participating = |id: MonId| self.is_running(id) && self.monitor(id).elector.participating();
         let is_cut = |from, to| self.wire.link(from, to).cut_by.is_some();
+
         member_ids().all(is_participating)
             && !member_ids().any(|from| member_ids().any(|to| is_cut(from, to)))
             && !self.wire.flights().any(|flight| self.is_late(flight))
@@ -211,16 +219,14 @@ impl World {
     /// Returns whether a message has been in flight for half the election timeout, so that an equally slow reply would
     /// arrive after the timeout.
     pub(super) fn is_late(&self, flight: &Flight) -> bool {
-        self.now.since(flight.sent).0 * 2 >= self.monitor(flight.to).options.mon_election_timeout.0
+        self.now.since(flight.sent) * 2 >= self.monitor(flight.to).options.mon_election_timeout
     }
 
     pub fn has_taken(&self, branch: Branch, mon: Option<MonId>) -> bool {
-        let (word_index, bit_index) = (branch as usize / 64, branch as usize % 64);
-        let has_taken = |process: &Process| process.taken_branches[word_index] >> bit_index & 1 == 1;
-        mon.map_or_else(
-            || self.processes.iter().any(has_taken),
-            |mon| self.processes.get(mon.index()).is_some_and(has_taken),
-        )
+        match mon {
+            Some(mon) => self.processes.get(mon.index()).is_some_and(|process| process.has_taken(branch)),
+            None => self.processes.iter().any(|process| process.has_taken(branch)),
+        }
     }
 
     /// Returns the rolling hash of all events so far, which identifies the run.
@@ -262,32 +268,36 @@ impl World {
         self.processes[mon.index()].timers[timer as usize]
     }
 
-    /// Returns the event that explains why `mon` received nothing from `peer` after `wait_start`.
+    /// Returns the event that explains why `mon` has received nothing from `peer` since it armed `timer`.
     ///
     /// The cause can be a crash, pause or cut link, even one that is now over. It can also be the peer's `quorum exit`,
     /// or a timeout that sent the peer back to probing.
-    pub(in crate::sim) fn find_silence_cause(
-        &self,
-        mon: MonId,
-        peer: MonId,
-        wait_start: (EventId, Time),
-    ) -> Option<EventId> {
+    pub(in crate::sim) fn find_silence_cause(&self, mon: MonId, peer: MonId, timer: ArmedTimer) -> Option<EventId> {
         let process = self.process(peer);
-        let event_if_recent = |fault: Option<(EventId, Time)>| {
-            fault.filter(|(_, ended_at)| *ended_at > wait_start.1).map(|(event, _)| event)
-        };
-        let ended_by = process.ended_by.filter(|_| !process.up || process.since > wait_start.1);
-        let paused_by = || process.paused_by.or(event_if_recent(process.last_pause));
-        let cut_by = |from, to| {
-            let link = self.wire.link(from, to);
-            link.cut_by.or(event_if_recent(link.last_cut))
-        };
-        let timed_out_by = || process.gave_up_by.filter(|event| *event > wait_start.0);
-        ended_by
-            .or_else(paused_by)
-            .or_else(|| cut_by(peer, mon))
-            .or_else(|| cut_by(mon, peer))
-            .or(process.exited_by)
-            .or_else(timed_out_by)
+        let was_down = !process.up || process.since > timer.armed_at;
+        if was_down && let Some(exit) = process.ended_by {
+            return Some(exit);
+        }
+        if let Some(pause) = fault_since(timer.armed_at, process.paused_by, process.last_pause) {
+            return Some(pause);
+        }
+        for link in [self.wire.link(peer, mon), self.wire.link(mon, peer)] {
+            if let Some(cut) = fault_since(timer.armed_at, link.cut_by, link.last_cut) {
+                return Some(cut);
+            }
+        }
+        if let Some(command) = process.exited_by {
+            return Some(command);
+        }
+        process.gave_up_by.filter(|timeout| *timeout > timer.armed_by)
     }
+}
+
+/// Returns the ongoing fault, or else the previous one if it ended after `start`.
+fn fault_since(start: Time, ongoing: Option<EventId>, previous: Option<(EventId, Time)>) -> Option<EventId> {
+    if ongoing.is_some() {
+        return ongoing;
+    }
+    let (fault, ended_at) = previous?;
+    (ended_at > start).then_some(fault)
 }

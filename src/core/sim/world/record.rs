@@ -1,5 +1,7 @@
 //! Builds, records and counts events.
 
+use std::num::NonZeroU32;
+
 use crate::mon::message::Body;
 use crate::mon::{Branch, Kind, MonId, RankSet, State, Time};
 use crate::sim::invariants::Broken;
@@ -22,7 +24,7 @@ pub struct Stretch {
 
 impl Stretch {
     pub fn has(&self, event: &Event) -> bool {
-        (event.kind, event.message) == (self.kind, self.message) && (self.from..=self.to).contains(&event.at)
+        event.kind == self.kind && event.message == self.message && (self.from..=self.to).contains(&event.at)
     }
 }
 
@@ -42,6 +44,7 @@ impl World {
         if property == Property::OneVictory && !self.is_fault_free(mon) {
             return;
         }
+
         let draft_event = Event {
             cause: Some(cause),
             missing: violation.against,
@@ -67,6 +70,7 @@ impl World {
             kind,
             ..*event
         };
+
         if event.epoch != event.epoch_before {
             self.record(build_change_event(EventKind::Epoch), trace);
         }
@@ -77,17 +81,19 @@ impl World {
 
     /// Returns an unrecorded event, filled in with the monitor's current state.
     pub(in crate::sim) fn draft_event(&self, kind: EventKind, mon: Option<MonId>) -> Event {
-        let monitor = mon.map(|mon| &self.monitors[mon.index()]);
-        let (state, epoch) = monitor.map_or((State::Down, 0), |monitor| (monitor.state, monitor.elector.epoch()));
+        let (state, epoch) = match mon.map(|mon| self.monitor(mon)) {
+            Some(monitor) => (monitor.state, monitor.elector.epoch()),
+            None => (State::Down, 0),
+        };
         Event {
-            id: EventId(std::num::NonZeroU32::MIN),
+            id: EventId(NonZeroU32::MIN),
             cause: None,
             missing: None,
             at: self.now,
             kind,
             mon,
             peer: None,
-            message: None::<Kind>,
+            message: None,
             message_epoch: 0,
             timer: None,
             loss: None,
@@ -115,9 +121,10 @@ impl World {
     /// Assigns the event's id, folds the event into the hash, and appends it to the trace.
     pub(in crate::sim) fn record(&mut self, draft_event: Event, trace: &mut Trace) -> EventId {
         self.last_event_id += 1;
-        self.event_rate.record(self.now);
-        let id = EventId(std::num::NonZeroU32::new(self.last_event_id).unwrap_or(std::num::NonZeroU32::MAX));
+        let id = EventId(NonZeroU32::new(self.last_event_id).unwrap_or(NonZeroU32::MAX));
         let event = Event { id, ..draft_event };
+
+        self.event_rate.record(self.now);
         self.event_hash = event.fold(self.event_hash);
         for (filter, count) in &mut self.event_counts {
             *count += u32::from(filter.has(&event));

@@ -48,27 +48,13 @@ impl World {
         let monitor_count = cluster.monitors.len();
         let builder = MonitorBuilder::new(cluster);
         let monitors: Vec<Monitor> = (0..monitor_count).map(|i| builder.build_monitor(MonId(i as u8))).collect();
-        let last_committed_of = |monitor: &Monitor| monitor.store.paxos.last_committed;
-        // A version counts as committed if a majority of the members has it.
         let member_count = builder.initial_map.members.len();
-        let is_stored_by_majority = |min_version: &u64| {
-            monitors.iter().filter(|monitor| last_committed_of(monitor) >= *min_version).count() > member_count / 2
-        };
-        let committed_versions = monitors.iter().map(last_committed_of).filter(is_stored_by_majority);
-        let mut starting_ranks = vec![Rank(0); monitor_count];
-        for (rank, mon) in cluster.by_rank().into_iter().enumerate() {
-            starting_ranks[mon.index()] = Rank(rank as u8);
-        }
-        let build_process = |spec: &MonSpec| Process {
-            starts: spec.starts,
-            seat: spec.seat || spec.monmap_epoch.is_some(),
-            capable: spec.capable,
-            ..Process::default()
-        };
-        let mut checker = Checker::new(&cluster.by_addr, committed_versions.max().unwrap_or(0));
+
+        let mut checker = Checker::new(&cluster.by_addr, last_committed_by_majority(&monitors, member_count));
         if cluster.network.session.may_lose() {
             checker.distrust_sessions();
         }
+
         let has_divergent_maps = cluster.monitors.iter().any(MonSpec::is_apart);
         Self {
             processes: cluster.monitors.iter().map(build_process).collect(),
@@ -80,11 +66,36 @@ impl World {
             min_quorum_size: if has_divergent_maps { cluster.rules_off.votes_needed(member_count) } else { 0 },
             mons_by_addr: cluster.by_addr.clone(),
             site_names: cluster.monitors.iter().map(|spec| spec.location.clone()).collect(),
-            starting_ranks,
+            starting_ranks: starting_ranks(cluster),
             monitors,
             next_commit_value: 1,
             ..Self::default()
         }
+    }
+}
+
+/// Returns the highest Paxos version that counts as committed, because a majority of the members has it.
+fn last_committed_by_majority(monitors: &[Monitor], member_count: usize) -> u64 {
+    let versions = || monitors.iter().map(|monitor| monitor.store.paxos.last_committed);
+    let is_stored_by_majority = |version: &u64| versions().filter(|last| last >= version).count() > member_count / 2;
+    versions().filter(is_stored_by_majority).max().unwrap_or(0)
+}
+
+/// Returns each monitor's starting rank, indexed by [`MonId`].
+fn starting_ranks(cluster: &Cluster) -> Vec<Rank> {
+    let mut ranks = vec![Rank(0); cluster.monitors.len()];
+    for (rank, mon) in cluster.by_rank().into_iter().enumerate() {
+        ranks[mon.index()] = Rank(rank as u8);
+    }
+    ranks
+}
+
+fn build_process(spec: &MonSpec) -> Process {
+    Process {
+        starts: spec.starts,
+        seat: spec.seat || spec.monmap_epoch.is_some(),
+        capable: spec.capable,
+        ..Process::default()
     }
 }
 
@@ -114,6 +125,7 @@ impl<'a> MonitorBuilder<'a> {
             site: site_of(self.cluster, id),
             ..DaemonSettings::of(edition)
         };
+
         let mut monitor = Monitor::new(
             id,
             self.listen_addr(id),
@@ -133,32 +145,42 @@ impl<'a> MonitorBuilder<'a> {
             None => !self.cluster.is_new() && spec.seat,
         };
         let joined = spec.joined.unwrap_or(joined_by_default);
-        let (default_epoch, default_version) = if joined { (DEFAULT_ELECTION_EPOCH, 1) } else { (0, 0) };
-        let committed_map = own_map.clone().filter(|_| spec.is_apart());
-        let monmap = own_map.unwrap_or_else(|| Arc::clone(if joined { &self.initial_map } else { &self.seed_map }));
+        let default_epoch = if joined { DEFAULT_ELECTION_EPOCH } else { 0 };
+
+        let monmap = match &own_map {
+            Some(map) => map,
+            None if joined => &self.initial_map,
+            None => &self.seed_map,
+        };
+        let committed_map = match &own_map {
+            Some(map) if spec.is_apart() => map,
+            _ => &self.initial_map,
+        };
+
         // A monitor with an old monmap defaults to Paxos version 0, because it missed the commit of the new monmap.
         let is_outdated = monmap.fsid == CLUSTER_FSID && (1..self.initial_map.epoch).contains(&monmap.epoch);
+        let default_version = if joined && !is_outdated { 1 } else { 0 };
+
         Store {
             election_epoch: spec.epoch.unwrap_or(default_epoch),
             joined,
-            paxos: self.build_paxos_store(
-                spec.last_committed.unwrap_or(if is_outdated { 0 } else { default_version }),
-                committed_map.as_ref().unwrap_or(&self.initial_map),
-            ),
-            monmap,
+            paxos: self.build_paxos_store(spec.last_committed.unwrap_or(default_version), committed_map),
+            monmap: Arc::clone(monmap),
             ..Store::default()
         }
     }
 
     /// Returns the monitor's monmap if it differs from the cluster's.
     fn build_own_map(&self, id: MonId, spec: &MonSpec) -> Option<Arc<MonMap>> {
-        let (members, epoch) = match &spec.own_map[..] {
+        let (members, default_epoch) = match &spec.own_map[..] {
             [] if !spec.is_apart() => return None,
             [] => (&self.members[..], self.cluster.monmap_epoch),
             own_map => (own_map, 0),
         };
-        let mut map = build_monmap(self.cluster, members, spec.monmap_epoch.unwrap_or(epoch));
+        let mut map = build_monmap(self.cluster, members, spec.monmap_epoch.unwrap_or(default_epoch));
+
         if spec.fsid.is_some() {
+            // Number each other cluster after its first monitor.
             let first_mon_index = self.cluster.monitors.iter().position(|other| other.fsid == spec.fsid);
             map.fsid += 1 + first_mon_index.unwrap_or_default() as u32;
         }
@@ -203,7 +225,8 @@ fn first_committed_after_trim(last_committed: u64, options: &Options) -> u64 {
 }
 
 fn addr_of(cluster: &Cluster, id: MonId) -> Addr {
-    Addr(cluster.by_addr.iter().position(|owner| *owner == id).unwrap_or(id.index()) as u8)
+    let position = cluster.by_addr.iter().position(|owner| *owner == id);
+    Addr(position.unwrap_or(id.index()) as u8)
 }
 
 /// Returns a monitor's site, which is the index of the first monitor with the same location.
@@ -216,8 +239,9 @@ fn site_of(cluster: &Cluster, id: MonId) -> Option<Site> {
 fn build_monmap(cluster: &Cluster, members: &[MonId], epoch: u32) -> MonMap {
     let build_member =
         |id: &MonId| Member { site: site_of(cluster, *id), ..Member::new(Name(id.0), addr_of(cluster, *id)) };
-    let mut map =
-        MonMap { epoch, fsid: CLUSTER_FSID, members: members.iter().map(build_member).collect(), rules: cluster.rules };
+    let members = members.iter().map(build_member).collect();
+
+    let mut map = MonMap { epoch, fsid: CLUSTER_FSID, members, rules: cluster.rules };
     map.sort(cluster.edition);
     map
 }
