@@ -1,7 +1,10 @@
 //! Tracks bursts and divides them into phases. A burst is a period in which election or update messages are in flight.
 
+use std::cmp::Reverse;
+
 use super::{Phase, PhaseKind};
-use crate::mon::{Kind, MonId, RankSet, Time};
+use crate::mon::{Kind, MonId, Time};
+use crate::player::episodes::MonSet;
 
 /// One step of the simulation: its time, and the id of its first event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -11,10 +14,19 @@ pub(super) struct Step {
 }
 
 impl Step {
+    pub const fn start_of(phase: &Phase) -> Self {
+        Self { first_event: phase.first_event, at: phase.start }
+    }
+
     /// Creates a phase of `kind` that starts at this step.
     pub const fn to_phase(self, kind: PhaseKind) -> Phase {
         let Self { first_event, at: start } = self;
         Phase { kind, start, end: None, first_event, round: 0, candidate: None, epoch: 0, timeout: None }
+    }
+
+    /// Returns whether this step precedes `other`, or there is no other step.
+    fn comes_first(self, other: Option<Self>) -> bool {
+        other.is_none_or(|other| self < other)
     }
 }
 
@@ -30,8 +42,8 @@ struct Candidacy {
     candidate: MonId,
     rank: u8,
     epoch: u32,
-    /// The monitors that sent an ack, as bits indexed by `MonId` rather than by rank.
-    voters: RankSet,
+    /// The monitors that sent an ack.
+    voters: MonSet,
     first_ack: Option<Step>,
 }
 
@@ -84,15 +96,18 @@ impl Burst {
 
     /// Records that `candidate` proposed itself or, if `voter` is given, that `voter` acked it.
     pub fn record_candidate(&mut self, candidate: MonId, rank: u8, epoch: u32, voter: Option<MonId>, step: Step) {
-        let existing_index =
-            self.candidacies.iter().rposition(|candidacy| (candidacy.candidate, candidacy.epoch) == (candidate, epoch));
-        let index = existing_index.unwrap_or_else(|| {
-            self.candidacies.push(Candidacy { candidate, rank, epoch, voters: RankSet::EMPTY, first_ack: None });
-            self.candidacies.len() - 1
-        });
+        let is_same = |candidacy: &Candidacy| candidacy.candidate == candidate && candidacy.epoch == epoch;
+        let index = match self.candidacies.iter().rposition(is_same) {
+            Some(index) => index,
+            None => {
+                self.candidacies.push(Candidacy { candidate, rank, epoch, voters: MonSet::EMPTY, first_ack: None });
+                self.candidacies.len() - 1
+            }
+        };
+
         if let Some(voter) = voter {
             let candidacy = &mut self.candidacies[index];
-            candidacy.voters.0 |= 1 << voter.0;
+            candidacy.voters.insert(voter);
             candidacy.first_ack.get_or_insert(step);
         }
     }
@@ -103,13 +118,7 @@ impl Burst {
         self.candidacies.iter().max_by_key(|candidacy| {
             let is_acked = candidacy.first_ack.is_some();
             let is_winner = self.victory.is_some_and(|victory| victory.winner == candidacy.candidate);
-            (
-                is_acked && is_winner,
-                is_acked,
-                candidacy.epoch,
-                candidacy.voters.0.count_ones(),
-                std::cmp::Reverse(candidacy.rank),
-            )
+            (is_acked && is_winner, is_acked, candidacy.epoch, candidacy.voters.len(), Reverse(candidacy.rank))
         })
     }
 
@@ -117,35 +126,45 @@ impl Burst {
     /// phases.
     pub fn phases(&self) -> Vec<Phase> {
         // A repaired link releases old probes and proposals, which are not an election if the monitors ignore them.
-        if self.is_quorum_undisturbed {
-            return self.first_update.map(|step| step.to_phase(PhaseKind::Commit)).into_iter().collect();
+        let mut phases = if self.is_quorum_undisturbed { Vec::new() } else { self.election_phases() };
+
+        let election_start = phases.first().map(Step::start_of);
+        if let Some(step) = self.first_update
+            && step.comes_first(election_start)
+        {
+            phases.insert(0, step.to_phase(PhaseKind::Commit));
         }
+        phases
+    }
+
+    /// Returns the phases from Probe to Recover. Omits Probe or Propose if the stage after it began no later.
+    fn election_phases(&self) -> Vec<Phase> {
         let leading_candidacy = self.leading_candidacy();
         let vote_start = leading_candidacy.and_then(|candidacy| candidacy.first_ack);
-        let propose_start = self.first_proposal.filter(|step| vote_start.is_none_or(|vote_start| *step < vote_start));
-        let probe_start =
-            self.first_probe.filter(|step| propose_start.or(vote_start).is_none_or(|next_start| *step < next_start));
-        let election_start = probe_start.or(propose_start).or(vote_start).or(self.victory.map(|victory| victory.step));
-        let commit_start = self.first_update.filter(|step| election_start.is_none_or(|next_start| *step < next_start));
-        let make_candidate_phase = |step: Option<Step>, kind| {
-            Some(Phase {
-                candidate: leading_candidacy.map(|candidacy| candidacy.candidate),
-                epoch: leading_candidacy.map_or(0, |candidacy| candidacy.epoch),
-                ..step?.to_phase(kind)
-            })
-        };
-        let make_winner_phase = |step: Option<Step>, kind| {
-            let victory = self.victory?;
-            Some(Phase { candidate: Some(victory.winner), epoch: victory.epoch, ..step?.to_phase(kind) })
-        };
-        let phases = [
-            commit_start.map(|step| step.to_phase(PhaseKind::Commit)),
-            probe_start.map(|step| step.to_phase(PhaseKind::Probe)),
-            make_candidate_phase(propose_start, PhaseKind::Propose),
-            make_candidate_phase(vote_start, PhaseKind::Vote),
-            make_winner_phase(self.victory.map(|victory| victory.step), PhaseKind::Victory),
-            make_winner_phase(self.victory.and_then(|victory| victory.last_delivery_step), PhaseKind::Recover),
-        ];
-        phases.into_iter().flatten().collect()
+        let propose_start = self.first_proposal.filter(|step| step.comes_first(vote_start));
+        let probe_start = self.first_probe.filter(|step| step.comes_first(propose_start.or(vote_start)));
+
+        let mut phases = Vec::new();
+        if let Some(step) = probe_start {
+            phases.push(step.to_phase(PhaseKind::Probe));
+        }
+
+        let candidate = leading_candidacy.map(|candidacy| candidacy.candidate);
+        let epoch = leading_candidacy.map_or(0, |candidacy| candidacy.epoch);
+        if let Some(step) = propose_start {
+            phases.push(Phase { candidate, epoch, ..step.to_phase(PhaseKind::Propose) });
+        }
+        if let Some(step) = vote_start {
+            phases.push(Phase { candidate, epoch, ..step.to_phase(PhaseKind::Vote) });
+        }
+
+        if let Some(Victory { step, winner, epoch, last_delivery_step }) = self.victory {
+            let candidate = Some(winner);
+            phases.push(Phase { candidate, epoch, ..step.to_phase(PhaseKind::Victory) });
+            if let Some(step) = last_delivery_step {
+                phases.push(Phase { candidate, epoch, ..step.to_phase(PhaseKind::Recover) });
+            }
+        }
+        phases
     }
 }

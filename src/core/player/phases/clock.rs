@@ -1,5 +1,7 @@
 //! Playback that gives each phase a fixed time on screen, however long it lasts in the simulation.
 
+use std::num::NonZeroU32;
+
 use super::time_lapse::TimeLapse;
 use super::{Phase, PhaseKind, Phases};
 use crate::mon::{Span, Time};
@@ -53,10 +55,43 @@ impl PlaybackRate {
         (self.simulated_us as u128) * (other.screen_us as u128)
             < (other.simulated_us as u128) * (self.screen_us as u128)
     }
+
+    /// Returns the screen time that `span` takes. A phase of zero duration always takes its whole screen time.
+    fn screen_us_for(self, span: Span) -> u64 {
+        if self.simulated_us == 0 {
+            return self.screen_us;
+        }
+        mul_div(span.as_micros(), self.screen_us, self.simulated_us)
+    }
+}
+
+/// The playback rate of a phase, and the time at which it stops applying.
+#[derive(Clone, Copy)]
+struct Pace {
+    rate: PlaybackRate,
+    /// The end of the phase, if that is known.
+    end: Option<Time>,
+}
+
+impl Pace {
+    /// Combines the paces of two runs: the slower rate applies, until either phase ends.
+    fn with_second_run(self, second: Self) -> Self {
+        // Ignore the second run's phase if it has zero duration, because that run advances by time and so skips such
+        // phases.
+        if second.rate.simulated_us == 0 {
+            return self;
+        }
+        Self {
+            rate: if second.rate.is_slower_than(self.rate) { second.rate } else { self.rate },
+            end: [self.end, second.end].into_iter().flatten().min(),
+        }
+    }
 }
 
 pub(crate) fn mul_div(value: u64, numerator: u64, denominator: u64) -> u64 {
-    (u128::from(value) * u128::from(numerator) / u128::from(denominator.max(1))).try_into().unwrap_or(u64::MAX)
+    let product = u128::from(value) * u128::from(numerator);
+    let quotient = product / u128::from(denominator.max(1));
+    quotient.try_into().unwrap_or(u64::MAX)
 }
 
 /// Returns whether a Commit phase closely follows another one. Such a phase plays in real time rather than in slow
@@ -70,57 +105,68 @@ fn follows_recent_commit(commit: &Phase, earlier_phases: &[Phase]) -> bool {
 /// Returns how long a phase stays on screen, in microseconds, or `None` if it plays in real time.
 pub(crate) fn screen_time_us(phases: &[Phase], index: usize) -> Option<u64> {
     let phase = phases.get(index)?;
-    let (default_screen_us, duration) = (phase.kind.default_screen_time_us()?, phase.end?.since(phase.start));
-    let (earlier_phases, later_phases) = phases.split_at(phases.partition_point(|other| other.round < phase.round));
-    let mut round_phases = later_phases.iter().take_while(|other| other.round == phase.round);
-    let has_round_failed = round_phases.all(|phase| phase.kind != PhaseKind::Victory);
-    let screen_us = match phase.kind {
-        PhaseKind::Commit if follows_recent_commit(phase, earlier_phases) => return None,
-        PhaseKind::Detect | PhaseKind::Commit => default_screen_us,
-        _ if has_round_failed => default_screen_us / 2,
-        _ => default_screen_us,
-    };
-    match phase.kind {
-        PhaseKind::Detect | PhaseKind::Wait => Some(screen_us.min(duration.0.max(MIN_WAIT_SCREEN_US))),
-        // Play a long message phase in real time. Shortening it would make its messages too fast to follow.
-        _ => (duration.0 <= default_screen_us).then_some(screen_us),
+    let default_screen_us = phase.kind.default_screen_time_us()?;
+    let duration_us = phase.end?.since(phase.start).as_micros();
+
+    let round_start = phases.partition_point(|other| other.round < phase.round);
+    let (earlier_phases, later_phases) = phases.split_at(round_start);
+    if phase.kind == PhaseKind::Commit && follows_recent_commit(phase, earlier_phases) {
+        return None;
     }
+
+    let mut round_phases = later_phases.iter().take_while(|other| other.round == phase.round);
+    let has_round_failed = round_phases.all(|other| other.kind != PhaseKind::Victory);
+    let is_shortened = has_round_failed && !matches!(phase.kind, PhaseKind::Detect | PhaseKind::Commit);
+    let screen_us = if is_shortened { default_screen_us / 2 } else { default_screen_us };
+
+    if matches!(phase.kind, PhaseKind::Detect | PhaseKind::Wait) {
+        return Some(screen_us.min(duration_us.max(MIN_WAIT_SCREEN_US)));
+    }
+    // Play a long message phase in real time. Shortening it would make its messages too fast to follow.
+    (duration_us <= default_screen_us).then_some(screen_us)
 }
 
 impl Phases {
     /// Returns whether nothing new is happening, so that playback may fast-forward.
     pub fn is_idle(&self, player: &Player) -> bool {
-        self.all()[self.current_index(player)].kind.is_steady() || self.episodes.is_settled(player)
+        self.current_phase(player).kind.is_steady() || self.episodes.is_settled(player)
     }
 
     /// Returns how long the current phase stays on screen, in microseconds, or `None` if it plays in real time.
     pub fn screen_time_us(&self, player: &Player) -> Option<u64> {
-        screen_time_us(self.all(), self.current_index(player)).filter(|_| !self.episodes.is_settled(player))
+        let screen_us = screen_time_us(self.all(), self.current_index(player))?;
+        if self.episodes.is_settled(player) { None } else { Some(screen_us) }
     }
 
     /// Returns the time until which the current phase may be fast-forwarded, if playback stops at `stop`.
     pub fn fast_forward_end(&self, player: &Player, stop: Time) -> Time {
-        let end = match self.episodes.is_settled(player) {
-            true => self.episodes.next_stop(player),
-            false => self.all()[self.current_index(player)].end,
+        let idle_end = if self.episodes.is_settled(player) {
+            self.episodes.next_stop(player)
+        } else {
+            self.current_phase(player).end
         };
-        Time(end.map_or(stop, |end| end.min(stop)).0.saturating_sub(REAL_TIME_LEAD_IN.0))
+        let end = idle_end.map_or(stop, |idle_end| idle_end.min(stop));
+        end - REAL_TIME_LEAD_IN
     }
 
     /// Returns the end of the current phase or, if that is unknown, a time at which to look again. That is no later
     /// than the next action, which the lookahead of a large cluster may not have reached.
     pub(crate) fn known_end(&self, player: &Player) -> Time {
-        let action_times = player.script().iter().map(|entry| entry.at).filter(|at| *at > player.now());
-        let end = self.all()[self.current_index(player)].end;
-        end.unwrap_or_else(|| action_times.fold(player.now() + OPEN_ENDED_PHASE_STEP, Time::min))
+        if let Some(end) = self.current_phase(player).end {
+            return end;
+        }
+
+        let look_again_at = player.now() + OPEN_ENDED_PHASE_STEP;
+        let next_action_at = player.script().iter().map(|entry| entry.at).filter(|at| *at > player.now()).min();
+        next_action_at.map_or(look_again_at, |at| at.min(look_again_at))
     }
 
     /// Moves `player` forward within the current phase. At its end, the next phase begins, even one without duration.
     pub(crate) fn seek_within(&self, player: &mut Player, at: Time) {
-        if self.all()[self.current_index(player)].end == Some(at) {
-            self.seek_next(player)
+        if self.current_phase(player).end == Some(at) {
+            self.seek_next(player);
         } else {
-            player.advance_to(at)
+            player.advance_to(at);
         }
     }
 
@@ -136,12 +182,22 @@ impl Player {
     /// Moves to the start of the phase that begins with `first_event` at `start`.
     #[doc(hidden)]
     pub fn seek_phase(&mut self, first_event: u32, start: Time) {
-        let Ok(event_id) = first_event.try_into() else { return self.restart() };
+        let Some(event_id) = NonZeroU32::new(first_event).map(EventId) else {
+            self.restart();
+            return;
+        };
+
         // Seek by event, because seeking by time would skip over phases that start at the same instant.
-        if !self.go_to_event(EventId(event_id)) {
-            while self.world.last_event() < first_event && self.go_on().is_some() {}
+        let has_reached_event = self.go_to_event(event_id);
+        if !has_reached_event {
+            while self.world.last_event() < first_event {
+                if self.go_on().is_none() {
+                    break;
+                }
+            }
             self.finish_seek();
         }
+
         if self.now() < start {
             // The phase began before its episode, or an unanswered question lies before it.
             self.seek(start);
@@ -159,9 +215,10 @@ pub struct PhaseClock {
     pub fast_forward: bool,
     /// Overrides the pace of a single run in some periods.
     pub time_lapse: TimeLapse,
-    /// The screen time in microseconds that the previous call did not use, and the `first_event` of the phase that was
-    /// playing. The time carries over only within the same phase.
-    unused_screen_time: (u64, u32),
+    /// The screen time that the previous call did not use. It carries over only within the same phase.
+    unused_screen_us: u64,
+    /// The `first_event` of the phase in which `unused_screen_us` was left over.
+    unused_in_phase: u32,
     /// How long the current frame has been shown. Used only for reduced motion.
     frame_elapsed_us: u64,
 }
@@ -176,7 +233,8 @@ impl PhaseClock {
         first_run: PhasedRun<'_>,
         second_run: Option<PhasedRun<'_>>,
     ) {
-        self.play_phases(real_us * u64::from(speed_milli) / 1_000, usize::MAX, first_run, second_run);
+        let screen_us = real_us * u64::from(speed_milli) / 1_000;
+        self.play_phases(screen_us, usize::MAX, first_run, second_run);
     }
 
     /// Plays without animation, for users who prefer reduced motion. Shows one frame per second, and skips no phase at
@@ -193,12 +251,15 @@ impl PhaseClock {
     ) -> bool {
         self.frame_elapsed_us += real_us;
         let is_frame_due = real_us == 0 || self.frame_elapsed_us >= FRAME_DURATION_US;
-        if is_frame_due {
-            self.frame_elapsed_us = 0;
-            let max_phases = speed_milli.div_ceil(1_000) as usize;
-            self.play_phases(FRAME_DURATION_US * u64::from(speed_milli) / 1_000, max_phases, first_run, second_run);
+        if !is_frame_due {
+            return false;
         }
-        is_frame_due
+
+        self.frame_elapsed_us = 0;
+        let screen_us = FRAME_DURATION_US * u64::from(speed_milli) / 1_000;
+        let max_phases = speed_milli.div_ceil(1_000) as usize;
+        self.play_phases(screen_us, max_phases, first_run, second_run);
+        true
     }
 
     fn play_phases(
@@ -208,70 +269,80 @@ impl PhaseClock {
         first_run: PhasedRun<'_>,
         mut second_run: Option<PhasedRun<'_>>,
     ) {
-        let ((player, phases), mut remaining_us, mut step_budget) = (first_run, screen_us, MAX_STEPS_PER_CALL);
+        let (player, phases) = first_run;
         phases.update(player);
         phases.work_slice(player);
+
+        let mut remaining_us = screen_us;
+        let mut step_budget = MAX_STEPS_PER_CALL;
         for _ in 0..max_phases {
             if let Some(until) = self.time_lapse.advance(player.now(), remaining_us) {
                 play_to(player, until, None, &mut step_budget);
                 return;
             }
+
             phases.update(player);
-            let index = phases.current_index(player);
-            let (phase, next_phase) = (phases.all()[index], phases.all().get(index + 1).copied());
-            let (mut rate, mut phase_end) = (self.playback_rate(phases, player), phase.end);
-            if let Some((player, phases)) = &mut second_run {
-                phases.update(player);
-                let index = phases.current_index(player);
-                // Ignore the second run's phase if it has zero duration, because that run advances by time and so skips
-                // such phases.
-                if let second_rate @ PlaybackRate { simulated_us: 1.., .. } = self.playback_rate(phases, player) {
-                    rate = if second_rate.is_slower_than(rate) { second_rate } else { rate };
-                    phase_end = phase_end.into_iter().chain(phases.all()[index].end).min();
-                }
+            let mut pace = self.current_pace(phases, player);
+            if let Some((second_player, second_phases)) = &mut second_run {
+                second_phases.update(second_player);
+                pace = pace.with_second_run(self.current_pace(second_phases, second_player));
             }
-            if self.unused_screen_time.1 == phase.first_event {
-                remaining_us += self.unused_screen_time.0;
-            }
-            let us_to_phase_end = phase_end.map_or(u64::MAX, |phase_end| match rate.simulated_us {
-                0 => rate.screen_us,
-                _ => mul_div(phase_end.since(player.now()).0, rate.screen_us, rate.simulated_us),
-            });
-            let should_continue = match phase_end.filter(|_| remaining_us >= us_to_phase_end) {
-                Some(phase_end) => {
-                    (remaining_us, self.unused_screen_time.0) = (remaining_us - us_to_phase_end, 0);
-                    play_to(
-                        player,
-                        phase_end,
-                        next_phase.filter(|next_phase| next_phase.start == phase_end),
-                        &mut step_budget,
-                    )
-                }
-                None => {
-                    let simulated_us = mul_div(remaining_us, rate.simulated_us, rate.screen_us);
-                    let spent_us = mul_div(simulated_us, rate.screen_us, rate.simulated_us);
-                    self.unused_screen_time = (remaining_us - spent_us, phase.first_event);
-                    if simulated_us > 0 {
-                        play_to(player, player.now() + Span(simulated_us), None, &mut step_budget);
-                    }
-                    false
-                }
-            };
+
+            let has_reached_end = self.play_phase(player, phases, pace, &mut remaining_us, &mut step_budget);
             if let Some((second_player, _)) = &mut second_run {
                 second_player.advance_to(player.now());
             }
-            if !should_continue {
+            if !has_reached_end {
                 return;
             }
         }
     }
 
-    fn playback_rate(&self, phases: &Phases, player: &Player) -> PlaybackRate {
-        let phase = phases.all()[phases.current_index(player)];
-        match (phase.end, phases.screen_time_us(player)) {
-            (Some(end), Some(screen_us)) => PlaybackRate { simulated_us: end.since(phase.start).0, screen_us },
-            _ => PlaybackRate { simulated_us: if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 }, screen_us: 1 },
+    /// Plays the current phase for at most `remaining_us` of screen time. Returns whether playback reached the end of
+    /// `pace`, in which case `remaining_us` is what is left for later phases.
+    fn play_phase(
+        &mut self,
+        player: &mut Player,
+        phases: &Phases,
+        pace: Pace,
+        remaining_us: &mut u64,
+        step_budget: &mut usize,
+    ) -> bool {
+        let index = phases.current_index(player);
+        let phase = phases.all()[index];
+        if self.unused_in_phase == phase.first_event {
+            *remaining_us += self.unused_screen_us;
         }
+
+        if let Some(end) = pace.end {
+            let needed_us = pace.rate.screen_us_for(end.since(player.now()));
+            if *remaining_us >= needed_us {
+                *remaining_us -= needed_us;
+                self.unused_screen_us = 0;
+                let next_phase = phases.all().get(index + 1).copied().filter(|next| next.start == end);
+                return play_to(player, end, next_phase, step_budget);
+            }
+        }
+
+        let simulated_us = mul_div(*remaining_us, pace.rate.simulated_us, pace.rate.screen_us);
+        let spent_us = mul_div(simulated_us, pace.rate.screen_us, pace.rate.simulated_us);
+        self.unused_screen_us = *remaining_us - spent_us;
+        self.unused_in_phase = phase.first_event;
+        if simulated_us > 0 {
+            play_to(player, player.now() + Span(simulated_us), None, step_budget);
+        }
+        false
+    }
+
+    fn current_pace(&self, phases: &Phases, player: &Player) -> Pace {
+        let phase = phases.current_phase(player);
+        let rate = match (phase.end, phases.screen_time_us(player)) {
+            (Some(end), Some(screen_us)) => {
+                PlaybackRate { simulated_us: end.since(phase.start).as_micros(), screen_us }
+            }
+            _ => PlaybackRate { simulated_us: if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 }, screen_us: 1 },
+        };
+        Pace { rate, end: phase.end }
     }
 }
 
@@ -280,19 +351,23 @@ impl PhaseClock {
 fn play_to(player: &mut Player, until: Time, next_phase: Option<Phase>, step_budget: &mut usize) -> bool {
     while *step_budget > 0 {
         *step_budget -= 1;
+
         // At a note, keep going into the next phase, because playback must pause after all events at the note's time.
         let is_at_note = player.stop_conditions.note_at.is_some_and(|note_at| note_at <= player.now());
         if !is_at_note && next_phase.is_some_and(|next| player.world.last_event() >= next.first_event) {
             return true;
         }
+
         let next_event_at = player.next_at().filter(|next_event_at| *next_event_at <= until);
-        if player.advance_to_stop(next_event_at.unwrap_or(until)) {
+        let has_stopped = player.advance_to_stop(next_event_at.unwrap_or(until));
+        if has_stopped {
             return false;
         }
         if next_event_at.is_none() {
             player.advance_to(until);
             return next_phase.is_none() && player.now() == until;
         }
+
         player.go_on();
         if player.stopped().is_some() {
             return false;

@@ -147,12 +147,14 @@ impl Phases {
         lookahead_events: u32,
     ) -> Self {
         episodes.update(player);
+
         let current_event_id = player.world.last_event();
         let keyframe = player.history.latest_matching(|keyframe| {
             keyframe.world.last_event().saturating_add(MIN_HISTORY_EVENTS) <= current_event_id
         });
         let lookahead = player.replay_from(keyframe, Trace::default());
         let keyframe_event_id = lookahead.world.last_event();
+
         let mut phases = Self {
             episodes,
             classifier: PhaseClassifier::new(&lookahead.world, followed_mon),
@@ -174,52 +176,70 @@ impl Phases {
             // Reset the selected side when the partition ends.
             self.follow_side_of(None);
         }
-        let current_event_id = player.world.last_event();
         let is_same_run = self.lookahead.timeline.revision == player.timeline.revision;
         if !is_same_run {
             self.lookahead_events = LOOKAHEAD_SLICE_EVENTS;
         }
-        let valid_event_ids =
-            self.first_valid_event..=self.lookahead.world.last_event().saturating_add(MIN_HISTORY_EVENTS);
-        if !valid_event_ids.contains(&current_event_id) || !is_same_run && !self.rewind_to_change(player) {
-            *self = Self::with_followed_mon(
-                player,
-                self.followed_mon,
-                std::mem::take(&mut self.episodes),
-                self.lookahead_events,
-            );
+
+        let last_valid_event = self.lookahead.world.last_event().saturating_add(MIN_HISTORY_EVENTS);
+        let mut can_continue = (self.first_valid_event..=last_valid_event).contains(&player.world.last_event());
+        if can_continue && !is_same_run {
+            can_continue = self.rewind_to_change(player);
+        }
+        if !can_continue {
+            let episodes = std::mem::take(&mut self.episodes);
+            *self = Self::with_followed_mon(player, self.followed_mon, episodes, self.lookahead_events);
             return true;
         }
+
         self.episodes.update(player);
-        if !self.advance_lookahead(player) && is_same_run {
+        let has_advanced = self.advance_lookahead(player);
+        if !has_advanced && is_same_run {
             return false;
         }
+
         if let Some(first_valid_event) = self.classifier.evict_old_phases() {
             self.first_valid_event = first_valid_event;
         }
         let phases = self.classifier.phases();
-        std::mem::replace(&mut self.phases, phases) != self.phases
+        let has_changed = phases != self.phases;
+        self.phases = phases;
+        has_changed
     }
 
     /// Moves the lookahead back to a working quorum shortly before the script changed. Returns whether there is one.
     fn rewind_to_change(&mut self, player: &Player) -> bool {
-        let scripts = [self.lookahead.script(), player.script()];
-        let common_count = scripts[0].iter().zip(scripts[1]).take_while(|(old, new)| old == new).count();
-        let changed_at = scripts
-            .iter()
-            .filter_map(|script| script.get(common_count))
-            .map(|entry| entry.at)
-            .fold(player.now().min(self.lookahead.now()), Time::min);
+        let changed_at = self.script_change_time(player);
         let quorum_index = |world: &World| {
-            let index = self.phases.iter().rposition(|phase| phase.first_event <= world.last_event())?;
             let is_recent = world.last_event().saturating_add(MIN_HISTORY_EVENTS) > player.world.last_event();
-            (world.now() < changed_at && is_recent && self.phases[index].kind == PhaseKind::Quorum).then_some(index)
+            if !is_recent || world.now() >= changed_at {
+                return None;
+            }
+            let index = self.phases.iter().rposition(|phase| phase.first_event <= world.last_event())?;
+            (self.phases[index].kind == PhaseKind::Quorum).then_some(index)
         };
         let keyframe = player.history.latest_matching(|keyframe| quorum_index(&keyframe.world).is_some());
         let Some(index) = quorum_index(&keyframe.world) else { return false };
+
         self.classifier.rewind_to(index);
         self.lookahead = player.replay_from(keyframe, Trace::default());
         true
+    }
+
+    /// Returns the time of the first action in which the scripts of `player` and the lookahead differ, or the position
+    /// of either if that is earlier.
+    fn script_change_time(&self, player: &Player) -> Time {
+        let old_script = self.lookahead.script();
+        let new_script = player.script();
+        let common_count = old_script.iter().zip(new_script).take_while(|(old, new)| old == new).count();
+
+        let mut changed_at = player.now().min(self.lookahead.now());
+        for script in [old_script, new_script] {
+            if let Some(entry) = script.get(common_count) {
+                changed_at = changed_at.min(entry.at);
+            }
+        }
+        changed_at
     }
 
     /// Does a bounded amount of the outstanding work on the lookahead and the episodes. Returns whether none remains.
@@ -230,24 +250,29 @@ impl Phases {
             self.lookahead_events =
                 if is_at_limit { self.lookahead_events + LOOKAHEAD_SLICE_EVENTS } else { MAX_LOOKAHEAD_EVENTS };
         }
-        self.episodes.analyze_slice(player) && self.lookahead_events >= MAX_LOOKAHEAD_EVENTS
+
+        let is_analysis_finished = self.episodes.analyze_slice(player);
+        is_analysis_finished && self.lookahead_events >= MAX_LOOKAHEAD_EVENTS
     }
 
     /// Selects the side of a partition that the phases describe: the one containing `monitor`, or the largest if
     /// `None`. Takes effect at the next update.
     pub fn follow_side_of(&mut self, monitor: Option<MonId>) {
-        if std::mem::replace(&mut self.followed_mon, monitor) != monitor {
+        if self.followed_mon != monitor {
+            self.followed_mon = monitor;
             self.first_valid_event = u32::MAX;
         }
     }
 
     /// Advances the lookahead simulation, and returns whether it took any step.
     fn advance_lookahead(&mut self, player: &Player) -> bool {
-        let (current_event_id, lookahead_until) = (player.world.last_event(), player.now() + MAX_LOOKAHEAD);
+        let current_event_id = player.world.last_event();
+        let event_limit = current_event_id.saturating_add(self.lookahead_events);
+        let time_limit = player.now() + MAX_LOOKAHEAD;
+
         let mut has_advanced = false;
-        while self.lookahead.next_at().is_some_and(|at| at <= lookahead_until) {
-            let previous_event_id = self.lookahead.world.last_event();
-            if previous_event_id >= current_event_id.saturating_add(self.lookahead_events)
+        while self.lookahead.next_at().is_some_and(|at| at <= time_limit) {
+            if self.lookahead.world.last_event() >= event_limit
                 || self.classifier.has_phases_after(current_event_id, MAX_LOOKAHEAD_PHASES)
             {
                 break;
@@ -270,11 +295,16 @@ impl Phases {
         self.phases.partition_point(|phase| phase.first_event <= current_event_id).saturating_sub(1)
     }
 
+    fn current_phase(&self, player: &Player) -> Phase {
+        self.phases[self.current_index(player)]
+    }
+
     /// Returns the indices of all phases in the same round as the phase at `index`.
     pub fn round_indices(&self, index: usize) -> Range<usize> {
-        let Some(round) = self.phases.get(index).map(|phase| phase.round) else { return index..index };
-        self.phases.partition_point(|phase| phase.round < round)
-            ..self.phases.partition_point(|phase| phase.round <= round)
+        let Some(&Phase { round, .. }) = self.phases.get(index) else { return index..index };
+        let start = self.phases.partition_point(|phase| phase.round < round);
+        let end = self.phases.partition_point(|phase| phase.round <= round);
+        start..end
     }
 
     /// Returns the monitors on the side of a partition that the phases describe. Empty if there is no partition.
@@ -284,23 +314,34 @@ impl Phases {
 
     /// If the user has selected a side without a majority, returns its number of members and the number it needs.
     pub(crate) fn followed_minority(&self, world: &World) -> Option<(usize, usize)> {
-        let side = self.followed_mon.map(|_| self.followed_side(world)).filter(|side| !side.is_empty())?;
+        let selected_mon = self.followed_mon?;
+        let side = followed_side(world, Some(selected_mon));
+        if side.is_empty() {
+            return None;
+        }
+
         let count = world.member_set().iter().filter(|mon| side.contains(mon)).count();
-        Some((count, world.rules_off().votes_needed(world.newest_map()?.len())))
-            .filter(|(count, needed)| count < needed)
+        let needed = world.rules_off().votes_needed(world.newest_map()?.len());
+        (count < needed).then_some((count, needed))
     }
 
     pub fn focus(&self, player: &Player) -> Focus {
-        let Phase { kind, candidate, epoch, .. } = self.phases[self.current_index(player)];
-        let side = followed_side(&player.world, self.followed_mon).to_vec();
-        let episode = self.episodes.current(player);
-        let outcome = episode.map(|episode| episode.outcome()).unwrap_or_default();
+        let Phase { kind, candidate, epoch, .. } = self.current_phase(player);
+        let side = self.followed_side(&player.world).to_vec();
+        let mut focus = Focus { phase: Some(kind), candidate, epoch, side, ..Focus::default() };
+
         // Monitors that have yet to start are not faulty.
-        let mut faults = episode.map(|_| player.world.faults()).unwrap_or_default();
-        let persistent_faults = episode.and_then(|episode| episode.conclusion?.persistent_faults.as_ref());
-        faults.retain(|fault| persistent_faults.is_none_or(|persistent| persistent.contains(fault)));
-        let has_recurring_faults = persistent_faults.is_some();
-        Focus { phase: Some(kind), candidate, epoch, side, findings: Vec::new(), outcome, faults, has_recurring_faults }
+        let Some(episode) = self.episodes.current(player) else { return focus };
+        focus.outcome = episode.outcome();
+        focus.faults = player.world.faults();
+
+        if let Some(conclusion) = episode.conclusion
+            && let Some(persistent_faults) = &conclusion.persistent_faults
+        {
+            focus.faults.retain(|fault| persistent_faults.contains(fault));
+            focus.has_recurring_faults = true;
+        }
+        focus
     }
 }
 
@@ -309,17 +350,15 @@ impl Phases {
 pub(super) fn followed_side(world: &World, followed_mon: Option<MonId>) -> &[MonId] {
     let sides = world.partition();
     let is_on_a_side = |mon| sides.iter().any(|side| side.contains(&mon));
-    let count_running = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
-    let is_followed = |side: &[MonId]| followed_mon.is_some_and(|mon| side.contains(&mon));
     // Treat the cluster as unpartitioned if a running monitor belongs to no side, because that monitor takes part in
     // every side's elections.
     if world.monitors().iter().any(|monitor| world.process(monitor.id).up && !is_on_a_side(monitor.id)) {
         return &[];
     }
+
+    let is_followed = |side: &[MonId]| followed_mon.is_some_and(|mon| side.contains(&mon));
+    let count_running = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
     // Reversed so that the first side wins ties: `max_by_key` returns the last maximum.
-    sides
-        .iter()
-        .rev()
-        .max_by_key(|side| (is_followed(side), count_running(side), side.len()))
-        .map_or(&[], Vec::as_slice)
+    let best_side = sides.iter().rev().max_by_key(|side| (is_followed(side), count_running(side), side.len()));
+    best_side.map_or(&[], Vec::as_slice)
 }

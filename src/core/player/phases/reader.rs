@@ -45,10 +45,17 @@ impl<'a> PartitionSide<'a> {
     /// Returns whether messages other than leases and pings are in flight, or the leader is writing an update to disk.
     fn is_busy(self) -> bool {
         // Check the counts first, because a large cluster always has hundreds of pings in flight.
-        let has_traffic =
-            Kind::ALL.into_iter().any(|kind| is_non_periodic(kind) && self.world.wire().counts()[kind as usize] > 0);
-        has_traffic && self.messages_in_flight().next().is_some()
-            || self.serving_leaders().any(|leader| leader.paxos.phase.is_writing())
+        let counts = self.world.wire().counts();
+        let has_traffic = Kind::ALL.into_iter().any(|kind| is_non_periodic(kind) && counts[kind as usize] > 0);
+        if has_traffic && self.messages_in_flight().next().is_some() {
+            return true;
+        }
+        self.serving_leaders().any(|leader| leader.paxos.phase.is_writing())
+    }
+
+    /// Returns the events of this side's monitors.
+    fn own_events(self, events: &[Event]) -> impl Iterator<Item = &Event> {
+        events.iter().filter(move |event| event.mon.is_some_and(|mon| self.contains(mon)))
     }
 
     fn serving_leaders(self) -> impl Iterator<Item = &'a Monitor> {
@@ -95,13 +102,17 @@ impl PhaseClassifier {
     /// Discards everything after the phase at `index`, which must be steady.
     pub fn rewind_to(&mut self, index: usize) {
         self.phases.truncate(index + 1);
-        (self.phases[index].end, self.burst, self.last_action_step) = (None, None, None);
+        self.phases[index].end = None;
+        self.burst = None;
+        self.last_action_step = None;
     }
 
     /// Returns the phases so far, including provisional phases for the burst in progress.
     pub fn phases(&self) -> Vec<Phase> {
         let mut phases = self.phases.clone();
-        self.burst.iter().flat_map(Burst::phases).for_each(|phase| append_phase(&mut phases, phase));
+        if let Some(burst) = &self.burst {
+            append_burst(&mut phases, burst);
+        }
         phases
     }
 
@@ -111,7 +122,10 @@ impl PhaseClassifier {
 
     /// Returns the kind of the current phase, unless messages are in flight.
     pub fn idle_kind(&self) -> Option<PhaseKind> {
-        self.phases.last().filter(|_| !self.is_in_burst()).map(|phase| phase.kind)
+        if self.is_in_burst() {
+            return None;
+        }
+        self.phases.last().map(|phase| phase.kind)
     }
 
     /// Returns whether at least `count` phases start after the event `event_id`.
@@ -122,10 +136,11 @@ impl PhaseClassifier {
     /// Evicts the older half of the phases once there are `MAX_PHASES`. Returns the earliest event that the player can
     /// then seek to without the phases being rebuilt.
     pub fn evict_old_phases(&mut self) -> Option<u32> {
-        (self.phases.len() >= MAX_PHASES).then(|| {
-            self.phases.drain(..MAX_PHASES / 2);
-            self.phases[MAX_PHASES / 16].first_event
-        })
+        if self.phases.len() < MAX_PHASES {
+            return None;
+        }
+        self.phases.drain(..MAX_PHASES / 2);
+        Some(self.phases[MAX_PHASES / 16].first_event)
     }
 
     /// Updates the phases with the events of one simulation step. `world` is the state after that step.
@@ -133,42 +148,65 @@ impl PhaseClassifier {
         let Some(first_event) = events.first() else { return };
         let step = Step { first_event: first_event.id.get(), at: first_event.at };
         let side = PartitionSide::new(world, self.followed_mon);
+
         if self.burst.as_ref().is_some_and(|burst| step.at.since(burst.start.at) > MAX_BURST_DURATION) {
             self.close_burst();
         }
+
         let is_busy = side.is_busy();
-        let side_events = || events.iter().filter(|event| event.mon.is_some_and(|monitor| side.contains(monitor)));
         if self.burst.is_none() {
-            // Do not start a round for a probe retry that reaches no peer, because an isolated monitor retries forever.
-            let is_probe_retry = first_event.timer == Some(Timer::Probe)
-                && self.phases.last().is_some_and(|phase| phase.kind.is_steady());
-            if !is_busy
-                && !side_events()
-                    .any(|event| event.kind == EventKind::Victory || starts_round(event) && !is_probe_retry)
-            {
-                return self.process_idle_step(first_event, step, side);
+            if !is_busy && !self.has_election_activity(first_event, events, side) {
+                self.process_idle_step(first_event, step, side);
+                return;
             }
             self.open_burst(first_event, step, side);
         }
-        side_events().for_each(|event| self.process_event(event, step, world));
-        if !is_busy {
+
+        for event in side.own_events(events) {
+            self.process_event(event, step, world);
+        }
+
+        if is_busy {
+            self.track_victory_delivery(step, side);
+        } else {
             self.close_burst();
             self.start_idle_phase(step, side);
-        } else if let Some(victory) = self.burst.as_mut().and_then(|burst| burst.victory.as_mut())
+        }
+    }
+
+    /// Returns whether the events of a step, which begin with `trigger`, start a round or include a victory.
+    fn has_election_activity(&self, trigger: &Event, events: &[Event], side: PartitionSide<'_>) -> bool {
+        // Do not start a round for a probe retry that reaches no peer, because an isolated monitor retries forever.
+        let is_probe_retry =
+            trigger.timer == Some(Timer::Probe) && self.phases.last().is_some_and(|phase| phase.kind.is_steady());
+        side.own_events(events)
+            .any(|event| event.kind == EventKind::Victory || (starts_round(event) && !is_probe_retry))
+    }
+
+    /// Records the first step after a victory in which no victory message is in flight.
+    fn track_victory_delivery(&mut self, step: Step, side: PartitionSide<'_>) {
+        if let Some(burst) = &mut self.burst
+            && let Some(victory) = &mut burst.victory
             && victory.last_delivery_step.is_none()
+            && step > victory.step
             && side.messages_in_flight().all(|flight| flight.message.body.kind() != Kind::Victory)
         {
-            victory.last_delivery_step = Some(step).filter(|step| *step > victory.step);
+            victory.last_delivery_step = Some(step);
         }
     }
 
     fn process_event(&mut self, event: &Event, step: Step, world: &World) {
+        let is_election_event = event.kind == EventKind::Victory || starts_round(event);
         let has_victory = self.burst.as_ref().is_some_and(|burst| burst.victory.is_some());
-        if has_victory && (event.kind == EventKind::Victory || starts_round(event)) {
+        if is_election_event && has_victory {
             self.close_burst();
         }
+
         let burst = self.burst.get_or_insert_with(|| Burst::new(step));
-        burst.is_quorum_undisturbed &= event.kind != EventKind::Victory && !starts_round(event);
+        if is_election_event {
+            burst.is_quorum_undisturbed = false;
+        }
+
         let Some(mon) = event.mon else { return };
         let rank_of = |monitor| world.monitor(monitor).rank.map_or(u8::MAX, |rank| rank.0);
         match (event.kind, event.message, event.peer) {
@@ -196,35 +234,40 @@ impl PhaseClassifier {
             self.add_detect_phase(monitor, timer, step);
         }
         self.last_action_step = None;
+
         let burst = self.burst.insert(Burst::new(step));
         burst.is_quorum_undisturbed = side.has_serving_leader() && !side.has_waiting_monitor();
         // Also record the messages already in flight: healing a link releases queued messages without new send events.
-        side.messages_in_flight().for_each(|flight| burst.record_message(flight.message.body.kind(), step));
+        for flight in side.messages_in_flight() {
+            burst.record_message(flight.message.body.kind(), step);
+        }
     }
 
     /// Records the time between a fault and its timeout as a Detect phase.
     fn add_detect_phase(&mut self, monitor: MonId, timer: Timer, timeout_step: Step) {
-        let fault_step = match self.phases.last() {
-            Some(last) if last.kind == PhaseKind::Blocked => {
-                Some(Step { first_event: last.first_event, at: last.start })
-            }
+        if let Some(fault_step) = self.find_fault_step(timeout_step) {
+            let phase = Phase { timeout: Some((monitor, timer)), ..fault_step.to_phase(PhaseKind::Detect) };
+            append_phase(&mut self.phases, phase);
+        }
+    }
+
+    /// Returns the step of the fault to which a timeout is attributed, if any.
+    fn find_fault_step(&self, timeout_step: Step) -> Option<Step> {
+        let last_phase = self.phases.last()?;
+        match last_phase.kind {
+            PhaseKind::Blocked => Some(Step::start_of(last_phase)),
             // Take the latest action as the fault, because a fault such as packet loss does not start a Blocked phase.
-            Some(last) if last.kind == PhaseKind::Quorum => {
+            PhaseKind::Quorum => {
                 self.last_action_step.filter(|action| timeout_step.at.since(action.at) <= MAX_DETECTION_DELAY)
             }
             _ => None,
-        };
-        if let Some(fault) = fault_step {
-            append_phase(
-                &mut self.phases,
-                Phase { timeout: Some((monitor, timer)), ..fault.to_phase(PhaseKind::Detect) },
-            );
         }
     }
 
     fn close_burst(&mut self) {
-        let phases = self.burst.take().map(|burst| burst.phases());
-        phases.into_iter().flatten().for_each(|phase| append_phase(&mut self.phases, phase));
+        if let Some(burst) = self.burst.take() {
+            append_burst(&mut self.phases, &burst);
+        }
     }
 
     /// Handles a step in which no election or update messages are in flight.
@@ -239,16 +282,17 @@ impl PhaseClassifier {
     fn start_idle_phase(&mut self, step: Step, side: PartitionSide<'_>) {
         let Some(&last_phase) = self.phases.last() else { return };
         let is_election_in_progress = matches!(last_phase.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
+        let has_waiting_monitor = side.has_waiting_monitor();
+
         // While a quorum is serving, a monitor that was left out or is only probing does not start a Wait phase.
-        let phase = if side.has_waiting_monitor()
-            && (is_election_in_progress || !side.has_serving_leader() && !last_phase.kind.is_steady())
-        {
-            let (candidate, epoch) =
-                if is_election_in_progress { (last_phase.candidate, last_phase.epoch) } else { (None, 0) };
-            Phase { candidate, epoch, ..step.to_phase(PhaseKind::Wait) }
+        let phase = if has_waiting_monitor && is_election_in_progress {
+            Phase { candidate: last_phase.candidate, epoch: last_phase.epoch, ..step.to_phase(PhaseKind::Wait) }
+        } else if has_waiting_monitor && !side.has_serving_leader() && !last_phase.kind.is_steady() {
+            step.to_phase(PhaseKind::Wait)
         } else {
             step.to_phase(side.steady_phase_kind())
         };
+
         if phase.kind != last_phase.kind {
             append_phase(&mut self.phases, phase);
         }
@@ -260,12 +304,19 @@ fn starts_round(event: &Event) -> bool {
     event.kind == EventKind::Send && matches!(event.message, Some(Kind::Probe | Kind::Propose | Kind::Ack))
 }
 
+fn append_burst(phases: &mut Vec<Phase>, burst: &Burst) {
+    for phase in burst.phases() {
+        append_phase(phases, phase);
+    }
+}
+
 /// Adds a phase, ends the previous one, and numbers the round.
 fn append_phase(phases: &mut Vec<Phase>, mut phase: Phase) {
     // Drop phases that would start and end in the same step, because they could never be shown.
     while phases.last().is_some_and(|last| last.first_event >= phase.first_event) {
         phases.pop();
     }
+
     if let Some(last) = phases.last_mut() {
         let is_standalone = |kind: PhaseKind| kind.is_steady() || kind == PhaseKind::Commit;
         let starts_round = phase.kind <= last.kind || is_standalone(phase.kind) || is_standalone(last.kind);

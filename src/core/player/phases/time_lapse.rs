@@ -31,6 +31,17 @@ struct Period {
     is_hurried: bool,
 }
 
+impl Period {
+    /// Creates an idle period whose usual screen time is unknown, and so is assumed to be too long.
+    fn unplanned(start: Time, end: Time) -> Self {
+        Self { start, end, screen_us: u32::MAX.into(), round: None, kind: PhaseKind::Quorum, is_hurried: false }
+    }
+
+    const fn is_idle(&self) -> bool {
+        self.round.is_none()
+    }
+}
+
 /// The periods that play faster than usual, in order. The default has none.
 #[derive(Clone, Debug, Default)]
 pub struct TimeLapse(Vec<Period>);
@@ -43,20 +54,11 @@ impl TimeLapse {
         if total_us(&usual_periods, &|_| true) <= limit_us {
             return Self::default();
         }
-        let mut periods = usual_periods.clone();
-        for period in periods.iter_mut().filter(|period| period.round.is_none()) {
-            period.screen_us = period.screen_us.min(MAX_IDLE_US);
-        }
-        let (first, deciding) = (periods.iter().find_map(|period| period.round), deciding_round(&periods));
-        let is_deciding = |period: &Period| period.round.is_some() && period.round == deciding;
-        let is_first = |period: &Period| period.round == first && first != deciding;
-        let is_other = |period: &Period| !is_deciding(period) && !is_first(period);
 
-        let remainder_us = limit_us.saturating_sub(fit(&mut periods, &is_deciding, MAX_ROUND_US)).max(MIN_REMAINDER_US);
-        let reserved_us = total_us(&periods, &is_other).min(remainder_us / 2);
-        let first_us = fit(&mut periods, &is_first, remainder_us - reserved_us);
-        fit(&mut periods, &is_other, remainder_us - first_us);
-        Self(periods.into_iter().zip(usual_periods).filter(|(new, usual)| new != usual).map(|(new, _)| new).collect())
+        let mut periods = usual_periods.clone();
+        shorten(&mut periods, limit_us);
+        let changed_periods = periods.into_iter().zip(usual_periods).filter(|(new, usual)| new != usual);
+        Self(changed_periods.map(|(new, _)| new).collect())
     }
 
     pub fn contains(&self, at: Time) -> bool {
@@ -76,16 +78,38 @@ impl TimeLapse {
             if period.start > at {
                 break;
             }
-            let duration_us = period.end.since(period.start).0;
-            let needed_us = mul_div(period.end.since(at).0, period.screen_us, duration_us);
+
+            let duration_us = period.end.since(period.start).as_micros();
+            let needed_us = mul_div(period.end.since(at).as_micros(), period.screen_us, duration_us);
             if screen_us < needed_us {
                 // Round up, so that even the shortest phase ends.
                 return Some(at + Span(mul_div(screen_us, duration_us, period.screen_us) + 1));
             }
-            (reached, screen_us) = (Some(period.end), screen_us - needed_us);
+            screen_us -= needed_us;
+            reached = Some(period.end);
         }
         reached
     }
+}
+
+/// Shortens the periods to about `limit_us` in total. Gives screen time to the deciding round, then to the first round,
+/// and then to the rest.
+fn shorten(periods: &mut [Period], limit_us: u64) {
+    for period in periods.iter_mut().filter(|period| period.is_idle()) {
+        period.screen_us = period.screen_us.min(MAX_IDLE_US);
+    }
+
+    let first = periods.iter().find_map(|period| period.round);
+    let deciding = deciding_round(periods);
+    let is_deciding = |period: &Period| !period.is_idle() && period.round == deciding;
+    let is_first = |period: &Period| period.round == first && first != deciding;
+    let is_other = |period: &Period| !is_deciding(period) && !is_first(period);
+
+    let deciding_us = fit(periods, &is_deciding, MAX_ROUND_US);
+    let remainder_us = limit_us.saturating_sub(deciding_us).max(MIN_REMAINDER_US);
+    let reserved_us = total_us(periods, &is_other).min(remainder_us / 2);
+    let first_us = fit(periods, &is_first, remainder_us - reserved_us);
+    fit(periods, &is_other, remainder_us - first_us);
 }
 
 /// Returns the last round with a vote and a victory, or else the last one that comes closest.
@@ -102,18 +126,25 @@ fn total_us(periods: &[Period], is_selected: &dyn Fn(&Period) -> bool) -> u64 {
 /// Shortens the selected periods evenly to `limit_us`, and returns their new total.
 fn fit(periods: &mut [Period], is_selected: &dyn Fn(&Period) -> bool, limit_us: u64) -> u64 {
     let total_us = total_us(periods, is_selected);
-    for period in periods.iter_mut().filter(|period| total_us > limit_us && is_selected(period)) {
+    if total_us <= limit_us {
+        return total_us;
+    }
+
+    for period in periods.iter_mut().filter(|period| is_selected(period)) {
         period.screen_us = mul_div(period.screen_us, limit_us, total_us);
         period.is_hurried = limit_us < total_us / 2;
     }
-    total_us.min(limit_us)
+    limit_us
 }
 
 /// Divides the playback into periods with their usual screen time.
 fn list_periods(player: &Player, stops: &[Time]) -> Vec<Period> {
-    let (mut phases, mut player, mut periods) = (Phases::new(player), player.clone(), Vec::<Period>::new());
+    let mut phases = Phases::new(player);
+    let mut player = player.clone();
     let event_limit = player.world.last_event().saturating_add(MAX_EVENTS);
     let action_limit = player.applied_action_count() + MAX_ANALYZED_ACTIONS;
+
+    let mut periods = Vec::new();
     for count in 0.. {
         let start = player.now();
         let Some(&stop) = stops.iter().find(|stop| **stop > start) else { break };
@@ -121,42 +152,49 @@ fn list_periods(player: &Player, stops: &[Time]) -> Vec<Period> {
         if player.applied_action_count() < action_limit {
             phases.episodes.complete(&player, 0);
         }
+
         let is_over_limit = count == MAX_PHASES || player.world.last_event() > event_limit;
-        let period = match stops.last().filter(|_| is_over_limit) {
-            // The usual time is unknown, so assume that it is too long.
-            Some(&end) => Period {
-                start,
-                end,
-                screen_us: u32::MAX.into(),
-                round: None,
-                kind: PhaseKind::Quorum,
-                is_hurried: false,
-            },
-            None => current_period(&phases, &player, stop),
-        };
-        match periods.last_mut().filter(|last| last.round.or(period.round).is_none()) {
-            Some(idle) => (idle.end, idle.screen_us) = (period.end, idle.screen_us + period.screen_us),
-            None => periods.push(period),
-        }
-        if is_over_limit {
+        if is_over_limit && let Some(&last_stop) = stops.last() {
+            append_period(&mut periods, Period::unplanned(start, last_stop));
             break;
         }
+
+        let period = current_period(&phases, &player, stop);
+        append_period(&mut periods, period);
         phases.seek_within(&mut player, period.end);
     }
     periods
 }
 
+/// Appends a period, or merges it into the last one if both are idle.
+fn append_period(periods: &mut Vec<Period>, period: Period) {
+    match periods.last_mut() {
+        Some(last) if last.is_idle() && period.is_idle() => {
+            last.end = period.end;
+            last.screen_us += period.screen_us;
+        }
+        _ => periods.push(period),
+    }
+}
+
 fn current_period(phases: &Phases, player: &Player, stop: Time) -> Period {
-    let (phase, start) = (phases.all()[phases.current_index(player)], player.now());
-    let (phase_end, phase_us) = (phases.known_end(player), phases.screen_time_us(player));
+    let phase = phases.current_phase(player);
+    let phase_end = phases.known_end(player);
+    let start = player.now();
     let end = phase_end.min(stop);
+
+    let phase_us = phases.screen_time_us(player);
     let screen_us = match phase_us {
         Some(phase_us) if phase_end == phase.start => phase_us,
-        Some(phase_us) => mul_div(phase_us, end.since(start).0, phase_end.since(phase.start).0),
+        Some(phase_us) => mul_div(phase_us, end.since(start).as_micros(), phase_end.since(phase.start).as_micros()),
         None => {
             let slow_from = phases.fast_forward_end(player, stop).max(start).min(end);
-            slow_from.since(start).0 / FAST_FORWARD_FACTOR + end.since(slow_from).0
+            let fast_us = slow_from.since(start).as_micros() / FAST_FORWARD_FACTOR;
+            let slow_us = end.since(slow_from).as_micros();
+            fast_us + slow_us
         }
     };
-    Period { start, end, screen_us, round: phase_us.map(|_| phase.round), kind: phase.kind, is_hurried: false }
+
+    let round = phase_us.is_some().then_some(phase.round);
+    Period { start, end, screen_us, round, kind: phase.kind, is_hurried: false }
 }
