@@ -37,6 +37,49 @@ pub struct EventRange {
     pub after: u32,
 }
 
+impl EventRange {
+    /// Parses the argument of an `events` call.
+    fn from_argument(argument: &Node<'_>) -> Result<Self, DocError> {
+        argument.check_fields(Phrase::CallEventsOption, &["from_ms", "to_ms", "after"])?;
+
+        let mut range = Self { from: Time::ZERO, to: Time::MAX, after: 0 };
+        if argument.get("from_ms").is_some() {
+            range.from = parse_time(argument, "from_ms")?;
+        }
+        if argument.get("to_ms").is_some() {
+            range.to = parse_time(argument, "to_ms")?;
+        }
+        if let Some(after) = argument.get("after") {
+            range.after = after.read_integer(Phrase::CallEvent, 0, u32::MAX.into())? as u32;
+        }
+        Ok(range)
+    }
+
+    fn starts_after(self, event: &Event) -> bool {
+        event.at < self.from || event.id.get() <= self.after
+    }
+
+    /// Appends the `events` that are in range to `batch`, up to the event `last_id`. Returns whether any did not fit.
+    fn fill_batch(self, batch: &mut Vec<Event>, events: &[Event], last_id: u32) -> bool {
+        let events_in_range = events
+            .iter()
+            .skip_while(|event| self.starts_after(event))
+            .take_while(|event| event.at <= self.to && event.id.get() <= last_id);
+        for event in events_in_range {
+            if batch.len() == MAX_EVENTS_PER_CALL {
+                return true;
+            }
+            batch.push(*event);
+        }
+        false
+    }
+}
+
+fn parse_time(argument: &Node<'_>, field: &'static str) -> Result<Time, DocError> {
+    let micros = argument.require_field(field)?.read_micros(Phrase::CallInstant, limits::TIME_MAX)?;
+    Ok(Time(micros))
+}
+
 /// A range of event ids as `(start, end)`, where `start` is exclusive and `end` is inclusive.
 pub type Stretch = (u32, u32);
 
@@ -52,25 +95,12 @@ impl Call {
     /// Fails if the name is unknown or the argument is invalid. The error includes the path of the invalid field.
     pub fn read(name: &str, argument: &Value, scenario: &Scenario) -> Result<Self, DocError> {
         let node = Node::root(argument);
-        let parse_time = |name| -> Result<Time, DocError> {
-            Ok(Time(node.require_field(name)?.read_micros(Phrase::CallInstant, limits::TIME_MAX)?))
-        };
         let call = match name {
             "step" => Self::Step,
-            "runUntil" => Self::RunUntil(parse_time("at_ms")?),
+            "runUntil" => Self::RunUntil(parse_time(&node, "at_ms")?),
             "apply" => Self::Apply(read_action(argument, scenario)?),
-            "seek" => Self::Seek(parse_time("at_ms")?),
-            "events" => {
-                node.check_fields(Phrase::CallEventsOption, &["from_ms", "to_ms", "after"])?;
-                let parse_time_or =
-                    |name, default| if node.get(name).is_some() { parse_time(name) } else { Ok(default) };
-                let after_id = node.get("after").map(|node| node.read_integer(Phrase::CallEvent, 0, u32::MAX.into()));
-                Self::Events(EventRange {
-                    from: parse_time_or("from_ms", Time::ZERO)?,
-                    to: parse_time_or("to_ms", Time(u64::MAX))?,
-                    after: after_id.transpose()?.unwrap_or_default() as u32,
-                })
-            }
+            "seek" => Self::Seek(parse_time(&node, "at_ms")?),
+            "events" => Self::Events(EventRange::from_argument(&node)?),
             "snapshot" => Self::Snapshot,
             "scenario" => Self::Scenario,
             _ => return Err(DocError::unknown(Place::NOWHERE, Phrase::CallUnknown, name, CALL_NAMES)),
@@ -137,39 +167,18 @@ impl Player {
     /// Like [`Self::answer`], but `document` answers [`Call::Scenario`].
     #[doc(hidden)]
     pub fn answer_with(&mut self, call: Call, document: &dyn Fn(&Self) -> Scenario) -> Result<Answer, DocError> {
-        Ok(match call {
+        let answer = match call {
             Call::Step => {
                 let event = self.step().and_then(|id| self.event(id));
                 Answer::Event(event.map(|event| self.event_view(event)))
             }
-            Call::RunUntil(target_time) => {
-                let previous_event_id = self.world().last_event();
-                let event_limit = previous_event_id.saturating_add(MAX_EVENTS_PER_CALL as u32);
-                while self.next_at().is_some_and(|next_at| next_at <= target_time)
-                    && self.world().last_event() < event_limit
-                {
-                    self.go_on();
-                }
-                let has_more = self.next_at().is_some_and(|next_at| next_at <= target_time);
-                if !has_more {
-                    self.advance_to(target_time);
-                }
-                Answer::Events(
-                    self.event_views(self.known_between(previous_event_id, self.world().last_event())),
-                    has_more,
-                )
-            }
+            Call::RunUntil(target_time) => self.answer_run_until(target_time),
             Call::Apply(action) => {
                 let id = self.apply(action).map_err(|error| DocError::new(Place::NOWHERE, error))?;
                 Answer::Event(self.event(id).map(|event| self.event_view(event)))
             }
             Call::Seek(target_time) => {
-                // Seek until the position stops changing, so that the call returns only at the target.
-                let mut previous_event_id = u32::MAX;
-                while previous_event_id != self.world().last_event() {
-                    previous_event_id = self.world().last_event();
-                    self.seek(target_time);
-                }
+                self.seek_until_reached(target_time);
                 Answer::Nothing
             }
             Call::Events(range) => {
@@ -178,39 +187,68 @@ impl Player {
             }
             Call::Snapshot => Answer::Snapshot(Box::new(self.snapshot())),
             Call::Scenario => Answer::Scenario(document(self).to_value()),
-        })
+        };
+        Ok(answer)
+    }
+
+    /// Runs toward `target_time` for at most one batch of events, and returns that batch.
+    fn answer_run_until(&mut self, target_time: Time) -> Answer {
+        let is_step_due = |player: &Self| player.next_at().is_some_and(|next_at| next_at <= target_time);
+        let previous_event_id = self.world().last_event();
+        let event_limit = previous_event_id.saturating_add(MAX_EVENTS_PER_CALL as u32);
+        while is_step_due(self) && self.world().last_event() < event_limit {
+            self.go_on();
+        }
+
+        let has_more = is_step_due(self);
+        if !has_more {
+            self.advance_to(target_time);
+        }
+
+        let events = self.known_between(previous_event_id, self.world().last_event());
+        Answer::Events(self.event_views(events), has_more)
+    }
+
+    /// Seeks until the position stops changing, so that the call returns only at the target.
+    fn seek_until_reached(&mut self, target_time: Time) {
+        loop {
+            let previous_event_id = self.world().last_event();
+            self.seek(target_time);
+            if self.world().last_event() == previous_event_id {
+                return;
+            }
+        }
     }
 
     /// Returns a batch of past events in `range`, and whether there are more. Replays the run to recover events that
     /// are no longer in memory.
     pub(in crate::player) fn events_in_range(&self, range: EventRange) -> (Vec<Event>, bool) {
-        let current_event_id = self.world().last_event();
-        let is_too_early = |event: &Event| event.at < range.from || event.id.get() <= range.after;
-        // Appends the events that are in range, and returns whether any did not fit in the batch.
-        let fill_batch = |batch: &mut Vec<Event>, events: &[Event]| {
-            let events = events.iter().skip_while(|event| is_too_early(event));
-            for event in events.take_while(|event| event.at <= range.to && event.id.get() <= current_event_id) {
-                if batch.len() == MAX_EVENTS_PER_CALL {
-                    return true;
-                }
-                batch.push(*event);
-            }
-            false
-        };
-        let mut batch = Vec::new();
         let retained_events = self.events();
-        if self.trace.window_offset == 0 || retained_events.first().is_some_and(is_too_early) {
-            let has_more = fill_batch(&mut batch, retained_events);
-            return (batch, has_more);
+        let is_range_retained =
+            self.trace.window_offset == 0 || retained_events.first().is_some_and(|event| range.starts_after(event));
+        if !is_range_retained {
+            return self.replay_events_in_range(range);
         }
+
+        let mut batch = Vec::new();
+        let has_more = range.fill_batch(&mut batch, retained_events, self.world().last_event());
+        (batch, has_more)
+    }
+
+    fn replay_events_in_range(&self, range: EventRange) -> (Vec<Event>, bool) {
+        let current_event_id = self.world().last_event();
         let keyframe = self
             .history
             .latest_matching(|frame| frame.world.last_event() <= range.after || frame.world.now() < range.from);
         let mut replay = self.replay_from(keyframe, Trace::default());
+
+        let mut batch = Vec::new();
         while replay.world.last_event() < current_event_id && replay.now() <= range.to {
             let previous_event_id = replay.world.last_event();
             let has_run_ended = replay.go_on().is_none();
-            if fill_batch(&mut batch, replay.trace.between(previous_event_id, replay.world.last_event())) {
+            let new_events = replay.trace.between(previous_event_id, replay.world.last_event());
+            let has_more = range.fill_batch(&mut batch, new_events, current_event_id);
+            if has_more {
                 return (batch, true);
             }
             if has_run_ended {

@@ -44,10 +44,11 @@ impl Iterator for Lines {
         while replay.world.last_event() < chunk_end {
             replay.go_on()?;
         }
+
         let events = replay.trace.between(chunk_start, self.final_event_id);
-        let chunk = (!events.is_empty()).then(|| events.iter().map(|event| line(&replay.event_view(event))).collect());
+        let chunk: String = events.iter().map(|event| line(&replay.event_view(event))).collect();
         replay.trace.begin_after(replay.world.last_event());
-        chunk
+        if chunk.is_empty() { None } else { Some(chunk) }
     }
 }
 

@@ -32,12 +32,22 @@ impl Player {
     /// Returns the notifications for the simulation events in `id_range`: one for the whole batch, then one per victory
     /// or violation. Skips events that are no longer in memory.
     pub fn news(&self, id_range: Stretch) -> Vec<News> {
-        let events = self.known_between(id_range.0, id_range.1);
+        let (after_id, last_id) = id_range;
+        let events = self.known_between(after_id, last_id);
         if events.is_empty() {
             return Vec::new();
         }
+
         let views = self.event_views(events);
-        let to_notification = |(event, view): (&Event, &EventView)| match event.kind {
+        let mut notifications: Vec<News> =
+            events.iter().zip(&views).filter_map(|(event, view)| self.notification_for(event, view)).collect();
+        notifications.insert(0, News::Events { events: views });
+        notifications
+    }
+
+    /// Returns the notification for a victory or a violation, or `None` for any other event.
+    fn notification_for(&self, event: &Event, view: &EventView) -> Option<News> {
+        match event.kind {
             EventKind::Victory => Some(News::Victory {
                 at_ms: view.at_ms,
                 epoch: view.epoch,
@@ -46,11 +56,10 @@ impl Player {
                 quorum: view.quorum.clone(),
             }),
             EventKind::Violation => {
-                Some(News::Violation(self.violation_view(event.id, *Property::ALL.get(event.index as usize)?)))
+                let property = *Property::ALL.get(event.index as usize)?;
+                Some(News::Violation(self.violation_view(event.id, property)))
             }
             _ => None,
-        };
-        let notifications: Vec<News> = events.iter().zip(&views).filter_map(to_notification).collect();
-        std::iter::once(News::Events { events: views }).chain(notifications).collect()
+        }
     }
 }

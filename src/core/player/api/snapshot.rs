@@ -3,11 +3,11 @@
 
 use serde::Serialize;
 
-use crate::mon::{MonId, Rank, RankSet, State, Time, Timer};
+use crate::mon::{Branch, Kind, MonId, Monitor, Rank, RankSet, State, Time, Timer};
 use crate::player::Player;
 use crate::player::conditions::quorum_starting_ranks;
 use crate::sim::network::{Flight, LinkState, all_links};
-use crate::sim::{Event, EventId, EventKind, Property};
+use crate::sim::{Event, EventId, EventKind, Loss, Property};
 use crate::text::Lang;
 
 /// The state of the cluster at one time. It serializes to the same JSON as the JavaScript API's snapshot.
@@ -200,7 +200,7 @@ pub struct EventView {
 }
 
 fn to_millis(at: Time) -> f64 {
-    at.0 as f64 / 1_000.0
+    at.as_micros() as f64 / 1_000.0
 }
 
 fn rank_numbers(ranks: RankSet) -> Vec<u8> {
@@ -211,11 +211,29 @@ fn rank_number(rank: Option<Rank>) -> Option<u8> {
     rank.map(|rank| rank.0)
 }
 
+fn timer_views(monitor: &Monitor) -> Vec<TimerView> {
+    let to_timer_view = |timer: Timer| {
+        let deadline = monitor.armed(timer)?.at;
+        Some(TimerView { timer: timer.name(), at_ms: to_millis(deadline) })
+    };
+    Timer::ALL.into_iter().filter_map(to_timer_view).collect()
+}
+
+/// Returns the id of the property that an event reports as violated, if any.
+fn violated_property_id(event: &Event) -> Option<&'static str> {
+    if event.kind != EventKind::Violation {
+        return None;
+    }
+    Property::ALL.get(event.index as usize).map(|property| property.id())
+}
+
 impl Player {
     /// Returns the current state of the cluster.
     pub fn snapshot(&self) -> Snapshot {
-        let (world, monitors) = (self.world(), self.world().monitors());
+        let world = self.world();
+        let monitors = world.monitors();
         let leader = world.leader().map(|leader| world.monitor(leader));
+
         Snapshot {
             at_ms: to_millis(self.now()),
             leader: leader.and_then(|monitor| rank_number(monitor.rank)),
@@ -242,13 +260,13 @@ impl Player {
     /// Describes the violation that event `id` records.
     pub(in crate::player) fn violation_view(&self, id: EventId, property: Property) -> ViolationView {
         let event = self.event(id);
-        let related_event_ids = event.map(|event| [event.missing, event.cause]);
+        let related_event_ids = event.map_or([None, None], |event| [event.missing, event.cause]);
         ViolationView {
             property: property.id(),
             event: id.get(),
             text: Lang::En.broken(property),
             mon: event.and_then(|event| event.mon).map(|mon| self.api_id(mon)),
-            events: related_event_ids.into_iter().flatten().flatten().map(EventId::get).collect(),
+            events: related_event_ids.into_iter().flatten().map(EventId::get).collect(),
         }
     }
 
@@ -258,12 +276,12 @@ impl Player {
     }
 
     fn monitor_view(&self, mon: MonId) -> MonitorView {
-        let (monitor, process) = (self.world().monitor(mon), self.world().process(mon));
+        let monitor = self.world().monitor(mon);
+        let process = self.world().process(mon);
         let monitor_specs = &self.scenario().monitors;
-        let to_timer_view =
-            |timer: &Timer| Some(TimerView { timer: timer.name(), at_ms: to_millis(monitor.armed(*timer)?.at) });
         let outside_quorum_specs =
             monitor.outside_quorum.iter().filter_map(|name| monitor_specs.get(usize::from(name.0)));
+
         MonitorView {
             mon: self.api_id(mon),
             // A monitor that is down has no rank of its own, so use the newest monmap's.
@@ -281,37 +299,41 @@ impl Player {
             monmap_epoch: monitor.monmap.epoch,
             last_committed: monitor.store.paxos.last_committed,
             outside_quorum: outside_quorum_specs.map(|spec| spec.name.clone()).collect(),
-            timers: Timer::ALL.iter().filter_map(to_timer_view).collect(),
+            timers: timer_views(monitor),
             up: process.up,
             paused: process.paused_by.is_some(),
         }
     }
 
     fn link_views(&self) -> Vec<LinkView> {
-        let (world, now) = (self.world(), self.now());
-        let is_up = |mon: &MonId| world.process(*mon).up;
-        let mut views = Vec::new();
-        for (from, to) in all_links(world.monitors().len()) {
-            let link = world.wire().link(from, to);
-            let (state_name, retry_at) = match world.wire().state_of(now, from, to) {
-                LinkState::Passes => ("passes", None),
-                LinkState::Retries { at } => ("retries", Some(at)),
-                LinkState::Broken { at: Some(at) } => ("connects", Some(at)),
-                LinkState::Broken { at: None } => ("closed", None),
-            };
-            let is_stalled = state_name != "passes" && from != to && [from, to].iter().all(is_up);
-            if link.cut_by.is_some() || is_stalled {
-                views.push(LinkView {
-                    from: self.api_id(from),
-                    to: self.api_id(to),
-                    cut: link.cut_by.is_some(),
-                    how: link.cut_by.map(|_| link.how.name()),
-                    state: state_name,
-                    retry_ms: retry_at.map(to_millis),
-                });
-            }
+        all_links(self.world().monitors().len()).filter_map(|(from, to)| self.faulty_link_view(from, to)).collect()
+    }
+
+    /// Describes one direction of a link, if it is cut or is not delivering messages between two processes.
+    fn faulty_link_view(&self, from: MonId, to: MonId) -> Option<LinkView> {
+        let world = self.world();
+        let link = world.wire().link(from, to);
+        let state = world.wire().state_of(self.now(), from, to);
+        let is_cut = link.cut_by.is_some();
+        let is_stalled = state != LinkState::Passes && from != to && world.process(from).up && world.process(to).up;
+        if !is_cut && !is_stalled {
+            return None;
         }
-        views
+
+        let (state_name, retry_at) = match state {
+            LinkState::Passes => ("passes", None),
+            LinkState::Retries { at } => ("retries", Some(at)),
+            LinkState::Broken { at: Some(at) } => ("connects", Some(at)),
+            LinkState::Broken { at: None } => ("closed", None),
+        };
+        Some(LinkView {
+            from: self.api_id(from),
+            to: self.api_id(to),
+            cut: is_cut,
+            how: is_cut.then_some(link.how.name()),
+            state: state_name,
+            retry_ms: retry_at.map(to_millis),
+        })
     }
 
     fn message_views(&self) -> Vec<MessageView> {
@@ -324,6 +346,7 @@ impl Player {
             epoch: flight.message.body.epoch(),
             due_ms: flight.due.map(to_millis),
         };
+
         let mut messages: Vec<MessageView> = self.world().wire().flights().map(to_message_view).collect();
         messages.sort_by_cached_key(|message| u64::from(message.id));
         messages
@@ -333,27 +356,28 @@ impl Player {
     pub fn event_view(&self, event: &Event) -> EventView {
         let is_transition = matches!(event.kind, EventKind::Epoch | EventKind::Victory | EventKind::State);
         let has_state = event.kind.is_handled() || is_transition;
+        let is_timecheck = event.kind == EventKind::Timecheck;
+        let script_entry = self.action(event);
+
         EventView {
             id: event.id.get(),
             at_ms: to_millis(event.at),
             kind: event.kind.name(),
             mon: event.mon.map(|mon| self.api_id(mon)),
             peer: event.peer.map(|mon| self.api_id(mon)),
-            message: event.message.map(crate::mon::Kind::name),
+            message: event.message.map(Kind::name),
             message_epoch: (event.message_epoch > 0).then_some(event.message_epoch),
             timer: event.timer.map(Timer::name),
-            reason: event.loss.map(crate::sim::trace::Loss::name),
-            deed: self.action(event).map(|entry| entry.action.name()),
-            action: self.action(event).map(|entry| self.scenario().action_words(&entry.action)),
-            property: (event.kind == EventKind::Violation)
-                .then(|| Property::ALL.get(event.index as usize).map(|property| property.id()))
-                .flatten(),
+            reason: event.loss.map(Loss::name),
+            deed: script_entry.map(|entry| entry.action.name()),
+            action: script_entry.map(|entry| self.scenario().action_words(&entry.action)),
+            property: violated_property_id(event),
             state: has_state.then(|| event.state.name()),
             epoch: has_state.then_some(event.epoch),
             quorum: rank_numbers(event.quorum),
-            skewed: (event.kind == EventKind::Timecheck).then(|| event.skewed().map(|mon| self.api_id(mon)).collect()),
-            branch: event.branch().map(crate::mon::Branch::id),
-            path: event.branches().map(crate::mon::Branch::id).collect(),
+            skewed: is_timecheck.then(|| event.skewed().map(|mon| self.api_id(mon)).collect()),
+            branch: event.branch().map(Branch::id),
+            path: event.branches().map(Branch::id).collect(),
             cause: event.cause.map(EventId::get),
             missing: event.missing.map(EventId::get),
         }
