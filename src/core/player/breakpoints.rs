@@ -3,7 +3,7 @@
 use super::Player;
 use super::conditions::{hold_for_one_leader, holds};
 use super::history::seek::Target;
-use crate::mon::{Branch, Time};
+use crate::mon::{Branch, MonId, Time};
 use crate::scenario::{Condition, DocError, Place, Scenario, read_conditions};
 use crate::sim::{Event, EventKind, Property, Trace, World};
 use crate::text::Phrase;
@@ -26,11 +26,14 @@ pub struct Breakpoint {
 /// Rewrites a leading `outage >=` or `unwritable >=` to use `<=`, the only operator that the expectation parser accepts
 /// for durations. Returns `None` for any other text.
 pub(crate) fn rewrite_as_upper_bound(text: &str) -> Option<String> {
-    let flip_bound = |keyword: &str| {
-        let (_, rest) = text.split_at_checked(keyword.len()).filter(|(word, _)| word.eq_ignore_ascii_case(keyword))?;
-        Some([keyword, " <=", rest.trim_start().strip_prefix(">=")?].concat())
-    };
-    ["outage", "unwritable"].into_iter().find_map(flip_bound)
+    ["outage", "unwritable"].into_iter().find_map(|keyword| {
+        let (word, rest) = text.split_at_checked(keyword.len())?;
+        if !word.eq_ignore_ascii_case(keyword) {
+            return None;
+        }
+        let bound = rest.trim_start().strip_prefix(">=")?;
+        Some([keyword, " <=", bound].concat())
+    })
 }
 
 impl Breakpoint {
@@ -46,13 +49,15 @@ impl Breakpoint {
         // The parser does not accept `branch any`, so substitute an arbitrary branch id, which `is_met` ignores.
         let any_branch_text =
             text.strip_prefix("branch any ").map(|rest| ["branch ", Branch::Propose4.id(), " ", rest].concat());
-        let rewritten_text = upper_bound_text.as_ref().or(any_branch_text.as_ref());
-        let (is_negated, conditions) = read_conditions(rewritten_text.map_or(text, String::as_str), scenario)?;
+        let parsed_text = upper_bound_text.as_deref().or(any_branch_text.as_deref()).unwrap_or(text);
+
+        let (is_negated, conditions) = read_conditions(parsed_text, scenario)?;
         if upper_bound_text.is_none()
             && let Some(keyword) = conditions.iter().find_map(duration_keyword)
         {
             return Err(DocError::new(Place::NOWHERE, Phrase::StopLonger.with("name", keyword)));
         }
+
         Ok(Self {
             words: text.to_owned(),
             matches_any_branch: any_branch_text.is_some(),
@@ -64,30 +69,35 @@ impl Breakpoint {
 
     fn is_met(&self, events: &[Event], world: &World, trace: &Trace) -> bool {
         let condition_holds = |condition: &Condition| match condition {
-            Condition::BranchTaken(branch, mon) => events.iter().any(|event| {
-                let took_branch = || event.branches().any(|b| b == *branch);
-                let is_decision = || event.kind.is_handled() && Target::Election.matches(event);
-                (mon.is_none() || event.mon == *mon)
-                    && if self.matches_any_branch { is_decision() } else { took_branch() }
-            }),
-            Condition::Violation(invariant_id) => {
-                let is_violation = |event: &Event| {
-                    let property = Property::ALL.get(event.index as usize);
-                    let matches_id =
-                        property.is_some_and(|property| invariant_id.as_ref().is_none_or(|id| property.id() == id));
-                    event.kind == EventKind::Violation && matches_id
-                };
-                // `violation none` holds if this step has no violation.
-                events.iter().any(is_violation) == invariant_id.is_some()
+            Condition::BranchTaken(branch, mon) => events.iter().any(|event| self.matches_branch(event, *branch, *mon)),
+            Condition::Violation(Some(id)) => violations(events).any(|property| property.id() == id),
+            // `violation none` holds if this step has no violation.
+            Condition::Violation(None) => violations(events).next().is_none(),
+            Condition::Outage(_) | Condition::Unwritable(_) => {
+                outage_trigger_time(condition, world).is_some_and(|at| at <= world.now())
             }
-            other => match outage_trigger_time(other, world) {
-                Some(at) => at.is_some_and(|at| at <= world.now()),
-                None => holds(other, world.now(), world, trace),
-            },
+            _ => holds(condition, world.now(), world, trace),
         };
         let all_hold = self.conditions.iter().all(condition_holds) && hold_for_one_leader(&self.conditions, world);
         all_hold != self.is_negated
     }
+
+    fn matches_branch(&self, event: &Event, branch: Branch, mon: Option<MonId>) -> bool {
+        if mon.is_some() && event.mon != mon {
+            return false;
+        }
+        if self.matches_any_branch {
+            event.kind.is_handled() && Target::Election.matches(event)
+        } else {
+            event.branches().any(|taken| taken == branch)
+        }
+    }
+}
+
+/// Returns the properties whose violations `events` report.
+fn violations(events: &[Event]) -> impl Iterator<Item = Property> {
+    let violations = events.iter().filter(|event| event.kind == EventKind::Violation);
+    violations.filter_map(|event| Property::ALL.get(event.index as usize).copied())
 }
 
 const fn duration_keyword(condition: &Condition) -> Option<&'static str> {
@@ -98,15 +108,15 @@ const fn duration_keyword(condition: &Condition) -> Option<&'static str> {
     }
 }
 
-/// Returns the time at which the current outage reaches the condition's duration. Returns `Some(None)` if there is no
-/// outage, and `None` for other kinds of condition.
-fn outage_trigger_time(condition: &Condition, world: &World) -> Option<Option<Time>> {
+/// Returns the time at which the current outage reaches the condition's duration. Returns `None` if there is no
+/// outage, and for other kinds of condition.
+fn outage_trigger_time(condition: &Condition, world: &World) -> Option<Time> {
     let (outage_start, min_duration) = match condition {
         Condition::Outage(span) => (world.leaderless_since(), span),
         Condition::Unwritable(span) => (world.unwritable_since(), span),
         _ => return None,
     };
-    Some(outage_start.map(|start| start + *min_duration))
+    outage_start.map(|start| start + *min_duration)
 }
 
 /// The breakpoints, notes and questions that can pause playback.
@@ -146,7 +156,7 @@ impl StopConditions {
     /// Returns the next time at which the current outage would trigger a breakpoint, if it lasts.
     pub(super) fn next_outage_trigger_time(&self, world: &World) -> Option<Time> {
         let conditions = self.breakpoints.iter().flat_map(|breakpoint| &breakpoint.conditions);
-        let trigger_times = conditions.filter_map(|condition| outage_trigger_time(condition, world).flatten());
+        let trigger_times = conditions.filter_map(|condition| outage_trigger_time(condition, world));
         trigger_times.filter(|at| *at > world.now()).min()
     }
 }
@@ -171,6 +181,7 @@ impl Player {
         if stops.breakpoints.len() >= STOPS_MAX {
             return Err(DocError::new(Place::NOWHERE, Phrase::StopTooMany.with("most", STOPS_MAX as u64)));
         }
+
         stops.breakpoints.push(breakpoint);
         stops.reset(&self.world, &self.trace);
         Ok(())
@@ -204,6 +215,7 @@ impl Player {
         if trigger_at > until || self.next_at().is_some_and(|next_at| next_at <= trigger_at) {
             return false;
         }
+
         self.idle_until(trigger_at);
         self.stop_conditions.check(&[], &self.world, &self.trace);
         self.version += 1;

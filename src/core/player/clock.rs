@@ -1,6 +1,6 @@
 //! Maps real time to virtual time, with adjustable speed and slow motion while messages are in flight.
 
-use super::Player;
+use super::{Player, earliest};
 use crate::mon::{Kind, Span, Time};
 
 /// The real time for which slow motion shows a message in flight, at 1× playback speed.
@@ -129,36 +129,36 @@ impl Clock {
             // The remainder's unit depends on the slowdown, so rescale it.
             self.virtual_remainder = self.virtual_remainder * slowdown / self.slowdown;
             self.slowdown = slowdown;
+
             let target_time = player.now() + self.virtual_span(remaining_us);
-            let (first_run_next_at, second_run_next_at) =
-                (player.next_at(), second_player.as_deref().and_then(Player::next_at));
-            let next_event_at =
-                first_run_next_at.into_iter().chain(second_run_next_at).min().filter(|at| *at <= target_time);
+            let first_run_next_at = player.next_at();
+            let second_run_next_at = second_player.as_deref().and_then(Player::next_at);
+            let next_event_at = earliest(first_run_next_at, second_run_next_at).filter(|at| *at <= target_time);
             if player.advance_to_stop(next_event_at.unwrap_or(target_time)) {
                 return;
             }
             let Some(event_at) = next_event_at else {
-                return self.advance_without_events(remaining_us, target_time, player);
+                self.advance_without_events(remaining_us, target_time, player);
+                return;
             };
+
             // Consume time only up to this event, because it may change the slowdown.
             let used_real_us = self.consume_virtual_span(event_at.since(player.now())).min(remaining_us);
             remaining_us -= used_real_us;
             self.advance_easing(used_real_us);
-            match second_player.as_deref_mut().filter(|_| first_run_next_at != next_event_at) {
-                Some(second_player) => {
-                    player.advance_to(event_at);
-                    // If the first run has stopped at an unanswered question, the second must not get ahead of it.
-                    if player.now() < event_at {
-                        return;
-                    }
-                    second_player.go_on();
+
+            if first_run_next_at == Some(event_at) {
+                player.go_on();
+                if player.stopped().is_some() {
+                    return;
                 }
-                None => {
-                    player.go_on();
-                    if player.stopped().is_some() {
-                        return;
-                    }
+            } else if let Some(second_player) = &mut second_player {
+                player.advance_to(event_at);
+                // If the first run has stopped at an unanswered question, the second must not get ahead of it.
+                if player.now() < event_at {
+                    return;
                 }
+                second_player.go_on();
             }
         }
     }
@@ -182,11 +182,13 @@ impl Clock {
     pub(crate) fn steps_due(&mut self, real_us: u64) -> u64 {
         self.slowdown = 1;
         self.frame_elapsed_us += real_us;
+
         let step_duration_us = FRAME_DURATION_US * 1_000 / u64::from(self.speed_milli);
         let frame_duration_us = step_duration_us.clamp(MIN_FRAME_DURATION_US, MAX_FRAME_DURATION_US);
         if real_us > 0 && self.frame_elapsed_us < frame_duration_us {
             return 0;
         }
+
         self.frame_elapsed_us = 0;
         // At high speeds, one frame covers several steps.
         (frame_duration_us / step_duration_us).max(1)
@@ -194,8 +196,8 @@ impl Clock {
 
     fn advance_without_events(&mut self, remaining_us: u64, target_time: Time, player: &mut Player) {
         let scaled_us = remaining_us * self.effective_speed_milli();
-        self.virtual_remainder =
-            (self.virtual_remainder + scaled_us % (1_000 * self.slowdown)) % (1_000 * self.slowdown);
+        let units_per_us = 1_000 * self.slowdown;
+        self.virtual_remainder = (self.virtual_remainder + scaled_us % units_per_us) % units_per_us;
         self.advance_easing(remaining_us);
         player.advance_to(target_time);
     }
@@ -207,7 +209,8 @@ impl Clock {
     /// Returns the real microseconds needed to play `span`, rounded up. Saves the rounding excess in
     /// `virtual_remainder`.
     fn consume_virtual_span(&mut self, span: Span) -> u64 {
-        let (scaled_span, speed_milli) = (span.0.saturating_mul(1_000 * self.slowdown), self.effective_speed_milli());
+        let scaled_span = span.as_micros().saturating_mul(1_000 * self.slowdown);
+        let speed_milli = self.effective_speed_milli();
         let used_real_us = scaled_span.saturating_sub(self.virtual_remainder).div_ceil(speed_milli);
         self.virtual_remainder = (self.virtual_remainder + used_real_us * speed_milli).saturating_sub(scaled_span);
         used_real_us
@@ -226,8 +229,9 @@ impl Clock {
         if !self.slow_down {
             return 1;
         }
-        let latency_us =
-            shortest_latency_us(player).into_iter().chain(second_player.and_then(shortest_latency_us)).min();
+
+        let players = std::iter::once(player).chain(second_player);
+        let latency_us = players.filter_map(shortest_latency_us).min();
         let now = player.now();
         if now < self.last_flight_at || now.since(self.last_flight_at) >= QUIET_PERIOD {
             self.slow_motion_elapsed_us = 0;
@@ -237,9 +241,11 @@ impl Clock {
             self.ease_elapsed_us = 0;
             self.peak_slowdown = (FLIGHT_DISPLAY_US / latency_us.max(MIN_LATENCY_US)).max(1);
         }
+
         let ease_remaining_us = EASE_DURATION_US - self.ease_elapsed_us;
         let slowdown =
             1 + (self.peak_slowdown - 1) * ease_remaining_us / EASE_DURATION_US * ease_remaining_us / EASE_DURATION_US;
+
         let halvings = self.slow_motion_elapsed_us.saturating_sub(MAX_SLOW_MOTION_US) / SLOWDOWN_HALF_LIFE_US;
         (slowdown >> halvings.min(63)).max(1)
     }
@@ -255,10 +261,15 @@ fn shortest_latency_us(player: &Player) -> Option<u64> {
         if matches!(flight.message.body.kind(), Kind::Lease | Kind::LeaseAck | Kind::Ping) {
             return None;
         }
+
         // Use the link's mean latency to keep the speed steady, unless this message exceeds the link's maximum.
         let (min_latency, max_latency) = network.latency_of(flight.message.from, flight.to);
         let latency = arrival_time.since(flight.left);
-        Some(if latency > max_latency { latency.0 } else { u64::midpoint(min_latency.0, max_latency.0) })
+        if latency > max_latency {
+            Some(latency.as_micros())
+        } else {
+            Some(u64::midpoint(min_latency.as_micros(), max_latency.as_micros()))
+        }
     });
     latencies.min()
 }

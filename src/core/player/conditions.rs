@@ -1,7 +1,7 @@
 //! Evaluates a condition against the cluster, for expectations, breakpoints and searches.
 
 use super::Player;
-use crate::mon::{MonId, Monitor, RankSet, Time};
+use crate::mon::{MonId, Monitor, RankSet, State, Time};
 use crate::scenario::Condition;
 use crate::sim::world::Stretch;
 use crate::sim::{EventKind, Trace, World};
@@ -115,13 +115,14 @@ fn count_events(condition: &Condition, world: &World, trace: &Trace) -> u32 {
     let Some(filter) = event_filter(condition) else {
         return 0;
     };
-    world
-        .counted(filter)
-        .unwrap_or_else(|| trace.between(0, world.last_event()).iter().filter(|event| filter.has(event)).count() as u32)
+    if let Some(count) = world.counted(filter) {
+        return count;
+    }
+    trace.between(0, world.last_event()).iter().filter(|event| filter.has(event)).count() as u32
 }
 
 fn leaders(world: &World) -> impl Iterator<Item = MonId> + '_ {
-    world.monitors().iter().filter(|monitor| monitor.state == crate::mon::State::Leader).map(|monitor| monitor.id)
+    world.monitors().iter().filter(|monitor| monitor.state == State::Leader).map(|monitor| monitor.id)
 }
 
 /// Returns the starting ranks of the leader's quorum, or an empty set if there is no leader.

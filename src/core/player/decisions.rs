@@ -23,31 +23,39 @@ impl Player {
     /// has discarded it, returns the monitor's last state change, because seeking there restores the events.
     pub fn decision_before(&self, mon: MonId, event: Option<EventId>) -> Option<Event> {
         let last_id = event.map_or(self.world.last_event(), |event| event.get() - 1);
-        let is_discarded = |mark: &&Event| mark.id.get() <= last_id.min(self.trace.window_offset);
-        let mut marks = self.known_marks().iter().filter(is_discarded);
-        let decision = self.known_between(0, last_id).iter().rfind(|event| is_decision(event, mon));
-        decision.or_else(|| marks.rfind(|mark| mark.kind == EventKind::State && mark.mon == Some(mon))).copied()
+        if let Some(decision) = self.known_between(0, last_id).iter().rfind(|event| is_decision(event, mon)) {
+            return Some(*decision);
+        }
+
+        let last_discarded_id = last_id.min(self.trace.window_offset);
+        let mut discarded_marks = self.known_marks().iter().filter(|mark| mark.id.get() <= last_discarded_id);
+        discarded_marks.rfind(|mark| mark.kind == EventKind::State && mark.mon == Some(mon)).copied()
     }
 
     /// Returns the monitor's first decision after `event`, or by default after the current position.
     pub fn decision_after(&self, mon: MonId, event: Option<EventId>) -> Option<Event> {
-        let is_next = |other: &Event| Some(other.id) > event && is_decision(other, mon);
-        let played = event
-            .and_then(|event| self.known_between(event.get(), self.world.last_event()).iter().find(|it| is_next(it)));
-        played.copied().or_else(|| self.find_ahead(is_next))
+        let is_next = |other: &Event| event.is_none_or(|id| other.id > id) && is_decision(other, mon);
+        if let Some(event) = event {
+            let played = self.known_between(event.get(), self.world.last_event());
+            if let Some(decision) = played.iter().find(|other| is_next(other)) {
+                return Some(*decision);
+            }
+        }
+        self.find_ahead(is_next)
     }
 
     /// Returns the handled input that an event belongs to: the one that an action led to, or that sent a message.
     pub fn decision_of(&self, id: EventId) -> Option<&Event> {
         let event = self.known_event(id)?;
-        match event.kind {
-            kind if kind.is_handled() => Some(event),
-            EventKind::User => {
-                let mut effects = self.known_between(id.get(), u32::MAX).iter().take_while(|it| it.at == event.at);
-                effects.find(|effect| effect.kind.is_handled() && effect.cause == Some(id))
-            }
-            _ => self.decision_of(event.cause?),
+        if event.kind.is_handled() {
+            return Some(event);
         }
+        if event.kind != EventKind::User {
+            return self.decision_of(event.cause?);
+        }
+
+        let mut simultaneous = self.known_between(id.get(), u32::MAX).iter().take_while(|it| it.at == event.at);
+        simultaneous.find(|effect| effect.kind.is_handled() && effect.cause == Some(id))
     }
 
     /// Searches a copy of the run for the next matching event. Gives up at an unanswered question, after ten minutes,
@@ -55,10 +63,13 @@ impl Player {
     pub fn find_ahead(&self, mut predicate: impl FnMut(&Event) -> bool) -> Option<Event> {
         let deadline = self.now() + MAX_SEARCH_SPAN;
         let deadline = self.question_time().map_or(deadline, |question_at| question_at.min(deadline));
+
         let mut copy = Self::without_history(Scenario::of(0), self.world.clone(), self.timeline.clone());
         copy.trace = Trace::default();
         for _ in 0..MAX_SEARCH_EVENTS {
-            copy.next_at().filter(|at| *at <= deadline)?;
+            if copy.next_at().is_none_or(|at| at > deadline) {
+                return None;
+            }
             copy.step_without_history();
             if let Some(event) = copy.trace.events().iter().find(|event| predicate(event)) {
                 return Some(*event);

@@ -38,16 +38,19 @@ impl Player {
     pub fn expectation_warning(&self, index: usize) -> Option<Said> {
         let score = &self.expectations;
         let (expect, _) = score.rows.get(index)?;
+        let deadline = expect.when.time();
+
         // A run can end exactly at the deadline, before the row is evaluated again.
-        let is_false_now = self.now() == expect.when.time()
-            && self.next_at().is_none_or(|at| at > self.now())
+        let is_at_deadline = self.now() == deadline && self.next_at().is_none_or(|at| at > deadline);
+        let is_false_now = is_at_deadline
             && score.rows_to_recheck.contains(&index)
-            && !all_conditions_hold(&expect.what, self.now(), &self.world, &self.trace);
-        (is_false_now || score.misleading_rows.contains(&index)).then(|| {
-            Phrase::MistakeMetBeforeFault
-                .with("expect", self.scenario().named_expect_line(expect))
-                .with("at", expect.when.time().to_string())
-        })
+            && !all_conditions_hold(&expect.what, deadline, &self.world, &self.trace);
+        if !is_false_now && !score.misleading_rows.contains(&index) {
+            return None;
+        }
+
+        let line = self.scenario().named_expect_line(expect);
+        Some(Phrase::MistakeMetBeforeFault.with("expect", line).with("at", deadline.to_string()))
     }
 }
 
@@ -61,8 +64,12 @@ impl Score {
     }
 
     pub(super) fn for_scenario(scenario: &Scenario) -> Self {
+        if scenario.expects.is_empty() {
+            return Self::default();
+        }
+
         // An action at 0 s only sets up the cluster.
-        let first_fault = scenario.expects.first().and_then(|_| scenario.faults().find(|fault| fault.at > Time::ZERO));
+        let first_fault = scenario.faults().find(|fault| fault.at > Time::ZERO);
         Self { first_fault_at: first_fault.map_or(Time::ZERO, |fault| fault.at), ..Self::new(&scenario.expects) }
     }
 
@@ -85,6 +92,7 @@ impl Score {
                 *status = Met::Void;
             }
         }
+
         self.undecided_count = self.rows.iter().filter(|(_, status)| *status == Met::Open).count();
         self.rows_to_recheck.clear();
     }
@@ -94,12 +102,18 @@ impl Score {
         if self.is_final() {
             return;
         }
-        for index in self.rows_to_recheck.extract_if(.., |index| is_due(self.rows[*index].0.when.time())) {
+
+        let is_row_due = |index: &mut usize| {
+            let (expect, _) = &self.rows[*index];
+            is_due(expect.when.time())
+        };
+        for index in self.rows_to_recheck.extract_if(.., is_row_due) {
             let (expect, _) = &self.rows[index];
             if !all_conditions_hold(&expect.what, expect.when.time(), world, trace) {
                 self.misleading_rows.push(index);
             }
         }
+
         for (expect, status) in &mut self.rows {
             if *status == Met::Open && is_due(expect.when.time()) {
                 let conditions_hold = all_conditions_hold(&expect.what, expect.when.time(), world, trace);
@@ -112,7 +126,7 @@ impl Score {
     /// Checks the `expect by … lease` lines just before `next_event_at`. Checking after each step is not enough,
     /// because a lease expires without an event.
     pub(super) fn check_leases_before(&mut self, next_event_at: Time, world: &World, trace: &Trace) {
-        let check_time = Time(next_event_at.0.saturating_sub(1)).max(world.now());
+        let check_time = next_event_at.just_before().max(world.now());
         let has_lease = |expect: &Expect| expect.what.iter().any(|condition| matches!(condition, Condition::Lease(..)));
         self.resolve_early(has_lease, check_time, world, trace);
     }

@@ -27,11 +27,17 @@ impl LeadIn {
         let phases = Phases::new(&Player::new(scenario.clone()));
         let first_quorum = phases.all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?;
         // Round up to a whole second, which is easier to read on the clock and in the URL.
-        let earliest_note_at = Time(first_quorum.start.0.next_multiple_of(1_000_000)) + SETTLE_TIME + LEAD_IN_DURATION;
+        let earliest_note_at = first_quorum.start.round_up(Span::SECOND) + SETTLE_TIME + LEAD_IN_DURATION;
+
         let action_times = scenario.script.iter().map(|entry| entry.at).filter(|at| *at > Time::ZERO);
-        let first_change_at = action_times.chain(scenario.notes.get(1).map(|note| note.at)).min()?;
+        let second_note_at = scenario.notes.get(1).map(|note| note.at);
+        let first_change_at = action_times.chain(second_note_at).min()?;
+        if first_change_at <= earliest_note_at {
+            return None;
+        }
+
         let first_note_at = scenario.notes.first()?.at.max(earliest_note_at);
-        (earliest_note_at < first_change_at)
-            .then(|| Self { start: Time(first_note_at.min(first_change_at).0 - LEAD_IN_DURATION.0), first_note_at })
+        let start = first_note_at.min(first_change_at) - LEAD_IN_DURATION;
+        Some(Self { start, first_note_at })
     }
 }

@@ -1,6 +1,8 @@
 //! The history of serving leaders and outages, with the action that caused each change. Seeking backward does not
 //! discard later entries.
 
+use std::num::NonZeroU32;
+
 use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::scenario::{Action, Scripted};
@@ -54,30 +56,32 @@ impl LeaderHistory {
         }
         let first_new_event = self.last_processed_event + 1;
         self.last_processed_event = world.last_event();
+
         let leader = world.serving();
-        if self.periods.last().is_none_or(|last| last.leader != leader) {
-            if self.periods.len() == MAX_PERIODS {
-                self.periods.drain(..MAX_PERIODS / 4);
-            }
-            self.periods.push(Reign {
-                at: world.now(),
-                leader,
-                start_event_id: self.last_processed_event,
-                prior_blocked_time: world.unwritable(),
-                action_index: std::num::NonZeroU32::new(first_new_event)
-                    .and_then(|id| find_causing_action(EventId(id), trace)),
-            });
+        if self.periods.last().is_some_and(|last| last.leader == leader) {
+            return;
         }
+
+        if self.periods.len() == MAX_PERIODS {
+            self.periods.drain(..MAX_PERIODS / 4);
+        }
+        self.periods.push(Reign {
+            at: world.now(),
+            leader,
+            start_event_id: self.last_processed_event,
+            prior_blocked_time: world.unwritable(),
+            action_index: NonZeroU32::new(first_new_event).and_then(|id| find_causing_action(EventId(id), trace)),
+        });
     }
 
     /// Returns the total time for which map updates were blocked before `at`.
     fn blocked_time_before(&self, at: Time) -> Span {
-        let current_period =
-            self.periods.partition_point(|period| period.at <= at).checked_sub(1).map(|index| &self.periods[index]);
-        current_period.map_or(Span::ZERO, |period| match period.leader {
+        let started_count = self.periods.partition_point(|period| period.at <= at);
+        let Some(period) = self.periods[..started_count].last() else { return Span::ZERO };
+        match period.leader {
             Some(_) => period.prior_blocked_time,
             None => period.prior_blocked_time + at.since(period.at),
-        })
+        }
     }
 
     pub(super) fn truncate(&mut self, last_event: u32) {
@@ -110,15 +114,23 @@ impl Player {
     /// action.
     pub fn unwritable_because(&self) -> Option<(&Scripted, Span)> {
         let period = self.started_periods().last()?;
-        let action_index = period.action_index.filter(|_| period.leader.is_none())?;
-        let action = self.timeline.entries.get(action_index as usize)?;
+        if period.leader.is_some() {
+            return None;
+        }
+
+        let action = self.causing_action(period)?;
         Some((action, self.world.unwritable() - self.leader_history.blocked_time_before(action.at)))
     }
 
     /// Returns the action, if any, that caused each outage so far, oldest first.
     pub(crate) fn outage_causes(&self) -> impl DoubleEndedIterator<Item = Option<&Action>> {
         let outages = self.started_periods().iter().filter(|period| period.leader.is_none());
-        outages.map(|outage| Some(&self.timeline.entries.get(outage.action_index? as usize)?.action))
+        outages.map(|outage| self.causing_action(outage).map(|entry| &entry.action))
+    }
+
+    fn causing_action(&self, period: &Reign) -> Option<&Scripted> {
+        let index = period.action_index?;
+        self.timeline.entries.get(index as usize)
     }
 
     /// Returns the time and event at which the working leader first changed after `event_id`.

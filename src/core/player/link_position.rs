@@ -25,9 +25,11 @@ impl Player {
     /// Moves to a position returned by [`Self::moment`].
     pub fn go_to_moment(&mut self, at: Time, event_count: Option<u32>) {
         self.seek(at);
-        let Some(event_count) = event_count.filter(|event_count| *event_count < self.world.last_event()) else {
+        let Some(event_count) = event_count else { return };
+        if event_count >= self.world.last_event() {
             return;
-        };
+        }
+
         match NonZeroU32::new(event_count) {
             Some(event_id) => {
                 self.go_to_event(EventId(event_id));
@@ -39,15 +41,13 @@ impl Player {
     /// Returns the built-in scenario that this run plays, ignoring differences in the seed and overlays. Returns `None`
     /// if there is none, or if the user has applied an action.
     pub fn built_in(&self) -> Option<&'static Entry> {
-        let is_match = |entry: &&Entry| {
-            let Scenario { seed, overlays, .. } = self.scenario;
-            Scenario { seed, overlays, ..entry.scenario() } == self.scenario
-        };
-        GALLERY
-            .iter()
-            .filter(|entry| entry.title() == self.scenario.title)
-            .filter(|_| self.by_hand() == 0)
-            .find(is_match)
+        if self.by_hand() > 0 {
+            return None;
+        }
+
+        let Scenario { seed, overlays, .. } = self.scenario;
+        let is_match = |entry: &&Entry| Scenario { seed, overlays, ..entry.scenario() } == self.scenario;
+        GALLERY.iter().filter(|entry| entry.title() == self.scenario.title).find(is_match)
     }
 
     /// Whether the run has the title and notes of a built-in story, whatever its settings and the user's actions.

@@ -35,7 +35,7 @@ use std::sync::Arc;
 
 #[allow(deprecated, reason = "released paths")]
 pub use crate::compat::{tour, trial, what_if};
-use crate::mon::{MonId, Rank, Time};
+use crate::mon::{MonId, Rank, Span, Time};
 use crate::scenario::{Action, BadAction, By, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
 pub use crate::sim::limits::FLIGHTS_MAX;
 use crate::sim::world::Watched;
@@ -53,7 +53,7 @@ pub use leadership::Reign;
 use script::Timeline;
 
 /// How long the last of several notes is shown. Every other note lasts until the next one.
-const LAST_NOTE_DURATION: crate::mon::Span = crate::mon::Span(30_000_000);
+const LAST_NOTE_DURATION: Span = Span::from_secs(30);
 
 /// Runs a [`Scenario`] in virtual time. Clone it to try different faults from the same state.
 #[derive(Clone, Debug)]
@@ -81,7 +81,10 @@ impl Player {
     pub fn new(scenario: Scenario) -> Self {
         let mut world = World::new(&scenario.cluster());
         let conditions = scenario.expects.iter().flat_map(|expect| &expect.what);
-        conditions.filter_map(conditions::event_filter).for_each(|filter| world.count(filter));
+        for filter in conditions.filter_map(conditions::event_filter) {
+            world.count(filter);
+        }
+
         let timeline = Timeline::new(&scenario);
         let expectations = Score::for_scenario(&scenario);
         let history = History::new(&world, &expectations);
@@ -121,16 +124,20 @@ impl Player {
         if let Some(stop_time) = self.stop_time()
             && self.history.is_enabled()
         {
-            self.seek(Time(stop_time.0.saturating_sub(1)));
+            self.seek(stop_time.just_before());
         }
 
         let now = self.now();
         let replaced = self.timeline.has_pending_user_actions().then(|| Arc::new(self.timeline.clone()));
         self.fork_run();
-        self.timeline.replaced = replaced.or(self.timeline.replaced.take());
+        if replaced.is_some() {
+            self.timeline.replaced = replaced;
+        }
+
         self.prepare_user_action(now);
         let index = self.timeline.insert(Scripted { at: now, action, by: By::User });
         let event_id = self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace)?;
+
         self.version += 1;
         self.expectations.check_after_step(&self.world, &self.trace);
         self.leader_history.update(&self.world, &self.trace);
@@ -187,9 +194,11 @@ impl Player {
     pub fn note(&self) -> Option<&Note> {
         let notes = &self.scenario.notes;
         let note_index = notes.iter().rposition(|note| note.at <= self.now())?;
-        let can_expire = note_index > 0 && note_index + 1 == notes.len();
         let note = &notes[note_index];
-        (!can_expire || self.now().since(note.at) < LAST_NOTE_DURATION).then_some(note)
+
+        let is_last_of_several = note_index > 0 && note_index + 1 == notes.len();
+        let has_expired = is_last_of_several && self.now().since(note.at) >= LAST_NOTE_DURATION;
+        if has_expired { None } else { Some(note) }
     }
 
     pub fn starting_rank(&self, mon: MonId) -> Rank {
@@ -259,15 +268,21 @@ impl Player {
     }
 
     pub fn event(&self, id: EventId) -> Option<&Event> {
-        self.trace.get(id).filter(|_| id.get() <= self.world.last_event())
+        if id.get() > self.world.last_event() {
+            return None;
+        }
+        self.trace.get(id)
     }
 
     pub fn action(&self, event: &Event) -> Option<&Scripted> {
-        (event.kind == EventKind::User).then(|| self.timeline.entries.get(event.index as usize))?
+        if event.kind != EventKind::User {
+            return None;
+        }
+        self.timeline.entries.get(event.index as usize)
     }
 
     /// Returns the last action other than a boot, and how long map updates have been blocked since that action.
-    pub fn last_deed(&self) -> Option<(&Scripted, crate::mon::Span)> {
+    pub fn last_deed(&self) -> Option<(&Scripted, Span)> {
         let (index, blocked_time) = self.world.last_deed()?;
         Some((self.timeline.entries.get(index as usize)?, blocked_time))
     }
@@ -286,7 +301,7 @@ impl Player {
         if self.is_full() {
             return None;
         }
-        let next_step_at = self.world.next_at().into_iter().chain(self.timeline.next_at()).min();
+        let next_step_at = earliest(self.world.next_at(), self.timeline.next_at());
         next_step_at.filter(|at| self.stop_conditions.question_at.is_none_or(|question_at| *at <= question_at))
     }
 
@@ -296,10 +311,11 @@ impl Player {
     pub fn step(&mut self) -> Option<EventId> {
         let deadline = self.now() + history::seek::MAX_SEARCH_SPAN;
         loop {
-            match self.go_on()? {
-                None if self.now() > deadline => return None,
-                None => {}
-                event => return event,
+            if let Some(event_id) = self.go_on()? {
+                return Some(event_id);
+            }
+            if self.now() > deadline {
+                return None;
             }
         }
     }
@@ -309,23 +325,23 @@ impl Player {
     pub fn go_on(&mut self) -> Option<Option<EventId>> {
         let step_time = self.next_at()?;
         let previous_event_id = self.world.last_event();
+
         // Resolve the expectations due before this step, while the world is still unchanged.
         self.expectations.resolve_due(|deadline| deadline < step_time, &self.world, &self.trace);
         self.expectations.check_leases_before(step_time, &self.world, &self.trace);
+
         let event_id = if self.world.next_at().is_some_and(|next_at| next_at <= step_time) {
             self.world.step(&mut self.trace)
         } else {
             self.apply_next_action(step_time)
         };
+
         self.version += 1;
         self.expectations.check_after_step(&self.world, &self.trace);
         self.leader_history.update(&self.world, &self.trace);
         if !self.stop_conditions.breakpoints.is_empty() {
-            self.stop_conditions.check(
-                self.trace.between(previous_event_id, self.world.last_event()),
-                &self.world,
-                &self.trace,
-            );
+            let new_events = self.trace.between(previous_event_id, self.world.last_event());
+            self.stop_conditions.check(new_events, &self.world, &self.trace);
         }
         self.history.record_if_due(&self.world, self.timeline.applied_count, &self.expectations);
         Some(event_id)
@@ -376,30 +392,33 @@ impl Player {
     /// Reverts the user's latest action, restores any later actions that it discarded, and moves to just before it.
     /// Returns `false` if there is none.
     pub fn undo(&mut self) -> bool {
-        let Some(action_index) =
-            self.timeline.entries[..self.timeline.applied_count].iter().rposition(|entry| entry.by == By::User)
-        else {
-            return false;
-        };
-        let action_time = self.timeline.entries[action_index].at;
-        self.restore_keyframe(|world, applied_count| world.now() <= action_time && applied_count <= action_index);
-        while self.timeline.applied_count < action_index && self.next_at().is_some_and(|next_at| next_at <= action_time)
-        {
-            self.go_on();
-        }
-        while self.world.next_at().is_some_and(|next_at| next_at <= action_time)
-            && self.timeline.applied_count == action_index
-            && !self.is_full()
-        {
-            self.go_on();
-        }
-        self.idle_until(action_time);
+        let applied = &self.timeline.entries[..self.timeline.applied_count];
+        let Some(action_index) = applied.iter().rposition(|entry| entry.by == By::User) else { return false };
+        self.go_to_just_before_action(action_index);
+
         // The run is now just before the action, so discarding everything after this position removes the action.
         let replaced = self.timeline.replaced.clone().filter(|replaced| replaced.applied_count == action_index);
         self.fork_run();
-        replaced.into_iter().for_each(|replaced| self.timeline.restore(Arc::unwrap_or_clone(replaced)));
+        if let Some(replaced) = replaced {
+            self.timeline.restore(Arc::unwrap_or_clone(replaced));
+        }
         self.finish_seek();
         true
+    }
+
+    fn go_to_just_before_action(&mut self, action_index: usize) {
+        let action_time = self.timeline.entries[action_index].at;
+        self.restore_keyframe(|world, applied_count| world.now() <= action_time && applied_count <= action_index);
+
+        // Replay the earlier actions, and then the events that precede this one.
+        let is_due = |next_at: Option<Time>| next_at.is_some_and(|at| at <= action_time);
+        while self.timeline.applied_count < action_index && is_due(self.next_at()) {
+            self.go_on();
+        }
+        while self.timeline.applied_count == action_index && is_due(self.world.next_at()) && !self.is_full() {
+            self.go_on();
+        }
+        self.idle_until(action_time);
     }
 
     // Replay and lookahead
@@ -410,8 +429,9 @@ impl Player {
         if !self.trace.get(id)?.kind.is_handled() {
             return None;
         }
-        let mut replay = self
-            .replay_from(self.history.latest_matching(|keyframe| keyframe.world.last_event() < id.get()), Trace::off());
+
+        let keyframe = self.history.latest_matching(|keyframe| keyframe.world.last_event() < id.get());
+        let mut replay = self.replay_from(keyframe, Trace::off());
         replay.world.watch(id);
         while replay.world.last_event() < id.get() {
             replay.go_on()?;
@@ -436,10 +456,8 @@ impl Player {
 
     /// Returns a player that resumes from the latest keyframe before `event_id`, with tracing enabled.
     pub(crate) fn replay_before(&self, event_id: u32) -> Self {
-        self.replay_from(
-            self.history.latest_matching(|keyframe| keyframe.world.last_event() < event_id),
-            Trace::default(),
-        )
+        let keyframe = self.history.latest_matching(|keyframe| keyframe.world.last_event() < event_id);
+        self.replay_from(keyframe, Trace::default())
     }
 
     /// Returns the time of the next unanswered question, beyond which the run cannot advance.
@@ -484,5 +502,13 @@ impl Player {
             return None;
         }
         self.events().last().map(|event| event.at)
+    }
+}
+
+/// Returns the earlier of two times, or the only one.
+fn earliest(a: Option<Time>, b: Option<Time>) -> Option<Time> {
+    match (a, b) {
+        (Some(a), Some(b)) => Some(a.min(b)),
+        _ => a.or(b),
     }
 }

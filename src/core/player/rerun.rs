@@ -21,6 +21,7 @@ impl Player {
     /// the settings are invalid.
     pub fn again(&self, settings: &Settings, keep_user_actions: bool) -> Option<(Scenario, Left)> {
         let (mut scenario, mut removed_parts) = settings.apply(&self.begun_anew(keep_user_actions))?;
+
         let is_story_incomplete = keep_user_actions && self.takeover_time().is_some();
         // Notes also state the rules, which no expectation checks.
         let has_other_rules = scenario.rules_off != self.scenario.rules_off;
@@ -38,17 +39,18 @@ impl Player {
         if keep_user_actions && self.takeover_time().is_some() {
             return self.document();
         }
-        let is_user_boot = |entry: &&Scripted| is_user_action(entry) && matches!(entry.action, Action::Boot(_));
-        if keep_user_actions && self.script().iter().any(|entry| is_user_boot(&entry)) {
+        let is_user_boot = |entry: &Scripted| entry.by == By::User && matches!(entry.action, Action::Boot(_));
+        if keep_user_actions && self.script().iter().any(is_user_boot) {
             // Return the full script, including the initial boot. That boot is implicit only in a script that boots no
             // initial member, so adding the user's `boot` alone could suppress it.
             return self.document();
         }
+
         let mut scenario = self.scenario.clone();
         scenario.script.retain(|entry| entry.by == By::Author);
         if keep_user_actions {
             scenario.script.extend(self.script().iter().filter(is_user_action).cloned());
-            scenario.script.sort_by_cached_key(|entry| entry.at.0);
+            scenario.script.sort_by_cached_key(|entry| entry.at.as_micros());
         }
         scenario
     }
@@ -66,6 +68,7 @@ fn is_story_valid(scenario: &Scenario) -> bool {
     let Some(last_deadline) = scenario.expects.iter().map(|expect| expect.when.time()).max() else {
         return true;
     };
+
     let mut player = Player::new(scenario.clone());
     while player.next_at().is_some_and(|at| at <= last_deadline) {
         player.go_on();

@@ -51,8 +51,9 @@ impl Timeline {
                 pending_entries.remove(index);
             }
         }
+
         pending_entries.extend(new_entries);
-        pending_entries.sort_by_cached_key(|entry| entry.at.0);
+        pending_entries.sort_by_cached_key(|entry| entry.at.as_micros());
         self.entries.extend(pending_entries);
     }
 
@@ -68,12 +69,10 @@ impl Timeline {
     /// Removes the user's pending actions, and keeps the author's, including those that they had suspended.
     pub(super) fn remove_pending_user_actions(&mut self) {
         self.revision += 1;
-        let mut visited_count = 0;
         let applied_count = self.applied_count;
-        self.entries.retain(|entry| {
-            visited_count += 1;
-            visited_count <= applied_count || entry.by == By::Author
-        });
+        let pending_entries = self.entries.split_off(applied_count);
+        self.entries.extend(pending_entries.into_iter().filter(|entry| entry.by == By::Author));
+
         if let Some(takeover) = self.takeover.take_if(|takeover| takeover.index >= applied_count) {
             self.entries.extend(takeover.suspended);
         }

@@ -39,7 +39,10 @@ impl Player {
 
     /// Returns the text of the current note in `lang`.
     pub fn note_in(&self, lang: Lang) -> Option<&str> {
-        self.note().and(self.step_told()).map(|note_index| self.scenario.note_in(note_index, lang))
+        // The last note can expire while its step is still the current one.
+        self.note()?;
+        let note_index = self.step_told()?;
+        Some(self.scenario.note_in(note_index, lang))
     }
 
     /// Whether the user has acted since the current note, which may therefore be false.
@@ -56,7 +59,8 @@ impl Player {
     /// Replaces a question's default actions with those of the chosen answer. The run must not be past the question.
     pub(crate) fn schedule_answer_actions(&mut self, question_index: usize, answer_index: usize) {
         let script_for = |answer_index| self.scenario.answer_script(question_index, answer_index).to_vec();
-        let (default_script, chosen_script) = (script_for(None), script_for(Some(answer_index)));
+        let default_script = script_for(None);
+        let chosen_script = script_for(Some(answer_index));
         if default_script != chosen_script {
             self.fork_run();
             self.timeline.replace_pending(&default_script, chosen_script);
@@ -66,15 +70,11 @@ impl Player {
 
     /// Whether `mon` is a newcomer that only a suspended action, or an answer that was not chosen, would add.
     pub(crate) fn is_never_added(&self, mon: MonId) -> bool {
+        let is_newcomer = mon.index() >= self.scenario.seats();
         let mentions = |action: &Action| action.monitors().any(|id| id == mon);
-        mon.index() >= self.scenario.seats()
-            && self
-                .scenario
-                .script
-                .iter()
-                .map(|entry| &entry.action)
-                .chain(self.scenario.lesson.actions())
-                .any(mentions)
+        let scripted_actions = self.scenario.script.iter().map(|entry| &entry.action);
+        is_newcomer
+            && scripted_actions.chain(self.scenario.lesson.actions()).any(mentions)
             && !self.script().iter().any(|entry| mentions(&entry.action))
     }
 
@@ -86,6 +86,7 @@ impl Player {
         if self.next_at().is_some_and(|next_at| next_at <= note_at) {
             return false;
         }
+
         self.idle_until(note_at);
         self.stop_conditions.note_at = None;
         self.version += 1;

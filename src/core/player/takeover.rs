@@ -23,22 +23,26 @@ impl Player {
         if let Action::Partition { groups, .. } = &mut action
             && groups.iter().filter(|group| group.iter().any(is_present)).count() > 1
         {
-            groups.iter_mut().for_each(|group| group.retain(is_present));
+            for group in groups.iter_mut() {
+                group.retain(is_present);
+            }
             groups.retain(|group| !group.is_empty());
         }
         action.check(monitor_count, self.scenario.network.session)?;
+
         let event_id = self.apply(action)?;
         let timeline = &mut self.timeline;
-        timeline.takeover.get_or_insert_with(|| Takeover {
-            index: timeline.applied_count - 1,
-            suspended: timeline.entries.split_off(timeline.applied_count),
-        });
+        if timeline.takeover.is_none() {
+            let suspended = timeline.entries.split_off(timeline.applied_count);
+            timeline.takeover = Some(Takeover { index: timeline.applied_count - 1, suspended });
+        }
         Ok(event_id)
     }
 
     /// Returns the time from which the story is on hold, if it is.
     pub fn takeover_time(&self) -> Option<Time> {
-        Some(self.timeline.entries[self.timeline.takeover.as_ref()?.index].at)
+        let takeover = self.timeline.takeover.as_ref()?;
+        Some(self.timeline.entries[takeover.index].at)
     }
 
     /// Whether the story compares two runs that differ only in suspended actions.
@@ -78,11 +82,8 @@ impl Scenario {
         if self.monitors.iter().any(|mon| mon.monmap_epoch.is_some()) {
             return self.monitors.len();
         }
-        script
-            .iter()
-            .flat_map(|entry| entry.action.monitors())
-            .map(|mon| mon.index() + 1)
-            .fold(self.seats(), usize::max)
+        let mentioned = script.iter().flat_map(|entry| entry.action.monitors());
+        mentioned.map(|mon| mon.index() + 1).fold(self.seats(), usize::max)
     }
 
     /// Returns the comparison without its actions after `end`. It is empty if the two runs would then be the same.
@@ -107,6 +108,7 @@ impl Scenario {
             | Condition::ClockWarning(Some(mon)) => mon.index() >= monitor_count,
             _ => false,
         };
+
         self.notes.retain(|note| note.at <= end);
         self.asks.retain(|ask| ask.at <= end);
         self.lesson.notes.retain(|index, _| *index < self.notes.len());
@@ -114,9 +116,12 @@ impl Scenario {
         self.expects.retain(|expect| expect.when.time() <= end && !expect.what.iter().any(is_dropped));
         self.loops.retain(|section| section.to <= end);
         self.compare = self.changes_until(end);
+
         // A script that has lost its `boot` would start all members implicitly.
         if self.timeline().len() > self.script.len() {
-            self.monitors.iter_mut().filter(|mon| mon.seat).for_each(|mon| mon.starts = Starts::Down);
+            for member in self.monitors.iter_mut().filter(|mon| mon.seat) {
+                member.starts = Starts::Down;
+            }
         }
     }
 }
