@@ -49,14 +49,16 @@ impl Player {
     /// Swaps the current run with the abandoned one, and seeks to its furthest known time. Returns `false` if there is
     /// no abandoned run.
     pub fn back_to_left(&mut self) -> bool {
-        let known_until = self.turn_to_left();
-        known_until.inspect(|known_until| self.seek(*known_until)).is_some()
+        let Some(known_until) = self.turn_to_left() else { return false };
+        self.seek(known_until);
+        true
     }
 
     /// Like [`Self::back_to_left`], but stops at a keyframe before the runs diverge, and returns the time to seek to.
     pub fn turn_to_left(&mut self) -> Option<Time> {
         let run_to_restore = self.abandoned_run.take()?;
         let current_run = self.to_abandoned_run(run_to_restore.last_shared_event);
+
         self.restore_keyframe(|world, _| world.last_event() <= run_to_restore.last_shared_event);
         self.truncate_history(run_to_restore.last_shared_event);
         self.timeline.restore(run_to_restore.timeline);

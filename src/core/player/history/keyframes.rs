@@ -68,6 +68,7 @@ impl History {
         if !self.is_enabled {
             return;
         }
+
         let current_event_id = world.last_event();
         // Skip the search in the common case, where the position is past the last keyframe.
         let insert_index = match self.keyframes.last() {
@@ -76,7 +77,8 @@ impl History {
             }
             _ => self.keyframes.len(),
         };
-        let previous_event = insert_index.checked_sub(1).map_or(0, |i| self.keyframes[i].last_event());
+
+        let previous_event = self.keyframes[..insert_index].last().map_or(0, Keyframe::last_event);
         if current_event_id < previous_event.saturating_add(MIN_EVENTS_BETWEEN_KEYFRAMES) {
             return;
         }
@@ -84,29 +86,29 @@ impl History {
         if current_event_id < previous_event.saturating_add((world_bytes / CLONED_BYTES_PER_EVENT) as u32) {
             return;
         }
+
         self.total_bytes += world_bytes;
         self.keyframes.insert(insert_index, Keyframe { world: world.clone(), applied_count, score: score.clone() });
         while self.keyframes.len() > MAX_KEYFRAMES || self.total_bytes > MAX_TOTAL_BYTES {
-            if !self.evict_one(current_event_id) {
-                return;
-            }
+            let Some(index) = self.choose_eviction(current_event_id) else { return };
+            let evicted = self.keyframes.remove(index);
+            self.total_bytes -= evicted.world.total_weight();
         }
     }
 
-    /// Evicts the keyframe whose removal leaves the smallest gap, sparing the first keyframe and those just before the
-    /// current position. Returns `false` if none can be evicted.
-    fn evict_one(&mut self, current_event_id: u32) -> bool {
+    /// Chooses the keyframe whose removal leaves the smallest gap, sparing the first keyframe and those just before the
+    /// current position.
+    fn choose_eviction(&self, current_event_id: u32) -> Option<usize> {
         let keyframes = &self.keyframes;
-        let event_id_at = |index: usize| keyframes[index.min(keyframes.len() - 1)].last_event();
         let current_index = keyframes.partition_point(|keyframe| keyframe.last_event() <= current_event_id);
         let protected_count = (keyframes.len() / PROTECTED_FRACTION_DIVISOR).max(1);
-        let evictable_indices =
-            (1..keyframes.len()).filter(|index| *index >= current_index || index + protected_count < current_index);
-        let Some(index) = evictable_indices.min_by_key(|index| event_id_at(index + 1) - event_id_at(index - 1)) else {
-            return false;
+        let protected = current_index.saturating_sub(protected_count)..current_index;
+
+        let gap_without = |index: &usize| {
+            let next_index = (index + 1).min(keyframes.len() - 1);
+            keyframes[next_index].last_event() - keyframes[index - 1].last_event()
         };
-        self.total_bytes -= self.keyframes.remove(index).world.total_weight();
-        true
+        (1..keyframes.len()).filter(|index| !protected.contains(index)).min_by_key(gap_without)
     }
 
     pub(in crate::player) fn truncate(&mut self, last_event: u32) {

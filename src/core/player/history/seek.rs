@@ -49,9 +49,18 @@ impl Player {
             return false;
         }
         self.restore_nearest_keyframe(|world| world.last_event() < id.get());
-        while self.world.last_event() < id.get() && self.go_on().is_some() {}
+        self.advance_to_event(id.get());
         self.finish_seek();
         true
+    }
+
+    /// Takes steps until the event `event_id` has occurred, or the run cannot advance.
+    fn advance_to_event(&mut self, event_id: u32) {
+        while self.world.last_event() < event_id {
+            if self.go_on().is_none() {
+                break;
+            }
+        }
     }
 
     /// Restores the latest keyframe that matches `predicate`, unless the current state matches and is closer. Once
@@ -66,20 +75,21 @@ impl Player {
 
     /// Replays the events around the current position into the trace, if they were evicted.
     pub(in crate::player) fn restore_trace(&mut self) {
-        let (current_event_id, last_known_id) = (self.world.last_event(), self.trace.last_id);
+        let current_event_id = self.world.last_event();
+        let last_known_id = self.trace.last_id;
         let window_start = self.trace.window_offset;
         let window_end = window_start + self.trace.events().len() as u32;
-        if (window_start == 0 || current_event_id >= window_start + MIN_MARGIN_EVENTS)
-            && window_end >= last_known_id.min(current_event_id + MIN_MARGIN_EVENTS)
-        {
+        let has_margin_before = window_start == 0 || current_event_id >= window_start + MIN_MARGIN_EVENTS;
+        let has_margin_after = window_end >= last_known_id.min(current_event_id + MIN_MARGIN_EVENTS);
+        if has_margin_before && has_margin_after {
             return;
         }
-        let is_early_enough = |world: &World| world.last_event() + RESTORED_EVENTS_BEFORE <= current_event_id;
+
         let trace = std::mem::take(&mut self.trace);
-        let mut replay =
-            self.replay_from(self.history.latest_matching(|keyframe| is_early_enough(&keyframe.world)), trace);
-        let event_limit = last_known_id.min(current_event_id + RESTORED_EVENTS_AFTER);
-        while replay.world.last_event() < event_limit && replay.go_on().is_some() {}
+        let is_early_enough = |world: &World| world.last_event() + RESTORED_EVENTS_BEFORE <= current_event_id;
+        let keyframe = self.history.latest_matching(|keyframe| is_early_enough(&keyframe.world));
+        let mut replay = self.replay_from(keyframe, trace);
+        replay.advance_to_event(last_known_id.min(current_event_id + RESTORED_EVENTS_AFTER));
         self.trace = replay.trace;
     }
 
@@ -89,7 +99,7 @@ impl Player {
             return false;
         };
         self.restore_keyframe(|world, _| world.last_event() <= previous_event_id);
-        while self.world.last_event() < previous_event_id && self.go_on().is_some() {}
+        self.advance_to_event(previous_event_id);
         self.finish_seek();
         true
     }
@@ -111,34 +121,24 @@ impl Player {
     /// Moves back to just after the previous matching event. If there is none, moves to time zero and returns `false`.
     pub fn previous_of(&mut self, target: Target) -> bool {
         let previous_event_id = self.event_before_step(self.world.last_event()).unwrap_or_default();
+        let retained_events = self.trace.between(0, previous_event_id).iter().rev();
         // Also search `Trace::marks`, which keeps the key events from the part of the run that is no longer in memory.
         let last_evicted_id = previous_event_id.min(self.trace.window_offset);
         let older_marks = self.trace.marks.iter().rev().skip_while(|mark| mark.id.get() > last_evicted_id);
-        let matching_event = self
-            .trace
-            .between(0, previous_event_id)
-            .iter()
-            .rev()
-            .chain(older_marks)
-            .find(|event| target.matches(event));
-        match matching_event.map(|event| event.id) {
-            Some(id) => self.go_to_event(id),
-            None => {
-                self.restart();
-                false
-            }
-        }
+
+        let Some(event) = retained_events.chain(older_marks).find(|event| target.matches(event)) else {
+            self.restart();
+            return false;
+        };
+        self.go_to_event(event.id)
     }
 
     /// Returns the latest election event up to the current position. If there is no recent one, searches
     /// [`Self::known_marks`].
     pub fn latest_of_interest(&self) -> Option<&Event> {
-        let mut recent_events = self.events().iter().rev().take(MAX_SEARCH_EVENTS);
-        let current_event_id = self.world.last_event();
-        let marks = self.trace.marks.iter().rev();
-        recent_events
-            .find(|event| is_election_event(event))
-            .or_else(|| marks.skip_while(|mark| mark.id.get() > current_event_id).find(|mark| is_election_event(mark)))
+        let recent_events = self.events().iter().rev().take(MAX_SEARCH_EVENTS);
+        let marks = self.trace.marks.iter().rev().skip_while(|mark| mark.id.get() > self.world.last_event());
+        recent_events.chain(marks).find(|event| is_election_event(event))
     }
 
     /// Moves back to time zero. The user's actions stay in the script.
@@ -170,8 +170,7 @@ impl Player {
 
     /// Advances to the next whole second, stopping early at a breakpoint, a note, or optionally an election event.
     pub(in crate::player) fn advance_frame(&mut self, stops_at_election_events: bool) {
-        const SECOND_US: u64 = Span::from_secs(1).0;
-        let next_second = Time((self.now().0 / SECOND_US + 1) * SECOND_US);
+        let next_second = self.now().round_down(Span::SECOND) + Span::SECOND;
         for _ in 0..MAX_SEARCH_EVENTS {
             let next_event_at = self.next_at().filter(|at| *at <= next_second);
             let note_at = self.stop_conditions.note_at;
@@ -181,8 +180,10 @@ impl Player {
                 return;
             }
             if next_event_at.is_none() {
-                return self.advance_to(next_second);
+                self.advance_to(next_second);
+                return;
             }
+
             let previous_event_id = self.world.last_event();
             self.go_on();
             let new_events = self.trace.between(previous_event_id, self.world.last_event());
@@ -198,6 +199,7 @@ impl Player {
             if self.next_at().is_none_or(|at| at > deadline) {
                 return None;
             }
+
             let previous_event_id = self.world.last_event();
             self.go_on();
             let new_events = self.trace.between(previous_event_id, self.world.last_event());
