@@ -47,16 +47,21 @@ struct Totals {
 
 impl Totals {
     fn new(world: &World) -> Self {
+        let current_outage = world.unwritable_since().map_or(Span::ZERO, |at| world.now().since(at));
         Self {
             victories: world.victories(),
-            blocked: world.unwritable() - world.unwritable_since().map_or(Span::ZERO, |at| world.now().since(at)),
+            blocked: world.unwritable() - current_outage,
             blocked_since: world.unwritable_since(),
             has_leader: world.leader().is_some(),
-            lost_site: world
-                .newest_map()
-                .and_then(|map| map.members.iter().find(|member| map.rules.marked_down.contains(member.name))?.site),
+            lost_site: marked_down_site(world),
         }
     }
+}
+
+fn marked_down_site(world: &World) -> Option<Site> {
+    let map = world.newest_map()?;
+    let member = map.members.iter().find(|member| map.rules.marked_down.contains(member.name))?;
+    member.site
 }
 
 #[derive(Clone, Debug)]
@@ -103,7 +108,7 @@ impl AnalysisJob {
     }
 
     pub fn is_for(&self, entry: &Entry) -> bool {
-        (self.first_event, &self.actions) == (entry.first_event, &opening_actions(entry))
+        self.first_event == entry.first_event && self.actions == opening_actions(entry)
     }
 
     /// Takes simulation steps until the analysis is complete or `budget` is used up.
@@ -114,46 +119,67 @@ impl AnalysisJob {
                 let Some(blame) = search.step() else { continue };
                 return self.finish(self.outcome?, blame);
             }
+
             self.record_reasons();
-            let (position, next_at) = (self.run.world.last_event(), self.run.next_at());
-            match (&mut self.forecast, self.outcome) {
-                (None, _) if next_at.is_some() && position < self.first_event => {
-                    self.totals_before = Totals::new(&self.run.world);
-                    self.observer.step(&mut self.run);
+            let (Some(forecast), Some(outcome)) = (&self.forecast, self.outcome) else {
+                self.step_toward_outcome();
+                continue;
+            };
+
+            if let Some(search) = &mut self.rule_search {
+                let is_searching = search.step(forecast, outcome, self.first_event, checkpoints);
+                if is_searching {
+                    continue;
                 }
-                (None, _) if next_at.is_some() && self.run.applied_action_count() < self.actions.end => {
-                    self.observer.step(&mut self.run);
-                }
-                (None, _) => self.forecast = Some(Forecast::new(self.run.clone())),
-                (Some(forecast), None) => self.outcome = forecast.step(),
-                (Some(forecast), Some(outcome)) => {
-                    if let Some(search) = &mut self.rule_search
-                        && search.step(forecast, outcome, self.first_event, checkpoints)
-                    {
-                        continue;
-                    }
-                    let evident_at = forecast.evident_at(outcome);
-                    if position >= evident_at {
-                        let deadline = *self.evident_since.get_or_insert(self.run.now()) + MAX_CONCLUSION_DELAY;
-                        let waits = outcome != Outcome::NoQuorum && self.observer.classifier.is_in_burst();
-                        if !waits
-                            || next_at.is_none_or(|at| at > deadline)
-                            || position - evident_at >= MAX_CONCLUSION_DELAY_EVENTS
-                            || position >= forecast.run.world.last_event()
-                        {
-                            let rule_blame = self.rule_search.as_ref().and_then(|search| search.result);
-                            if !needs_blame_search(forecast, outcome, rule_blame) {
-                                return self.finish(outcome, Blame::default());
-                            }
-                            self.blame_search = Some(BlameSearch::new(&self.run, is_provisional(forecast, outcome)));
-                            continue;
-                        }
-                    }
-                    self.observer.step(&mut self.run);
-                }
+            }
+
+            if self.evident_since.is_none() && self.run.world.last_event() >= forecast.evident_at(outcome) {
+                self.evident_since = Some(self.run.now());
+            }
+            if !self.can_conclude(forecast, outcome) {
+                self.observer.step(&mut self.run);
+            } else if needs_blame_search(forecast, outcome, self.rule_blame()) {
+                self.blame_search = Some(BlameSearch::new(&self.run, is_provisional(forecast, outcome)));
+            } else {
+                return self.finish(outcome, Blame::default());
             }
         }
         None
+    }
+
+    /// Takes one step: first up to the episode, then through its opening actions, and then in the forecast.
+    fn step_toward_outcome(&mut self) {
+        if let Some(forecast) = &mut self.forecast {
+            self.outcome = forecast.step();
+            return;
+        }
+
+        let can_advance = self.run.next_at().is_some();
+        if can_advance && self.run.world.last_event() < self.first_event {
+            self.totals_before = Totals::new(&self.run.world);
+            self.observer.step(&mut self.run);
+        } else if can_advance && self.run.applied_action_count() < self.actions.end {
+            self.observer.step(&mut self.run);
+        } else {
+            self.forecast = Some(Forecast::new(self.run.clone()));
+        }
+    }
+
+    /// Returns whether the outcome is evident in `run`, and there is no reason to wait for the messages in flight.
+    fn can_conclude(&self, forecast: &Forecast, outcome: Outcome) -> bool {
+        let Some(evident_since) = self.evident_since else { return false };
+        if outcome == Outcome::NoQuorum || !self.observer.classifier.is_in_burst() {
+            return true;
+        }
+
+        let position = self.run.world.last_event();
+        self.run.next_at().is_none_or(|at| at > evident_since + MAX_CONCLUSION_DELAY)
+            || position - forecast.evident_at(outcome) >= MAX_CONCLUSION_DELAY_EVENTS
+            || position >= forecast.run.world.last_event()
+    }
+
+    fn rule_blame(&self) -> Option<RuleBlame> {
+        self.rule_search.as_ref()?.result
     }
 
     /// Keeps the facts of the latest simulation step that the final state will not show.
@@ -162,6 +188,7 @@ impl AnalysisJob {
         let is_request = |action: &Action| action.requests_monmap_change() || matches!(action, Action::Commit { .. });
         let latest_action = run.applied_action_count().checked_sub(1).filter(|index| self.actions.contains(index));
         let request = latest_action.filter(|index| is_request(&run.script()[*index].action));
+
         for event in run.trace.events().iter().filter(|event| event.id.get() >= self.next_event) {
             self.requests.record(event, request, &run.world);
             if event.kind == EventKind::Victory && uses_scores(&run.world) {
@@ -171,73 +198,91 @@ impl AnalysisJob {
         self.next_event = self.next_event.max(run.world.last_event() + 1);
     }
 
-    fn finish(&self, outcome: Outcome, mut blame: Blame) -> Option<Analysis> {
-        let (world, forecast) = (&self.run.world, self.forecast.as_ref()?);
-        let (before, after) = (self.totals_before, Totals::new(&forecast.run.world));
-        let actions = &self.run.script()[self.actions.clone()];
-        let has_uncommitted_request = self.requests.has_uncommitted(actions);
-        let is_stretched = world.newest_map().is_some_and(|map| map.rules.tiebreaker.is_some());
+    fn finish(&self, outcome: Outcome, blame: Blame) -> Option<Analysis> {
+        let forecast = self.forecast.as_ref()?;
+        let conclusion = self.conclude(forecast, outcome, blame);
+
+        let mut phases = self.observer.classifier.phases();
+        let first_phase = phases.partition_point(|phase| phase.first_event <= self.first_event).saturating_sub(1);
+        phases.drain(..first_phase);
+
+        let mut steps = select_steps(&self.observer.steps, &phases);
+        schedule_captions(&mut steps, &phases, (self.first_event, self.start), (conclusion.event, conclusion.at));
+
+        // The conclusion replaces a phase that begins with it.
+        let last_step_event = self.run.trace.events().first().map_or(u32::MAX, |event| event.id.get());
+        phases.retain(|phase| phase.first_event.max(self.first_event) < last_step_event);
+        Some(Analysis { steps, phases, conclusion })
+    }
+
+    fn conclude(&self, forecast: &Forecast, outcome: Outcome, blame: Blame) -> Conclusion {
         let cause_finder = CauseFinder::new(forecast, blame.established());
         let result = cause_finder.end_state(outcome, self.scores.clone());
         let limiting_faults = cause_finder.limiting_faults(&result);
         let is_provisional = is_provisional(forecast, outcome);
-        // A trial can succeed by chance, so it counts only if the run also shows the fault's effect.
-        if is_provisional
-            && self.blame_search.is_some()
-            && matches!(
-                result,
-                EndState::SeveralLeaders(_)
-                    | EndState::NoQuorum(None)
-                    | EndState::RepeatedElections { cause: None, .. }
-            )
-        {
-            blame = Blame { faults: world.faults(), decisive: Vec::new() };
-        }
-        let rule_blame = self.rule_search.as_ref().and_then(|search| search.result);
-        // The rules are the explanation, so the faults that may not matter need no mention.
-        if rule_blame.is_some() && blame.decisive.is_empty() {
-            blame = Blame::default();
-        }
+        let blame = self.revise_blame(blame, &result, is_provisional);
         let is_complete = matches!(&result, EndState::Quorum(quorum) if quorum.absent.is_empty());
+
+        let world = &self.run.world;
         let (conflicting_version, earlier_conflicting_version) = match world.conflicting_commit() {
             Some((version, event)) if event.get() >= self.first_event => (Some(version), None),
             Some((version, _)) => (None, Some(version)),
             None => (None, None),
         };
-        let conclusion = Conclusion {
+
+        let before = self.totals_before;
+        let after = Totals::new(&forecast.run.world);
+        let is_stretched = world.newest_map().is_some_and(|map| map.rules.tiebreaker.is_some());
+        let recovered_site = if is_stretched && after.lost_site.is_none() { before.lost_site } else { None };
+
+        let actions = &self.run.script()[self.actions.clone()];
+        let has_uncommitted_request = self.requests.has_uncommitted(actions);
+        let failed_requests = if has_uncommitted_request {
+            self.requests.failures(&forecast.run.world)
+        } else {
+            FailedRequests::default()
+        };
+
+        Conclusion {
             at: world.now(),
             event: world.last_event(),
             result,
             blame,
             limiting_faults,
-            rule_blame,
+            rule_blame: self.rule_blame(),
             conflicting_version,
             earlier_conflicting_version,
             lost_site: after.lost_site,
-            recovered_site: before.lost_site.filter(|_| is_stretched && after.lost_site.is_none()),
+            recovered_site,
             blocked: world.unwritable() - before.blocked,
             blocked_since: before.blocked_since,
             prior_victories: before.victories,
             had_election: after.victories > before.victories || !before.has_leader,
             is_provisional,
-            stalled_link: stalled_link(&forecast.run.world).filter(|_| !is_complete),
+            stalled_link: if is_complete { None } else { stalled_link(&forecast.run.world) },
             switching_monitors: forecast.switching_monitors(),
             persistent_faults: forecast.has_recurring_faults().then(|| persistent_faults(&self.run)),
             has_uncommitted_request,
-            failed_requests: if has_uncommitted_request {
-                self.requests.failures(&forecast.run.world)
-            } else {
-                FailedRequests::default()
-            },
-        };
-        let mut phases = self.observer.classifier.phases();
-        phases.drain(..phases.partition_point(|phase| phase.first_event <= self.first_event).saturating_sub(1));
-        let mut steps = select_steps(&self.observer.steps, &phases);
-        schedule_captions(&mut steps, &phases, (self.first_event, self.start), (conclusion.event, conclusion.at));
-        // The conclusion replaces a phase that begins with it.
-        let last_step_event = self.run.trace.events().first().map_or(u32::MAX, |event| event.id.get());
-        phases.retain(|phase| phase.first_event.max(self.first_event) < last_step_event);
-        Some(Analysis { steps, phases, conclusion })
+            failed_requests,
+        }
+    }
+
+    /// Returns the blame that the conclusion reports, given the one that the search found.
+    fn revise_blame(&self, mut blame: Blame, result: &EndState, is_provisional: bool) -> Blame {
+        // A trial can succeed by chance, so it counts only if the run also shows the fault's effect.
+        let lacks_cause = matches!(
+            result,
+            EndState::SeveralLeaders(_) | EndState::NoQuorum(None) | EndState::RepeatedElections { cause: None, .. }
+        );
+        if is_provisional && self.blame_search.is_some() && lacks_cause {
+            blame = Blame { faults: self.run.world.faults(), decisive: Vec::new() };
+        }
+
+        // The rules are the explanation, so the faults that may not matter need no mention.
+        if self.rule_blame().is_some() && blame.decisive.is_empty() {
+            return Blame::default();
+        }
+        blame
     }
 }
 
@@ -260,9 +305,10 @@ fn stalled_link(world: &World) -> Option<MonSet> {
 fn is_provisional(forecast: &Forecast, outcome: Outcome) -> bool {
     let world = &forecast.run.world;
     // Without these rules, one lucky race between messages and timers can end the elections.
-    let has_races = [ElectionRule::Majority, ElectionRule::VoterGrace].iter().any(|it| world.rules_off().contains(*it));
-    forecast.is_random
-        || outcome == Outcome::RepeatedElections && (has_races || world.wire().session() == Session::Lossy)
+    let rules_off = world.rules_off();
+    let has_races = rules_off.contains(ElectionRule::Majority) || rules_off.contains(ElectionRule::VoterGrace);
+    let can_end_by_chance = has_races || world.wire().session() == Session::Lossy;
+    forecast.is_random || (outcome == Outcome::RepeatedElections && can_end_by_chance)
 }
 
 /// Returns the actions after which the forecast starts. Later repetitions are part of what it simulates.

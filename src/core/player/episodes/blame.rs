@@ -50,31 +50,49 @@ impl BlameSearch {
     /// Takes one simulation step, or returns the result.
     pub fn step(&mut self) -> Option<Blame> {
         self.steps_left = self.steps_left.saturating_sub(1);
-        let search = &mut self.search;
-        if search.trial.is_some() {
-            if self.steps_left == 0 || search.step() == Some(Outcome::Undecided) {
-                search.trial = None;
-                // The only fault stays the explanation unless a trial clears it.
-                if self.faults.len() > 1 {
-                    search.faults.clear();
-                }
-            }
+        if self.search.trial.is_some() {
+            self.step_search();
             return None;
         }
-        let Some(fault) = self.faults.get(self.confirmed_count).filter(|_| !search.faults.is_empty()) else {
-            return Some(Blame { faults: self.faults.clone(), decisive: search.faults.clone() });
+
+        let decisive = &self.search.faults;
+        let fault = match self.faults.get(self.confirmed_count) {
+            Some(fault) if !decisive.is_empty() => fault,
+            _ => return Some(Blame { faults: self.faults.clone(), decisive: decisive.clone() }),
         };
-        let new_trial = || search.forecast_without(std::slice::from_ref(fault));
-        if search.faults.contains(fault)
-            || !self.is_random
-                && self.steps_left > 0
-                && self.trial.get_or_insert_with(new_trial).step()? == Outcome::Quorum
-        {
+
+        let matters = if decisive.contains(fault) {
+            true
+        } else if self.is_random || self.steps_left == 0 {
+            false
+        } else {
+            let trial = self.trial.get_or_insert_with(|| self.search.forecast_without(std::slice::from_ref(fault)));
+            let outcome = trial.step()?;
+            outcome == Outcome::Quorum
+        };
+
+        if matters {
             self.confirmed_count += 1;
         } else {
             self.faults.remove(self.confirmed_count);
         }
         self.trial = None;
         None
+    }
+
+    /// Takes one step of the search for the decisive faults, and ends it if it is inconclusive.
+    fn step_search(&mut self) {
+        if self.steps_left > 0 {
+            let outcome = self.search.step();
+            if outcome != Some(Outcome::Undecided) {
+                return;
+            }
+        }
+
+        self.search.trial = None;
+        // The only fault stays the explanation unless a trial clears it.
+        if self.faults.len() > 1 {
+            self.search.faults.clear();
+        }
     }
 }

@@ -26,9 +26,12 @@ impl Episodes {
         if !player.history.is_enabled() {
             return;
         }
-        if self.script_revision.replace(player.timeline.revision) != Some(player.timeline.revision) {
+
+        if self.script_revision != Some(player.timeline.revision) {
+            self.script_revision = Some(player.timeline.revision);
             self.discard_changed(player);
         }
+
         for mark in marks_between(player, self.scanned_event, u32::MAX) {
             let next_action = self.entries.last().map_or(0, |entry| entry.actions.end);
             if mark.kind == EventKind::User && mark.index as usize >= next_action {
@@ -36,6 +39,7 @@ impl Episodes {
             }
         }
         self.scanned_event = player.trace.last_id;
+
         if let Some(last_index) = self.entries.len().checked_sub(1) {
             self.split_if_outdated(last_index, player);
         }
@@ -51,17 +55,22 @@ impl Episodes {
                 && entry.first_event <= player.trace.last_id
                 && !(entry.actions.is_empty() && follows_change)
         };
-        self.entries.truncate(self.entries.iter().take_while(|entry| is_valid(entry)).count());
+        let valid_count = self.entries.iter().take_while(|entry| is_valid(entry)).count();
+
+        self.entries.truncate(valid_count);
         self.scanned_event = self.entries.last().map_or(0, |entry| entry.first_event);
         self.rule_checkpoints.discard_after(common_count);
-        (self.script, self.job, self.repair) = (script.to_vec(), None, None);
+        self.script = script.to_vec();
+        self.job = None;
+        self.repair = None;
     }
 
     fn add_action(&mut self, action: &Event, player: &Player) {
         let index = action.index as usize;
         let is_periodic = is_folded(&self.script, index);
-        let shares_episode = self.entries.last().filter(|last| !last.actions.is_empty()).is_some_and(|last| {
-            last.is_periodic == is_periodic && (is_periodic || precedes_reaction(action, last, player))
+        let shares_episode = self.entries.last().is_some_and(|last| {
+            let is_same_kind = !last.actions.is_empty() && last.is_periodic == is_periodic;
+            is_same_kind && (is_periodic || precedes_reaction(action, last, player))
         });
         if !shares_episode {
             self.entries.push(Entry { is_periodic, ..Entry::new(action.at, action.id.get(), index) });
@@ -69,35 +78,49 @@ impl Episodes {
                 self.split_if_outdated(previous_index, player);
             }
         }
+
         let Some(entry) = self.entries.last_mut() else { return };
         entry.actions.end = index + 1;
         if !is_periodic {
-            (entry.analysis, self.repair) = (None, None);
+            entry.analysis = None;
+            self.repair = None;
         }
     }
 
     /// Begins a new episode where the conclusion of the one at `index` stops being true, as it can under random loss.
     pub(super) fn split_if_outdated(&mut self, index: usize, player: &Player) {
         let entry = &self.entries[index];
-        let Some(conclusion) = entry.analysis.as_ref().map(|analysis| &analysis.conclusion) else { return };
-        let next = self.entries.get(index + 1);
-        let (end, end_event) = next.map_or((player.known_until(), u32::MAX), |next| (next.start, next.first_event));
-        let marks = marks_between(player, conclusion.event, end_event);
-        let mut victories = marks.iter().filter(|mark| mark.kind == EventKind::Victory);
-        let position = |event: &Event| (event.at, event.id.get());
+        let Some(analysis) = &entry.analysis else { return };
+        if entry.is_periodic {
+            return;
+        }
+
+        let conclusion = &analysis.conclusion;
+        let (end, end_event) = match self.entries.get(index + 1) {
+            Some(next) => (next.start, next.first_event),
+            None => (player.known_until(), u32::MAX),
+        };
+        let mut victories = marks_between(player, conclusion.event, end_event)
+            .iter()
+            .filter(|mark| mark.kind == EventKind::Victory)
+            .map(|victory| (victory.at, victory.id.get()));
+
         let start = match conclusion.outcome() {
-            _ if entry.is_periodic => None,
             // A leader starts working only after its victory, which the new episode has to explain.
             Outcome::Quorum | Outcome::SeveralLeaders | Outcome::NoQuorum => {
-                victories.next().map(position).into_iter().chain(player.leader_change_after(conclusion.event)).min()
+                let first_victory = victories.next();
+                let leader_change = player.leader_change_after(conclusion.event);
+                [first_victory, leader_change].into_iter().flatten().min()
             }
-            Outcome::RepeatedElections => victories
-                .next_back()
-                .filter(|victory| end.since(victory.at) > quiet_period(&player.world))
-                .map(position),
+            Outcome::RepeatedElections => {
+                let last_victory = victories.next_back();
+                last_victory.filter(|(at, _)| end.since(*at) > quiet_period(&player.world))
+            }
             Outcome::Undecided => None,
         };
-        if let Some((at, event)) = start.filter(|(_, event)| *event < end_event) {
+        if let Some((at, event)) = start
+            && event < end_event
+        {
             self.entries.insert(index + 1, Entry::new(at, event, entry.actions.end));
         }
     }
@@ -105,19 +128,29 @@ impl Episodes {
     /// Returns the actions that are still to come, grouped by time or repetition, and whether each group is periodic.
     /// Omits those after an unanswered question.
     pub fn scheduled<'a>(&'a self, player: &'a Player) -> impl Iterator<Item = (&'a [Scripted], bool)> {
-        let mut start = self.current_entry(player).map_or(0, |entry| entry.actions.end);
         let is_visible = |entry: &Scripted| player.question_time().is_none_or(|at| entry.at < at);
         let script = &self.script[..self.script.partition_point(is_visible)];
+
+        let current = self.current_entry(player);
+        let mut start = current.map_or(0, |entry| entry.actions.end);
+        let continues_current = current.is_some_and(|entry| entry.is_periodic && is_folded(script, start));
+
         let groups = std::iter::from_fn(move || {
-            let (at, is_periodic) = (script.get(start)?.at, is_folded(script, start));
-            let belongs = |index: &usize| script[*index].at == at || is_periodic && is_folded(script, *index);
-            let group = &script[start..start + (start..script.len()).take_while(belongs).count()];
+            let (group, is_periodic) = group_at(script, start)?;
             start += group.len();
             Some((group, is_periodic))
         });
-        let continues = |entry: &Entry| entry.is_periodic && is_folded(script, entry.actions.end);
-        groups.skip(usize::from(self.current_entry(player).is_some_and(continues)))
+        groups.skip(if continues_current { 1 } else { 0 })
     }
+}
+
+/// Returns the group of actions that begins at `start`, and whether it is periodic.
+fn group_at(script: &[Scripted], start: usize) -> Option<(&[Scripted], bool)> {
+    let at = script.get(start)?.at;
+    let is_periodic = is_folded(script, start);
+    let belongs = |index: &usize| script[*index].at == at || (is_periodic && is_folded(script, *index));
+    let count = (start..script.len()).take_while(belongs).count();
+    Some((&script[start..start + count], is_periodic))
 }
 
 /// Returns the key events whose ids are strictly between two others.
@@ -129,33 +162,46 @@ fn marks_between(player: &Player, after: u32, before: u32) -> &[Event] {
 
 /// Returns whether `action` is simultaneous with an episode's, or comes during an outage that is still undetected.
 fn precedes_reaction(action: &Event, episode: &Entry, player: &Player) -> bool {
+    let previous_action = &player.script()[episode.actions.end - 1];
+    if previous_action.at == action.at {
+        return true;
+    }
+    if action.at.since(episode.start) >= longest_timeout(&player.world).times_milli(1_500) {
+        return false;
+    }
+
+    let leader_change = player.leader_change_after(episode.first_event - 1);
+    let changed_leader_at_start = leader_change.is_some_and(|(at, _)| at == episode.start);
+    let period_before_action = player.reigns().iter().rfind(|period| period.at < action.at);
+    let is_during_outage = period_before_action.is_some_and(|period| period.leader.is_none());
     let is_reaction = |mark: &Event| mark.kind == EventKind::State && mark.state != State::Down;
-    player.script()[episode.actions.end - 1].at == action.at
-        || action.at.since(episode.start) < longest_timeout(&player.world).times_milli(1_500)
-            && player.leader_change_after(episode.first_event - 1).is_some_and(|(at, _)| at == episode.start)
-            && player.reigns().iter().rfind(|period| period.at < action.at).is_some_and(|last| last.leader.is_none())
-            && !marks_between(player, episode.first_event, action.id.get()).iter().any(is_reaction)
+    changed_leader_at_start
+        && is_during_outage
+        && !marks_between(player, episode.first_event, action.id.get()).iter().any(is_reaction)
 }
 
 /// Returns whether an action is folded. The last repetition is not, because the cluster can settle after it.
 fn is_folded(script: &[Scripted], index: usize) -> bool {
-    let repeats_later = || {
-        (index + 1..)
-            .take(MAX_REPETITION_DISTANCE)
-            .find(|later| script.get(*later).is_none_or(|entry| entry.by == By::Author))
-            .is_some_and(|later| is_repetition(script, later))
-    };
-    is_repetition(script, index) && repeats_later()
+    if !is_repetition(script, index) {
+        return false;
+    }
+
+    let mut later_entries = script.iter().enumerate().skip(index + 1).take(MAX_REPETITION_DISTANCE);
+    let next_by_author = later_entries.find(|(_, entry)| entry.by == By::Author);
+    next_by_author.is_some_and(|(next_index, _)| is_repetition(script, next_index))
 }
 
 /// Removes the actions after an episode from `script`, except for the repetitions that continue it.
 pub(super) fn truncate_script(script: &mut Vec<Scripted>, entry: &Entry) {
     if !entry.is_periodic {
-        return script.truncate(entry.actions.end);
+        script.truncate(entry.actions.end);
+        return;
     }
+
     // Leave out the user's later actions, so that they cannot change what was said before them.
     let later_entries = script.split_off(entry.actions.start);
     script.extend(later_entries.into_iter().filter(|later| later.by == By::Author));
+
     let folded_count = (entry.actions.start + 1..).take_while(|index| is_folded(script, *index)).count();
     script.truncate(entry.actions.start + 1 + folded_count);
 }
@@ -164,11 +210,16 @@ pub(super) fn truncate_script(script: &mut Vec<Scripted>, entry: &Entry) {
 /// the `every` lines, because links and exports contain their expansion.
 fn is_repetition(script: &[Scripted], index: usize) -> bool {
     let Some(entry) = script.get(index).filter(|entry| entry.by == By::Author) else { return false };
-    let time_if_same = |other: &Scripted| (other.by == By::Author && other.action == entry.action).then_some(other.at);
-    let mut earlier = script[..index].iter().rev().take(2 * MAX_REPETITION_DISTANCE).filter_map(time_if_same);
-    let mut later = script[index + 1..].iter().take(MAX_REPETITION_DISTANCE).filter_map(time_if_same);
+    let is_same = |other: &&Scripted| other.by == By::Author && other.action == entry.action;
+    let mut earlier = script[..index].iter().rev().take(2 * MAX_REPETITION_DISTANCE).filter(is_same);
+    let mut later = script[index + 1..].iter().take(MAX_REPETITION_DISTANCE).filter(is_same);
+
     let Some(previous) = earlier.next() else { return false };
-    let period = entry.at.since(previous);
-    (Span(1)..=MAX_FOLDED_PERIOD).contains(&period)
-        && (earlier.next().is_some_and(|at| at + period == previous) || later.next() == Some(entry.at + period))
+    let period = entry.at.since(previous.at);
+    if period == Span::ZERO || period > MAX_FOLDED_PERIOD {
+        return false;
+    }
+
+    earlier.next().is_some_and(|before| before.at + period == previous.at)
+        || later.next().is_some_and(|next| next.at == entry.at + period)
 }

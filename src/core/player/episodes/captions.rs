@@ -11,67 +11,113 @@ const MIN_SCREEN_US: u64 = 1_100_000;
 /// Converts between simulated time and screen time.
 struct ScreenClock<'a> {
     phases: &'a [Phase],
-    /// The simulated time and the screen time at the start of each phase, and at the end of the episode.
-    boundaries: Vec<(Time, u64)>,
+    /// The start of each phase, and the end of the episode.
+    boundaries: Vec<Boundary>,
+}
+
+/// One instant, in simulated time and in screen time.
+#[derive(Clone, Copy)]
+struct Boundary {
+    at: Time,
+    screen_us: u64,
 }
 
 impl<'a> ScreenClock<'a> {
     fn new(phases: &'a [Phase], end: Time) -> Self {
-        let (mut boundaries, mut screen_us) = (Vec::new(), 0);
+        let mut boundaries = Vec::new();
+        let mut screen_us = 0;
         for (index, phase) in phases.iter().enumerate() {
-            boundaries.push((phase.start, screen_us));
+            boundaries.push(Boundary { at: phase.start, screen_us });
             // The pace of a phase that outlasts the episode is unknown, so no caption can rely on it.
-            screen_us += phase.end.map_or(0, |end| screen_time_us(phases, index).unwrap_or(end.since(phase.start).0));
+            if let Some(phase_end) = phase.end {
+                screen_us += screen_time_us(phases, index).unwrap_or(phase_end.since(phase.start).as_micros());
+            }
         }
-        boundaries.push((end, screen_us));
+        boundaries.push(Boundary { at: end, screen_us });
         Self { phases, boundaries }
     }
 
     /// Takes an event too, because several phases can begin at one instant.
     fn position_us(&self, event: u32, at: Time) -> u64 {
         let index = self.phases.partition_point(|phase| phase.first_event <= event).saturating_sub(1);
-        let [(start, start_us), (end, end_us), ..] = self.boundaries[index..] else { return 0 };
-        start_us + mul_div(at.since(start).0, end_us - start_us, end.since(start).0)
+        let [start, end, ..] = self.boundaries[index..] else { return 0 };
+
+        let elapsed_us = at.since(start.at).as_micros();
+        let duration_us = end.at.since(start.at).as_micros();
+        start.screen_us + mul_div(elapsed_us, end.screen_us - start.screen_us, duration_us)
     }
 
     fn time(&self, position_us: u64) -> Time {
-        let index = self.boundaries.partition_point(|(_, start_us)| *start_us <= position_us) - 1;
-        let [(start, start_us), (end, end_us), ..] = self.boundaries[index..] else { return self.boundaries[index].0 };
-        start + Span(mul_div(position_us - start_us, end.since(start).0, end_us - start_us))
+        let index = self.boundaries.partition_point(|boundary| boundary.screen_us <= position_us) - 1;
+        let [start, end, ..] = self.boundaries[index..] else { return self.boundaries[index].at };
+
+        let duration_us = end.at.since(start.at).as_micros();
+        start.at + Span(mul_div(position_us - start.screen_us, duration_us, end.screen_us - start.screen_us))
+    }
+}
+
+struct Caption<'a> {
+    step: &'a mut Step,
+    /// The screen time at which the step happens.
+    position_us: u64,
+}
+
+impl Caption<'_> {
+    /// Returns whether the caption is dropped if the next one comes at `next_us`.
+    fn is_replaced_at(&self, next_us: u64) -> bool {
+        let is_brief = self.position_us + MIN_SCREEN_US > next_us;
+        self.step.kind.is_state() && (self.step.kind == StepKind::Recovering || is_brief)
     }
 }
 
 /// Sets `playback_start`. A caption about an event stays true, so it can delay the next one. A caption about a state
 /// must end with that state, and a victory must appear together with the new leader.
-pub(super) fn schedule_captions(steps: &mut [Step], phases: &[Phase], start: (u32, Time), end: (u32, Time)) {
-    let clock = ScreenClock::new(phases, end.1);
-    let (start_us, end_us) = (clock.position_us(start.0, start.1), clock.position_us(end.0, end.1));
-    let mut captions: Vec<(u64, &mut Step)> = Vec::new();
-    let is_replaceable = |(position_us, step): &mut (u64, &mut Step), next_us: u64| {
-        step.kind.is_state() && (step.kind == StepKind::Recovering || *position_us + MIN_SCREEN_US > next_us)
-    };
-    for step in steps.iter_mut().filter(|step| step.has_caption) {
-        let position_us = clock.position_us(step.event.get(), step.at);
-        captions.pop_if(|last| is_replaceable(last, position_us));
-        captions.push((position_us, step));
-    }
-    captions.pop_if(|last| is_replaceable(last, end_us));
+pub(super) fn schedule_captions(
+    steps: &mut [Step],
+    phases: &[Phase],
+    (start_event, start): (u32, Time),
+    (end_event, end): (u32, Time),
+) {
+    let clock = ScreenClock::new(phases, end);
+    let start_us = clock.position_us(start_event, start);
+    let end_us = clock.position_us(end_event, end);
+    let mut captions = collect_captions(steps, &clock, end_us);
 
-    let (mut free_us, mut previous) = (start_us + MIN_SCREEN_US, None::<StepKind>);
+    let mut free_us = start_us + MIN_SCREEN_US;
+    let mut previous: Option<StepKind> = None;
     for index in 0..captions.len() {
-        let (position_us, kind) = (captions[index].0, captions[index].1.kind);
+        let position_us = captions[index].position_us;
+        let kind = captions[index].step.kind;
         // The first caption names the action, unless a step replaces it at once.
         let from_us = if previous.is_none() && position_us <= start_us { start_us } else { position_us.max(free_us) };
+
         let later = &captions[index + 1..];
-        let next_us = later.first().map_or(end_us, |(position_us, _)| *position_us);
-        let victory = later.iter().find(|(_, step)| step.kind.is_victory());
-        let deadline_us =
-            if kind.is_state() { next_us } else { victory.map_or(end_us, |(position_us, _)| *position_us) };
+        let next_us = later.first().map_or(end_us, |next| next.position_us);
+        let deadline_us = if kind.is_state() {
+            next_us
+        } else {
+            let victory = later.iter().find(|caption| caption.step.kind.is_victory());
+            victory.map_or(end_us, |victory| victory.position_us)
+        };
+
         let is_repetition = (kind.is_probe() || kind.is_proposal()) && previous.is_some_and(|it| it.resembles(kind));
         let is_overtaken = next_us < from_us + MIN_SCREEN_US / 2 && !previous.is_some_and(StepKind::is_state);
         if from_us + MIN_SCREEN_US <= deadline_us && !is_repetition && !is_overtaken {
-            captions[index].1.playback_start = Some(clock.time(from_us));
-            (free_us, previous) = (from_us + MIN_SCREEN_US, Some(kind));
+            captions[index].step.playback_start = Some(clock.time(from_us));
+            free_us = from_us + MIN_SCREEN_US;
+            previous = Some(kind);
         }
     }
+}
+
+/// Returns the captions of `steps`, without those that the next one replaces.
+fn collect_captions<'a>(steps: &'a mut [Step], clock: &ScreenClock, end_us: u64) -> Vec<Caption<'a>> {
+    let mut captions: Vec<Caption> = Vec::new();
+    for step in steps.iter_mut().filter(|step| step.has_caption) {
+        let position_us = clock.position_us(step.event.get(), step.at);
+        captions.pop_if(|last| last.is_replaced_at(position_us));
+        captions.push(Caption { step, position_us });
+    }
+    captions.pop_if(|last| last.is_replaced_at(end_us));
+    captions
 }

@@ -51,8 +51,10 @@ impl Fault {
             let _always_valid = world.act(&self.remedy(), 0, &mut Trace::off());
             return;
         }
+
         for (from, to) in all_links(world.monitors().len()).filter(|(a, b)| a < b && self.separates(*a, *b)) {
-            let (link, state) = (Some((from, to)), world.wire().link(from, to));
+            let link = Some((from, to));
+            let state = world.wire().link(from, to);
             let action = match *self {
                 Self::Partition(_) => Action::Heal(Some(HealLink { from, to, both: true })),
                 Self::Loss { share, .. } if share == state.loss => Action::Loss { link, share: Share::NONE },
@@ -69,7 +71,11 @@ impl Fault {
 
     /// Returns whether the fault can cause a timeout by chance, at any time.
     pub(super) fn is_random(&self) -> bool {
-        matches!(self, Self::Loss { .. }) || matches!(self, Self::Latency { range: (min, max), .. } if min != max)
+        match self {
+            Self::Loss { .. } => true,
+            Self::Latency { range: (min, max), .. } => min != max,
+            _ => false,
+        }
     }
 
     /// Returns whether the fault keeps some messages between two monitors from arriving in time.
@@ -87,12 +93,13 @@ impl Fault {
 impl World {
     /// Returns whether a link is cut in either direction.
     pub(super) fn has_cut_between(&self, a: MonId, b: MonId) -> bool {
-        self.wire().link(a, b).cut_by.or(self.wire().link(b, a).cut_by).is_some()
+        self.wire().link(a, b).cut_by.is_some() || self.wire().link(b, a).cut_by.is_some()
     }
 
     /// Returns the monitors in the newest monmap.
     pub(crate) fn member_set(&self) -> MonSet {
-        self.newest_map().into_iter().flat_map(|map| self.members(map)).map(|(_, mon)| mon).collect()
+        let Some(map) = self.newest_map() else { return MonSet::EMPTY };
+        self.members(map).map(|(_, mon)| mon).collect()
     }
 
     /// Returns the monitors that have `ranks` in the monmap of `monitor`.
@@ -102,47 +109,80 @@ impl World {
 
     /// Returns the faults that affect the monmap's members or any running monitor, grouped by kind.
     pub(crate) fn faults(&self) -> Vec<Fault> {
-        let is_up = |mon: &MonId| self.process(*mon).up;
-        let mons: MonSet = self.by_addr().filter(is_up).chain(self.member_set().iter()).collect();
-        let up = || mons.iter().filter(is_up);
-        let mut faults: Vec<Fault> = mons.iter().filter(|mon| !is_up(mon)).map(Fault::Down).collect();
-        faults.extend(up().filter(|mon| !self.is_running(*mon)).map(Fault::Paused));
-        faults.extend(up().filter(|mon| !self.monitor(*mon).elector.participating()).map(Fault::Exited));
-        self.add_network_faults(mons, &mut faults);
-        let clocks = up().map(|mon| (mon, self.monitor(mon).clock)).filter(|(_, clock)| *clock != ClockOffset::ZERO);
-        faults.extend(clocks.map(|(mon, clock)| Fault::Clock(mon, clock)));
+        let up: MonSet = self.by_addr().filter(|mon| self.process(*mon).up).collect();
+        let members = self.member_set();
+
+        let mut faults: Vec<Fault> = members.difference(up).iter().map(Fault::Down).collect();
+        faults.extend(up.iter().filter(|mon| !self.is_running(*mon)).map(Fault::Paused));
+        faults.extend(up.iter().filter(|mon| !self.monitor(*mon).elector.participating()).map(Fault::Exited));
+        self.add_network_faults(up.union(members), &mut faults);
+        for mon in up.iter() {
+            let clock = self.monitor(mon).clock;
+            if clock != ClockOffset::ZERO {
+                faults.push(Fault::Clock(mon, clock));
+            }
+        }
         faults
     }
 
     fn add_network_faults(&self, mons: MonSet, faults: &mut Vec<Fault>) {
-        let (wire, groups) = (self.wire(), self.connected_groups(mons));
-        let is_within_group = |a, b| groups.iter().any(|group| group.contains(a) && group.contains(b));
-        let pairs: Vec<_> =
-            all_links(self.monitors().len()).filter(|(a, b)| a < b && mons.contains(*a) && mons.contains(*b)).collect();
-        let links_where = |is_faulty: fn(&Link) -> bool| {
-            pairs.iter().filter_map(move |&(a, b)| match (is_faulty(wire.link(a, b)), is_faulty(wire.link(b, a))) {
-                _ if !is_within_group(a, b) => None,
-                (true, both) => Some(HealLink { from: a, to: b, both }),
-                (false, true) => Some(HealLink { from: b, to: a, both: false }),
-                (false, false) => None,
-            })
-        };
-        faults.extend((groups.len() > 1).then(|| Fault::Partition(groups.clone())));
-        faults.extend(links_where(|link| link.cut_by.is_some()).map(Fault::Cut));
-        faults.extend(links_where(|link| link.filter.is_some()).map(Fault::Filter));
-        let common_loss = pairs.iter().map(|(a, b)| wire.link(*a, *b).loss).min().unwrap_or(Share::NONE);
-        faults.extend((common_loss > Share::NONE).then_some(Fault::Loss { link: None, share: common_loss }));
-        for &(a, b) in &pairs {
-            let share = wire.link(a, b).loss;
-            faults.extend((share > common_loss).then_some(Fault::Loss { link: Some((a, b)), share }));
+        let groups = self.connected_groups(mons);
+        if groups.len() > 1 {
+            faults.push(Fault::Partition(groups.clone()));
         }
 
+        let pairs: Vec<_> =
+            all_links(self.monitors().len()).filter(|(a, b)| a < b && mons.contains(*a) && mons.contains(*b)).collect();
+        let is_within_group = |a, b| groups.iter().any(|group| group.contains(a) && group.contains(b));
+        let inner_pairs = pairs.iter().copied().filter(|&(a, b)| is_within_group(a, b));
+        let cuts = inner_pairs.clone().filter_map(|(a, b)| self.faulty_link(a, b, |link| link.cut_by.is_some()));
+        let filters = inner_pairs.filter_map(|(a, b)| self.faulty_link(a, b, |link| link.filter.is_some()));
+        faults.extend(cuts.map(Fault::Cut));
+        faults.extend(filters.map(Fault::Filter));
+
+        self.add_loss_faults(&pairs, faults);
+        self.add_latency_faults(&pairs, faults);
+    }
+
+    /// Returns the directions between two monitors that are faulty, if there are any.
+    fn faulty_link(&self, a: MonId, b: MonId, is_faulty: fn(&Link) -> bool) -> Option<HealLink> {
+        match (is_faulty(self.wire().link(a, b)), is_faulty(self.wire().link(b, a))) {
+            (true, both) => Some(HealLink { from: a, to: b, both }),
+            (false, true) => Some(HealLink { from: b, to: a, both: false }),
+            (false, false) => None,
+        }
+    }
+
+    fn add_loss_faults(&self, pairs: &[(MonId, MonId)], faults: &mut Vec<Fault>) {
+        let wire = self.wire();
+        let common_loss = pairs.iter().map(|(a, b)| wire.link(*a, *b).loss).min().unwrap_or(Share::NONE);
+        if common_loss > Share::NONE {
+            faults.push(Fault::Loss { link: None, share: common_loss });
+        }
+
+        for &(a, b) in pairs {
+            let share = wire.link(a, b).loss;
+            if share > common_loss {
+                faults.push(Fault::Loss { link: Some((a, b)), share });
+            }
+        }
+    }
+
+    fn add_latency_faults(&self, pairs: &[(MonId, MonId)], faults: &mut Vec<Fault>) {
         let options = self.monitors().iter().map(|monitor| &monitor.options);
-        let timeout = options.map(|options| options.mon_election_timeout.min(options.mon_lease)).min();
-        let link_latencies = pairs.iter().filter_map(|&(a, b)| Some((Some((a, b)), wire.link(a, b).latency?)));
-        for (link, range) in [(None, wire.latency)].into_iter().chain(link_latencies) {
-            if timeout.is_some_and(|timeout| range.1.0 * SLOW_MESSAGE_COUNT >= timeout.0) {
-                faults.push(Fault::Latency { link, range });
+        let timeouts = options.map(|options| options.mon_election_timeout.min(options.mon_lease));
+        let Some(shortest_timeout) = timeouts.min() else { return };
+        let is_slow = |(_, max_latency): (Span, Span)| max_latency * SLOW_MESSAGE_COUNT >= shortest_timeout;
+
+        let wire = self.wire();
+        if is_slow(wire.latency) {
+            faults.push(Fault::Latency { link: None, range: wire.latency });
+        }
+        for &(a, b) in pairs {
+            if let Some(range) = wire.link(a, b).latency
+                && is_slow(range)
+            {
+                faults.push(Fault::Latency { link: Some((a, b)), range });
             }
         }
     }
@@ -151,8 +191,9 @@ impl World {
     fn connected_groups(&self, mut mons: MonSet) -> Vec<MonSet> {
         let is_open = |from, to| self.wire().link(from, to).cut_by.is_none();
         let mut groups = Vec::new();
-        while let Some(first) = mons.iter().next() {
-            let (mut group, mut next) = (MonSet::EMPTY, Some(first));
+        while let Some(first) = mons.first() {
+            let mut group = MonSet::EMPTY;
+            let mut next = Some(first);
             while let Some(mon) = next {
                 group.insert(mon);
                 mons.remove(mon);

@@ -40,7 +40,10 @@ pub(super) fn longest_timeout(world: &World) -> Span {
             options.mon_stretch_recovery_min_wait.times_milli(600),
         ]
     });
-    let round_trips = all_links(world.monitors().len()).map(|(a, b)| Span(world.wire().latency_of(a, b).1.0 * 2));
+    let round_trips = all_links(world.monitors().len()).map(|(from, to)| {
+        let (_, max_latency) = world.wire().latency_of(from, to);
+        max_latency * 2
+    });
     timeouts.chain(round_trips).max().unwrap_or_default()
 }
 
@@ -50,14 +53,20 @@ pub(super) fn uses_scores(world: &World) -> bool {
 
 /// Returns how long a cluster must go without a victory for its elections to count as over.
 pub(crate) fn quiet_period(world: &World) -> Span {
-    Span(longest_timeout(world).0 * QUIET_TIMEOUTS * if uses_scores(world) { SCORE_DRIFT_FACTOR } else { 1 })
+    let period = longest_timeout(world) * QUIET_TIMEOUTS;
+    if uses_scores(world) { period * SCORE_DRIFT_FACTOR } else { period }
 }
 
 /// Returns the faults that the coming repetitions of periodic actions leave in force.
 pub(super) fn persistent_faults(run: &Player) -> Vec<Fault> {
-    let (mut world, mut faults) = (run.world.clone(), run.world.faults());
+    let mut world = run.world.clone();
+    let mut faults = world.faults();
     for entry in run.script()[run.applied_action_count()..].iter().take(MAX_REPETITION_DISTANCE) {
-        if !faults.is_empty() && world.act(&entry.action, 0, &mut Trace::off()).is_ok() {
+        if faults.is_empty() {
+            break;
+        }
+        let result = world.act(&entry.action, 0, &mut Trace::off());
+        if result.is_ok() {
             let remaining = world.faults();
             faults.retain(|fault| remaining.contains(fault));
         }
@@ -73,14 +82,33 @@ fn has_delayed_timer(world: &World, timeout: Span) -> bool {
     })
 }
 
+fn has_full_quorum(world: &World, leader: MonId) -> bool {
+    let is_voter = |mon: &MonId| world.is_running(*mon) && world.monitor(*mon).elector.participating();
+    world.by_addr().filter(is_voter).count() == world.monitor(leader).quorum.len()
+}
+
 /// The parts of a cluster's state that a conclusion describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Condition {
     victories: u32,
-    /// The working leaders, the sum of their Paxos versions, and whether any is recovering or committing.
-    leaders: (MonSet, u64, bool),
-    /// The monitors that are up, and the newest monmap epoch. The faults in force depend on them.
-    membership: (MonSet, u32),
+    leaders: Leaders,
+    membership: Membership,
+}
+
+/// The working leaders, and the progress of their updates.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Leaders {
+    mons: MonSet,
+    paxos_version_sum: u64,
+    /// Whether any is recovering or committing.
+    is_busy: bool,
+}
+
+/// The monitors that are up, and the newest monmap epoch. The faults in force depend on them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Membership {
+    up: MonSet,
+    monmap_epoch: u32,
 }
 
 impl Condition {
@@ -88,20 +116,24 @@ impl Condition {
         let world = &run.world;
         // Periodic updates are part of a steady state.
         let tracks_updates = run.timeline.next_at().is_none();
-        let mut leaders = (MonSet::EMPTY, 0, false);
+        let mut leaders = Leaders::default();
         for leader in world.serving_leaders() {
-            leaders.0.insert(leader.id);
+            leaders.mons.insert(leader.id);
             if tracks_updates {
-                leaders.1 += leader.store.paxos.last_committed;
-                leaders.2 |= leader.paxos.phase != PaxosPhase::Active;
+                leaders.paxos_version_sum += leader.store.paxos.last_committed;
+                leaders.is_busy |= leader.paxos.phase != PaxosPhase::Active;
             }
         }
-        let up = world.by_addr().filter(|mon| world.process(*mon).up).collect();
-        Self { victories: world.victories(), leaders, membership: (up, world.newest_map().map_or(0, |map| map.epoch)) }
+
+        let membership = Membership {
+            up: world.by_addr().filter(|mon| world.process(*mon).up).collect(),
+            monmap_epoch: world.newest_map().map_or(0, |map| map.epoch),
+        };
+        Self { victories: world.victories(), leaders, membership }
     }
 
     const fn outcome(&self) -> Outcome {
-        match self.leaders.0.len() {
+        match self.leaders.mons.len() {
             0 => Outcome::NoQuorum,
             1 => Outcome::Quorum,
             _ => Outcome::SeveralLeaders,
@@ -143,8 +175,9 @@ pub(crate) struct Forecast {
     changed_at: Time,
     changed_event: u32,
     membership_event: u32,
-    /// The time and event of the last victory, or the last change of the working leader.
-    leader_change: (Time, u32),
+    /// The time of the last victory, or the last change of the working leader.
+    leader_changed_at: Time,
+    leader_changed_event: u32,
     /// The first expiry of a probe or election timer since the last change.
     failed_round_event: Option<u32>,
     second_victory_event: Option<u32>,
@@ -165,7 +198,7 @@ impl Forecast {
             max_steps: MAX_STEPS,
             start: world.now(),
             start_event: world.last_event(),
-            catch_up_deadline: world.now() + Span(longest_timeout(world).0 * CATCH_UP_TIMEOUTS),
+            catch_up_deadline: world.now() + longest_timeout(world) * CATCH_UP_TIMEOUTS,
             last_fault_index: run.script().iter().rposition(|entry| !matches!(entry.action, Action::Commit { .. })),
             timeout: longest_timeout(world),
             quiet_period: quiet_period(world),
@@ -173,7 +206,8 @@ impl Forecast {
             changed_at: world.now(),
             changed_event: world.last_event(),
             membership_event: 0,
-            leader_change: (world.now(), world.last_event()),
+            leader_changed_at: world.now(),
+            leader_changed_event: world.last_event(),
             failed_round_event: None,
             second_victory_event: None,
             last_victory: None,
@@ -194,44 +228,76 @@ impl Forecast {
             return Some(Outcome::Undecided);
         }
         if self.has_recurring_faults() {
-            if self.second_victory_event.is_some() && !self.evidence.winners.is_empty() {
-                return Some(Outcome::RepeatedElections);
+            if let Some(outcome) = self.outcome_under_recurring_faults() {
+                return Some(outcome);
             }
-            if self.run.now() > self.deadline() {
-                let is_steady = self.run.now().since(self.leader_change.0) > self.quiet_period;
-                return Some(if is_steady { self.condition.outcome() } else { Outcome::Undecided });
-            }
-        } else if let Some(next_at) = self.run.next_at().filter(|_| has_delayed_timer(&self.run.world, self.timeout)) {
+        } else if let Some(next_at) = self.run.next_at()
+            && has_delayed_timer(&self.run.world, self.timeout)
+        {
             // The reaction has yet to start.
-            (self.start, self.changed_at) = (next_at, next_at);
+            self.postpone_start(next_at);
         } else if self.run.next_at().is_none_or(|at| self.has_lasted_until(at)) {
             return Some(self.condition.outcome());
         }
-        self.step_count += 1;
+
+        let victories_before = self.condition.victories;
+        self.advance();
+
+        let has_new_victory = self.condition.victories > victories_before;
+        if has_new_victory && self.run.now() > self.deadline() {
+            return Some(Outcome::RepeatedElections);
+        }
+        None
+    }
+
+    fn outcome_under_recurring_faults(&self) -> Option<Outcome> {
+        if self.second_victory_event.is_some() && !self.evidence.winners.is_empty() {
+            return Some(Outcome::RepeatedElections);
+        }
+        if self.run.now() <= self.deadline() {
+            return None;
+        }
+
+        let is_steady = self.run.now().since(self.leader_changed_at) > self.quiet_period;
+        Some(if is_steady { self.condition.outcome() } else { Outcome::Undecided })
+    }
+
+    const fn postpone_start(&mut self, at: Time) {
+        self.start = at;
+        self.changed_at = at;
+    }
+
+    /// Takes one step of the simulation, and records its events and what they changed.
+    fn advance(&mut self) {
         let had_recurring_faults = self.has_recurring_faults();
+        self.step_count += 1;
         self.run.step_without_history();
         for index in 0..self.run.trace.events().len() {
             let event = self.run.trace.events()[index];
             self.record(&event);
         }
+
+        let previous = self.condition;
+        self.condition = Condition::new(&self.run);
         let world = &self.run.world;
-        let previous = std::mem::replace(&mut self.condition, Condition::new(&self.run));
         if previous != self.condition || had_recurring_faults {
-            (self.changed_at, self.changed_event, self.failed_round_event) = (world.now(), world.last_event(), None);
+            self.changed_at = world.now();
+            self.changed_event = world.last_event();
+            self.failed_round_event = None;
         }
-        if (previous.victories, previous.leaders) != (self.condition.victories, self.condition.leaders) {
-            self.leader_change = (world.now(), world.last_event());
+        if previous.victories != self.condition.victories || previous.leaders != self.condition.leaders {
+            self.leader_changed_at = world.now();
+            self.leader_changed_event = world.last_event();
         }
         if previous.membership != self.condition.membership {
-            (self.membership_event, self.quiet_period) = (world.last_event(), quiet_period(world));
+            self.membership_event = world.last_event();
+            self.quiet_period = quiet_period(world);
         }
-        let is_late = world.now() > self.deadline();
-        (is_late && previous.victories < world.victories()).then_some(Outcome::RepeatedElections)
     }
 
     /// Returns the time of the last victory, or the last change of the working leaders.
     pub(super) const fn settled_at(&self) -> Time {
-        self.leader_change.0
+        self.leader_changed_at
     }
 
     /// Returns the monitors that are still switching between the monmaps of their peers when the forecast ends.
@@ -253,58 +319,70 @@ impl Forecast {
         self.last_fault_index.is_some_and(|index| index >= self.run.applied_action_count())
     }
 
+    /// Returns whether the current condition counts as lasting if nothing changes it before `at`.
     fn has_lasted_until(&self, at: Time) -> bool {
-        let (world, duration) = (&self.run.world, at.since(self.changed_at));
-        let is_full = |leader| {
-            let is_voter = |mon: &MonId| world.is_running(*mon) && world.monitor(*mon).elector.participating();
-            world.by_addr().filter(is_voter).count() == world.monitor(leader).quorum.len()
-        };
-        duration > self.quiet_period
-            || duration.0 > self.timeout.0 * FULL_QUORUM_TIMEOUTS
-                && world.serving().is_some_and(|leader| self.is_random || is_full(leader))
+        let duration = at.since(self.changed_at);
+        if duration > self.quiet_period {
+            return true;
+        }
+
+        let world = &self.run.world;
+        duration > self.timeout * FULL_QUORUM_TIMEOUTS
+            && world.serving().is_some_and(|leader| self.is_random || has_full_quorum(world, leader))
     }
 
     fn record(&mut self, event: &Event) {
-        let (Some(mon), world) = (event.mon, &self.run.world) else { return };
-        let evidence = &mut self.evidence;
+        let Some(mon) = event.mon else { return };
+        let world = &self.run.world;
+
         if event.kind == EventKind::Victory {
-            let quorum = world.resolve_ranks(world.monitor(mon), event.quorum);
-            if self.last_victory.replace((mon, quorum)).is_some() {
+            if self.last_victory.is_some() {
                 self.second_victory_event.get_or_insert(event.id.get());
             }
+            let quorum = world.resolve_ranks(world.monitor(mon), event.quorum);
+            self.last_victory = Some((mon, quorum));
         }
+
         if matches!(event.timer, Some(Timer::Probe | Timer::Election)) && world.leader().is_none() {
             let is_unaware = |monitor: &Monitor| monitor.state.in_quorum() && world.is_running(monitor.id);
             if !world.monitors().iter().any(is_unaware) {
                 self.failed_round_event.get_or_insert(event.id.get());
             }
         }
+
         if event.message == Some(Kind::ProbeReply) && event.branches().any(|branch| branch == Branch::Reply2) {
             let (count, last_at) = &mut self.monmap_switches[mon.index()];
             *count += 1;
             *last_at = event.at;
         }
+
         if event.branch() == Some(Branch::Propose5aOff) && event.at < self.catch_up_deadline {
             // The quorum has yet to react: it will once the sender's failed rounds have raised its epoch.
-            (self.start, self.changed_at) = (event.at, event.at);
+            self.postpone_start(event.at);
         }
-        if event.at.since(self.start).0 < self.timeout.0 * TRANSIENT_TIMEOUTS {
-            return;
+
+        if event.at.since(self.start) >= self.timeout * TRANSIENT_TIMEOUTS {
+            self.record_evidence(event, mon);
         }
+    }
+
+    fn record_evidence(&mut self, event: &Event, mon: MonId) {
+        let evidence = &mut self.evidence;
         let left_quorum = event.state_before.in_quorum() && !event.state.in_quorum();
         match (event.kind, event.message, event.peer) {
             (EventKind::Victory, ..) => evidence.winners.insert(mon),
             (EventKind::Timer, ..) if left_quorum && event.state == State::Probing => evidence.timed_out.insert(mon),
             (EventKind::Send, Some(Kind::Ack), Some(candidate)) => evidence.voters[candidate.index()].insert(mon),
-            (EventKind::Deliver, Some(Kind::Propose), Some(peer)) => match self.last_victory {
-                Some((winner, quorum)) if left_quorum && !quorum.contains(peer) => {
+            (EventKind::Deliver, Some(Kind::Propose), Some(peer)) => {
+                if left_quorum
+                    && let Some((winner, quorum)) = self.last_victory
+                    && !quorum.contains(peer)
+                {
                     evidence.disrupted[peer.index()].insert(winner);
+                } else if matches!(event.branch(), Some(Branch::AConn1 | Branch::AConn2 | Branch::Propose5aOff)) {
+                    evidence.ignored.insert(peer);
                 }
-                _ if matches!(event.branch(), Some(Branch::AConn1 | Branch::AConn2 | Branch::Propose5aOff)) => {
-                    evidence.ignored.insert(peer)
-                }
-                _ => {}
-            },
+            }
             (EventKind::Deliver, ..) if event.branch() == Some(Branch::ProbeMissing) => evidence.too_old.insert(mon),
             _ => {}
         }
@@ -312,11 +390,16 @@ impl Forecast {
 
     /// Returns the event by which a reader has seen the outcome: a working quorum, a failed round or a repetition.
     pub fn evident_at(&self, outcome: Outcome) -> u32 {
+        if self.has_recurring_faults() {
+            return match outcome {
+                Outcome::Quorum | Outcome::SeveralLeaders | Outcome::NoQuorum => self.leader_changed_event,
+                Outcome::RepeatedElections | Outcome::Undecided => {
+                    self.second_victory_event.unwrap_or(self.start_event)
+                }
+            };
+        }
+
         match outcome {
-            Outcome::RepeatedElections | Outcome::Undecided if self.has_recurring_faults() => {
-                self.second_victory_event.unwrap_or(self.start_event)
-            }
-            _ if self.has_recurring_faults() => self.leader_change.1,
             Outcome::Quorum | Outcome::SeveralLeaders => self.changed_event,
             Outcome::NoQuorum => self.failed_round_event.unwrap_or(self.changed_event),
             Outcome::RepeatedElections | Outcome::Undecided => {

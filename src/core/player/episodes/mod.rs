@@ -28,8 +28,8 @@ pub(crate) mod votes;
 
 use std::ops::Range;
 
-use super::Player;
 use super::phases::Phase;
+use super::{Player, earliest};
 use crate::mon::bit_set;
 use crate::mon::{MonId, Time};
 use crate::scenario::{Action, Scripted};
@@ -133,9 +133,12 @@ impl Episodes {
         loop {
             self.update(player);
             let Some(index) = self.next_to_analyze(player, earlier_count) else { return true };
+
             let entry = &mut self.entries[index];
-            let job = self.job.take().filter(|job| job.is_for(entry));
-            let mut job = job.unwrap_or_else(|| AnalysisJob::new(player, entry));
+            let mut job = match self.job.take() {
+                Some(job) if job.is_for(entry) => job,
+                _ => AnalysisJob::new(player, entry),
+            };
             entry.analysis = job.advance(&mut budget, &mut self.rule_checkpoints);
             if entry.analysis.is_none() {
                 self.job = Some(job);
@@ -157,20 +160,29 @@ impl Episodes {
     pub fn search_repair_slice(&mut self, player: &Player) -> bool {
         let Some(first_event) = self.stuck_episode(player) else { return true };
         self.repair.take_if(|search| search.episode != first_event);
+
         // The repair removes the faults that the conclusion blames, so that the two agree.
-        let blamed = self.outlook(player).map_or_else(Vec::new, |outlook| outlook.conclusion.blame.decisive.clone());
-        self.repair.get_or_insert_with(|| RepairSearch::new(player, first_event, blamed)).advance(slice_budget(player))
+        let blamed = match self.outlook(player) {
+            Some(outlook) => outlook.conclusion.blame.decisive.clone(),
+            None => Vec::new(),
+        };
+        let search = self.repair.get_or_insert_with(|| RepairSearch::new(player, first_event, blamed));
+        search.advance(slice_budget(player))
     }
 
     /// Returns actions that gave the stuck cluster a lasting quorum in simulation. Empty if none are known.
     pub fn repair(&self, player: &Player) -> &[Action] {
-        let search = self.repair.as_ref().filter(|search| Some(search.episode) == self.stuck_episode(player));
-        search.map_or(&[], RepairSearch::result)
+        match &self.repair {
+            Some(search) if Some(search.episode) == self.stuck_episode(player) => search.result(),
+            _ => &[],
+        }
     }
 
     fn stuck_episode(&self, player: &Player) -> Option<u32> {
-        let episode = self.current(player).filter(|episode| episode.outcome().is_stuck())?;
-        episode.conclusion?.persistent_faults.is_none().then_some(episode.first_event)
+        let episode = self.current(player)?;
+        let conclusion = episode.conclusion?;
+        let is_repairable = conclusion.outcome().is_stuck() && conclusion.persistent_faults.is_none();
+        is_repairable.then_some(episode.first_event)
     }
 
     fn begun_count(&self, player: &Player) -> usize {
@@ -191,28 +203,24 @@ impl Episodes {
     }
 
     fn episode<'a>(&'a self, index: usize, player: &'a Player) -> Episode<'a> {
-        let (entry, next) = (&self.entries[index], self.entries.get(index + 1));
+        let entry = &self.entries[index];
+        let next = self.entries.get(index + 1);
         let position = player.world.last_event();
         let last_event = next.map_or(position, |next| position.min(next.first_event - 1));
+
         // A conclusion describes the future, and a step at this instant is the reaction that the question asks about.
         let is_concealed = last_event == position && player.question_time() == Some(player.now());
+        let conclusion = if is_concealed { None } else { entry.conclusion_at(last_event, player) };
         let steps = entry.analysis.as_ref().map_or(&[][..], |analysis| &analysis.steps);
         let is_seen = |step: &Step| step.event.get() <= last_event && !(is_concealed && step.at == player.now());
-        // Folded repetitions are never split, so their conclusion is withdrawn if it stops being true.
-        let is_true = |conclusion: &&Conclusion| match conclusion.outcome() {
-            _ if !entry.is_periodic => true,
-            Outcome::RepeatedElections => true,
-            Outcome::Undecided => false,
-            _ => player.leader_change_after(conclusion.event).is_none_or(|(_, event)| event > last_event),
-        };
-        let conclusion = entry.analysis.as_ref().map(|analysis| &analysis.conclusion).filter(is_true);
+
         Episode {
             start: entry.start,
             first_event: entry.first_event,
             end: next.map(|next| next.start),
             actions: &self.script[entry.actions.start..entry.actions.end.min(player.applied_action_count())],
             is_periodic: entry.is_periodic,
-            conclusion: conclusion.filter(|conclusion| conclusion.event <= last_event && !is_concealed),
+            conclusion,
             all_steps: &steps[..steps.partition_point(is_seen)],
         }
     }
@@ -222,8 +230,8 @@ impl Episodes {
     }
 
     pub(crate) fn outlook(&self, player: &Player) -> Option<Outlook<'_>> {
-        let entry = self.current_entry(player)?;
-        entry.analysis.as_ref().map(|analysis| Outlook { phases: &analysis.phases, conclusion: &analysis.conclusion })
+        let analysis = self.current_entry(player)?.analysis.as_ref()?;
+        Some(Outlook { phases: &analysis.phases, conclusion: &analysis.conclusion })
     }
 
     /// Returns whether the run is only repeating itself, because the episode has concluded.
@@ -240,7 +248,8 @@ impl Episodes {
     /// Returns whether nothing has happened or is scheduled, apart from an ordinary startup.
     pub fn is_uneventful(&self, player: &Player) -> bool {
         let quorum = self.current(player).and_then(|episode| episode.conclusion?.quorum());
-        (self.entries.len(), player.script().len()) == (1, 1) && quorum.is_some_and(|quorum| quorum.absent.is_empty())
+        let is_only_startup = self.entries.len() == 1 && player.script().len() == 1;
+        is_only_startup && quorum.is_some_and(|quorum| quorum.absent.is_empty())
     }
 
     /// Returns the time of the next step, conclusion, action or question.
@@ -248,23 +257,42 @@ impl Episodes {
         let action_times = player.script()[player.applied_action_count()..].iter().map(|entry| entry.at);
         let stops = self.current_entry(player).into_iter().flat_map(Entry::stops).chain(action_times);
         let stop = stops.filter(|at| *at > player.now()).min();
-        stop.into_iter().chain(player.question_time()).min()
+        earliest(stop, player.question_time())
     }
 
     /// Returns the time of the previous step, conclusion or episode.
     pub fn previous_stop(&self, player: &Player) -> Time {
-        let entry = self.entries.iter().rfind(|entry| entry.start < player.now());
-        entry.into_iter().flat_map(Entry::stops).filter(|at| *at < player.now()).max().unwrap_or_default()
+        let now = player.now();
+        let Some(entry) = self.entries.iter().rfind(|entry| entry.start < now) else { return Time::ZERO };
+        entry.stops().filter(|at| *at < now).max().unwrap_or_default()
     }
 }
 
 impl Entry {
+    /// Returns the conclusion, if the run has reached it by `last_event` and it is still true there.
+    fn conclusion_at(&self, last_event: u32, player: &Player) -> Option<&Conclusion> {
+        let conclusion = &self.analysis.as_ref()?.conclusion;
+        if conclusion.event > last_event {
+            return None;
+        }
+        if !self.is_periodic {
+            return Some(conclusion);
+        }
+
+        // Folded repetitions are never split, so their conclusion is withdrawn if it stops being true.
+        let is_true = match conclusion.outcome() {
+            Outcome::RepeatedElections => true,
+            Outcome::Undecided => false,
+            _ => player.leader_change_after(conclusion.event).is_none_or(|(_, event)| event > last_event),
+        };
+        is_true.then_some(conclusion)
+    }
+
+    /// Returns the times of the listed steps, the conclusion and the start.
     fn stops(&self) -> impl Iterator<Item = Time> {
-        let moments = self
-            .analysis
-            .iter()
-            .flat_map(|analysis| listed_steps(&analysis.steps).map(|step| step.moment).chain([analysis.conclusion.at]));
-        moments.chain([self.start])
+        let steps = self.analysis.iter().flat_map(|analysis| listed_steps(&analysis.steps));
+        let conclusion_time = self.analysis.as_ref().map(|analysis| analysis.conclusion.at);
+        steps.map(|step| step.moment).chain(conclusion_time).chain([self.start])
     }
 }
 

@@ -8,11 +8,12 @@ use super::reasons::{Trigger, decision, victory_step};
 use super::scores::voter_penalty;
 use super::step::{Decision, Remark, Step, StepKind};
 use super::voters::VoterTracker;
-use super::votes::{Obstruction, RoundTracker, VoteResult, acked_candidate, current_proposal};
-use crate::mon::{Branch, ElectionRule, Kind, MonId, Monitor, Span, State, Strategy, Timer};
+use super::votes::{Obstruction, Round, RoundTracker, VoteResult, acked_candidate, current_proposal};
+use crate::mon::{Branch, ElectionRule, Kind, MonId, Monitor, State, Strategy, Time, Timer};
 use crate::player::Player;
 use crate::player::phases::reader::PhaseClassifier;
 use crate::player::phases::{PhaseKind, followed_side, is_non_periodic};
+use crate::sim::network::Flight;
 use crate::sim::{Event, EventId, EventKind, World};
 
 #[derive(Clone, Debug)]
@@ -57,23 +58,25 @@ impl Observer {
 
     /// Advances `run` by one simulation step, and records what happened.
     pub fn step(&mut self, run: &mut Player) {
-        let next_action = run.script().get(run.applied_action_count()).filter(|next| Some(next.at) == run.next_at());
-        let is_redundant = next_action.is_some_and(|entry| run.world.is_redundant(&entry.action));
-        let (old_leader, was_in_burst) = (run.world.leader(), self.classifier.is_in_burst());
         if run.world.last_event() < self.first_event {
-            self.initial_quorum_epoch = old_leader.map(|leader| run.world.monitor(leader).elector.epoch());
-            let members = run.world.monitors().iter().filter(|monitor| monitor.state.in_quorum());
-            let latest = members.max_by_key(|monitor| monitor.elector.epoch());
-            self.initial_quorum = latest.map_or(MonSet::EMPTY, |it| run.world.resolve_ranks(it, it.quorum));
+            self.record_initial_quorum(&run.world);
         }
+        let is_redundant = is_next_action_redundant(run);
+        let old_leader = run.world.leader();
+        let was_in_burst = self.classifier.is_in_burst();
         let trigger = Trigger::peek(&run.world, &self.voters).unwrap_or_default();
+
         run.step_without_history();
-        let (world, events) = (&run.world, run.trace.events());
+        let world = &run.world;
+        let events = run.trace.events();
         self.classifier.process_step(events, world);
         let Some(first) = events.first() else { return };
+
         // Read a round that timed out before the next proposal replaces it.
-        let expired_candidate = first.mon.filter(|_| first.timer.is_some() && trigger.ends_round);
-        let expired_round = expired_candidate.and_then(|mon| self.rounds.round(mon, world));
+        let expired_round = match first.mon {
+            Some(mon) if first.timer.is_some() && trigger.ends_round => self.rounds.round(mon, world),
+            _ => None,
+        };
         for event in events {
             self.rounds.record(event, world);
             self.voters.record(event);
@@ -81,146 +84,202 @@ impl Observer {
         if world.last_event() < self.first_event {
             return;
         }
-        let old_ack_count = self.recent_acks.partition_point(|ack| first.at.since(ack.at) >= MIN_NOTABLE_DELAY);
-        self.recent_acks.drain(..old_ack_count);
-        self.recent_acks.extend(events.iter().filter(|it| (it.kind, it.message) == (EventKind::Send, Some(Kind::Ack))));
 
-        if let (EventKind::User, Some(mon)) = (first.kind, first.mon) {
-            self.targets.insert(mon);
-        }
+        self.update_recent_acks(first.at, events);
         let first_new_index = self.steps.len();
-        if first.kind == EventKind::User
-            && !events.iter().any(|it| (it.kind, it.message) == (EventKind::Send, Some(Kind::Propose)))
-        {
-            let kind = if is_redundant && events.len() == 1 {
-                StepKind::NoEffect(first.index)
-            } else {
-                StepKind::Undetected(world.by_addr().filter(|mon| world.monitor(*mon).state.in_quorum()).collect())
-            };
-            self.steps.push(Step::new(first, first.mon.unwrap_or_default(), kind));
+        if first.kind == EventKind::User {
+            self.add_action(first, events, is_redundant, world);
         }
         for event in events.iter().filter(|event| event.message.is_none_or(is_non_periodic)) {
-            let mut cause = self.origin_of(event.cause);
-            for mut step in self.steps_of(event, events, trigger, world) {
-                if step.kind.can_end_round() {
-                    step.round = step.round.or_else(|| expired_round.clone());
-                }
-                cause = self.add_step(Step { cause, ..step }, event, world).or(cause);
-            }
-            self.origins.extend(cause.map(|index| (event.id, index)));
+            let steps = self.steps_of(event, events, trigger, world);
+            self.add_chain(steps, event, expired_round.as_ref(), world);
         }
-        let has_news = self.steps.len() > first_new_index
-            || first.message.is_some_and(is_non_periodic)
-                && first.mon.is_some_and(|it| self.is_on_main_side(world, it));
-        let may_start_wait =
-            self.classifier.idle_kind().map_or(has_news, |kind| kind == PhaseKind::Wait && (has_news || was_in_burst));
-        let last = Event { id: self.steps[first_new_index..].last().map_or(first.id, |step| step.event), ..*first };
-        match world.leader() {
-            Some(leader) if old_leader != Some(leader) => {
-                self.add_state(&last, world.monitor(leader), StepKind::Recovering, None)
+
+        let last_new_step = self.steps[first_new_index..].last();
+        let last = Event { id: last_new_step.map_or(first.id, |step| step.event), ..*first };
+        let has_news = last_new_step.is_some() || self.is_main_side_traffic(first, world);
+        if let Some(leader) = world.leader()
+            && old_leader != Some(leader)
+        {
+            self.add_state(&last, world.monitor(leader), StepKind::Recovering, None);
+        } else if self.may_start_wait(has_news, was_in_burst) && self.is_quiet(world) {
+            self.add_waits(&last, run);
+        }
+    }
+
+    fn record_initial_quorum(&mut self, world: &World) {
+        self.initial_quorum_epoch = world.leader().map(|leader| world.monitor(leader).elector.epoch());
+
+        let members = world.monitors().iter().filter(|monitor| monitor.state.in_quorum());
+        self.initial_quorum = match members.max_by_key(|monitor| monitor.elector.epoch()) {
+            Some(latest) => world.resolve_ranks(latest, latest.quorum),
+            None => MonSet::EMPTY,
+        };
+    }
+
+    fn update_recent_acks(&mut self, now: Time, events: &[Event]) {
+        let old_ack_count = self.recent_acks.partition_point(|ack| now.since(ack.at) >= MIN_NOTABLE_DELAY);
+        self.recent_acks.drain(..old_ack_count);
+        self.recent_acks.extend(events.iter().filter(|event| is_send(event, Kind::Ack)));
+    }
+
+    /// Records an action's target, and a step for the action unless it starts an election at once.
+    fn add_action(&mut self, action: &Event, events: &[Event], is_redundant: bool, world: &World) {
+        if let Some(mon) = action.mon {
+            self.targets.insert(mon);
+        }
+        if events.iter().any(|event| is_send(event, Kind::Propose)) {
+            return;
+        }
+
+        let kind = if is_redundant && events.len() == 1 {
+            StepKind::NoEffect(action.index)
+        } else {
+            StepKind::Undetected(world.by_addr().filter(|mon| world.monitor(*mon).state.in_quorum()).collect())
+        };
+        self.steps.push(Step::new(action, action.mon.unwrap_or_default(), kind));
+    }
+
+    /// Records the steps of one event, each as the cause of the next.
+    fn add_chain(&mut self, steps: Vec<Step>, event: &Event, expired_round: Option<&Round>, world: &World) {
+        let mut cause = self.origin_of(event.cause);
+        for mut step in steps {
+            step.cause = cause;
+            if step.kind.can_end_round() && step.round.is_none() {
+                step.round = expired_round.cloned();
             }
-            _ if may_start_wait && self.is_quiet(world) => self.add_waits(&last, run),
-            _ => {}
+            if let Some(index) = self.add_step(step, event, world) {
+                cause = Some(index);
+            }
+        }
+
+        if let Some(index) = cause {
+            self.origins.push((event.id, index));
+        }
+    }
+
+    fn is_main_side_traffic(&self, event: &Event, world: &World) -> bool {
+        event.message.is_some_and(is_non_periodic) && event.mon.is_some_and(|mon| self.is_on_main_side(world, mon))
+    }
+
+    fn may_start_wait(&self, has_news: bool, was_in_burst: bool) -> bool {
+        match self.classifier.idle_kind() {
+            None => has_news,
+            Some(PhaseKind::Wait) => has_news || was_in_burst,
+            Some(_) => false,
         }
     }
 
     fn origin_of(&self, event: Option<EventId>) -> Option<usize> {
-        let index = self.origins.binary_search_by_key(&event?, |(id, _)| *id).ok()?;
-        Some(self.origins[index].1)
+        let position = self.origins.binary_search_by_key(&event?, |(id, _)| *id).ok()?;
+        let (_, step_index) = self.origins[position];
+        Some(step_index)
     }
 
     /// Returns the steps that a monitor took in one event, in the order of their causes.
     fn steps_of(&self, event: &Event, events: &[Event], trigger: Trigger, world: &World) -> Vec<Step> {
         let mut steps = Vec::new();
-        let Some(mon) = event.mon.filter(|_| event.kind.is_handled()) else { return steps };
-        let effects = || events.iter().filter(|effect| effect.cause == Some(event.id));
-        let sent = |kind| effects().find(|effect| effect.kind == EventKind::Send && effect.message == Some(kind));
+        let Some(mon) = event.mon else { return steps };
+        if !event.kind.is_handled() {
+            return steps;
+        }
+        let input = Input { event, mon, events, trigger, world };
         let monitor = world.monitor(mon);
-        let new_step = |kind| Step { remarks: trigger.remarks(kind, event, world), ..Step::new(event, mon, kind) };
-        let has_proposed = sent(Kind::Propose).is_some() || current_proposal(world, mon) == Some(event.id);
+        let has_proposed = input.sent(Kind::Propose).is_some() || current_proposal(world, mon) == Some(event.id);
+        let ack = input.sent(Kind::Ack);
 
-        let is_delayed =
-            event.message == Some(Kind::Propose) && event.cause.is_some_and(|it| it.get() < self.first_event);
-        if let Some(sender) = event.peer.filter(|_| is_delayed && (has_proposed || sent(Kind::Ack).is_some())) {
-            let epoch = world.monitor(sender).elector.epoch();
-            // Without the majority rule, the sender may have won the rounds that raised its epoch.
-            let has_failed = !world.rules_off().contains(ElectionRule::Majority);
-            let quorum_epoch = self.initial_quorum_epoch.filter(|quorum_epoch| has_failed && quorum_epoch + 1 < epoch);
-            steps.push(Step { epoch, ..new_step(StepKind::DelayedProposal { quorum_epoch }) });
+        let mut slow_remark = None;
+        if let (Some(Kind::Propose), Some(sender)) = (event.message, event.peer) {
+            let predates_episode = event.cause.is_some_and(|cause| cause.get() < self.first_event);
+            if predates_episode && (has_proposed || ack.is_some()) {
+                steps.push(self.delayed_proposal_step(&input, sender));
+            } else if !predates_episode && trigger.is_overdue {
+                slow_remark = Some(Remark::SlowProposal(sender, mon));
+            }
         }
-        let assertion = effects().find(|effect| effect.kind == EventKind::Abort).and_then(Event::branch);
-        let decision = assertion.map(Decision::Abort).or_else(|| decision(event, monitor, world));
-        steps.extend(
-            decision.map(StepKind::Decided).or_else(|| sent(Kind::Begin).map(|_| StepKind::Committing)).map(new_step),
-        );
-        if decision == Some(Decision::CommitMonmap) && event.branches().any(|branch| branch == Branch::Boot5a) {
-            steps.push(new_step(StepKind::Decided(Decision::ExitAfterRemoval)));
+
+        let decision = input.decision();
+        if let Some(decision) = decision {
+            steps.push(input.step(StepKind::Decided(decision)));
+        } else if input.sent(Kind::Begin).is_some() {
+            steps.push(input.step(StepKind::Committing));
         }
-        if event.state == State::Probing && sent(Kind::Probe).is_some() {
-            steps.push(new_step(trigger.probe_step(event, monitor)));
+        let has_committed_monmap = decision == Some(Decision::CommitMonmap);
+        if has_committed_monmap && event.branches().any(|branch| branch == Branch::Boot5a) {
+            steps.push(input.step(StepKind::Decided(Decision::ExitAfterRemoval)));
         }
-        let is_slow = event.message == Some(Kind::Propose) && trigger.is_overdue && !is_delayed;
-        let slow_remark = event.peer.filter(|_| is_slow).map(|sender| Remark::SlowProposal(sender, mon));
+
+        if event.state == State::Probing && input.sent(Kind::Probe).is_some() {
+            steps.push(input.step(trigger.probe_step(event, monitor)));
+        }
         if has_proposed {
-            let mut step = new_step(StepKind::Proposed(trigger.proposal_reason(event, world)));
+            let mut step = input.step(StepKind::Proposed(trigger.proposal_reason(event, world)));
             step.remarks.extend(slow_remark);
             steps.push(step);
         }
-        if let Some(ack) = sent(Kind::Ack) {
-            // A monitor that has moved on can ack a proposal whose round is still open.
-            let candidate = ack.peer.map(|peer| &world.monitor(peer).elector);
-            let is_open =
-                candidate.is_some_and(|it| it.electing_me() && it.participating() && it.epoch() == event.message_epoch);
-            let late_ack = || {
-                (trigger.is_overdue && !is_open)
-                    .then(|| Step { epoch: event.message_epoch, ..new_step(StepKind::AckedLate) })
-            };
-            let remarks = Vec::from_iter(slow_remark);
-            steps.extend(self.ack_step(event, ack, world).map(|step| Step { remarks, ..step }).or_else(late_ack));
+        if let Some(ack) = ack {
+            match self.ack_step(event, ack, world) {
+                Some(step) => steps.push(Step { remarks: Vec::from_iter(slow_remark), ..step }),
+                None => steps.extend(input.late_ack_step(ack)),
+            }
         }
-        if let Some(victory) = effects().find(|effect| effect.kind == EventKind::Victory) {
-            let round = self.rounds.round(mon, world).filter(|_| event.message == Some(Kind::Ack));
+
+        if let Some(victory) = input.effect(EventKind::Victory) {
+            let kind = victory_step(victory, event, monitor, world);
+            let round = if event.message == Some(Kind::Ack) { self.rounds.round(mon, world) } else { None };
             // Only a new monmap can cause a victory. Other decisions follow from it.
-            let index = if decision == Some(Decision::CommitMonmap) { steps.len() } else { 0 };
-            steps.insert(
-                index,
-                Step { epoch: victory.epoch, round, ..new_step(victory_step(victory, event, monitor, world)) },
-            );
+            let index = if has_committed_monmap { steps.len() } else { 0 };
+            steps.insert(index, Step { epoch: victory.epoch, round, ..input.step(kind) });
         }
         steps
     }
 
+    fn delayed_proposal_step(&self, input: &Input, sender: MonId) -> Step {
+        let epoch = input.world.monitor(sender).elector.epoch();
+        // Without the majority rule, the sender may have won the rounds that raised its epoch.
+        let has_failed = !input.world.rules_off().contains(ElectionRule::Majority);
+        let quorum_epoch = self.initial_quorum_epoch.filter(|quorum_epoch| has_failed && quorum_epoch + 1 < epoch);
+        Step { epoch, ..input.step(StepKind::DelayedProposal { quorum_epoch }) }
+    }
+
     /// Returns a step for an ack and for those that coincide with it, unless its round is already over.
     fn ack_step(&self, event: &Event, ack: &Event, world: &World) -> Option<Step> {
-        let (voter, candidate) = (world.monitor(ack.mon?), ack.peer?);
+        let voter = world.monitor(ack.mon?);
+        let candidate = ack.peer?;
+        // Only a monitor that is still a candidate has a current proposal.
         current_proposal(world, candidate)?;
         let round = self.rounds.round(candidate, world).filter(|round| round.epoch == ack.message_epoch)?;
-        let acks = self.recent_acks.iter().filter(|it| (it.peer, it.message_epoch) == (ack.peer, round.epoch));
+
+        let acks = self.recent_acks.iter().filter(|other| other.peer == ack.peer && other.message_epoch == round.epoch);
         let senders: MonSet = acks.filter_map(|ack| ack.mon).collect();
-        let senders_where = |matches: &dyn Fn(VoteResult) -> bool| MonSet(senders.0 & round.mons_where(matches).0);
-        let voters = senders_where(&VoteResult::has_acked);
+        let voters = senders.intersection(round.mons_where(&VoteResult::has_acked));
+        if voters.is_empty() {
+            return None;
+        }
+
         let is_blocked =
             |result| matches!(result, VoteResult::Undelivered(Kind::Ack, Obstruction::Cut | Obstruction::Filtered));
         let kind = StepKind::Acked {
             voters,
-            blocked: senders_where(&is_blocked),
+            blocked: senders.intersection(round.mons_where(&is_blocked)),
             strategy: voter.elector.modern().map_or(Strategy::Classic, |elector| elector.logic.strategy),
             is_ignored: !world.monitor(candidate).elector.participating(),
         };
-        (!voters.is_empty()).then(|| Step {
-            epoch: round.epoch,
-            round: Some(round),
-            ..Step::new(event, candidate, kind)
-        })
+        Some(Step { epoch: round.epoch, round: Some(round), ..Step::new(event, candidate, kind) })
     }
 
     /// Records a step unless it is irrelevant, and returns its index.
     fn add_step(&mut self, mut step: Step, event: &Event, world: &World) -> Option<usize> {
-        let (mon, was_leader) = (event.mon?, event.state_before == State::Leader);
+        let mon = event.mon?;
+        let was_leader = event.state_before == State::Leader;
         match step.kind {
             StepKind::Won { .. } => {
-                step.remarks
-                    .extend(self.deposed_leader.take().filter(|leader| *leader != mon).map(Remark::SteppedDown));
+                if let Some(leader) = self.deposed_leader
+                    && leader != mon
+                {
+                    step.remarks.push(Remark::SteppedDown(leader));
+                }
+                self.deposed_leader = None;
                 self.initial_quorum_epoch = None;
             }
             StepKind::Decided(Decision::CommitMonmap | Decision::MarkSiteDown(_) | Decision::MarkSiteUp)
@@ -232,11 +291,13 @@ impl Observer {
             // The rounds on the smaller side of a partition would interleave with those that can succeed.
             _ if !self.is_on_main_side(world, mon) => {
                 let has_stepped_down = was_leader && event.state != State::Leader;
-                (has_stepped_down || matches!(event.kind, EventKind::Boot | EventKind::Command)).then_some(())?;
+                if !has_stepped_down && !matches!(event.kind, EventKind::Boot | EventKind::Command) {
+                    return None;
+                }
                 step.remarks.push(Remark::InMinority);
             }
             StepKind::DelayedProposal { .. } => {
-                let is_same = |other: &Step| (other.kind, other.peer) == (step.kind, step.peer);
+                let is_same = |other: &Step| other.kind == step.kind && other.peer == step.peer;
                 if let Some(index) = self.steps.iter().position(is_same) {
                     return Some(index);
                 }
@@ -252,9 +313,8 @@ impl Observer {
             }
             _ => {}
         }
-        let flights = world.wire().flying().filter(|flight| flight.sent_by > event.id && flight.message.from == mon);
-        let first_arrival = flights.filter_map(|flight| flight.due).min().unwrap_or(event.at);
-        self.steps.push(Step { moment: event.at + Span(first_arrival.since(event.at).0 * 2 / 3), ..step });
+
+        self.steps.push(Step { moment: moment_in_flight(event, mon, world), ..step });
         Some(self.steps.len() - 1)
     }
 
@@ -275,60 +335,79 @@ impl Observer {
                     && main_side.contains(monitor.id)
             })
         };
-        let candidates = || in_state(State::Electing).filter(|monitor| monitor.elector.electing_me());
+
+        let candidates = in_state(State::Electing).filter(|monitor| monitor.elector.electing_me());
         let strength =
             |monitor: &&Monitor| (monitor.elector.voters().len(), monitor.elector.epoch(), Reverse(monitor.rank));
-        let voter = in_state(State::Electing).find_map(|monitor| Some((monitor, acked_candidate(world, monitor.id)?)));
-        let probing =
-            in_state(State::Probing).filter(|monitor| monitor.rank.is_some() && !self.classifier.is_in_burst());
-        let last_probe =
-            |monitor: &Monitor| self.steps.iter().rposition(|it| it.mon == monitor.id && it.kind.is_probe());
-        if let Some(strongest) = candidates().max_by_key(strength) {
+        if let Some(strongest) = candidates.clone().max_by_key(strength) {
             // The strongest candidate comes last, because its round is the one that matters next.
-            for candidate in candidates().filter(|other| other.id != strongest.id).chain([strongest]) {
-                let Some(round) = self.rounds.round(candidate.id, world) else { continue };
-                let mut remarks = Vec::from_iter(self.deposed_leader.map(Remark::SteppedDown));
-                // No conclusion explains the scores of a round that fails.
-                let defector = self
-                    .deposed_leader
-                    .filter(|mon| round.voters().contains(*mon) && round.voters().len() < round.needed);
-                remarks.extend(
-                    defector.and_then(|mon| Some(Remark::LowerScore(mon, voter_penalty(run, candidate, mon)?))),
-                );
-                let kind = StepKind::Waiting {
-                    timeout: candidate.options.mon_election_timeout,
-                    is_strongest: candidate.id == strongest.id,
-                    is_round_new: false,
-                };
-                self.steps.push(Step {
-                    epoch: round.epoch,
-                    round: Some(round),
-                    remarks,
-                    ..Step::new(event, candidate.id, kind)
-                });
+            for candidate in candidates.filter(|other| other.id != strongest.id) {
+                self.add_candidate_wait(event, candidate, false, run);
             }
-        } else if let Some((monitor, candidate)) = voter {
-            self.add_state(event, monitor, StepKind::AwaitingVictory { candidate }, None);
-        } else if let Some(monitor) = probing.max_by_key(|monitor| (monitor.outside_quorum.len(), last_probe(monitor)))
-        {
-            let (found, needed) = (monitor.outside_quorum.len(), monitor.votes_needed());
-            if found < needed {
-                self.add_state(event, monitor, StepKind::FoundTooFew { found, needed }, last_probe(monitor));
+            self.add_candidate_wait(event, strongest, true, run);
+            return;
+        }
+
+        for voter in in_state(State::Electing) {
+            if let Some(candidate) = acked_candidate(world, voter.id) {
+                self.add_state(event, voter, StepKind::AwaitingVictory { candidate }, None);
+                return;
             }
+        }
+
+        if !self.classifier.is_in_burst() {
+            let probing = in_state(State::Probing).filter(|monitor| monitor.rank.is_some());
+            self.add_probing_wait(event, probing);
+        }
+    }
+
+    fn add_candidate_wait(&mut self, event: &Event, candidate: &Monitor, is_strongest: bool, run: &Player) {
+        let Some(round) = self.rounds.round(candidate.id, &run.world) else { return };
+
+        let mut remarks = Vec::new();
+        if let Some(leader) = self.deposed_leader {
+            remarks.push(Remark::SteppedDown(leader));
+            // No conclusion explains the scores of a round that fails.
+            let voters = round.voters();
+            if voters.contains(leader)
+                && voters.len() < round.needed
+                && let Some(penalty) = voter_penalty(run, candidate, leader)
+            {
+                remarks.push(Remark::LowerScore(leader, penalty));
+            }
+        }
+
+        let timeout = candidate.options.mon_election_timeout;
+        let kind = StepKind::Waiting { timeout, is_strongest, is_round_new: false };
+        self.steps.push(Step {
+            epoch: round.epoch,
+            round: Some(round),
+            remarks,
+            ..Step::new(event, candidate.id, kind)
+        });
+    }
+
+    /// Records a step for the `probing` monitor that has found the most peers, if they are too few.
+    fn add_probing_wait<'a>(&mut self, event: &Event, probing: impl Iterator<Item = &'a Monitor>) {
+        let last_probe =
+            |monitor: &Monitor| self.steps.iter().rposition(|step| step.mon == monitor.id && step.kind.is_probe());
+        let best = probing.max_by_key(|monitor| (monitor.outside_quorum.len(), last_probe(monitor)));
+        let Some(monitor) = best else { return };
+
+        let found = monitor.outside_quorum.len();
+        let needed = monitor.votes_needed();
+        if found < needed {
+            self.add_state(event, monitor, StepKind::FoundTooFew { found, needed }, last_probe(monitor));
         }
     }
 
     /// Returns whether no message is about to arrive, and no vote in flight can still be counted.
     fn is_quiet(&self, world: &World) -> bool {
         !world.wire().flying().any(|flight| {
-            let (kind, sender) = (flight.message.body.kind(), flight.message.from);
-            let candidate = world.monitor(if kind == Kind::Ack { flight.to } else { sender });
-            let timer = candidate.armed(Timer::Election).filter(|_| matches!(kind, Kind::Propose | Kind::Ack));
-            let deadline = timer.map_or(world.now() + MIN_NOTABLE_DELAY, |timer| timer.at);
-            is_non_periodic(kind)
-                && flight.due <= Some(deadline)
+            is_non_periodic(flight.message.body.kind())
+                && flight.due.is_none_or(|due| due <= arrival_deadline(flight, world))
                 && world.is_running(flight.to)
-                && self.is_on_main_side(world, sender)
+                && self.is_on_main_side(world, flight.message.from)
         })
     }
 
@@ -339,17 +418,98 @@ impl Observer {
         if world.rules_off().contains(ElectionRule::Majority) {
             return true;
         }
-        let (side, quorum) = (followed_side(world, None), self.initial_quorum);
-        let has_majority =
-            side.iter().filter(|mon| world.is_running(**mon)).count() >= world.monitor(mon).monmap.majority();
+
         let is_cut_off = |mon, group: MonSet| {
             !group.is_empty() && group.iter().all(|peer| world.wire().link(mon, peer).cut_by.is_some())
         };
-        let mut outsiders = world.by_addr().filter(|it| !quorum.contains(*it) && world.is_running(*it));
-        match has_majority {
-            _ if is_cut_off(mon, quorum) && outsiders.all(|it| is_cut_off(it, quorum)) => false,
-            true => side.contains(&mon),
-            false => side.is_empty() || !quorum.is_empty() || !is_cut_off(mon, self.targets),
+        let quorum = self.initial_quorum;
+        let mut outsiders = world.by_addr().filter(|other| !quorum.contains(*other) && world.is_running(*other));
+        if is_cut_off(mon, quorum) && outsiders.all(|outsider| is_cut_off(outsider, quorum)) {
+            return false;
+        }
+
+        let side = followed_side(world, None);
+        let running_count = side.iter().filter(|member| world.is_running(**member)).count();
+        if running_count >= world.monitor(mon).monmap.majority() {
+            return side.contains(&mon);
+        }
+        side.is_empty() || !quorum.is_empty() || !is_cut_off(mon, self.targets)
+    }
+}
+
+/// An event that a monitor handled.
+struct Input<'a> {
+    event: &'a Event,
+    mon: MonId,
+    /// All events of its simulation step.
+    events: &'a [Event],
+    trigger: Trigger,
+    world: &'a World,
+}
+
+impl Input<'_> {
+    fn effects(&self) -> impl Iterator<Item = &Event> {
+        self.events.iter().filter(|effect| effect.cause == Some(self.event.id))
+    }
+
+    fn effect(&self, kind: EventKind) -> Option<&Event> {
+        self.effects().find(|effect| effect.kind == kind)
+    }
+
+    fn sent(&self, kind: Kind) -> Option<&Event> {
+        self.effects().find(|effect| is_send(effect, kind))
+    }
+
+    fn decision(&self) -> Option<Decision> {
+        match self.effect(EventKind::Abort).and_then(Event::branch) {
+            Some(assertion) => Some(Decision::Abort(assertion)),
+            None => decision(self.event, self.world.monitor(self.mon), self.world),
         }
     }
+
+    fn step(&self, kind: StepKind) -> Step {
+        let remarks = self.trigger.remarks(kind, self.event, self.world);
+        Step { remarks, ..Step::new(self.event, self.mon, kind) }
+    }
+
+    /// Returns a step for `ack` if it answers a delayed proposal whose round is over.
+    fn late_ack_step(&self, ack: &Event) -> Option<Step> {
+        let epoch = self.event.message_epoch;
+        // A monitor that has moved on can ack a proposal whose round is still open.
+        let is_open = ack.peer.is_some_and(|candidate| {
+            let elector = &self.world.monitor(candidate).elector;
+            elector.electing_me() && elector.participating() && elector.epoch() == epoch
+        });
+        if is_open || !self.trigger.is_overdue {
+            return None;
+        }
+        Some(Step { epoch, ..self.step(StepKind::AckedLate) })
+    }
+}
+
+fn is_send(event: &Event, kind: Kind) -> bool {
+    event.kind == EventKind::Send && event.message == Some(kind)
+}
+
+/// Returns whether an action is due next that asks for a state that the cluster is already in.
+fn is_next_action_redundant(run: &Player) -> bool {
+    let Some(next) = run.script().get(run.applied_action_count()) else { return false };
+    Some(next.at) == run.next_at() && run.world.is_redundant(&next.action)
+}
+
+/// Returns the time at which the fastest message that `mon` sent after `event` is two thirds of the way.
+fn moment_in_flight(event: &Event, mon: MonId, world: &World) -> Time {
+    let flights = world.wire().flying().filter(|flight| flight.sent_by > event.id && flight.message.from == mon);
+    let first_arrival = flights.filter_map(|flight| flight.due).min().unwrap_or(event.at);
+    event.at + first_arrival.since(event.at) * 2 / 3
+}
+
+/// Returns the time by which a message must arrive to matter: the end of its round, or else almost at once.
+fn arrival_deadline(flight: &Flight, world: &World) -> Time {
+    let election_timer = match flight.message.body.kind() {
+        Kind::Propose => world.monitor(flight.message.from).armed(Timer::Election),
+        Kind::Ack => world.monitor(flight.to).armed(Timer::Election),
+        _ => None,
+    };
+    election_timer.map_or(world.now() + MIN_NOTABLE_DELAY, |timer| timer.at)
 }

@@ -24,6 +24,7 @@ impl RepairSearch {
         let mut origin = Player::without_history(Scenario::of(0), player.world.clone(), player.timeline.clone());
         origin.timeline.entries = Vec::new();
         origin.advance_to(player.now());
+
         let mut faults = player.world.faults();
         // One action stops the loss on every link.
         let is_loss = |fault: &Fault| matches!(fault, Fault::Loss { .. });
@@ -31,10 +32,12 @@ impl RepairSearch {
         if required.iter().any(is_loss) {
             required.extend(faults.iter().find(|fault| is_loss(fault)).cloned());
         }
+
         // Connection scores drift while any link is faulty, so a partial repair that works now can fail later.
         if uses_scores(&player.world) {
             required.extend(faults.iter().filter(|fault| fault.is_cut()).cloned());
         }
+
         let search = FaultSearch::new(origin, Goal::Repair, faults, required);
         Self { episode, search, step_count: 0, actions: Vec::new() }
     }
@@ -42,18 +45,25 @@ impl RepairSearch {
     /// Takes up to `budget` simulation steps. Returns whether the search has finished.
     pub fn advance(&mut self, mut budget: usize) -> bool {
         while budget > 0 && self.search.trial.is_some() {
-            (budget, self.step_count) = (budget - 1, self.step_count + 1);
-            if self.search.step().is_some() && (self.search.trial.is_none() || self.step_count >= MAX_STEPS) {
-                self.search.trial = None;
-                for action in self.search.faults.iter().map(Fault::remedy) {
-                    let is_healed = matches!(action, Action::Heal(_)) && self.actions.contains(&Action::Heal(None));
-                    if !is_healed && !self.actions.contains(&action) {
-                        self.actions.push(action);
-                    }
-                }
+            budget -= 1;
+            self.step_count += 1;
+            let has_trial_ended = self.search.step().is_some();
+            if has_trial_ended && (self.search.trial.is_none() || self.step_count >= MAX_STEPS) {
+                self.finish();
             }
         }
         self.search.trial.is_none()
+    }
+
+    /// Ends the search, and collects the remedies for the faults that it has kept.
+    fn finish(&mut self) {
+        self.search.trial = None;
+        for action in self.search.faults.iter().map(Fault::remedy) {
+            let is_healed = matches!(action, Action::Heal(_)) && self.actions.contains(&Action::Heal(None));
+            if !is_healed && !self.actions.contains(&action) {
+                self.actions.push(action);
+            }
+        }
     }
 
     pub fn result(&self) -> &[Action] {

@@ -2,7 +2,7 @@
 
 use super::reasons::refusal;
 use crate::mon::message::Request;
-use crate::mon::{Branch, Kind, MonId, State};
+use crate::mon::{Branch, Kind, MonId, Monitor, State};
 use crate::scenario::{Action, Scripted};
 use crate::sim::{Event, EventKind, World};
 
@@ -28,22 +28,24 @@ pub(super) struct RequestLog {
 impl RequestLog {
     /// Records an event. `index` is the latest action, if that is one of the episode's requests.
     pub fn record(&mut self, event: &Event, index: Option<usize>, world: &World) {
-        let monitor = event.mon.map(|mon| world.monitor(mon));
-        let is_refusal = |branch| monitor.is_some_and(|monitor| refusal(branch, monitor, world).is_some());
-        let is_refused = event.message != Some(Kind::Join) && event.branches().any(is_refusal);
-        if event.kind.is_handled() && event.branches().any(|branch| branch == Branch::CommitFinish1) {
+        let has_taken = |branch| event.branches().any(|taken| taken == branch);
+        if event.kind.is_handled() && has_taken(Branch::CommitFinish1) {
             self.commit_count += 1;
-            self.monmap_commit_count += u64::from(event.branches().any(|branch| branch == Branch::MonMonmap));
+            if has_taken(Branch::MonMonmap) {
+                self.monmap_commit_count += 1;
+            }
         }
-        match (event.kind, index, monitor) {
-            (EventKind::Command, Some(index), _) if is_refused => self.refused.push(index),
-            (EventKind::Command, Some(index), Some(monitor)) => {
-                let request = match event.branch() {
-                    _ if event.state == State::Leader => monitor.under_way.last().map(|entry| entry.request),
-                    Some(Branch::RequestForward) => monitor.routed.last().map(|entry| entry.request),
-                    _ => monitor.waiting.last().copied(),
-                };
-                self.received.extend(request.map(|request| (index, monitor.id, request)));
+
+        let Some(mon) = event.mon else { return };
+        let monitor = world.monitor(mon);
+        let is_refusal = |branch| refusal(branch, monitor, world).is_some();
+        let is_refused = event.message != Some(Kind::Join) && event.branches().any(is_refusal);
+        match (event.kind, index) {
+            (EventKind::Command, Some(index)) if is_refused => self.refused.push(index),
+            (EventKind::Command, Some(index)) => {
+                if let Some(request) = received_request(event, monitor) {
+                    self.received.push((index, mon, request));
+                }
             }
             _ => self.has_late_refusal |= is_refused,
         }
@@ -51,12 +53,13 @@ impl RequestLog {
 
     /// Returns whether fewer changes were committed than `actions` requested. Each change has its own commit.
     pub fn has_uncommitted(&self, actions: &[Scripted]) -> bool {
-        let (mut updates, mut monmaps) = (0, 0);
+        let mut updates = 0;
+        let mut monmaps = 0;
         for entry in actions {
-            match entry.action {
-                Action::Commit { count, .. } => updates += u64::from(count),
-                _ if entry.action.requests_monmap_change() => monmaps += 1,
-                _ => {}
+            if let Action::Commit { count, .. } = entry.action {
+                updates += u64::from(count);
+            } else if entry.action.requests_monmap_change() {
+                monmaps += 1;
             }
         }
         self.monmap_commit_count < monmaps || self.commit_count < updates + monmaps
@@ -77,5 +80,16 @@ impl RequestLog {
             }
         }
         failures
+    }
+}
+
+/// Returns the request that `monitor` has just started, forwarded or queued for a command.
+fn received_request(command: &Event, monitor: &Monitor) -> Option<Request> {
+    if command.state == State::Leader {
+        monitor.under_way.last().map(|entry| entry.request)
+    } else if command.branch() == Some(Branch::RequestForward) {
+        monitor.routed.last().map(|entry| entry.request)
+    } else {
+        monitor.waiting.last().copied()
     }
 }

@@ -37,6 +37,7 @@ impl FaultSearch {
         let process_fault_count =
             faults.iter().filter(|it| matches!(it, Fault::Down(_) | Fault::Paused(_) | Fault::Exited(_))).count();
         faults.rotate_left(process_fault_count);
+
         let mut search = Self { kept: faults.len(), faults, required, origin, goal, trial: None };
         search.trial = Some(search.forecast_without(&search.faults));
         search
@@ -55,24 +56,36 @@ impl FaultSearch {
 
     /// Takes one simulation step. Returns the trial's outcome if it has ended.
     pub fn step(&mut self) -> Option<Outcome> {
-        let outcome = self.trial.as_mut()?.step()?;
-        let is_reliable = !self.trial.take()?.is_random || self.goal == Goal::Cause;
-        match (outcome == Outcome::Quorum && is_reliable, self.kept < self.faults.len()) {
-            (true, true) => {
-                self.faults.remove(self.kept);
-                // One fault can make another harmless, so the earlier trials no longer count.
-                self.kept = self.faults.len();
-            }
-            (false, false) => self.faults.clear(),
-            _ => {}
+        let trial = self.trial.as_mut()?;
+        let outcome = trial.step()?;
+        let is_reliable = !trial.is_random || self.goal == Goal::Cause;
+        self.trial = None;
+
+        let has_recovered = outcome == Outcome::Quorum && is_reliable;
+        let is_first_trial = self.kept >= self.faults.len();
+        if has_recovered && !is_first_trial {
+            self.faults.remove(self.kept);
+            // One fault can make another harmless, so the earlier trials no longer count.
+            self.kept = self.faults.len();
+        } else if !has_recovered && is_first_trial {
+            self.faults.clear();
         }
-        if self.faults.len() > 1
-            && let Some(index) = self.faults[..self.kept].iter().rposition(|fault| !self.required.contains(fault))
-        {
-            let mut removed = self.faults.clone();
-            removed.remove(index);
-            (self.kept, self.trial) = (index, Some(self.forecast_without(&removed)));
-        }
+
+        self.start_next_trial();
         Some(outcome)
+    }
+
+    /// Starts a trial that leaves the next untested fault in force, if there is one.
+    fn start_next_trial(&mut self) {
+        if self.faults.len() <= 1 {
+            return;
+        }
+        let untested = &self.faults[..self.kept];
+        let Some(index) = untested.iter().rposition(|fault| !self.required.contains(fault)) else { return };
+
+        let mut removed = self.faults.clone();
+        removed.remove(index);
+        self.kept = index;
+        self.trial = Some(self.forecast_without(&removed));
     }
 }

@@ -281,7 +281,7 @@ impl StepKind {
 
     /// Returns whether both are the same part of an election, whatever their reasons.
     pub(crate) fn resembles(self, other: Self) -> bool {
-        discriminant(&self) == discriminant(&other) || self.is_probe() && other.is_probe()
+        discriminant(&self) == discriminant(&other) || (self.is_probe() && other.is_probe())
     }
 
     pub(super) const fn is_proposal(self) -> bool {

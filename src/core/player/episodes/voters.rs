@@ -16,40 +16,67 @@ struct LatestAck {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct VoterTracker(Vec<LatestAck>);
+pub(super) struct VoterTracker {
+    acks: Vec<LatestAck>,
+}
 
 impl VoterTracker {
     pub fn record(&mut self, event: &Event) {
         if event.kind == EventKind::Victory {
-            let is_uncounted = |ack: &&mut LatestAck| {
-                Some(ack.candidate) == event.mon && ack.epoch + 1 == event.epoch && ack.victory.is_none()
-            };
-            self.0.iter_mut().filter(is_uncounted).for_each(|ack| ack.victory = Some(PeerStatus::WonWithout));
+            for ack in &mut self.acks {
+                let is_for_winner = Some(ack.candidate) == event.mon && ack.epoch + 1 == event.epoch;
+                if is_for_winner && ack.victory.is_none() {
+                    ack.victory = Some(PeerStatus::WonWithout);
+                }
+            }
         }
+
         let Event { mon: Some(mon), peer: Some(peer), message_epoch: epoch, .. } = *event else { return };
-        let (ends, victory) = match (event.kind, event.message) {
+        match (event.kind, event.message) {
             (EventKind::Send, Some(Kind::Ack)) => {
-                self.0.retain(|ack| ack.voter != mon);
-                return self.0.push(LatestAck { voter: mon, candidate: peer, epoch, victory: None });
+                self.acks.retain(|ack| ack.voter != mon);
+                self.acks.push(LatestAck { voter: mon, candidate: peer, epoch, victory: None });
             }
-            (EventKind::Send, Some(Kind::Victory)) => ((peer, mon), Some(PeerStatus::VictoryMissing)),
+            (EventKind::Send, Some(Kind::Victory)) => {
+                self.set_victory(peer, mon, epoch, Some(PeerStatus::VictoryMissing))
+            }
             (EventKind::Deliver, Some(Kind::Victory)) => {
-                ((mon, peer), (epoch < event.epoch).then_some(PeerStatus::WonEarlier(epoch)))
+                let status = if epoch < event.epoch { Some(PeerStatus::WonEarlier(epoch)) } else { None };
+                self.set_victory(mon, peer, epoch, status);
             }
-            _ => return,
-        };
-        let is_answered = |ack: &&mut LatestAck| (ack.voter, ack.candidate) == ends && ack.epoch < epoch;
-        self.0.iter_mut().filter(is_answered).for_each(|ack| ack.victory = victory);
+            _ => {}
+        }
+    }
+
+    /// Records what became of the victory message for `epoch`, if it answers the latest ack of `voter`.
+    fn set_victory(&mut self, voter: MonId, winner: MonId, epoch: u32, status: Option<PeerStatus>) {
+        for ack in &mut self.acks {
+            if ack.voter == voter && ack.candidate == winner && ack.epoch < epoch {
+                ack.victory = status;
+            }
+        }
     }
 
     /// Returns what became of the candidate that `voter` last acked, if it won or gave up.
     pub fn candidate_status(&self, voter: MonId, world: &World) -> Option<PeerStatus> {
-        let own = self.0.iter().find(|ack| ack.voter == voter)?;
-        let next = |mon: &MonId| Some(self.0.iter().find(|ack| (ack.voter, ack.epoch) == (*mon, own.epoch))?.candidate);
+        let own = self.acks.iter().find(|ack| ack.voter == voter)?;
+        if own.victory.is_some() {
+            return own.victory;
+        }
+
+        let chain = std::iter::successors(Some(voter), |mon| self.candidate_of(*mon, own.epoch));
         // A chain that is longer than the number of acks has entered a cycle.
-        let cycle: MonSet =
-            std::iter::successors(Some(voter), next).skip(self.0.len() + 1).take(self.0.len()).collect();
-        let cycle = (!cycle.is_empty() && uses_scores(world)).then_some(PeerStatus::AckCycle(cycle));
-        own.victory.or(cycle).or_else(|| next(&own.candidate).map(PeerStatus::Follows))
+        let cycle: MonSet = chain.skip(self.acks.len() + 1).take(self.acks.len()).collect();
+        if !cycle.is_empty() && uses_scores(world) {
+            return Some(PeerStatus::AckCycle(cycle));
+        }
+
+        self.candidate_of(own.candidate, own.epoch).map(PeerStatus::Follows)
+    }
+
+    /// Returns the candidate that `voter` last acked, if that was in `epoch`.
+    fn candidate_of(&self, voter: MonId, epoch: u32) -> Option<MonId> {
+        let ack = self.acks.iter().find(|ack| ack.voter == voter && ack.epoch == epoch)?;
+        Some(ack.candidate)
     }
 }

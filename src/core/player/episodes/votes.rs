@@ -128,86 +128,118 @@ impl Round {
 
 /// The latest round of each monitor.
 #[derive(Clone, Debug, Default)]
-pub(super) struct RoundTracker(Vec<Round>);
+pub(super) struct RoundTracker {
+    rounds: Vec<Round>,
+}
 
 impl RoundTracker {
     /// Records an event. `world` is the state after its simulation step.
     pub fn record(&mut self, event: &Event, world: &World) {
         let Some(mon) = event.mon else { return };
         if current_proposal(world, mon) == Some(event.id) {
-            let monmap = &world.monitor(mon).monmap;
-            let pending = VoteResult::Undelivered(Kind::Propose, Obstruction::InFlight);
-            let votes = world.members(monmap).map(|(_, peer)| Vote {
-                mon: peer,
-                result: if peer == mon { VoteResult::Counted } else { pending },
-                event: event.id,
-            });
-            let (Event { id: proposal, at: start, epoch, .. }, monmap_size) = (*event, monmap.len());
-            self.0.retain(|round| round.candidate != mon);
-            self.0.push(Round {
-                candidate: mon,
-                proposal,
-                start,
-                epoch,
-                monmap_size,
-                needed: world.monitor(mon).votes_needed(),
-                uses_scores: monmap.rules.strategy == Strategy::Connectivity,
-                votes: votes.collect(),
-            });
+            self.start_round(mon, event, world);
         }
-        let (Some(kind @ (Kind::Propose | Kind::Ack)), Some(peer)) = (event.message, event.peer) else { return };
-        let is_at_candidate = (kind == Kind::Ack) == (event.kind == EventKind::Deliver);
+
+        let Some(kind @ (Kind::Propose | Kind::Ack)) = event.message else { return };
+        let Some(peer) = event.peer else { return };
+        let is_delivery = event.kind == EventKind::Deliver;
+        let is_at_candidate = if kind == Kind::Ack { is_delivery } else { !is_delivery };
         let (candidate, voter) = if is_at_candidate { (mon, peer) } else { (peer, mon) };
-        let is_current = |round: &&mut Round| (round.candidate, round.epoch) == (candidate, event.message_epoch);
-        let vote = self.0.iter_mut().filter(is_current).flat_map(|round| &mut round.votes).find(|it| it.mon == voter);
+        let Some(vote) = self.vote_mut(candidate, event.message_epoch, voter) else { return };
+
         // A duplicate message cannot undo an ack.
-        let is_open =
-            |vote: &&mut Vote| vote.result != VoteResult::Counted && (kind == Kind::Ack || !vote.result.has_acked());
-        if let Some((vote, result)) = vote.filter(is_open).zip(result_of(event, kind, world)) {
-            (vote.result, vote.event) = (result, event.id);
+        if vote.result == VoteResult::Counted || (kind == Kind::Propose && vote.result.has_acked()) {
+            return;
         }
+        if let Some(result) = result_of(event, kind, world) {
+            vote.result = result;
+            vote.event = event.id;
+        }
+    }
+
+    fn start_round(&mut self, candidate: MonId, proposal: &Event, world: &World) {
+        let monitor = world.monitor(candidate);
+        let pending = VoteResult::Undelivered(Kind::Propose, Obstruction::InFlight);
+        let votes = world.members(&monitor.monmap).map(|(_, mon)| Vote {
+            mon,
+            result: if mon == candidate { VoteResult::Counted } else { pending },
+            event: proposal.id,
+        });
+
+        self.rounds.retain(|round| round.candidate != candidate);
+        self.rounds.push(Round {
+            candidate,
+            proposal: proposal.id,
+            start: proposal.at,
+            epoch: proposal.epoch,
+            monmap_size: monitor.monmap.len(),
+            needed: monitor.votes_needed(),
+            uses_scores: monitor.monmap.rules.strategy == Strategy::Connectivity,
+            votes: votes.collect(),
+        });
+    }
+
+    fn vote_mut(&mut self, candidate: MonId, epoch: u32, voter: MonId) -> Option<&mut Vote> {
+        let round = self.rounds.iter_mut().find(|round| round.candidate == candidate && round.epoch == epoch)?;
+        round.votes.iter_mut().find(|vote| vote.mon == voter)
     }
 
     /// Returns the latest round of `candidate`. No event records that a message is being held, so the state of the
     /// link and the peer completes each result.
     pub fn round(&self, candidate: MonId, world: &World) -> Option<Round> {
-        let mut round = self.0.iter().find(|round| round.candidate == candidate)?.clone();
+        let mut round = self.rounds.iter().find(|round| round.candidate == candidate)?.clone();
         let is_slow = |flight: &&Flight| {
-            matches!(flight.message.body, Body::Election(_)) && flight.due >= Some(flight.sent + MIN_SLOW_FLIGHT)
+            matches!(flight.message.body, Body::Election(_))
+                && flight.due.is_some_and(|due| due >= flight.sent + MIN_SLOW_FLIGHT)
         };
-        let slow_flights: Vec<&Flight> =
-            world.wire().flying().filter(is_slow).filter(|it| [it.message.from, it.to].contains(&candidate)).collect();
-        for Vote { mon, result, event } in &mut round.votes {
-            *result = match *result {
-                VoteResult::Counted => continue,
-                _ if !world.process(*mon).up => VoteResult::Down,
-                VoteResult::HadExited if !world.monitor(*mon).elector.participating() => VoteResult::Exited,
-                VoteResult::Undelivered(Kind::Propose, _) if !world.is_running(*mon) => VoteResult::Paused,
-                VoteResult::Undelivered(kind, Obstruction::InFlight) => {
-                    let (from, to) = if kind == Kind::Ack { (*mon, candidate) } else { (candidate, *mon) };
-                    let delay =
-                        slow_flights.iter().any(|flight| flight.sent_by == *event).then(|| delay_on(world, from, to));
-                    VoteResult::Undelivered(
-                        kind,
-                        obstruction(world, from, to).or(delay).unwrap_or(Obstruction::InFlight),
-                    )
-                }
-                other => other,
-            };
+        let involves_candidate = |flight: &&Flight| flight.message.from == candidate || flight.to == candidate;
+        let slow_flights: Vec<&Flight> = world.wire().flying().filter(is_slow).filter(involves_candidate).collect();
+
+        for vote in round.votes.iter_mut().filter(|vote| vote.result != VoteResult::Counted) {
+            vote.result = current_result(vote, candidate, &slow_flights, world);
         }
         Some(round)
     }
 }
 
+/// Completes the result of a vote that has not been counted with the state of the voter and the link.
+fn current_result(vote: &Vote, candidate: MonId, slow_flights: &[&Flight], world: &World) -> VoteResult {
+    let voter = vote.mon;
+    if !world.process(voter).up {
+        return VoteResult::Down;
+    }
+
+    match vote.result {
+        VoteResult::HadExited if !world.monitor(voter).elector.participating() => VoteResult::Exited,
+        VoteResult::Undelivered(Kind::Propose, _) if !world.is_running(voter) => VoteResult::Paused,
+        VoteResult::Undelivered(kind, Obstruction::InFlight) => {
+            let (from, to) = if kind == Kind::Ack { (voter, candidate) } else { (candidate, voter) };
+            let is_slow = slow_flights.iter().any(|flight| flight.sent_by == vote.event);
+            let obstruction = match obstruction(world, from, to) {
+                Some(obstruction) => obstruction,
+                None if is_slow => delay_on(world, from, to),
+                None => Obstruction::InFlight,
+            };
+            VoteResult::Undelivered(kind, obstruction)
+        }
+        other => other,
+    }
+}
+
 /// Returns why a message on a working link is slow.
 pub(super) fn delay_on(world: &World, from: MonId, to: MonId) -> Obstruction {
-    let (wire, link) = (world.wire(), world.wire().link(from, to));
-    match wire.session() {
-        _ if wire.latency_of(from, to).1 >= MIN_SLOW_FLIGHT => Obstruction::SlowLink,
-        Session::Messenger if link.loss > Share::NONE || link.loss_by.is_some() && link.latency.is_none() => {
-            Obstruction::Retransmitting
-        }
-        _ => Obstruction::Delayed,
+    let wire = world.wire();
+    let (_, max_latency) = wire.latency_of(from, to);
+    if max_latency >= MIN_SLOW_FLIGHT {
+        return Obstruction::SlowLink;
+    }
+
+    let link = wire.link(from, to);
+    let suggests_loss = link.loss > Share::NONE || (link.loss_by.is_some() && link.latency.is_none());
+    if wire.session() == Session::Messenger && suggests_loss {
+        Obstruction::Retransmitting
+    } else {
+        Obstruction::Delayed
     }
 }
 
@@ -216,81 +248,114 @@ pub(super) fn obstruction(world: &World, from: MonId, to: MonId) -> Option<Obstr
     let is_cut = |from, to| world.wire().link(from, to).cut_by.is_some();
     let is_stalled = world.wire().state_of(world.now(), from, to) != LinkState::Passes;
     // A TCP session needs both directions.
-    if is_cut(from, to) || is_stalled && is_cut(to, from) {
+    if is_cut(from, to) || (is_stalled && is_cut(to, from)) {
         return Some(Obstruction::Cut);
     }
+    if !is_stalled {
+        return None;
+    }
+
     let is_loss_total = world.wire().link(from, to).loss == Share::ALL;
-    is_stalled.then_some(if is_loss_total { Obstruction::Retransmitting } else { Obstruction::Reconnecting })
+    Some(if is_loss_total { Obstruction::Retransmitting } else { Obstruction::Reconnecting })
 }
 
 /// Returns the event that began the round of `mon`, if it is a candidate.
 pub(super) fn current_proposal(world: &World, mon: MonId) -> Option<EventId> {
-    world.timer_origin(mon, Timer::Election).filter(|_| world.monitor(mon).elector.electing_me())
+    if world.monitor(mon).elector.electing_me() { world.timer_origin(mon, Timer::Election) } else { None }
 }
 
 /// Returns what the sending, loss or delivery of a message means for a vote. `None` if it changes nothing.
 fn result_of(event: &Event, kind: Kind, world: &World) -> Option<VoteResult> {
+    let link = world.wire().link(event.mon?, event.peer?);
     let obstruction = match event.loss {
         None if event.kind == EventKind::Deliver => return delivery_result(event, kind, world),
         None => Obstruction::InFlight,
         Some(Loss::PeerDown) if kind == Kind::Propose => return Some(VoteResult::WasDown),
-        Some(Loss::EndDied) if world.wire().link(event.mon?, event.peer?).cut_by.is_some() => Obstruction::Cut,
+        Some(Loss::EndDied) if link.cut_by.is_some() => Obstruction::Cut,
         Some(Loss::PeerDown | Loss::EndDied | Loss::SessionDropped | Loss::StaleSession) => Obstruction::SessionClosed,
         Some(Loss::Network) => Obstruction::Lost,
         Some(Loss::Cut) => Obstruction::Cut,
-        Some(Loss::ByHand) if world.wire().link(event.mon?, event.peer?).loses(kind) => Obstruction::Filtered,
+        Some(Loss::ByHand) if link.loses(kind) => Obstruction::Filtered,
         Some(Loss::ByHand) => Obstruction::Dropped,
     };
     Some(VoteResult::Undelivered(kind, obstruction))
 }
 
 fn delivery_result(event: &Event, kind: Kind, world: &World) -> Option<VoteResult> {
-    use Branch::*;
-    let result = event.branches().find_map(|branch| {
-        Some(match branch {
-            _ if branch.counts_vote() => VoteResult::Counted,
-            Gate1 | Gate2 => VoteResult::Unauthorized,
-            Gate3 | Dispatch1 if kind == Kind::Ack => VoteResult::AckIgnored,
-            Gate3 if event.state == State::Probing => VoteResult::Probing,
-            Gate3 => VoteResult::Synchronizing,
-            Dispatch1 => VoteResult::HadExited,
-            Dispatch2 | Dispatch3 | Dispatch5 | Dispatch6 | B2Strategy | AProp0 => VoteResult::OtherMonmap,
-            Propose2 | B3Con | B3Release | Hack4 | Hack5 | B5Con | B5Mon => VoteResult::MissingFeature,
-            Propose5a | APrefix2a | AConn4a | AConn7b2 => VoteResult::CalledElection(event.epoch),
-            Propose5b | Propose5aOff | APrefix2b | AConn4b => VoteResult::NewerEpoch(event.epoch),
-            AConn1 => VoteResult::MarkedDown,
-            AConn2 => VoteResult::IgnoredByScore,
-            _ => return None,
-        })
-    });
+    let result = event.branches().find_map(|branch| branch_result(branch, event, kind));
     if result.is_some() || kind == Kind::Ack {
         return result;
     }
     // The proposal was valid, so the peer compared the candidates. If it acks, the ack replaces this result.
-    Some(match (acked_candidate(world, event.mon?), advantage(event, world)) {
-        _ if !world.process(event.mon?).up => VoteResult::WasDown,
-        (_, Advantage::Eligibility) => VoteResult::Disallowed,
-        (Some(other), _) if Some(other) != event.peer => VoteResult::VotedFor(other),
-        // A proposal carries the sender's rank in its own monmap.
-        (_, Advantage::Rank) if world.seat_of(event.mon?) > world.seat_of(event.peer?) => VoteResult::OtherMonmap,
-        (_, advantage) => VoteResult::Outranks(advantage),
+    comparison_result(event, world)
+}
+
+/// Returns the result that a branch establishes, if a monitor takes it on the delivery of a proposal or an ack.
+fn branch_result(branch: Branch, event: &Event, kind: Kind) -> Option<VoteResult> {
+    use Branch::*;
+
+    if branch.counts_vote() {
+        return Some(VoteResult::Counted);
+    }
+    Some(match branch {
+        Gate1 | Gate2 => VoteResult::Unauthorized,
+        Gate3 | Dispatch1 if kind == Kind::Ack => VoteResult::AckIgnored,
+        Gate3 if event.state == State::Probing => VoteResult::Probing,
+        Gate3 => VoteResult::Synchronizing,
+        Dispatch1 => VoteResult::HadExited,
+        Dispatch2 | Dispatch3 | Dispatch5 | Dispatch6 | B2Strategy | AProp0 => VoteResult::OtherMonmap,
+        Propose2 | B3Con | B3Release | Hack4 | Hack5 | B5Con | B5Mon => VoteResult::MissingFeature,
+        Propose5a | APrefix2a | AConn4a | AConn7b2 => VoteResult::CalledElection(event.epoch),
+        Propose5b | Propose5aOff | APrefix2b | AConn4b => VoteResult::NewerEpoch(event.epoch),
+        AConn1 => VoteResult::MarkedDown,
+        AConn2 => VoteResult::IgnoredByScore,
+        _ => return None,
     })
+}
+
+/// Returns why the receiver of a valid proposal withholds its vote, assuming that it does.
+fn comparison_result(delivery: &Event, world: &World) -> Option<VoteResult> {
+    let voter = delivery.mon?;
+    let candidate = delivery.peer?;
+    if !world.process(voter).up {
+        return Some(VoteResult::WasDown);
+    }
+
+    let advantage = advantage(delivery, world);
+    if advantage == Advantage::Eligibility {
+        return Some(VoteResult::Disallowed);
+    }
+    if let Some(other) = acked_candidate(world, voter)
+        && other != candidate
+    {
+        return Some(VoteResult::VotedFor(other));
+    }
+    // A proposal carries the sender's rank in its own monmap.
+    if advantage == Advantage::Rank && world.seat_of(voter) > world.seat_of(candidate) {
+        return Some(VoteResult::OtherMonmap);
+    }
+    Some(VoteResult::Outranks(advantage))
 }
 
 pub(super) fn acked_candidate(world: &World, mon: MonId) -> Option<MonId> {
     let monitor = world.monitor(mon);
-    world.owner(monitor.monmap.addr(monitor.elector.leader_acked()?)?)
+    let rank = monitor.elector.leader_acked()?;
+    world.owner(monitor.monmap.addr(rank)?)
 }
 
 /// Returns what decided between the sender and the receiver of the proposal that was just delivered.
 pub(super) fn advantage(delivery: &Event, world: &World) -> Advantage {
     let monitor = world.monitor(delivery.mon.unwrap_or_default());
+    if monitor.elector.modern().is_none_or(|elector| elector.logic.strategy == Strategy::Classic) {
+        return Advantage::Rank;
+    }
+
     let sender_rank = delivery.peer.and_then(|sender| monitor.monmap.rank_of_addr(world.monitor(sender).addr));
+    if sender_rank.is_some_and(|rank| monitor.monmap.disallowed_leaders().contains(rank)) {
+        return Advantage::Eligibility;
+    }
+
     match world.branch_values(Branch::AConn5) {
-        _ if monitor.elector.modern().is_none_or(|it| it.logic.strategy == Strategy::Classic) => Advantage::Rank,
-        _ if sender_rank.is_some_and(|rank| monitor.monmap.disallowed_leaders().contains(rank)) => {
-            Advantage::Eligibility
-        }
         // The recorded scores are rounded, so a higher rank can only have won by a smaller difference.
         Some([own_score, sender_score, _]) if own_score == sender_score && monitor.rank < sender_rank => {
             Advantage::RankAtEqualScore
@@ -304,12 +369,18 @@ impl Player {
     /// Returns the votes so far in the current round of `mon`, if it is a candidate.
     #[doc(hidden)]
     pub fn current_round(&self, mon: MonId) -> Option<Round> {
-        self.world.monitors().get(mon.index())?;
-        let mut run = self.replay_before(current_proposal(&self.world, mon)?.get());
+        if mon.index() >= self.world.monitors().len() {
+            return None;
+        }
+        let proposal = current_proposal(&self.world, mon)?;
+
+        let mut run = self.replay_before(proposal.get());
         let mut rounds = RoundTracker::default();
         while run.world.last_event() < self.world.last_event() && run.next_at().is_some() {
             run.step_without_history();
-            run.trace.events().iter().for_each(|event| rounds.record(event, &run.world));
+            for event in run.trace.events() {
+                rounds.record(event, &run.world);
+            }
         }
         rounds.round(mon, &self.world)
     }
@@ -318,6 +389,9 @@ impl Player {
     pub(super) fn replay_rounds_before(&self, event_id: u32) -> Self {
         let run = self.replay_before(event_id);
         let first_event = run.world.by_addr().filter_map(|mon| run.world.timer_origin(mon, Timer::Election)).min();
-        first_event.map_or(run, |event| self.replay_before(event.get()))
+        match first_event {
+            Some(event) => self.replay_before(event.get()),
+            None => run,
+        }
     }
 }
