@@ -54,11 +54,13 @@ impl<'a> Cursor<'a> {
     /// Like [`Self::eat_str`], but also accepts the full-width and typographic forms of the characters.
     pub(crate) fn eat_plain(&mut self, expected: &str) -> bool {
         let mut ahead = self.clone();
-        let is_match = expected.chars().all(|c| ahead.next().map(to_plain) == Some(c));
-        if is_match {
-            *self = ahead;
+        for c in expected.chars() {
+            if ahead.next().map(to_plain) != Some(c) {
+                return false;
+            }
         }
-        is_match
+        *self = ahead;
+        true
     }
 
     /// Returns the text consumed since `start`, an earlier copy of this cursor.

@@ -23,6 +23,7 @@ fn parse_value_at_depth(cursor: &mut Cursor<'_>, depth: usize) -> Result<Value, 
     if depth >= DEPTH_MAX {
         return Err(DocError::new(position, Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
     }
+
     let data = match cursor.peek() {
         Some('{') => {
             let parse_member = |cursor: &mut Cursor<'_>| parse_field(cursor, depth + 1);
@@ -47,11 +48,14 @@ fn parse_field(cursor: &mut Cursor<'_>, depth: usize) -> Result<Field, DocError>
         return Err(unexpected_char_error(cursor, Phrase::DocFieldName));
     }
     let name = parse_string(cursor)?;
+
     cursor.skip_whitespace();
     if !cursor.eat(':') {
         return Err(unexpected_char_error(cursor, Phrase::DocColon));
     }
-    Ok(Field { name, at: position, value: parse_value_at_depth(cursor, depth)? })
+
+    let value = parse_value_at_depth(cursor, depth)?;
+    Ok(Field { name, at: position, value })
 }
 
 /// Parses the comma-separated items of an array or object. The cursor must be at the opening delimiter.
@@ -64,6 +68,7 @@ fn parse_comma_separated<T>(
     let mut items = Vec::new();
     cursor.next();
     cursor.skip_whitespace();
+
     while !cursor.eat(closing_delimiter) {
         if !items.is_empty() && !cursor.eat(',') {
             return Err(unexpected_char_error(cursor, expected_separator));
@@ -91,6 +96,7 @@ fn parse_number(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
     if let Some(number) = Number::parse(text) {
         return Ok(Data::Number(number));
     }
+
     // Preserve the text of a number that is too large or too precise for `Number`. Reject malformed numbers.
     let unsigned_text = text.strip_prefix('-').unwrap_or(text);
     let ends_with_digit = unsigned_text.ends_with(|c: char| c.is_ascii_digit());
@@ -129,8 +135,9 @@ fn parse_string(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
 
 fn parse_unicode_escape(cursor: &mut Cursor<'_>) -> Result<char, DocError> {
     let first_code_unit = parse_hex_code_unit(cursor)?;
+    let is_high_surrogate = (0xd800..0xdc00).contains(&first_code_unit);
     let mut lookahead = cursor.clone();
-    if (0xd800..0xdc00).contains(&first_code_unit) && lookahead.eat('\\') && lookahead.eat('u') {
+    if is_high_surrogate && lookahead.eat_str("\\u") {
         let surrogate_pair = [first_code_unit, parse_hex_code_unit(&mut lookahead)?];
         if let Some(Ok(c)) = char::decode_utf16(surrogate_pair).next() {
             *cursor = lookahead;
@@ -144,8 +151,9 @@ fn parse_hex_code_unit(cursor: &mut Cursor<'_>) -> Result<u16, DocError> {
     let mut code_unit = 0;
     for _ in 0..4 {
         let position = cursor.position;
-        let digit =
-            cursor.next().and_then(|c| c.to_digit(16)).ok_or_else(|| DocError::new(position, Phrase::DocHexDigits))?;
+        let Some(digit) = cursor.next().and_then(|c| c.to_digit(16)) else {
+            return Err(DocError::new(position, Phrase::DocHexDigits));
+        };
         code_unit = code_unit * 16 + digit as u16;
     }
     Ok(code_unit)
@@ -153,12 +161,11 @@ fn parse_hex_code_unit(cursor: &mut Cursor<'_>) -> Result<u16, DocError> {
 
 /// Creates an "expected X, found Y" error for the character at the cursor.
 fn unexpected_char_error(cursor: &Cursor<'_>, expected: Phrase) -> DocError {
-    let mut found_text = String::new();
-    match cursor.peek() {
-        Some(c) if c.is_control() => found_text.extend(c.escape_default()),
-        c => found_text.extend(c),
-    }
-    let found = if found_text.is_empty() { Phrase::DocEnd.into() } else { quoted(&found_text) };
+    let found = match cursor.peek() {
+        Some(c) if c.is_control() => quoted(&String::from_iter(c.escape_default())),
+        Some(c) => quoted(&c.to_string()),
+        None => Phrase::DocEnd.into(),
+    };
     DocError::expected(cursor.position, found, expected)
 }
 
@@ -185,16 +192,19 @@ fn print_field(field: &Field) -> String {
 
 /// Pretty-prints a document with one line per top-level field, and one line per item in lists of objects.
 pub fn print_document(value: &Value) -> String {
-    let is_object = |item: &Value| matches!(item.data, Data::Object(_));
-    let field_lines = value.fields().iter().map(|field| {
-        let items = field.value.items();
-        if !items.iter().any(is_object) {
-            return print_field(field);
-        }
-        let (name, items) = (quote_and_escape(&field.name), print_joined(items, ",\n    "));
-        format!("{name}: [\n    {items}\n  ]")
-    });
-    ["{\n  ", &field_lines.collect::<Vec<_>>().join(",\n  "), "\n}\n"].concat()
+    let fields: Vec<String> = value.fields().iter().map(print_top_level_field).collect();
+    ["{\n  ", &fields.join(",\n  "), "\n}\n"].concat()
+}
+
+fn print_top_level_field(field: &Field) -> String {
+    let items = field.value.items();
+    if !items.iter().any(|item| matches!(item.data, Data::Object(_))) {
+        return print_field(field);
+    }
+
+    let name = quote_and_escape(&field.name);
+    let item_lines = print_joined(items, ",\n    ");
+    format!("{name}: [\n    {item_lines}\n  ]")
 }
 
 fn quote_and_escape(text: &str) -> String {

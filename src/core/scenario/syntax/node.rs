@@ -85,12 +85,12 @@ impl<'a> Node<'a> {
         let fields = self.fields()?;
         #[cfg(test)]
         crate::scenario::format::samples_test::record_fields(&kind.with("name", object_name), allowed_names, fields);
+
         for (i, field) in fields.iter().enumerate() {
             let node = self.child(field);
             if !allowed_names.contains(&field.name.as_str()) {
-                return Err(node
-                    .unknown_word_error(kind.with("name", object_name), &field.name, allowed_names)
-                    .at(field.at));
+                let error = node.unknown_word_error(kind.with("name", object_name), &field.name, allowed_names);
+                return Err(error.at(field.at));
             }
             if fields[..i].iter().any(|earlier_field| earlier_field.name == field.name) {
                 return Err(node.error(Phrase::DocTwice.with("name", field.name.as_str())).at(field.at));
@@ -109,10 +109,8 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn get_including_null<'b>(&'b self, name: &str) -> Option<Node<'b>> {
-        let Data::Object(fields) = &self.value.data else {
-            return None;
-        };
-        Some(self.child(fields.iter().find(|field| field.name == name)?))
+        let field = self.value.fields().iter().find(|field| field.name == name)?;
+        Some(self.child(field))
     }
 
     pub(crate) fn require_field<'b>(&'b self, name: &str) -> Result<Node<'b>, DocError> {
@@ -134,11 +132,8 @@ impl<'a> Node<'a> {
 
     /// Iterates over the items of a list. Any other value is treated as a list of one item.
     pub(crate) fn items_or_self<'b>(&'b self) -> impl Iterator<Item = Node<'b>> {
-        let (items, sole_item): (&[Value], _) = match &self.value.data {
-            Data::List(items) => (items, None),
-            _ => (&[], Some(*self)),
-        };
-        self.item_nodes(items).chain(sole_item)
+        let sole_item = if self.is_list() { None } else { Some(*self) };
+        self.item_nodes(self.value.items()).chain(sole_item)
     }
 
     fn item_nodes<'b>(&'b self, items: &'b [Value]) -> impl Iterator<Item = Node<'b>> {
@@ -171,9 +166,12 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn read_integer(&self, label: Phrase, min: u64, max: u64) -> Result<u64, DocError> {
-        self.as_number().and_then(Number::as_whole).filter(|n| (min..=max).contains(n)).ok_or_else(|| {
-            self.mismatch_error(Phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max))
-        })
+        if let Some(integer) = self.as_number().and_then(Number::as_whole)
+            && (min..=max).contains(&integer)
+        {
+            return Ok(integer);
+        }
+        Err(self.mismatch_error(Phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max)))
     }
 
     /// Reads a number of milliseconds, and returns it in microseconds. Fails if the result exceeds `max_us`.
@@ -181,14 +179,14 @@ impl<'a> Node<'a> {
         let Some(number) = self.as_number() else {
             return Err(self.mismatch_error(Phrase::DocMillis.with("what", label)));
         };
-        match number.scaled(1_000) {
-            Some(micros) if micros <= max_us => Ok(micros),
-            Some(_) => {
-                Err(self
-                    .mismatch_error(Phrase::DocAtMost.with("what", label).with("most", describe_time_limit(max_us))))
-            }
-            None => Err(self.mismatch_error(Phrase::DocMillisFine.with("what", label))),
+        let Some(micros) = number.scaled(1_000) else {
+            return Err(self.mismatch_error(Phrase::DocMillisFine.with("what", label)));
+        };
+        if micros > max_us {
+            let expected = Phrase::DocAtMost.with("what", label).with("most", describe_time_limit(max_us));
+            return Err(self.mismatch_error(expected));
         }
+        Ok(micros)
     }
 
     /// Returns the index of this node's string in `choices`, or an error if it is not one of them.

@@ -50,43 +50,23 @@ impl Number {
     pub fn parse(text: &str) -> Option<Self> {
         let is_negative = text.starts_with('-');
         let unsigned_text = text.strip_prefix('-').unwrap_or(text);
-        let (mantissa, exponent) = match unsigned_text.find(['e', 'E']) {
-            Some(index) => (&unsigned_text[..index], unsigned_text[index + 1..].parse().ok()?),
+        let (mantissa, exponent) = match unsigned_text.split_once(['e', 'E']) {
+            Some((mantissa, exponent)) => (mantissa, exponent.parse().ok()?),
             None => (unsigned_text, 0_i32),
         };
         if exponent.unsigned_abs() > 999 {
             return None;
         }
+
         let (integer_digits, fraction_digits) = mantissa.split_once('.').unwrap_or((mantissa, "0"));
         let is_all_digits = |part: &str| !part.is_empty() && part.bytes().all(|b| b.is_ascii_digit());
         if !is_all_digits(integer_digits) || !is_all_digits(fraction_digits) {
             return None;
         }
-        // Read all digits as one integer, ignoring the decimal point. Multiplying that integer by `10^power_of_ten`
-        // gives the value in millionths.
-        let digits = || integer_digits.bytes().chain(fraction_digits.bytes());
-        let mut power_of_ten = 6 + exponent - fraction_digits.len() as i32;
-        let mut magnitude: u128 = 0;
-        let mut trailing_zeros = digits().rev().take_while(|b| *b == b'0').count();
-        let mut digit_count = integer_digits.len() + fraction_digits.len();
-        // Drop trailing zeros, so that 1.0000000 is still representable.
-        while power_of_ten < 0 && trailing_zeros > 0 {
-            (power_of_ten, trailing_zeros, digit_count) = (power_of_ten + 1, trailing_zeros - 1, digit_count - 1);
-        }
-        for digit in digits().take(digit_count) {
-            magnitude = magnitude.checked_mul(10)?.checked_add(u128::from(digit - b'0'))?;
-        }
-        if magnitude == 0 {
-            return Some(Self::from_parts(0, 0));
-        }
-        if power_of_ten < 0 {
-            return None;
-        }
-        for _ in 0..power_of_ten {
-            magnitude = magnitude.checked_mul(10)?;
-        }
+
+        let magnitude = to_millionths(integer_digits, fraction_digits, exponent)?;
         Some(Self {
-            is_negative,
+            is_negative: is_negative && magnitude > 0,
             integer_part: u64::try_from(magnitude / u128::from(MILLION)).ok()?,
             millionths: (magnitude % u128::from(MILLION)) as u32,
         })
@@ -95,7 +75,10 @@ impl Number {
     /// Like [`Self::parse`], but also accepts full-width digits and an unambiguous decimal comma.
     pub(crate) fn parse_typed(text: &str) -> Option<Self> {
         let text: String = plain_chars(text).collect();
-        Self::parse(&text.replace(',', ".")).filter(|_| !has_ambiguous_comma(&text))
+        if has_ambiguous_comma(&text) {
+            return None;
+        }
+        Self::parse(&text.replace(',', "."))
     }
 
     /// Multiplies by `factor`, such as 1,000. Returns `None` unless the result is an integer that fits in a `u64`.
@@ -120,6 +103,39 @@ impl Number {
     }
 }
 
+/// Converts the parts of an unsigned number to millionths. Returns `None` if it is too large or too precise.
+fn to_millionths(integer_digits: &str, fraction_digits: &str, exponent: i32) -> Option<u128> {
+    // Read all digits as one integer, ignoring the decimal point. Multiplying that integer by `10^power_of_ten` gives
+    // the value in millionths.
+    let digits = || integer_digits.bytes().chain(fraction_digits.bytes());
+    let mut digit_count = integer_digits.len() + fraction_digits.len();
+    let mut power_of_ten = 6 + exponent - fraction_digits.len() as i32;
+
+    // Drop trailing zeros, so that 1.0000000 is still representable.
+    let mut trailing_zeros = digits().rev().take_while(|b| *b == b'0').count();
+    while power_of_ten < 0 && trailing_zeros > 0 {
+        power_of_ten += 1;
+        trailing_zeros -= 1;
+        digit_count -= 1;
+    }
+
+    let mut magnitude: u128 = 0;
+    for digit in digits().take(digit_count) {
+        magnitude = magnitude.checked_mul(10)?.checked_add(u128::from(digit - b'0'))?;
+    }
+    if magnitude == 0 {
+        return Some(0);
+    }
+    if power_of_ten < 0 {
+        return None;
+    }
+
+    for _ in 0..power_of_ten {
+        magnitude = magnitude.checked_mul(10)?;
+    }
+    Some(magnitude)
+}
+
 /// Formats the number without trailing zeros: `12000.5`.
 impl fmt::Display for Number {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -139,8 +155,9 @@ impl fmt::Display for Number {
 /// Whether the comma in a number such as `12,000` could be either a decimal comma or a thousands separator.
 pub(crate) fn has_ambiguous_comma(number: &str) -> bool {
     let mut groups = number.trim_start_matches('-').split(',');
-    groups.next().is_some_and(|group| (1..=3).contains(&group.len()) && !group.starts_with('0'))
-        && groups.next().is_some_and(|group| group.len() == 3)
+    let Some(first_group) = groups.next() else { return false };
+    let Some(second_group) = groups.next() else { return false };
+    (1..=3).contains(&first_group.len()) && !first_group.starts_with('0') && second_group.len() == 3
 }
 
 impl Serialize for Number {
@@ -149,6 +166,7 @@ impl Serialize for Number {
             let integer = self.integer_part as i64;
             return serializer.serialize_i64(if self.is_negative { -integer } else { integer });
         }
+
         // Divide last so that the result is rounded only once. Adding the fraction to the integer part would round
         // twice, turning 1.128 into 1.1280000000000001.
         let magnitude =

@@ -18,15 +18,20 @@ const SYNONYMS: [(&str, &str); 10] = [
 pub(crate) fn intended_word<'a>(word: &str, valid_words: &[&'a str]) -> Option<&'a str> {
     let entries = || SYNONYMS.iter().filter(|(meaning, _)| valid_words.contains(meaning));
     let synonyms = entries().flat_map(|(_, synonyms)| synonyms.split(' '));
-    // A synonym must be nearly exact, or `step` would lead to `kill`.
-    let is_close = |synonym: &&str| {
-        word.len() <= synonym.len() + 1
-            && strsim::osa_distance(&word.to_ascii_lowercase(), synonym) <= usize::from(synonym.len() > 5)
-    };
-    let closest =
-        closest_match(word, &valid_words.iter().copied().chain(synonyms.filter(is_close)).collect::<Vec<_>>())?;
-    let entry = entries().find(|(_, synonyms)| synonyms.split(' ').any(|synonym| synonym == closest));
-    Some(entry.map_or(closest, |(meaning, _)| meaning))
+    let mut candidates = valid_words.to_vec();
+    candidates.extend(synonyms.filter(|synonym| is_close_to_synonym(word, synonym)));
+    let closest = closest_match(word, &candidates)?;
+
+    match entries().find(|(_, synonyms)| synonyms.split(' ').any(|synonym| synonym == closest)) {
+        Some((meaning, _)) => Some(meaning),
+        None => Some(closest),
+    }
+}
+
+/// A synonym must be nearly exact, or `step` would lead to `kill`.
+fn is_close_to_synonym(word: &str, synonym: &str) -> bool {
+    let max_distance = if synonym.len() > 5 { 1 } else { 0 };
+    word.len() <= synonym.len() + 1 && strsim::osa_distance(&word.to_ascii_lowercase(), synonym) <= max_distance
 }
 
 /// Returns the entry of `valid_words` that `word` is most likely a misspelling of.
@@ -37,21 +42,42 @@ pub(crate) fn closest_match<'a>(word: &str, valid_words: &[&'a str]) -> Option<&
         5..=8 => 2,
         _ => 3,
     };
-    let (typed, word) = (word, word.to_ascii_lowercase());
-    let candidates = || valid_words.iter().copied().filter(|candidate| !could_negate(&word, candidate));
-    let score = |candidate: &'a str| {
-        let lowercase = candidate.to_ascii_lowercase();
-        let (distance, has_other_start) =
-            (strsim::osa_distance(&word, &lowercase), word.get(..1) != lowercase.get(..1));
-        // A prefix changes a word's meaning: `unpause`, `reboot`, `enable_stretch_mode`.
-        (distance <= if has_other_start { 1 } else { max_distance }).then_some(((distance, has_other_start), candidate))
-    };
-    let similar = candidates().filter(|candidate| candidate.len().abs_diff(word.len()) <= max_distance);
-    let is_prefix_match = |candidate: &&str| {
-        candidate.len() > 2 && word.starts_with(*candidate) || word.len() > 2 && candidate.starts_with(typed)
-    };
-    let closest = similar.filter_map(score).min_by_key(|(score, _)| *score);
-    closest.map(|(_, candidate)| candidate).or_else(|| candidates().find(is_prefix_match))
+    let lowercase = word.to_ascii_lowercase();
+    let candidates = || valid_words.iter().copied().filter(|candidate| !could_negate(&lowercase, candidate));
+
+    let closest = candidates()
+        .filter_map(|candidate| Some((candidate, misspelling(&lowercase, candidate, max_distance)?)))
+        .min_by_key(|(_, misspelling)| *misspelling);
+    if let Some((candidate, _)) = closest {
+        return Some(candidate);
+    }
+
+    candidates().find(|candidate| {
+        let extends_candidate = candidate.len() > 2 && lowercase.starts_with(candidate);
+        let abbreviates_candidate = word.len() > 2 && candidate.starts_with(word);
+        extends_candidate || abbreviates_candidate
+    })
+}
+
+/// How much a word differs from a valid word. The smallest value is the most likely mistake.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Misspelling {
+    distance: usize,
+    has_other_start: bool,
+}
+
+/// Compares a lowercase `word` with `candidate`. Returns `None` if they differ too much.
+fn misspelling(word: &str, candidate: &str, max_distance: usize) -> Option<Misspelling> {
+    if candidate.len().abs_diff(word.len()) > max_distance {
+        return None;
+    }
+
+    let candidate = candidate.to_ascii_lowercase();
+    let distance = strsim::osa_distance(word, &candidate);
+    // A prefix changes a word's meaning: `unpause`, `reboot`, `enable_stretch_mode`.
+    let has_other_start = word.get(..1) != candidate.get(..1);
+    let allowed_distance = if has_other_start { 1 } else { max_distance };
+    (distance <= allowed_distance).then_some(Misspelling { distance, has_other_start })
 }
 
 /// Whether `word` has a sign or a suffix that may reverse `candidate`, as in `!serving`, `leaderless` or `quorum_loss`.
@@ -59,7 +85,7 @@ fn could_negate(word: &str, candidate: &str) -> bool {
     let suffix = word.strip_prefix(candidate).unwrap_or_default();
     word.starts_with(['!', '-', '~', '/', '%', '\''])
         || suffix.starts_with(['_', '-'])
-        || word.ends_with("less") && !candidate.ends_with("less")
+        || (word.ends_with("less") && !candidate.ends_with("less"))
         || ["off", "end", "lost", "down"].contains(&suffix)
 }
 

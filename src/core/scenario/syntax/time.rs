@@ -3,6 +3,7 @@
 use super::characters::{is_blank, plain_chars, to_plain};
 use super::{Cursor, Number};
 
+/// Each unit's length in microseconds, and its names.
 const UNITS: [(u64, &[&str]); 6] = [
     (1, &["us", "µs", "usec", "microsecond", "microseconds", "微秒"]),
     (1_000, &["ms", "msec", "millisecond", "milliseconds", "毫秒"]),
@@ -15,25 +16,36 @@ const UNITS: [(u64, &[&str]); 6] = [
 /// Parses a time such as `12s`, `1,5 min` or `1h30m`.
 pub fn parse_time(text: &str) -> Option<u64> {
     let mut cursor = Cursor::new(text.trim_matches(is_blank));
-    take_time(&mut cursor).filter(|_| cursor.rest.is_empty())
+    let micros = take_time(&mut cursor)?;
+    cursor.rest.is_empty().then_some(micros)
 }
 
 /// Like [`parse_time`], but also accepts a number without a unit, as a multiple of `unit_us`.
 pub fn parse_time_with_default_unit(text: &str, unit_us: u64) -> Option<u64> {
-    Number::parse_typed(text.trim()).map_or_else(|| parse_time(text), |number| number.times(unit_us))
+    match Number::parse_typed(text.trim()) {
+        Some(number) => number.times(unit_us),
+        None => parse_time(text),
+    }
 }
 
 /// Consumes a time. After a failure, the cursor's position is unspecified.
 pub(crate) fn take_time(cursor: &mut Cursor<'_>) -> Option<u64> {
-    let (mut total_us, mut last_unit_us) = take_component(cursor)?;
+    let mut previous = take_component(cursor)?;
+    let mut total_us = previous.micros;
     loop {
         let mut ahead = cursor.clone();
         let is_spaced = !ahead.take_while(is_blank).is_empty();
+        let Some(component) = take_component(&mut ahead) else { break };
         // `1m 30s` is one time, but `20ms 60ms` is two.
-        let component = take_component(&mut ahead).filter(|(_, unit_us)| !is_spaced || *unit_us < last_unit_us);
-        let Some((micros, unit_us)) = component else { return Some(total_us) };
-        (total_us, last_unit_us, *cursor) = (total_us.checked_add(micros)?, unit_us, ahead);
+        if is_spaced && component.unit_us >= previous.unit_us {
+            break;
+        }
+
+        total_us = total_us.checked_add(component.micros)?;
+        previous = component;
+        *cursor = ahead;
     }
+    Some(total_us)
 }
 
 /// Consumes the start of a range such as `20ms..60ms` or `20-60 ms`, and leaves the cursor at the second time. Returns
@@ -46,29 +58,48 @@ pub(crate) fn take_range_start<'a>(cursor: &mut Cursor<'a>) -> Option<(u64, &'a 
         take_number_text(cursor);
     }
     let source = cursor.since(&start);
+
     cursor.take_while(is_blank);
-    ["...", "..", "…", "-"].iter().find(|separator| cursor.eat_plain(separator))?;
+    let has_separator = ["...", "..", "…", "-"].iter().any(|separator| cursor.eat_plain(separator));
+    if !has_separator {
+        return None;
+    }
     cursor.take_while(is_blank);
-    let with_shared_unit = || Number::parse_typed(source)?.times(take_component(&mut cursor.clone())?.1);
-    Some((time.or_else(with_shared_unit)?, source))
+
+    if let Some(micros) = time {
+        return Some((micros, source));
+    }
+    // A number without a unit shares the unit of the second time.
+    let number = Number::parse_typed(source)?;
+    let unit_us = take_component(&mut cursor.clone())?.unit_us;
+    Some((number.times(unit_us)?, source))
 }
 
-/// Consumes a number and its unit. Returns the time and the length of the unit.
-fn take_component(cursor: &mut Cursor<'_>) -> Option<(u64, u64)> {
+/// A number and its unit, such as `30m` in `1h30m`.
+struct Component {
+    micros: u64,
+    unit_us: u64,
+}
+
+fn take_component(cursor: &mut Cursor<'_>) -> Option<Component> {
     let number = Number::parse_typed(take_number_text(cursor))?;
     cursor.take_while(is_blank);
     let unit: String = plain_chars(cursor.take_while(char::is_alphabetic)).collect();
-    let (unit_us, _) = UNITS.iter().find(|(_, names)| names.iter().any(|name| name.eq_ignore_ascii_case(&unit)))?;
-    Some((number.times(*unit_us)?, *unit_us))
+    let &(unit_us, _) = UNITS.iter().find(|(_, names)| names.iter().any(|name| name.eq_ignore_ascii_case(&unit)))?;
+    Some(Component { micros: number.times(unit_us)?, unit_us })
 }
 
 fn take_number_text<'a>(cursor: &mut Cursor<'a>) -> &'a str {
     let start = cursor.clone();
     let is_digit = |c| to_plain(c).is_ascii_digit();
     cursor.take_while(is_digit);
+
     let mut ahead = cursor.clone();
-    if (ahead.eat_plain(".") || ahead.eat_plain(",")) && !ahead.take_while(is_digit).is_empty() {
-        *cursor = ahead;
+    if ahead.eat_plain(".") || ahead.eat_plain(",") {
+        let fraction = ahead.take_while(is_digit);
+        if !fraction.is_empty() {
+            *cursor = ahead;
+        }
     }
     cursor.since(&start)
 }

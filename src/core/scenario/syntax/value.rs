@@ -67,8 +67,10 @@ impl Value {
 
     /// Describes the value for an error message. A scalar is quoted; a list or object is named by its type.
     pub fn describe(&self) -> Said {
+        if let Some(source_text) = &self.source_text {
+            return quoted(source_text);
+        }
         match &self.data {
-            _ if self.source_text.is_some() => quoted(self.source_text()),
             Data::Null => Phrase::DocNothing.into(),
             Data::Bool(true) => quoted("true"),
             Data::Bool(false) => quoted("false"),
@@ -118,8 +120,8 @@ impl_from! {
     u32: n => Number::whole(n.into());
     u64: n => Number::whole(n);
     // Durations and times are converted to milliseconds.
-    Span: span => Number::thousandths(span.0);
-    Time: at => Number::thousandths(at.0);
+    Span: span => Number::thousandths(span.as_micros());
+    Time: at => Number::thousandths(at.as_micros());
     Vec<Value>: items => Data::List(items);
     Vec<Field>: fields => Data::Object(fields);
 }
