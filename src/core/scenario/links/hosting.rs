@@ -11,7 +11,7 @@ pub fn is_local_hostname(hostname: &str) -> bool {
     let is_ipv4 = name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     matches!(name, "localhost" | "0.0.0.0" | "[::1]" | "[::]")
         || name.ends_with(".localhost")
-        || is_ipv4 && name.starts_with("127.")
+        || (is_ipv4 && name.starts_with("127."))
 }
 
 /// Returns the command that writes the files for a snippet.

@@ -74,15 +74,18 @@ pub enum Named {
 
 impl Named {
     pub fn find(&self, scenario: &Scenario) -> Result<MonId, DocError> {
-        let (id, reference_text) = match self {
-            Self::Rank(rank) => (scenario.by_rank().get(usize::from(*rank)).copied(), rank.to_string()),
-            Self::Name(name) => {
-                let index = scenario.monitors.iter().position(|mon| mon.name == *name);
-                (index.map(|index| MonId(index as u8)), name.clone())
-            }
-        };
         let names: Vec<&str> = scenario.monitors.iter().map(|mon| mon.name.as_str()).collect();
-        id.ok_or_else(|| unknown_value_error("mon", Phrase::DocMonHere, &reference_text, &names))
+        let unknown_mon_error = |reference: &str| unknown_value_error("mon", Phrase::DocMonHere, reference, &names);
+        match self {
+            Self::Rank(rank) => {
+                let id = scenario.by_rank().get(usize::from(*rank)).copied();
+                id.ok_or_else(|| unknown_mon_error(&rank.to_string()))
+            }
+            Self::Name(name) => {
+                let index = names.iter().position(|other| other == name).ok_or_else(|| unknown_mon_error(name))?;
+                Ok(MonId(index as u8))
+            }
+        }
     }
 }
 
@@ -119,9 +122,13 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
     let mut errors = Vec::new();
     let own_pairs = UrlPair::in_query(query).filter(|pair| is_option_name(pair.name));
     for pair in own_pairs.chain(UrlPair::in_fragment(fragment)) {
-        errors.extend(options.set_pair(pair).err());
+        if let Err(error) = options.set_pair(pair) {
+            errors.push(error);
+        }
     }
-    if options.text.is_some() && options.scenario.take().is_some() {
+
+    if options.text.is_some() && options.scenario.is_some() {
+        options.scenario = None;
         errors.push(option_error("scenario", Phrase::LinkTwo));
     }
     (options, errors)
@@ -136,7 +143,13 @@ impl PageOptions {
     #[doc(hidden)]
     pub fn from_attributes(get_attribute: &dyn Fn(&str) -> Option<String>) -> (Self, Vec<DocError>) {
         let mut options = Self::default();
-        let errors = ATTRIBUTES.iter().filter_map(|name| options.set(name, &get_attribute(name)?).err()).collect();
+        let mut errors = Vec::new();
+        for name in ATTRIBUTES {
+            let Some(value) = get_attribute(name) else { continue };
+            if let Err(error) = options.set(name, &value) {
+                errors.push(error);
+            }
+        }
         (options, errors)
     }
 
@@ -157,6 +170,7 @@ impl PageOptions {
         } else {
             percent_decode(value, plus_is_space).map_err(share_link::keep_complete_lines)
         };
+
         let is_corrupt = decode_result.is_err();
         let text = decode_result.unwrap_or_else(|partial_text| partial_text);
         let message = if text.is_empty() { Phrase::LinkNothingRead } else { Phrase::LinkPartRead };
@@ -181,18 +195,17 @@ impl PageOptions {
             "events" => self.events = Some(parse_count(name, value)?),
             "event" => self.event = Some(parse_count(name, value)?),
             "mon" => self.mon = Some(parse_monitor(value)?),
-            "panel" => {
-                let side_panels = &PANELS[3..];
-                let names: Vec<&str> = side_panels.iter().map(|(name, _)| *name).collect();
-                self.panel = Some(side_panels[parse_choice(name, Phrase::LinkPanel, value, &names)?].1);
-            }
+            "panel" => self.panel = Some(parse_side_panel(value)?),
             "speed" => {
                 self.speed_milli = Some(parse_number(name, value, 1_000, SPEED_RANGE_MILLI, Phrase::LinkSpeed)? as u32)
             }
             "autoplay" => self.autoplay = Some(parse_flag(name, value)?),
             "embed" => self.embed = parse_flag(name, value)?,
             "present" => self.presents = parse_flag(name, value)?,
-            "notes" => self.waits_at_notes = Some(parse_choice(name, Phrase::LinkNotes, value, &["wait", "run"])? == 0),
+            "notes" => {
+                parse_choice(name, Phrase::LinkNotes, value, &["wait", "run"])?;
+                self.waits_at_notes = Some(value == "wait");
+            }
             "theme" => self.theme = Theme::ALL[parse_choice(name, Phrase::LinkTheme, value, &Theme::NAMES)?],
             // Only `PageUrl` stores these.
             "mode" => _ = Mode::parse(value)?,
@@ -218,6 +231,7 @@ impl PageOptions {
                 result = Err(unknown_value_error("show", Phrase::LinkPart, panel_name, &valid_names));
             }
         }
+
         if is_selected_by_index.contains(&true) {
             let panels = PANELS.iter().zip(is_selected_by_index).filter(|(_, is_selected)| *is_selected);
             self.show = Some(panels.map(|((_, panel), _)| *panel).collect());
@@ -236,13 +250,22 @@ fn find_built_in_slug(slug: &str) -> Result<&'static str, DocError> {
     }
 }
 
+/// Parses the name of any panel except the first three: the cluster view, the playback controls and the timeline.
+fn parse_side_panel(value: &str) -> Result<Panel, DocError> {
+    let side_panels = &PANELS[3..];
+    let names: Vec<&str> = side_panels.iter().map(|(name, _)| *name).collect();
+    let index = parse_choice("panel", Phrase::LinkPanel, value, &names)?;
+    let (_, panel) = side_panels[index];
+    Ok(panel)
+}
+
 /// Parses a monitor reference. A number is an initial rank, and anything else is a name.
 pub(crate) fn parse_monitor(value: &str) -> Result<Named, DocError> {
     let name = strip_mon_prefix(value);
     if Number::parse(value).is_none() && check_name(name).is_ok() {
         return Ok(Named::Name(name.to_owned()));
     }
-    value.parse().ok().map(Named::Rank).ok_or_else(|| invalid_value_error("mon", value, Phrase::DocMon))
+    value.parse().map(Named::Rank).map_err(|_| invalid_value_error("mon", value, Phrase::DocMon))
 }
 
 fn parse_count(name: &str, value: &str) -> Result<u32, DocError> {
@@ -303,19 +326,22 @@ pub(crate) fn percent_decode(text: &str, plus_is_space: bool) -> Result<String, 
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.bytes();
     while let Some(byte) = rest.next() {
-        bytes.push(match byte {
+        let decoded = match byte {
             b'%' => {
-                let mut next_hex_digit = || char::from(rest.next()?).to_digit(16);
-                match next_hex_digit().zip(next_hex_digit()) {
-                    Some((high, low)) => (high * 16 + low) as u8,
-                    None => return Err(bytes),
-                }
+                let Some(high) = rest.next().and_then(hex_digit_value) else { return Err(bytes) };
+                let Some(low) = rest.next().and_then(hex_digit_value) else { return Err(bytes) };
+                (high * 16 + low) as u8
             }
             b'+' if plus_is_space => b' ',
             byte => byte,
-        });
+        };
+        bytes.push(decoded);
     }
     String::from_utf8(bytes).map_err(std::string::FromUtf8Error::into_bytes)
+}
+
+fn hex_digit_value(byte: u8) -> Option<u32> {
+    char::from(byte).to_digit(16)
 }
 
 #[cfg(test)]

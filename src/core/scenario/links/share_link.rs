@@ -20,19 +20,17 @@ impl PageOptions {
     /// enabled flag has an empty value.
     pub fn told(&self) -> Vec<(&'static str, String)> {
         let format_number = |number: Option<u32>| number.map(|number| number.to_string());
-        let panel_name = |panel: Panel| PANELS.iter().find(|(_, other)| *other == panel).map_or("", |(name, _)| *name);
-        let show =
-            self.show.as_ref().map(|show| show.iter().map(|item| panel_name(*item)).collect::<Vec<_>>().join(","));
         let format_notes_mode = |waits_at_notes: bool| String::from(if waits_at_notes { "wait" } else { "run" });
         let format_flag = |is_on: bool| String::from(if is_on { "" } else { "0" });
+
         let pairs = [
             ("scenario", self.scenario.map(str::to_owned)),
             ("seed", self.seed.map(|seed| seed.to_string())),
-            ("t", self.at.map(|at| Number::thousandths(at.0).to_string())),
+            ("t", self.at.map(|at| Number::thousandths(at.as_micros()).to_string())),
             ("events", format_number(self.events)),
             ("autoplay", self.autoplay.map(format_flag)),
             ("speed", self.speed_milli.map(|speed| Number::thousandths(speed.into()).to_string())),
-            ("show", show),
+            ("show", self.show.as_deref().map(format_panels)),
             ("panel", self.panel.map(|item| panel_name(item).to_owned())),
             ("mon", self.mon.as_ref().map(format_monitor)),
             ("event", format_number(self.event)),
@@ -76,6 +74,14 @@ pub(crate) fn encode_document(text: &str, compressed: Option<&[u8]>) -> String {
     }
 }
 
+fn panel_name(panel: Panel) -> &'static str {
+    PANELS.iter().find(|(_, other)| *other == panel).map_or("", |(name, _)| name)
+}
+
+fn format_panels(panels: &[Panel]) -> String {
+    panels.iter().copied().map(panel_name).collect::<Vec<_>>().join(",")
+}
+
 /// Formats a monitor reference. A name that looks like a number gets the `mon.` prefix.
 fn format_monitor(mon: &Named) -> String {
     match mon {
@@ -104,21 +110,26 @@ fn encode_base64url(bytes: &[u8]) -> String {
     let mut encoded = String::new();
     for chunk in bytes.chunks(3) {
         let byte_at = |index: usize| u32::from(chunk.get(index).copied().unwrap_or_default());
-        let bits = byte_at(0) << 16 | byte_at(1) << 8 | byte_at(2);
-        let symbol_at = |index: usize| char::from(BASE64URL_ALPHABET[(bits >> (18 - 6 * index) & 63) as usize]);
-        encoded.extend((0..=chunk.len()).map(symbol_at));
+        let bits = (byte_at(0) << 16) | (byte_at(1) << 8) | byte_at(2);
+        // Each symbol holds six bits, so a chunk needs one more symbol than it has bytes.
+        for index in 0..=chunk.len() {
+            let sextet = (bits >> (18 - 6 * index)) & 63;
+            encoded.push(char::from(BASE64URL_ALPHABET[sextet as usize]));
+        }
     }
     encoded
 }
 
 /// Decodes base64url up to the first invalid character.
 fn decode_base64url(encoded: &str) -> Vec<u8> {
-    let (mut bytes, mut bits, mut bit_count) = (Vec::new(), 0_u32, 0);
+    let mut bytes = Vec::new();
+    let mut bits = 0_u32;
+    let mut bit_count = 0;
     for symbol in encoded.bytes() {
         let Some(sextet) = BASE64URL_ALPHABET.iter().position(|other| *other == symbol) else {
             break;
         };
-        bits = bits << 6 | sextet as u32;
+        bits = (bits << 6) | sextet as u32;
         bit_count += 6;
         if bit_count >= 8 {
             bit_count -= 8;

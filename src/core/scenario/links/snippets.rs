@@ -37,7 +37,9 @@ impl PageOptions {
     pub fn figure_attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.told();
         attributes.retain(|(name, _)| ["scenario", "seed", "autoplay", "theme"].contains(name));
-        attributes.extend(self.at.map(|at| ("from", format!("{}s", Number::millionths(at.0)))));
+        if let Some(at) = self.at {
+            attributes.push(("from", format!("{}s", Number::millionths(at.as_micros()))));
+        }
         attributes.push(("steps", String::new()));
         attributes
     }
@@ -47,11 +49,8 @@ impl Host {
     /// Returns the embed code for a `<mon-figure>`. `folder` is the URL of monscope's files. Set `has_previews` if that
     /// folder contains preview images of the built-in scenarios.
     pub fn figure_snippet(self, folder: &str, options: &PageOptions, has_previews: bool) -> String {
-        Snippet { element: &MON_FIGURE, attributes: options.figure_attributes(), options }.render(
-            self,
-            folder,
-            has_previews,
-        )
+        let snippet = Snippet { element: &MON_FIGURE, attributes: options.figure_attributes(), options };
+        snippet.render(self, folder, has_previews)
     }
 }
 
@@ -79,22 +78,33 @@ impl Snippet<'_> {
 
     fn render_html(&self, folder: &str, has_previews: bool) -> String {
         let ElementSpec { script_file, wasm_file, .. } = self.element;
-        let fallback_html = self.options.scenario.and_then(gallery::find).filter(|_| has_previews).map(|entry| {
-            let (slug, title) = (entry.slug, escape_markup(entry.headline()));
-            // Set the width with an attribute, because a strict Content Security Policy blocks inline styles.
-            format!("\n  <img src=\"{folder}stills/{slug}.svg\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
-        });
-        // Only a relative URL can refer to a folder on the reader's disk.
-        let is_relative = !folder.starts_with('/') && !folder.contains("://");
-        let offline_html = is_relative.then(|| format!("<script src=\"{folder}monscope-offline.js\"></script>\n"));
         // Make the script block rendering, because otherwise the content below the element would shift when the script
         // loads.
-        format!(
+        let mut html = format!(
             "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"{folder}{wasm_file}\">\n\
-             <script type=\"module\" blocking=\"render\" src=\"{folder}{script_file}\"></script>\n{}{}",
-            offline_html.unwrap_or_default(),
-            self.render_element(&fallback_html.unwrap_or_default())
-        )
+             <script type=\"module\" blocking=\"render\" src=\"{folder}{script_file}\"></script>\n"
+        );
+
+        // Only a relative URL can refer to a folder on the reader's disk.
+        let is_relative = !folder.starts_with('/') && !folder.contains("://");
+        if is_relative {
+            html.push_str(&format!("<script src=\"{folder}monscope-offline.js\"></script>\n"));
+        }
+
+        let fallback_html = if has_previews { self.render_preview(folder) } else { String::new() };
+        html.push_str(&self.render_element(&fallback_html));
+        html
+    }
+
+    /// Returns the preview image of a built-in scenario, or an empty string for any other scenario.
+    fn render_preview(&self, folder: &str) -> String {
+        let Some(entry) = self.options.scenario.and_then(gallery::find) else {
+            return String::new();
+        };
+        let slug = entry.slug;
+        let title = escape_markup(entry.headline());
+        // Set the width with an attribute, because a strict Content Security Policy blocks inline styles.
+        format!("\n  <img src=\"{folder}stills/{slug}.svg\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
     }
 
     fn render_element(&self, fallback_html: &str) -> String {
@@ -106,6 +116,7 @@ impl Snippet<'_> {
             }
         }
         html.push('>');
+
         if !self.scenario_text().is_empty() {
             // Formatters and minifiers join the lines of any text outside `<pre>`.
             html.extend(["<pre>\n", &escape_text(self.scenario_text()), "</pre>"]);
@@ -123,6 +134,7 @@ impl Snippet<'_> {
         for (name, value) in self.attributes.iter().filter(|(name, _)| *name != "scenario") {
             output.extend(["   ", &option_line(name, value), "\n"]);
         }
+
         if !self.scenario_text().is_empty() {
             output.push('\n');
         }
@@ -137,6 +149,7 @@ impl Snippet<'_> {
         while self.scenario_text().contains(&fence) {
             fence.push('`');
         }
+
         let mut block = [&fence, self.element.block_name].concat();
         for (name, value) in &self.attributes {
             if self.element.has_option_lines {
