@@ -16,10 +16,11 @@ pub fn condition_usages() -> Vec<String> {
 }
 
 fn format_usage(name: &str, template: &str) -> String {
-    let words = template.split_whitespace().map(|word| match word.strip_prefix('{') {
+    let mut words = vec![name.to_owned()];
+    words.extend(template.split_whitespace().map(|word| match word.strip_prefix('{') {
         Some(field) if field.contains("_ms") => "TIME".to_owned(),
         Some(field) => field.replace('}', "").to_ascii_uppercase(),
         None => word.to_owned(),
-    });
-    [name.to_owned()].into_iter().chain(words).collect::<Vec<_>>().join(" ")
+    }));
+    words.join(" ")
 }

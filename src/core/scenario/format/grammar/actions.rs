@@ -8,7 +8,7 @@ use super::terms::{
     STRATEGY, WITH_HOST,
 };
 use super::{Row, Shape, Syntax, find_field};
-use crate::mon::ClockOffset;
+use crate::mon::{ClockOffset, Time};
 use crate::scenario::format::print::Names;
 use crate::scenario::format::read::MonResolver;
 use crate::scenario::format::text::Line;
@@ -196,20 +196,16 @@ pub fn text_name(name: &str) -> String {
 /// Parses an action in the text format into its JSON fields.
 pub fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let name_token = line.next_word(Phrase::DocActionSuch)?;
-    let mut name = name_token.keyword();
-    if name == "quorum" {
-        let subcommand = line.next_word(Phrase::DocExitOrEnter)?;
-        let quorum_commands = ["exit", "enter"];
-        if !quorum_commands.contains(&subcommand.keyword().as_str()) {
-            return Err(subcommand.unknown_error(Phrase::DocQuorumCommand, &quorum_commands));
-        }
-        name = ["quorum_", &subcommand.keyword()].concat();
-    }
+    let name = match name_token.keyword().as_str() {
+        "quorum" => parse_quorum_command(line)?,
+        name => name.to_owned(),
+    };
     let Some(row) = ROWS.iter().find(|row| row.name == name) else {
         let text_names: Vec<String> = names().into_iter().map(text_name).collect();
         let known_actions: Vec<&str> = text_names.iter().map(String::as_str).collect();
         return Err(name_token.unknown_error(Phrase::DocAction, &known_actions));
     };
+
     let mut fields = vec![Field::new("do", name_token.positioned_value(Data::Text(name)))];
     fields.extend(row.syntax.parse(line)?);
     // Accept `how` after any action here. `read` rejects it if the action does not support it.
@@ -220,6 +216,17 @@ pub fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     Ok(fields)
 }
 
+/// Parses the word after `quorum`, and returns the action's name, such as `quorum_exit`.
+fn parse_quorum_command(line: &mut Line<'_>) -> Result<String, DocError> {
+    const COMMANDS: &[&str] = &["exit", "enter"];
+    let token = line.next_word(Phrase::DocExitOrEnter)?;
+    let command = token.keyword();
+    if !COMMANDS.contains(&command.as_str()) {
+        return Err(token.unknown_error(Phrase::DocQuorumCommand, COMMANDS));
+    }
+    Ok(["quorum_", &command].concat())
+}
+
 /// Reads an action from its JSON form. `outer_fields` are the additional fields that its context allows, such as
 /// `at_ms`.
 pub fn read(node: &Node<'_>, mons: &MonResolver<'_>, outer_fields: &[&str]) -> Result<Action, DocError> {
@@ -227,12 +234,16 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>, outer_fields: &[&str]) -> R
     let action_name = name_node.text()?;
     let unknown_action_error = || name_node.unknown_word_error(Phrase::DocAction, action_name, &names());
     let matching_rows = || ROWS.iter().filter(|row| row.name == action_name);
-    let mut action_fields = matching_rows().next().ok_or_else(unknown_action_error)?.syntax.field_names();
+    let first_row = matching_rows().next().ok_or_else(unknown_action_error)?;
+
+    let mut action_fields = first_row.syntax.field_names();
     // For `latency` and `loss`, make error messages list the required value before the optional link fields.
     if action_fields.first() == Some(&"from") && matches!(action_fields.last(), Some(&("latency_ms" | "loss"))) {
         action_fields.rotate_right(1);
     }
     node.check_fields_of(action_name, &[&["do"][..], &action_fields[..], outer_fields].concat())?;
+
+    // `kill` has two rows, and each accepts only its own value of `how`.
     for row in matching_rows() {
         if let Some(action) = (row.read)(node, mons)? {
             return Ok(action);
@@ -248,10 +259,23 @@ pub fn to_fields(action: &Action, names: &Names<'_>) -> Vec<Field> {
     fields
 }
 
+/// Like [`to_fields`], but begins with the time, in a field called `time_field`.
+pub(in crate::scenario::format) fn to_timed_fields(
+    time_field: &str,
+    at: Time,
+    action: &Action,
+    names: &Names<'_>,
+) -> Vec<Field> {
+    let mut fields = vec![Field::new(time_field, at)];
+    fields.extend(to_fields(action, names));
+    fields
+}
+
 /// Formats an action's JSON fields in the text format.
 pub fn format(fields: &[Field]) -> Option<String> {
     let Data::Text(name) = &find_field(fields, "do")?.data else {
         return None;
     };
-    Some(ROWS.iter().find(|row| row.name == name)?.syntax.format(&text_name(name), fields))
+    let row = ROWS.iter().find(|row| row.name == name)?;
+    Some(row.syntax.format(&text_name(name), fields))
 }

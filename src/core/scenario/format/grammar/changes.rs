@@ -2,7 +2,7 @@
 
 use super::{Form, Syntax, actions, find_field};
 use crate::mon::release::options::OPTIONS;
-use crate::mon::{Edition, Options};
+use crate::mon::{Edition, ElectionRule, Options};
 use crate::scenario::format::print::Names;
 use crate::scenario::format::read::{self, MonResolver};
 use crate::scenario::format::text::{ACTION, Line, OPTION, RULE, TIME, VALUE, WORD};
@@ -47,27 +47,33 @@ pub fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
 
 pub fn format(fields: &[Field]) -> Option<String> {
     let first_field_name = &fields.first()?.name;
-    let (name, syntax) = SYNTAX_BY_KEYWORD.iter().find(|(_, syntax)| syntax.terms[0].0 == first_field_name)?;
+    let (name, syntax) = SYNTAX_BY_KEYWORD.iter().find(|(_, syntax)| syntax.first_term_name() == first_field_name)?;
     Some(syntax.format(name, fields))
 }
 
 pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError> {
     if node.get("without_ms").is_some() {
-        return Ok(Change::Without(read::read_time(node, "without_ms")?, actions::read(node, mons, &["without_ms"])?));
+        let at = read::read_time(node, "without_ms")?;
+        return Ok(Change::Without(at, actions::read(node, mons, &["without_ms"])?));
     }
     if node.get("do").is_some() || node.get("at_ms").is_some() {
-        return Ok(Change::With(read::read_time(node, "at_ms")?, actions::read(node, mons, &["at_ms"])?));
+        let at = read::read_time(node, "at_ms")?;
+        return Ok(Change::With(at, actions::read(node, mons, &["at_ms"])?));
     }
     if node.get("rule").is_some() {
-        return read::read_rule(node, "compare").map(|(rule, is_off)| Change::RuleOff(rule, is_off));
+        let (rule, is_off) = read::read_rule(node, "compare")?;
+        return Ok(Change::RuleOff(rule, is_off));
     }
-    node.check_fields_of(
-        "compare",
-        &SYNTAX_BY_KEYWORD.iter().map(|(_, syntax)| syntax.terms[0].0).collect::<Vec<_>>(),
-    )?;
+    read_single_field_change(node, mons)
+}
+
+fn read_single_field_change(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError> {
+    let allowed_names: Vec<&str> = SYNTAX_BY_KEYWORD.iter().map(|(_, syntax)| syntax.first_term_name()).collect();
+    node.check_fields_of("compare", &allowed_names)?;
     let [field] = node.fields()? else {
         return Err(node.error(Phrase::DocOneChange));
     };
+
     let value = node.require_field(&field.name)?;
     Ok(match field.name.as_str() {
         "strategy" => Change::Strategy(read::read_strategy(&value)?),
@@ -76,50 +82,59 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError>
         "until_ms" => Change::Until(read::read_time(node, "until_ms")?),
         "real" => Change::Real(value.text()?.to_owned()),
         "loss" => Change::Loss(read::read_probability(&value)?),
-        "latency_ms" => read::read_latency_range(&value)
-            .map(|(min_latency, max_latency)| Change::Latency(min_latency, max_latency))?,
-        _ => {
-            let mut options = Options::default();
-            read::read_options(&value, mons, &mut options)?;
-            let option_index = match value.fields()? {
-                [option] => OPTIONS.iter().position(|known| known.name == option.name),
-                _ => None,
-            };
-            let option_index = option_index.ok_or_else(|| value.error(Phrase::DocOneChange))?;
-            Change::Option(option_index, OPTIONS[option_index].get(&options))
+        "latency_ms" => {
+            let (min_latency, max_latency) = read::read_latency_range(&value)?;
+            Change::Latency(min_latency, max_latency)
         }
+        _ => read_option_change(&value, mons)?,
     })
+}
+
+fn read_option_change(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError> {
+    let mut options = Options::default();
+    read::read_options(node, mons, &mut options)?;
+
+    if let [field] = node.fields()?
+        && let Some(index) = OPTIONS.iter().position(|option| option.name == field.name)
+    {
+        return Ok(Change::Option(index, OPTIONS[index].get(&options)));
+    }
+    Err(node.error(Phrase::DocOneChange))
 }
 
 /// Checks that `change` is valid for `scenario`. `scenario.compare` must hold only the changes that precede it.
 pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<(), DocError> {
-    let changes = || scenario.compare.iter().chain([change]).filter(|change| !matches!(change, Change::Until(_)));
-    let rule_off = scenario.rules_off.iter().find(|rule| !scenario.compare.contains(&Change::RuleOff(*rule, false)));
     // Do not advise `edition modern`, which the rule would then refuse.
-    if let (Change::Strategy(_), Some(rule)) = (change, rule_off) {
+    let stays_off = |rule: &ElectionRule| !scenario.compare.contains(&Change::RuleOff(*rule, false));
+    if matches!(change, Change::Strategy(_))
+        && let Some(rule) = scenario.rules_off.iter().find(stays_off)
+    {
         return Err(node.error(Phrase::RuleNeedsLuminous.with("rule", rule.name())));
     }
+
+    let changes = || scenario.compare.iter().chain([change]).filter(|change| !matches!(change, Change::Until(_)));
+    if changes().count() > 1 && changes().any(|change| matches!(change, Change::Real(_))) {
+        return Err(node.error(Phrase::RealCombined));
+    }
+
     match change {
-        _ if changes().count() > 1 && changes().any(|change| matches!(change, Change::Real(_))) => {
-            Err(node.error(Phrase::RealCombined))
-        }
         Change::Strategy(_) if !scenario.compare.contains(&Change::Edition(Edition::Modern)) => {
             read::require_modern(node, scenario.edition)
         }
         Change::Loss(_) => read::check_loss(&node.require_field("loss")?, scenario.network.session),
         Change::With(..) => read::check_action(node, scenario),
-        Change::Without(at, action)
-            if !scenario.timeline().iter().any(|entry| entry.at == *at && entry.action == *action) =>
-        {
-            Err(node.error(Phrase::DocNoSuchAction.with("action", scenario.action_line(*at, action))))
+        Change::Without(at, action) => {
+            let is_scheduled = scenario.timeline().iter().any(|entry| entry.at == *at && entry.action == *action);
+            if !is_scheduled {
+                return Err(node.error(Phrase::DocNoSuchAction.with("action", scenario.action_line(*at, action))));
+            }
+            Ok(())
         }
         _ => Ok(()),
     }
 }
 
 pub fn to_fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
-    let timed_action_fields =
-        |time_field, at, action| [vec![Field::new(time_field, at)], actions::to_fields(action, names)].concat();
     let field = match change {
         Change::Edition(edition) => Field::new("edition", edition.name()),
         Change::Strategy(strategy) => Field::new("strategy", strategy.name()),
@@ -134,8 +149,8 @@ pub fn to_fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
         Change::RuleOff(rule, is_off) => {
             return vec![Field::new("rule", rule.name()), Field::new("state", if *is_off { "off" } else { "on" })];
         }
-        Change::With(at, action) => return timed_action_fields("at_ms", *at, action),
-        Change::Without(at, action) => return timed_action_fields("without_ms", *at, action),
+        Change::With(at, action) => return actions::to_timed_fields("at_ms", *at, action, names),
+        Change::Without(at, action) => return actions::to_timed_fields("without_ms", *at, action, names),
     };
     vec![field]
 }

@@ -88,7 +88,10 @@ const fn keyword(name: &'static str) -> &'static str {
 impl Row<Condition> {
     /// Returns the name of the condition's JSON field.
     fn field_name(&self) -> &'static str {
-        if let (Shape::Once, [(name, _)]) = (self.shape, self.syntax.terms) { name } else { self.name }
+        match (self.shape, self.syntax.terms) {
+            (Shape::Once, [(argument_name, _)]) => argument_name,
+            _ => self.name,
+        }
     }
 
     /// Reads one occurrence of a condition that may be repeated.
@@ -97,8 +100,11 @@ impl Row<Condition> {
             Shape::Shorthand if node.as_text().is_some() => {}
             Shape::Values if node.fields().is_ok() => return Err(node.mismatch_error(Phrase::DocText)),
             Shape::Values => {}
-            _ => node.check_fields_of(self.name, &self.syntax.field_names())?,
+            Shape::Once | Shape::Objects | Shape::Shorthand => {
+                node.check_fields_of(self.name, &self.syntax.field_names())?
+            }
         }
+
         let condition = (self.read)(node, mons)?;
         if node.get("from_ms").is_some() {
             check_time_order(node, read_time(node, "from_ms")?, read_time(node, "to_ms")?)?;
@@ -120,11 +126,12 @@ pub fn field_names() -> impl Iterator<Item = &'static str> {
 pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condition>, DocError> {
     let mut conditions = Vec::new();
     for row in ROWS {
+        let Some(value) = node.get_including_null(row.field_name()) else { continue };
         let is_nullable = row.syntax.terms.iter().any(|(_, form)| form.is_nullable());
-        let value = node.get_including_null(row.field_name());
-        let Some(value) = value.filter(|value| is_nullable || value.value.data != Data::Null) else {
+        if value.value.data == Data::Null && !is_nullable {
             continue;
-        };
+        }
+
         if row.shape != Shape::Once {
             for item in value.items_or_self() {
                 conditions.push(row.read_item(&item, mons)?);
@@ -132,8 +139,11 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condition>, D
             continue;
         }
         // Reject `false` for a condition without arguments, because the way to negate a condition is `never`.
-        if row.syntax.terms.is_empty() && !value.bool()? {
-            return Err(value.error(Phrase::ExpectNever.with("name", row.name)));
+        if row.syntax.terms.is_empty() {
+            let is_true = value.bool()?;
+            if !is_true {
+                return Err(value.error(Phrase::ExpectNever.with("name", row.name)));
+            }
         }
         conditions.push((row.read)(node, mons)?);
     }
@@ -149,10 +159,12 @@ pub fn parse_expect(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
         return Err(line.expected_error(Phrase::DocWhen));
     };
     let mut fields = vec![Field::new(time_field, line.parse_time(Phrase::DocTime)?)];
+
     let position = line.position();
     if line.eat("never") {
         fields.push(Field::new("never", Value::new(position, Data::Bool(true))));
     }
+
     parse_condition(line, &mut fields)?;
     while !line.at_end() {
         parse_condition(line, &mut fields)?;
@@ -162,28 +174,41 @@ pub fn parse_expect(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
 
 fn parse_condition(line: &mut Line<'_>, fields: &mut Vec<Field>) -> Result<(), DocError> {
     let keyword_token = line.next_word(Phrase::DocConditionSuch)?;
-    let (position, name) = (keyword_token.position, &keyword_token.keyword());
-    let mut candidate_rows = ROWS.iter().filter(|row| keyword(row.name) == name);
-    let matches_operator =
-        |row: &&&Row<Condition>| row.syntax.form.split(' ').next() == line.peek().map(|token| &*token.text);
-    let Some(row) = candidate_rows.clone().find(matches_operator).or_else(|| candidate_rows.next()) else {
+    let position = keyword_token.position;
+    let name = keyword_token.keyword();
+    let Some(row) = find_row(&name, line) else {
         return Err(if keyword_token.kind == TokenKind::Unquoted {
             keyword_token.unknown_error(Phrase::DocCondition, CONDITIONS)
         } else {
             keyword_token.expected_error(Phrase::DocConditionSuch)
         });
     };
+
     let mut arguments = row.syntax.parse(line)?;
     match row.shape {
         Shape::Once => {
-            let value =
-                arguments.pop().map(|field| field.value).unwrap_or_else(|| Value::new(position, Data::Bool(true)));
+            let value = match arguments.pop() {
+                Some(argument) => argument.value,
+                None => Value::new(position, Data::Bool(true)),
+            };
             push_field(fields, row.field_name(), position, value);
         }
-        Shape::Values => arguments.into_iter().for_each(|field| push_to_list(fields, name, field.value)),
+        Shape::Values => {
+            for argument in arguments {
+                push_to_list(fields, &name, argument.value);
+            }
+        }
         Shape::Objects | Shape::Shorthand => push_to_list(fields, row.name, object(position, arguments)),
     }
     Ok(())
+}
+
+/// Finds the row of a condition's keyword. If several rows share it, prefers the one whose operator is next in `line`.
+fn find_row(name: &str, line: &Line<'_>) -> Option<&'static Row<Condition>> {
+    let candidates = || ROWS.iter().copied().filter(|row| keyword(row.name) == name);
+    let next_word = line.peek().map(|token| token.text.as_str());
+    let row_with_operator = candidates().find(|row| row.syntax.form.split(' ').next() == next_word);
+    row_with_operator.or_else(|| candidates().next())
 }
 
 /// Appends `value` to the list field called `name`, creating the field if necessary.
@@ -203,7 +228,10 @@ pub fn format_expect(fields: &[Field]) -> Option<String> {
             "at_ms" => ["at ", &Form::Time(Phrase::DocTime).format(&field.value)].concat(),
             "by_ms" => ["by ", &Form::Time(Phrase::DocTime).format(&field.value)].concat(),
             "never" => "never".to_owned(),
-            name => format_condition(ROWS.iter().find(|row| row.field_name() == name)?, &field.value),
+            name => {
+                let row = ROWS.iter().find(|row| row.field_name() == name)?;
+                format_condition(row, &field.value)
+            }
         };
         parts.push(text);
     }

@@ -2,7 +2,7 @@
 
 use crate::scenario::format::keywords::{LIST_TERMINATORS, prefix_if_ambiguous};
 use crate::scenario::format::text::{Line, TokenKind, quote, quote_if_punctuated};
-use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration};
+use crate::scenario::syntax::{Data, DocError, Field, Number, Value, format_duration};
 use crate::text::Phrase;
 
 /// The text syntax of one argument. A `Phrase` describes the expected input in error messages.
@@ -49,49 +49,45 @@ impl Form {
 
     pub fn parse(self, line: &mut Line<'_>) -> Result<Value, DocError> {
         let position = line.position();
-        let data = match self {
-            Self::Word(expected) | Self::Text(expected) => return Ok(line.next_word(expected)?.text_value()),
-            Self::Invariant if line.eat("none") => Data::Text("none".to_owned()),
-            Self::Invariant => return Ok(line.next_word(Phrase::DocInvariantSuch)?.text_value()),
-            Self::Quoted(expected) if line.peek().is_some_and(|token| token.kind == TokenKind::Quoted) => {
-                return Ok(line.next_word(expected)?.text_value());
+        let positioned = |data| Value::new(position, data);
+        match self {
+            Self::Word(expected) | Self::Text(expected) => parse_word(line, expected),
+            Self::Quoted(expected) => {
+                let is_quoted = line.peek().is_some_and(|token| token.kind == TokenKind::Quoted);
+                if is_quoted { parse_word(line, expected) } else { Err(line.expected_error(expected)) }
             }
-            Self::Quoted(expected) => return Err(line.expected_error(expected)),
-            Self::Scalar(expected) => return line.parse_scalar(expected),
-            Self::Time(expected) => return line.parse_time(expected),
-            Self::ClockOffset => return line.parse_offset(),
+            Self::Scalar(expected) => line.parse_scalar(expected),
+            Self::Time(expected) => line.parse_time(expected),
+            Self::ClockOffset => line.parse_offset(),
             Self::Latency => match line.parse_time_range(Phrase::DocLatency)? {
-                (min, Some(max)) => Data::List(vec![min, max]),
-                (fixed_latency, None) => return Ok(fixed_latency),
+                (min, Some(max)) => Ok(positioned(Data::List(vec![min, max]))),
+                (fixed_latency, None) => Ok(fixed_latency),
             },
-            Self::MonOrNone if line.eat("none") => Data::Null,
-            Self::Mon | Self::MonOrNone => return line.parse_mon(),
-            Self::Mons(stop_words) => Data::List(line.parse_non_empty_mons(stop_words)?),
-            Self::Words => Data::List(line.parse_non_empty_mons(&[])?),
-            Self::MonsOrAll => match line.parse_list(LIST_TERMINATORS, Line::parse_mon)? {
-                mons if mons.is_empty() => Data::Null,
-                mons => Data::List(mons),
-            },
-            Self::MessageKinds => {
-                let kinds = line.parse_list(LIST_TERMINATORS, |line| Self::Word(Phrase::DocKindSuch).parse(line))?;
-                if kinds.is_empty() {
-                    return Err(line.expected_error(Phrase::DocKindSuch));
+            Self::Mon => line.parse_mon(),
+            Self::MonOrNone => {
+                if line.eat("none") {
+                    Ok(positioned(Data::Null))
+                } else {
+                    line.parse_mon()
                 }
-                Data::List(kinds)
             }
-            Self::MonGroups => {
-                let mut groups = vec![Self::Mons(LIST_TERMINATORS).parse(line)?];
-                while line.eat("|") {
-                    groups.push(Self::Mons(LIST_TERMINATORS).parse(line)?);
+            Self::Invariant => {
+                if line.eat("none") {
+                    Ok(positioned(Data::Text("none".to_owned())))
+                } else {
+                    parse_word(line, Phrase::DocInvariantSuch)
                 }
-                if groups.len() < 2 {
-                    return Err(line.expected_error(Phrase::DocOtherSide));
-                }
-                Data::List(groups)
             }
-            Self::Fields { parse, .. } => Data::Object(parse(line)?),
-        };
-        Ok(Value::new(position, data))
+            Self::Mons(stop_words) => Ok(positioned(Data::List(line.parse_non_empty_mons(stop_words)?))),
+            Self::Words => Ok(positioned(Data::List(line.parse_non_empty_mons(&[])?))),
+            Self::MonsOrAll => {
+                let mons = line.parse_list(LIST_TERMINATORS, Line::parse_mon)?;
+                Ok(positioned(if mons.is_empty() { Data::Null } else { Data::List(mons) }))
+            }
+            Self::MessageKinds => Ok(positioned(Data::List(parse_message_kinds(line)?))),
+            Self::MonGroups => Ok(positioned(Data::List(parse_mon_groups(line)?))),
+            Self::Fields { parse, .. } => Ok(positioned(Data::Object(parse(line)?))),
+        }
     }
 
     /// Formats the argument called `name` from `fields`. Returns `None` if it is absent.
@@ -103,30 +99,15 @@ impl Form {
     }
 
     pub fn format(self, value: &Value) -> String {
-        let format_list = |form: Self, items: &[Value], separator| {
-            items.iter().map(|item| form.format(item)).collect::<Vec<_>>().join(separator)
-        };
         match (self, &value.data) {
             (Self::MonOrNone, Data::Null) => "none".to_owned(),
-            (Self::Time(_) | Self::Latency, Data::Number(millis)) => {
-                format_duration(millis.scaled(1_000).unwrap_or_default())
-            }
-            (Self::ClockOffset, Data::Number(millis)) => {
-                let (is_negative, magnitude) = millis.split_sign();
-                let sign = if is_negative {
-                    "-"
-                } else if magnitude.is_zero() {
-                    ""
-                } else {
-                    "+"
-                };
-                [sign, &format_duration(magnitude.scaled(1_000).unwrap_or_default())].concat()
-            }
+            (Self::Time(_) | Self::Latency, Data::Number(millis)) => format_millis(*millis),
+            (Self::ClockOffset, Data::Number(millis)) => format_clock_offset(*millis),
             (Self::Latency, Data::List(bounds)) if bounds[0].data == bounds[1].data => self.format(&bounds[0]),
-            (Self::Latency, Data::List(bounds)) => format_list(self, bounds, ".."),
-            (Self::MonGroups, Data::List(groups)) => format_list(Self::Mon, groups, " | "),
-            (Self::Words, Data::List(items)) => format_list(Self::Word(Phrase::DocAnyWord), items, " "),
-            (_, Data::List(items)) => format_list(self, items, " "),
+            (Self::Latency, Data::List(bounds)) => self.format_list(bounds, ".."),
+            (Self::MonGroups, Data::List(groups)) => Self::Mon.format_list(groups, " | "),
+            (Self::Words, Data::List(items)) => Self::Word(Phrase::DocAnyWord).format_list(items, " "),
+            (_, Data::List(items)) => self.format_list(items, " "),
             (Self::Text(_) | Self::Quoted(_), Data::Text(text)) => quote(text),
             (Self::Mon | Self::MonOrNone | Self::Mons(_) | Self::MonsOrAll, Data::Text(name)) => {
                 quote_if_punctuated(&prefix_if_ambiguous(name))
@@ -138,6 +119,50 @@ impl Form {
             (_, Data::Null | Data::Digits(_) | Data::Object(_)) => String::new(),
         }
     }
+
+    fn format_list(self, items: &[Value], separator: &str) -> String {
+        items.iter().map(|item| self.format(item)).collect::<Vec<_>>().join(separator)
+    }
+}
+
+fn parse_word(line: &mut Line<'_>, expected: Phrase) -> Result<Value, DocError> {
+    Ok(line.next_word(expected)?.text_value())
+}
+
+fn parse_message_kinds(line: &mut Line<'_>) -> Result<Vec<Value>, DocError> {
+    let kinds = line.parse_list(LIST_TERMINATORS, |line| parse_word(line, Phrase::DocKindSuch))?;
+    if kinds.is_empty() {
+        return Err(line.expected_error(Phrase::DocKindSuch));
+    }
+    Ok(kinds)
+}
+
+fn parse_mon_groups(line: &mut Line<'_>) -> Result<Vec<Value>, DocError> {
+    let group = Form::Mons(LIST_TERMINATORS);
+    let mut groups = vec![group.parse(line)?];
+    while line.eat("|") {
+        groups.push(group.parse(line)?);
+    }
+    if groups.len() < 2 {
+        return Err(line.expected_error(Phrase::DocOtherSide));
+    }
+    Ok(groups)
+}
+
+fn format_millis(millis: Number) -> String {
+    format_duration(millis.scaled(1_000).unwrap_or_default())
+}
+
+fn format_clock_offset(millis: Number) -> String {
+    let (is_negative, magnitude) = millis.split_sign();
+    let sign = if is_negative {
+        "-"
+    } else if magnitude.is_zero() {
+        ""
+    } else {
+        "+"
+    };
+    [sign, &format_millis(magnitude)].concat()
 }
 
 pub fn find_field<'a>(fields: &'a [Field], name: &str) -> Option<&'a Value> {

@@ -34,15 +34,7 @@ pub const OPTIONAL_LINK: Term<Option<HealLink>> = Term::new(
 /// An optional link that must be bidirectional. `None` means the whole network.
 pub const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
     link_form(|line| if line.is_at_link()? { parse_link(line) } else { Ok(Vec::new()) }),
-    |node, mons| {
-        if let Some(both_node) = node.get("both")
-            && !both_node.bool()?
-        {
-            return Err(both_node.error(Phrase::DocOneWay.with("word", node.require_field("do")?.text()?)));
-        }
-        let link = read_link(node, mons)?;
-        Ok(link.map(|link| (link.from, link.to)))
-    },
+    read_two_way_link,
     |link, names| (OPTIONAL_LINK.to_value)(&link.map(|(from, to)| HealLink { from, to, both: true }), names),
 );
 
@@ -50,50 +42,55 @@ type ParseFn = fn(&mut Line<'_>) -> Result<Vec<Field>, DocError>;
 
 /// Returns the syntax of a link argument that is parsed by `parse`.
 const fn link_form(parse: ParseFn) -> Form {
-    Form::Fields {
-        names: &["from", "to", "both"],
-        parse,
-        format: |fields| {
-            let format_field = |name| Some(Form::Mon.format(find_field(fields, name)?));
-            let operator = if find_field(fields, "both")?.data == Data::Bool(true) { "-" } else { "->" };
-            Some(format!("{} {operator} {}", format_field("from")?, format_field("to")?))
-        },
-    }
+    Form::Fields { names: &["from", "to", "both"], parse, format: format_link }
+}
+
+fn format_link(fields: &[Field]) -> Option<String> {
+    let from = Form::Mon.format_field("from", fields)?;
+    let to = Form::Mon.format_field("to", fields)?;
+    let is_two_way = find_field(fields, "both")?.data == Data::Bool(true);
+    let operator = if is_two_way { "-" } else { "->" };
+    Some(format!("{from} {operator} {to}"))
 }
 
 fn parse_link(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let (from, is_two_way) = line.parse_link_start()?;
-    Ok(vec![Field::new("from", from), Field::new("to", line.parse_mon()?), Field::new("both", is_two_way)])
+    let to = line.parse_mon()?;
+    Ok(vec![Field::new("from", from), Field::new("to", to), Field::new("both", is_two_way)])
 }
 
 fn read_link(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Option<HealLink>, DocError> {
     if node.get("from").is_none() && node.get("to").is_none() {
-        return node.get("both").map_or(Ok(None), |both| Err(both.error(Phrase::DocBoth)));
+        return match node.get("both") {
+            Some(both_node) => Err(both_node.error(Phrase::DocBoth)),
+            None => Ok(None),
+        };
     }
-    let (from, to) = (mons.resolve(&node.require_field("from")?)?, mons.resolve(&node.require_field("to")?)?);
+
+    let from = mons.resolve(&node.require_field("from")?)?;
+    let to = mons.resolve(&node.require_field("to")?)?;
     if from == to {
         return Err(node.require_field("to")?.error(Phrase::DocSelfLink));
     }
     Ok(Some(HealLink { from, to, both: node.read_flag("both")? }))
 }
 
+fn read_two_way_link(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Option<(MonId, MonId)>, DocError> {
+    if let Some(both_node) = node.get("both") {
+        let is_two_way = both_node.bool()?;
+        if !is_two_way {
+            let action_name = node.require_field("do")?.text()?;
+            return Err(both_node.error(Phrase::DocOneWay.with("word", action_name)));
+        }
+    }
+    let link = read_link(node, mons)?;
+    Ok(link.map(|link| (link.from, link.to)))
+}
+
 /// A reference to one message. For example, `propose 2 -> 4 #3` is the third proposal from monitor 2 to monitor 4.
 pub const MESSAGE: Term<Address> = Term::new(
-    Form::Fields {
-        names: &["message", "from", "to", "ordinal"],
-        parse: parse_message,
-        format: |fields| {
-            let format_field = |name| Some(Form::Mon.format(find_field(fields, name)?));
-            let kind = KIND.form.format(find_field(fields, "message")?);
-            Some(format!("{kind} {} -> {} #{}", format_field("from")?, format_field("to")?, format_field("ordinal")?))
-        },
-    },
-    |node, mons| {
-        let kind = KIND.field(node, "message", mons)?;
-        let HealLink { from, to, .. } = LINK.field(node, "", mons)?;
-        let ordinal = node.require_field("ordinal")?.read_integer(Phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
-        Ok(Address { kind, from, to, ordinal })
-    },
+    Form::Fields { names: &["message", "from", "to", "ordinal"], parse: parse_message, format: format_message },
+    read_message,
     |message, names| {
         let fields = vec![
             Field::new("message", message.kind.name()),
@@ -106,13 +103,30 @@ pub const MESSAGE: Term<Address> = Term::new(
 );
 
 fn parse_message(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
-    let (kind, from) = (KIND.form.parse(line)?, line.parse_mon()?);
+    let kind = KIND.form.parse(line)?;
+    let from = line.parse_mon()?;
     line.require("->")?;
     let to = line.parse_mon()?;
+    let ordinal = line.parse_ordinal()?;
     Ok(vec![
         Field::new("message", kind),
         Field::new("from", from),
         Field::new("to", to),
-        Field::new("ordinal", line.parse_ordinal()?),
+        Field::new("ordinal", ordinal),
     ])
+}
+
+fn format_message(fields: &[Field]) -> Option<String> {
+    let kind = KIND.form.format_field("message", fields)?;
+    let from = Form::Mon.format_field("from", fields)?;
+    let to = Form::Mon.format_field("to", fields)?;
+    let ordinal = Form::Mon.format_field("ordinal", fields)?;
+    Some(format!("{kind} {from} -> {to} #{ordinal}"))
+}
+
+fn read_message(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Address, DocError> {
+    let kind = KIND.field(node, "message", mons)?;
+    let HealLink { from, to, .. } = LINK.field(node, "", mons)?;
+    let ordinal = node.require_field("ordinal")?.read_integer(Phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
+    Ok(Address { kind, from, to, ordinal })
 }

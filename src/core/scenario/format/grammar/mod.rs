@@ -25,9 +25,13 @@ pub struct Syntax {
 
 enum TemplatePart {
     Literal(&'static str),
-    /// An argument, as its keyword, JSON field name and syntax. Only an optional argument has a keyword, such as `how`
-    /// in `[how {how}]`.
-    Field(Option<&'static str>, &'static str, Form),
+    Argument {
+        /// The keyword before an optional argument, such as `how` in `[how {how}]`. A required argument has none.
+        keyword: Option<&'static str>,
+        /// The name of the JSON field.
+        name: &'static str,
+        form: Form,
+    },
 }
 
 impl Syntax {
@@ -36,17 +40,22 @@ impl Syntax {
         let mut words = self.form.split_whitespace();
         std::iter::from_fn(move || {
             let word = words.next()?;
-            let (optional_keyword, word) = match word.strip_prefix('[') {
-                Some(optional_keyword) => (Some(optional_keyword), words.next()?),
-                None => (None, word),
-            };
+            let keyword = word.strip_prefix('[');
+            let word = if keyword.is_some() { words.next()? } else { word };
             let Some(name) = word.strip_prefix('{') else {
                 return Some(TemplatePart::Literal(word));
             };
+
             let name = name.trim_end_matches(['}', ']']);
             let (_, form) = terms.iter().find(|(term_name, _)| *term_name == name)?;
-            Some(TemplatePart::Field(optional_keyword, name, *form))
+            Some(TemplatePart::Argument { keyword, name, form: *form })
         })
+    }
+
+    /// Returns the name of the first term. The syntax must have one.
+    pub(super) fn first_term_name(&self) -> &'static str {
+        let (name, _) = self.terms[0];
+        name
     }
 
     /// Returns the JSON field names, in template order.
@@ -54,8 +63,10 @@ impl Syntax {
         let mut names = Vec::new();
         for part in self.template_parts() {
             match part {
-                TemplatePart::Field(_, _, Form::Fields { names: nested_names, .. }) => names.extend(nested_names),
-                TemplatePart::Field(_, name, _) => names.push(name),
+                TemplatePart::Argument { form: Form::Fields { names: nested_names, .. }, .. } => {
+                    names.extend(nested_names)
+                }
+                TemplatePart::Argument { name, .. } => names.push(name),
                 TemplatePart::Literal(_) => {}
             }
         }
@@ -67,8 +78,15 @@ impl Syntax {
         for part in self.template_parts() {
             match part {
                 TemplatePart::Literal(word) => line.require(word)?,
-                TemplatePart::Field(Some(word), ..) if !line.eat(word) => {}
-                TemplatePart::Field(_, name, form) => push_argument(&mut fields, name, form, form.parse(line)?),
+                TemplatePart::Argument { keyword, name, form } => {
+                    let is_present = match keyword {
+                        Some(keyword) => line.eat(keyword),
+                        None => true,
+                    };
+                    if is_present {
+                        push_argument(&mut fields, name, form, form.parse(line)?);
+                    }
+                }
             }
         }
         Ok(fields)
@@ -80,7 +98,7 @@ impl Syntax {
         for part in self.template_parts() {
             match part {
                 TemplatePart::Literal(word) => words.push(word.to_owned()),
-                TemplatePart::Field(optional_keyword, name, form) => {
+                TemplatePart::Argument { keyword: optional_keyword, name, form } => {
                     if let Some(text) = form.format_field(name, fields) {
                         words.extend(optional_keyword.map(str::to_owned));
                         words.push(text);
@@ -116,13 +134,15 @@ struct Row<M: 'static> {
 impl<M> Row<M> {
     /// Pairs `values` with their JSON field names, and sorts the fields into template order.
     fn values_to_fields(&self, values: Vec<Value>) -> Vec<Field> {
-        let field_order = self.syntax.field_names();
         let mut fields = Vec::new();
         for ((name, form), value) in self.syntax.terms.iter().zip(values) {
             push_argument(&mut fields, name, *form, value);
         }
+
+        let field_order = self.syntax.field_names();
         fields.sort_by_cached_key(|field| {
             let index = field_order.iter().position(|name| *name == field.name);
+            // A field that the template does not name comes first.
             index.map_or(0, |index| index as u64 + 1)
         });
         fields

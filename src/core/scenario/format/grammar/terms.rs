@@ -35,14 +35,21 @@ impl<T> Term<T> {
 
     /// Reads the argument called `name` from an action or condition.
     pub fn field(&self, parent: &Node<'_>, name: &str, mons: &MonResolver<'_>) -> Result<T, DocError> {
-        let field = if matches!(self.form, Form::Fields { .. }) { Some(*parent) } else { parent.get(name) };
-        match (field, self.default_value) {
-            (Some(field), _) => (self.read)(&field, mons),
-            (None, Some(default_value)) => Ok(default_value()),
-            // `parent` is not an object, so treat it as the argument itself.
-            (None, None) if parent.fields().is_err() => (self.read)(parent, mons),
-            (None, None) => (self.read)(&parent.require_field(name)?, mons),
+        // Such an argument spans several fields of `parent`.
+        if matches!(self.form, Form::Fields { .. }) {
+            return (self.read)(parent, mons);
         }
+        if let Some(field) = parent.get(name) {
+            return (self.read)(&field, mons);
+        }
+        if let Some(default_value) = self.default_value {
+            return Ok(default_value());
+        }
+        // `parent` is not an object, so treat it as the argument itself.
+        if parent.fields().is_err() {
+            return (self.read)(parent, mons);
+        }
+        (self.read)(&parent.require_field(name)?, mons)
     }
 }
 
@@ -80,7 +87,7 @@ pub const OPTIONAL_MON: Term<Option<MonId>> = Term::new(
 
 pub const MON_OR_NONE: Term<Option<MonId>> = Term::new(
     Form::MonOrNone,
-    |node, mons| (!is_null_or_none(node)).then(|| mons.resolve(node)).transpose(),
+    |node, mons| if is_null_or_none(node) { Ok(None) } else { mons.resolve(node).map(Some) },
     OPTIONAL_MON.to_value,
 );
 
@@ -100,27 +107,30 @@ pub const RANKS: Term<RankSet> = Term::new(
     |ranks, names| ranks.iter().map(|rank| names.mon_with_rank(rank)).map(|id| names.mon_value(id)).collect(),
 );
 
-pub const GROUPS: Term<Vec<Vec<MonId>>> = Term::new(
-    Form::MonGroups,
-    |node, mons| {
-        let (mut groups, mut seen_mons) = (Vec::new(), Vec::new());
-        for group_node in node.items()? {
-            for mon_node in group_node.items()? {
-                let id = mons.resolve(&mon_node)?;
-                if seen_mons.contains(&id) {
-                    return Err(mon_node.error(Phrase::DocTwoSides));
-                }
-                seen_mons.push(id);
+pub const GROUPS: Term<Vec<Vec<MonId>>> = Term::new(Form::MonGroups, read_groups, |groups, names| {
+    groups.iter().map(|group| names.mon_values(group)).collect()
+});
+
+/// Reads the sides of a partition: at least two, with no monitor listed twice.
+fn read_groups(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Vec<MonId>>, DocError> {
+    let mut groups = Vec::new();
+    let mut seen_mons = Vec::new();
+    for group_node in node.items()? {
+        for mon_node in group_node.items()? {
+            let id = mons.resolve(&mon_node)?;
+            if seen_mons.contains(&id) {
+                return Err(mon_node.error(Phrase::DocTwoSides));
             }
-            groups.push(mons.resolve_list(&group_node)?);
+            seen_mons.push(id);
         }
-        if groups.len() < 2 {
-            return Err(node.error(Phrase::DocOneGroup));
-        }
-        Ok(groups)
-    },
-    |groups, names| groups.iter().map(|group| names.mon_values(group)).collect(),
-);
+        groups.push(mons.resolve_list(&group_node)?);
+    }
+
+    if groups.len() < 2 {
+        return Err(node.error(Phrase::DocOneGroup));
+    }
+    Ok(groups)
+}
 
 pub const STATE: Term<StateName> = Term::new(
     Form::Word(Phrase::DocStateSuch),
@@ -177,22 +187,25 @@ pub const DELAY: Term<Span> = Term::new(
     |span, _| (*span).into(),
 );
 
-pub const OFFSET: Term<ClockOffset> = Term::new(
-    Form::ClockOffset,
-    |node, _| {
-        let (is_negative, magnitude) =
-            node.as_number().ok_or_else(|| node.mismatch_error(Phrase::DocOffsetMillis))?.split_sign();
-        let magnitude_ms = magnitude.as_whole().ok_or_else(|| node.mismatch_error(Phrase::DocOffsetMillis))?;
-        let magnitude_ms =
-            i32::try_from(magnitude_ms).ok().filter(|magnitude_ms| *magnitude_ms <= ClockOffset::MAX.as_ms());
-        let magnitude_ms = magnitude_ms.ok_or_else(|| node.mismatch_error(Phrase::DocOffsetLimit))?;
-        Ok(ClockOffset::from_ms(if is_negative { -magnitude_ms } else { magnitude_ms }))
-    },
-    |offset, _| {
-        let magnitude = Number::whole(offset.as_ms().unsigned_abs().into());
-        if *offset < ClockOffset::ZERO { magnitude.negated() } else { magnitude }.into()
-    },
-);
+pub const OFFSET: Term<ClockOffset> =
+    Term::new(Form::ClockOffset, |node, _| read_clock_offset(node), |offset, _| encode_clock_offset(*offset));
+
+fn read_clock_offset(node: &Node<'_>) -> Result<ClockOffset, DocError> {
+    let not_millis_error = || node.mismatch_error(Phrase::DocOffsetMillis);
+    let (is_negative, magnitude) = node.as_number().ok_or_else(not_millis_error)?.split_sign();
+    let magnitude_ms = magnitude.as_whole().ok_or_else(not_millis_error)?;
+
+    match i32::try_from(magnitude_ms) {
+        Ok(ms) if ms <= ClockOffset::MAX.as_ms() => Ok(ClockOffset::from_ms(if is_negative { -ms } else { ms })),
+        _ => Err(node.mismatch_error(Phrase::DocOffsetLimit)),
+    }
+}
+
+fn encode_clock_offset(offset: ClockOffset) -> Value {
+    let magnitude = Number::whole(offset.as_ms().unsigned_abs().into());
+    let millis = if offset < ClockOffset::ZERO { magnitude.negated() } else { magnitude };
+    millis.into()
+}
 
 pub const LEASE: Term<LeaseState> = Term::new(
     Form::Word(Phrase::DocLeaseStateSuch),
@@ -229,36 +242,38 @@ pub const CUT_MODE: Term<How> = Term::new(
 )
 .with_default(How::default);
 
-pub const BRANCH: Term<Branch> = Term::new(
-    Form::Word(Phrase::DocBranchSuch),
-    |node, _| {
-        let text = node.text()?;
-        Branch::from_id(text).ok_or_else(|| {
-            let known_ids: Vec<&str> = BRANCHES.iter().map(|branch| branch.id()).collect();
-            match closest_match(text, &known_ids) {
-                Some(_) => node.unknown_word_error(Phrase::DocBranch, text, &known_ids),
-                None => node.mismatch_error(Phrase::DocBranchId),
-            }
-        })
-    },
-    |branch, _| branch.id().into(),
-);
+pub const BRANCH: Term<Branch> =
+    Term::new(Form::Word(Phrase::DocBranchSuch), |node, _| read_branch(node), |branch, _| branch.id().into());
 
-pub const INVARIANT: Term<Option<String>> = Term::new(
-    Form::Invariant,
-    |node, _| {
-        if is_null_or_none(node) {
-            return Ok(None);
-        }
-        let text = node.text()?;
-        let number_text = text.strip_prefix("SAFE-").map(|rest| rest.trim_end_matches(['a', 'b', 'c']));
-        match number_text.and_then(|digits| digits.parse::<u8>().ok()) {
-            Some(1..=11) if text.len() <= 8 => Ok(Some(text.to_owned())),
-            _ => Err(node.mismatch_error(Phrase::DocInvariant)),
-        }
-    },
-    |id, _| id.as_deref().unwrap_or("none").into(),
-);
+fn read_branch(node: &Node<'_>) -> Result<Branch, DocError> {
+    let text = node.text()?;
+    if let Some(branch) = Branch::from_id(text) {
+        return Ok(branch);
+    }
+
+    let known_ids: Vec<&str> = BRANCHES.iter().map(|branch| branch.id()).collect();
+    match closest_match(text, &known_ids) {
+        Some(_) => Err(node.unknown_word_error(Phrase::DocBranch, text, &known_ids)),
+        None => Err(node.mismatch_error(Phrase::DocBranchId)),
+    }
+}
+
+pub const INVARIANT: Term<Option<String>> =
+    Term::new(Form::Invariant, |node, _| read_invariant(node), |id, _| id.as_deref().unwrap_or("none").into());
+
+/// Reads an invariant's id: `SAFE-1` to `SAFE-11`, with an optional letter. Returns `None` for `none`.
+fn read_invariant(node: &Node<'_>) -> Result<Option<String>, DocError> {
+    if is_null_or_none(node) {
+        return Ok(None);
+    }
+
+    let text = node.text()?;
+    let number_text = text.strip_prefix("SAFE-").map(|rest| rest.trim_end_matches(['a', 'b', 'c']));
+    match number_text.and_then(|digits| digits.parse::<u8>().ok()) {
+        Some(1..=11) if text.len() <= 8 => Ok(Some(text.to_owned())),
+        _ => Err(node.mismatch_error(Phrase::DocInvariant)),
+    }
+}
 
 /// Returns null for no items, the item itself for one, and a list for more.
 fn collapse_list(items: impl Iterator<Item = Value>) -> Value {
