@@ -17,10 +17,11 @@ pub(super) fn read_notes(doc: &Node<'_>) -> Result<ItemsWithSpecs<Note, Translat
     let mut notes = read_list(doc, "notes", |node| {
         node.check_fields(Phrase::DocNoteField, &["at_ms", "text", "text_in"])?;
         let at = read_time(node, "at_ms")?;
-        let note = Note { at, text: read_text(&node.require_field("text")?, Phrase::DocNote, limits::NOTE_MAX)? };
-        Ok((note, read_translations(node, "text", Phrase::DocNote, limits::NOTE_MAX)?))
+        let text = read_text(&node.require_field("text")?, Phrase::DocNote, limits::NOTE_MAX)?;
+        let translations = read_translations(node, "text", Phrase::DocNote, limits::NOTE_MAX)?;
+        Ok((Note { at, text }, translations))
     })?;
-    notes.sort_by_cached_key(|(note, _)| note.at.0);
+    notes.sort_by_cached_key(|(note, _)| note.at.as_micros());
     Ok(notes)
 }
 
@@ -31,7 +32,7 @@ pub(super) fn read_questions(
 ) -> Result<ItemsWithSpecs<Ask, QuestionSpec>, DocError> {
     let mut reader = QuestionReader { mons, scenario, seen_ids: Vec::new() };
     let mut questions = read_list(doc, "ask", |node| reader.read_question(node))?;
-    questions.sort_by_cached_key(|(ask, _)| ask.at.0);
+    questions.sort_by_cached_key(|(ask, _)| ask.at.as_micros());
     Ok(questions)
 }
 
@@ -40,7 +41,8 @@ pub(super) fn split_specs<T, S: Default + PartialEq, M: FromIterator<(usize, S)>
     pairs: ItemsWithSpecs<T, S>,
 ) -> (Vec<T>, M) {
     let (items, specs): (Vec<T>, Vec<S>) = pairs.into_iter().unzip();
-    (items, specs.into_iter().enumerate().filter(|(_, spec)| *spec != S::default()).collect())
+    let specs_by_index = specs.into_iter().enumerate().filter(|(_, spec)| *spec != S::default()).collect();
+    (items, specs_by_index)
 }
 
 /// Reads the translations of `field`, which are stored under its name plus `_in`, such as `title_in`.
@@ -55,16 +57,37 @@ pub(super) fn read_translations(
         return Ok(text_by_language);
     };
     node.require_field(field)?;
+
     for entry in translations_node.fields()? {
-        let (language_tag, value) = (entry.name.as_str(), translations_node.require_field(&entry.name)?);
-        if !(2..=3).contains(&language_tag.len()) || !language_tag.bytes().all(|byte| byte.is_ascii_lowercase()) {
+        let language_tag = entry.name.as_str();
+        let value = translations_node.require_field(language_tag)?;
+        if !is_language_tag(language_tag) {
             return Err(value.error(Phrase::DocLanguageTag.with("tag", language_tag)).at(entry.at));
         }
-        if text_by_language.insert(language_tag.to_owned(), read_text(&value, label, max_chars)?).is_some() {
+
+        let text = read_text(&value, label, max_chars)?;
+        if text_by_language.insert(language_tag.to_owned(), text).is_some() {
             return Err(value.error(Phrase::DocTwice.with("name", language_tag)).at(entry.at));
         }
     }
     Ok(text_by_language)
+}
+
+fn is_language_tag(tag: &str) -> bool {
+    (2..=3).contains(&tag.len()) && tag.bytes().all(|byte| byte.is_ascii_lowercase())
+}
+
+fn read_question_kind(node: &Node<'_>) -> Result<QuestionKind, DocError> {
+    Ok(QuestionKind::ALL[node.choice_index(Phrase::DocQuestionKind, &QuestionKind::NAMES)?])
+}
+
+fn read_action_name(node: &Node<'_>) -> Result<&'static str, DocError> {
+    let text = node.text()?;
+    let known_actions = actions::names();
+    match known_actions.iter().find(|name| **name == text) {
+        Some(name) => Ok(name),
+        None => Err(node.unknown_word_error(Phrase::DocAction, text, &known_actions)),
+    }
 }
 
 struct QuestionReader<'a> {
@@ -77,25 +100,25 @@ impl QuestionReader<'_> {
     fn read_question(&mut self, node: &Node<'_>) -> Result<(Ask, QuestionSpec), DocError> {
         let fields = ["at_ms", "question", "answers", "id", "kind", "question_in", "replay_ms"];
         node.check_fields(Phrase::DocQuestionField, &[&fields[..], &TASK_RULE_FIELDS].concat())?;
-        let (answers, answer_specs) = split_specs(read_list(node, "answers", |answer| self.read_answer(answer, node))?);
+
+        let answers_with_specs = read_list(node, "answers", |answer| self.read_answer(answer, node))?;
+        let (answers, answer_specs) = split_specs(answers_with_specs);
         if answers.is_empty() {
             return Err(node.error(Phrase::DocNoAnswers));
         }
         let at = read_time(node, "at_ms")?;
-        let ask = Ask {
-            at,
-            question: read_text(&node.require_field("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?,
-            answers,
-        };
-        let kind = node.get("kind").map(|kind| kind.choice_index(Phrase::DocQuestionKind, &QuestionKind::NAMES));
+        let question = read_text(&node.require_field("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?;
+        let ask = Ask { at, question, answers };
+
         let spec = QuestionSpec {
             id: node.get("id").map(|id| self.read_id(&id)).transpose()?,
-            kind: kind.transpose()?.map(|index| QuestionKind::ALL[index]),
+            kind: node.get("kind").map(|kind| read_question_kind(&kind)).transpose()?,
             question: read_translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
             replay: node.get("replay_ms").map(|_| read_time(node, "replay_ms")).transpose()?,
             rules: self.read_rules(node)?,
             answers: answer_specs,
         };
+
         if spec.replay.is_some_and(|from| from < at) {
             return Err(node.require_field("replay_ms")?.error(Phrase::DocReplayTooEarly));
         }
@@ -112,27 +135,23 @@ impl QuestionReader<'_> {
         if self.seen_ids.contains(&id) {
             return Err(node.error(Phrase::DocDuplicateId.with("id", id)));
         }
+
         self.seen_ids.push(id.clone());
         Ok(id)
     }
 
     fn read_answer(&self, node: &Node<'_>, question: &Node<'_>) -> Result<(Answer, AnswerSpec), DocError> {
         node.check_fields(Phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
-        let explanation = node.get("because").map(|node| read_text(&node, Phrase::DocNote, limits::NOTE_MAX));
-        let answer = Answer {
-            text: read_text(&node.require_field("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?,
-            right: node.read_flag("right")?,
-            because: explanation.transpose()?,
-        };
-        let mut script = read_list(node, "script", |entry| {
-            let at = read_time(entry, "at_ms")?;
-            // An answer's actions must come after the question, so that they cannot change the state being asked about.
-            if at <= read_time(question, "at_ms")? {
-                return Err(entry.require_field("at_ms")?.error(Phrase::DocAnswerTooEarly));
-            }
-            Ok(Scripted { at, action: actions::read(entry, self.mons, &["at_ms"])?, by: By::Author })
-        })?;
-        script.sort_by_cached_key(|scripted| scripted.at.0);
+
+        let text = read_text(&node.require_field("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?;
+        let right = node.read_flag("right")?;
+        let because =
+            node.get("because").map(|node| read_text(&node, Phrase::DocNote, limits::NOTE_MAX)).transpose()?;
+        let answer = Answer { text, right, because };
+
+        let mut script = read_list(node, "script", |entry| self.read_answer_action(entry, question))?;
+        script.sort_by_cached_key(|scripted| scripted.at.as_micros());
+
         let spec = AnswerSpec {
             text: read_translations(node, "text", Phrase::DocAnswer, limits::NOTE_MAX)?,
             because: read_translations(node, "because", Phrase::DocNote, limits::NOTE_MAX)?,
@@ -141,42 +160,50 @@ impl QuestionReader<'_> {
         Ok((answer, spec))
     }
 
+    fn read_answer_action(&self, node: &Node<'_>, question: &Node<'_>) -> Result<Scripted, DocError> {
+        let at = read_time(node, "at_ms")?;
+        let asked_at = read_time(question, "at_ms")?;
+        // An answer's actions must come after the question, so that they cannot change the state being asked about.
+        if at <= asked_at {
+            return Err(node.require_field("at_ms")?.error(Phrase::DocAnswerTooEarly));
+        }
+        Ok(Scripted { at, action: actions::read(node, self.mons, &["at_ms"])?, by: By::Author })
+    }
+
     fn read_rules(&self, node: &Node<'_>) -> Result<TaskRules, DocError> {
-        let known_actions = actions::names();
-        let read_action_name = |item: &Node<'_>| {
-            let action_name = item.text()?;
-            known_actions
-                .iter()
-                .copied()
-                .find(|name| *name == action_name)
-                .ok_or_else(|| item.unknown_word_error(Phrase::DocAction, action_name, &known_actions))
+        let forbid = read_list(node, "forbid", read_action_name)?;
+        let only = read_list(node, "only", read_action_name)?;
+        let limit = match node.get("limit") {
+            Some(limit) => Some(limit.read_integer(Phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64)? as u32),
+            None => None,
         };
-        let limit =
-            node.get("limit").map(|limit| limit.read_integer(Phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64));
-        Ok(TaskRules {
-            forbid: read_list(node, "forbid", read_action_name)?,
-            only: read_list(node, "only", read_action_name)?,
-            limit: limit.transpose()?.map(|limit| limit as u32),
-            require: read_list(node, "require", |action| actions::read(action, self.mons, &[]))?,
-        })
+        let require = read_list(node, "require", |action| actions::read(action, self.mons, &[]))?;
+        Ok(TaskRules { forbid, only, limit, require })
     }
 
     /// Checks that a multiple-choice question has no task rules, and that a task has exactly one answer: its goal.
     fn check_fields_match_kind(&self, node: &Node<'_>, ask: &Ask, spec: &QuestionSpec) -> Result<(), DocError> {
         if spec.kind.unwrap_or_else(|| QuestionKind::infer(ask)) == QuestionKind::Choice {
-            let rule = TASK_RULE_FIELDS.iter().find_map(|name| Some((*name, node.get(name)?)));
-            return rule.map_or(Ok(()), |(name, rule)| Err(rule.error(Phrase::DocRuleOfChoice.with("name", name))));
+            for name in TASK_RULE_FIELDS {
+                if let Some(rule) = node.get(name) {
+                    return Err(rule.error(Phrase::DocRuleOfChoice.with("name", name)));
+                }
+            }
+            return Ok(());
         }
+
         let answers = node.require_field("answers")?;
-        let ([goal], Some(answer)) = (&ask.answers[..], answers.items()?.next()) else {
+        let goal = match &ask.answers[..] {
+            [goal] if goal.right => goal,
+            _ => return Err(answers.error(Phrase::DocTaskAnswers)),
+        };
+        let Some(answer) = answers.items()?.next() else {
             return Err(answers.error(Phrase::DocTaskAnswers));
         };
-        if !goal.right {
-            return Err(answers.error(Phrase::DocTaskAnswers));
-        }
         if let Some(script) = answer.get("script") {
             return Err(script.error(Phrase::DocTaskScript));
         }
+
         // Validate the goal only if `kind` is given, so that older documents, which omit it, still load. Skip goals
         // such as `outage >= 10s`, which only the player's breakpoint parser accepts.
         let is_breakpoint_syntax =

@@ -9,7 +9,7 @@ use super::grammar::{actions, changes, conditions as grammar};
 use super::keywords;
 use super::keywords::{IMPORT_COMMANDS, MODERN_ACTIONS, command_shows_quorum};
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
-use crate::mon::{ElectionRule, Options, Span, Time};
+use crate::mon::{ElectionRule, MonId, Options, Span, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
 use crate::scenario::{
     Action, By, Change, Condition, Edition, Every, Expect, Led, Loop, Network, Origin, Overlay, RankOrder, Scenario,
@@ -20,10 +20,14 @@ use crate::text::Phrase;
 pub type Reader = fn(&Value) -> Result<Scenario, DocError>;
 
 pub fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
-    let (doc, mut scenario) = (Node::root(value), read_single_run(value)?);
+    let mut scenario = read_single_run(value)?;
+
+    let doc = Node::root(value);
     let mons_by_rank = scenario.by_rank();
     let mons = MonResolver::new(&scenario.monitors, &mons_by_rank);
-    (scenario.asks, scenario.lesson.questions) = lesson::split_specs(lesson::read_questions(&doc, &mons, &scenario)?);
+    let questions = lesson::read_questions(&doc, &mons, &scenario)?;
+    (scenario.asks, scenario.lesson.questions) = lesson::split_specs(questions);
+
     if let Some(node) = doc.get("compare") {
         read_comparison(&node, &mut scenario)?;
     }
@@ -39,12 +43,64 @@ pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
     {
         return Err(node.mismatch_error(Phrase::DocVersion));
     }
+
     let mut scenario = Scenario::of(0);
+    read_title(&doc, &mut scenario)?;
+    read_cluster_settings(&doc, &mut scenario)?;
+    read_engine_and_seed(&doc, &mut scenario)?;
+
+    scenario.monitors = mons::read_monitors(&doc, scenario.rank_order)?;
+    let mons_by_rank = scenario.by_rank();
+    read_modern_settings(&doc, &mons_by_rank, &mut scenario)?;
+    if let Some(node) = doc.get("network") {
+        scenario.network = read_network(&node)?;
+    }
+
+    let mons = MonResolver::new(&scenario.monitors, &mons_by_rank);
+    if let Some(node) = doc.get("options") {
+        read_options(&node, &mons, &mut scenario.options)?;
+        if doc.get("strategy").is_none()
+            && let Some(strategy) = strategy_from_options(&scenario)
+        {
+            scenario.strategy = strategy;
+        }
+    }
+    scenario.overlays = read_list(&doc, "overlays", read_overlay)?.into_iter().collect();
+
+    scenario.script = read_script(&doc, &mons)?;
+    scenario.script.sort_by_cached_key(|scripted| scripted.at.as_micros());
+    scenario.every = read_list(&doc, "every", |node| read_every(node, &mons))?;
+    for_each_action(&doc, &mut |action| check_action(action, &scenario))?;
+    if scenario.edition == Edition::Luminous {
+        mons::reject_release_fields(&doc)?;
+    }
+    check_script_length(&doc, &scenario)?;
+
+    (scenario.notes, scenario.lesson.notes) = lesson::split_specs(lesson::read_notes(&doc)?);
+    scenario.expects = read_list(&doc, "expect", |node| read_expectation(node, &mons))?;
+    scenario.expects.sort_by_cached_key(|expect| expect.when.time().as_micros());
+    scenario.loops = read_list(&doc, "loop", read_loop)?;
+
+    if let Some(node) = doc.get("imported") {
+        scenario.origin = read_origin(&node, &mons)?;
+    }
+    if let Some(node) = doc.get("as_now") {
+        set_out_of_quorum_start_state(node.bool()?, &mut scenario);
+    }
+    Ok(scenario)
+}
+
+fn read_title(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
     if let Some(node) = doc.get("title") {
         scenario.title = read_text(&node, Phrase::DocTitle, limits::TITLE_MAX)?;
     }
-    scenario.lesson.title = lesson::read_translations(&doc, "title", Phrase::DocTitle, limits::TITLE_MAX)?;
-    scenario.monmap_epoch = read_monmap_epoch(&doc)?;
+    scenario.lesson.title = lesson::read_translations(doc, "title", Phrase::DocTitle, limits::TITLE_MAX)?;
+    Ok(())
+}
+
+/// Reads the settings of the cluster that do not refer to monitors.
+fn read_cluster_settings(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
+    scenario.monmap_epoch = read_monmap_epoch(doc)?;
     if let Some(node) = doc.get("edition") {
         scenario.edition = Edition::ALL[node.choice_index(Phrase::DocEdition, &Edition::NAMES)?];
     }
@@ -55,34 +111,45 @@ pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
         }
     }
     if let Some(node) = doc.get("rules_off") {
-        read_rules_off(&node, &mut scenario)?;
+        read_rules_off(&node, scenario)?;
     }
-    scenario.rank_order = scenario.usual_rank_order();
-    if let Some(node) = doc.get("ranks") {
-        scenario.rank_order = RankOrder::ALL[node.choice_index(Phrase::DocRankOrder, &RankOrder::NAMES)?];
+    scenario.rank_order = match doc.get("ranks") {
+        Some(node) => RankOrder::ALL[node.choice_index(Phrase::DocRankOrder, &RankOrder::NAMES)?],
+        None => scenario.usual_rank_order(),
+    };
+    if let Some(node) = doc.get("fsid") {
+        scenario.fsid = Some(read_text(&node, Phrase::DocFsid, limits::NAME_MAX)?);
     }
-    scenario.fsid = doc.get("fsid").map(|node| read_text(&node, Phrase::DocFsid, limits::NAME_MAX)).transpose()?;
+    Ok(())
+}
+
+fn read_engine_and_seed(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
     if let Some(node) = doc.get("engine") {
         let engine = node.read_integer(Phrase::DocEngine, 1, u32::MAX.into())?;
         scenario.engine = Some(engine as u32);
     }
     if let Some(node) = doc.get("seed") {
         // The seed may be a string, because JavaScript numbers cannot represent every `u64`.
-        let parsed_seed = node.as_text().and_then(|text| text.parse().ok());
-        scenario.seed = parsed_seed.map_or_else(|| node.read_integer(Phrase::DocSeed, 0, u64::MAX), Ok)?;
+        scenario.seed = match node.as_text().and_then(|text| text.parse().ok()) {
+            Some(seed) => seed,
+            None => node.read_integer(Phrase::DocSeed, 0, u64::MAX)?,
+        };
     }
-    scenario.monitors = mons::read_monitors(&doc, scenario.rank_order)?;
-    let mons_by_rank = scenario.by_rank();
-    let mons = MonResolver::new(&scenario.monitors, &mons_by_rank);
-    if let Some(node) = doc.get("disallowed_leaders").filter(|node| !is_empty_value(node)) {
+    Ok(())
+}
+
+/// Reads the settings that require `edition modern`.
+fn read_modern_settings(doc: &Node<'_>, mons_by_rank: &[MonId], scenario: &mut Scenario) -> Result<(), DocError> {
+    let mons = MonResolver::new(&scenario.monitors, mons_by_rank);
+    if let Some(node) = get_non_empty(doc, "disallowed_leaders") {
         require_modern(&node, scenario.edition)?;
         scenario.disallowed = mons.resolve_list(&node)?;
     }
-    if let Some(node) = doc.get("tiebreaker").filter(|node| !is_empty_value(node)) {
+    if let Some(node) = get_non_empty(doc, "tiebreaker") {
         require_modern(&node, scenario.edition)?;
         scenario.tiebreaker = Some(mons.resolve(&node)?);
     }
-    if let Some(node) = doc.get("marked_down").filter(|node| !is_empty_value(node)) {
+    if let Some(node) = get_non_empty(doc, "marked_down") {
         require_modern(&node, scenario.edition)?;
         scenario.marked_down = mons.resolve_mons_or_locations(&node)?;
     }
@@ -90,26 +157,19 @@ pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
         require_modern(&node, scenario.edition)?;
         scenario.min_release = Some(mons::read_release(&node)?);
     }
-    scenario.network = doc.get("network").map(|node| read_network(&node)).transpose()?.unwrap_or_default();
-    if let Some(node) = doc.get("options") {
-        read_options(&node, &mons, &mut scenario.options)?;
-        let default_strategy = Strategy::ALL
-            .into_iter()
-            .find(|strategy| *strategy as u64 == scenario.options.mon_election_default_strategy);
-        let is_new_modern_cluster = scenario.is_new() && scenario.edition == Edition::Modern;
-        if let Some(default_strategy) =
-            default_strategy.filter(|_| is_new_modern_cluster && doc.get("strategy").is_none())
-        {
-            scenario.strategy = default_strategy;
-        }
+    Ok(())
+}
+
+/// Returns the strategy that `mon_election_default_strategy` selects. It applies only to a new, modern cluster.
+fn strategy_from_options(scenario: &Scenario) -> Option<Strategy> {
+    if !scenario.is_new() || scenario.edition != Edition::Modern {
+        return None;
     }
-    scenario.overlays = read_list(&doc, "overlays", read_overlay)?.into_iter().collect();
-    scenario.script = read_script(&doc, &mons)?;
-    scenario.every = read_list(&doc, "every", |node| read_every(node, &mons))?;
-    for_each_action(&doc, &mut |action| check_action(action, &scenario))?;
-    if scenario.edition == Edition::Luminous {
-        mons::reject_release_fields(&doc)?;
-    }
+    Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == scenario.options.mon_election_default_strategy)
+}
+
+/// Checks the total number of actions in the script and the `every` lines.
+fn check_script_length(doc: &Node<'_>, scenario: &Scenario) -> Result<(), DocError> {
     // Leave the initial boot and the user's actions out of the script length limit, because saving a run adds them.
     let counts_toward_limit = |scripted: &&Scripted| {
         let is_initial_boot = scripted.at == Time::ZERO && scripted.action == Action::Boot(Vec::new());
@@ -117,29 +177,15 @@ pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
     };
     let scripted_count = scenario.script.iter().filter(counts_toward_limit).count() as u64;
     let total_count = scenario.every.iter().map(Every::count).fold(scripted_count, u64::saturating_add);
-    if total_count > limits::SCRIPT_MAX as u64
-        && let Some(node) = doc.get("every").or_else(|| doc.get("script"))
-    {
-        let largest_every_line = node.items_or_self().zip(&scenario.every).max_by_key(|(_, every)| every.count());
-        let error =
-            node.error(Phrase::DocLongScript.with("count", total_count).with("most", limits::SCRIPT_MAX as u64));
-        return Err(error.at(largest_every_line.map_or(node.value.at, |(item, _)| item.value.at)));
+    if total_count <= limits::SCRIPT_MAX as u64 {
+        return Ok(());
     }
-    (scenario.notes, scenario.lesson.notes) = lesson::split_specs(lesson::read_notes(&doc)?);
-    scenario.expects = read_list(&doc, "expect", |node| read_expectation(node, &mons))?;
-    scenario.loops = read_list(&doc, "loop", |node| {
-        node.check_fields(Phrase::DocLoopField, &["from_ms", "to_ms"])?;
-        let (from, to) = (read_time(node, "from_ms")?, read_time(node, "to_ms")?);
-        check_time_order(node, from, to)?;
-        Ok(Loop { from, to })
-    })?;
-    scenario.script.sort_by_cached_key(|scripted| scripted.at.0);
-    scenario.expects.sort_by_cached_key(|expect| expect.when.time().0);
-    scenario.origin = doc.get("imported").map(|node| read_origin(&node, &mons)).transpose()?.unwrap_or_default();
-    if let Some(node) = doc.get("as_now") {
-        set_out_of_quorum_start_state(node.bool()?, &mut scenario);
-    }
-    Ok(scenario)
+
+    let Some(node) = doc.get("every").or_else(|| doc.get("script")) else { return Ok(()) };
+    let largest_every_line = node.items_or_self().zip(&scenario.every).max_by_key(|(_, every)| every.count());
+    let position = largest_every_line.map_or(node.value.at, |(item, _)| item.value.at);
+    let message = Phrase::DocLongScript.with("count", total_count).with("most", limits::SCRIPT_MAX as u64);
+    Err(node.error(message).at(position))
 }
 
 fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
@@ -153,7 +199,9 @@ fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocEr
         changes::check(&node, &change, scenario)?;
         scenario.compare.push(change);
     }
-    scenario.second_run().map(drop).map_err(|reason| list.error(reason))
+
+    scenario.second_run().map_err(|reason| list.error(reason))?;
+    Ok(())
 }
 
 /// Reads the change in the `compare` line of a parsed text, without checking that it suits `scenario`.
@@ -162,7 +210,8 @@ pub fn read_change(value: &Value, scenario: &Scenario) -> Result<Change, DocErro
     let list = doc.require_field("compare")?;
     let node = list.items_or_self().next().ok_or_else(|| list.error(Phrase::DocOneChange))?;
     let change = changes::read(&node, &MonResolver::new(&scenario.monitors, &scenario.by_rank()))?;
-    check_action(&node, scenario).map(|()| change)
+    check_action(&node, scenario)?;
+    Ok(change)
 }
 
 /// Reads one action for `scenario` from its JSON form, such as `{ "do": "kill", "mon": 0 }`.
@@ -175,15 +224,11 @@ pub fn read_action(value: &Value, scenario: &Scenario) -> Result<Action, DocErro
 /// Reads the first `expect` line of a parsed document. Returns whether the line is negated with `never`, and its
 /// conditions.
 pub fn read_first_expectation(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
-    let mons_by_rank = scenario.by_rank();
     let doc = Node::root(value);
-    let mut expects = doc.get("expect").into_iter();
-    let first_expectation = expects.next().and_then(|list| {
-        list.items_or_self()
-            .next()
-            .map(|node| read_expectation(&node, &MonResolver::new(&scenario.monitors, &mons_by_rank)))
-    });
-    let expect = first_expectation.unwrap_or_else(|| Err(doc.error(Phrase::DocNoCondition)))?;
+    let no_condition_error = || doc.error(Phrase::DocNoCondition);
+    let list = doc.get("expect").ok_or_else(no_condition_error)?;
+    let node = list.items_or_self().next().ok_or_else(no_condition_error)?;
+    let expect = read_expectation(&node, &MonResolver::new(&scenario.monitors, &scenario.by_rank()))?;
     Ok((expect.never, expect.what))
 }
 
@@ -197,9 +242,11 @@ pub fn read_rule(node: &Node<'_>, keyword: &str) -> Result<(ElectionRule, bool),
     if node.fields().is_err() {
         return Ok((read_name(node)?, true));
     }
+
     node.check_fields_of(keyword, &["rule", "state"])?;
     let is_off = node.require_field("state")?.choice_index(Phrase::DocRuleState, &["on", "off"])? == 1;
-    Ok((read_name(&node.require_field("rule")?)?, is_off))
+    let rule = read_name(&node.require_field("rule")?)?;
+    Ok((rule, is_off))
 }
 
 fn read_rules_off(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
@@ -233,11 +280,16 @@ fn for_each_action(doc: &Node<'_>, visit: &mut dyn FnMut(&Node<'_>) -> Result<()
             }
         }
     }
+
     for question in doc.get("ask").iter().flat_map(Node::items_or_self) {
         for answer in question.get("answers").iter().flat_map(Node::items_or_self) {
-            answer.get("script").iter().flat_map(Node::items_or_self).try_for_each(|entry| visit(&entry))?;
+            for entry in answer.get("script").iter().flat_map(Node::items_or_self) {
+                visit(&entry)?;
+            }
         }
-        question.get("require").iter().flat_map(Node::items_or_self).try_for_each(|action| visit(&action))?;
+        for action in question.get("require").iter().flat_map(Node::items_or_self) {
+            visit(&action)?;
+        }
     }
     Ok(())
 }
@@ -251,8 +303,12 @@ pub(super) fn check_action(action: &Node<'_>, scenario: &Scenario) -> Result<(),
     if MODERN_ACTIONS.contains(&action_name) {
         require_modern(&name_node, scenario.edition)?;
     }
-    let loss_node = action.get("loss").filter(|_| action_name == "loss");
-    loss_node.map_or(Ok(()), |loss_node| check_loss(&loss_node, scenario.network.session))
+    if action_name == "loss"
+        && let Some(loss_node) = action.get("loss")
+    {
+        check_loss(&loss_node, scenario.network.session)?;
+    }
+    Ok(())
 }
 
 /// Rejects a nonzero loss rate if the session type cannot lose messages.
@@ -264,41 +320,53 @@ pub(super) fn check_loss(loss_node: &Node<'_>, session: Session) -> Result<(), D
 /// Applies the `as_now` field, which sets whether the monitors that were out of quorum in an imported cluster start
 /// down. Has no effect on a scenario that was not imported.
 fn set_out_of_quorum_start_state(starts_down: bool, scenario: &mut Scenario) {
-    if let Origin::Ceph { down: out_of_quorum, led: reported_leader, .. } = &mut scenario.origin {
-        for id in &*out_of_quorum {
-            scenario.monitors[id.index()].starts = if starts_down { Starts::Down } else { Starts::Up };
-        }
-        if !starts_down && !out_of_quorum.is_empty() {
-            out_of_quorum.clear();
-            // Mark the quorum as unknown, because an empty list would otherwise mean that every monitor was in quorum.
-            *reported_leader = Led::Unsaid;
-        }
+    let Origin::Ceph { down: out_of_quorum, led: reported_leader, .. } = &mut scenario.origin else {
+        return;
+    };
+    for id in out_of_quorum.iter() {
+        scenario.monitors[id.index()].starts = if starts_down { Starts::Down } else { Starts::Up };
+    }
+    if !starts_down && !out_of_quorum.is_empty() {
+        out_of_quorum.clear();
+        // Mark the quorum as unknown, because an empty list would otherwise mean that every monitor was in quorum.
+        *reported_leader = Led::Unsaid;
     }
 }
 
 /// Reads the epoch of the initial monmap, which is 0 for a new cluster.
 fn read_monmap_epoch(doc: &Node<'_>) -> Result<u32, DocError> {
-    let kind_index =
-        doc.get("cluster").map(|node| node.choice_index(Phrase::DocClusterKind, &["existing", "new"])).transpose()?;
-    let is_new = kind_index == Some(1);
-    let Some(node) = doc.get("monmap_epoch") else {
-        return Ok(u32::from(!is_new));
+    let is_new = match doc.get("cluster") {
+        Some(node) => node.choice_index(Phrase::DocClusterKind, &["existing", "new"])? == 1,
+        None => false,
     };
-    if is_new != node.as_number().is_some_and(Number::is_zero) {
+    let Some(node) = doc.get("monmap_epoch") else {
+        return Ok(if is_new { 0 } else { 1 });
+    };
+
+    let is_zero = node.as_number().is_some_and(Number::is_zero);
+    if is_new != is_zero {
         return Err(node.error(Phrase::DocNewCluster));
     }
     Ok(node.read_integer(Phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32)
 }
 
+/// Returns the field `name`, treating an empty value as missing.
+fn get_non_empty<'a>(node: &'a Node<'_>, name: &str) -> Option<Node<'a>> {
+    node.get(name).filter(|field| !is_empty_value(field))
+}
+
 fn is_empty_value(node: &Node<'_>) -> bool {
-    match node.as_text() {
-        Some(text) => text.is_empty() || text == "{}",
-        None => node.is_list() && node.items_or_self().next().is_none() || node.fields().is_ok_and(<[_]>::is_empty),
+    match &node.value.data {
+        Data::Text(text) => text.is_empty() || text == "{}",
+        Data::List(items) => items.is_empty(),
+        Data::Object(fields) => fields.is_empty(),
+        _ => false,
     }
 }
 
 fn read_network(node: &Node<'_>) -> Result<Network, DocError> {
     node.check_fields(Phrase::DocNetworkField, &["latency_ms", "loss", "duplicate", "session"])?;
+
     let mut network = Network::default();
     if let Some(session) = node.get("session") {
         network.session = Session::ALL[session.choice_index(Phrase::DocSession, &Session::NAMES)?];
@@ -320,9 +388,10 @@ fn read_network(node: &Node<'_>) -> Result<Network, DocError> {
 }
 
 pub fn read_probability(node: &Node<'_>) -> Result<Share, DocError> {
-    let millionths = node.as_number().and_then(|number| number.scaled(1_000_000));
-    let share = millionths.filter(|share| *share <= Share::ALL.0.into()).map(|share| Share(share as u32));
-    share.ok_or_else(|| node.mismatch_error(Phrase::DocShare))
+    match node.as_number().and_then(|number| number.scaled(1_000_000)) {
+        Some(millionths) if millionths <= u64::from(Share::ALL.0) => Ok(Share(millionths as u32)),
+        _ => Err(node.mismatch_error(Phrase::DocShare)),
+    }
 }
 
 /// Reads a latency in milliseconds: either one number, or a minimum and a maximum.
@@ -348,9 +417,11 @@ pub(super) fn read_options(node: &Node<'_>, mons: &MonResolver<'_>, options: &mu
         let Some(option) = OPTIONS.iter().find(|option| option.name == field.name) else {
             return Err(value.unknown_word_error(Phrase::DocOptionHere, &field.name, &names).at(field.at));
         };
-        let raw_value =
-            if option.unit == Unit::Names { mons.resolve_mask(&value) } else { read_option_value(&value, option) };
-        option.set(options, raw_value?);
+        let raw_value = match option.unit {
+            Unit::Names => mons.resolve_mask(&value)?,
+            _ => read_option_value(&value, option)?,
+        };
+        option.set(options, raw_value);
     }
     node.check_fields(Phrase::DocOption, &names)
 }
@@ -364,12 +435,17 @@ fn read_option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocErr
         Unit::Strategy => Phrase::DocStrategyNumber,
         Unit::Flag | Unit::Names => return Ok(u64::from(node.bool()?)),
     };
+
     let (scale, (min, max)) = limits::option_scale_and_range(option.unit);
-    let parse_duration = || parse_time(node.as_text()?).filter(|_| option.unit == Unit::Seconds);
-    let value = node.as_number().and_then(|n| n.scaled(scale)).or_else(parse_duration);
-    let invalid_value_error =
-        || node.mismatch_error(Phrase::DocOptionValue.with("name", option.name).with("expected", expected));
-    value.filter(|value| (min..=max).contains(value)).ok_or_else(invalid_value_error)
+    let value = match &node.value.data {
+        Data::Number(number) => number.scaled(scale),
+        Data::Text(text) if option.unit == Unit::Seconds => parse_time(text),
+        _ => None,
+    };
+    match value {
+        Some(value) if (min..=max).contains(&value) => Ok(value),
+        _ => Err(node.mismatch_error(Phrase::DocOptionValue.with("name", option.name).with("expected", expected))),
+    }
 }
 
 fn read_script(doc: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Scripted>, DocError> {
@@ -394,32 +470,43 @@ fn read_every(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Every, DocError
         from: read_time(node, "from_ms")?,
         to: read_time(node, "to_ms")?,
         action: actions::read(node, mons, &["every_ms", "from_ms", "to_ms", "then"])?,
-        then: read_list(node, "then", |follow_up| {
-            let delay_node = follow_up.require_field("after_ms")?;
-            Ok(Then {
-                after: Span(delay_node.read_micros(Phrase::DocWait, limits::TIME_MAX)?),
-                action: actions::read(follow_up, mons, &["after_ms"])?,
-            })
-        })?,
+        then: read_list(node, "then", |follow_up| read_follow_up(follow_up, mons))?,
     };
-    if every.period.0 < limits::PERIOD_MIN {
+
+    if every.period.as_micros() < limits::PERIOD_MIN {
         return Err(period_node.mismatch_error(Phrase::DocPeriodLeast));
     }
     check_time_order(node, every.from, every.to)?;
     Ok(every)
 }
 
+fn read_follow_up(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Then, DocError> {
+    let after = Span(node.require_field("after_ms")?.read_micros(Phrase::DocWait, limits::TIME_MAX)?);
+    let action = actions::read(node, mons, &["after_ms"])?;
+    Ok(Then { after, action })
+}
+
+fn read_loop(node: &Node<'_>) -> Result<Loop, DocError> {
+    node.check_fields(Phrase::DocLoopField, &["from_ms", "to_ms"])?;
+    let from = read_time(node, "from_ms")?;
+    let to = read_time(node, "to_ms")?;
+    check_time_order(node, from, to)?;
+    Ok(Loop { from, to })
+}
+
 fn read_origin(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Origin, DocError> {
     node.check_fields_of("imported", &["command", "modern", "quorum", "leader", "outside"])?;
     let command_index = node.require_field("command")?.choice_index(Phrase::DocCommand, IMPORT_COMMANDS)?;
+    let command = IMPORT_COMMANDS[command_index];
     // Validate the obsolete `modern` field of older documents, but ignore its value, because `edition` replaces it.
     if let Some(modern) = node.get("modern") {
         modern.bool()?;
     }
+
     let out_of_quorum = read_list(node, "outside", |mon| mons.resolve(mon))?;
     let shows_quorum = match node.get("quorum") {
         Some(quorum) => quorum.bool()?,
-        None => command_shows_quorum(IMPORT_COMMANDS[command_index], !out_of_quorum.is_empty()),
+        None => command_shows_quorum(command, !out_of_quorum.is_empty()),
     };
     let reported_leader = match node.get_including_null("leader") {
         None if shows_quorum => Led::Unnamed,
@@ -427,7 +514,7 @@ fn read_origin(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Origin, DocErr
         Some(leader) if is_null_or_none(&leader) => Led::Nobody,
         Some(leader) => Led::Mon(mons.resolve(&leader)?),
     };
-    Ok(Origin::Ceph { command: IMPORT_COMMANDS[command_index], down: out_of_quorum, led: reported_leader })
+    Ok(Origin::Ceph { command, down: out_of_quorum, led: reported_leader })
 }
 
 fn read_list<T>(
@@ -435,9 +522,10 @@ fn read_list<T>(
     name: &str,
     mut read_item: impl FnMut(&Node<'_>) -> Result<T, DocError>,
 ) -> Result<Vec<T>, DocError> {
+    let Some(list) = doc.get(name) else { return Ok(Vec::new()) };
+
     let mut items = Vec::new();
-    let node = doc.get(name);
-    for item in node.as_ref().map(Node::items).transpose()?.into_iter().flatten() {
+    for item in list.items()? {
         // Exempt the script here, because its length is checked later, together with the actions that `every` lines
         // add.
         if items.len() == limits::LINES_MAX && name != "script" {
@@ -469,10 +557,10 @@ fn read_text(node: &Node<'_>, label: Phrase, max_chars: usize) -> Result<String,
 }
 
 pub fn read_expectation(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Expect, DocError> {
-    node.check_fields_of(
-        "expect",
-        &["at_ms", "by_ms", "never"].into_iter().chain(grammar::field_names()).collect::<Vec<_>>(),
-    )?;
+    let mut allowed_names = vec!["at_ms", "by_ms", "never"];
+    allowed_names.extend(grammar::field_names());
+    node.check_fields_of("expect", &allowed_names)?;
+
     let when = match (node.get("at_ms"), node.get("by_ms")) {
         (Some(_), None) => When::At(read_time(node, "at_ms")?),
         (None, Some(_)) => When::By(read_time(node, "by_ms")?),

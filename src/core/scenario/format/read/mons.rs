@@ -1,6 +1,6 @@
 //! Reads the monitors of a document, and resolves references to them.
 
-use super::{for_each_action, is_empty_value, read_text, require_modern};
+use super::{for_each_action, get_non_empty, is_empty_value, read_text, require_modern};
 use crate::mon::release::feature::{FEATURES, RELEASES};
 use crate::mon::{Features, MonId, Rank, Release, State};
 use crate::scenario::format::keywords::{MON_FIELDS, MON_INTRODUCING_ACTIONS, NO_FEATURES, strip_mon_prefix};
@@ -19,6 +19,10 @@ impl<'a> MonResolver<'a> {
         Self { specs, mons_by_rank }
     }
 
+    fn ids(&self) -> impl Iterator<Item = MonId> {
+        (0..self.specs.len()).map(|index| MonId(index as u8))
+    }
+
     fn names(&self) -> Vec<&'a str> {
         self.specs.iter().map(|mon| mon.name.as_str()).collect()
     }
@@ -26,20 +30,30 @@ impl<'a> MonResolver<'a> {
     /// Resolves a number as an initial rank, or a string as a name.
     pub fn resolve(&self, node: &Node<'_>) -> Result<MonId, DocError> {
         if let Some(number) = node.as_number() {
-            let rank = number.as_whole().and_then(|n| usize::try_from(n).ok());
-            return rank.and_then(|rank| self.mons_by_rank.get(rank).copied()).ok_or_else(|| {
-                let max_rank = self.mons_by_rank.len().saturating_sub(1);
-                node.error(Phrase::DocNoRank.with("found", node.value.describe()).with("highest", max_rank as u64))
-            });
+            return self.resolve_rank(node, number);
         }
         let Some(name) = node.as_text() else {
             return Err(node.mismatch_error(Phrase::DocMon));
         };
-        let name = strip_mon_prefix(name);
-        let index = self.specs.iter().position(|mon| mon.name == name);
-        index
-            .map(|index| MonId(index as u8))
-            .ok_or_else(|| node.unknown_word_error(Phrase::DocMonHere, name, &self.names()))
+        self.resolve_name(node, strip_mon_prefix(name))
+    }
+
+    fn resolve_rank(&self, node: &Node<'_>, number: Number) -> Result<MonId, DocError> {
+        if let Some(rank) = number.as_whole().and_then(|n| usize::try_from(n).ok())
+            && let Some(id) = self.mons_by_rank.get(rank)
+        {
+            return Ok(*id);
+        }
+        let max_rank = self.mons_by_rank.len().saturating_sub(1);
+        Err(node.error(Phrase::DocNoRank.with("found", node.value.describe()).with("highest", max_rank as u64)))
+    }
+
+    fn resolve_name(&self, node: &Node<'_>, name: &str) -> Result<MonId, DocError> {
+        self.find_by_name(name).ok_or_else(|| node.unknown_word_error(Phrase::DocMonHere, name, &self.names()))
+    }
+
+    fn find_by_name(&self, name: &str) -> Option<MonId> {
+        self.specs.iter().position(|mon| mon.name == name).map(|index| MonId(index as u8))
     }
 
     pub fn rank(&self, id: MonId) -> Rank {
@@ -48,25 +62,30 @@ impl<'a> MonResolver<'a> {
 
     /// Resolves a list of monitors and locations to sorted ids. A location selects all of its monitors.
     pub fn resolve_mons_or_locations(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
-        let mut selected_by_id = vec![false; self.specs.len()];
+        let mut selected = Vec::new();
         for item in node.items_or_self() {
-            let is_at_location = |mon: &MonSpec| mon.location.is_some() && mon.location.as_deref() == item.as_text();
-            if self.specs.iter().any(is_at_location) {
-                for (is_selected, mon) in selected_by_id.iter_mut().zip(self.specs) {
-                    *is_selected |= is_at_location(mon);
-                }
-            } else {
-                let has_name = |mon: &MonSpec| item.as_text().map(strip_mon_prefix) == Some(mon.name.as_str());
-                if let Some(word) = item.as_text().filter(|_| !self.specs.iter().any(has_name)) {
-                    let locations = self.specs.iter().filter_map(|mon| mon.location.as_deref());
-                    let candidates: Vec<&str> = locations.chain(self.names()).collect();
-                    return Err(item.unknown_word_error(Phrase::DocMonOrLocation, word, &candidates));
-                }
-                selected_by_id[self.resolve(&item)?.index()] = true;
-            }
+            selected.extend(self.resolve_mon_or_location(&item)?);
         }
-        let ids = (0..self.specs.len()).map(|index| MonId(index as u8));
-        Ok(ids.zip(selected_by_id).filter_map(|(id, is_selected)| is_selected.then_some(id)).collect())
+        Ok(self.ids().filter(|id| selected.contains(id)).collect())
+    }
+
+    fn resolve_mon_or_location(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
+        let Some(word) = node.as_text() else {
+            return Ok(vec![self.resolve(node)?]);
+        };
+
+        let mons_at_location: Vec<MonId> =
+            self.ids().filter(|id| self.specs[id.index()].location.as_deref() == Some(word)).collect();
+        if !mons_at_location.is_empty() {
+            return Ok(mons_at_location);
+        }
+        if let Some(id) = self.find_by_name(strip_mon_prefix(word)) {
+            return Ok(vec![id]);
+        }
+
+        let locations = self.specs.iter().filter_map(|mon| mon.location.as_deref());
+        let candidates: Vec<&str> = locations.chain(self.names()).collect();
+        Err(node.unknown_word_error(Phrase::DocMonOrLocation, word, &candidates))
     }
 
     /// Resolves a list of monitors, or names separated by commas or spaces, to a bit mask indexed by `MonId`.
@@ -74,15 +93,11 @@ impl<'a> MonResolver<'a> {
         let mut mask = 0;
         for item in node.items_or_self() {
             let Some(text) = item.as_text() else {
-                mask |= 1 << self.resolve(&item)?.0;
+                mask |= 1 << self.resolve(&item)?.index();
                 continue;
             };
             for name in text.split([',', ' ']).map(strip_mon_prefix).filter(|name| !name.is_empty()) {
-                let index = self.specs.iter().position(|mon| mon.name == name);
-                let Some(index) = index else {
-                    return Err(item.unknown_word_error(Phrase::DocMonHere, name, &self.names()));
-                };
-                mask |= 1 << index;
+                mask |= 1 << self.resolve_name(&item, name)?.index();
             }
         }
         Ok(mask)
@@ -123,16 +138,13 @@ pub fn check_location(location: &str) -> Result<(), Said> {
 }
 
 pub fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
-    let number = node.as_number().and_then(Number::as_whole);
-    let release = match (number, node.as_text()) {
-        (Some(number), _) => Release::find(&number.to_string()),
-        (None, word) => Release::find(&word.unwrap_or_default().to_ascii_lowercase()),
-    };
-    match (release, node.as_text()) {
-        (Some(release), _) => Ok(release),
-        (None, Some(word)) => Err(node.unknown_word_error(Phrase::DocRelease, word, RELEASES)),
-        (None, None) => Err(node.mismatch_error(Phrase::DocReleaseSuch)),
+    if let Some(word) = node.as_text() {
+        let release = Release::find(&word.to_ascii_lowercase());
+        return release.ok_or_else(|| node.unknown_word_error(Phrase::DocRelease, word, RELEASES));
     }
+    let number = node.as_number().and_then(Number::as_whole);
+    let release = number.and_then(|number| Release::find(&number.to_string()));
+    release.ok_or_else(|| node.mismatch_error(Phrase::DocReleaseSuch))
 }
 
 /// Fails if any monitor has a `release` field, which only the modern edition supports.
@@ -150,25 +162,7 @@ pub fn reject_release_fields(doc: &Node<'_>) -> Result<(), DocError> {
 /// Reads the `monitors` field, adds the monitors that are introduced elsewhere, and applies the overrides in `mon`.
 pub fn read_monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocError> {
     let node = doc.require_field("monitors")?;
-    let mut specs = Vec::new();
-    if node.is_list() {
-        for (index, item) in node.items()?.enumerate() {
-            if index as u64 >= limits::MONS_MAX {
-                return Err(item.error(Phrase::DocManyMons.with("most", limits::MONS_MAX)));
-            }
-            let monitor = read_monitor(&item, index)?;
-            if specs.iter().any(|other: &MonSpec| other.name == monitor.name) {
-                return Err(item.error(Phrase::DocTwoNamed.with("name", monitor.name)));
-            }
-            specs.push(monitor);
-        }
-        if specs.is_empty() {
-            return Err(node.error(Phrase::DocNoMons));
-        }
-    } else {
-        let count = node.read_integer(Phrase::DocMonsOrList, 1, limits::MONS_MAX)?;
-        specs.extend((0..count as usize).map(MonSpec::nth));
-    }
+    let mut specs = read_members(&node)?;
     add_non_members(doc, &mut specs)?;
     if let Some(overrides) = doc.get("mon") {
         apply_overrides(&overrides, &mut specs, order)?;
@@ -178,21 +172,51 @@ pub fn read_monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, D
     Ok(specs)
 }
 
+/// Reads the members of the initial monmap, which are given as a count or as a list.
+fn read_members(node: &Node<'_>) -> Result<Vec<MonSpec>, DocError> {
+    if !node.is_list() {
+        let count = node.read_integer(Phrase::DocMonsOrList, 1, limits::MONS_MAX)?;
+        return Ok((0..count as usize).map(MonSpec::nth).collect());
+    }
+
+    let mut specs: Vec<MonSpec> = Vec::new();
+    for (index, item) in node.items()?.enumerate() {
+        if index as u64 >= limits::MONS_MAX {
+            return Err(item.error(Phrase::DocManyMons.with("most", limits::MONS_MAX)));
+        }
+        let monitor = read_monitor(&item, index)?;
+        if specs.iter().any(|other| other.name == monitor.name) {
+            return Err(item.error(Phrase::DocTwoNamed.with("name", monitor.name)));
+        }
+        specs.push(monitor);
+    }
+    if specs.is_empty() {
+        return Err(node.error(Phrase::DocNoMons));
+    }
+    Ok(specs)
+}
+
 /// Returns `specs` followed by the monitors that the statements in `value` introduce.
 pub fn extend_monitors(value: &Value, specs: &[MonSpec]) -> Result<Vec<MonSpec>, DocError> {
-    let (doc, mut specs) = (Node::root(value), specs.to_vec());
+    let doc = Node::root(value);
+    let mut specs = specs.to_vec();
     add_non_members(&doc, &mut specs)?;
     check_addresses(&doc, &specs)?;
     Ok(specs)
 }
 
 fn check_addresses(node: &Node<'_>, specs: &[MonSpec]) -> Result<(), DocError> {
-    let mut addresses: Vec<_> = specs.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
+    let mut addresses: Vec<_> = specs.iter().map(|mon| (addr_key(&mon.addr), mon.name.as_str())).collect();
+    // Sort by address, then by name. An entry's key is the number of entries that precede it in that order.
     let unsorted_addresses = addresses.clone();
-    addresses.sort_by_cached_key(|key| unsorted_addresses.iter().filter(|other| *other < key).count() as u64);
-    if let Some(pair) = addresses.windows(2).find(|pair| pair[0].0 == pair[1].0) {
-        let [first_name, second_name] = [pair[0].1, pair[1].1].map(String::as_str);
-        return Err(node.error(Phrase::DocSameAddress.with("one", first_name).with("other", second_name)));
+    addresses.sort_by_cached_key(|entry| unsorted_addresses.iter().filter(|other| *other < entry).count() as u64);
+
+    for pair in addresses.windows(2) {
+        if let [(address, name), (next_address, next_name)] = pair
+            && address == next_address
+        {
+            return Err(node.error(Phrase::DocSameAddress.with("one", *name).with("other", *next_name)));
+        }
     }
     Ok(())
 }
@@ -200,10 +224,14 @@ fn check_addresses(node: &Node<'_>, specs: &[MonSpec]) -> Result<(), DocError> {
 /// Adds the monitors outside the initial monmap: those introduced by `add`, `boot` or a per-monitor `monmap`.
 fn add_non_members(doc: &Node<'_>, specs: &mut Vec<MonSpec>) -> Result<(), DocError> {
     for_each_action(doc, &mut |action| {
-        let verb = action.get("do").and_then(|verb| verb.as_text());
-        let mons = action.get("mon").filter(|_| verb.is_some_and(|verb| MON_INTRODUCING_ACTIONS.contains(&verb)));
-        add_unknown_monitors(mons, specs)
+        if let Some(action_name) = action.get("do").and_then(|name| name.as_text())
+            && MON_INTRODUCING_ACTIONS.contains(&action_name)
+        {
+            add_unknown_monitors(action.get("mon"), specs)?;
+        }
+        Ok(())
     })?;
+
     for field in ["monitors", "mon"].into_iter().filter_map(|field| doc.get(field)) {
         for entry in field.items_or_self() {
             if let Some(map) = entry.get("monmap") {
@@ -238,6 +266,7 @@ fn read_monitor(node: &Node<'_>, index: usize) -> Result<MonSpec, DocError> {
     if node.as_number().is_some() {
         return Err(node.error(Phrase::DocNumberAsName));
     }
+
     node.check_fields(Phrase::DocMonField, &allowed_fields("name"))?;
     monitor.name = read_name(&node.require_field("name")?)?;
     read_monitor_fields(node, &mut monitor)?;
@@ -256,26 +285,19 @@ fn allowed_fields(identifying_field: &'static str) -> Vec<&'static str> {
 
 fn read_monitor_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
     if let Some(addr) = node.get("addr") {
-        let text = addr.text()?;
-        if addr_key(text).1 == u128::MAX || text.contains('/') {
-            return Err(addr.mismatch_error(Phrase::DocAddress));
-        }
-        text.clone_into(&mut monitor.addr);
+        monitor.addr = read_address(&addr)?;
     }
-    for (name, label, value) in [
-        ("epoch", Phrase::DocStoredEpoch, &mut monitor.epoch),
-        ("monmap_epoch", Phrase::DocMonmapEpoch, &mut monitor.monmap_epoch),
-    ] {
-        if let Some(field) = node.get(name) {
-            *value = Some(field.read_integer(label, 0, limits::EPOCH_MAX)? as u32);
-        }
+    if let Some(epoch) = node.get("epoch") {
+        monitor.epoch = Some(epoch.read_integer(Phrase::DocStoredEpoch, 0, limits::EPOCH_MAX)? as u32);
     }
-    for (name, label, value) in
-        [("fsid", Phrase::DocFsid, &mut monitor.fsid), ("public_addr", Phrase::DocAddress, &mut monitor.public_addr)]
-    {
-        if let Some(field) = node.get(name) {
-            *value = Some(read_text(&field, label, limits::NAME_MAX)?);
-        }
+    if let Some(epoch) = node.get("monmap_epoch") {
+        monitor.monmap_epoch = Some(epoch.read_integer(Phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32);
+    }
+    if let Some(fsid) = node.get("fsid") {
+        monitor.fsid = Some(read_text(&fsid, Phrase::DocFsid, limits::NAME_MAX)?);
+    }
+    if let Some(addr) = node.get("public_addr") {
+        monitor.public_addr = Some(read_text(&addr, Phrase::DocAddress, limits::NAME_MAX)?);
     }
     if let Some(capable_node) = node.get("capable") {
         monitor.capable = capable_node.bool()?;
@@ -295,27 +317,40 @@ fn read_monitor_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), Doc
     if let Some(names) = node.get("required_features") {
         monitor.required_features = read_features(&names)?.or(monitor.required_features);
     }
-    if let Some(location) = node.get("location").filter(|field| !is_empty_value(field)) {
-        let Some(text) = location.as_text() else {
-            return Err(location.mismatch_error(Phrase::DocNumberAsLocation));
-        };
-        check_location(text).map_err(|message| location.error(message))?;
-        monitor.location = Some(text.to_owned());
+    if let Some(location) = get_non_empty(node, "location") {
+        monitor.location = Some(read_location(&location)?);
     }
-    for (name, label, value) in
-        [("priority", Phrase::DocPriority, &mut monitor.priority), ("weight", Phrase::DocWeight, &mut monitor.weight)]
-    {
-        if let Some(field) = node.get(name) {
-            *value = field.read_integer(label, 0, u64::from(u16::MAX))? as u16;
-        }
+    if let Some(priority) = node.get("priority") {
+        monitor.priority = priority.read_integer(Phrase::DocPriority, 0, u16::MAX.into())? as u16;
+    }
+    if let Some(weight) = node.get("weight") {
+        monitor.weight = weight.read_integer(Phrase::DocWeight, 0, u16::MAX.into())? as u16;
     }
     if let Some(state) = node.get("state") {
         monitor.state = Some(State::ALL[state.choice_index(Phrase::DocState, &State::NAMES)?]);
     }
-    if let Some(node) = node.get("release") {
-        monitor.release = Some(read_release(&node)?);
+    if let Some(release) = node.get("release") {
+        monitor.release = Some(read_release(&release)?);
     }
     Ok(())
+}
+
+fn read_address(node: &Node<'_>) -> Result<String, DocError> {
+    let text = node.text()?;
+    // `addr_key` gives an invalid address the highest IP.
+    let (_, ip, ..) = addr_key(text);
+    if ip == u128::MAX || text.contains('/') {
+        return Err(node.mismatch_error(Phrase::DocAddress));
+    }
+    Ok(text.to_owned())
+}
+
+fn read_location(node: &Node<'_>) -> Result<String, DocError> {
+    let Some(text) = node.as_text() else {
+        return Err(node.mismatch_error(Phrase::DocNumberAsLocation));
+    };
+    check_location(text).map_err(|message| node.error(message))?;
+    Ok(text.to_owned())
 }
 
 /// Reads a list of feature names. Returns `None` if the list is empty, which leaves the features unspecified.
@@ -323,10 +358,13 @@ fn read_features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
     if is_empty_value(node) {
         return Ok(None);
     }
+
     let known_names: Vec<&str> = FEATURES.iter().map(|feature| feature.name).chain([NO_FEATURES]).collect();
     let mut features = Features::NONE;
     for name in node.items_or_self() {
-        if let Some(feature) = FEATURES.get(name.choice_index(Phrase::DocFeature, &known_names)?) {
+        let index = name.choice_index(Phrase::DocFeature, &known_names)?;
+        // The index of `NO_FEATURES` is past the end of `FEATURES`.
+        if let Some(feature) = FEATURES.get(index) {
             features = features.or(feature.bit);
         }
     }
@@ -336,13 +374,12 @@ fn read_features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
 /// Reads the per-monitor monmaps. They are read last, because they can refer to any monitor.
 fn read_per_monitor_monmaps(doc: &Node<'_>, specs: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
     let mons_by_rank = rank_order(specs, order);
-    let mut maps: Vec<(MonId, Vec<MonId>)> = Vec::new();
     let mons = MonResolver::new(specs, &mons_by_rank);
+
+    let mut maps: Vec<(MonId, Vec<MonId>)> = Vec::new();
     let mut read_map = |owner: MonId, node: &Node<'_>| {
         for name in ["seed_map", "monmap"] {
-            if let Some(map) = node.get(name)
-                && !is_empty_value(&map)
-            {
+            if let Some(map) = get_non_empty(node, name) {
                 maps.push((owner, mons.resolve_list(&map)?));
             }
         }
@@ -355,9 +392,11 @@ fn read_per_monitor_monmaps(doc: &Node<'_>, specs: &mut [MonSpec], order: RankOr
     }
     if let Some(overrides) = doc.get("mon") {
         for node in overrides.items()? {
-            read_map(mons.resolve(&node.require_field("mon")?)?, &node)?;
+            let owner = mons.resolve(&node.require_field("mon")?)?;
+            read_map(owner, &node)?;
         }
     }
+
     for (owner, map) in maps {
         specs[owner.index()].own_map = map;
     }
@@ -378,6 +417,7 @@ fn apply_overrides(overrides: &Node<'_>, specs: &mut [MonSpec], order: RankOrder
             }
         }
     }
+
     // Reject an entry that identifies a monitor by rank if the new addresses give that monitor another rank.
     let mons_by_rank = rank_order(specs, order);
     for item in overrides.items()? {
