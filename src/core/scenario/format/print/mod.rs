@@ -14,7 +14,8 @@ impl Scenario {
     /// Formats the scenario in the text format.
     pub fn to_text(&self) -> String {
         // Saved drafts and `compare real` lines hold a hash of this text, so changing it needs a migration.
-        text::print(value::encode_scenario(&Names { is_text_format: true, ..Names::new(self) }).fields(), self)
+        let names = Names { is_text_format: true, ..Names::new(self) };
+        text::print(value::encode_scenario(&names).fields(), self)
     }
 
     /// Like [`Self::to_text`], but refers to monitors by name, as the page does.
@@ -24,10 +25,7 @@ impl Scenario {
 
     /// Like [`Self::action_line`], but refers to monitors by name.
     pub(crate) fn action_line_with_names(&self, at: Time, action: &Action) -> String {
-        text::format_statement(
-            "at",
-            &[vec![Field::new("at_ms", at)], actions::to_fields(action, &Names::by_name(self))].concat(),
-        )
+        text::format_statement("at", &actions::to_timed_fields("at_ms", at, action, &Names::by_name(self)))
     }
 
     /// Formats an expectation as a line of the text format.
@@ -50,7 +48,7 @@ impl Scenario {
     /// Formats an action as a line of the text format, such as `at 12s kill 0`.
     #[doc(hidden)]
     pub fn action_line(&self, at: Time, action: &Action) -> String {
-        format!("at {} {}", format_duration(at.0), self.action_words(action))
+        format!("at {} {}", format_duration(at.as_micros()), self.action_words(action))
     }
 
     /// Formats the arguments of a `compare` line, such as `option mon_lease 2s`.
@@ -114,11 +112,11 @@ impl<'a> Names<'a> {
     }
 
     pub fn mon_value(&self, id: MonId) -> Value {
+        if self.is_printed_as_rank(id) {
+            let rank = self.mons_by_rank.iter().position(|other| *other == id).unwrap_or(id.index());
+            return Number::whole(rank as u64).into();
+        }
         match self.name(id) {
-            _ if self.is_printed_as_rank(id) => {
-                Number::whole(self.mons_by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u64)
-                    .into()
-            }
             // Add the prefix, because `none` alone would parse as "no monitor".
             "none" => "mon.none".into(),
             name => escape_mon_prefix(name).into(),
@@ -132,32 +130,44 @@ impl<'a> Names<'a> {
     /// Encodes the list of monitors that are marked down. If all monitors at a location are marked, lists the location
     /// instead.
     fn encode_marked_down(&self) -> Value {
-        let monitors = &self.scenario.monitors;
-        let is_marked = |index: usize| self.scenario.marked_down.contains(&MonId(index as u8));
-        let is_whole_location_marked = |location: &String| {
-            let mut indexed_monitors = monitors.iter().enumerate();
-            indexed_monitors.all(|(index, mon)| mon.location.as_ref() != Some(location) || is_marked(index))
-        };
         let mut items: Vec<Value> = Vec::new();
-        for (index, mon) in monitors.iter().enumerate().filter(|(index, _)| is_marked(*index)) {
+        for (index, mon) in self.scenario.monitors.iter().enumerate() {
             let id = MonId(index as u8);
-            let uses_name = self.is_text_format || !self.is_printed_as_rank(id);
-            let location_clashes_with_name = |other: &MonSpec| other.location.as_ref() == Some(&mon.name);
-            let item: Value = match mon.location.as_ref().filter(|location| is_whole_location_marked(location)) {
-                Some(location) => location.as_str().into(),
-                None if uses_name && monitors.iter().any(location_clashes_with_name) => {
-                    ["mon.", &mon.name].concat().into()
-                }
-                None if self.is_text_format && !self.is_printed_as_rank(id) => {
-                    prefix_if_ambiguous(&escape_mon_prefix(&mon.name)).into()
-                }
-                None => self.mon_value(id),
-            };
+            if !self.scenario.marked_down.contains(&id) {
+                continue;
+            }
+            let item = self.encode_marked_monitor(id, mon);
             if !items.contains(&item) {
                 items.push(item);
             }
         }
         items.into()
+    }
+
+    fn encode_marked_monitor(&self, id: MonId, mon: &MonSpec) -> Value {
+        if let Some(location) = &mon.location
+            && self.is_whole_location_marked(location)
+        {
+            return location.as_str().into();
+        }
+
+        // The reader takes a word for a location before it tries the monitors' names.
+        let is_also_location = self.scenario.monitors.iter().any(|other| other.location.as_ref() == Some(&mon.name));
+        let uses_name = self.is_text_format || !self.is_printed_as_rank(id);
+        if uses_name && is_also_location {
+            return ["mon.", &mon.name].concat().into();
+        }
+        if self.is_text_format && !self.is_printed_as_rank(id) {
+            return prefix_if_ambiguous(&escape_mon_prefix(&mon.name)).into();
+        }
+        self.mon_value(id)
+    }
+
+    fn is_whole_location_marked(&self, location: &str) -> bool {
+        let monitors = self.scenario.monitors.iter().enumerate();
+        monitors
+            .filter(|(_, mon)| mon.location.as_deref() == Some(location))
+            .all(|(index, _)| self.scenario.marked_down.contains(&MonId(index as u8)))
     }
 
     fn changed_option_fields(&self) -> Vec<Field> {
@@ -175,10 +185,8 @@ impl<'a> Names<'a> {
             Unit::Flag => (raw_value != 0).into(),
             Unit::Names => {
                 let ids = RankSet(raw_value).iter().map(|bit| MonId(bit.0));
-                ids.map(|id| prefix_if_ambiguous(&escape_mon_prefix(self.name(id))))
-                    .collect::<Vec<_>>()
-                    .join(",")
-                    .into()
+                let names: Vec<String> = ids.map(|id| prefix_if_ambiguous(&escape_mon_prefix(self.name(id)))).collect();
+                names.join(",").into()
             }
         };
         Field::new(option.name, value)
@@ -189,6 +197,7 @@ impl<'a> Names<'a> {
         if expectation.never {
             fields.push(Field::new("never", true));
         }
+
         for condition in &expectation.what {
             let field = conditions::to_field(condition, self);
             // Collect repeated conditions into a list.
