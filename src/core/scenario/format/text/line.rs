@@ -52,13 +52,25 @@ impl<'a> Line<'a> {
     }
 
     fn read_token(&mut self) -> Option<Token<'a>> {
-        let first = self.cursor.peek().filter(|c| to_plain(*c) != '#')?;
-        match (first == '"' || self.quote_error.is_none()).then(|| Token::quoted(&self.cursor)).flatten() {
-            Some(Ok(token)) => return Some(token),
-            Some(Err(error)) => self.quote_error = Some(error),
-            None => {}
+        let first = self.cursor.peek()?;
+        if to_plain(first) == '#' {
+            return None;
         }
-        let mut token = (first != '"').then(|| Token::unquoted(&self.cursor))?;
+
+        if first == '"' || self.quote_error.is_none() {
+            match Token::quoted(&self.cursor) {
+                Some(Ok(token)) => return Some(token),
+                Some(Err(error)) => self.quote_error = Some(error),
+                None => {}
+            }
+        }
+        // An invalid text that opens with `"` gives no token. With any other quote, it is read as words.
+        if first == '"' {
+            return None;
+        }
+
+        let mut token = Token::unquoted(&self.cursor);
+        // Periods after a word are punctuation, unless they are part of a monitor's name.
         let word_len = token.text.trim_end_matches('.').len();
         if word_len > 0 && word_len < token.text.len() && !self.is_name(&token.text) {
             token.text.truncate(word_len);
@@ -69,7 +81,9 @@ impl<'a> Line<'a> {
     /// Moves past `token`, which starts at the cursor, and past the separators after it.
     pub(super) fn consume(&mut self, token: Token<'a>) -> Token<'a> {
         self.cursor.eat_str(token.source);
-        self.recording.iter_mut().for_each(|recording| recording.tokens.push(token.clone()));
+        if let Some(recording) = &mut self.recording {
+            recording.tokens.push(token.clone());
+        }
         self.skip_separators();
         token
     }
@@ -77,7 +91,9 @@ impl<'a> Line<'a> {
     pub(super) fn skip_separators(&mut self) {
         self.cursor.take_while(is_separator);
         self.next = self.read_token();
-        if self.next.as_ref().is_some_and(|token| token.kind == TokenKind::Unquoted && token.text == ".") {
+
+        let is_at_lone_period = self.peek().is_some_and(|token| token.kind == TokenKind::Unquoted && token.text == ".");
+        if is_at_lone_period {
             self.cursor.next();
             self.cursor.take_while(is_separator);
             self.next = self.read_token();
@@ -90,13 +106,19 @@ impl<'a> Line<'a> {
     }
 
     pub(super) fn advance(&mut self) -> Option<Token<'a>> {
-        self.next.take().map(|token| self.consume(token))
+        let token = self.next.take()?;
+        Some(self.consume(token))
     }
 
     /// Returns a copy for looking ahead.
     pub(super) fn fork(&self) -> Self {
-        let (cursor, next, quote_error) = (self.cursor.clone(), self.next.clone(), self.quote_error.clone());
-        Self { cursor, next, quote_error, names: self.names, recording: None }
+        Self {
+            cursor: self.cursor.clone(),
+            next: self.next.clone(),
+            quote_error: self.quote_error.clone(),
+            names: self.names,
+            recording: None,
+        }
     }
 
     pub(super) fn record(&mut self, expected: ExpectedToken) {
@@ -109,6 +131,7 @@ impl<'a> Line<'a> {
         self.names.iter().any(|name| strip_mon_prefix(name) == strip_mon_prefix(word))
     }
 
+    /// Returns the position of the next token or, if there is none, of the end of the line, after any comment.
     pub fn position(&self) -> Place {
         let comment_len = if self.at_end() { self.cursor.rest.chars().count() as u32 } else { 0 };
         Place { column: self.cursor.position.column + comment_len, ..self.cursor.position }
@@ -129,14 +152,15 @@ impl<'a> Line<'a> {
 
     /// Like [`Self::next_word`], but an unquoted word also ends at any of `delimiters`.
     pub(super) fn next_word_before(&mut self, delimiters: &str, expected: Phrase) -> Result<Token<'a>, DocError> {
-        let word = self.peek().filter(|token| token.kind == TokenKind::Unquoted).map_or("", |token| token.source);
-        match word.find(|c| delimiters.contains(to_plain(c))) {
-            Some(len @ 1..) => {
-                self.record(ExpectedToken::Word(expected));
-                Ok(self.consume_bytes(len))
-            }
-            _ => self.next_word(expected),
+        if let Some(token) = self.peek()
+            && token.kind == TokenKind::Unquoted
+            && let Some(len) = token.source.find(|c| delimiters.contains(to_plain(c)))
+            && len > 0
+        {
+            self.record(ExpectedToken::Word(expected));
+            return Ok(self.consume_bytes(len));
         }
+        self.next_word(expected)
     }
 
     /// Consumes a word and an optional `:` or `=`, as in `seed: 42`.
@@ -151,7 +175,7 @@ impl<'a> Line<'a> {
     /// Whether the next token is one of `keywords`, and not a monitor whose name differs from it only in letter case.
     pub fn is_at(&self, keywords: &[&str]) -> bool {
         let word = self.peek().filter(|token| token.kind != TokenKind::Quoted).map_or("", |token| &token.text);
-        keywords.iter().any(|keyword| *keyword == word || keyword.eq_ignore_ascii_case(word) && !self.is_name(word))
+        keywords.iter().any(|keyword| *keyword == word || (keyword.eq_ignore_ascii_case(word) && !self.is_name(word)))
     }
 
     /// Consumes the next token if it is `literal`.
@@ -162,7 +186,10 @@ impl<'a> Line<'a> {
 
     /// Like [`Self::eat`], but does not record `literal` as a candidate for editor completion.
     pub fn eat_unrecorded(&mut self, literal: &str) -> bool {
-        self.is_at(&[literal]) && self.advance().is_some()
+        if !self.is_at(&[literal]) {
+            return false;
+        }
+        self.advance().is_some()
     }
 
     pub fn require(&mut self, literal: &'static str) -> Result<(), DocError> {
@@ -176,10 +203,14 @@ impl<'a> Line<'a> {
 
     /// Returns an error saying that `label` was expected at the current position.
     pub fn expected_error(&self, label: impl Into<Said>) -> DocError {
-        match (&self.quote_error, self.peek()) {
-            (Some(error), _) if error.column >= self.cursor.position.column => error.clone(),
-            (_, Some(token)) => token.expected_error(label),
-            (_, None) => DocError::expected(self.position(), Phrase::DocLineEnd, label),
+        if let Some(error) = &self.quote_error
+            && error.column >= self.cursor.position.column
+        {
+            return error.clone();
+        }
+        match self.peek() {
+            Some(token) => token.expected_error(label),
+            None => DocError::expected(self.position(), Phrase::DocLineEnd, label),
         }
     }
 
@@ -193,7 +224,7 @@ impl<'a> Line<'a> {
         while let Some(token) = self.peek() {
             // The printer writes `mon.serving`, so a plain `serving` in the `monitors` line predates that keyword.
             let is_old_name = NEWER_CONDITIONS.contains(&token.text.as_str()) && self.names.contains(&token.text);
-            if token.kind == TokenKind::Operator || self.is_at(stop_words) && !is_old_name {
+            if token.kind == TokenKind::Operator || (self.is_at(stop_words) && !is_old_name) {
                 break;
             }
             items.push(parse_item(self)?);

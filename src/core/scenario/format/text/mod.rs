@@ -21,13 +21,13 @@ pub use token::{TokenKind, quote, quote_if_punctuated};
 
 use std::collections::BTreeSet;
 
-use super::grammar::{Form, Syntax, actions, changes, conditions};
+use super::grammar::{Form, Syntax, actions, changes, conditions, find_field};
 use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::syntax::characters::split_lines;
-use crate::scenario::syntax::{Data, DocError, Field, Node, Place, Value};
+use crate::scenario::syntax::{Cursor, Data, DocError, Field, Node, Place, Value};
 use crate::text::Phrase;
-use continuation::TranslationTarget;
+use continuation::{TranslationTarget, attach_to_statement};
 use names::declared_names;
 use parts::{ANSWER, ANSWERS, FOLLOW_UPS, MON_FIELDS, MONITORS, TIME_RANGE, TITLE};
 
@@ -141,7 +141,7 @@ pub fn statement_keywords() -> Vec<&'static str> {
 /// Returns the top-level field names of the JSON form.
 pub fn top_level_field_names() -> Vec<&'static str> {
     let fields = STATEMENTS.iter().map(|statement| match statement.target {
-        Target::Document => statement.syntax.terms[0].0,
+        Target::Document => statement.syntax.first_term_name(),
         Target::Object(name) | Target::List(name) => name,
         Target::Above => "ask",
     });
@@ -167,10 +167,16 @@ pub fn is_setting(keyword: &str) -> bool {
 /// Returns a line's keyword, or `""` if it begins with anything else. `None` for a blank line or a comment.
 pub fn statement_keyword(text: &str) -> Option<&'static str> {
     let mut line = Line::detached(text);
-    line.require_end().err()?;
+    if line.require_end().is_ok() {
+        return None;
+    }
+    let Some(statement) = take_keyword(&mut line) else { return Some("") };
+
     // Many sentences begin with "Rule", so that word is a keyword only in a complete statement.
-    let statement = take_keyword(&mut line).filter(|statement| statement.keyword != "rule" || has_valid_syntax(text));
-    Some(statement.map_or("", |statement| statement.keyword))
+    if statement.keyword == "rule" && !has_valid_syntax(text) {
+        return Some("");
+    }
+    Some(statement.keyword)
 }
 
 /// Returns the time of an action, a note, a question or an expectation, even if the rest of the line is invalid.
@@ -178,10 +184,16 @@ pub fn statement_time(text: &str) -> Option<Time> {
     let mut line = Line::detached(text);
     match take_keyword(&mut line)?.keyword {
         "at" | "note" | "ask" => {}
-        "expect" => _ = line.advance(),
+        "expect" => {
+            // Skip `at` or `by`.
+            line.advance();
+        }
         _ => return None,
     }
-    Node::root(&line.parse_time(Phrase::DocTime).ok()?).as_number()?.scaled(1_000).map(Time)
+
+    let time = line.parse_time(Phrase::DocTime).ok()?;
+    let millis = Node::root(&time).as_number()?;
+    millis.scaled(1_000).map(Time)
 }
 
 /// Returns the name of the option that an `option` line sets.
@@ -199,7 +211,9 @@ pub(crate) fn has_valid_syntax(text: &str) -> bool {
 /// Parses a document, and stops at the first error.
 pub fn parse(text: &str) -> Result<Value, DocError> {
     let mut parser = Parser { names: declared_names(text), ..Parser::default() };
-    (1..).zip(split_lines(text)).try_for_each(|(line_number, line)| parser.add_line(line_number, line))?;
+    for (line_number, line) in (1..).zip(split_lines(text)) {
+        parser.add_line(line_number, line)?;
+    }
     Ok(parser.finish())
 }
 
@@ -218,25 +232,29 @@ pub fn parse_skipping_errors(
     skipped_lines: &mut BTreeSet<u32>,
     max_errors: usize,
 ) -> (Value, Vec<DocError>) {
-    let (mut parser, mut errors) = (Parser { names: declared_names(text), ..Parser::default() }, Vec::new());
-    let (mut is_last_text_skipped, mut is_last_question_skipped) = (false, false);
+    let mut parser = Parser { names: declared_names(text), ..Parser::default() };
+    let mut errors = Vec::new();
+    let mut is_last_text_skipped = false;
+    let mut is_last_question_skipped = false;
     for (line_number, line) in (1..).zip(split_lines(text)) {
         let Some(first_word) = statement_keyword(line) else { continue };
-        let extends_skipped_line = if first_word == "in" {
-            is_last_text_skipped
-        } else {
-            is_last_question_skipped && is_continuation(first_word)
-        };
-        let is_skipped = extends_skipped_line
-            || skipped_lines.contains(&line_number)
-            || parser.add_line(line_number, line).map_err(|error| errors.push(error)).is_err();
+        let is_translation = first_word == "in";
+        let extends_skipped_line =
+            if is_translation { is_last_text_skipped } else { is_last_question_skipped && is_continuation(first_word) };
+
+        let mut is_skipped = extends_skipped_line || skipped_lines.contains(&line_number);
+        if !is_skipped && let Err(error) = parser.add_line(line_number, line) {
+            errors.push(error);
+            is_skipped = true;
+        }
+
         if is_skipped {
             skipped_lines.insert(line_number);
         }
-        if first_word != "in" {
+        if !is_translation {
             is_last_text_skipped = is_skipped;
         }
-        if first_word == "ask" || is_skipped && intended_keyword(line) == Some("ask") {
+        if first_word == "ask" || (is_skipped && intended_keyword(line) == Some("ask")) {
             is_last_question_skipped = is_skipped;
         }
         if errors.len() > max_errors {
@@ -260,9 +278,13 @@ impl Parser {
         if start.at_end() {
             return start.require_end();
         }
-        suggest::ceph_conf_error(&start).map_or(Ok(()), Err)?;
-        let (statement, fields) =
-            parse_statement(&mut start.fork()).ok_or_else(|| suggest::unknown_statement_error(start.fork()))?;
+        if let Some(error) = suggest::ceph_conf_error(&start) {
+            return Err(error);
+        }
+
+        let Some((statement, fields)) = parse_statement(&mut start.fork()) else {
+            return Err(suggest::unknown_statement_error(start.fork()));
+        };
         let fields = fields.map_err(|error| suggest::misplaced_keyword_error(start.fork()).unwrap_or(error))?;
         self.translation_target =
             add_statement(statement, start.position(), fields, &mut self.document, self.translation_target)?;
@@ -275,7 +297,10 @@ impl Parser {
 }
 
 fn take_keyword(line: &mut Line<'_>) -> Option<&'static Statement> {
-    let token = line.next_label(Phrase::DocStatement).ok().filter(|token| token.kind == TokenKind::Unquoted)?;
+    let token = line.next_label(Phrase::DocStatement).ok()?;
+    if token.kind != TokenKind::Unquoted {
+        return None;
+    }
     STATEMENTS.iter().find(|statement| statement.keyword.eq_ignore_ascii_case(&token.text))
 }
 
@@ -283,11 +308,17 @@ fn take_keyword(line: &mut Line<'_>) -> Option<&'static Statement> {
 fn parse_statement(line: &mut Line<'_>) -> Option<(&'static Statement, Result<Vec<Field>, DocError>)> {
     let start = line.cursor.clone();
     let statement = take_keyword(line)?;
+    Some((statement, parse_arguments(statement, line, start)))
+}
+
+/// Parses a line from after its keyword to its end. `start` is the start of the statement.
+fn parse_arguments<'a>(statement: &Statement, line: &mut Line<'a>, start: Cursor<'a>) -> Result<Vec<Field>, DocError> {
     let fields = match statement.keyword {
-        "title" => line.parse_title(start).map(|title| vec![Field::new("title", title)]),
-        _ => statement.syntax.parse(line),
+        "title" => vec![Field::new("title", line.parse_title(start)?)],
+        _ => statement.syntax.parse(line)?,
     };
-    Some((statement, fields.and_then(|fields| line.require_end().map(|()| fields))))
+    line.require_end()?;
+    Ok(fields)
 }
 
 /// Adds a statement to the document. Returns the text that a translation on the next line would apply to.
@@ -301,27 +332,18 @@ fn add_statement(
     // Give the fields the keyword's position, so that a "duplicate field" error points at the statement. Fields of
     // list, `option`, `on` and `require` statements keep their own positions.
     if !matches!(statement.target, Target::List(_)) && !["option", "on", "require"].contains(&statement.keyword) {
-        fields.iter_mut().for_each(|field| field.at = position);
+        for field in &mut fields {
+            field.at = position;
+        }
     }
+
     match statement.target {
         Target::Document => document.extend(fields),
-        Target::Above => {
-            return continuation::attach_to_statement(
-                document,
-                statement.keyword,
-                position,
-                fields,
-                translation_target,
-            );
-        }
-        Target::List(list) => conditions::push_to_list(document, list, object(position, fields)),
-        Target::Object(name) => match document.iter_mut().find(|field| field.name == name) {
-            Some(Field { value: Value { data: Data::Object(existing_fields), .. }, .. }) => {
-                existing_fields.extend(fields)
-            }
-            _ => push_field(document, name, position, object(position, fields)),
-        },
+        Target::Object(name) => extend_object(document, name, position, fields),
+        Target::List(name) => conditions::push_to_list(document, name, object(position, fields)),
+        Target::Above => return attach_to_statement(document, statement.keyword, position, fields, translation_target),
     }
+
     Ok(match statement.keyword {
         "title" => Some(TranslationTarget::Title),
         "note" => Some(TranslationTarget::Note),
@@ -330,8 +352,27 @@ fn add_statement(
     })
 }
 
+/// Adds `fields` to the object called `name`, creating it if necessary.
+fn extend_object(document: &mut Vec<Field>, name: &str, position: Place, fields: Vec<Field>) {
+    let object_field = document.iter_mut().find(|field| field.name == name);
+    match object_field.map(|field| &mut field.value.data) {
+        Some(Data::Object(existing_fields)) => existing_fields.extend(fields),
+        _ => push_field(document, name, position, object(position, fields)),
+    }
+}
+
 pub fn push_field(fields: &mut Vec<Field>, name: &str, position: Place, value: Value) {
     fields.push(Field { name: name.to_owned(), at: position, value });
+}
+
+/// Returns the items of the list called `name`, or none if it is absent.
+fn items_of<'a>(fields: &'a [Field], name: &str) -> &'a [Value] {
+    find_field(fields, name).map(Value::items).unwrap_or_default()
+}
+
+/// Returns the fields of the object called `name`, or none if it is absent.
+fn fields_of<'a>(fields: &'a [Field], name: &str) -> &'a [Field] {
+    find_field(fields, name).map(Value::fields).unwrap_or_default()
 }
 
 pub const fn object(position: Place, fields: Vec<Field>) -> Value {

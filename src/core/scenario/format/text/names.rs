@@ -1,5 +1,6 @@
 //! Finds the names of a document's monitors before it is parsed, because the order of its lines does not matter.
 
+use super::token::Token;
 use super::{Line, TokenKind, statement_keyword};
 use crate::scenario::format::keywords::{LIST_TERMINATORS, MON_INTRODUCING_ACTIONS};
 use crate::scenario::limits;
@@ -22,25 +23,46 @@ pub(super) fn declared_names(document: &str) -> Vec<String> {
 
 fn listed_names(text: &str) -> Vec<String> {
     let mut line = Line::detached(text);
+    // Skip the keyword.
     let _ = line.next_label(Phrase::DocStatement);
-    let tokens: Vec<_> =
-        std::iter::from_fn(|| line.next_word_before(",", Phrase::DocMon).ok()).take(MAX_NAMES).collect();
-    let mut names: Vec<String> = tokens.iter().map(|token| plain_chars(token.typed()).collect()).collect();
-    // A period ends the line, unless the names are written like `a.example.com. b.example.com.`.
-    if let (Some(last), [others @ .., token]) = (names.last_mut(), &tokens[..])
-        && !others.iter().any(|other| other.source.ends_with('.'))
-    {
-        last.clone_from(&token.text);
+    let mut tokens = Vec::new();
+    while tokens.len() < MAX_NAMES {
+        let Ok(token) = line.next_word_before(",", Phrase::DocMon) else { break };
+        tokens.push(token);
     }
-    names.retain(|name| name.parse::<u64>().is_err());
+    let Some((last, others)) = tokens.split_last() else { return Vec::new() };
+
+    let typed_name = |token: &Token<'_>| plain_chars(token.typed()).collect::<String>();
+    let mut names: Vec<String> = others.iter().map(typed_name).collect();
+    // A period ends the line, unless the names are written like `a.example.com. b.example.com.`.
+    let keeps_period = others.iter().any(|token| token.source.ends_with('.'));
+    names.push(if keeps_period { typed_name(last) } else { last.text.clone() });
+
+    names.retain(|name| !is_number(name));
     names
 }
 
+/// Returns the first monitor that a line such as `at 10s add f` names, with the `mon.` prefix.
 fn introduced_name(text: &str) -> Option<String> {
     let mut line = Line::detached(text);
-    line.next_label(Phrase::DocStatement).ok().filter(|token| token.keyword() == "at")?;
+    let keyword = line.next_label(Phrase::DocStatement).ok()?.keyword();
+    if keyword != "at" {
+        return None;
+    }
     line.parse_time(Phrase::DocTime).ok()?;
-    line.advance().filter(|token| MON_INTRODUCING_ACTIONS.contains(&token.keyword().as_str()))?;
-    let name = line.peek().filter(|token| token.kind != TokenKind::Operator && !line.is_at(LIST_TERMINATORS))?;
-    name.text.parse::<u64>().is_err().then(|| ["mon.", name.text.trim_start_matches("mon.")].concat())
+
+    let action_name = line.advance()?.keyword();
+    if !MON_INTRODUCING_ACTIONS.contains(&action_name.as_str()) {
+        return None;
+    }
+
+    let name = line.peek()?;
+    if name.kind == TokenKind::Operator || line.is_at(LIST_TERMINATORS) || is_number(&name.text) {
+        return None;
+    }
+    Some(["mon.", name.text.trim_start_matches("mon.")].concat())
+}
+
+fn is_number(word: &str) -> bool {
+    word.parse::<u64>().is_ok()
 }

@@ -5,6 +5,7 @@
 use std::ops::Range;
 
 use super::line::{ExpectedToken, Recording};
+use super::token::Token;
 use super::{Line, TokenKind, parse_statement, statement_keywords};
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
@@ -35,22 +36,33 @@ pub enum TokenRole {
 pub(crate) fn highlight_tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
     let (recording, rest) = record(text);
     let byte_offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
+
     let mut tokens = Vec::new();
     for (index, token) in recording.tokens.iter().enumerate() {
-        let role = match recording.expected_at(index).last() {
-            _ if token.kind == TokenKind::Quoted => TokenRole::Text,
-            Some(ExpectedToken::Literal(word)) if word == token.keyword() => TokenRole::Keyword,
-            Some(ExpectedToken::Word(Phrase::DocStatement)) => TokenRole::Keyword,
-            Some(ExpectedToken::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
-            Some(ExpectedToken::Word(expected)) if !name_candidates(expected).is_empty() => TokenRole::Name,
-            _ => TokenRole::Value,
-        };
+        let role = token_role(token, recording.expected_at(index).last());
         let start = byte_offsets[token.position.column as usize - 1];
         tokens.push((start..start + token.source.len(), role));
     }
-    let role = if rest.starts_with('"') { TokenRole::Text } else { TokenRole::Comment };
-    tokens.extend((!rest.is_empty()).then_some((text.len() - rest.len()..text.len(), role)));
+
+    if !rest.is_empty() {
+        let role = if rest.starts_with('"') { TokenRole::Text } else { TokenRole::Comment };
+        tokens.push((text.len() - rest.len()..text.len(), role));
+    }
     tokens
+}
+
+/// Derives a token's role from the last thing that the parser tried at its position.
+fn token_role(token: &Token<'_>, expected: Option<ExpectedToken>) -> TokenRole {
+    if token.kind == TokenKind::Quoted {
+        return TokenRole::Text;
+    }
+    match expected {
+        Some(ExpectedToken::Literal(word)) if word == token.keyword() => TokenRole::Keyword,
+        Some(ExpectedToken::Word(Phrase::DocStatement)) => TokenRole::Keyword,
+        Some(ExpectedToken::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
+        Some(ExpectedToken::Word(category)) if !name_candidates(category).is_empty() => TokenRole::Name,
+        _ => TokenRole::Value,
+    }
 }
 
 /// Returns the words that can follow `line_prefix`, for completion.
@@ -58,30 +70,18 @@ pub(crate) fn completions(line_prefix: &str, scenario: &Scenario) -> Vec<String>
     // Parse with and without a trailing dummy word. With it, a list parser looks for another item; without it, the
     // parser moves on to the next argument. Both are valid completions.
     let text_with_dummy = format!("{line_prefix} x");
-    let (line, line_with_dummy) = (record(line_prefix).0, record(&text_with_dummy).0);
+    let (line, _) = record(line_prefix);
+    let (line_with_dummy, _) = record(&text_with_dummy);
     let index = line.tokens.len();
     if line_with_dummy.tokens.len() == index {
         // The dummy word added no token, so the cursor is inside a comment or a string. Offer nothing.
         return Vec::new();
     }
+
     let previous_word = line.tokens.last().map(|token| token.keyword()).unwrap_or_default();
     let mut words = Vec::new();
     for expected_token in line_with_dummy.expected_at(index).chain(line.expected_at(index)) {
-        let candidates: Vec<String> = match expected_token {
-            ExpectedToken::Literal(word) => vec![word.to_owned()],
-            ExpectedToken::Word(Phrase::DocMonSuch) => {
-                scenario.monitors.iter().map(|mon| prefix_if_ambiguous(&escape_mon_prefix(&mon.name))).collect()
-            }
-            ExpectedToken::Word(Phrase::DocActionSuch) => {
-                actions::names().into_iter().map(actions::text_name).collect()
-            }
-            ExpectedToken::Word(expected) => name_candidates(expected)
-                .iter()
-                .chain(value_candidates(expected, &previous_word))
-                .map(|word| (*word).into())
-                .collect(),
-        };
-        for word in candidates {
+        for word in candidates(expected_token, &previous_word, scenario) {
             if !words.contains(&word) {
                 words.push(word);
             }
@@ -90,20 +90,39 @@ pub(crate) fn completions(line_prefix: &str, scenario: &Scenario) -> Vec<String>
     words
 }
 
+/// Returns the words that `expected` accepts.
+fn candidates(expected: ExpectedToken, previous_word: &str, scenario: &Scenario) -> Vec<String> {
+    match expected {
+        ExpectedToken::Literal(word) => vec![word.to_owned()],
+        ExpectedToken::Word(Phrase::DocMonSuch) => {
+            scenario.monitors.iter().map(|mon| prefix_if_ambiguous(&escape_mon_prefix(&mon.name))).collect()
+        }
+        ExpectedToken::Word(Phrase::DocActionSuch) => actions::names().into_iter().map(actions::text_name).collect(),
+        ExpectedToken::Word(category) => {
+            let mut words = name_candidates(category);
+            words.extend(value_candidates(category, previous_word));
+            words.into_iter().map(str::to_owned).collect()
+        }
+    }
+}
+
 /// Parses a line. Also returns the text after its last token: a comment, or an invalid quoted text.
 fn record(text: &str) -> (Recording<'_>, &str) {
     let mut line = Line::detached(text);
     line.recording = Some(Recording::default());
     // Ignore parse errors: the expected tokens recorded before an error are still valid.
     parse_statement(&mut line);
-    while line.advance().is_some() {}
+    // Record the remaining tokens too.
+    while !line.at_end() {
+        line.advance();
+    }
     (line.recording.unwrap_or_default(), line.cursor.rest)
 }
 
 impl Recording<'_> {
     fn expected_at(&self, index: usize) -> impl Iterator<Item = ExpectedToken> {
-        let from_index = &self.expected[self.expected.partition_point(|(i, _)| *i < index)..];
-        from_index.iter().take_while(move |(i, _)| *i == index).map(|(_, expected)| *expected)
+        let start = self.expected.partition_point(|(i, _)| *i < index);
+        self.expected[start..].iter().take_while(move |(i, _)| *i == index).map(|(_, expected)| *expected)
     }
 }
 

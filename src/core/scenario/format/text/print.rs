@@ -1,73 +1,92 @@
 //! Prints a value tree in the text format.
 
-use super::{STATEMENTS, Target, continuation};
+use super::{STATEMENTS, Statement, Target, continuation, fields_of, items_of};
 use crate::scenario::format::grammar::find_field;
 use crate::scenario::syntax::{Data, Field};
 use crate::scenario::{Edition, Scenario, Strategy};
 
 /// Prints a document, omitting the statements for which `scenario` has the default value.
 pub fn print(document: &[Field], scenario: &Scenario) -> String {
-    // The sort key puts settings first, then timed statements by time, then `every` and `loop`.
-    let mut lines: Vec<((u8, u64), String)> = Vec::new();
+    let mut lines: Vec<(u64, String)> = Vec::new();
     for statement in STATEMENTS {
-        let mut emit_statement = |fields: &[Field]| {
-            let time = find_field(fields, "at_ms").or_else(|| find_field(fields, "by_ms"));
-            let sort_key = match (time.map(|time| &time.data), statement.target) {
-                (_, Target::List("compare")) => (0, 0),
-                (Some(Data::Number(time)), _) => (1, time.scaled(1_000).unwrap_or_default()),
-                (_, Target::List("every" | "loop")) => (2, 0),
-                _ => (0, 0),
-            };
-            lines.push((sort_key, statement.syntax.format(statement.keyword, fields)));
-            lines
-                .extend(continuation::format_lines(statement.keyword, fields).into_iter().map(|line| (sort_key, line)));
-        };
-        match statement.target {
-            Target::List("mon") => {
-                let lists = ["monitors", "mon"].into_iter().filter_map(|list| find_field(document, list));
-                for mon in lists.flat_map(|list| list.items()) {
-                    split_mon_lines(mon.fields()).iter().for_each(|fields| emit_statement(fields));
-                }
+        for_each_occurrence(statement, document, scenario, |fields| {
+            let key = sort_key(statement, fields);
+            lines.push((key, statement.syntax.format(statement.keyword, fields)));
+            for line in continuation::format_lines(statement.keyword, fields) {
+                lines.push((key, line));
             }
-            Target::List("rules_off") => scenario
-                .rules_off
-                .iter()
-                .for_each(|rule| emit_statement(&[Field::new("rule", rule.name()), Field::new("state", "off")])),
-            Target::List(name) => {
-                find_field(document, name)
-                    .map_or(&[][..], |list| list.items())
-                    .iter()
-                    .for_each(|item| emit_statement(item.fields()));
-            }
-            Target::Object("options") => {
-                find_field(document, "options")
-                    .map_or(&[][..], |object| object.fields())
-                    .chunks(1)
-                    .for_each(emit_statement);
-            }
-            Target::Object(name) => {
-                let fields = find_field(document, name).map_or(&[][..], |object| object.fields());
-                if find_field(fields, statement.syntax.terms[0].0).is_some() {
-                    emit_statement(fields);
-                }
-            }
-            // Continuation lines are printed together with the statement that they extend.
-            Target::Above => {}
-            Target::Document => {
-                if find_field(document, statement.syntax.terms[0].0).is_some()
-                    && !has_default_value(statement.keyword, scenario)
-                {
-                    emit_statement(document);
-                }
-            }
-        }
+        });
     }
-    lines.sort_by_cached_key(|((section, time), _)| u64::from(*section) << 56 | time);
+    lines.sort_by_cached_key(|(key, _)| *key);
+
     let mut text = String::new();
     for (_, line) in lines {
         text.extend([&line, "\n"]);
     }
     text
+}
+
+/// Calls `visit` with the fields of each line that begins with the keyword of `statement`.
+fn for_each_occurrence(
+    statement: &Statement,
+    document: &[Field],
+    scenario: &Scenario,
+    mut visit: impl FnMut(&[Field]),
+) {
+    let is_present_in = |fields| find_field(fields, statement.syntax.first_term_name()).is_some();
+    match statement.target {
+        Target::Document => {
+            if is_present_in(document) && !has_default_value(statement.keyword, scenario) {
+                visit(document);
+            }
+        }
+        Target::Object("options") => {
+            for option in fields_of(document, "options") {
+                visit(std::slice::from_ref(option));
+            }
+        }
+        Target::Object(name) => {
+            let fields = fields_of(document, name);
+            if is_present_in(fields) {
+                visit(fields);
+            }
+        }
+        Target::List("mon") => {
+            for mon in items_of(document, "monitors").iter().chain(items_of(document, "mon")) {
+                for fields in split_mon_lines(mon.fields()) {
+                    visit(&fields);
+                }
+            }
+        }
+        Target::List("rules_off") => {
+            for rule in scenario.rules_off.iter() {
+                visit(&[Field::new("rule", rule.name()), Field::new("state", "off")]);
+            }
+        }
+        Target::List(name) => {
+            for item in items_of(document, name) {
+                visit(item.fields());
+            }
+        }
+        // Continuation lines are printed together with the statement that they extend.
+        Target::Above => {}
+    }
+}
+
+/// Returns a key that puts settings first, then timed statements by time, then `every` and `loop`.
+fn sort_key(statement: &Statement, fields: &[Field]) -> u64 {
+    // The top byte is the section, and the rest is the time in microseconds.
+    const SETTINGS: u64 = 0;
+    const TIMED: u64 = 1 << 56;
+    const REPEATED: u64 = 2 << 56;
+
+    let time = find_field(fields, "at_ms").or_else(|| find_field(fields, "by_ms"));
+    match (statement.target, time.map(|time| &time.data)) {
+        (Target::List("compare"), _) => SETTINGS,
+        (_, Some(Data::Number(millis))) => TIMED | millis.scaled(1_000).unwrap_or_default(),
+        (Target::List("every" | "loop"), _) => REPEATED,
+        _ => SETTINGS,
+    }
 }
 
 pub fn format_statement(keyword: &str, fields: &[Field]) -> String {
@@ -79,13 +98,10 @@ fn has_default_value(keyword: &str, scenario: &Scenario) -> bool {
     match keyword {
         "monscope" => true,
         "edition" => scenario.edition == Edition::default(),
-        "strategy" => {
-            let default_strategy = match scenario.options.mon_election_default_strategy {
-                strategy_code if scenario.is_new() && scenario.edition == Edition::Modern => strategy_code,
-                _ => Strategy::default() as u64,
-            };
-            scenario.strategy as u64 == default_strategy
+        "strategy" if scenario.is_new() && scenario.edition == Edition::Modern => {
+            scenario.strategy as u64 == scenario.options.mon_election_default_strategy
         }
+        "strategy" => scenario.strategy == Strategy::default(),
         "seed" => scenario.seed == 0,
         _ => false,
     }
@@ -99,6 +115,13 @@ fn split_mon_lines(fields: &[Field]) -> Vec<Vec<Field>> {
     let name_field = Field { name: "mon".to_owned(), ..name_field.clone() };
     let (list_fields, scalar_fields): (Vec<Field>, Vec<Field>) =
         fields.iter().cloned().partition(|field| matches!(field.value.data, Data::List(_)));
-    let lines = std::iter::once(scalar_fields).chain(list_fields.into_iter().map(|list| vec![list]));
-    lines.filter(|fields| !fields.is_empty()).map(|fields| [vec![name_field.clone()], fields].concat()).collect()
+
+    let mut lines = Vec::new();
+    if !scalar_fields.is_empty() {
+        lines.push([vec![name_field.clone()], scalar_fields].concat());
+    }
+    for list_field in list_fields {
+        lines.push(vec![name_field.clone(), list_field]);
+    }
+    lines
 }

@@ -16,27 +16,34 @@ const COMMENT_MARKERS: [&str; 8] = ["//", "REM ", "--", "/*", "<!--", ";", "%", 
 /// Returns the rest of a line as words in their standard spelling. A time is one word.
 pub(super) fn standard_words(line: &mut Line<'_>) -> impl Iterator<Item = String> {
     let keywords = all_keywords();
-    std::iter::from_fn(move || {
-        // Splitting a long word into times would take quadratic time.
-        let is_short = line.peek().is_some_and(|token| token.source.len() < 64);
-        // After `kill`, `0 d` is two monitors.
-        let time =
-            line.fork().parse_time(Phrase::DocTime).ok().filter(|time| is_short && !time.source_text().ends_with(" d"));
-        if let Some(time) = time.and_then(|_| line.parse_time(Phrase::DocTime).ok()) {
-            return Some(
-                plain_chars(time.source_text()).filter(|c| !c.is_whitespace()).collect::<String>().to_ascii_lowercase(),
-            );
-        }
-        if line.cursor.rest.starts_with('#') {
-            return line.parse_ordinal().ok().map(|ordinal| format!("#{}", Form::Words.format(&ordinal)));
-        }
-        let token = line.advance()?;
-        Some(match token.kind {
-            TokenKind::Quoted => quote(&token.text),
-            _ if keywords.contains(&token.keyword().as_str()) && !line.is_name(&token.text) => token.keyword(),
-            _ => token.text,
-        })
-    })
+    std::iter::from_fn(move || next_standard_word(line, &keywords))
+}
+
+fn next_standard_word(line: &mut Line<'_>, keywords: &[&str]) -> Option<String> {
+    if is_at_time(line) {
+        let time = line.parse_time(Phrase::DocTime).ok()?;
+        let word: String = plain_chars(time.source_text()).filter(|c| !c.is_whitespace()).collect();
+        return Some(word.to_ascii_lowercase());
+    }
+    if line.cursor.rest.starts_with('#') {
+        let ordinal = line.parse_ordinal().ok()?;
+        return Some(format!("#{}", Form::Words.format(&ordinal)));
+    }
+
+    let token = line.advance()?;
+    if token.kind == TokenKind::Quoted {
+        return Some(quote(&token.text));
+    }
+    let keyword = token.keyword();
+    let is_keyword = keywords.contains(&keyword.as_str()) && !line.is_name(&token.text);
+    Some(if is_keyword { keyword } else { token.text })
+}
+
+fn is_at_time(line: &Line<'_>) -> bool {
+    // Splitting a long word into times would take quadratic time.
+    let is_short = line.peek().is_some_and(|token| token.source.len() < 64);
+    // After `kill`, `0 d` is two monitors.
+    is_short && line.fork().parse_time(Phrase::DocTime).is_ok_and(|time| !time.source_text().ends_with(" d"))
 }
 
 /// Builds a "did you mean" message that suggests `replacement`. The message's `near` placeholder gets a shortened copy
@@ -48,7 +55,8 @@ fn suggestion_message(phrase: Phrase, replacement: String) -> Said {
 
 /// Returns the keyword that a line begins with, even if it is misspelled.
 pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
-    closest_match(&Line::detached(line).next_label(Phrase::DocStatement).ok()?.text, &statement_keywords())
+    let first_token = Line::detached(line).next_label(Phrase::DocStatement).ok()?;
+    closest_match(&first_token.text, &statement_keywords())
 }
 
 /// Returns the error for an option that is written as in `ceph.conf`, such as `mon lease = 4`.
@@ -61,14 +69,19 @@ pub(super) fn ceph_conf_error(line: &Line<'_>) -> Option<DocError> {
 
 /// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`.
 pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
-    take_keyword(&mut line).filter(|statement| statement.keyword == "at")?;
-    let (time, token) = (line.parse_time(Phrase::DocTime).ok()?, line.advance()?);
+    let statement = take_keyword(&mut line)?;
+    if statement.keyword != "at" {
+        return None;
+    }
+    let time = line.parse_time(Phrase::DocTime).ok()?;
+    let token = line.advance()?;
     let prefix = match token.keyword().as_str() {
         "note" => "note",
         "ask" => "ask",
         "expect" => "expect at",
         _ => return None,
     };
+
     let rest = standard_words(&mut line).collect::<Vec<_>>().join(" ");
     let message = suggestion_message(Phrase::DocUnknownNear, [prefix, time.source_text(), &rest].join(" "));
     Some(DocError::new(token.position, message.with("word", token.typed()).with("kind", Phrase::DocAction)))
@@ -76,10 +89,9 @@ pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
 
 /// Returns the error for a line whose first token is not a keyword.
 pub(super) fn unknown_statement_error(mut line: Line<'_>) -> DocError {
-    let first_token = line.fork().next_label(Phrase::DocStatement).ok();
     let source = line.cursor.rest.split(" #").next().unwrap_or_default().trim_end();
-    if let Some(marker) =
-        COMMENT_MARKERS.iter().find(|marker| source.starts_with(*marker) && !source.starts_with("-->"))
+    if !source.starts_with("-->")
+        && let Some(marker) = COMMENT_MARKERS.iter().find(|marker| source.starts_with(*marker))
     {
         let message = suggestion_message(Phrase::DocUnknownNear, ["# ", source[marker.len()..].trim_start()].concat());
         return DocError::new(line.position(), message.with("word", marker.trim()).with("kind", Phrase::DocStatement));
@@ -87,26 +99,34 @@ pub(super) fn unknown_statement_error(mut line: Line<'_>) -> DocError {
     if source.starts_with('-') {
         return DocError::new(line.position(), Phrase::DocDashedLine);
     }
+
+    let first_token = line.fork().next_label(Phrase::DocStatement).ok();
     let Some(first_token) = first_token.filter(|token| token.kind == TokenKind::Unquoted) else {
         return line.expected_error(Phrase::DocStatementSuch);
     };
-    let message = match find_suggestion(&standard_words(&mut line).collect::<Vec<_>>()) {
+
+    let words: Vec<String> = standard_words(&mut line).collect();
+    let message = match find_suggestion(&words) {
         Some((phrase, replacement)) => suggestion_message(phrase, replacement),
         None => Phrase::DocNoStatement.into(),
     };
-    DocError::new(
-        first_token.position,
-        message.with("word", shorten(first_token.source)).with("kind", Phrase::DocStatement),
-    )
+    let message = message.with("word", shorten(first_token.source)).with("kind", Phrase::DocStatement);
+    DocError::new(first_token.position, message)
 }
 
+/// Guesses what the words were meant to be. Returns the message's phrase, and the line or keyword to suggest.
 fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
-    let (first_word, line) = (words.first()?.to_ascii_lowercase(), words.join(" "));
+    let first_word = words.first()?.to_ascii_lowercase();
     let first_word = first_word.as_str();
+    let line = words.join(" ");
     let suggest = |statement: String| Some((Phrase::DocUnknownNear, statement));
-    if let Some(time) = extract_time(first_word).filter(|_| !has_delay(words, 1)) {
+
+    if let Some(time) = extract_time(first_word)
+        && !has_delay(words, 1)
+    {
         let keyword = if words.get(1).is_some_and(|word| word.starts_with('"')) { "note" } else { "at" };
-        return suggest([keyword, time, &words[1..].join(" ")].join(" ").trim_end().to_owned());
+        let statement = [keyword, time, &words[1..].join(" ")].join(" ");
+        return suggest(statement.trim_end().to_owned());
     }
     if starts_with_action_name(words) {
         return Some((Phrase::DocNeedsTime, format_at_statement(words, 0)?));
@@ -119,36 +139,58 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
     }
     if has_valid_syntax(&format!("expect {line}")) {
         // The startup can satisfy `by`, unless it is negated.
-        let deadline = line.strip_prefix("by ").filter(|rest| !rest.contains(" never "));
-        return suggest(deadline.map_or_else(|| format!("expect {line}"), |rest| format!("expect at {rest}")));
+        return match line.strip_prefix("by ") {
+            Some(rest) if !rest.contains(" never ") => suggest(format!("expect at {rest}")),
+            _ => suggest(format!("expect {line}")),
+        };
     }
-    if let Some(keyword) = closest_match(first_word, &statement_keywords()).filter(|_| !is_prose_word(first_word)) {
+    if let Some(keyword) = closest_match(first_word, &statement_keywords())
+        && !is_prose_word(first_word)
+    {
         return suggest(keyword.to_owned());
     }
-    // Drop only words that cannot reverse the action, unlike those in `do not kill a` or `undo cut a - b`.
-    let is_lead_in = |word: &&String| {
-        const LEAD_INS: [&str; 11] = ["at", "then", "and", "now", "next", "step", "please", "在", ">", "+", "•"];
-        word.contains(|c: char| c.is_ascii_digit()) || LEAD_INS.contains(&word.to_ascii_lowercase().as_str())
-    };
-    let action_index = words.iter().take_while(is_lead_in).count();
+
+    let action_index = words.iter().take_while(|word| is_lead_in(word)).count();
     if starts_with_action_name(&words[action_index..]) {
         return suggest(format_at_statement(words, action_index)?);
     }
-    let action = intended_action_name(first_word)?;
+
+    let corrected_words = correct_action_name(first_word, &words[1..])?;
+    suggest(format_at_statement(&corrected_words, 0)?)
+}
+
+/// Whether a word before an action can be dropped. It must not reverse the action, as the first words of
+/// `do not kill a` and `undo cut a - b` do.
+fn is_lead_in(word: &str) -> bool {
+    const LEAD_INS: [&str; 11] = ["at", "then", "and", "now", "next", "step", "please", "在", ">", "+", "•"];
+    word.contains(|c: char| c.is_ascii_digit()) || LEAD_INS.contains(&word.to_ascii_lowercase().as_str())
+}
+
+/// Returns the action that `name` is a synonym or a misspelling of, followed by its arguments.
+fn correct_action_name(name: &str, arguments: &[String]) -> Option<Vec<String>> {
+    let action = intended_action_name(name)?;
+    let mut words = vec![action.to_owned()];
     // Split off a rank that was typed without a space, as in `kill0`.
-    let attached_rank = first_word.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
-    let words = [action].into_iter().chain(attached_rank).map(str::to_owned).chain(words[1..].iter().cloned());
-    suggest(format_at_statement(&words.collect::<Vec<_>>(), 0)?)
+    if let Some(rank) = name.strip_prefix(action)
+        && rank.parse::<u8>().is_ok()
+    {
+        words.push(rank.to_owned());
+    }
+    words.extend_from_slice(arguments);
+    Some(words)
 }
 
 /// Builds an `at` statement for the action that begins at `words[action_index]`. Uses the time in `words` if there is
 /// one, and otherwise `10s`. Returns `None` for a delay, because the time that it is measured from is unknown.
 fn format_at_statement(words: &[String], action_index: usize) -> Option<String> {
+    if has_delay(words, action_index) {
+        return None;
+    }
     let (time, action) = match &words[action_index..] {
         [action @ .., at, time] if at == "at" && is_time(time) => (extract_time(time), action),
         action => (words[..action_index].iter().find_map(|word| extract_time(word)), action),
     };
-    (!has_delay(words, action_index)).then(|| format!("at {} {}", time.unwrap_or("10s"), action.join(" ")))
+    Some(format!("at {} {}", time.unwrap_or("10s"), action.join(" ")))
 }
 
 /// Whether the words have a delay, such as `after 20s`, or `+20s` before the action.
@@ -161,7 +203,7 @@ fn has_delay(words: &[String], action_index: usize) -> bool {
 fn extract_time(word: &str) -> Option<&str> {
     let time = ["at", "t="].iter().find_map(|prefix| word.strip_prefix(prefix)).unwrap_or(word);
     let time = time.trim_matches(['@', '+', '-', '[', ']', ':', ',', '在', '第', '后']);
-    parse_time(time).map(|_| time)
+    parse_time(time).is_some().then_some(time)
 }
 
 pub(super) fn is_time(word: &str) -> bool {
@@ -177,7 +219,8 @@ pub(super) fn starts_with_action_name(words: &[String]) -> bool {
 }
 
 pub(crate) fn begins_with_action(line: &str) -> bool {
-    starts_with_action_name(&line.split_whitespace().take(2).map(str::to_ascii_lowercase).collect::<Vec<_>>())
+    let words: Vec<String> = line.split_whitespace().take(2).map(str::to_ascii_lowercase).collect();
+    starts_with_action_name(&words)
 }
 
 pub(super) fn intended_action_name(word: &str) -> Option<&'static str> {

@@ -35,19 +35,9 @@ impl<'a> Token<'a> {
     /// Reads the operator or word at `start`.
     pub(super) fn unquoted(start: &Cursor<'a>) -> Self {
         let mut cursor = start.clone();
-        let operator = OPERATORS.iter().find(|operator| cursor.eat_plain(operator));
-        while operator.is_none()
-            && let Some(previous) = cursor.next()
-        {
-            // A comma between digits may be a decimal comma. A list splits the word later.
-            let mut chars = cursor.rest.chars().map(to_plain);
-            let is_in_number = cursor.since(start).len() < MAX_NUMBER_BYTES
-                && to_plain(previous).is_ascii_digit()
-                && chars.next() == Some(',')
-                && chars.next().is_some_and(|c| c.is_ascii_digit());
-            if !is_in_number && is_word_end(&cursor) {
-                break;
-            }
+        let is_operator = OPERATORS.iter().any(|operator| cursor.eat_plain(operator));
+        if !is_operator {
+            skip_word(&mut cursor);
         }
         Self::from_source(start.position, cursor.since(start))
     }
@@ -55,20 +45,19 @@ impl<'a> Token<'a> {
     pub(super) fn from_source(position: Place, source: &'a str) -> Self {
         let text: String = if source == "→" { "->".to_owned() } else { plain_chars(source).collect() };
         let is_operator = text == "-" || OPERATORS.contains(&text.as_str());
-        Self { position, kind: if is_operator { TokenKind::Operator } else { TokenKind::Unquoted }, text, source }
+        let kind = if is_operator { TokenKind::Operator } else { TokenKind::Unquoted };
+        Self { position, kind, text, source }
     }
 
     /// Reads the quoted text at `start`, with the escapes `\"`, `\\`, `\n` and `\t`. `None` if no quote begins there.
     pub(super) fn quoted(start: &Cursor<'a>) -> Option<Result<Self, DocError>> {
         let mut cursor = start.clone();
         let opening = cursor.next()?;
-        let text = take_quoted_text(&mut cursor, opening, closing_quotes(opening)?, start.position);
-        Some(text.map(|text| Self {
-            position: start.position,
-            kind: TokenKind::Quoted,
-            text,
-            source: cursor.since(start),
-        }))
+        let closings = closing_quotes(opening)?;
+
+        let position = start.position;
+        let text = take_quoted_text(&mut cursor, opening, closings, position);
+        Some(text.map(|text| Self { position, kind: TokenKind::Quoted, text, source: cursor.since(start) }))
     }
 
     /// The text to compare with keywords, which can have any letter case.
@@ -99,9 +88,31 @@ impl<'a> Token<'a> {
 
     /// Converts the token to a number, or else to a string.
     pub fn to_number_or_text(&self) -> Value {
-        let number = Number::parse_typed(&self.text).filter(|_| self.kind == TokenKind::Unquoted);
-        number.map_or_else(|| self.text_value(), |number| self.positioned_value(Data::Number(number)))
+        if self.kind == TokenKind::Unquoted
+            && let Some(number) = Number::parse_typed(&self.text)
+        {
+            return self.positioned_value(Data::Number(number));
+        }
+        self.text_value()
     }
+}
+
+/// Moves to the end of a word, which has at least one character.
+fn skip_word(cursor: &mut Cursor<'_>) {
+    let start = cursor.clone();
+    while let Some(previous) = cursor.next() {
+        // A comma between digits may be a decimal comma. A list splits the word later.
+        let is_in_number =
+            cursor.since(&start).len() < MAX_NUMBER_BYTES && is_at_comma_between_digits(previous, cursor);
+        if !is_in_number && is_word_end(cursor) {
+            break;
+        }
+    }
+}
+
+fn is_at_comma_between_digits(previous: char, cursor: &Cursor<'_>) -> bool {
+    let mut chars = cursor.rest.chars().map(to_plain);
+    to_plain(previous).is_ascii_digit() && chars.next() == Some(',') && chars.next().is_some_and(|c| c.is_ascii_digit())
 }
 
 /// Whether `c` only separates tokens.
@@ -119,27 +130,47 @@ pub(super) fn closing_quotes(opening: char) -> Option<&'static str> {
 }
 
 fn take_quoted_text(cursor: &mut Cursor<'_>, opening: char, closings: &str, start: Place) -> Result<String, DocError> {
-    let (mut text, mut is_in_inner_quote) = (String::new(), false);
+    let mut text = String::new();
+    let mut is_in_inner_quote = false;
     loop {
         let position = cursor.position;
         let c = cursor.next().ok_or_else(|| DocError::new(start, Phrase::DocOpenQuote))?;
-        let escaped = match cursor.peek().filter(|_| c == '\\') {
-            Some('n') => Some('\n'),
-            Some('t') => Some('\t'),
-            next => next.filter(|next| *next == '\\' || closings.contains(*next)),
-        };
-        match c {
-            _ if escaped.is_some() => _ = cursor.next(),
-            '\\' if opening == '"' => return Err(DocError::new(position, Phrase::DocQuoteEscape)),
-            '"' if opening == '"' => return Ok(text),
-            _ if !closings.contains(c) => {}
-            _ if is_in_inner_quote => is_in_inner_quote = false,
-            // Before a letter, a quote is an apostrophe or opens an inner quotation.
-            _ if cursor.peek().is_some_and(char::is_alphanumeric) => is_in_inner_quote = !closings.contains('\''),
-            // French typography puts spaces inside the quotes.
-            _ => return Ok(text.trim().to_owned()),
+        if c == '\\'
+            && let Some(escaped) = cursor.peek().and_then(|next| unescape(next, closings))
+        {
+            cursor.next();
+            text.push(escaped);
+            continue;
         }
-        text.push(escaped.unwrap_or(c));
+
+        if opening == '"' {
+            match c {
+                '\\' => return Err(DocError::new(position, Phrase::DocQuoteEscape)),
+                '"' => return Ok(text),
+                _ => {}
+            }
+        } else if closings.contains(c) {
+            if is_in_inner_quote {
+                is_in_inner_quote = false;
+            } else if cursor.peek().is_some_and(char::is_alphanumeric) {
+                // Before a letter, a quote is an apostrophe or opens an inner quotation.
+                is_in_inner_quote = !closings.contains('\'');
+            } else {
+                // French typography puts spaces inside the quotes.
+                return Ok(text.trim().to_owned());
+            }
+        }
+        text.push(c);
+    }
+}
+
+/// Returns the character that `c` represents after a backslash, or `None` if that is not an escape.
+fn unescape(c: char, closings: &str) -> Option<char> {
+    match c {
+        'n' => Some('\n'),
+        't' => Some('\t'),
+        '\\' => Some('\\'),
+        _ => closings.contains(c).then_some(c),
     }
 }
 
