@@ -3,10 +3,10 @@
 use super::members::MonitorRemapping;
 use super::{Setting, Settings, split_names};
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{Edition, ElectionRule, MonId, Release, Span, Time};
+use crate::mon::{Edition, ElectionRule, MonId, Options, Release, Span, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
 use crate::scenario::{
-    Action, By, Change, Condition, Every, Led, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
+    Action, By, Change, Condition, Every, Led, Network, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
 };
 use crate::text::{Lang, Phrase};
 
@@ -39,8 +39,9 @@ impl Settings {
         if self.all_wrong().next().is_some() {
             return None;
         }
-        let remapping = MonitorRemapping::new(original, &self.names());
-        let mut dropped_parts = Left::default();
+
+        let names = self.names();
+        let remapping = MonitorRemapping::new(original, &names);
         let mut scenario = Scenario {
             monitors: remapping.monitors.clone(),
             seed: self.stored_value(Setting::Seed)?,
@@ -51,25 +52,35 @@ impl Settings {
             ..original.clone()
         };
         scenario.marked_down.sort_by_cached_key(|mon| u64::from(mon.0));
-        dropped_parts.tiebreaker = scenario.tiebreaker != original.tiebreaker && scenario.tiebreaker.is_none();
-        if let Origin::Ceph { down: down_mons, led: imported_leader, .. } = &mut scenario.origin {
-            *down_mons = remapping.remap_all(down_mons);
-            if let Led::Mon(mon) = *imported_leader {
-                *imported_leader = remapping.remap(mon).map_or(Led::Unnamed, Led::Mon);
-            }
-            // Forget the leader imported from Ceph if the number of monitors changes, because its quorum no longer
-            // applies.
-            if self.names().len() != original.seats() {
-                *imported_leader = Led::Unsaid;
-            }
-        }
+        let changes_member_count = names.len() != original.seats();
+        adapt_origin(&mut scenario.origin, &remapping, changes_member_count);
+
+        let loses_tiebreaker = original.tiebreaker.is_some() && scenario.tiebreaker.is_none();
+        let mut dropped_parts = Left { tiebreaker: loses_tiebreaker, ..Left::default() };
         self.apply_strategy_and_edition(&mut scenario, &mut dropped_parts);
-        let parse_duration = |setting| self.stored_value(setting).map(Span);
-        let parse_fraction = |setting| Some(Share(self.stored_value(setting)? as u32));
-        scenario.network.latency = (parse_duration(Setting::Shortest)?, parse_duration(Setting::Longest)?);
-        scenario.network.session = self.session();
-        scenario.network.loss = parse_fraction(Setting::Loss)?;
-        scenario.network.duplicate = parse_fraction(Setting::Duplicate)?;
+        self.apply_network(&mut scenario.network)?;
+        self.apply_options(&mut scenario.options, &remapping)?;
+
+        adapt_script(&mut scenario, &remapping, &mut dropped_parts);
+        boot_added_monitors(&mut scenario, &remapping);
+        adapt_story(&mut scenario, &remapping, &mut dropped_parts);
+        adapt_comparison(&mut scenario, &remapping);
+        Some((scenario, dropped_parts))
+    }
+
+    /// Returns `None` if a network setting is invalid.
+    fn apply_network(&self, network: &mut Network) -> Option<()> {
+        let min_latency = Span(self.stored_value(Setting::Shortest)?);
+        let max_latency = Span(self.stored_value(Setting::Longest)?);
+        network.latency = (min_latency, max_latency);
+        network.session = self.session();
+        network.loss = Share(self.stored_value(Setting::Loss)? as u32);
+        network.duplicate = Share(self.stored_value(Setting::Duplicate)? as u32);
+        Some(())
+    }
+
+    /// Returns `None` if the value of an option is invalid.
+    fn apply_options(&self, options: &mut Options, remapping: &MonitorRemapping) -> Option<()> {
         for (index, option) in OPTIONS.iter().enumerate() {
             let setting = Setting::Option(index as u8);
             let stored_value = match option.unit {
@@ -77,13 +88,9 @@ impl Settings {
                 Unit::Names => remapping.name_mask(split_names(self.text(setting))),
                 _ => self.stored_value(setting)?,
             };
-            option.set(&mut scenario.options, stored_value);
+            option.set(options, stored_value);
         }
-        adapt_script(&mut scenario, &remapping, &mut dropped_parts);
-        boot_added_monitors(&mut scenario, &remapping);
-        adapt_story(&mut scenario, &remapping, &mut dropped_parts);
-        adapt_comparison(&mut scenario, &remapping);
-        Some((scenario, dropped_parts))
+        Some(())
     }
 
     /// Sets the strategy, edition and release. For Luminous, also drops the settings that it does not support.
@@ -96,12 +103,14 @@ impl Settings {
         if has_default_order {
             scenario.rank_order = scenario.usual_rank_order();
         }
+
         if scenario.edition == Edition::Modern {
             if let Some(release) = self.new_release() {
                 set_cluster_release(scenario, Some(release));
             }
             return;
         }
+
         dropped.rules = !scenario.disallowed.is_empty()
             || !scenario.marked_down.is_empty()
             || scenario.monitors.iter().any(|mon| mon.release.is_some());
@@ -121,17 +130,39 @@ fn set_cluster_release(scenario: &mut Scenario, release: Option<Release>) {
     }
 }
 
+/// Updates what an import recorded about the leader and the monitors that were down.
+fn adapt_origin(origin: &mut Origin, remapping: &MonitorRemapping, changes_member_count: bool) {
+    let Origin::Ceph { down: down_mons, led: imported_leader, .. } = origin else { return };
+    *down_mons = remapping.remap_all(down_mons);
+
+    if changes_member_count {
+        // Forget the leader imported from Ceph, because its quorum no longer applies.
+        *imported_leader = Led::Unsaid;
+    } else if let Led::Mon(mon) = *imported_leader {
+        *imported_leader = remapping.remap(mon).map_or(Led::Unnamed, Led::Mon);
+    }
+}
+
 /// Adapts an action to the new monitors and settings. Returns `None` if it no longer applies.
 fn adapt_action(action: &Action, scenario: &Scenario, remapping: &MonitorRemapping) -> Option<Action> {
-    let is_supported = scenario.edition == Edition::Modern || !MODERN_ACTIONS.contains(&action.name());
-    let action = remap_action(action, remapping).filter(|_| is_supported)?;
-    action.check(scenario.monitors.len(), scenario.network.session).ok()?;
-    Some(action)
+    if scenario.edition != Edition::Modern && MODERN_ACTIONS.contains(&action.name()) {
+        return None;
+    }
+
+    let action = remap_action(action, remapping)?;
+    let is_valid = action.check(scenario.monitors.len(), scenario.network.session).is_ok();
+    is_valid.then_some(action)
+}
+
+/// Whether an action still applies exactly as it is written.
+fn is_unaffected(action: &Action, scenario: &Scenario, remapping: &MonitorRemapping) -> bool {
+    adapt_action(action, scenario, remapping).as_ref() == Some(action)
 }
 
 /// Adapts all one-time and repeated actions, and moves those that no longer apply to `dropped`.
 fn adapt_script(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: &mut Left) {
     let adapt = |action: &Action| adapt_action(action, scenario, remapping);
+
     let mut script = Vec::new();
     for scripted in &scenario.script {
         match adapt(&scripted.action) {
@@ -139,11 +170,14 @@ fn adapt_script(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: 
             None => dropped.script.push(scripted.clone()),
         }
     }
+
     let mut repeated_actions = Vec::new();
     for repeated_action in &scenario.every {
         repeated_actions.extend(adapt_repeated_action(repeated_action, &adapt, &mut dropped.script));
     }
-    (scenario.script, scenario.every) = (script, repeated_actions);
+
+    scenario.script = script;
+    scenario.every = repeated_actions;
 }
 
 /// Adds the new monitors to the script's first `boot` action if that action lists monitors by name, because they would
@@ -154,7 +188,9 @@ fn boot_added_monitors(scenario: &mut Scenario, remapping: &MonitorRemapping) {
         Action::Boot(mons) if mons.is_empty() || mons.iter().any(is_member) => Some(mons),
         _ => None,
     });
-    if let Some(mons) = first_boot_mons.filter(|mons| !mons.is_empty()) {
+    if let Some(mons) = first_boot_mons
+        && !mons.is_empty()
+    {
         mons.extend(remapping.added_mons());
     }
 }
@@ -165,37 +201,33 @@ fn adapt_repeated_action(
     adapt: &dyn Fn(&Action) -> Option<Action>,
     dropped: &mut Vec<Scripted>,
 ) -> Option<Every> {
-    let mut adapted_repetition: Option<Every> = None;
-    let mut delay_since_kept_step = Span::ZERO;
     let first_step = (Span::ZERO, &repeated_action.action);
     let follow_ups = repeated_action.then.iter().map(|follow_up| (follow_up.after, &follow_up.action));
+
+    let mut kept_steps = Vec::new();
+    let mut delay_since_kept_step = Span::ZERO;
     for (step_delay, action) in std::iter::once(first_step).chain(follow_ups) {
-        delay_since_kept_step = Span(delay_since_kept_step.0.saturating_add(step_delay.0));
-        let Some(action) = adapt(action) else {
-            dropped.push(Scripted {
-                at: repeated_action.from + delay_since_kept_step,
-                action: action.clone(),
-                by: By::Author,
-            });
-            continue;
-        };
-        // The waits of removed steps add up, and can exceed the longest time that a scenario can express.
-        let delay = std::mem::take(&mut delay_since_kept_step).min(Span(limits::TIME_MAX));
-        match &mut adapted_repetition {
-            Some(adapted_repetition) => adapted_repetition.then.push(Then { after: delay, action }),
-            None => {
-                let postpone = |time: Time| Time((time + delay).0.min(limits::TIME_MAX));
-                adapted_repetition = Some(Every {
-                    period: repeated_action.period,
-                    from: postpone(repeated_action.from),
-                    to: postpone(repeated_action.to),
-                    action,
-                    then: Vec::new(),
-                });
-            }
+        delay_since_kept_step = delay_since_kept_step + step_delay;
+        if let Some(action) = adapt(action) {
+            // The waits of removed steps add up, and can exceed the longest time that a scenario can express.
+            kept_steps.push(Then { after: delay_since_kept_step.min(Span(limits::TIME_MAX)), action });
+            delay_since_kept_step = Span::ZERO;
+        } else {
+            let at = repeated_action.from + delay_since_kept_step;
+            dropped.push(Scripted { at, action: action.clone(), by: By::Author });
         }
     }
-    adapted_repetition
+
+    let mut kept_steps = kept_steps.into_iter();
+    let Then { after: first_delay, action } = kept_steps.next()?;
+    let postpone = |time: Time| (time + first_delay).min(Time(limits::TIME_MAX));
+    Some(Every {
+        period: repeated_action.period,
+        from: postpone(repeated_action.from),
+        to: postpone(repeated_action.to),
+        action,
+        then: kept_steps.collect(),
+    })
 }
 
 /// Maps an action to the new monitor ids. Returns `None` if too few of its monitors remain.
@@ -213,7 +245,9 @@ fn remap_action(action: &Action, remapping: &MonitorRemapping) -> Option<Action>
             // Leave an empty list as it is, because it means all monitors.
             if !mons.is_empty() {
                 *mons = remapping.remap_all(mons);
-                mons.first()?;
+                if mons.is_empty() {
+                    return None;
+                }
             }
         }
         Action::Partition { groups, .. } => {
@@ -221,7 +255,9 @@ fn remap_action(action: &Action, remapping: &MonitorRemapping) -> Option<Action>
                 *group = remapping.remap_all(group);
             }
             groups.retain(|group| !group.is_empty());
-            groups.get(1)?;
+            if groups.len() < 2 {
+                return None;
+            }
         }
         other_action => {
             let mut all_mons_remain = true;
@@ -242,9 +278,7 @@ fn adapt_comparison(scenario: &mut Scenario, remapping: &MonitorRemapping) {
     let is_still_valid = |change: &Change| match change {
         Change::Strategy(_) => scenario.edition == Edition::Modern,
         Change::Loss(_) => scenario.network.session.may_lose(),
-        Change::With(_, action) | Change::Without(_, action) => {
-            adapt_action(action, scenario, remapping).as_ref() == Some(action)
-        }
+        Change::With(_, action) | Change::Without(_, action) => is_unaffected(action, scenario, remapping),
         _ => true,
     };
     if !scenario.compare.iter().all(is_still_valid) {
@@ -256,7 +290,20 @@ fn adapt_comparison(scenario: &mut Scenario, remapping: &MonitorRemapping) {
 /// Drops expectations about removed monitors. Also drops the notes and questions if they may no longer be true: when an
 /// expectation was dropped, or an action in a lesson would change.
 fn adapt_story(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: &mut Left) {
-    let try_remap_condition = |condition: &mut Condition| match condition {
+    let original_expect_count = scenario.expects.len();
+    scenario.expects.retain_mut(|expectation| {
+        expectation.what.iter_mut().all(|condition| try_remap_condition(condition, remapping))
+    });
+    let has_dropped_expectation = scenario.expects.len() < original_expect_count;
+
+    if has_dropped_expectation || !scenario.lesson.actions().all(|action| is_unaffected(action, scenario, remapping)) {
+        dropped.story = scenario.forget_story();
+    }
+}
+
+/// Maps a condition to the new monitor ids. Returns `false` if it refers to a removed monitor.
+fn try_remap_condition(condition: &mut Condition, remapping: &MonitorRemapping) -> bool {
+    match condition {
         Condition::Leader(Some(mon))
         | Condition::State(mon, _)
         | Condition::BranchTaken(_, Some(mon))
@@ -264,18 +311,12 @@ fn adapt_story(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: &
         | Condition::Lease(mon, _)
         | Condition::ClockWarning(Some(mon))
         | Condition::LastCommitted(mon, _) => {
-            let new_id = remapping.remap(*mon);
-            *mon = new_id.unwrap_or(*mon);
-            new_id.is_some()
+            let Some(new_id) = remapping.remap(*mon) else { return false };
+            *mon = new_id;
+            true
         }
         Condition::Quorum(ranks) => ranks.iter().all(|rank| rank.index() < remapping.monitors.len()),
         _ => true,
-    };
-    let original_expect_count = scenario.expects.len();
-    scenario.expects.retain_mut(|expectation| expectation.what.iter_mut().all(try_remap_condition));
-    let is_unchanged = |action: &Action| adapt_action(action, scenario, remapping).as_ref() == Some(action);
-    if scenario.expects.len() < original_expect_count || !scenario.lesson.actions().all(is_unchanged) {
-        dropped.story = scenario.forget_story();
     }
 }
 
@@ -283,8 +324,8 @@ fn adapt_story(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: &
 impl Scenario {
     /// Removes the notes, questions and loops. Returns whether there were any notes or questions.
     pub fn forget_story(&mut self) -> bool {
-        self.loops.clear();
         let had_story = !self.notes.is_empty() || !self.asks.is_empty();
+        self.loops.clear();
         self.notes.clear();
         self.asks.clear();
         self.lesson.notes.clear();

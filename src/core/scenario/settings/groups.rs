@@ -52,9 +52,8 @@ impl Group {
             Self::Network => GENERAL_SETTINGS[5..].to_vec(),
             Self::Rules => ElectionRule::ALL.map(Setting::Rule).to_vec(),
             Self::Idle => {
-                let is_ungrouped = |name| !Self::ALL.iter().any(|group| group.options().contains(&name));
-                let option_names = OPTIONS.iter().map(|option| option.name);
-                option_names.filter(|name| is_ungrouped(name)).filter_map(Setting::named).collect()
+                let is_ungrouped = |name: &&str| !Self::ALL.iter().any(|group| group.options().contains(name));
+                OPTIONS.iter().map(|option| option.name).filter(is_ungrouped).filter_map(Setting::named).collect()
             }
             _ => self.options().iter().filter_map(|name| Setting::named(name)).collect(),
         }

@@ -20,60 +20,64 @@ impl MonitorRemapping {
     /// - A new name at the index of a removed name renames that monitor.
     /// - Any other name adds a monitor, which copies the stored state of the last original member.
     pub(super) fn new(original: &Scenario, names: &[&str]) -> Self {
-        let old_monitors = &original.monitors;
+        let old_monitors = original.monitors.as_slice();
         let member_count = original.seats();
-        let mut old_indices: Vec<Option<usize>> =
-            names.iter().map(|name| old_monitors.iter().position(|mon| mon.name == *name)).collect();
-        for index in 0..names.len().min(member_count) {
-            if old_indices[index].is_none() && !old_indices.contains(&Some(index)) {
-                old_indices[index] = Some(index);
-            }
-        }
-        let non_member_indices: Vec<usize> =
-            (member_count..old_monitors.len()).filter(|index| !old_indices.contains(&Some(*index))).collect();
-        let mut new_ids = vec![None; old_monitors.len()];
-        let mut indexed_monitors = old_monitors.iter().enumerate();
-        let has_default_addrs = indexed_monitors.all(|(index, mon)| mon.addr == default_addr(index));
+        let last_member = old_monitors.get(member_count.saturating_sub(1));
+        let has_default_addrs = old_monitors.iter().enumerate().all(|(index, mon)| mon.addr == default_addr(index));
+        let old_indices = find_old_indices(original, names);
+
         let mut monitors: Vec<MonSpec> = Vec::new();
+        let mut new_ids = vec![None; old_monitors.len()];
         for (index, name) in names.iter().enumerate() {
             let mut monitor = match old_indices[index] {
-                Some(old_index) => old_monitors[old_index].clone(),
-                None => new_monitor(old_monitors.get(member_count.saturating_sub(1)), index),
+                Some(old_index) => {
+                    new_ids[old_index] = Some(MonId(index as u8));
+                    old_monitors[old_index].clone()
+                }
+                None => new_monitor(last_member, index),
             };
             (*name).clone_into(&mut monitor.name);
             monitor.seat = true;
             if has_default_addrs {
                 monitor.addr = default_addr(index);
             } else if old_indices[index].is_none() {
-                monitor.addr = next_addr(&[old_monitors, &monitors[..]].concat());
+                monitor.addr = next_addr(&[old_monitors, &monitors].concat());
             }
             monitors.push(monitor);
-            if let Some(old_index) = old_indices[index] {
-                new_ids[old_index] = Some(MonId(index as u8));
-            }
         }
+
+        let non_member_indices =
+            (member_count..old_monitors.len()).filter(|index| !old_indices.contains(&Some(*index)));
         for old_index in non_member_indices {
-            let (index, mut monitor) = (monitors.len(), old_monitors[old_index].clone());
+            let index = monitors.len();
+            let mut monitor = old_monitors[old_index].clone();
             if has_default_addrs {
                 monitor.addr = default_addr(index);
             }
             monitors.push(monitor);
             new_ids[old_index] = Some(MonId(index as u8));
         }
+
         let mut remapping = Self { monitors, new_ids };
-        for index in 0..remapping.monitors.len() {
-            let old_monmap = &remapping.monitors[index].own_map;
-            if !old_monmap.is_empty() {
-                let mut new_monmap = remapping.remap_all(old_monmap);
-                // If all its members were removed, list the monitor itself: an empty `own_map` would mean no separate
-                // monmap.
-                if new_monmap.is_empty() {
-                    new_monmap.push(MonId(index as u8));
-                }
-                remapping.monitors[index].own_map = new_monmap;
-            }
-        }
+        remapping.remap_own_maps();
         remapping
+    }
+
+    fn remap_own_maps(&mut self) {
+        for index in 0..self.monitors.len() {
+            let old_monmap = &self.monitors[index].own_map;
+            if old_monmap.is_empty() {
+                continue;
+            }
+
+            let mut new_monmap = self.remap_all(old_monmap);
+            // If all its members were removed, list the monitor itself: an empty `own_map` would mean no separate
+            // monmap.
+            if new_monmap.is_empty() {
+                new_monmap.push(MonId(index as u8));
+            }
+            self.monitors[index].own_map = new_monmap;
+        }
     }
 
     pub(super) fn remap(&self, old_id: MonId) -> Option<MonId> {
@@ -99,6 +103,20 @@ impl MonitorRemapping {
         }
         mask.0
     }
+}
+
+/// Returns the index of the original monitor that each name keeps or renames, or `None` if the name adds a monitor.
+fn find_old_indices(original: &Scenario, names: &[&str]) -> Vec<Option<usize>> {
+    let mut old_indices: Vec<Option<usize>> =
+        names.iter().map(|name| original.monitors.iter().position(|mon| mon.name == *name)).collect();
+
+    for index in 0..names.len().min(original.seats()) {
+        let is_renamed = old_indices[index].is_none() && !old_indices.contains(&Some(index));
+        if is_renamed {
+            old_indices[index] = Some(index);
+        }
+    }
+    old_indices
 }
 
 /// Creates a monitor with the stored state of `template`, or the default monitor for `index` without a template.
@@ -134,6 +152,7 @@ fn next_addr(monitors: &[MonSpec]) -> String {
             highest_addr = Some(addr);
         }
     }
+
     let Some(mut addr) = highest_addr else {
         return default_addr(monitors.len());
     };
@@ -167,14 +186,20 @@ impl Settings {
 fn next_name(last_name: Option<&String>, is_taken: &dyn Fn(&String) -> bool) -> String {
     let last_name = last_name.map_or("", String::as_str);
     let stem = last_name.trim_end_matches(|c: char| c.is_ascii_digit());
-    let format_name = |number: u64| {
-        let digits = number.to_string();
-        let padding_len = (last_name.len() - stem.len()).saturating_sub(digits.len());
-        [stem, &"0".repeat(padding_len), &digits].concat()
-    };
-    let last_number: Option<u64> = last_name[stem.len()..].parse().ok();
-    let numbers = last_number.filter(|_| !stem.is_empty()).into_iter();
-    let candidate_numbers = numbers
-        .flat_map(|last_number| (1..=limits::MONS_MAX).map(move |increment| last_number.saturating_add(increment)));
-    candidate_numbers.map(format_name).chain((0..).map(default_name)).find(|name| !is_taken(name)).unwrap_or_default()
+    let last_digits = &last_name[stem.len()..];
+
+    if !stem.is_empty()
+        && let Ok(last_number) = last_digits.parse::<u64>()
+    {
+        for increment in 1..=limits::MONS_MAX {
+            let digits = last_number.saturating_add(increment).to_string();
+            let padding = "0".repeat(last_digits.len().saturating_sub(digits.len()));
+            let name = [stem, &padding, &digits].concat();
+            if !is_taken(&name) {
+                return name;
+            }
+        }
+    }
+
+    (0..).map(default_name).find(|name| !is_taken(name)).unwrap_or_default()
 }

@@ -80,47 +80,64 @@ impl Setting {
     }
 
     pub fn named(name: &str) -> Option<Self> {
-        Some(Self::Option(OPTIONS.iter().position(|option| option.name == name)? as u8))
+        let index = OPTIONS.iter().position(|option| option.name == name)?;
+        Some(Self::Option(index as u8))
     }
 
     pub fn option(self) -> Option<&'static OptionInfo> {
         if let Self::Option(index) = self { OPTIONS.get(usize::from(index)) } else { None }
     }
 
+    /// Returns the unit of a Ceph option, or `None` for any other setting.
+    fn unit(self) -> Option<Unit> {
+        self.option().map(|option| option.unit)
+    }
+
     pub fn kind(self) -> Kind {
-        match (self, self.option().map(|option| option.unit)) {
-            (Self::Edition, _) => Kind::Choice(&Edition::NAMES),
-            (Self::Strategy, _) => Kind::Choice(&Strategy::NAMES),
-            (Self::Session, _) => Kind::Choice(&Session::NAMES),
-            (Self::Names, _) | (_, Some(Unit::Names)) => Kind::Words,
-            (Self::Rule(_), _) | (_, Some(Unit::Flag)) => Kind::Flag,
-            _ => Kind::Number,
+        match self {
+            Self::Edition => Kind::Choice(&Edition::NAMES),
+            Self::Strategy => Kind::Choice(&Strategy::NAMES),
+            Self::Session => Kind::Choice(&Session::NAMES),
+            Self::Names => Kind::Words,
+            Self::Rule(_) => Kind::Flag,
+            _ => match self.unit() {
+                Some(Unit::Names) => Kind::Words,
+                Some(Unit::Flag) => Kind::Flag,
+                _ => Kind::Number,
+            },
         }
     }
 
     /// Returns the default value as text, or `None` if the setting has no default.
     pub fn usual(self) -> Option<String> {
-        let lacks_default = matches!(self, Self::Monitors | Self::Names | Self::Seed);
-        (!lacks_default).then(|| self.format_value(&Scenario::of(0)))
+        match self {
+            Self::Monitors | Self::Names | Self::Seed => None,
+            _ => Some(self.format_value(&Scenario::of(0))),
+        }
     }
 
     fn format_value(self, scenario: &Scenario) -> String {
         let network = &scenario.network;
-        let stored_value = match self {
-            Self::Monitors => scenario.seats() as u64,
-            Self::Names => return monitor_names(&scenario.monitors[..scenario.seats()]).join(" "),
-            Self::Edition => return scenario.edition.name().to_owned(),
-            Self::Strategy => return scenario.strategy.name().to_owned(),
-            Self::Seed => scenario.seed,
-            Self::Shortest => network.latency.0.0,
-            Self::Longest => network.latency.1.0,
-            Self::Session => return network.session.name().to_owned(),
-            Self::Loss => network.loss.0.into(),
-            Self::Duplicate => network.duplicate.0.into(),
-            Self::Rule(rule) => return (!scenario.rules_off.contains(rule)).to_string(),
-            Self::Option(_) => self.option().map_or(0, |option| option.get(&scenario.options)),
-        };
-        match self.option().map(|option| option.unit) {
+        let (min_latency, max_latency) = network.latency;
+        match self {
+            Self::Monitors => self.format_number(scenario.seats() as u64),
+            Self::Names => monitor_names(&scenario.monitors[..scenario.seats()]).join(" "),
+            Self::Edition => scenario.edition.name().to_owned(),
+            Self::Strategy => scenario.strategy.name().to_owned(),
+            Self::Seed => self.format_number(scenario.seed),
+            Self::Shortest => self.format_number(min_latency.as_micros()),
+            Self::Longest => self.format_number(max_latency.as_micros()),
+            Self::Session => network.session.name().to_owned(),
+            Self::Loss => self.format_number(network.loss.0.into()),
+            Self::Duplicate => self.format_number(network.duplicate.0.into()),
+            Self::Rule(rule) => (!scenario.rules_off.contains(rule)).to_string(),
+            Self::Option(_) => self.format_option(scenario),
+        }
+    }
+
+    fn format_option(self, scenario: &Scenario) -> String {
+        let stored_value = self.option().map_or(0, |option| option.get(&scenario.options));
+        match self.unit() {
             Some(Unit::Flag) => String::from(if stored_value == 0 { "false" } else { "true" }),
             Some(Unit::Names) => {
                 let monitors = RankSet(stored_value).iter().filter_map(|bit| scenario.monitors.get(bit.index()));
@@ -146,7 +163,10 @@ impl Setting {
             Self::Monitors => (1, (1, limits::MONS_MAX)),
             Self::Shortest | Self::Longest => (1_000, (0, limits::LATENCY_MAX)),
             Self::Loss | Self::Duplicate => (10_000, (0, Share::ALL.0.into())),
-            _ => self.option().map_or((1, (0, u64::MAX)), |option| limits::option_scale_and_range(option.unit)),
+            _ => match self.unit() {
+                Some(unit) => limits::option_scale_and_range(unit),
+                None => (1, (0, u64::MAX)),
+            },
         }
     }
 
@@ -162,15 +182,16 @@ impl Setting {
 
     fn parse(self, text: &str) -> Option<u64> {
         let text = text.trim();
-        let (scale, (min, max)) = self.scale_and_range();
         let number_text = text.strip_suffix('%').unwrap_or(text).trim_end();
-        let is_duration_option = self.option().is_some_and(|option| option.unit == Unit::Seconds);
+        let is_duration = matches!(self, Self::Shortest | Self::Longest) || self.unit() == Some(Unit::Seconds);
+        let (scale, (min, max)) = self.scale_and_range();
+
         let stored_value = match Number::parse_typed(number_text) {
-            Some(number) => number.scaled(scale),
-            None if is_duration_option || matches!(self, Self::Shortest | Self::Longest) => parse_time(text),
-            None => None,
+            Some(number) => number.scaled(scale)?,
+            None if is_duration => parse_time(text)?,
+            None => return None,
         };
-        stored_value.filter(|stored_value| (min..=max).contains(stored_value))
+        (min..=max).contains(&stored_value).then_some(stored_value)
     }
 }
 
@@ -236,8 +257,8 @@ impl Settings {
                 }
             }
             Setting::Names => {
-                self.field_texts[Setting::Monitors.place()] =
-                    Setting::Monitors.format_number(self.names().len() as u64);
+                let count = self.names().len() as u64;
+                self.field_texts[Setting::Monitors.place()] = Setting::Monitors.format_number(count);
             }
             Setting::Edition if text == Edition::Luminous.name() => {
                 self.set(Setting::Strategy, Strategy::Classic.name());
@@ -257,27 +278,9 @@ impl Settings {
     pub fn wrong(&self, setting: Setting) -> Option<Wrong> {
         match setting.kind() {
             Kind::Choice(_) | Kind::Flag => None,
-            Kind::Words => self.validate_names(setting),
-            Kind::Number => {
-                let Some(stored_value) = self.stored_value(setting) else {
-                    let (scale, (min, max)) = setting.scale_and_range();
-                    return Some(Wrong::Number(
-                        setting.format_number(min),
-                        setting.format_number(max),
-                        scale.ilog10() as u8,
-                    ));
-                };
-                let session = self.session();
-                match setting {
-                    Setting::Longest => self
-                        .stored_value(Setting::Shortest)
-                        .is_some_and(|min_latency| min_latency > stored_value)
-                        .then_some(Wrong::Order),
-                    Setting::Loss if stored_value > 0 && !session.may_lose() => Some(Wrong::LosesNothing),
-                    Setting::Duplicate if stored_value > 0 && session != Session::Lossy => Some(Wrong::ComesOnce),
-                    _ => None,
-                }
-            }
+            Kind::Words if setting == Setting::Names => self.validate_member_names(),
+            Kind::Words => self.validate_name_references(setting),
+            Kind::Number => self.validate_number(setting),
         }
     }
 
@@ -286,31 +289,61 @@ impl Settings {
         Setting::all().filter(|setting| self.wrong(*setting).is_some())
     }
 
-    fn validate_names(&self, setting: Setting) -> Option<Wrong> {
+    fn validate_number(&self, setting: Setting) -> Option<Wrong> {
+        let Some(stored_value) = self.stored_value(setting) else {
+            let (scale, (min, max)) = setting.scale_and_range();
+            let decimal_places = scale.ilog10() as u8;
+            return Some(Wrong::Number(setting.format_number(min), setting.format_number(max), decimal_places));
+        };
+
+        let session = self.session();
+        match setting {
+            Setting::Longest => {
+                let min_latency = self.stored_value(Setting::Shortest)?;
+                (min_latency > stored_value).then_some(Wrong::Order)
+            }
+            Setting::Loss if stored_value > 0 && !session.may_lose() => Some(Wrong::LosesNothing),
+            Setting::Duplicate if stored_value > 0 && session != Session::Lossy => Some(Wrong::ComesOnce),
+            _ => None,
+        }
+    }
+
+    fn validate_member_names(&self) -> Option<Wrong> {
         let names = self.names();
-        let non_member_names = || self.non_member_names.iter().map(String::as_str).filter(|name| !names.contains(name));
-        if setting != Setting::Names {
-            let is_unknown = |name: &&str| !names.contains(name) && !non_member_names().any(|other| other == *name);
-            return Some(Wrong::Nobody(split_names(self.text(setting)).find(is_unknown)?.to_owned()));
+        if names.is_empty() {
+            return Some(Wrong::Name(String::new()));
         }
         if let Some(name) = names.iter().find(|name| check_name(name).is_err()) {
             return Some(Wrong::Name(super::syntax::error::shorten(name)));
         }
-        let is_duplicate = |(index, name): &(usize, &&str)| names[..*index].contains(name);
-        if let Some((_, name)) = names.iter().enumerate().find(is_duplicate) {
-            return Some(Wrong::Twice((*name).to_owned()));
+        for (index, name) in names.iter().enumerate() {
+            if names[..index].contains(name) {
+                return Some(Wrong::Twice((*name).to_owned()));
+            }
         }
-        if names.is_empty() {
-            return Some(Wrong::Name(String::new()));
-        }
-        (names.len() + non_member_names().count() > limits::MONS_MAX as usize).then_some(Wrong::TooMany)
+
+        let non_member_count = self.non_member_names.iter().filter(|name| !names.contains(&name.as_str())).count();
+        let monitor_count = names.len() + non_member_count;
+        (monitor_count > limits::MONS_MAX as usize).then_some(Wrong::TooMany)
+    }
+
+    /// Validates an option that lists monitors by name.
+    fn validate_name_references(&self, setting: Setting) -> Option<Wrong> {
+        let names = self.names();
+        let is_known = |name: &str| names.contains(&name) || self.non_member_names.iter().any(|other| other == name);
+        let unknown_name = split_names(self.text(setting)).find(|name| !is_known(name))?;
+        Some(Wrong::Nobody(unknown_name.to_owned()))
     }
 
     /// Parses a setting into its stored value. An empty field uses the default, if there is one.
     fn stored_value(&self, setting: Setting) -> Option<u64> {
         let text = self.text(setting);
-        let default_text = setting.usual().filter(|_| text.trim().is_empty());
-        setting.parse(default_text.as_deref().unwrap_or(text))
+        if text.trim().is_empty()
+            && let Some(default_text) = setting.usual()
+        {
+            return setting.parse(&default_text);
+        }
+        setting.parse(text)
     }
 
     fn names(&self) -> Vec<&str> {
@@ -318,8 +351,8 @@ impl Settings {
     }
 
     fn session(&self) -> Session {
-        let mut sessions = Session::ALL.into_iter();
-        sessions.find(|session| session.name() == self.text(Setting::Session)).unwrap_or_default()
+        let name = self.text(Setting::Session);
+        Session::ALL.into_iter().find(|session| session.name() == name).unwrap_or_default()
     }
 }
 

@@ -57,22 +57,34 @@ impl Settings {
     /// Selects an item of [`Self::release_choices`].
     pub fn select_release(&mut self, name: &str) {
         let release = MODELED_RELEASES.into_iter().find(|release| release.title() == name);
-        let (is_luminous, is_own) = (release == Some(Release::LUMINOUS), name == self.release.own_name);
-        let strategy = self.release.suspended_strategy.take().unwrap_or_else(|| self.text(Setting::Strategy).into());
-        self.release.selected = release.filter(|_| !is_luminous && !is_own);
-        self.set(Setting::Edition, if is_luminous { Edition::Luminous } else { Edition::Modern }.name());
-        if is_luminous || is_own && self.release.own_lacks_strategies {
+        let is_luminous = release == Some(Release::LUMINOUS);
+        let is_own = name == self.release.own_name;
+        let wanted_strategy = match self.release.suspended_strategy.take() {
+            Some(suspended_strategy) => suspended_strategy,
+            None => self.text(Setting::Strategy).to_owned(),
+        };
+
+        self.release.selected = if is_luminous || is_own { None } else { release };
+        let edition = if is_luminous { Edition::Luminous } else { Edition::Modern };
+        self.set(Setting::Edition, edition.name());
+
+        let lacks_strategies = is_luminous || (is_own && self.release.own_lacks_strategies);
+        if lacks_strategies {
             self.set(Setting::Strategy, Strategy::Classic.name());
-            self.release.suspended_strategy = Some(strategy).filter(|name| name != Strategy::Classic.name());
+            if wanted_strategy != Strategy::Classic.name() {
+                self.release.suspended_strategy = Some(wanted_strategy);
+            }
         } else {
-            self.set(Setting::Strategy, &strategy);
+            self.set(Setting::Strategy, &wanted_strategy);
         }
     }
 
     /// Returns a caveat if real monitors of the selected release can differ from the simulation.
     pub fn release_caveat(&self) -> Option<Phrase> {
-        let release = self.new_release().unwrap_or(self.release.own_oldest);
-        connectivity_caveat(release).filter(|_| self.text(Setting::Strategy) == Strategy::Connectivity.name())
+        if self.text(Setting::Strategy) != Strategy::Connectivity.name() {
+            return None;
+        }
+        connectivity_caveat(self.new_release().unwrap_or(self.release.own_oldest))
     }
 
     /// Returns whether the selected release or strategy turns an election rule back on.
@@ -82,9 +94,13 @@ impl Settings {
 
     /// Returns the release that replaces the scenario's own releases in the modern edition, if any.
     pub(super) fn new_release(&self) -> Option<Release> {
+        if let Some(selected) = self.release.selected {
+            return Some(selected);
+        }
+
         let is_classic = self.text(Setting::Strategy) == Strategy::Classic.name();
         let is_luminous = self.field_texts[Setting::Edition.place()] == Edition::Luminous.name();
         let needs_upgrade = !is_classic && (is_luminous || self.release.own_lacks_strategies);
-        self.release.selected.or(needs_upgrade.then_some(Release::TENTACLE))
+        needs_upgrade.then_some(Release::TENTACLE)
     }
 }
