@@ -2,25 +2,31 @@
 
 use std::collections::BTreeSet;
 
-use crate::mon::MonId;
-use crate::scenario::{Action, By, HealLink, Scenario, Starts};
+use crate::mon::{MonId, Time};
+use crate::scenario::{Action, By, Change, HealLink, Scenario, Starts};
 use crate::text::{Phrase, Said};
 
 const MAX_WARNINGS: usize = 20;
 
 pub(super) fn check(scenario: &Scenario) -> Vec<Said> {
     let timeline = scenario.timeline();
-    // From here on, an answer or the second run of a comparison can give an action its effect.
-    let compared_times = scenario.compare.iter().filter_map(|change| Some(change.action()?.0));
-    let end = scenario.asks.iter().map(|ask| ask.at).chain(compared_times).min();
+    let end = first_divergence(scenario);
     let mut state = ScriptState::new(scenario);
-    let entries = timeline.iter().take_while(|entry| end.is_none_or(|end| entry.at < end));
-    let results: Vec<_> = entries.map(|entry| (entry, state.apply(&entry.action))).collect();
-    let (mut seen, mut warnings) = (Vec::new(), Vec::new());
+    let mut results = Vec::new();
+    for entry in timeline.iter().take_while(|entry| end.is_none_or(|end| entry.at < end)) {
+        let reason = state.apply(&entry.action);
+        results.push((entry, reason));
+    }
+
+    let mut seen = Vec::new();
+    let mut warnings = Vec::new();
     for (entry, reason) in &results {
-        let is_new = |_: &&Said| entry.by == By::Author && seen.len() < MAX_WARNINGS && !seen.contains(&&entry.action);
-        let Some(reason) = reason.as_ref().filter(is_new) else { continue };
+        let Some(reason) = reason else { continue };
+        if entry.by != By::Author || seen.len() >= MAX_WARNINGS || seen.contains(&&entry.action) {
+            continue;
+        }
         seen.push(&entry.action);
+
         // An `every` line is useful if any repetition is.
         let is_ever_useful = results.iter().any(|(other, reason)| other.action == entry.action && reason.is_none());
         if scenario.script.contains(entry) || !is_ever_useful {
@@ -29,6 +35,13 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Said> {
         }
     }
     warnings
+}
+
+/// Returns the time from which an answer or the second run of a comparison can give an action its effect.
+fn first_divergence(scenario: &Scenario) -> Option<Time> {
+    let question_times = scenario.asks.iter().map(|ask| ask.at);
+    let compared_times = scenario.compare.iter().filter_map(Change::action).map(|(at, _)| at);
+    question_times.chain(compared_times).min()
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -53,7 +66,8 @@ struct ScriptState<'a> {
 impl<'a> ScriptState<'a> {
     fn new(scenario: &'a Scenario) -> Self {
         let can_exit = scenario.monitors.iter().any(|mon| {
-            mon.release.is_some() || mon.features.or(mon.required_features).is_some() || !mon.own_map.is_empty()
+            let has_own_features = mon.features.is_some() || mon.required_features.is_some();
+            mon.release.is_some() || has_own_features || !mon.own_map.is_empty()
         });
         let processes = vec![Process::Down; scenario.monitors.len()];
         Self {
@@ -69,11 +83,7 @@ impl<'a> ScriptState<'a> {
     fn apply(&mut self, action: &Action) -> Option<Said> {
         use Process::{Down, Paused, Running, Unknown};
         match action {
-            Action::Boot(mons) if mons.is_empty() => {
-                let specs = (0..).map(MonId).zip(&self.scenario.monitors);
-                let members = specs.filter(|(_, mon)| mon.seat && mon.starts == Starts::Up).map(|(id, _)| id);
-                self.boot(&members.collect::<Vec<_>>())
-            }
+            Action::Boot(mons) if mons.is_empty() => self.boot(&self.members_that_start_up()),
             Action::Boot(mons) => self.boot(mons),
             Action::Restart(mons) | Action::Wipe(mons) => self.change(mons, &[], |_| Running),
             Action::Kill(mons) | Action::KillHost(mons) => self.change(mons, &[Down], |_| Down),
@@ -87,8 +97,8 @@ impl<'a> ScriptState<'a> {
             }
             Action::Add(mon) => {
                 let spec = &self.scenario.monitors[mon.index()];
-                (spec.seat && !self.can_exit && !self.scenario.is_new())
-                    .then(|| Phrase::MistakeMember.with("name", &spec.name))
+                let is_surely_member = spec.seat && !self.can_exit && !self.scenario.is_new();
+                is_surely_member.then(|| Phrase::MistakeMember.with("name", &spec.name))
             }
             Action::Disallow(mon) => {
                 self.ever_disallowed.insert(*mon);
@@ -106,10 +116,17 @@ impl<'a> ScriptState<'a> {
         }
     }
 
+    /// Returns the monitors that a `boot` without a list starts.
+    fn members_that_start_up(&self) -> Vec<MonId> {
+        let specs = (0..).map(MonId).zip(&self.scenario.monitors);
+        specs.filter(|(_, mon)| mon.seat && mon.starts == Starts::Up).map(|(id, _)| id).collect()
+    }
+
     fn boot(&mut self, mons: &[MonId]) -> Option<Said> {
         let ignored_in: &[_] = if self.can_exit { &[] } else { &[Process::Running, Process::Paused] };
         let reason = self.change(mons, ignored_in, |old| if old == Process::Down { Process::Running } else { old });
-        reason.map(|_| Phrase::MistakeStarted.with("name", &self.scenario.monitors[mons[0].index()].name))
+        let has_no_effect = reason.is_some();
+        has_no_effect.then(|| Phrase::MistakeStarted.with("name", &self.scenario.monitors[mons[0].index()].name))
     }
 
     /// Changes the state of `mons`. Returns the reason if the action is ignored in the state of each.
@@ -118,10 +135,15 @@ impl<'a> ScriptState<'a> {
         for mon in mons {
             let process = &mut self.processes[mon.index()];
             if !ignored_in.contains(process) {
-                (*process, has_effect) = (next(*process), true);
+                *process = next(*process);
+                has_effect = true;
             }
         }
-        let index = mons.first().filter(|_| !has_effect)?.index();
+        if has_effect {
+            return None;
+        }
+
+        let index = mons.first()?.index();
         let phrase = match self.processes[index] {
             Process::Down => Phrase::MistakeDown,
             Process::Paused => Phrase::MistakePaused,
@@ -130,29 +152,40 @@ impl<'a> ScriptState<'a> {
         Some(phrase.with("name", &self.scenario.monitors[index].name))
     }
 
+    /// Records the links that an action breaks or heals. Returns the reason if it is a `heal` without effect.
     fn change_links(&mut self, action: &Action) -> Option<Said> {
-        let directions = |from: &MonId, to: &MonId, both: &bool| {
-            [(*from, *to), (*to, *from)].into_iter().take(1 + usize::from(*both))
-        };
-        let fault_count = self.faulty_links.len();
+        let old_fault_count = self.faulty_links.len();
         match action {
             Action::Cut { from, to, both, .. } | Action::Filter { from, to, both, .. } => {
-                self.faulty_links.extend(directions(from, to, both));
+                self.break_link(*from, *to, *both);
             }
             Action::Partition { groups, .. } => {
                 for (index, group) in groups.iter().enumerate() {
                     for to in groups[..index].iter().flatten() {
-                        self.faulty_links.extend(group.iter().flat_map(|from| directions(from, to, &true)));
+                        for from in group {
+                            self.break_link(*from, *to, true);
+                        }
                     }
                 }
             }
             Action::Heal(None) => self.faulty_links.clear(),
             Action::Heal(Some(HealLink { from, to, both })) => {
-                directions(from, to, both).for_each(|link| _ = self.faulty_links.remove(&link));
+                self.faulty_links.remove(&(*from, *to));
+                if *both {
+                    self.faulty_links.remove(&(*to, *from));
+                }
             }
             _ => {}
         }
-        (matches!(action, Action::Heal(_)) && self.faulty_links.len() == fault_count)
-            .then(|| Phrase::MistakeNotCut.into())
+
+        let heals_nothing = matches!(action, Action::Heal(_)) && self.faulty_links.len() == old_fault_count;
+        heals_nothing.then(|| Phrase::MistakeNotCut.into())
+    }
+
+    fn break_link(&mut self, from: MonId, to: MonId, both_directions: bool) {
+        self.faulty_links.insert((from, to));
+        if both_directions {
+            self.faulty_links.insert((to, from));
+        }
     }
 }

@@ -12,24 +12,29 @@ pub fn has_joined_lines(text: &str) -> bool {
     let is_single_line = split_lines(text.trim()).count() == 1;
     split_lines(text.trim()).any(|line| match statement_keyword(line) {
         Some("") => false,
-        keyword if is_single_line => contains_statement(line, keyword),
         // A formatter wraps long text again. Only this statement then accepts the extra words, as names.
         keyword @ Some("monitors") => contains_statement(line, keyword),
-        _ => false,
+        keyword => is_single_line && contains_statement(line, keyword),
     })
 }
 
+/// Whether another statement starts after the first word of `line`, whose own statement has `own_keyword`.
 fn contains_statement(line: &str, own_keyword: Option<&str>) -> bool {
     let words: Vec<&str> = line.split_whitespace().take(MAX_SEARCHED_WORDS).collect();
-    let comment_start = words.iter().position(|word| word.starts_with('#')).filter(|_| own_keyword.is_some());
+    let comment_start = if own_keyword.is_some() { words.iter().position(|word| word.starts_with('#')) } else { None };
+
     (1..words.len()).any(|start| {
         let word = words[start];
+        let is_other_keyword =
+            statement_keyword(word) == Some(word) && !is_continuation(word) && own_keyword != Some(word);
+        let is_in_comment = comment_start.is_some_and(|index| index < start);
         // These keywords are also common in a comment about the monitors.
-        let is_prose =
-            comment_start.is_some_and(|index| index < start) && ["cluster", "ranks", "tiebreaker"].contains(&word);
-        let mut ends = start + 2..=words.len().min(start + MAX_STATEMENT_WORDS);
-        statement_keyword(word) == Some(word)
-            && !(is_prose || is_continuation(word) || own_keyword == Some(word))
-            && ends.any(|end| has_valid_syntax(&words[start..end].join(" ")))
+        let is_prose = is_in_comment && ["cluster", "ranks", "tiebreaker"].contains(&word);
+        is_other_keyword && !is_prose && starts_with_statement(&words[start..])
     })
+}
+
+fn starts_with_statement(words: &[&str]) -> bool {
+    let max_len = words.len().min(MAX_STATEMENT_WORDS);
+    (2..=max_len).any(|len| has_valid_syntax(&words[..len].join(" ")))
 }

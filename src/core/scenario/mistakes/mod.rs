@@ -35,7 +35,10 @@ pub(crate) fn probable_mistakes(scenario: &Scenario, tree: &Value) -> Vec<Said> 
 fn check_branches(scenario: &Scenario) -> impl Iterator<Item = Said> {
     scenario.expects.iter().flat_map(|expect| &expect.what).filter_map(|condition| {
         let Condition::BranchTaken(branch, _) = condition else { return None };
-        let edition = branch.only_edition().filter(|edition| *edition != scenario.edition)?;
+        let edition = branch.only_edition()?;
+        if edition == scenario.edition {
+            return None;
+        }
         Some(Phrase::MistakeBranch.with("id", branch.id()).with("edition", edition.name()))
     })
 }

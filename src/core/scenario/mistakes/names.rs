@@ -22,57 +22,74 @@ fn is_listed(word: &str, list: &str) -> bool {
 
 /// Whether a word belongs to a sentence or to another statement, as in `monitors a b c; edition modern`.
 fn is_connective(word: &str) -> bool {
-    is_listed(word, CONNECTIVES) || all_keywords().contains(&word) && !is_listed(word, "tiebreaker leader new")
+    is_listed(word, CONNECTIVES) || (all_keywords().contains(&word) && !is_listed(word, "tiebreaker leader new"))
 }
 
 /// Checks the `monitors` line.
 pub(super) fn check_members(scenario: &Scenario, tree: &Value) -> Option<Said> {
     let value = &tree.fields().iter().find(|field| field.name == "monitors")?.value;
     let words: Vec<&str> = value.items().iter().filter_map(text_of).collect();
-    let is_count = |word: &str| {
-        is_listed(word, NUMBER_WORDS)
-            || word.trim_matches(char::is_alphabetic).parse::<u8>().is_ok()
-                && word.trim_start_matches('x').starts_with(char::is_numeric)
-    };
-    let is_suspect = |word: &&&str| {
-        is_connective(word)
-            || word.contains("..")
-            || words.len() == 1
-                && (is_count(word) || is_range(word) || word.len() > 2 && "abcdefghi".starts_with(**word))
-    };
-    if let Some(word) = words.iter().find(is_suspect) {
-        let count = scenario.monitors.iter().filter(|mon| mon.seat).count() as u64;
-        return Some(Phrase::MistakeName.with("word", *word).with("count", count));
+    let is_single_word = words.len() == 1;
+    let is_suspect =
+        |word: &str| is_connective(word) || word.contains("..") || (is_single_word && means_several_monitors(word));
+    if let Some(word) = words.into_iter().find(|word| is_suspect(word)) {
+        return Some(Phrase::MistakeName.with("word", word).with("count", scenario.seats() as u64));
     }
+
     let last = value.items().last().unwrap_or(value);
     let has_lost_period = last.source_text().ends_with('.') && text_of(last) != Some(last.source_text());
     has_lost_period.then(|| Phrase::MistakePeriod.with("word", last.source_text()))
 }
 
+/// Whether a word is a count, a range, or names without spaces between them, such as `abc`.
+fn means_several_monitors(word: &str) -> bool {
+    let is_joined_names = word.len() > 2 && "abcdefghi".starts_with(word);
+    is_count(word) || is_range(word) || is_joined_names
+}
+
+/// Whether a word looks like `five`, `x5` or `5mons`.
+fn is_count(word: &str) -> bool {
+    let has_number = word.trim_matches(char::is_alphabetic).parse::<u8>().is_ok();
+    let starts_with_number = word.trim_start_matches('x').starts_with(char::is_numeric);
+    is_listed(word, NUMBER_WORDS) || (has_number && starts_with_number)
+}
+
 /// Whether a word looks like `a-e`, `mon1-3` or `mon1-mon3`.
 fn is_range(word: &str) -> bool {
-    let mut parts = word.split('-').map(|part| part.trim_end_matches(char::is_numeric));
-    match (parts.next(), parts.next()) {
-        (Some(from), Some("")) => word[from.len()..].starts_with(char::is_numeric),
-        (Some(from), Some(to)) => from == to || [from, to].iter().all(|part| strip_mon_prefix(part).len() == 1),
-        _ => false,
+    let mut stems = word.split('-').map(|part| part.trim_end_matches(char::is_numeric));
+    let Some(from) = stems.next() else { return false };
+    let Some(to) = stems.next() else { return false };
+
+    if to.is_empty() {
+        return word[from.len()..].starts_with(char::is_numeric);
     }
+    from == to || [from, to].iter().all(|stem| strip_mon_prefix(stem).len() == 1)
 }
 
 /// Checks the monitors that the other lines refer to.
 pub(crate) fn check_references(scenario: &Scenario, tree: &Value) -> Vec<Said> {
-    let (mut references, mut seen) = (Vec::new(), BTreeSet::new());
+    let mut references = Vec::new();
     collect_references(tree, false, &mut references);
-    let check = |value: &Value| match &value.data {
-        Data::Number(rank) if seen.insert(rank.to_string()) => check_rank(scenario, rank.as_whole()?),
-        Data::Text(word) if seen.insert(word.clone()) => check_new_name(scenario, word),
-        _ => None,
-    };
-    references.into_iter().filter_map(check).collect()
+
+    let mut seen = BTreeSet::new();
+    let mut warnings = Vec::new();
+    for value in references {
+        let warning = match &value.data {
+            Data::Number(rank) if seen.insert(rank.to_string()) => {
+                rank.as_whole().and_then(|rank| check_rank(scenario, rank))
+            }
+            Data::Text(word) if seen.insert(word.clone()) => check_new_name(scenario, word),
+            _ => None,
+        };
+        warnings.extend(warning);
+    }
+    warnings
 }
 
 fn collect_references<'a>(value: &'a Value, is_reference: bool, references: &mut Vec<&'a Value>) {
-    references.extend(is_reference.then_some(value));
+    if is_reference {
+        references.push(value);
+    }
     for item in value.items() {
         collect_references(item, is_reference, references);
     }
@@ -81,32 +98,46 @@ fn collect_references<'a>(value: &'a Value, is_reference: bool, references: &mut
     }
 }
 
+/// Checks a number that is read as a rank, in case it is also the name of another monitor.
 fn check_rank(scenario: &Scenario, rank: u64) -> Option<Said> {
-    let (number, name) = (rank.to_string(), &scenario.monitors[scenario.by_rank().get(rank as usize)?.index()].name);
+    let id = *scenario.by_rank().get(rank as usize)?;
+    let name = &scenario.monitors[id.index()].name;
+
+    let number = rank.to_string();
     let is_other_name = *name != number && scenario.monitors.iter().any(|mon| mon.name == number);
     is_other_name.then(|| Phrase::MistakeRank.with("number", number).with("name", name))
 }
 
 /// Checks a name that `boot` or `add` introduces.
 fn check_new_name(scenario: &Scenario, word: &str) -> Option<Said> {
-    let name = &scenario.monitors.iter().find(|mon| !mon.seat && mon.name == strip_mon_prefix(word))?.name;
+    let new_monitor = scenario.monitors.iter().find(|mon| !mon.seat && mon.name == strip_mon_prefix(word))?;
+
     let members = || scenario.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.name.as_str());
-    if let Some(member) = members().find(|member| is_misspelling(name, member)) {
+    if let Some(member) = members().find(|member| is_misspelling(&new_monitor.name, member)) {
         return Some(Phrase::MistakeSimilarName.with("word", word).with("name", member));
     }
+
     let is_member_range = (is_range(word) || word.contains("..")) && !members().any(is_range);
     let is_suspect = is_listed(word, GROUP_WORDS) || is_connective(word) || is_member_range;
     is_suspect.then(|| Phrase::MistakeNewName.with("word", word))
 }
 
 fn is_misspelling(name: &str, member: &str) -> bool {
-    let (name, member) = (name.to_ascii_lowercase(), member.to_ascii_lowercase());
+    let name = name.to_ascii_lowercase();
+    let member = member.to_ascii_lowercase();
+
+    let differs_in_zero_padding =
+        name.replace('0', "") == member.replace('0', "") && name.ends_with('0') == member.ends_with('0');
+    let lacks_prefix = member.rsplit('-').next() == Some(&name);
+    let adds_mon_prefix =
+        name.strip_prefix("mon").is_some_and(|rest| rest.trim_start_matches(['.', '-', '_']) == member);
+    if differs_in_zero_padding || lacks_prefix || adds_mon_prefix {
+        return true;
+    }
+
     // The next name of a series has a different digit, or one different letter: `node10`, `node-d`.
     let is_series = name.contains(char::is_numeric) || strsim::hamming(&name, &member) == Ok(1);
-    name.replace('0', "") == member.replace('0', "") && name.ends_with('0') == member.ends_with('0')
-        || member.rsplit('-').next() == Some(&name)
-        || name.strip_prefix("mon").is_some_and(|rest| rest.trim_start_matches(['.', '-', '_']) == member)
-        || member.len() > 3 && !is_series && strsim::osa_distance(&name, &member) == 1
+    member.len() > 3 && !is_series && strsim::osa_distance(&name, &member) == 1
 }
 
 fn text_of(value: &Value) -> Option<&str> {

@@ -9,12 +9,16 @@ pub(crate) fn ambiguous_numbers(value: &Value) -> Vec<(Place, Said)> {
     if matches!(value.data, Data::Number(_)) && may_separate_thousands(value.source_text()) {
         return vec![(value.at, Phrase::MistakeDecimalPoint.with("word", value.source_text()))];
     }
-    value.items().iter().chain(value.fields().iter().map(|field| &field.value)).flat_map(ambiguous_numbers).collect()
+
+    let field_values = value.fields().iter().map(|field| &field.value);
+    value.items().iter().chain(field_values).flat_map(ambiguous_numbers).collect()
 }
 
 fn may_separate_thousands(text: &str) -> bool {
     let text = text.trim_start_matches(['+', '-']);
-    let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len()));
+    let unit_start = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
+    let (number, unit) = text.split_at(unit_start);
+
     // Three decimal places are usual for seconds, as in `19.378s`, and possible for a factor.
     let is_unusual = match parse_time(&["1", unit].concat()) {
         Some(unit_us) => unit_us <= 1_000,
