@@ -45,7 +45,9 @@ impl Entry {
     fn timed_notes(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.text.lines().filter_map(|line| {
             let mut parts = line.strip_prefix("note ")?.split('"');
-            Some((parts.next()?.trim(), parts.next()?))
+            let time = parts.next()?.trim();
+            let note = parts.next()?;
+            Some((time, note))
         })
     }
 

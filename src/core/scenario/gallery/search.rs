@@ -78,7 +78,8 @@ impl Entry {
     pub fn speaks_of(&self, query: &str, lang: Lang) -> bool {
         let texts = self.notes().chain([self.headline(), self.title(), self.line]).map(|text| lang.told(text));
         let terms = SEARCH_TOPICS.iter().filter(|(_, slugs)| slugs.contains(&self.slug)).map(|(terms, _)| *terms);
-        matches_query(&texts.chain(terms).chain([self.slug]).collect::<Vec<_>>().join(" "), query)
+        let searched_texts: Vec<&str> = texts.chain(terms).chain([self.slug]).collect();
+        matches_query(&searched_texts.join(" "), query)
     }
 }
 
@@ -102,7 +103,10 @@ fn split_query(query: &str) -> Vec<String> {
 /// anywhere, because Chinese has no word separators.
 fn has_word_starting_with(text: &str, prefix: &str) -> bool {
     let is_letter = |c: char| c.is_ascii_alphabetic();
-    text.match_indices(prefix).any(|(offset, _)| !prefix.starts_with(is_letter) || !text[..offset].ends_with(is_letter))
+    if !prefix.starts_with(is_letter) {
+        return text.contains(prefix);
+    }
+    text.match_indices(prefix).any(|(offset, _)| !text[..offset].ends_with(is_letter))
 }
 
 #[cfg(test)]

@@ -29,7 +29,8 @@ impl Lang {
     /// Translates a title, summary or note of a built-in scenario. Any other text is returned unchanged.
     pub fn told(self, text: &str) -> &str {
         let text = display_title(text);
-        self.translate(IDS_BY_ENGLISH_TEXT.get(text).map_or("", String::as_str), text)
+        let id = IDS_BY_ENGLISH_TEXT.get(text).map_or("", String::as_str);
+        self.translate(id, text)
     }
 }
 
