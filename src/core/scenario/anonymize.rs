@@ -30,12 +30,13 @@ impl Scenario {
     /// Returns a copy that runs identically, with placeholder names, addresses and sites. It has no fsid, title, notes,
     /// questions or lab recording. The actions of each question's correct answer become part of the script.
     pub fn without_names(&self) -> Self {
-        let sites = &mut Placeholders::new("site");
         // Use the timeline for the answers' actions, to preserve the order of simultaneous actions.
-        let has_answer_actions = (0..self.asks.len()).any(|index| !self.answer_script(index, None).is_empty());
-        let (script, every) =
-            if has_answer_actions { (self.timeline(), &[][..]) } else { (self.script.clone(), &self.every[..]) };
-        let compare = if self.has_real_run() { &[][..] } else { &self.compare };
+        let has_answer_actions = self.correct_answer_actions().next().is_some();
+        let script = if has_answer_actions { self.timeline() } else { self.script.clone() };
+        let every: &[Every] = if has_answer_actions { &[] } else { &self.every };
+        let compare: &[Change] = if self.has_real_run() { &[] } else { &self.compare };
+
+        let sites = &mut Placeholders::new("site");
         Self {
             title: String::new(),
             fsid: None,
@@ -73,51 +74,55 @@ impl Placeholders {
     }
 
     fn replace(&mut self, value: &str) -> String {
-        let index = self.originals.iter().position(|original| original == value).unwrap_or_else(|| {
-            self.originals.push(value.to_owned());
-            self.originals.len() - 1
-        });
+        let index = match self.originals.iter().position(|original| original == value) {
+            Some(index) => index,
+            None => {
+                self.originals.push(value.to_owned());
+                self.originals.len() - 1
+            }
+        };
         format!("{}{}", self.prefix, index + 1)
     }
 }
 
 fn anonymize_monitors(scenario: &Scenario, sites: &mut Placeholders) -> Vec<MonSpec> {
     let Scenario { monitors, origin, .. } = scenario;
-    let mut hosts = Vec::new();
-    for addr in monitors.iter().flat_map(|mon| mon.public_addr.iter().chain([&mon.addr])) {
-        let (host, _) = split_addr(addr);
-        if !hosts.contains(&host) {
-            hosts.push(host);
-        }
-    }
-    // Preserve the order of addresses, which determines ranks, and keep colocated monitors on one host.
-    let anonymize_addr = |addr: &str| {
-        let (host, port) = split_addr(addr);
-        format!("10.0.0.{}:{port}", hosts.iter().filter(|other| **other <= host).count())
-    };
-    // Placeholders must avoid the real names, because an imported cluster's report contains commands. If the scenario
-    // is already anonymized, leave the list empty so that its names do not change again.
-    let is_anonymized = monitors.iter().all(|mon| is_placeholder_name(&mon.name));
-    let real_names: Vec<String> = monitors.iter().filter(|_| !is_anonymized).map(|mon| mon.name.clone()).collect();
-    let (by_rank, mut fsids) = (scenario.by_rank(), Placeholders::new("other"));
-    let anonymize = |(index, mon): (usize, &MonSpec)| {
+    let hosts = distinct_hosts(monitors);
+    let real_names = real_names(monitors);
+    let by_rank = scenario.by_rank();
+    let mut fsids = Placeholders::new("other");
+
+    let mut anonymized = Vec::with_capacity(monitors.len());
+    for (index, mon) in monitors.iter().enumerate() {
         let rank = by_rank.iter().position(|id| id.index() == index).unwrap_or(index);
         let name = if *origin == Origin::Written { default_name(rank) } else { placeholder_name(rank, &real_names) };
+
         // The parser would reject any setting of a monitor that only a dropped answer added.
         if !mon.seat && !is_introduced(scenario, MonId(index as u8)) {
-            return MonSpec { name, seat: false, ..MonSpec::nth(index) };
+            anonymized.push(MonSpec { name, seat: false, ..MonSpec::nth(index) });
+            continue;
         }
-        MonSpec {
+
+        anonymized.push(MonSpec {
             name,
-            addr: anonymize_addr(&mon.addr),
-            public_addr: mon.public_addr.as_deref().map(anonymize_addr),
+            addr: anonymize_addr(&mon.addr, &hosts),
+            public_addr: mon.public_addr.as_deref().map(|addr| anonymize_addr(addr, &hosts)),
             location: mon.location.as_deref().map(|site| sites.replace(site)),
             fsid: mon.fsid.as_deref().map(|fsid| fsids.replace(fsid)),
             own_map: mon.own_map.clone(),
             ..*mon
-        }
-    };
-    monitors.iter().enumerate().map(anonymize).collect()
+        });
+    }
+    anonymized
+}
+
+/// Returns the names that placeholders must avoid, because an imported cluster's report contains commands. If the
+/// scenario is already anonymized, the list is empty so that its names do not change again.
+fn real_names(monitors: &[MonSpec]) -> Vec<String> {
+    if monitors.iter().all(|mon| is_placeholder_name(&mon.name)) {
+        return Vec::new();
+    }
+    monitors.iter().map(|mon| mon.name.clone()).collect()
 }
 
 /// Whether a run or a stored monmap introduces this monitor, which is not in the initial monmap.
@@ -130,8 +135,29 @@ fn is_introduced(scenario: &Scenario, id: MonId) -> bool {
         || scenario.monitors.iter().any(|mon| mon.own_map.contains(&id))
 }
 
-/// Returns a sort key for the host, and the port. An invalid `public_addr` counts as a host without a port.
-fn split_addr(addr: &str) -> ((bool, u128, String), u16) {
+/// The sort key of a host: that of [`addr_key`] without the port.
+type HostKey = (bool, u128, String);
+
+fn distinct_hosts(monitors: &[MonSpec]) -> Vec<HostKey> {
+    let mut hosts = Vec::new();
+    for addr in monitors.iter().flat_map(|mon| mon.public_addr.iter().chain([&mon.addr])) {
+        let (host, _) = split_addr(addr);
+        if !hosts.contains(&host) {
+            hosts.push(host);
+        }
+    }
+    hosts
+}
+
+/// Preserves the order of addresses, which determines ranks, and keeps colocated monitors on one host.
+fn anonymize_addr(addr: &str, hosts: &[HostKey]) -> String {
+    let (host, port) = split_addr(addr);
+    let host_number = hosts.iter().filter(|other| **other <= host).count();
+    format!("10.0.0.{host_number}:{port}")
+}
+
+/// Returns the host and the port. An invalid `public_addr` counts as a host without a port.
+fn split_addr(addr: &str) -> (HostKey, u16) {
     let (is_ipv6, ip, port, invalid_text) = addr_key(addr);
     let port = if invalid_text.is_empty() { port } else { DEFAULT_PORT };
     ((is_ipv6, ip, invalid_text), port)

@@ -1,7 +1,8 @@
 //! Warns about settings that Ceph would reject. The simulator still accepts them, so that experiments and saved runs
 //! keep working.
 
-use crate::mon::release::options::{OPTIONS, OptionInfo};
+use crate::mon::release::options::OPTIONS;
+use crate::scenario::limits::option_scale_and_range;
 use crate::scenario::syntax::Number;
 use crate::scenario::{Scenario, Strategy};
 use crate::text::{Phrase, Said};
@@ -27,33 +28,31 @@ impl Scenario {
             let strategy = self.strategy.name();
             warnings.push(Phrase::CephRefusesStretch.with("strategy", strategy));
         }
+
         for range in CEPH_OPTION_RANGES {
-            let option = OPTIONS.iter().find(|option| option.name == range.0);
-            warnings.extend(option.and_then(|option| range_warning(range, option, self)));
+            warnings.extend(range_warning(range, self));
         }
         warnings
     }
 }
 
-fn range_warning(
-    (name, (min, max), bound_texts): &OptionRange,
-    option: &OptionInfo,
-    scenario: &Scenario,
-) -> Option<Said> {
+fn range_warning(range: &OptionRange, scenario: &Scenario) -> Option<Said> {
+    let (name, (min, max), [min_text, max_text]) = *range;
+    let option = OPTIONS.iter().find(|option| option.name == name)?;
     let raw_value = option.get(&scenario.options);
-    if (*min..=*max).contains(&raw_value) {
+    if (min..=max).contains(&raw_value) {
         return None;
     }
-    let (scale, _) = crate::scenario::limits::option_scale_and_range(option.unit);
+
+    let (scale, _) = option_scale_and_range(option.unit);
     let value_text = Number::millionths(raw_value * u64::from(1_000_000 / scale)).to_string();
-    let [min_text, max_text] = *bound_texts;
     let range_phrase = match (min_text, max_text) {
         ("", _) => Phrase::CephBelow,
         (_, "") => Phrase::CephAtLeast,
         _ => Phrase::CephBetween,
     };
     let range_phrase = range_phrase.with("lowest", min_text).with("highest", max_text);
-    Some(Phrase::CephRefusesOption.with("value", value_text).with("name", *name).with("range", range_phrase))
+    Some(Phrase::CephRefusesOption.with("value", value_text).with("name", name).with("range", range_phrase))
 }
 
 #[cfg(test)]

@@ -94,7 +94,9 @@ impl LessonSpec {
     pub(crate) fn without_answer_scripts(&self) -> Self {
         let mut spec = self.clone();
         for question in spec.questions.values_mut() {
-            question.answers.values_mut().for_each(|answer| answer.script.clear());
+            for answer in question.answers.values_mut() {
+                answer.script.clear();
+            }
             question.answers.retain(|_, answer| *answer != AnswerSpec::default());
         }
         spec.questions.retain(|_, question| *question != QuestionSpec::default());
@@ -102,40 +104,49 @@ impl LessonSpec {
     }
 }
 
-fn find_translation(translations: Option<&Translations>, lang: Lang) -> Option<&str> {
-    translations?.iter().find(|(tag, _)| Lang::from_tag(tag) == Some(lang)).map(|(_, text)| text.as_str())
+fn find_translation(translations: &Translations, lang: Lang) -> Option<&str> {
+    translations.iter().find(|(tag, _)| Lang::from_tag(tag) == Some(lang)).map(|(_, text)| text.as_str())
 }
 
 /// Localized accessors. A missing translation falls back to the original text, and an invalid index gives no text.
 #[doc(hidden)]
 impl Scenario {
     pub fn title_in(&self, lang: Lang) -> &str {
-        find_translation(Some(&self.lesson.title), lang).unwrap_or_else(|| lang.told(&self.title))
+        find_translation(&self.lesson.title, lang).unwrap_or_else(|| lang.told(&self.title))
     }
 
     pub fn note_in(&self, note_index: usize, lang: Lang) -> &str {
-        let untranslated_text = || self.notes.get(note_index).map_or("", |note| lang.told(&note.text));
-        find_translation(self.lesson.notes.get(&note_index), lang).unwrap_or_else(untranslated_text)
+        if let Some(translations) = self.lesson.notes.get(&note_index)
+            && let Some(translation) = find_translation(translations, lang)
+        {
+            return translation;
+        }
+        self.notes.get(note_index).map_or("", |note| lang.told(&note.text))
     }
 
     pub fn question_in(&self, question_index: usize, lang: Lang) -> &str {
-        let untranslated_text = || self.asks.get(question_index).map_or("", |ask| &ask.question);
-        find_translation(self.question_spec(question_index).map(|spec| &spec.question), lang)
-            .unwrap_or_else(untranslated_text)
+        if let Some(spec) = self.question_spec(question_index)
+            && let Some(translation) = find_translation(&spec.question, lang)
+        {
+            return translation;
+        }
+        self.asks.get(question_index).map_or("", |ask| &ask.question)
     }
 
     /// Returns the translated label of an answer, if there is one.
     pub(crate) fn translated_answer(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
-        find_translation(self.answer_spec(question_index, answer_index).map(|spec| &spec.text), lang)
+        let spec = self.answer_spec(question_index, answer_index)?;
+        find_translation(&spec.text, lang)
     }
 
     /// Returns the explanation of an answer in `lang`, or `None` if the answer has no explanation.
     pub fn because_in(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
-        let untranslated_text = self.asks.get(question_index)?.answers.get(answer_index)?.because.as_deref()?;
-        Some(
-            find_translation(self.answer_spec(question_index, answer_index).map(|spec| &spec.because), lang)
-                .unwrap_or(untranslated_text),
-        )
+        let answer = self.asks.get(question_index)?.answers.get(answer_index)?;
+        let untranslated_text = answer.because.as_deref()?;
+
+        let spec = self.answer_spec(question_index, answer_index);
+        let translation = spec.and_then(|spec| find_translation(&spec.because, lang));
+        Some(translation.unwrap_or(untranslated_text))
     }
 
     /// Whether the author gave two answers the same explanation. The result does not depend on the page's language.
@@ -152,8 +163,10 @@ impl Scenario {
     }
 
     pub fn is_task(&self, question_index: usize) -> bool {
-        let explicit_kind = self.question_spec(question_index).and_then(|spec| spec.kind);
-        explicit_kind.or_else(|| self.asks.get(question_index).map(QuestionKind::infer)) == Some(QuestionKind::Task)
+        if let Some(explicit_kind) = self.question_spec(question_index).and_then(|spec| spec.kind) {
+            return explicit_kind == QuestionKind::Task;
+        }
+        self.asks.get(question_index).is_some_and(|ask| QuestionKind::infer(ask) == QuestionKind::Task)
     }
 
     pub(crate) fn question_spec(&self, question_index: usize) -> Option<&QuestionSpec> {
@@ -167,8 +180,17 @@ impl Scenario {
     /// Returns the actions of the answer with the given index. `None` selects the first correct answer, whose actions
     /// run unless the learner chooses another.
     pub(crate) fn answer_script(&self, question_index: usize, answer: Option<usize>) -> &[Scripted] {
-        let answer = answer.or_else(|| self.asks.get(question_index)?.answers.iter().position(|answer| answer.right));
-        answer.and_then(|answer| self.answer_spec(question_index, answer)).map_or(&[], |spec| &spec.script)
+        let Some(answer_index) = answer.or_else(|| self.first_correct_answer(question_index)) else { return &[] };
+        self.answer_spec(question_index, answer_index).map_or(&[], |spec| &spec.script)
+    }
+
+    fn first_correct_answer(&self, question_index: usize) -> Option<usize> {
+        self.asks.get(question_index)?.answers.iter().position(|answer| answer.right)
+    }
+
+    /// Returns the actions of each question's first correct answer, in the order of the questions.
+    pub(super) fn correct_answer_actions(&self) -> impl Iterator<Item = &Scripted> {
+        (0..self.asks.len()).flat_map(|question_index| self.answer_script(question_index, None))
     }
 
     /// Whether the scenario is a story or a lesson.
@@ -178,9 +200,12 @@ impl Scenario {
 
     pub(crate) fn remove_question(&mut self, question_index: usize) {
         self.asks.remove(question_index);
-        let later_specs = self.lesson.questions.split_off(&question_index).into_iter();
-        let later_specs = later_specs.filter(|(index, _)| *index > question_index);
-        self.lesson.questions.extend(later_specs.map(|(index, spec)| (index - 1, spec)));
+        self.lesson.questions.remove(&question_index);
+
+        let later_specs = self.lesson.questions.split_off(&question_index);
+        for (index, spec) in later_specs {
+            self.lesson.questions.insert(index - 1, spec);
+        }
     }
 
     /// Replaces each quiz question with the actions of its correct answer. The editor plays the result, because an

@@ -52,14 +52,17 @@ const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
 /// document is empty or too large.
 fn detect_text_format(document: &str) -> Result<Option<&str>, DocError> {
     let is_saved_run = || ["\nengine ", "\"engine\""].iter().any(|marker| document.contains(marker));
-    if document.len() > SAVED_MAX || document.len() > limits::DOCUMENT_MAX && !is_saved_run() {
+    if document.len() > SAVED_MAX || (document.len() > limits::DOCUMENT_MAX && !is_saved_run()) {
         return Err(DocError::new(Place::NOWHERE, Phrase::DocTooLong));
     }
+
     let document = document.strip_prefix('\u{feff}').unwrap_or(document);
     if first_statement(document).is_none() {
         return Err(DocError::new(Place::NOWHERE, Phrase::DocEmpty));
     }
-    Ok(Some(document).filter(|text| !text.trim_start().starts_with('{')))
+
+    let is_json = document.trim_start().starts_with('{');
+    if is_json { Ok(None) } else { Ok(Some(document)) }
 }
 
 /// Parses a scenario in monscope's own text or JSON format.
@@ -71,6 +74,7 @@ pub(crate) fn parse_with(document: &str, read: format::read::Reader) -> Result<S
     if let Some(text) = detect_text_format(document)? {
         return read(&format::text::parse(text)?).map_err(DocError::without_path);
     }
+
     let mut cursor = Cursor::new(document.trim_start_matches('\u{feff}'));
     let value = syntax::json::parse_value(&mut cursor)?;
     cursor.skip_whitespace();

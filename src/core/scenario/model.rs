@@ -165,7 +165,8 @@ pub struct Then {
 impl Every {
     /// Returns the total number of actions that this line expands to.
     pub fn count(&self) -> u64 {
-        let repetition_count = self.to.since(self.from).0 / self.period.0.max(1) + 1;
+        let period = self.period.max(Span::MICROSECOND);
+        let repetition_count = self.to.since(self.from).as_micros() / period.as_micros() + 1;
         repetition_count.saturating_mul(1 + self.then.len() as u64)
     }
 
@@ -173,15 +174,12 @@ impl Every {
         let mut repetition_start = self.from;
         while repetition_start <= self.to {
             let mut at = repetition_start;
-            let mut push_action = |at, action: &Action| {
-                script.push(Scripted { at, action: action.clone(), by: By::Author });
-            };
-            push_action(at, &self.action);
+            script.push(Scripted { at, action: self.action.clone(), by: By::Author });
             for follow_up in &self.then {
                 at += follow_up.after;
-                push_action(at, &follow_up.action);
+                script.push(Scripted { at, action: follow_up.action.clone(), by: By::Author });
             }
-            repetition_start += Span(self.period.0.max(1));
+            repetition_start += self.period.max(Span::MICROSECOND);
         }
     }
 }
@@ -327,8 +325,13 @@ impl Scenario {
     /// Returns `min_mon_release`, or its default if unset. The default is the edition's release. If every initial
     /// member specifies a newer release, the default is the oldest of those instead.
     pub(crate) fn effective_min_release(&self) -> Release {
+        if let Some(min_release) = self.min_release {
+            return min_release;
+        }
+
+        // `None` sorts first, so it is the minimum if any member has no release of its own.
         let oldest_release = self.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.release).min().flatten();
-        self.min_release.unwrap_or(oldest_release.unwrap_or_default().max(self.edition.release()))
+        oldest_release.unwrap_or_default().max(self.edition.release())
     }
 
     pub fn cluster(&self) -> Cluster {
@@ -360,6 +363,7 @@ impl Scenario {
         let note_times = self.notes.iter().map(|note| note.at);
         let question_times = self.asks.iter().map(|ask| ask.at);
         let deadlines = self.expects.iter().map(|expect| expect.when.time());
+
         let times =
             last_action_time.into_iter().chain(change_times).chain(note_times).chain(question_times).chain(deadlines);
         times.max().unwrap_or_default() + Span::from_secs(30)
@@ -372,19 +376,23 @@ impl Scenario {
     /// * the actions of each question's first correct answer.
     pub fn timeline(&self) -> Vec<Scripted> {
         let mut actions = self.script.clone();
-        let is_member = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.seat);
-        let boots_member =
-            |action: &Action| matches!(action, Action::Boot(mons) if mons.is_empty() || mons.iter().any(is_member));
-        if !actions.iter().any(|scripted| boots_member(&scripted.action)) {
+        if !actions.iter().any(|scripted| self.boots_member(&scripted.action)) {
             actions.insert(0, Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author });
         }
         for every in &self.every {
             every.expand_into(&mut actions);
         }
+        actions.extend(self.correct_answer_actions().cloned());
+
+        actions.sort_by_cached_key(|scripted| scripted.at.as_micros());
         actions
-            .extend((0..self.asks.len()).flat_map(|question_index| self.answer_script(question_index, None)).cloned());
-        actions.sort_by_cached_key(|scripted| scripted.at.0);
-        actions
+    }
+
+    /// Whether `action` boots a member of the initial monmap. A `boot` without a list boots all of them.
+    fn boots_member(&self, action: &Action) -> bool {
+        let Action::Boot(mons) = action else { return false };
+        let is_member = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.seat);
+        mons.is_empty() || mons.iter().any(is_member)
     }
 
     /// The first action that can disturb the cluster.

@@ -17,6 +17,12 @@ named! {
     }
 }
 
+impl Overlay {
+    const fn bit(self) -> u8 {
+        1 << self as u8
+    }
+}
+
 /// A set of overlays, stored as one bit per [`Overlay`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Overlays(u8);
@@ -24,13 +30,13 @@ pub struct Overlays(u8);
 impl Overlays {
     /// Returns whether `overlay` is in the set.
     pub const fn contains(self, overlay: Overlay) -> bool {
-        self.0 & 1 << overlay as u8 != 0
+        self.0 & overlay.bit() != 0
     }
 
     /// Returns the set with `overlay` added, or removed if it was present.
     #[must_use]
     pub const fn toggled(self, overlay: Overlay) -> Self {
-        Self(self.0 ^ 1 << overlay as u8)
+        Self(self.0 ^ overlay.bit())
     }
 
     /// Iterates in the order of [`Overlay::ALL`].
@@ -41,6 +47,6 @@ impl Overlays {
 
 impl FromIterator<Overlay> for Overlays {
     fn from_iter<I: IntoIterator<Item = Overlay>>(overlays: I) -> Self {
-        Self(overlays.into_iter().fold(0, |bits, overlay| bits | 1 << overlay as u8))
+        Self(overlays.into_iter().fold(0, |bits, overlay| bits | overlay.bit()))
     }
 }

@@ -18,8 +18,12 @@ impl Scenario {
 
     /// Returns a monitor's initial rank, or `None` if it is not in the initial monmap.
     pub fn rank_of(&self, id: MonId) -> Option<Rank> {
-        self.monitors.get(id.index()).filter(|mon| mon.seat)?;
-        Some(Rank(self.by_rank().iter().position(|other| *other == id)? as u8))
+        let monitor = self.monitors.get(id.index())?;
+        if !monitor.seat {
+            return None;
+        }
+        let index = self.by_rank().iter().position(|other| *other == id)?;
+        Some(Rank(index as u8))
     }
 
     /// Returns the rank order that applies if the document does not specify one.
@@ -50,7 +54,11 @@ fn ordered_mon_ids(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     let mut ids: Vec<MonId> = (0..monitors.len()).map(|i| MonId(i as u8)).collect();
     if order == RankOrder::ByAddress {
         let sort_keys: Vec<_> = monitors.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
-        ids.sort_by_cached_key(|id| sort_keys.iter().filter(|key| **key < sort_keys[id.index()]).count() as u64);
+        ids.sort_by_cached_key(|id| {
+            let own_key = &sort_keys[id.index()];
+            let predecessor_count = sort_keys.iter().filter(|key| *key < own_key).count();
+            predecessor_count as u64
+        });
     }
     ids
 }
@@ -60,7 +68,9 @@ fn ordered_mon_ids(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
 /// The key is `(is_ipv6, ip, port, invalid_text)`. An invalid address sorts last, with `u128::MAX` as its IP.
 pub fn addr_key(addr: &str) -> (bool, u128, u16, String) {
     use std::net::SocketAddr;
-    match addr.split('/').next().unwrap_or(addr).parse::<SocketAddr>() {
+
+    let without_nonce = addr.split('/').next().unwrap_or(addr);
+    match without_nonce.parse::<SocketAddr>() {
         Ok(SocketAddr::V4(socket_addr)) => {
             (false, u128::from(u32::from(*socket_addr.ip())), socket_addr.port(), String::new())
         }

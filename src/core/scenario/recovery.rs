@@ -31,31 +31,44 @@ pub(crate) fn parse_with_recovery(document: &str) -> PartialParse {
     let mut partial_parse = PartialParse::default();
     let parse_result = match detect_text_format(document) {
         Ok(Some(text)) => partial_parse.parse_valid_lines(text),
-        _ => super::parse(document).map(|scenario| partial_parse.scenario = Some(scenario)),
+        _ => partial_parse.parse_whole(document),
     };
+
     partial_parse.errors.sort_by_cached_key(|error| u64::from(error.line));
     partial_parse.errors.truncate(MAX_ERRORS);
-    partial_parse.errors.extend(parse_result.err());
+    if let Err(error) = parse_result {
+        partial_parse.errors.push(error);
+    }
     partial_parse
 }
 
 impl PartialParse {
+    /// Parses a document in which no line can be skipped.
+    fn parse_whole(&mut self, document: &str) -> Result<(), DocError> {
+        self.scenario = Some(super::parse(document)?);
+        Ok(())
+    }
+
     /// Parses `text`, skipping invalid lines and adding their errors to `errors`. Returns `Err` only for an error that
     /// belongs to no single line.
     fn parse_valid_lines(&mut self, text: &str) -> Result<(), DocError> {
-        for _ in 0..(MAX_REPARSED_BYTES / text.len()).clamp(2, MAX_ERRORS) {
+        let max_passes = (MAX_REPARSED_BYTES / text.len()).clamp(2, MAX_ERRORS);
+        for _ in 0..max_passes {
             let (tree, errors) = format::text::parse_skipping_errors(text, &mut self.skipped_lines, MAX_ERRORS);
             self.errors.extend(errors);
             if self.errors.len() > MAX_ERRORS {
                 break;
             }
+
             let error = match format::read::read_scenario(&tree) {
                 Ok(scenario) => {
-                    (self.scenario, self.tree) = (Some(scenario), Some(tree));
+                    self.scenario = Some(scenario);
+                    self.tree = Some(tree);
                     return Ok(());
                 }
                 Err(error) => error,
             };
+
             if error.said == Phrase::DocMissing.with("name", "monitors") {
                 // If there is a `monitors` line, it was skipped and reported as invalid, so don't also report it as
                 // missing.

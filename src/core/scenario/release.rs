@@ -61,10 +61,12 @@ impl Scenario {
         if edition == Edition::Luminous || edition != self.edition {
             return edition.release().title();
         }
+
         let default_release = self.effective_min_release();
         let mut releases: Vec<_> = self.monitors.iter().map(|mon| mon.release.unwrap_or(default_release)).collect();
         releases.sort_by_cached_key(|release| u64::from(release.0));
         releases.dedup();
+
         let name = releases.iter().map(|release| release.title()).collect::<Vec<_>>().join(" + ");
         // These monitors report Luminous as their release, but do not run its election code.
         if releases == [Release::LUMINOUS] { name + " (modern)" } else { name }

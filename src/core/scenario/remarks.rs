@@ -18,6 +18,7 @@ impl Scenario {
         warnings.extend(self.check_stretch_sites());
         warnings.extend(self.check_release_too_new());
         self.check_unused_options(&mut warnings);
+
         let simultaneous_notes = self.notes.windows(2).filter(|pair| pair[0].at == pair[1].at);
         warnings.extend(simultaneous_notes.map(|pair| Phrase::RemarkNotes.with("time", pair[0].at.to_string())));
         warnings
@@ -47,6 +48,7 @@ impl Scenario {
         if self.strategy != Strategy::Classic || timeline.iter().any(sets_non_classic_strategy) {
             return None;
         }
+
         let is_disallowed = |id| {
             let disallows_this_mon = |scripted: &Scripted| scripted.action == Action::Disallow(id);
             self.disallowed.contains(&id) || timeline.iter().any(disallows_this_mon)
@@ -58,28 +60,29 @@ impl Scenario {
     /// Warns if there is a tiebreaker, but fewer than two sites besides the tiebreaker's own.
     fn check_stretch_sites(&self) -> Option<Said> {
         let tiebreaker = &self.monitors[self.tiebreaker?.index()];
-        let mut data_sites = self.monitors.iter().filter_map(|mon| {
-            let site = mon.location.as_ref();
-            site.filter(|site| tiebreaker.location.as_ref() != Some(site))
-        });
-        let first_site = data_sites.next();
-        let has_two_data_sites = first_site.is_some_and(|first_site| data_sites.any(|site| site != first_site));
-        (!has_two_data_sites).then(|| Phrase::RemarkNoSites.with("mon", tiebreaker.name.as_str()))
+        let sites = self.monitors.iter().filter_map(|mon| mon.location.as_ref());
+        let mut data_sites = sites.filter(|site| tiebreaker.location.as_ref() != Some(site));
+        if let Some(first_site) = data_sites.next()
+            && data_sites.any(|site| site != first_site)
+        {
+            return None;
+        }
+        Some(Phrase::RemarkNoSites.with("mon", tiebreaker.name.as_str()))
     }
 
     /// Warns about monitors that cannot start because `min_mon_release` was left at its default.
     fn check_release_too_new(&self) -> Option<Said> {
-        let default_min_release = self.min_release.is_none().then(|| self.effective_min_release())?;
+        if self.min_release.is_some() {
+            return None;
+        }
+
+        let default_min_release = self.effective_min_release();
         let exits_on_boot = |id: MonId| {
-            self.monitors[id.index()]
-                .release
-                .is_some_and(|release| !self.edition.can_use_map_of(release, default_min_release))
+            let own_release = self.monitors[id.index()].release;
+            own_release.is_some_and(|release| !self.edition.can_use_map_of(release, default_min_release))
         };
-        Some(
-            Phrase::RemarkTooNew
-                .with("mons", self.join_mon_names_where(exits_on_boot)?)
-                .with("release", default_min_release.name()),
-        )
+        let mon_names = self.join_mon_names_where(exits_on_boot)?;
+        Some(Phrase::RemarkTooNew.with("mons", mon_names).with("release", default_min_release.name()))
     }
 
     /// Warns about options that have no effect in the simulator, in this edition or in this cluster.
@@ -87,17 +90,24 @@ impl Scenario {
         let modern_groups = Group::ALL.into_iter().filter(|group| group.is_modern());
         let modern_settings: Vec<Setting> = modern_groups.flat_map(Group::settings).collect();
         let defaults = Options::default();
+
         for option in OPTIONS {
+            if option.get(&self.options) == option.get(&defaults) {
+                continue;
+            }
+
             let setting = Setting::named(option.name);
             let is_strategy_option = option.unit == Unit::Strategy;
             let needs_modern_edition =
                 is_strategy_option || setting.is_some_and(|setting| modern_settings.contains(&setting));
-            let phrase = match self.edition {
-                _ if option.get(&self.options) == option.get(&defaults) => continue,
-                _ if option.idle => Phrase::RemarkIdle,
-                Edition::Luminous if needs_modern_edition => Phrase::RemarkModern,
-                Edition::Modern if is_strategy_option && !self.is_new() => Phrase::RemarkNewOnly,
-                _ => continue,
+            let phrase = if option.idle {
+                Phrase::RemarkIdle
+            } else if self.edition == Edition::Luminous && needs_modern_edition {
+                Phrase::RemarkModern
+            } else if self.edition == Edition::Modern && is_strategy_option && !self.is_new() {
+                Phrase::RemarkNewOnly
+            } else {
+                continue;
             };
             warnings.push(phrase.with("option", option.name));
         }
@@ -107,6 +117,6 @@ impl Scenario {
     fn join_mon_names_where(&self, predicate: impl Fn(MonId) -> bool) -> Option<String> {
         let ids = (0..self.monitors.len()).map(|index| MonId(index as u8)).filter(|id| predicate(*id));
         let names: Vec<String> = ids.map(|id| ["mon.", &self.monitors[id.index()].name].concat()).collect();
-        (!names.is_empty()).then(|| names.join(", "))
+        if names.is_empty() { None } else { Some(names.join(", ")) }
     }
 }

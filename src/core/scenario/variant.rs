@@ -48,7 +48,10 @@ impl Change {
             Self::Strategy(_) => Self::Strategy(scenario.strategy),
             Self::Monitors(_) => Self::Monitors(scenario.seats()),
             Self::Option(index, _) => Self::Option(*index, OPTIONS[*index].get(&scenario.options)),
-            Self::Latency(..) => Self::Latency(scenario.network.latency.0, scenario.network.latency.1),
+            Self::Latency(..) => {
+                let (min_latency, max_latency) = scenario.network.latency;
+                Self::Latency(min_latency, max_latency)
+            }
             Self::Loss(_) => Self::Loss(scenario.network.loss),
             Self::RuleOff(rule, _) => Self::RuleOff(*rule, scenario.rules_off.contains(*rule)),
             Self::With(..) | Self::Without(..) | Self::Until(_) | Self::Real(_) => return None,
@@ -62,11 +65,11 @@ impl Scenario {
     /// interactively become ordinary scripted actions.
     pub fn plain(&self) -> Self {
         let mut scenario = Self { expects: Vec::new(), compare: Vec::new(), ..self.clone() };
-        scenario
-            .script
-            .extend((0..self.asks.len()).flat_map(|question_index| self.answer_script(question_index, None)).cloned());
-        scenario.script.sort_by_cached_key(|scripted| scripted.at.0);
-        scenario.script.iter_mut().for_each(|scripted| scripted.by = By::Author);
+        scenario.script.extend(self.correct_answer_actions().cloned());
+        scenario.script.sort_by_cached_key(|scripted| scripted.at.as_micros());
+        for scripted in &mut scenario.script {
+            scripted.by = By::Author;
+        }
         scenario.forget_story();
         scenario
     }
@@ -110,9 +113,12 @@ impl Scenario {
     /// Fails if the script cannot be played with the changes, for example because it names a removed monitor.
     pub fn variant(&self, changes: &[Change]) -> Result<Self, Said> {
         let mut variant = self.plain();
-        changes.iter().try_for_each(|change| variant.apply_change(change))?;
+        for change in changes {
+            variant.apply_change(change)?;
+        }
         variant.apply_default_strategy(self, changes);
-        variant.check_rules().map(|()| variant)
+        variant.check_rules()?;
+        Ok(variant)
     }
 
     /// Returns the variant that the `compare` lines describe. It includes the actions that the user added.
@@ -124,6 +130,7 @@ impl Scenario {
         let (script_changes, setting_changes): (Vec<Change>, Vec<Change>) =
             self.compare.iter().cloned().partition(|change| change.counterpart(self).is_none());
         let mut second_run = self.variant(&script_changes)?;
+
         for change in &setting_changes {
             if let Change::Monitors(count) = change {
                 second_run.restrict_partitions_to(*count);
@@ -131,20 +138,27 @@ impl Scenario {
             second_run.apply_change(change)?;
         }
         second_run.apply_default_strategy(self, &setting_changes);
-        second_run.check_rules().map(|()| second_run)
+        second_run.check_rules()?;
+        Ok(second_run)
     }
 
     /// Fails if a rule is off in an edition that cannot turn it off.
     pub(super) fn check_rules(&self) -> Result<(), Said> {
-        let rule = self.rules_off.iter().next().filter(|_| self.edition != Edition::Luminous);
-        rule.map_or(Ok(()), |rule| Err(Phrase::RuleNeedsLuminous.with("rule", rule.name())))
+        if self.edition != Edition::Luminous
+            && let Some(rule) = self.rules_off.iter().next()
+        {
+            return Err(Phrase::RuleNeedsLuminous.with("rule", rule.name()));
+        }
+        Ok(())
     }
 
     /// Returns the strategy that this scenario has without a `strategy` line.
     fn default_strategy(&self) -> Strategy {
-        let configured_strategy =
-            Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == self.options.mon_election_default_strategy);
-        configured_strategy.filter(|_| self.is_new() && self.edition == Edition::Modern).unwrap_or_default()
+        if !self.is_new() || self.edition != Edition::Modern {
+            return Strategy::default();
+        }
+        let configured_number = self.options.mon_election_default_strategy;
+        Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == configured_number).unwrap_or_default()
     }
 
     /// Sets the strategy from `mon_election_default_strategy`, unless one was chosen explicitly. This is needed after a
@@ -169,11 +183,12 @@ impl Scenario {
     fn restrict_partitions_to(&mut self, count: usize) {
         let removed_indices = count..self.seats();
         for groups in self.partitions_mut() {
-            let remaining_members = |group: &Vec<MonId>| {
-                group.iter().copied().filter(|mon| !removed_indices.contains(&mon.index())).collect()
-            };
-            let remaining_groups: Vec<Vec<MonId>> =
-                groups.iter().map(remaining_members).filter(|group: &Vec<MonId>| !group.is_empty()).collect();
+            let mut remaining_groups = groups.clone();
+            for group in &mut remaining_groups {
+                group.retain(|mon| !removed_indices.contains(&mon.index()));
+            }
+            remaining_groups.retain(|group| !group.is_empty());
+
             if remaining_groups.len() > 1 {
                 *groups = remaining_groups;
             }
@@ -187,9 +202,7 @@ impl Scenario {
         for groups in self.partitions_mut() {
             let covers_all_monitors =
                 groups.iter().flatten().filter(|mon| mon.index() < old_count).count() == old_count;
-            if let Some(largest_group) =
-                groups.iter_mut().max_by_key(|group| group.len()).filter(|_| covers_all_monitors)
-            {
+            if covers_all_monitors && let Some(largest_group) = groups.iter_mut().max_by_key(|group| group.len()) {
                 largest_group.extend(added_indices.clone().map(|index| MonId(index as u8)));
             }
         }
@@ -201,6 +214,7 @@ impl Scenario {
         if self.compare.is_empty() {
             return;
         }
+
         let script = self.timeline();
         self.compare.retain(|change| match change {
             Change::Without(at, action) => script.iter().any(|entry| entry.at == *at && entry.action == *action),
@@ -236,11 +250,11 @@ impl Scenario {
             Change::Real(_) => {}
             Change::RuleOff(rule, is_off) => self.rules_off = self.rules_off.with(*rule, *is_off),
             Change::Until(end_time) => {
-                (self.script, self.every) = (self.timeline(), Vec::new());
+                self.expand_script();
                 self.script.retain(|scripted| scripted.at <= *end_time);
             }
             Change::Without(at, action) => {
-                (self.script, self.every) = (self.timeline(), Vec::new());
+                self.expand_script();
                 if let Some(index) = self.script.iter().position(|entry| entry.at == *at && entry.action == *action) {
                     self.script.remove(index);
                 }
@@ -249,16 +263,24 @@ impl Scenario {
         Ok(())
     }
 
+    /// Replaces the script with the [`timeline`](Self::timeline), so that any single action can be removed.
+    fn expand_script(&mut self) {
+        self.script = self.timeline();
+        self.every = Vec::new();
+    }
+
     fn apply_setting(&mut self, setting: Setting, text: &str) -> Result<(), Said> {
         let mut settings = Settings::of(self);
         settings.set(setting, text);
         let (updated_scenario, dropped_parts) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
+
         if dropped_parts.tiebreaker && setting == Setting::Monitors {
             return Err(Phrase::VariantNoTiebreaker.into());
         }
         if dropped_parts.rules || dropped_parts.tiebreaker || !dropped_parts.script.is_empty() {
             return Err(Phrase::VariantNeedsModern.into());
         }
+
         // The settings turn the rules back on for a later release. A variant is refused instead.
         *self = Self { rules_off: self.rules_off, ..updated_scenario };
         Ok(())
