@@ -32,20 +32,21 @@ pub struct Analysis {
 
 impl Analysis {
     pub(super) fn new(text: &str) -> Self {
-        let (partial_parse, redacted_text) = (parse_with_recovery(text), mask_secret_keys(text));
+        let partial_parse = parse_with_recovery(text);
+        let redacted_text = mask_secret_keys(text);
+        let to_line_index = |line_number: &u32| (*line_number as usize).checked_sub(1);
         let mut analysis = Self {
             problems: problems::collect(text, &partial_parse, redacted_text.as_deref()),
-            skipped_lines: partial_parse
-                .skipped_lines
-                .iter()
-                .filter_map(|line_number| (*line_number as usize).checked_sub(1))
-                .collect(),
+            skipped_lines: partial_parse.skipped_lines.iter().filter_map(to_line_index).collect(),
             is_sensitive: redacted_text.is_some(),
             ..Self::default()
         };
-        if let Some((scenario, tree)) = partial_parse.scenario.zip(partial_parse.tree) {
-            analysis.expectation_lines =
-                sorted_by_time(timed_lines(&tree, "expect")).into_iter().map(|(_, line_index)| line_index).collect();
+
+        if let Some(scenario) = partial_parse.scenario
+            && let Some(tree) = partial_parse.tree
+        {
+            let expectations = sorted_by_time(timed_lines(&tree, "expect"));
+            analysis.expectation_lines = expectations.into_iter().map(|(_, line_index)| line_index).collect();
             analysis.lines_by_time = collect_lines_by_time(&scenario, &tree);
             analysis.warnings = [scenario.remarks(), all_warnings(&scenario, &tree)].concat();
             analysis.is_sensitive |= scenario.origin != Origin::Written;
@@ -57,8 +58,8 @@ impl Analysis {
     /// Returns the index of the latest action, note or question line that the player has reached.
     pub fn current_line(&self, player: &Player) -> Option<usize> {
         let next_action_at = player.script().get(player.applied_action_count()).map(|entry| entry.at);
-        let reached_count =
-            self.lines_by_time.partition_point(|(at, _)| *at <= player.now() && Some(*at) != next_action_at);
+        let is_reached = |at: Time| at <= player.now() && Some(at) != next_action_at;
+        let reached_count = self.lines_by_time.partition_point(|(at, _)| is_reached(*at));
         self.lines_by_time[..reached_count].last().map(|(_, line_index)| *line_index)
     }
 }
@@ -66,31 +67,38 @@ impl Analysis {
 /// Returns the time and line of each action, note and question. At equal times, actions sort after notes.
 fn collect_lines_by_time(scenario: &Scenario, tree: &Value) -> Vec<(Time, usize)> {
     let mut lines = ["notes", "ask", "script"].map(|key| timed_lines(tree, key)).concat();
+
     for (repeat, item) in scenario.every.iter().zip(list_items(tree, "every")) {
         let mut script = Vec::new();
         repeat.expand_into(&mut script);
         lines.extend(script.iter().map(|entry| (entry.at, line_index_of(item))));
     }
+
     for question in list_items(tree, "ask") {
-        let correct_answer =
-            list_items(question, "answers").iter().find(|answer| Node::root(answer).get("right").is_some());
-        lines.extend(correct_answer.into_iter().flat_map(|answer| timed_lines(answer, "script")));
+        let answers = list_items(question, "answers");
+        if let Some(correct_answer) = answers.iter().find(|answer| Node::root(answer).get("right").is_some()) {
+            lines.extend(timed_lines(correct_answer, "script"));
+        }
     }
+
     sorted_by_time(lines)
 }
 
 fn sorted_by_time(mut lines: Vec<(Time, usize)>) -> Vec<(Time, usize)> {
-    lines.sort_by_cached_key(|(at, _)| at.0);
+    lines.sort_by_cached_key(|(at, _)| at.as_micros());
     lines
 }
 
 /// Returns the time and line index of each item in the list named `key`.
 fn timed_lines(parent: &Value, key: &str) -> Vec<(Time, usize)> {
-    let read_time_us = |node: Node<'_>| node.get("at_ms").or_else(|| node.get("by_ms"))?.as_number()?.scaled(1_000);
-    list_items(parent, key)
-        .iter()
-        .filter_map(|item| Some((Time(read_time_us(Node::root(item))?), line_index_of(item))))
-        .collect()
+    list_items(parent, key).iter().filter_map(|item| Some((time_of(item)?, line_index_of(item)))).collect()
+}
+
+fn time_of(item: &Value) -> Option<Time> {
+    let node = Node::root(item);
+    let milliseconds = node.get("at_ms").or_else(|| node.get("by_ms"))?;
+    let micros = milliseconds.as_number()?.scaled(1_000)?;
+    Some(Time(micros))
 }
 
 fn list_items<'a>(parent: &'a Value, key: &str) -> &'a [Value] {

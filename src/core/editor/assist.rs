@@ -29,11 +29,11 @@ impl TextEdit {
 
     /// The smallest single edit that turns `old` into `new`.
     pub fn between(old: &str, new: &str) -> Self {
-        let matching_char_len = |(a, b): (char, char)| (a == b).then_some(a.len_utf8());
-        let prefix_len: usize = old.chars().zip(new.chars()).map_while(matching_char_len).sum();
-        let suffix_len: usize =
-            old[prefix_len..].chars().rev().zip(new[prefix_len..].chars().rev()).map_while(matching_char_len).sum();
-        Self::new(prefix_len..old.len() - suffix_len, new[prefix_len..new.len() - suffix_len].to_owned())
+        let prefix_len = common_prefix_len(old.chars(), new.chars());
+        let suffix_len = common_prefix_len(old[prefix_len..].chars().rev(), new[prefix_len..].chars().rev());
+
+        let new_text = &new[prefix_len..new.len() - suffix_len];
+        Self::new(prefix_len..old.len() - suffix_len, new_text.to_owned())
     }
 
     pub fn apply(&self, text: &str) -> String {
@@ -41,14 +41,26 @@ impl TextEdit {
     }
 }
 
+/// Returns the length in bytes of the characters with which both sequences begin.
+fn common_prefix_len(first: impl Iterator<Item = char>, second: impl Iterator<Item = char>) -> usize {
+    first.zip(second).take_while(|(a, b)| a == b).map(|(c, _)| c.len_utf8()).sum()
+}
+
 /// Splits a whole line into byte ranges with their roles. Whitespace gets the role `Value`.
 pub fn highlight(line: &str) -> Vec<(Range<usize>, TokenRole)> {
-    let (mut parts, mut previous_end) = (Vec::new(), 0);
-    for (range, role) in if line.len() > MAX_LINE_BYTES { Vec::new() } else { highlight_tokens(line) } {
-        parts.push((std::mem::replace(&mut previous_end, range.end)..range.start, TokenRole::Value));
+    if line.len() > MAX_LINE_BYTES {
+        return vec![(0..line.len(), TokenRole::Value)];
+    }
+
+    let mut parts = Vec::new();
+    let mut previous_end = 0;
+    for (range, role) in highlight_tokens(line) {
+        parts.push((previous_end..range.start, TokenRole::Value));
+        previous_end = range.end;
         parts.push((range, role));
     }
     parts.push((previous_end..line.len(), TokenRole::Value));
+
     parts.retain(|(range, _)| !range.is_empty());
     parts
 }
@@ -67,21 +79,33 @@ impl Completion {
     /// Returns the completions at `caret`, or `None` if there are none or the word is already complete.
     pub fn at_caret(text: &str, caret: usize, scenario: &Scenario) -> Option<Self> {
         let (before_caret, after_caret) = text.split_at_checked(caret)?;
-        let line = before_caret.rsplit('\n').next().filter(|line| line.len() <= MAX_LINE_BYTES)?;
+        let line = before_caret.rsplit('\n').next()?;
+        if line.len() > MAX_LINE_BYTES {
+            return None;
+        }
+
         let is_word_char = |c: char| !c.is_whitespace() && !"|>,".contains(c);
         let (preceding_text, prefix) = line.split_at(line.trim_end_matches(is_word_char).len());
         let mut words = completions(preceding_text, scenario);
         let is_word_complete = after_caret.starts_with(is_word_char) || words.iter().any(|word| word == prefix);
+        if is_word_complete {
+            return None;
+        }
+
         // Also match after an underscore, so that `lease` finds `mon_lease`.
         let infix = format!("_{prefix}");
-        words.retain(|word| word.starts_with(prefix) || prefix.len() > 1 && word.contains(&infix));
+        words.retain(|word| word.starts_with(prefix) || (prefix.len() > 1 && word.contains(&infix)));
+        if words.is_empty() {
+            return None;
+        }
+
         words.sort_by_cached_key(|word| u64::from(!word.starts_with(prefix)));
-        let (line, range) = (before_caret.matches('\n').count(), caret - prefix.len()..caret);
-        (!is_word_complete && !words.is_empty()).then_some(Self { line, range, words })
+        Some(Self { line: before_caret.matches('\n').count(), range: caret - prefix.len()..caret, words })
     }
 }
 
 /// Parses the time from the line that contains the caret, such as `5s` in `at 5s kill a`.
 pub fn time_at_caret(text: &str, caret: usize) -> Option<Time> {
-    statement_time(lines::with_offsets(text).find(|(offset, line)| caret <= offset + line.len())?.1)
+    let (_, line) = lines::with_offsets(text).find(|(offset, line)| caret <= offset + line.len())?;
+    statement_time(line)
 }

@@ -30,11 +30,12 @@ impl ExpectationCheck {
             }
             if self.player.next_at().is_none_or(|next_event_at| next_event_at > self.end) {
                 // Advance just past the end, because an expectation gets its result only after its time has passed.
-                self.player.advance_to(Time(self.end.0 + 1));
+                self.player.advance_to(self.end.just_after());
                 return true;
             }
             self.player.go_on();
         }
+
         self.steps_taken += steps;
         self.steps_taken >= MAX_STEPS || self.player.score().is_final()
     }
@@ -47,12 +48,8 @@ impl ExpectationCheck {
     /// Returns the line index and result of each expectation. `draft` must still describe the scenario that was
     /// checked, but its lines may have moved.
     pub fn results(&self, draft: &Draft) -> Vec<(usize, Met)> {
-        draft
-            .analysis
-            .expectation_lines
-            .iter()
-            .copied()
-            .zip(self.player.score().rows().iter().map(|row| row.1))
-            .collect()
+        let line_indices = draft.analysis.expectation_lines.iter().copied();
+        let results = self.player.score().rows().iter().map(|(_, result)| *result);
+        line_indices.zip(results).collect()
     }
 }

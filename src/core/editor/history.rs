@@ -23,6 +23,7 @@ impl TextHistory {
         if text == self.text {
             return;
         }
+
         if extends_step {
             self.undo();
         }
@@ -30,6 +31,7 @@ impl TextHistory {
         if self.undo_edits.len() == MAX_UNDO_STEPS {
             self.undo_edits.pop_front();
         }
+
         let undo_edit = self.replace_text(text.to_owned());
         self.undo_edits.push_back(undo_edit);
     }

@@ -11,28 +11,45 @@ use crate::scenario::format::text::{is_continuation, is_setting, option_name, st
 
 /// Iterates over the lines, each with its starting byte offset.
 pub(super) fn with_offsets(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    text.split('\n').scan(0, |offset, line| Some((std::mem::replace(offset, *offset + line.len() + 1), line)))
+    text.split('\n').scan(0, |next_offset, line| {
+        let offset = *next_offset;
+        *next_offset += line.len() + 1;
+        Some((offset, line))
+    })
 }
 
 /// Returns the byte range of a line without its indentation and trailing comment.
 pub(super) fn code_range(line: &str) -> Range<usize> {
-    let comment = highlight_tokens(line).pop().filter(|(_, role)| *role == TokenRole::Comment);
-    let code = line[..comment.map_or(line.len(), |(range, _)| range.start)].trim_end();
-    code.len() - code.trim_start().len()..code.len()
+    let comment_start = match highlight_tokens(line).last() {
+        Some((range, TokenRole::Comment)) => range.start,
+        _ => line.len(),
+    };
+    let code = line[..comment_start].trim_end();
+    let indentation_len = code.len() - code.trim_start().len();
+    indentation_len..code.len()
 }
 
 /// Returns an edit that inserts `new_line` after all lines timed at or before `at`, so that it also runs after them.
 pub(super) fn insert(text: &str, at: Time, new_line: &str) -> TextEdit {
     let statements: Vec<_> = with_offsets(text).filter(|(_, line)| statement_keyword(line).is_some()).collect();
-    let preceding_index = statements.iter().rposition(|(_, line)| statement_time(line).is_some_and(|time| time <= at));
-    let find_first_timed_index = || statements.iter().position(|(_, line)| statement_time(line).is_some());
-    let insert_index =
-        preceding_index.map(|index| index + 1).or_else(find_first_timed_index).unwrap_or(statements.len());
+    let last_due_index = statements.iter().rposition(|(_, line)| statement_time(line).is_some_and(|time| time <= at));
+    let mut insert_index = match last_due_index {
+        Some(index) => index + 1,
+        None => statements.iter().position(|(_, line)| statement_time(line).is_some()).unwrap_or(statements.len()),
+    };
+
     // Insert after any continuation lines, such as a translation, which must directly follow their statement.
-    let continuations =
-        statements[insert_index..].iter().take_while(|(_, line)| statement_keyword(line).is_some_and(is_continuation));
-    match statements[..insert_index + continuations.count()].last().map(|(offset, line)| offset + line.len()) {
-        Some(end) => TextEdit::new(end..end, format!("\n{new_line}")),
+    while let Some((_, line)) = statements.get(insert_index)
+        && statement_keyword(line).is_some_and(is_continuation)
+    {
+        insert_index += 1;
+    }
+
+    match statements[..insert_index].last() {
+        Some((offset, preceding_line)) => {
+            let end = offset + preceding_line.len();
+            TextEdit::new(end..end, format!("\n{new_line}"))
+        }
         None => TextEdit::new(0..0, format!("{new_line}\n")),
     }
 }
@@ -51,31 +68,41 @@ pub(super) fn remove_last(text: &str, target_line: &str) -> String {
 
 /// Updates the setting lines in `text` that differ between `old` and `new`. Trailing comments are kept.
 pub(super) fn with_settings(text: &str, old: &Scenario, new: &Scenario) -> String {
-    let (old_settings, mut new_settings) = (setting_lines_by_name(old), setting_lines_by_name(new));
+    let old_settings = setting_lines_by_name(old);
+    let mut new_settings = setting_lines_by_name(new);
     let changed_names: Vec<String> = old_settings
         .keys()
         .chain(new_settings.keys())
         .filter(|name| old_settings.get(*name) != new_settings.get(*name))
         .cloned()
         .collect();
-    let (mut lines, mut settings_end) = (Vec::new(), 0);
+
+    let mut lines = Vec::new();
+    let mut settings_end = 0;
     for line in text.split('\n') {
-        let name = setting_name(line);
-        if let Some(name) = name.as_ref().filter(|name| changed_names.contains(name)) {
-            let updated_line =
-                TextEdit::new(code_range(line), new_settings.remove(name).unwrap_or_default().join("\n")).apply(line);
-            lines.extend((!updated_line.trim().is_empty()).then_some(updated_line));
+        let Some(name) = setting_name(line) else {
+            lines.push(line.to_owned());
+            continue;
+        };
+
+        if changed_names.contains(&name) {
+            // The first line of a setting receives all of its new lines. Any further ones keep only their comments.
+            let new_code = new_settings.remove(&name).unwrap_or_default().join("\n");
+            let updated_line = TextEdit::new(code_range(line), new_code).apply(line);
+            if !updated_line.trim().is_empty() {
+                lines.push(updated_line);
+            }
         } else {
             lines.push(line.to_owned());
         }
-        if name.is_some() {
-            settings_end = lines.len();
-        }
+        settings_end = lines.len();
     }
-    lines.splice(
-        settings_end..settings_end,
-        changed_names.iter().filter_map(|name| new_settings.remove(name)).flatten(),
-    );
+
+    let mut added_lines = Vec::new();
+    for name in &changed_names {
+        added_lines.extend(new_settings.remove(name).unwrap_or_default());
+    }
+    lines.splice(settings_end..settings_end, added_lines);
     lines.join("\n")
 }
 

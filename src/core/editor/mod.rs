@@ -12,7 +12,7 @@ pub(crate) mod store;
 mod tests;
 
 use crate::input::mask_secret_keys;
-use crate::mon::Time;
+use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::characters::split_lines;
@@ -46,30 +46,32 @@ struct Insertion {
 impl Draft {
     /// Creates a draft. `fallback` is played until the text describes a runnable scenario.
     pub fn new(text: &str, fallback: &Scenario) -> Self {
+        let lines: Vec<&str> = split_lines(text.trim_start_matches('\u{feff}')).collect();
+        let normalized_text = lines.join("\n").replace('\r', " ");
+
         let mut draft = Self {
             text: String::new(),
             analysis: Analysis::default(),
             run: fallback.without_questions(),
             insertions: Vec::new(),
         };
-        draft.set_text(
-            split_lines(text.trim_start_matches('\u{feff}')).collect::<Vec<_>>().join("\n").replace('\r', " "),
-        );
+        draft.set_text(normalized_text);
         draft
     }
 
     /// Creates a draft from a run. If `source` is the text that the run came from, its comments and layout are kept.
     pub fn from_run(player: &Player, source: Option<&str>) -> Self {
         let scenario = player.begun_anew(false);
-        let Scenario { seed, overlays, .. } = scenario;
-        let describes_run = |text: &&str| {
-            let partial_parse = parse_with_recovery(text);
-            let parsed_scenario = partial_parse.scenario.filter(|_| partial_parse.tree.is_some());
-            parsed_scenario.is_some_and(|parsed| Scenario { seed, overlays, ..parsed } == scenario)
+        let text = if let Some(source) = source
+            && describes_scenario(source, &scenario)
+        {
+            source.to_owned()
+        } else if let Some(entry) = Player::new(scenario.clone()).built_in() {
+            entry.text.to_owned()
+        } else {
+            scenario.to_text_with_names()
         };
-        let built_in_text = Player::new(scenario.clone()).built_in().map(|entry| entry.text);
-        let text =
-            source.filter(describes_run).or(built_in_text).map_or_else(|| scenario.to_text_with_names(), str::to_owned);
+
         let mut draft = Self::new(&text, &scenario);
         draft.record_changes(player);
         draft
@@ -101,23 +103,34 @@ impl Draft {
         if self.analysis.scenario.is_none() {
             return self.run.to_text_with_names();
         }
-        let lines = self.text.lines().enumerate().filter(|(index, _)| !self.analysis.skipped_lines.contains(index));
-        let text: String = lines.flat_map(|(_, line)| [line, "\n"]).collect();
+
+        let mut text = String::new();
+        for (index, line) in self.text.lines().enumerate() {
+            if !self.analysis.skipped_lines.contains(&index) {
+                text.push_str(line);
+                text.push('\n');
+            }
+        }
+
         let text = mask_secret_keys(&text).unwrap_or(text);
         [text.trim_start_matches('\n').trim_end(), "\n"].concat()
     }
 
     /// Says what [`Self::valid_text`] leaves out because of errors.
     pub fn omission(&self) -> Option<Said> {
-        let number = |index: &usize| Phrase::verbatim("{n}").with("n", *index as u64 + 1);
-        let lines = || Said::list(self.analysis.skipped_lines.iter().map(number), Phrase::ListAnd);
-        Some(match self.analysis.skipped_lines.len() {
-            _ if self.analysis.scenario.is_none() => Phrase::EditorCannotShare.into(),
+        if self.analysis.scenario.is_none() {
+            return Some(Phrase::EditorCannotShare.into());
+        }
+
+        let skipped_lines = &self.analysis.skipped_lines;
+        let phrase = match skipped_lines.len() {
             0 => return None,
-            1 => Phrase::EditorSkipsLine.with("lines", lines()),
-            2..=MAX_LISTED_LINES => Phrase::EditorSkipsLines.with("lines", lines()),
-            count => Phrase::EditorSkipsMany.with("count", count as u64),
-        })
+            1 => Phrase::EditorSkipsLine,
+            2..=MAX_LISTED_LINES => Phrase::EditorSkipsLines,
+            count => return Some(Phrase::EditorSkipsMany.with("count", count as u64)),
+        };
+        let line_numbers = skipped_lines.iter().map(|index| Phrase::verbatim("{n}").with("n", *index as u64 + 1));
+        Some(phrase.with("lines", Said::list(line_numbers, Phrase::ListAnd)))
     }
 
     /// Writes the user's actions and overlay changes into the text. `player` must be playing [`Self::run`].
@@ -125,24 +138,31 @@ impl Draft {
         if self.analysis.scenario.is_none() {
             return;
         }
+
         let mut text = lines::with_settings(&self.text, &self.run, player.scenario());
         for entry in player.script().iter().filter(|entry| entry.by == By::User) {
-            let mut new_actions = vec![(entry.at, entry.action.clone())];
-            // Any `boot` line turns off the implicit boot of all monitors, so write that boot out explicitly first.
-            let boot = Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author };
-            let is_boot_implicit = player.script().first() == Some(&boot) && !self.run.script.contains(&boot);
-            if matches!(entry.action, Action::Boot(_)) && is_boot_implicit {
-                new_actions.insert(0, (boot.at, boot.action));
-            }
             let mut insertion = Insertion { action: entry.clone(), lines: Vec::new() };
-            for (at, action) in new_actions {
+            for Scripted { at, action, .. } in self.actions_to_write(entry, player) {
                 let line = self.run.action_line_with_names(at, &action);
                 text = lines::insert(&text, at, &line).apply(&text);
-                insertion.lines.push((line.clone(), lines::count_occurrences(&text, &line)));
+                let count = lines::count_occurrences(&text, &line);
+                insertion.lines.push((line, count));
             }
             self.insertions.push(insertion);
         }
         self.set_text(text);
+    }
+
+    /// Returns the actions whose lines record a user's action. Any `boot` line turns off the implicit boot of all
+    /// monitors, so that boot has to be written out explicitly first.
+    fn actions_to_write(&self, entry: &Scripted, player: &Player) -> Vec<Scripted> {
+        let boot = Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author };
+        let is_boot_implicit = player.script().first() == Some(&boot) && !self.run.script.contains(&boot);
+        if matches!(entry.action, Action::Boot(_)) && is_boot_implicit {
+            vec![boot, entry.clone()]
+        } else {
+            vec![entry.clone()]
+        }
     }
 
     /// Rewrites the lines that describe the cluster to match `scenario`. All other lines stay as they are.
@@ -157,9 +177,15 @@ impl Draft {
 
     /// Removes the line of the last action, and returns the action's time. Lines that the author has changed stay.
     pub fn undo(&mut self) -> Option<Time> {
-        let Insertion { action, lines } = self.insertions.remove(self.last_intact_insertion_index()?);
-        self.set_text(lines.iter().fold(self.text.clone(), |text, (line, _)| lines::remove_last(&text, line)));
-        Some(action.at)
+        let index = self.last_intact_insertion_index()?;
+        let insertion = self.insertions.remove(index);
+
+        let mut text = self.text.clone();
+        for (line, _) in &insertion.lines {
+            text = lines::remove_last(&text, line);
+        }
+        self.set_text(text);
+        Some(insertion.action.at)
     }
 
     fn last_intact_insertion_index(&self) -> Option<usize> {
@@ -171,19 +197,28 @@ impl Draft {
 
     /// Returns an edit that inserts a note and selects its `placeholder` text.
     pub fn add_note(&self, at: Time, placeholder: &str) -> TextEdit {
-        let mut edit = lines::insert(&self.text, at, &format!("note {} \"{placeholder}\"", format_duration(at.0)));
+        let line = format!("note {} \"{placeholder}\"", format_duration(at.as_micros()));
+        let mut edit = lines::insert(&self.text, at, &line);
+
         let closing_quote_offset = edit.range.start + edit.text.rfind('"').unwrap_or_default();
         edit.selection = closing_quote_offset - placeholder.len()..closing_quote_offset;
         edit
     }
 }
 
+/// Whether `text` is in the text format and describes `scenario`, apart from its seed and overlays.
+fn describes_scenario(text: &str, scenario: &Scenario) -> bool {
+    let partial_parse = parse_with_recovery(text);
+    let Some(parsed) = partial_parse.scenario else { return false };
+    let is_text_format = partial_parse.tree.is_some();
+    is_text_format && Scenario { seed: scenario.seed, overlays: scenario.overlays, ..parsed } == *scenario
+}
+
 /// Returns the time to write in a new line: the current time, rounded up to 100, 10 or 1 ms. Uses the largest unit that
 /// keeps the result before the next event.
 pub fn rounded_now(player: &Player) -> Time {
-    let candidates = [100_000, 10_000, 1_000].map(|unit_us| Time(player.now().0.next_multiple_of(unit_us)));
-    candidates
-        .into_iter()
-        .find(|at| player.next_at().is_none_or(|next_event_at| *at < next_event_at))
-        .unwrap_or(player.now())
+    let now = player.now();
+    let candidates = [100, 10, 1].map(|unit_ms| now.round_up(Span::from_ms(unit_ms)));
+    let is_before_next_event = |at: &Time| player.next_at().is_none_or(|next_event_at| *at < next_event_at);
+    candidates.into_iter().find(is_before_next_event).unwrap_or(now)
 }

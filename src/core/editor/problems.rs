@@ -23,22 +23,27 @@ pub struct EditorProblem {
 /// Converts parse errors to problems. If the text has secret keys, `redacted_text` is a copy without them, which is
 /// used to keep the keys out of the messages.
 pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: Option<&str>) -> Vec<EditorProblem> {
-    if let Some(scenario) = partial_parse.scenario.as_ref().filter(|_| partial_parse.tree.is_none()) {
-        return vec![document_problem(
-            Phrase::EditorJson.into(),
-            Some(TextEdit::new(0..text.len(), scenario.to_text_with_names())),
-        )];
+    // Only a JSON document gives a scenario without a syntax tree.
+    if let Some(scenario) = &partial_parse.scenario
+        && partial_parse.tree.is_none()
+    {
+        let conversion = TextEdit::new(0..text.len(), scenario.to_text_with_names());
+        return vec![document_problem(Phrase::EditorJson.into(), Some(conversion))];
     }
+
     let lines: Vec<_> = with_offsets(text).collect();
     let redacted_errors = redacted_text.map(|redacted_text| parse_with_recovery(redacted_text).errors);
-    let to_problem = |error: &DocError| {
+    let mut problems = Vec::new();
+    for error in &partial_parse.errors {
         let mut problem = problem_from_error(error, text, &lines);
-        if redacted_errors.as_ref().is_some_and(|errors| !errors.contains(error)) {
-            (problem.message, problem.fix) = (Phrase::EditorSecret.into(), None);
+        let may_quote_secret = redacted_errors.as_ref().is_some_and(|errors| !errors.contains(error));
+        if may_quote_secret {
+            problem.message = Phrase::EditorSecret.into();
+            problem.fix = None;
         }
-        problem
-    };
-    partial_parse.errors.iter().map(to_problem).collect()
+        problems.push(problem);
+    }
+    problems
 }
 
 const fn document_problem(message: Said, fix: Option<TextEdit>) -> EditorProblem {
@@ -47,13 +52,13 @@ const fn document_problem(message: Said, fix: Option<TextEdit>) -> EditorProblem
 
 fn problem_from_error(error: &DocError, text: &str, lines: &[(usize, &str)]) -> EditorProblem {
     let message = error.said.clone();
-    let line_index = (error.line as usize).checked_sub(1).filter(|line_index| *line_index < lines.len());
-    let Some((line_offset, line)) = line_index.map(|line_index| lines[line_index]) else {
-        if [Phrase::DocEmpty.into(), Phrase::DocMissing.with("name", "monitors")].contains(&message) {
-            return document_problem(Phrase::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")));
-        }
-        return document_problem(message, None);
-    };
+    let line_number = error.line as usize;
+    if !(1..=lines.len()).contains(&line_number) {
+        return problem_without_line(message, text);
+    }
+
+    let line_index = line_number - 1;
+    let (line_offset, line) = lines[line_index];
     let word_range = word_at(line, error.column);
     let to_absolute = |range: Range<usize>| line_offset + range.start..line_offset + range.end;
     let fix = if message == Phrase::DocNeedsModern.into() {
@@ -62,57 +67,85 @@ fn problem_from_error(error: &DocError, text: &str, lines: &[(usize, &str)]) -> 
         suggest_replacement(&message, line, word_range.clone())
             .map(|(range, new_text)| TextEdit::new(to_absolute(range), new_text))
     };
-    EditorProblem { line: line_index, range: to_absolute(word_range), message, fix }
+    EditorProblem { line: Some(line_index), range: to_absolute(word_range), message, fix }
+}
+
+fn problem_without_line(message: Said, text: &str) -> EditorProblem {
+    let lacks_monitors = message == Phrase::DocEmpty.into() || message == Phrase::DocMissing.with("name", "monitors");
+    if lacks_monitors {
+        document_problem(Phrase::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")))
+    } else {
+        document_problem(message, None)
+    }
 }
 
 /// Returns the byte range of the word at a one-based column, or of the last word if the column is past the end.
 fn word_at(line: &str, column: u32) -> Range<usize> {
-    let start = line.char_indices().nth(column.saturating_sub(1) as usize).map_or(line.len(), |(offset, _)| offset);
-    let word_range =
-        highlight_tokens(line).into_iter().rfind(|(range, role)| range.start <= start && *role != TokenRole::Comment);
-    word_range.map_or(0..line.len(), |(range, _)| range)
+    let char_index = column.saturating_sub(1) as usize;
+    let column_offset = line.char_indices().nth(char_index).map_or(line.len(), |(offset, _)| offset);
+
+    let tokens = highlight_tokens(line);
+    let word = tokens.into_iter().rfind(|(range, role)| range.start <= column_offset && *role != TokenRole::Comment);
+    word.map_or(0..line.len(), |(range, _)| range)
 }
 
 /// Returns the parser's suggested replacement, or else a common correction that makes the line parse.
 fn suggest_replacement(message: &Said, line: &str, word_range: Range<usize>) -> Option<(Range<usize>, String)> {
-    let text_argument = |name| if let Arg::Text(text) = message.value(name)? { Some(text.clone()) } else { None };
-    let statement_range = code_range(line);
+    let text_argument = |name| match message.value(name) {
+        Some(Arg::Text(text)) => Some(text.clone()),
+        _ => None,
+    };
+
     if let Some(statement) = text_argument("statement") {
-        return Some((statement_range, statement));
+        return Some((code_range(line), statement));
     }
-    if let Some((typo, suggestion)) = text_argument("word").zip(text_argument("near")) {
-        let start = word_range.start + line[word_range].to_ascii_lowercase().rfind(&typo.to_ascii_lowercase())?;
+    if let Some(typo) = text_argument("word")
+        && let Some(suggestion) = text_argument("near")
+    {
+        let word = line[word_range.clone()].to_ascii_lowercase();
+        let start = word_range.start + word.rfind(&typo.to_ascii_lowercase())?;
         return Some((start..start + typo.len(), suggestion));
     }
-    // Treat `#` as a comment only if a space follows: in an unquoted note, `#1` is more likely part of the text.
-    let content_end = if line[statement_range.end..].trim_start().starts_with("# ") {
-        statement_range.end
-    } else {
-        line.trim_end().len()
-    };
-    let (token, rest_range) = (&line[word_range.clone()], word_range.start..content_end);
-    let correction = if token.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
-        (word_range, format!("{token}s"))
-    } else if statement_keyword(line) == Some("note") {
-        (rest_range.clone(), quote(line.get(rest_range)?.trim_matches(['"', '\'', '“', '”'])))
-    } else {
+
+    let (range, new_text) = common_correction(line, word_range)?;
+    let corrected_line = TextEdit::new(range.clone(), new_text.clone()).apply(line);
+    let makes_line_valid = !has_valid_syntax(line) && has_valid_syntax(&corrected_line);
+    makes_line_valid.then_some((range, new_text))
+}
+
+/// Returns a replacement that adds the unit to a bare number, or puts the text of a note in quotes.
+fn common_correction(line: &str, word_range: Range<usize>) -> Option<(Range<usize>, String)> {
+    let word = &line[word_range.clone()];
+    if word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
+        return Some((word_range, format!("{word}s")));
+    }
+    if statement_keyword(line) != Some("note") {
         return None;
-    };
-    let corrected_line = TextEdit::new(correction.0.clone(), correction.1.clone()).apply(line);
-    (!has_valid_syntax(line) && has_valid_syntax(&corrected_line)).then_some(correction)
+    }
+
+    // Treat `#` as a comment only if a space follows: in an unquoted note, `#1` is more likely part of the text.
+    let code_end = code_range(line).end;
+    let has_comment = line[code_end..].trim_start().starts_with("# ");
+    let note_end = if has_comment { code_end } else { line.trim_end().len() };
+
+    let note_range = word_range.start..note_end;
+    let note = line.get(note_range.clone())?.trim_matches(['"', '\'', '“', '”']);
+    Some((note_range, quote(note)))
 }
 
 /// Returns an edit that replaces the line with the same keyword as `new_line`, or else adds `new_line` below the title.
 fn add_setting(text: &str, new_line: &str) -> TextEdit {
-    if let Some((offset, line)) =
-        with_offsets(text).find(|(_, line)| statement_keyword(line) == statement_keyword(new_line))
-    {
+    let keyword = statement_keyword(new_line);
+    if let Some((offset, line)) = with_offsets(text).find(|(_, line)| statement_keyword(line) == keyword) {
         let statement_range = code_range(line);
         return TextEdit::new(offset + statement_range.start..offset + statement_range.end, new_line.to_owned());
     }
+
     let is_body_line = |line| statement_keyword(line).is_some_and(|first_word| !["title", "in"].contains(&first_word));
-    let insert_offset =
-        with_offsets(text).find(|(_, line)| is_body_line(*line)).map_or(text.len(), |(offset, _)| offset);
-    let line_break = if insert_offset == 0 || text[..insert_offset].ends_with('\n') { "" } else { "\n" };
+    let first_body_line = with_offsets(text).find(|(_, line)| is_body_line(*line));
+    let insert_offset = first_body_line.map_or(text.len(), |(offset, _)| offset);
+
+    let is_line_start = insert_offset == 0 || text[..insert_offset].ends_with('\n');
+    let line_break = if is_line_start { "" } else { "\n" };
     TextEdit::new(insert_offset..insert_offset, format!("{line_break}{new_line}\n"))
 }

@@ -30,6 +30,10 @@ pub(super) fn tab_marker(content: &DraftContent) -> String {
 }
 
 fn read_list(storage: &impl DraftStorage, area: StorageArea) -> Option<Vec<Value>> {
-    let json: Value = serde_json::from_str(&storage.get(area, LIST_KEY)?).ok()?;
-    json["drafts"].as_array().filter(|_| json["version"] == 1).cloned()
+    let text = storage.get(area, LIST_KEY)?;
+    let json: Value = serde_json::from_str(&text).ok()?;
+    if json["version"] != 1 {
+        return None;
+    }
+    json["drafts"].as_array().cloned()
 }

@@ -77,7 +77,11 @@ pub struct SavedDraft {
 
 impl SavedDraft {
     fn parse(text: &str) -> Option<Self> {
-        let json = serde_json::from_str(text).ok().filter(|json: &Value| json["version"] == FORMAT_VERSION)?;
+        let json: Value = serde_json::from_str(text).ok()?;
+        if json["version"] != FORMAT_VERSION {
+            return None;
+        }
+
         let content = DraftContent::from_json(&json)?;
         Some(Self { id: json["id"].as_u64()?, content, is_stored: true, order: json["order"].as_u64()? })
     }
@@ -99,14 +103,18 @@ impl SavedDraft {
         self.is_stored = self.write_copy(storage, self.content.area(), &self.key());
     }
 
+    /// Returns whether the storage accepted the copy.
     fn write_copy(&self, storage: &impl DraftStorage, area: StorageArea, key: &str) -> bool {
-        (!self.content.is_private || storage.accepts_private()) && storage.set(area, key, &self.to_json())
+        if self.content.is_private && !storage.accepts_private() {
+            return false;
+        }
+        storage.set(area, key, &self.to_json())
     }
 
     /// Whether another tab has stored a different text under this draft's id.
     fn is_overwritten(&self, storage: &impl DraftStorage) -> bool {
-        let stored = storage.get(self.content.area(), &self.key());
-        stored.is_some_and(|json| Self::parse(&json).is_none_or(|other| other.content.text != self.content.text))
+        let Some(stored_json) = storage.get(self.content.area(), &self.key()) else { return false };
+        Self::parse(&stored_json).is_none_or(|stored| stored.content.text != self.content.text)
     }
 }
 
@@ -125,22 +133,29 @@ impl<S: DraftStorage> DraftStore<S> {
         let tab_copy = storage.get(StorageArea::Session, TAB_KEY).unwrap_or_default();
         let mut store = Self { storage, current: SavedDraft::parse(&tab_copy), others: Vec::new() };
         store.refresh();
-        for content in format_1::read(&store.storage).into_iter().rev() {
-            if let Some(known) =
-                store.current.iter_mut().chain(&mut store.others).find(|draft| draft.content == content)
-            {
-                // Writing the draft again removes it from the old list.
-                known.is_stored = false;
-            } else {
-                let (id, order) = (store.storage.new_id(), store.next_order());
-                store.others.insert(0, SavedDraft { id, content, is_stored: false, order });
-            }
-        }
-        if let Some(index) = store.others.iter().position(|draft| format_1::tab_marker(&draft.content) == tab_copy) {
-            store.current = Some(store.others.remove(index));
-        }
+        store.adopt_format_1_drafts(&tab_copy);
         store.write_unstored();
         store
+    }
+
+    /// Adds the drafts of format 1, as drafts that are not stored yet. In that format, `tab_marker` identifies this
+    /// tab's draft.
+    fn adopt_format_1_drafts(&mut self, tab_marker: &str) {
+        for content in format_1::read(&self.storage).into_iter().rev() {
+            let known_draft = self.current.iter_mut().chain(&mut self.others).find(|draft| draft.content == content);
+            if let Some(draft) = known_draft {
+                // Writing the draft again removes it from the old list.
+                draft.is_stored = false;
+            } else {
+                let id = self.storage.new_id();
+                let order = self.next_order();
+                self.others.insert(0, SavedDraft { id, content, is_stored: false, order });
+            }
+        }
+
+        if let Some(index) = self.others.iter().position(|draft| format_1::tab_marker(&draft.content) == tab_marker) {
+            self.current = Some(self.others.remove(index));
+        }
     }
 
     /// Returns this tab's draft, and then the others that are not empty.
@@ -158,25 +173,36 @@ impl<S: DraftStorage> DraftStore<S> {
 
     /// Reads the changes of other tabs. If one has changed this tab's draft, both versions are kept.
     pub fn refresh(&mut self) {
-        if let Some(draft) = self.current.as_mut().filter(|draft| draft.is_overwritten(&self.storage)) {
+        if let Some(draft) = &mut self.current
+            && draft.is_overwritten(&self.storage)
+        {
             draft.id = self.storage.new_id();
             self.write_current();
         }
+
         self.others.retain(|draft| !draft.is_stored);
-        let current_id = self.current.as_ref().map(|draft| draft.id);
         for area in AREAS {
-            let keys = self.storage.keys(area).into_iter().filter(|key| key.starts_with(KEY_PREFIX));
-            let drafts = keys.filter_map(|key| SavedDraft::parse(&self.storage.get(area, &key)?));
-            for draft in drafts.filter(|draft| Some(draft.id) != current_id) {
-                let index = self.others.partition_point(|other| other.order > draft.order);
-                self.others.insert(index, draft);
+            for draft in self.read_drafts(area) {
+                if Some(draft.id) != self.current_id() {
+                    let index = self.others.partition_point(|other| other.order > draft.order);
+                    self.others.insert(index, draft);
+                }
             }
         }
     }
 
+    fn read_drafts(&self, area: StorageArea) -> Vec<SavedDraft> {
+        let keys = self.storage.keys(area).into_iter().filter(|key| key.starts_with(KEY_PREFIX));
+        keys.filter_map(|key| self.storage.get(area, &key)).filter_map(|json| SavedDraft::parse(&json)).collect()
+    }
+
+    fn current_id(&self) -> Option<u64> {
+        self.current.as_ref().map(|draft| draft.id)
+    }
+
     /// Makes `draft`, which is one of [`Self::drafts`], this tab's draft.
     pub fn open(&mut self, draft: &SavedDraft) {
-        if self.current.as_ref().is_none_or(|current| current.id != draft.id) {
+        if self.current_id() != Some(draft.id) {
             self.close_current();
             self.others.retain(|other| other.id != draft.id);
             self.current = Some(draft.clone());
@@ -192,17 +218,23 @@ impl<S: DraftStorage> DraftStore<S> {
 
     /// Saves a change to this tab's draft.
     pub fn update(&mut self, content: DraftContent) {
-        // Opening a draft must not make it longer, which full storage would refuse.
-        let unchanged = self.current.as_ref().filter(|draft| draft.content == content);
-        let order = unchanged.map_or_else(|| self.next_order(), |draft| draft.order);
-        let previous = self.current.take();
+        let order = match &self.current {
+            // Opening a draft must not make it longer, which full storage would refuse.
+            Some(draft) if draft.content == content => draft.order,
+            _ => self.next_order(),
+        };
+
         // Leave the stored version alone if it is now another tab's, or is the last one without private data.
-        let replaced =
-            previous.filter(|old| old.content.area() == content.area() && !old.is_overwritten(&self.storage));
-        let id = replaced.as_ref().map_or_else(|| self.storage.new_id(), |old| old.id);
+        let reused_id = match self.current.take() {
+            Some(old) if old.content.area() == content.area() && !old.is_overwritten(&self.storage) => Some(old.id),
+            _ => None,
+        };
+        let id = reused_id.unwrap_or_else(|| self.storage.new_id());
         self.current = Some(SavedDraft { id, content, is_stored: false, order });
         self.write_current();
-        if self.current.as_ref().map(|draft| draft.id) != replaced.map(|old| old.id) {
+
+        // If the id has changed, here or while writing, any version under the old id is now one of the other drafts.
+        if self.current_id() != reused_id {
             self.refresh();
         }
     }
@@ -223,6 +255,7 @@ impl<S: DraftStorage> DraftStore<S> {
         if let Some(draft) = self.current.take() {
             self.others.insert(0, draft);
         }
+
         // Empty drafts are stored until now, so that other tabs can tell an edit from a deletion.
         for draft in self.others.extract_if(.., |draft| draft.content.text.is_empty()) {
             self.storage.remove(draft.content.area(), &draft.key());
@@ -240,7 +273,9 @@ impl<S: DraftStorage> DraftStore<S> {
             // The last version that fitted keeps the id, because other tabs can open and change it.
             draft.id = self.storage.new_id();
         }
-        if !draft.write_copy(&self.storage, StorageArea::Session, TAB_KEY) {
+
+        let has_tab_copy = draft.write_copy(&self.storage, StorageArea::Session, TAB_KEY);
+        if !has_tab_copy {
             self.storage.remove(StorageArea::Session, TAB_KEY);
         }
     }
