@@ -25,27 +25,40 @@ impl AnswerLabel {
 }
 
 fn format_range(phrase: Phrase, (from, to): (Span, Span), lang: Lang) -> String {
-    let format_seconds = |span: Span| match (span.0 + 50_000) / 100_000 {
-        tenths if tenths % 10 == 0 => (tenths / 10).to_string(),
-        tenths => format!("{}.{}", tenths / 10, tenths % 10),
-    };
     phrase.with("from", format_seconds(from)).with("to", format_seconds(to)).text(lang)
+}
+
+/// Rounds to the nearest tenth of a second, and omits a decimal of zero.
+fn format_seconds(span: Span) -> String {
+    let total_tenths = (span.as_micros() + 50_000) / 100_000;
+    let seconds = total_tenths / 10;
+    match total_tenths % 10 {
+        0 => seconds.to_string(),
+        tenths => format!("{seconds}.{tenths}"),
+    }
 }
 
 pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<AnswerLabel> {
     let Some(question) = scenario.asks.get(ask_index) else { return Vec::new() };
-    let build_label = |index: usize, source_text: &str| {
-        let (monitor, range) = (find_monitor(scenario, source_text), parse_range(source_text, question.at));
-        let text = match (scenario.translated_answer(ask_index, index, lang), range, monitor) {
-            (Some(translated), ..) => translated.to_owned(),
-            (_, Some(range), _) => format_range(Phrase::AnswerRange, range, lang),
-            (_, _, Some(mon)) => format!("mon.{}", scenario.monitors[mon.index()].name),
-            _ if source_text == "none" => lang.say(Phrase::AnswerNoLeader).to_owned(),
-            _ => source_text.to_owned(),
+
+    let mut labels = Vec::new();
+    for (index, answer) in question.answers.iter().enumerate() {
+        let monitor = find_monitor(scenario, &answer.text);
+        let range = parse_range(&answer.text, question.at);
+        let text = if let Some(translated) = scenario.translated_answer(ask_index, index, lang) {
+            translated.to_owned()
+        } else if let Some(range) = range {
+            format_range(Phrase::AnswerRange, range, lang)
+        } else if let Some(mon) = monitor {
+            format!("mon.{}", scenario.monitors[mon.index()].name)
+        } else if answer.text == "none" {
+            lang.say(Phrase::AnswerNoLeader).to_owned()
+        } else {
+            answer.text.clone()
         };
-        AnswerLabel { text, monitor, range }
-    };
-    question.answers.iter().enumerate().map(|(index, answer)| build_label(index, &answer.text)).collect()
+        labels.push(AnswerLabel { text, monitor, range });
+    }
+    labels
 }
 
 /// Prefixes an answer with the letter of the choice at `index`, by which a class votes.
@@ -56,16 +69,22 @@ pub(crate) fn with_letter(index: Option<usize>, answer: &str, lang: Lang) -> Str
 
 /// Finds a monitor by its starting rank or its name.
 fn find_monitor(scenario: &Scenario, text: &str) -> Option<MonId> {
-    let mon_with_rank = text.parse::<usize>().ok().and_then(|rank| scenario.by_rank().get(rank).copied());
+    if let Ok(rank) = text.parse::<usize>()
+        && let Some(mon) = scenario.by_rank().get(rank)
+    {
+        return Some(*mon);
+    }
+
     let matches_name = |name: &str| name == text || text.strip_prefix("mon.") == Some(name);
-    mon_with_rank
-        .or_else(|| scenario.monitors.iter().position(|mon| matches_name(&mon.name)).map(|index| MonId(index as u8)))
+    let index = scenario.monitors.iter().position(|mon| matches_name(&mon.name))?;
+    Some(MonId(index as u8))
 }
 
 fn parse_range(text: &str, asked_at: Time) -> Option<(Span, Span)> {
     let (from, to) = text.split_once("..")?;
-    let since_question = |time| parse_time(time).map(|micros| Span(micros.saturating_sub(asked_at.0)));
-    Some((since_question(from)?, since_question(to)?))
+    let from = Time(parse_time(from)?);
+    let to = Time(parse_time(to)?);
+    Some((from.since(asked_at), to.since(asked_at)))
 }
 
 /// The feedback on a question, shown once the run has revealed its answer.
@@ -81,54 +100,7 @@ pub struct Verdict {
 
 impl Verdict {
     pub fn new(scenario: &Scenario, ask_index: usize, chosen_answer: Option<usize>, lang: Lang) -> Self {
-        Self::with_labels(&answer_labels(scenario, ask_index, lang), scenario, ask_index, chosen_answer, lang)
-    }
-
-    fn with_labels(
-        labels: &[AnswerLabel],
-        scenario: &Scenario,
-        ask_index: usize,
-        chosen_answer: Option<usize>,
-        lang: Lang,
-    ) -> Self {
-        let join_labels_with = |separator: Phrase, is_included: &dyn Fn(usize) -> bool| {
-            let included_labels = labels.iter().enumerate().filter(|(index, _)| is_included(*index));
-            included_labels.map(|(_, label)| label.text.as_str()).collect::<Vec<_>>().join(lang.say(separator))
-        };
-        let join_labels = |is_included: &dyn Fn(usize) -> bool| join_labels_with(Phrase::AnswerSeparator, is_included);
-        let is_correct = |answer: usize| scenario.asks[ask_index].answers[answer].right;
-        let explanation_of = |answer: usize| scenario.because_in(ask_index, answer, lang);
-        let chosen_answer = chosen_answer.filter(|answer| *answer < labels.len());
-        let (right, correct_answers) =
-            (chosen_answer.is_some_and(is_correct), join_labels_with(Phrase::AnswerAlternative, &is_correct));
-        let phrase = match chosen_answer {
-            _ if right => Phrase::VerdictCorrect,
-            None if correct_answers.is_empty() => Phrase::QuestionWatch,
-            None => Phrase::VerdictRevealed,
-            Some(_) if correct_answers.is_empty() => Phrase::VerdictUngraded,
-            Some(_) => Phrase::VerdictIncorrect,
-        };
-        let summary = phrase
-            .with("answer", join_labels(&|answer| Some(answer) == chosen_answer))
-            .with("right", &correct_answers)
-            .text(lang);
-        let format_shared_explanation = |answer: usize| {
-            let has_same_explanation = |other: usize| scenario.share_explanation(ask_index, answer, other);
-            let text = explanation_of(answer).filter(|_| !(0..answer).any(has_same_explanation))?;
-            let is_wrong = !(0..labels.len()).any(|other| has_same_explanation(other) && is_correct(other));
-            let (phrase, separator) = if is_wrong && !correct_answers.is_empty() {
-                (Phrase::VerdictWrongExplanation, Phrase::AnswerAlternative)
-            } else {
-                (Phrase::VerdictExplanation, Phrase::AnswerSeparator)
-            };
-            let answers = join_labels_with(separator, &has_same_explanation);
-            Some(phrase.with("answers", answers).with("because", text).text(lang))
-        };
-        let explanations = match chosen_answer {
-            Some(answer) => explanation_of(answer).map(str::to_owned).into_iter().collect(),
-            None => (0..labels.len()).filter_map(format_shared_explanation).collect(),
-        };
-        Self { right, summary, explanations }
+        LabeledQuestion::new(scenario, ask_index, lang).verdict(chosen_answer)
     }
 
     /// Returns a verdict that explains only the chosen answer, or else the correct one, and the other explanations.
@@ -140,16 +112,116 @@ impl Verdict {
         has_letters: bool,
         lang: Lang,
     ) -> (Self, Vec<String>) {
-        let answer = chosen.or_else(|| scenario.asks[ask_index].answers.iter().position(|answer| answer.right));
-        let explanation = answer.and_then(|answer| scenario.because_in(ask_index, answer, lang));
-        let mut labels = answer_labels(scenario, ask_index, lang);
-        for (index, label) in labels.iter_mut().enumerate() {
-            label.text = with_letter(has_letters.then_some(index), &label.text, lang);
+        let mut question = LabeledQuestion::new(scenario, ask_index, lang);
+        if has_letters {
+            question.add_letters();
         }
-        let mut others = Self::with_labels(&labels, scenario, ask_index, None, lang).explanations;
-        others.retain(|other| explanation.is_none_or(|text| !other.ends_with(text)));
-        let explanations = explanation.map(str::to_owned).into_iter().collect();
-        (Self { explanations, ..Self::with_labels(&labels, scenario, ask_index, chosen, lang) }, others)
+
+        let explained_answer =
+            chosen.or_else(|| scenario.asks[ask_index].answers.iter().position(|answer| answer.right));
+        let explanation = explained_answer.and_then(|answer| question.explanation_of(answer));
+
+        let mut verdict = question.verdict(chosen);
+        verdict.explanations.clear();
+        let mut others = question.distinct_explanations();
+        if let Some(text) = explanation {
+            verdict.explanations.push(text.to_owned());
+            others.retain(|other| !other.ends_with(text));
+        }
+        (verdict, others)
+    }
+}
+
+/// A question, with the labels by which a [`Verdict`] refers to its answers.
+struct LabeledQuestion<'a> {
+    scenario: &'a Scenario,
+    ask_index: usize,
+    labels: Vec<AnswerLabel>,
+    lang: Lang,
+}
+
+impl<'a> LabeledQuestion<'a> {
+    fn new(scenario: &'a Scenario, ask_index: usize, lang: Lang) -> Self {
+        Self { scenario, ask_index, labels: answer_labels(scenario, ask_index, lang), lang }
+    }
+
+    fn add_letters(&mut self) {
+        for (index, label) in self.labels.iter_mut().enumerate() {
+            label.text = with_letter(Some(index), &label.text, self.lang);
+        }
+    }
+
+    fn verdict(&self, chosen_answer: Option<usize>) -> Verdict {
+        let chosen_answer = chosen_answer.filter(|answer| *answer < self.labels.len());
+        let explanations = match chosen_answer {
+            Some(answer) => Vec::from_iter(self.explanation_of(answer).map(str::to_owned)),
+            None => self.distinct_explanations(),
+        };
+        Verdict {
+            right: chosen_answer.is_some_and(|answer| self.is_correct(answer)),
+            summary: self.summary(chosen_answer),
+            explanations,
+        }
+    }
+
+    fn summary(&self, chosen_answer: Option<usize>) -> String {
+        let correct_labels = self.correct_labels();
+        let phrase = match chosen_answer {
+            Some(answer) if self.is_correct(answer) => Phrase::VerdictCorrect,
+            Some(_) if correct_labels.is_empty() => Phrase::VerdictUngraded,
+            Some(_) => Phrase::VerdictIncorrect,
+            None if correct_labels.is_empty() => Phrase::QuestionWatch,
+            None => Phrase::VerdictRevealed,
+        };
+        let chosen_label = chosen_answer.map_or("", |answer| &self.labels[answer].text);
+        phrase.with("answer", chosen_label).with("right", correct_labels).text(self.lang)
+    }
+
+    /// Returns each distinct explanation, prefixed with the answers that share it.
+    fn distinct_explanations(&self) -> Vec<String> {
+        let is_graded = !self.correct_labels().is_empty();
+        let mut explanations = Vec::new();
+        for answer in 0..self.labels.len() {
+            let Some(text) = self.explanation_of(answer) else { continue };
+            let shares_explanation = |other: usize| self.scenario.share_explanation(self.ask_index, answer, other);
+            let is_already_listed = (0..answer).any(shares_explanation);
+            if is_already_listed {
+                continue;
+            }
+
+            let sharing_answers = self.answers_where(shares_explanation);
+            let are_all_wrong = is_graded && !sharing_answers.iter().any(|answer| self.is_correct(*answer));
+            let (phrase, separator) = if are_all_wrong {
+                (Phrase::VerdictWrongExplanation, Phrase::AnswerAlternative)
+            } else {
+                (Phrase::VerdictExplanation, Phrase::AnswerSeparator)
+            };
+            let labels = self.join_labels(&sharing_answers, separator);
+            explanations.push(phrase.with("answers", labels).with("because", text).text(self.lang));
+        }
+        explanations
+    }
+
+    fn correct_labels(&self) -> String {
+        let correct_answers = self.answers_where(|answer| self.is_correct(answer));
+        self.join_labels(&correct_answers, Phrase::AnswerAlternative)
+    }
+
+    fn answers_where(&self, predicate: impl Fn(usize) -> bool) -> Vec<usize> {
+        (0..self.labels.len()).filter(|answer| predicate(*answer)).collect()
+    }
+
+    fn join_labels(&self, answers: &[usize], separator: Phrase) -> String {
+        let labels: Vec<&str> = answers.iter().map(|answer| self.labels[*answer].text.as_str()).collect();
+        labels.join(self.lang.say(separator))
+    }
+
+    fn is_correct(&self, answer: usize) -> bool {
+        self.scenario.asks[self.ask_index].answers[answer].right
+    }
+
+    fn explanation_of(&self, answer: usize) -> Option<&'a str> {
+        self.scenario.because_in(self.ask_index, answer, self.lang)
     }
 }
 
@@ -168,7 +240,7 @@ impl AnswerReport {
         let question = &scenario.asks[ask_index];
         let answer = answer_index.and_then(|answer| question.answers.get(answer));
         Self {
-            at_ms: question.at.0 as f64 / 1_000.0,
+            at_ms: question.at.as_micros() as f64 / 1_000.0,
             question: question.question.clone(),
             answer: answer.map(|answer| answer.text.clone()),
             right: answer.is_some_and(|answer| answer.right),

@@ -13,13 +13,19 @@ impl Lesson {
     /// Returns one comma-separated field per question or task: the chosen answer's index, the attempt's state, or an
     /// empty string.
     pub fn bookmark(&self, player: &Player) -> String {
-        let encode_field = |ask_index| match self.task_attempt.as_ref().filter(|attempt| attempt.ask_index == ask_index)
-        {
-            Some(attempt) => if attempt.is_solved { SOLVED_TASK_FIELD } else { OPEN_TASK_FIELD }.to_owned(),
-            None => self.chosen(ask_index).map(|answer| answer.to_string()).unwrap_or_default(),
-        };
-        let fields: Vec<String> = (0..player.scenario().asks.len()).map(encode_field).collect();
+        let ask_count = player.scenario().asks.len();
+        let fields: Vec<String> = (0..ask_count).map(|ask_index| self.encode_field(ask_index)).collect();
         fields.join(SEPARATOR).trim_end_matches(SEPARATOR).to_owned()
+    }
+
+    fn encode_field(&self, ask_index: usize) -> String {
+        if let Some(attempt) = &self.task_attempt
+            && attempt.ask_index == ask_index
+        {
+            let field = if attempt.is_solved { SOLVED_TASK_FIELD } else { OPEN_TASK_FIELD };
+            return field.to_owned();
+        }
+        self.chosen(ask_index).map(|answer| answer.to_string()).unwrap_or_default()
     }
 
     /// Restores the state saved by [`Self::bookmark`]. Call this on a new lesson, before the player plays or seeks,
@@ -27,22 +33,30 @@ impl Lesson {
     ///
     /// Fields that do not match the scenario are ignored, because its author may have edited it.
     pub fn resume(&mut self, bookmark: &str, player: &mut Player) {
-        self.restore_fields(bookmark, player.by_hand() > 0, player);
+        let has_actions = player.by_hand() > 0;
+        self.restore_fields(bookmark, has_actions, player);
     }
 
     /// Like [`Self::resume`], for a player of a [`Player::held_story`]. `run` is the saved [`Player::document`].
     #[doc(hidden)]
     pub fn resume_run(&mut self, bookmark: &str, run: &Scenario, player: &mut Player) {
         self.restore_fields(bookmark, true, player);
-        if self.task_attempt.is_some() { drop(player.replace_script(run)) } else { player.resume_takeover(run) }
+        if self.task_attempt.is_some() {
+            player.replace_script(run);
+        } else {
+            player.resume_takeover(run);
+        }
     }
 
     fn restore_fields(&mut self, bookmark: &str, has_actions: bool, player: &mut Player) {
         let scenario = player.scenario();
         for (ask_index, field) in (0..scenario.asks.len()).zip(bookmark.split(SEPARATOR)) {
             if !scenario.is_task(ask_index) {
-                let answer = field.parse().ok().filter(|answer| *answer < scenario.asks[ask_index].answers.len());
-                self.answers.extend(answer.map(|answer| (ask_index, Some(answer))));
+                if let Ok(answer) = field.parse::<usize>()
+                    && answer < scenario.asks[ask_index].answers.len()
+                {
+                    self.answers.insert(ask_index, Some(answer));
+                }
             } else if field == OPEN_TASK_FIELD || field == SOLVED_TASK_FIELD {
                 let mut attempt = TaskAttempt::new(ask_index);
                 // Keep the task solved only if the learner's actions were restored too.
@@ -50,10 +64,14 @@ impl Lesson {
                 self.task_attempt = Some(attempt);
             }
         }
+
         // When restoring a task, mark unanswered questions as skipped, because they would otherwise block it.
-        for ask_index in self.steps.iter().filter_map(|step| step.question).filter(|_| self.task_attempt.is_some()) {
-            self.answers.entry(ask_index).or_insert(None);
+        if self.task_attempt.is_some() {
+            for ask_index in self.steps.iter().filter_map(|step| step.question) {
+                self.answers.entry(ask_index).or_insert(None);
+            }
         }
+
         self.attach(player);
     }
 }

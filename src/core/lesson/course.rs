@@ -15,7 +15,9 @@ impl LessonPath {
     pub fn parse(url: &str) -> Option<Self> {
         let (folder, file) = url.rsplit_once('/')?;
         let language = file.strip_prefix("lesson.")?.strip_suffix(".txt")?;
-        let (course, name) = folder.split_at(folder.rfind('/').map_or(0, |slash_offset| slash_offset + 1));
+        let name_start = folder.rfind('/').map_or(0, |slash_offset| slash_offset + 1);
+        let (course, name) = folder.split_at(name_start);
+
         let is_lesson = !name.is_empty() && !name.starts_with('.') && !course.ends_with("//");
         is_lesson.then(|| Self { course: course.to_owned(), name: name.to_owned(), language: language.to_owned() })
     }

@@ -78,6 +78,7 @@ pub struct Plan {
 
 impl Plan {
     const PLAY: Self = Self { restart: false, seek: None, play: true };
+    const PAUSE: Self = Self { restart: false, seek: None, play: false };
 
     const fn pause_at(at: Time) -> Self {
         Self { restart: false, seek: Some(at), play: false }
@@ -122,8 +123,11 @@ impl Lesson {
 
     /// The index of the current step; `None` before the first.
     pub fn step_index(&self, player: &Player) -> Option<usize> {
-        let reached_index = self.steps.iter().rposition(|step| step.at <= player.now());
-        self.looping_step.or(reached_index.map(|index| index.min(self.last_reachable())))
+        if self.is_looping() {
+            return self.looping_step;
+        }
+        let reached_index = self.steps.iter().rposition(|step| step.at <= player.now())?;
+        Some(reached_index.min(self.last_reachable()))
     }
 
     /// The index of the first step with an unanswered question, or else of the last step.
@@ -154,6 +158,7 @@ impl Lesson {
         if player.by_hand() > 0 {
             return Phase::Left;
         }
+
         match self.current_step(player).and_then(|step| step.question) {
             Some(ask_index) if self.answers.contains_key(&ask_index) => Phase::Answered(ask_index),
             Some(ask_index) => Phase::Question(ask_index),
@@ -177,20 +182,23 @@ impl Lesson {
     /// The questions whose verdict is shown at the current step.
     pub fn due_questions(&self, player: &Player) -> Vec<usize> {
         let Some(index) = self.step_index(player) else { return Vec::new() };
-        let (shows_verdicts, end) = match self.phase(player) {
+        let has_note = |step: &Step| step.note.is_some();
+        let end = match self.phase(player) {
             // Show the verdict immediately if there is no later note to show it with.
-            Phase::Answered(_) => (self.steps[index + 1..].iter().all(|step| step.note.is_none()), index + 1),
-            Phase::Note | Phase::Question(_) => (self.steps[index].note.is_some(), index),
-            Phase::Task(..) | Phase::Left => (false, index),
+            Phase::Answered(_) if !self.steps[index + 1..].iter().any(has_note) => index + 1,
+            Phase::Note | Phase::Question(_) if has_note(&self.steps[index]) => index,
+            _ => return Vec::new(),
         };
-        let start = self.steps[..end].iter().rposition(|step| step.note.is_some()).unwrap_or(0);
-        self.steps[start..end].iter().filter(|_| shows_verdicts).filter_map(|step| step.question).collect()
+
+        let start = self.steps[..end].iter().rposition(has_note).unwrap_or(0);
+        self.steps[start..end].iter().filter_map(|step| step.question).collect()
     }
 
     /// Returns the time range that [`Command::Loop`] would repeat, if the run is waiting at a step with a loop.
     pub fn pending_loop(&self, player: &Player) -> Option<(Time, Time)> {
-        let step = self.current_step(player).filter(|step| step.at == player.now())?;
-        step.section.filter(|_| !self.is_looping() && self.phase(player) == Phase::Note)
+        let step = self.current_step(player)?;
+        let is_waiting = step.at == player.now() && !self.is_looping() && self.phase(player) == Phase::Note;
+        if is_waiting { step.section } else { None }
     }
 
     /// Returns the time range of the loop that is playing, if any.
@@ -201,9 +209,13 @@ impl Lesson {
     /// Schedules a pause at the first step that is later than both `after` and the current time. Returns the time of
     /// the pause.
     pub fn arm_next_stop(&self, player: &mut Player, after: Time) -> Option<Time> {
+        if self.is_looping() || !self.follows_script(player) {
+            player.pause_at(None);
+            return None;
+        }
+
         let after = after.max(player.now());
-        let next_step_at = self.steps.iter().map(|step| step.at).find(|at| *at > after);
-        let pause_time = next_step_at.filter(|_| !self.is_looping() && self.follows_script(player));
+        let pause_time = self.steps.iter().map(|step| step.at).find(|at| *at > after);
         player.pause_at(pause_time);
         pause_time
     }
@@ -213,8 +225,9 @@ impl Lesson {
     #[doc(hidden)]
     pub fn idle_speedup(&self, player: &Player) -> Option<u64> {
         let index = self.step_index(player)?;
-        let gap = self.steps.get(index + 1)?.at.since(self.steps[index].at);
-        Some((gap.0 / IDLE_SPAN.0).max(1))
+        let next_step = self.steps.get(index + 1)?;
+        let gap = next_step.at.since(self.steps[index].at);
+        Some((gap.as_micros() / IDLE_SPAN.as_micros()).max(1))
     }
 
     /// Drains the reports of answered questions and solved tasks, which the page emits as `monscope-answer` events.
@@ -235,27 +248,44 @@ impl Lesson {
         if self.steps.is_empty() {
             return;
         }
-        let (now, follows_script) = (player.now(), self.follows_script(player));
-        if self.active_loop().is_some_and(|(from, to)| !follows_script || now < from || now > to) {
+
+        let now = player.now();
+        let follows_script = self.follows_script(player);
+        if let Some((from, to)) = self.active_loop()
+            && (!follows_script || now < from || now > to)
+        {
             self.looping_step = None;
         }
-        if let Some(attempt) = &mut self.task_attempt
-            && attempt.update_solved(player)
-        {
-            self.pending_reports.push(AnswerReport::new(player.scenario(), attempt.ask_index, Some(0)));
+
+        if let Some(attempt) = &mut self.task_attempt {
+            let is_newly_solved = attempt.update_solved(player);
+            if is_newly_solved {
+                // The goal is the task's only answer.
+                self.pending_reports.push(AnswerReport::new(player.scenario(), attempt.ask_index, Some(0)));
+            }
         }
-        self.skip_to(player, if follows_script { now } else { Time::ZERO });
+
+        if follows_script {
+            self.skip_to(player, now);
+        } else {
+            self.pause_at_unanswered_question(player);
+        }
     }
 
     fn pause_at_unanswered_question(&self, player: &mut Player) {
-        let unanswered_step = self.first_unanswered_step().filter(|_| self.follows_script(player));
-        player.ask_from(unanswered_step.map_or(Time(u64::MAX), |index| self.steps[index].at));
+        let question_time = match self.first_unanswered_step() {
+            Some(index) if self.follows_script(player) => self.steps[index].at,
+            _ => Time::MAX,
+        };
+        player.ask_from(question_time);
     }
 
     /// Applies the existing answers and the task's goal to a new player of the same scenario. See [`Plan::restart`].
     pub fn attach(&mut self, player: &mut Player) {
         for (ask_index, answer) in &self.answers {
-            answer.iter().for_each(|answer| player.schedule_answer_actions(*ask_index, *answer));
+            if let Some(answer) = answer {
+                player.schedule_answer_actions(*ask_index, *answer);
+            }
         }
         if let Some(attempt) = &mut self.task_attempt {
             attempt.watch_goal(player);
@@ -268,46 +298,53 @@ impl Lesson {
         let plan = match (command, self.phase(player)) {
             (Command::StartTask(ask_index), _) => self.start_task(ask_index, player)?,
             (Command::Return, _) => self.return_to_script(player),
-            (Command::Next, Phase::Task(_, TaskStatus::Open)) => Plan { play: !task::skip_ahead(player), ..Plan::PLAY },
+            (Command::Next, Phase::Task(_, TaskStatus::Open)) => {
+                let has_stopped = task::skip_ahead(player);
+                if has_stopped { Plan::PAUSE } else { Plan::PLAY }
+            }
             (_, Phase::Task(..) | Phase::Left) => return None,
             (Command::Next, Phase::Question(ask_index)) => self.submit_answer(ask_index, None, player)?,
             (Command::Answer(answer), Phase::Question(ask_index)) => {
                 self.submit_answer(ask_index, Some(answer), player)?
             }
             (Command::Next, _) => self.plan_next_step(player, is_playing)?,
-            (Command::Back, _) => {
-                let current_step_at = self.current_step(player)?.at;
-                Plan::pause_at(
-                    self.steps.iter().rfind(|step| step.at < current_step_at).map_or(current_step_at, |step| step.at),
-                )
+            (Command::Back, _) => self.plan_previous_step(player)?,
+            (Command::GoTo(index), _) if index < self.steps.len() => {
+                let reachable_index = index.min(self.last_reachable());
+                Plan::pause_at(self.steps[reachable_index].at)
             }
-            (Command::GoTo(index), _) => {
-                self.steps.get(index)?;
-                Plan::pause_at(self.steps[index.min(self.last_reachable())].at)
+            (Command::Replay, Phase::Note) => {
+                let ask_index = *self.due_questions(player).last()?;
+                self.plan_replay(ask_index, player)?
             }
-            (Command::Replay, Phase::Note) => self.plan_replay(*self.due_questions(player).last()?, player)?,
-            (Command::Loop, _) => {
-                let (from, _) = self.pending_loop(player)?;
-                self.looping_step = self.step_index(player);
-                // Seek now rather than through the plan, because `sync` ends a loop once the player is outside it.
-                player.seek(from);
-                return Some(Plan::play_from(from));
-            }
-            (Command::Answer(_) | Command::Replay, _) => return None,
+            (Command::Loop, _) => return self.start_loop(player),
+            (Command::GoTo(_) | Command::Answer(_) | Command::Replay, _) => return None,
         };
+
         self.looping_step = None;
         self.pause_at_unanswered_question(player);
         Some(plan)
     }
 
     fn plan_replay(&self, ask_index: usize, player: &Player) -> Option<Plan> {
-        let (scenario, note_at) = (player.scenario(), self.current_step(player)?.at);
-        let replay_start = scenario.question_spec(ask_index).and_then(|spec| spec.replay);
-        Some(Plan::play_from(replay_start.filter(|from| *from < note_at).unwrap_or(scenario.asks[ask_index].at)))
+        let scenario = player.scenario();
+        let note_at = self.current_step(player)?.at;
+        let start = match scenario.question_spec(ask_index).and_then(|spec| spec.replay) {
+            Some(replay_start) if replay_start < note_at => replay_start,
+            _ => scenario.asks[ask_index].at,
+        };
+        Some(Plan::play_from(start))
+    }
+
+    fn plan_previous_step(&self, player: &Player) -> Option<Plan> {
+        let current_step = self.current_step(player)?;
+        let previous_step = self.steps.iter().rfind(|step| step.at < current_step.at);
+        Some(Plan::pause_at(previous_step.unwrap_or(current_step).at))
     }
 
     fn plan_next_step(&self, player: &Player, is_playing: bool) -> Option<Plan> {
-        let next_step = self.steps.get(self.step_index(player).map_or(0, |index| index + 1))?;
+        let next_index = self.step_index(player).map_or(0, |index| index + 1);
+        let next_step = self.steps.get(next_index)?;
         Some(match self.looping_step {
             Some(_) if player.now() >= next_step.at => Plan::pause_at(next_step.at),
             Some(index) => Plan::play_from(player.now().max(self.steps[index].at)),
@@ -316,29 +353,51 @@ impl Lesson {
         })
     }
 
+    fn start_loop(&mut self, player: &mut Player) -> Option<Plan> {
+        let (from, _) = self.pending_loop(player)?;
+        self.looping_step = self.step_index(player);
+        // Seek now rather than through the plan, because `sync` ends a loop once the player is outside it.
+        player.seek(from);
+        Some(Plan::play_from(from))
+    }
+
     fn submit_answer(&mut self, ask_index: usize, answer: Option<usize>, player: &mut Player) -> Option<Plan> {
         if let Some(answer) = answer {
-            player.scenario().asks[ask_index].answers.get(answer)?;
+            if answer >= player.scenario().asks[ask_index].answers.len() {
+                return None;
+            }
             player.schedule_answer_actions(ask_index, answer);
         }
         self.answers.insert(ask_index, answer);
         self.pending_reports.push(AnswerReport::new(player.scenario(), ask_index, answer));
+
         // Stay paused if another question is due at the same instant.
-        Some(Plan { play: !matches!(self.phase(player), Phase::Question(_)), ..Plan::PLAY })
+        match self.phase(player) {
+            Phase::Question(_) => Some(Plan::PAUSE),
+            _ => Some(Plan::PLAY),
+        }
     }
 
     fn start_task(&mut self, ask_index: usize, player: &Player) -> Option<Plan> {
         let scenario = player.scenario();
-        let task = scenario.asks.get(ask_index).filter(|_| scenario.is_task(ask_index) && !self.has_unanswered())?;
+        let task = scenario.asks.get(ask_index)?;
+        if !scenario.is_task(ask_index) || self.has_unanswered() {
+            return None;
+        }
+
         self.task_attempt = Some(TaskAttempt::new(ask_index));
         Some(Plan { restart: true, ..Plan::play_from(task.at) })
     }
 
     fn return_to_script(&mut self, player: &Player) -> Plan {
-        let first_action = player.script().iter().find(|scripted| scripted.by == By::User);
-        let return_time = match (self.task_attempt.take(), self.steps.last()) {
-            (Some(_), Some(last_step)) => last_step.at,
-            _ => first_action.map_or(player.now(), |scripted| scripted.at),
+        let was_in_task = self.task_attempt.is_some();
+        self.task_attempt = None;
+
+        let return_time = if was_in_task && let Some(last_step) = self.steps.last() {
+            last_step.at
+        } else {
+            let first_user_action = player.script().iter().find(|scripted| scripted.by == By::User);
+            first_user_action.map_or(player.now(), |scripted| scripted.at)
         };
         Plan { restart: true, ..Plan::pause_at(return_time) }
     }

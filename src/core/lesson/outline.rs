@@ -55,17 +55,20 @@ impl ListedLesson {
     /// Creates a numbered lesson for each path. `topics_text` is the content of the course's `topics.txt`, whose lines
     /// are `NAME.topic = ID`, `NAME.stories = SLUG …` or `NAME.LANG = SUMMARY`. All are optional.
     pub fn list(paths: Vec<LessonPath>, topics_text: &str, lang: Lang) -> Vec<Self> {
-        let build_lesson = |(number, path): (u64, LessonPath)| {
-            let lookup_field = |name: &str| {
-                let key = format!("{}.{name}", path.name);
-                parse_catalog(topics_text).flatten().find(|(id, _)| *id == key).map(|(_, text)| text)
-            };
-            let (_, topic) = TOPICS.into_iter().find(|(id, _)| Some(*id) == lookup_field("topic")).unwrap_or(TOPICS[0]);
-            let summary = lookup_field(lang.tag()).or_else(|| lookup_field("en")).unwrap_or_default().to_owned();
-            let stories = lookup_field("stories").unwrap_or_default().split_whitespace().filter_map(find).collect();
-            Self { path, scenario: None, number, topic, summary, stories }
+        (1..).zip(paths).map(|(number, path)| Self::new(number, path, topics_text, lang)).collect()
+    }
+
+    fn new(number: u64, path: LessonPath, topics_text: &str, lang: Lang) -> Self {
+        let lookup_field = |name: &str| {
+            let key = format!("{}.{name}", path.name);
+            parse_catalog(topics_text).flatten().find(|(id, _)| *id == key).map(|(_, text)| text)
         };
-        (1..).zip(paths).map(build_lesson).collect()
+
+        let topic_id = lookup_field("topic");
+        let (_, topic) = TOPICS.into_iter().find(|(id, _)| Some(*id) == topic_id).unwrap_or(TOPICS[0]);
+        let summary = lookup_field(lang.tag()).or_else(|| lookup_field("en")).unwrap_or_default().to_owned();
+        let stories = lookup_field("stories").unwrap_or_default().split_whitespace().filter_map(find).collect();
+        Self { path, scenario: None, number, topic, summary, stories }
     }
 }
 
@@ -90,16 +93,24 @@ impl LearnEntry {
         let is_nested = |story: &Entry| {
             query.is_empty() && story.rule().is_none() && lessons.iter().any(|lesson| lesson.stories.contains(&story))
         };
-        let build_section = |(_, topic): (&str, Phrase)| {
-            let lessons = lessons.iter().filter(|lesson| lesson.topic == topic).cloned().map(Self::Lesson);
-            let stories =
-                GALLERY.iter().filter(|story| story_topic(story) == topic && !is_nested(story)).map(Self::Story);
-            let exercise = (topic == Phrase::GalleryFirstSteps).then_some(Self::Exercise);
-            let entries: Vec<_> =
-                lessons.chain(stories).chain(exercise).filter(|entry| entry.matches(query, lang)).collect();
-            (!entries.is_empty()).then_some((topic, entries))
-        };
-        TOPICS.into_iter().filter_map(build_section).collect()
+
+        let mut sections = Vec::new();
+        for (_, topic) in TOPICS {
+            let topic_lessons = lessons.iter().filter(|lesson| lesson.topic == topic);
+            let topic_stories = GALLERY.iter().filter(|story| story_topic(story) == topic && !is_nested(story));
+
+            let mut entries: Vec<Self> = topic_lessons.cloned().map(Self::Lesson).collect();
+            entries.extend(topic_stories.map(Self::Story));
+            if topic == Phrase::GalleryFirstSteps {
+                entries.push(Self::Exercise);
+            }
+
+            entries.retain(|entry| entry.matches(query, lang));
+            if !entries.is_empty() {
+                sections.push((topic, entries));
+            }
+        }
+        sections
     }
 
     /// Returns the stories to list under this entry. A search lists its matches separately instead.
@@ -146,8 +157,8 @@ impl LearnEntry {
     pub fn thumbnail_time(&self) -> Time {
         match self {
             Self::Lesson(_) | Self::Exported { .. } => {
-                let asks = self.loaded_scenario().into_iter().flat_map(|scenario| &scenario.asks);
-                asks.map(|ask| ask.at).fold(MAX_THUMBNAIL_TIME, Time::min)
+                let Some(scenario) = self.loaded_scenario() else { return MAX_THUMBNAIL_TIME };
+                scenario.asks.iter().map(|ask| ask.at).fold(MAX_THUMBNAIL_TIME, Time::min)
             }
             Self::Exercise => Time::from_ms(100),
             Self::Story(story) => {
@@ -182,8 +193,11 @@ impl LearnEntry {
     }
 
     pub fn matches(&self, query: &str, lang: Lang) -> bool {
+        if query.is_empty() {
+            return true;
+        }
+
         match self {
-            _ if query.is_empty() => true,
             Self::Story(story) => story.speaks_of(query, lang),
             Self::Exercise => {
                 let phrases = [Phrase::PracticeExercise, Phrase::PracticeTitle, Phrase::PracticeSummary];

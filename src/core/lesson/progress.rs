@@ -42,7 +42,8 @@ impl Progress {
         let guesses: Vec<bool> = (0..scenario.asks.len())
             .filter_map(|ask_index| self.first_guess_result(scenario, src, ask_index))
             .collect();
-        (guesses.iter().filter(|is_correct| **is_correct).count(), guesses.len())
+        let correct_count = guesses.iter().filter(|is_correct| **is_correct).count();
+        (correct_count, guesses.len())
     }
 
     /// Returns labels that count the correct first guesses and the solved tasks. Empty until the lesson is started.
@@ -51,12 +52,15 @@ impl Progress {
         let (correct_count, guess_count) = self.score(scenario, src);
         let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));
         let is_solved = |ask_index: &usize| self.0.contains_key(&solved_key(scenario, src, *ask_index));
-        let (solved_count, task_count) = (tasks.clone().filter(is_solved).count(), tasks.count());
+        let task_count = tasks.clone().count();
+        let solved_count = tasks.filter(is_solved).count();
+        let is_started = guess_count > 0 || solved_count > 0 || is_finished;
+
         let mut scores = Vec::new();
         if guess_count > 0 {
             scores.push(Phrase::CourseScore.with("right", correct_count as u64).with("all", guess_count as u64));
         }
-        if task_count > 0 && (guess_count + solved_count > 0 || is_finished) {
+        if task_count > 0 && is_started {
             scores.push(Phrase::LearnTasks.with("n", solved_count as u64).with("all", task_count as u64));
         }
         scores
@@ -68,14 +72,13 @@ impl Progress {
 
     /// Returns whether the first answer to a question was correct, or `None` if it was never answered.
     fn first_guess_result(&self, scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> Option<bool> {
-        let path_and_id = lesson_url.and_then(LessonPath::parse).zip(scenario.question_id(ask_index));
-        let prefix = path_and_id.map(|(path, id)| format!("{} {id} ", path.name));
-        let legacy_keys = LEGACY_QUESTION_TEXTS.lines().filter_map(|line| line.strip_prefix(prefix.as_deref()?));
-        let key = question_key(scenario, lesson_url, ask_index);
+        let current_key = question_key(scenario, lesson_url, ask_index);
+        let mut keys = vec![current_key.as_str()];
+        keys.extend(legacy_keys(scenario, lesson_url, ask_index));
         // Also look up the question's text, so that adding an id to a question preserves its stored guess.
-        let mut keys =
-            [key.as_str()].into_iter().chain(legacy_keys).chain([scenario.asks[ask_index].question.as_str()]);
-        keys.find_map(|key| self.0.get(key).copied())
+        keys.push(&scenario.asks[ask_index].question);
+
+        keys.into_iter().find_map(|key| self.0.get(key).copied())
     }
 
     pub fn record_solved(&mut self, scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) {
@@ -95,12 +98,25 @@ fn solved_key(scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -
 }
 
 fn finished_key(id: &str) -> String {
-    format!("finished.v1:{}", LessonPath::parse(id).map_or_else(|| id.to_owned(), |path| path.progress_key()))
+    match LessonPath::parse(id) {
+        Some(path) => format!("finished.v1:{}", path.progress_key()),
+        None => format!("finished.v1:{id}"),
+    }
 }
 
 fn question_key(scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> String {
     let Some(id) = scenario.question_id(ask_index) else { return scenario.asks[ask_index].question.clone() };
-    let lesson_key =
-        lesson_url.and_then(LessonPath::parse).map_or_else(|| scenario.title.clone(), |path| path.progress_key());
-    format!("{lesson_key}#{id}")
+    match lesson_url.and_then(LessonPath::parse) {
+        Some(path) => format!("{}#{id}", path.progress_key()),
+        None => format!("{}#{id}", scenario.title),
+    }
+}
+
+/// Returns the keys under which earlier releases stored the guess for a built-in question.
+fn legacy_keys(scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> Vec<&'static str> {
+    let Some(path) = lesson_url.and_then(LessonPath::parse) else { return Vec::new() };
+    let Some(id) = scenario.question_id(ask_index) else { return Vec::new() };
+
+    let prefix = format!("{} {id} ", path.name);
+    LEGACY_QUESTION_TEXTS.lines().filter_map(|line| line.strip_prefix(prefix.as_str())).collect()
 }

@@ -14,14 +14,17 @@ pub struct Screen {
 }
 
 pub(super) fn build_screens(steps: &[Step]) -> Vec<Screen> {
-    let (mut screens, mut open_questions) = (Vec::new(), Vec::new());
-    for (step, &Step { mut note, question, .. }) in steps.iter().enumerate() {
+    let mut screens = Vec::new();
+    let mut open_questions = Vec::new();
+    for (step, &Step { note, question, .. }) in steps.iter().enumerate() {
         let reveals_answer = note.is_some() && !open_questions.is_empty();
         if reveals_answer {
             let answers = std::mem::take(&mut open_questions);
-            screens.push(Screen { step, note: note.take(), question: None, answers });
-        }
-        if !reveals_answer || question.is_some() {
+            screens.push(Screen { step, note, question: None, answers });
+            if question.is_some() {
+                screens.push(Screen { step, note: None, question, answers: Vec::new() });
+            }
+        } else {
             screens.push(Screen { step, note, question, answers: Vec::new() });
         }
         open_questions.extend(question);
@@ -38,9 +41,10 @@ impl Lesson {
     /// The index of the current screen. A step that was reached by seeking, as from a link, opens on its question.
     pub fn screen_index(&self, player: &Player) -> Option<usize> {
         let step = self.step_index(player)?;
-        match self.entered_step == Some(step) {
-            true => self.screens.iter().position(|screen| screen.step == step),
-            false => self.screens.iter().rposition(|screen| screen.step == step),
+        if self.entered_step == Some(step) {
+            self.screens.iter().position(|screen| screen.step == step)
+        } else {
+            self.screens.iter().rposition(|screen| screen.step == step)
         }
     }
 
@@ -50,12 +54,13 @@ impl Lesson {
 
     /// Like [`Self::phase`], but ignores the step's question until its screen is shown.
     pub fn screen_phase(&self, player: &Player) -> Phase {
-        match self.phase(player) {
-            Phase::Question(_) | Phase::Answered(_) if self.screen(player).is_some_and(|it| it.question.is_none()) => {
-                Phase::Note
-            }
-            phase => phase,
-        }
+        if self.precedes_question(player) { Phase::Note } else { self.phase(player) }
+    }
+
+    /// Whether the current step has a question that the current screen does not show yet.
+    fn precedes_question(&self, player: &Player) -> bool {
+        let step_has_question = matches!(self.phase(player), Phase::Question(_) | Phase::Answered(_));
+        step_has_question && self.screen(player).is_some_and(|screen| screen.question.is_none())
     }
 
     /// Whether the run has left the current step for the next one, so that the step's text may no longer be true.
@@ -66,21 +71,24 @@ impl Lesson {
 
     /// Like [`Self::handle`], but moves by screens. [`Command::GoTo`] takes an index into [`Self::screens`].
     pub fn handle_on_screen(&mut self, command: Command, player: &mut Player, is_playing: bool) -> Option<Plan> {
-        let (index, step) = (self.screen_index(player), self.step_index(player));
-        let precedes_question = self.screen_phase(player) != self.phase(player);
+        let precedes_question = self.precedes_question(player);
         match command {
             Command::GoTo(target) => self.go_to_screen(target, player),
-            Command::Back if self.is_between_steps(player) => self.go_to_screen(index?, player),
             Command::Back => {
-                // The time selects the step, so an earlier question at the same instant cannot be shown again.
-                let step = step?;
-                let is_reachable = |it: &Screen| it.step == step || self.steps[it.step].at < self.steps[step].at;
-                self.go_to_screen(self.screens[..index?].iter().rposition(is_reachable).unwrap_or(0), player)
+                let target = self.back_target(player)?;
+                self.go_to_screen(target, player)
             }
-            Command::Next if precedes_question => self.go_to_screen(index? + 1, player),
+            Command::Next if precedes_question => {
+                let target = self.screen_index(player)? + 1;
+                self.go_to_screen(target, player)
+            }
             Command::Answer(_) if precedes_question => None,
-            Command::Replay if precedes_question => self.plan_replay(*self.screen(player)?.answers.last()?, player),
+            Command::Replay if precedes_question => {
+                let ask_index = *self.screen(player)?.answers.last()?;
+                self.plan_replay(ask_index, player)
+            }
             Command::Next | Command::Answer(_) => {
+                let step = self.step_index(player);
                 let plan = self.handle(command, player, is_playing)?;
                 self.entered_step = step.map(|step| step + 1);
                 Some(plan)
@@ -94,6 +102,19 @@ impl Lesson {
         if !matches!(self.phase(player), Phase::Question(_)) {
             self.entered_step = self.step_index(player).map(|step| step + 1);
         }
+    }
+
+    /// Returns the index of the screen that [`Command::Back`] goes to.
+    fn back_target(&self, player: &Player) -> Option<usize> {
+        let index = self.screen_index(player)?;
+        if self.is_between_steps(player) {
+            return Some(index);
+        }
+
+        // The time selects the step, so an earlier question at the same instant cannot be shown again.
+        let step = self.step_index(player)?;
+        let is_reachable = |screen: &Screen| screen.step == step || self.steps[screen.step].at < self.steps[step].at;
+        Some(self.screens[..index].iter().rposition(is_reachable).unwrap_or(0))
     }
 
     fn go_to_screen(&mut self, index: usize, player: &mut Player) -> Option<Plan> {

@@ -24,6 +24,7 @@ pub(super) fn build_steps(scenario: &Scenario) -> Vec<Step> {
         steps.pop_if(|step| step.at == note.at);
         steps.push(Step { at: note.at, note: Some(index), ..Step::default() });
     }
+
     for (index, ask) in scenario.asks.iter().enumerate().filter(|(index, _)| !scenario.is_task(*index)) {
         // If a note has the same time as the question, put both in one step, so that the note introduces the question.
         match steps.iter_mut().find(|step| step.at == ask.at && step.question.is_none()) {
@@ -31,11 +32,13 @@ pub(super) fn build_steps(scenario: &Scenario) -> Vec<Step> {
             None => steps.push(Step { at: ask.at, question: Some(index), ..Step::default() }),
         }
     }
-    steps.sort_by_cached_key(|step| step.at.0);
+    steps.sort_by_cached_key(|step| step.at.as_micros());
+
     let lacks_intro = steps.first().is_none_or(|first| first.at > Time::ZERO && first.note.is_none());
     if lacks_intro && !scenario.asks.is_empty() {
         steps.insert(0, Step::default());
     }
+
     for section in &scenario.loops {
         add_loop(&mut steps, section.from, section.to);
     }
@@ -46,9 +49,10 @@ pub(super) fn build_steps(scenario: &Scenario) -> Vec<Step> {
 fn add_loop(steps: &mut [Step], from: Time, to: Time) {
     let first_index_in_range = steps.iter().position(|step| (from..=to).contains(&step.at));
     let Some(index) = first_index_in_range.or_else(|| steps.iter().rposition(|step| step.at < from)) else { return };
-    let to = steps.get(index + 1).map_or(to, |next| to.min(next.at));
-    if from < to {
-        steps[index].section.get_or_insert((from, to));
+
+    let end = steps.get(index + 1).map_or(to, |next| to.min(next.at));
+    if from < end && steps[index].section.is_none() {
+        steps[index].section = Some((from, end));
     }
 }
 

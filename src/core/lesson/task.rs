@@ -50,19 +50,24 @@ impl TaskAttempt {
     /// Makes the player stop when the goal is reached.
     pub(super) fn watch_goal(&mut self, player: &mut Player) {
         let goal = self.goal(player).to_owned();
-        self.goal_error =
-            player.stop_when(&goal).err().map(|error| Phrase::TaskBadGoal.with("error", error.said.clone()));
+        self.goal_error = match player.stop_when(&goal) {
+            Ok(()) => None,
+            Err(error) => Some(Phrase::TaskBadGoal.with("error", error.said.clone())),
+        };
     }
 
     /// Marks the attempt as solved if it has reached the goal within the rules. Returns whether this call did so.
     pub(super) fn update_solved(&mut self, player: &Player) -> bool {
-        let is_solved_now = !self.is_solved && self.is_at_goal(player) && self.status(player) == TaskStatus::Open;
-        self.is_solved |= is_solved_now;
-        if is_solved_now && let Some((action, blocked_duration)) = player.last_deed() {
-            self.solution =
-                Some(Solution { action: action.clone(), elapsed: player.now().since(action.at), blocked_duration });
+        if self.is_solved || !self.is_at_goal(player) || self.status(player) != TaskStatus::Open {
+            return false;
         }
-        is_solved_now
+
+        self.is_solved = true;
+        if let Some((action, blocked_duration)) = player.last_deed() {
+            let elapsed = player.now().since(action.at);
+            self.solution = Some(Solution { action: action.clone(), elapsed, blocked_duration });
+        }
+        true
     }
 
     fn is_at_goal(&self, player: &Player) -> bool {
@@ -73,10 +78,10 @@ impl TaskAttempt {
         if self.is_solved {
             return TaskStatus::Solved;
         }
-        self.goal_error
-            .clone()
-            .or_else(|| self.find_rule_violation(player))
-            .map_or(TaskStatus::Open, TaskStatus::Failed)
+        if let Some(error) = &self.goal_error {
+            return TaskStatus::Failed(error.clone());
+        }
+        self.find_rule_violation(player).map_or(TaskStatus::Open, TaskStatus::Failed)
     }
 
     fn find_rule_violation(&self, player: &Player) -> Option<Said> {
@@ -85,6 +90,7 @@ impl TaskAttempt {
         let user_entries =
             player.script().iter().filter(|scripted| scripted.by == By::User && scripted.at <= player.now());
         let user_actions: Vec<&Action> = user_entries.map(|scripted| &scripted.action).collect();
+
         let is_allowed = |name| !rules.forbid.contains(&name) && (rules.only.is_empty() || rules.only.contains(&name));
         if let Some(action) = user_actions.iter().find(|action| !is_allowed(action.name())) {
             let [.., menu_label] = action.told();
@@ -92,12 +98,19 @@ impl TaskAttempt {
             let label = if menu_label == Phrase::MenuCutTo { Phrase::ToolCut } else { menu_label };
             return Some(Phrase::TaskForbidden.with("action", label));
         }
-        if let Some(limit) = rules.limit.filter(|limit| user_actions.len() > *limit as usize) {
+
+        if let Some(limit) = rules.limit
+            && user_actions.len() > limit as usize
+        {
             return Some(Phrase::TaskOverLimit.with("limit", u64::from(limit)));
         }
-        let missing_action =
-            rules.require.iter().find(|action| !user_actions.contains(action)).filter(|_| self.is_at_goal(player))?;
-        Some(Phrase::TaskRequired.with("action", scenario.action_words(missing_action)))
+
+        if let Some(missing_action) = rules.require.iter().find(|action| !user_actions.contains(action))
+            && self.is_at_goal(player)
+        {
+            return Some(Phrase::TaskRequired.with("action", scenario.action_words(missing_action)));
+        }
+        None
     }
 }
 
@@ -106,15 +119,18 @@ impl TaskAttempt {
 pub(super) fn skip_ahead(player: &mut Player) -> bool {
     let deadline = player.now() + MAX_SKIP_DURATION;
     player.pause_at(None);
+
     for _ in 0..MAX_SKIP_STEPS {
         let next_event_at = player.next_at().filter(|at| *at <= deadline);
-        if player.advance_to_stop(next_event_at.unwrap_or(deadline)) {
+        let has_stopped = player.advance_to_stop(next_event_at.unwrap_or(deadline));
+        if has_stopped {
             return true;
         }
         if next_event_at.is_none() {
             player.advance_to(deadline);
-            break;
+            return false;
         }
+
         player.go_on();
         if player.stopped().is_some() {
             return true;
