@@ -4,7 +4,7 @@ use super::spec::attribute_error;
 use crate::mon::MonId;
 use crate::scenario::format::{read, text};
 use crate::scenario::{Action, DocError, MonSpec, Scenario, read_change};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, Said};
 use crate::view::episodes::capitalize;
 use crate::view::verdict::{self, Telling};
 
@@ -27,7 +27,8 @@ pub(super) fn introduce_monitors(actions_text: &str, scenario: &mut Scenario) {
 }
 
 fn monitors_after(action: &str, scenario: &Scenario) -> Result<Vec<MonSpec>, DocError> {
-    read::extend_monitors(&text::parse_for(&statement(action), scenario)?, &scenario.monitors)
+    let tree = text::parse_for(&statement(action), scenario)?;
+    read::extend_monitors(&tree, &scenario.monitors)
 }
 
 pub(super) fn statement(action: &str) -> String {
@@ -49,17 +50,25 @@ pub(super) fn parse_actions(
 ) -> Result<Vec<Action>, DocError> {
     let mut actions = Vec::new();
     for action in split_list(actions_text) {
-        let change = read_change(&statement(&action), scenario).map_err(|error| {
-            // A monitor may be unknown because it could not be added.
-            let mut message = monitors_after(&action, scenario).err().unwrap_or(error).said.clone();
-            if lacks_separator(&action) {
-                message = Phrase::FigureNoSeparator.into();
-            }
-            attribute_error(attribute_name, message)
-        })?;
-        actions.extend(change.action().map(|(_, action)| action.clone()));
+        let change = read_change(&statement(&action), scenario)
+            .map_err(|error| attribute_error(attribute_name, explain_error(&error, &action, scenario)))?;
+        if let Some((_, action)) = change.action() {
+            actions.push(action.clone());
+        }
     }
     Ok(actions)
+}
+
+/// Returns the most helpful message for an action that the parser has rejected with `error`.
+fn explain_error(error: &DocError, action: &str, scenario: &Scenario) -> Said {
+    if lacks_separator(action) {
+        return Phrase::FigureNoSeparator.into();
+    }
+    // A monitor may be unknown because it could not be added.
+    if let Err(cause) = monitors_after(action, scenario) {
+        return cause.said.clone();
+    }
+    error.said.clone()
 }
 
 /// The text of an action's button, such as "Kill mon.a".

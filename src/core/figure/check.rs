@@ -2,6 +2,7 @@
 
 use super::claim::{Claim, seconds};
 use super::clip::Clip;
+use super::code::CodeSpec;
 use super::cue::{play, starting_player};
 use super::links::LinkAttributes;
 use super::mistakes::{check_controls, check_script};
@@ -40,12 +41,16 @@ pub struct Finding {
 }
 
 impl Finding {
+    const fn about_figure(kind: FindingKind, error: DocError) -> Self {
+        Self { link: None, kind, error }
+    }
+
     fn warning(place: Place, message: Said) -> Self {
-        Self { kind: FindingKind::Warning, ..Self::mistake(place, message) }
+        Self::about_figure(FindingKind::Warning, DocError::new(place, message))
     }
 
     fn mistake(place: Place, message: impl Into<Said>) -> Self {
-        Self { link: None, kind: FindingKind::ProbableMistake, error: DocError::new(place, message) }
+        Self::about_figure(FindingKind::ProbableMistake, DocError::new(place, message))
     }
 }
 
@@ -69,17 +74,22 @@ pub fn check_figure(
     let spec = match FigureSpec::parse(text, get_attribute, links) {
         Ok(spec) => spec,
         Err(first_error) => {
-            let errors = source_errors(text.as_bytes(), first_error).into_iter();
-            let findings = errors.map(|it| Finding { link: None, kind: FindingKind::Invalid, error: it.error });
-            return FigureReport { findings: findings.chain(check_line_breaks(text)).collect(), ..report };
+            for source_error in source_errors(text.as_bytes(), first_error) {
+                report.findings.push(Finding::about_figure(FindingKind::Invalid, source_error.error));
+            }
+            report.findings.extend(check_line_breaks(text));
+            return report;
         }
     };
-    (report.findings, report.start) = (check_scenario(text, &spec.scenario), spec.from);
+    report.start = spec.from;
+
+    report.findings = check_scenario(text, &spec.scenario);
     let buttons = get_attribute("actions").map(without_secrets).unwrap_or_default();
     check_controls(&spec, &buttons, links, &mut report.findings);
     let mut player = spec.new_player();
     report.findings.extend(check_code(&spec, get_attribute, links, &player));
     report.findings.extend(check_notes(&spec, links, &player));
+
     // Without `steps`, a link plays the reader's run, in which a button may have caused the phase.
     let follows_buttons = !spec.has_steps && !spec.actions.is_empty();
     for index in 0..links.len() {
@@ -102,41 +112,69 @@ fn check_code(
     links: &[LinkAttributes],
     player: &Player,
 ) -> Option<Finding> {
-    let finding = |kind, error| Finding { link: None, kind, error };
     let Some(code) = spec.code() else {
         let name = ["mon", "function"].into_iter().find(|name| get_attribute(name).is_some())?;
-        return Some(finding(FindingKind::ProbableMistake, attribute_error(name, Phrase::FigureNeedsCode)));
+        let error = attribute_error(name, Phrase::FigureNeedsCode);
+        return Some(Finding::about_figure(FindingKind::ProbableMistake, error));
     };
+
     if let Err(error) = code.check_function(Listings::embedded(), spec.scenario.edition) {
-        return Some(finding(FindingKind::Invalid, error));
+        return Some(Finding::about_figure(FindingKind::Invalid, error));
     }
-    code.function.as_ref()?;
+    if code.function.is_some() { check_call_is_shown(spec, code, links, player) } else { None }
+}
+
+/// Checks that the reader gets to see a call of the figure's function. `start` is at the figure's start.
+fn check_call_is_shown(
+    spec: &FigureSpec,
+    code: &CodeSpec,
+    links: &[LinkAttributes],
+    start: &Player,
+) -> Option<Finding> {
+    let listings = Listings::embedded();
+    let has_call = |end: Player| code.is_called_since(listings, start, &end);
     let mut ends = link_ends(spec, links).map(|(_, end)| end.player).peekable();
-    let has_call = |end: Player| code.is_called_since(Listings::embedded(), player, &end);
+
     if spec.has_steps && ends.peek().is_some() {
+        if ends.any(has_call) {
+            return None;
+        }
         let error = attribute_error("function", Phrase::FigureNoStepCall);
-        return (!ends.any(has_call)).then(|| finding(FindingKind::Warning, error));
+        return Some(Finding::about_figure(FindingKind::Warning, error));
     }
-    let mut clip_end = player.clone();
-    clip_end.seek(Clip::new(spec, player).end());
-    let is_shown = code.latest_call(Listings::embedded(), player).is_some() || ends.chain([clip_end]).any(has_call);
+
+    let mut clip_end = start.clone();
+    clip_end.seek(Clip::new(spec, start).end());
+    let opens_on_call = code.latest_call(listings, start).is_some();
+    if opens_on_call || ends.any(has_call) || has_call(clip_end) {
+        return None;
+    }
+
     let kind = if spec.has_steps { FindingKind::Warning } else { FindingKind::ProbableMistake };
-    (!is_shown).then(|| finding(kind, attribute_error("function", Phrase::FigureNoCall)))
+    Some(Finding::about_figure(kind, attribute_error("function", Phrase::FigureNoCall)))
 }
 
 /// Warns about the first note that no link shows, in a figure whose events all come from its links.
 fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], player: &Player) -> Option<Finding> {
-    let mut hidden = Vec::from_iter(player.steps().filter(|at| *at > spec.from && spec.built_in.is_none()));
     let has_own_actions = player.script().iter().any(|entry| entry.at >= spec.from && entry.at > Time::ZERO);
-    if hidden.is_empty() || has_own_actions || links.iter().all(|link| link.actions.is_none()) {
+    let has_link_actions = links.iter().any(|link| link.actions.is_some());
+    if spec.is_built_in() || has_own_actions || !has_link_actions {
+        return None;
+    }
+
+    let mut hidden_times: Vec<Time> = player.steps().filter(|at| *at > spec.from).collect();
+    if hidden_times.is_empty() {
         return None;
     }
     for (start, Subject { player, clip }) in link_ends(spec, links) {
-        let times = clip.note_times(&player);
-        hidden.retain(|at| !times.contains(at) || !(start..=player.now()).contains(at));
+        let note_times = clip.note_times(&player);
+        let is_shown = |at: &Time| note_times.contains(at) && (start..=player.now()).contains(at);
+        hidden_times.retain(|at| !is_shown(at));
     }
+
+    let first_hidden_at = hidden_times.first()?;
     let phrase = if spec.has_steps { Phrase::FigureNoteSkipped } else { Phrase::FigureNoteNeedsSteps };
-    Some(Finding::warning(Place::NOWHERE, phrase.with("time", seconds(hidden.first()?.since(Time::ZERO)))))
+    Some(Finding::warning(Place::NOWHERE, phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)))))
 }
 
 /// Follows a link, and returns its final caption.
@@ -150,15 +188,21 @@ fn check_link(
 ) -> Result<Option<String>, DocError> {
     let link = attributes.parse(&spec.scenario)?;
     let mut warn = |attribute, phrase| add_finding(FindingKind::ProbableMistake, attribute_error(attribute, phrase));
+
     if !attributes.is_step() {
         if !link.claims.is_empty() {
             warn("data-expect", Phrase::FigureClaimWithoutStep);
         }
         return Ok(None);
     }
-    if !spec.has_steps && (link.resets || !link.claims.is_empty()) {
-        warn(if link.resets { "data-reset" } else { "data-expect" }, Phrase::FigureNeedsSteps);
+    if !spec.has_steps {
+        if link.resets {
+            warn("data-reset", Phrase::FigureNeedsSteps);
+        } else if !link.claims.is_empty() {
+            warn("data-expect", Phrase::FigureNeedsSteps);
+        }
     }
+
     // The player is already where the previous step stopped.
     let continues = spec.has_steps && !link.resets;
     if !continues && let Some(replacement) = starting_player(spec, &link, earlier_links, player) {
@@ -167,41 +211,67 @@ fn check_link(
     if link.actions.first().is_some_and(|action| player.world().is_redundant(action)) {
         warn("data-do", Phrase::FigureRedundantAction);
     }
+
     let cue = play(spec, &link, player)?;
-    cue.false_claims.into_iter().for_each(|error| add_finding(FindingKind::FalseClaim, error));
-    Ok(Some(cue.clip.caption(player, &Phases::analyzed(player), lang).text()))
+    for error in cue.false_claims {
+        add_finding(FindingKind::FalseClaim, error);
+    }
+    let caption = cue.clip.caption(player, &Phases::analyzed(player), lang);
+    Ok(Some(caption.text()))
 }
 
 /// Finds the false `expect` lines and probable mistakes of a scenario. `text` is empty for a built-in one.
 pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
-    let tree = syntax_tree(text.as_bytes()).filter(|_| !text.trim().is_empty());
-    let mistakes = tree.iter().flat_map(|tree| probable_mistakes(scenario, tree));
-    let mut findings = Vec::from_iter(check_line_breaks(text));
-    findings.extend(mistakes.map(|message| Finding::mistake(Place::NOWHERE, message)));
-    findings.extend(tree.iter().flat_map(ambiguous_numbers).map(|(place, message)| Finding::warning(place, message)));
-    let ignored_disallow = tree.as_ref().and_then(|_| check_script(scenario));
-    findings.extend(ignored_disallow.map(|message| Finding::warning(Place::NOWHERE, message)));
+    let tree = if text.trim().is_empty() { None } else { syntax_tree(text.as_bytes()) };
 
+    let mut findings = Vec::from_iter(check_line_breaks(text));
+    if let Some(tree) = &tree {
+        for message in probable_mistakes(scenario, tree) {
+            findings.push(Finding::mistake(Place::NOWHERE, message));
+        }
+        for (place, message) in ambiguous_numbers(tree) {
+            findings.push(Finding::warning(place, message));
+        }
+        if let Some(message) = check_script(scenario) {
+            findings.push(Finding::warning(Place::NOWHERE, message));
+        }
+    }
+    findings.extend(check_expectations(scenario, tree.as_ref()));
+    findings
+}
+
+/// Plays the scenario, and reports the `expect` lines that are false, doubtful or unchecked.
+fn check_expectations(scenario: &Scenario, tree: Option<&Value>) -> Vec<Finding> {
     let mut player = Player::new(scenario.clone());
     // An expectation gets its result only after its time has passed.
-    player.seek_on(scenario.expects.last().map_or(Time::ZERO, |expect| Time(expect.when.time().0 + 1)), MAX_STEPS);
-    let limit_reached_at = player.limit_reached_at();
+    let end = scenario.expects.last().map_or(Time::ZERO, |expect| expect.when.time().just_after());
+    player.seek_on(end, MAX_STEPS);
+
     // Read all results first, because explaining a failure rewinds the player.
-    let rows = player.score().rows().iter().cloned().enumerate();
-    let rows: Vec<_> = rows.map(|(index, row)| (index, row, player.expectation_warning(index))).collect();
-    for (index, (expect, status), warning) in rows {
-        let place = || tree.as_ref().and_then(|tree| locate(&expect, tree, scenario)).unwrap_or(Place::NOWHERE);
-        findings.extend(warning.map(|message| Finding::warning(place(), message)));
-        if status == Met::Open || limit_reached_at.is_some_and(|at| at < expect.when.time()) {
+    let limit_reached_at = player.limit_reached_at();
+    let rows = player.score().rows().to_vec();
+    let warnings: Vec<Option<Said>> = (0..rows.len()).map(|index| player.expectation_warning(index)).collect();
+
+    let mut findings = Vec::new();
+    for (index, (expect, status)) in rows.into_iter().enumerate() {
+        let place = || tree.and_then(|tree| locate(&expect, tree, scenario)).unwrap_or(Place::NOWHERE);
+        if let Some(message) = &warnings[index] {
+            findings.push(Finding::warning(place(), message.clone()));
+        }
+
+        let is_unchecked = status == Met::Open || limit_reached_at.is_some_and(|at| at < expect.when.time());
+        if is_unchecked {
             findings.push(Finding::mistake(place(), Phrase::ClaimUnchecked));
         } else if status == Met::No {
             seek_failure(&mut player, index, &expect);
-            let (text, conditions) = (scenario.named_expect_line(&expect), expect.what.clone());
-            let error =
-                DocError::new(place(), Claim { text, is_negated: expect.never, conditions }.refutation(&player));
+            let claim = Claim {
+                text: scenario.named_expect_line(&expect),
+                is_negated: expect.never,
+                conditions: expect.what.clone(),
+            };
             // Another seed can contradict a built-in scenario, but those claims are not the author's.
             let kind = if tree.is_some() { FindingKind::FalseClaim } else { FindingKind::ProbableMistake };
-            findings.push(Finding { link: None, kind, error });
+            findings.push(Finding::about_figure(kind, DocError::new(place(), claim.refutation(&player))));
         }
     }
     findings
@@ -213,11 +283,14 @@ fn check_line_breaks(text: &str) -> Option<Finding> {
 
 /// Moves to the moment at which the expectation at `index` fails. Only `by … never` fails before its time.
 fn seek_failure(player: &mut Player, index: usize, expect: &Expect) {
-    if let (When::By(deadline), true) = (expect.when, expect.never) {
+    if let When::By(deadline) = expect.when
+        && expect.never
+    {
         player.restart();
         while player.next_at().is_some_and(|at| at <= deadline) {
             player.go_on();
-            if player.score().rows()[index].1 == Met::No {
+            let (_, status) = player.score().rows()[index];
+            if status == Met::No {
                 return;
             }
         }
@@ -226,7 +299,11 @@ fn seek_failure(player: &mut Player, index: usize, expect: &Expect) {
 }
 
 fn locate(expect: &Expect, tree: &Value, scenario: &Scenario) -> Option<Place> {
-    let (root, mons_by_rank) = (Node::root(tree), scenario.by_rank());
-    let (list, mons) = (root.get("expect")?, MonResolver::new(&scenario.monitors, &mons_by_rank));
-    list.items_or_self().find(|node| read_expectation(node, &mons).as_ref() == Ok(expect)).map(|node| node.value.at)
+    let root = Node::root(tree);
+    let list = root.get("expect")?;
+
+    let mons_by_rank = scenario.by_rank();
+    let mons = MonResolver::new(&scenario.monitors, &mons_by_rank);
+    let node = list.items_or_self().find(|node| read_expectation(node, &mons).as_ref() == Ok(expect))?;
+    Some(node.value.at)
 }

@@ -28,29 +28,36 @@ impl Claim {
     /// Says what the cluster is doing instead.
     pub fn refutation(&self, player: &Player) -> Said {
         let culprit = self.conditions.iter().find(|condition| player.satisfies(condition) == self.is_negated);
-        let actual = culprit.and_then(|condition| describe(condition, player));
+        let description = culprit.and_then(|condition| describe(condition, player));
+        let actual = description.unwrap_or_else(|| describe_quorum(player));
         Phrase::ClaimFalse
             .with("claim", self.text.as_str())
             .with("time", seconds(player.now().since(Time::ZERO)))
-            .with("actual", actual.unwrap_or_else(|| describe_quorum(player)))
+            .with("actual", actual)
     }
 }
 
 /// Describes the part of the state that a condition tests, unless that is the quorum.
 fn describe(condition: &Condition, player: &Player) -> Option<Said> {
-    let (world, now) = (player.world(), player.now());
+    let world = player.world();
+    let now = player.now();
     let number = |value: u32| Arg::from(u64::from(value));
     let about = |keyword, mon| [keyword, " ", name(player, mon)].concat();
+
     let (subject, value): (String, Arg) = match *condition {
         Condition::State(mon, _) => (about("state", mon), world.monitor(mon).state.name().into()),
         Condition::Lease(mon, _) => {
-            (about("lease", mon), world.monitor(mon).lease_state(now).map_or("none", |state| state.name()).into())
+            let state = world.monitor(mon).lease_state(now).map_or("none", |state| state.name());
+            (about("lease", mon), state.into())
         }
         Condition::MonmapEpoch(mon, _) => (about("monmap_epoch", mon), number(world.monitor(mon).monmap.epoch)),
         Condition::LastCommitted(mon, _) => {
             (about("last_committed", mon), world.monitor(mon).store.paxos.last_committed.into())
         }
-        Condition::Epoch(_) => ("epoch".into(), number(world.monitors().iter().map(|mon| mon.elector.epoch()).max()?)),
+        Condition::Epoch(_) => {
+            let highest_epoch = world.monitors().iter().map(|mon| mon.elector.epoch()).max()?;
+            ("epoch".into(), number(highest_epoch))
+        }
         Condition::Victories(_) => ("victories".into(), number(world.victories())),
         Condition::Outage(_) => ("outage".into(), seconds(world.longest_outage_by(now)).into()),
         Condition::Unwritable(_) => ("unwritable".into(), seconds(world.longest_unwritable_by(now)).into()),
@@ -59,10 +66,12 @@ fn describe(condition: &Condition, player: &Player) -> Option<Said> {
             ("elections".into(), number(player.count_for(condition)))
         }
         Condition::Violation(_) => {
-            ("violation".into(), world.violations().first().map_or("none", |(_, property)| property.id()).into())
+            let property_id = world.violations().first().map_or("none", |(_, property)| property.id());
+            ("violation".into(), property_id.into())
         }
         Condition::ClockWarning(_) => {
-            ("clock_warning".into(), world.clock_warning().first().map_or("none", |skew| name(player, skew.mon)).into())
+            let skewed_name = world.clock_warning().first().map_or("none", |skew| name(player, skew.mon));
+            ("clock_warning".into(), skewed_name.into())
         }
         Condition::BranchTaken(branch, _) => {
             let phrase =
@@ -76,7 +85,9 @@ fn describe(condition: &Condition, player: &Player) -> Option<Said> {
 
 fn describe_quorum(player: &Player) -> Said {
     let world = player.world();
-    let Some(leader) = world.leader().map(|leader| world.monitor(leader)) else { return Phrase::ClaimNoLeader.into() };
+    let Some(leader_id) = world.leader() else { return Phrase::ClaimNoLeader.into() };
+
+    let leader = world.monitor(leader_id);
     let members: Vec<&str> = world.resolve_ranks(leader, leader.quorum).iter().map(|mon| name(player, mon)).collect();
     let phrase = if world.serving().is_some() { Phrase::ClaimQuorum } else { Phrase::ClaimBlockedQuorum };
     phrase.with("mon", name(player, leader.id)).with("members", members.join(" "))
@@ -88,6 +99,7 @@ fn name(player: &Player, mon: MonId) -> &str {
 
 /// Formats a duration exactly, in the syntax of a scenario.
 pub(super) fn seconds(span: Span) -> String {
-    let digits = format!("{}.{:06}", span.0 / 1_000_000, span.0 % 1_000_000);
+    let micros = span.as_micros();
+    let digits = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
     [digits.trim_end_matches('0').trim_end_matches('.'), "s"].concat()
 }

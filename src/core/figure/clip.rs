@@ -40,7 +40,23 @@ pub struct ClipSegment {
 impl ClipSegment {
     /// Returns the segment's relative width in the scrubber.
     pub fn weight(&self) -> u64 {
-        self.kind.and_then(PhaseKind::default_screen_time_us).unwrap_or(0).clamp(MIN_WEIGHT_US, MAX_WEIGHT_US)
+        let screen_time_us = self.kind.and_then(PhaseKind::default_screen_time_us).unwrap_or(0);
+        screen_time_us.clamp(MIN_WEIGHT_US, MAX_WEIGHT_US)
+    }
+
+    const fn duration(&self) -> Span {
+        self.end.since(self.start)
+    }
+
+    /// Returns how much of the segment has been played at `at`, from 0 to 1.
+    fn fraction_played(&self, at: Time) -> f64 {
+        if at >= self.end {
+            1.0
+        } else if at <= self.start {
+            0.0
+        } else {
+            at.since(self.start).as_micros() as f64 / self.duration().as_micros() as f64
+        }
     }
 }
 
@@ -58,12 +74,15 @@ impl Clip {
     pub fn new(spec: &FigureSpec, player: &Player) -> Self {
         let (start, ending) = bounds(spec, player);
         let Some((kind, concluded_at)) = ending.steady_phase else { return Self::from_range(player, start, ending.at) };
+
         // Monitors outside a quorum keep probing and proposing, but the scrubber should end on the outcome.
         let mut segments = Self::from_range(player, start, concluded_at).segments;
         if let Some(last) = segments.pop() {
-            let start = if last.kind == Some(kind) { last.start } else { concluded_at };
-            segments.extend((last.start < start).then_some(last));
-            segments.push(ClipSegment { kind: Some(kind), start, end: ending.at, ..last });
+            let steady_start = if last.kind == Some(kind) { last.start } else { concluded_at };
+            if last.start < steady_start {
+                segments.push(last);
+            }
+            segments.push(ClipSegment { kind: Some(kind), start: steady_start, end: ending.at, ..last });
         }
         Self { segments, ..Self::default() }
     }
@@ -71,7 +90,8 @@ impl Clip {
     /// Like [`Self::new`], but extended to include `at`.
     pub(super) fn including(spec: &FigureSpec, player: &Player, at: Time) -> Self {
         let (start, ending) = bounds(spec, player);
-        Self::from_range(player, if at > start { start } else { spec.from.min(at) }, ending.at.max(at))
+        let start = if at > start { start } else { spec.from.min(at) };
+        Self::from_range(player, start, ending.at.max(at))
     }
 
     /// Like [`Self::new`], but extended to include a phase. Also returns that phase, and the time of its final frame.
@@ -99,18 +119,21 @@ impl Clip {
         player.seek(start);
         let mut phases = Phases::new(&player);
         let event_limit = player.world().last_event().saturating_add(MAX_EVENTS);
+
         let mut clip = Self::default();
         while clip.segments.len() < MAX_SEGMENTS && player.world().last_event() < event_limit {
             phases.update(&player);
             let phase_index = phases.current_index(&player);
-            let (phase, now, end) = (phases.all()[phase_index], player.now(), phases.known_end(&player));
+            let phase = phases.all()[phase_index];
+            let end = phases.known_end(&player);
             let starts_round = phases.round_indices(phase_index).start == phase_index;
-            clip.push_segment(Some(phase), now, end, starts_round);
+            clip.push_segment(Some(phase), player.now(), end, starts_round);
             if end > until {
                 break;
             }
             phases.seek_within(&mut player, end);
         }
+
         if clip.end() < until {
             clip.push_segment(None, clip.end(), until, true);
         }
@@ -118,23 +141,29 @@ impl Clip {
     }
 
     fn push_segment(&mut self, phase: Option<Phase>, start: Time, end: Time, starts_round: bool) {
-        let (kind, phase_start) = phase.map_or((None, start), |phase| (Some(phase.kind), phase.start));
-        match self.segments.last_mut() {
-            Some(last_segment) if last_segment.kind == kind && kind.is_some_and(PhaseKind::is_steady) => {
-                last_segment.end = end
-            }
-            last_segment => {
-                let round_index =
-                    last_segment.map_or(0, |last_segment| last_segment.round_index + usize::from(starts_round));
-                self.segments.push(ClipSegment { kind, start, end, phase_start, round_index });
-            }
+        let kind = phase.map(|phase| phase.kind);
+        if let Some(last) = self.segments.last_mut()
+            && last.kind == kind
+            && kind.is_some_and(PhaseKind::is_steady)
+        {
+            last.end = end;
+            return;
         }
+
+        let phase_start = phase.map_or(start, |phase| phase.start);
+        let round_index = match self.segments.last() {
+            Some(last) if starts_round => last.round_index + 1,
+            Some(last) => last.round_index,
+            None => 0,
+        };
+        self.segments.push(ClipSegment { kind, start, end, phase_start, round_index });
     }
 
     fn ending_at(mut self, end: Time) -> Self {
         let last_index = self.index_at(end);
         self.segments.truncate(last_index + 1);
-        self.segments[last_index].end = end.max(self.segments[last_index].start);
+        let last = &mut self.segments[last_index];
+        last.end = end.max(last.start);
         self
     }
 
@@ -157,39 +186,33 @@ impl Clip {
 
     /// Returns the first segment of this kind, preferring election rounds that produced a leader.
     fn find_phase(&self, kind: PhaseKind) -> Option<ClipSegment> {
-        let has_victory = |round_index| {
-            self.segments
-                .iter()
-                .any(|segment| segment.round_index == round_index && segment.kind == Some(PhaseKind::Victory))
-        };
-        self.segments
-            .iter()
-            .filter(|segment| segment.kind == Some(kind))
-            .min_by_key(|segment| !has_victory(segment.round_index))
-            .copied()
+        let segments_of = |kind| self.segments.iter().filter(move |segment| segment.kind == Some(kind));
+        for segment in segments_of(kind) {
+            if segments_of(PhaseKind::Victory).any(|victory| victory.round_index == segment.round_index) {
+                return Some(*segment);
+            }
+        }
+        segments_of(kind).next().copied()
     }
 
     /// Returns the time at which to stop after playing one phase: usually just before its end, while its messages are
     /// still visible. A phase whose result appears only at its end, such as a timeout or the last vote, is played in
     /// full.
     fn final_frame_time(&self, segment: ClipSegment) -> Time {
-        match (segment.kind, self.segments[self.index_at(segment.end)].kind) {
-            (Some(PhaseKind::Detect | PhaseKind::Commit), _) | (Some(PhaseKind::Vote), Some(PhaseKind::Wait)) => {
-                segment.end
-            }
-            _ => segment.start + Span(segment.end.since(segment.start).0 * 4 / 5),
-        }
+        let next_kind = self.segments[self.index_at(segment.end)].kind;
+        let has_result_at_end = match segment.kind {
+            Some(PhaseKind::Detect | PhaseKind::Commit) => true,
+            Some(PhaseKind::Vote) => next_kind == Some(PhaseKind::Wait),
+            _ => false,
+        };
+        if has_result_at_end { segment.end } else { segment.start + segment.duration() * 4 / 5 }
     }
 
     /// The position of `at` on the scrubber, from 0 to 1.
     pub fn position(&self, at: Time) -> f64 {
-        let fraction_played = |segment: &ClipSegment| match at {
-            at if at >= segment.end => 1.0,
-            at if at <= segment.start => 0.0,
-            at => at.since(segment.start).0 as f64 / segment.end.since(segment.start).0 as f64,
-        };
-        self.segments.iter().map(|segment| fraction_played(segment) * segment.weight() as f64).sum::<f64>()
-            / self.total_weight()
+        let played_weight: f64 =
+            self.segments.iter().map(|segment| segment.fraction_played(at) * segment.weight() as f64).sum();
+        played_weight / self.total_weight()
     }
 
     /// Returns the simulated time at a scrubber position from 0 to 1.
@@ -198,8 +221,8 @@ impl Clip {
         for segment in &self.segments {
             let weight = segment.weight() as f64;
             if remaining_weight < weight {
-                return segment.start
-                    + Span((segment.end.since(segment.start).0 as f64 * remaining_weight / weight) as u64);
+                let offset_us = segment.duration().as_micros() as f64 * remaining_weight / weight;
+                return segment.start + Span(offset_us as u64);
             }
             remaining_weight -= weight;
         }
@@ -215,6 +238,7 @@ impl Clip {
         if let Some(text) = self.note(player, lang) {
             return note::line(text);
         }
+
         let mut caption = phases.caption(player, lang);
         // A figure has no Why panel, which would explain that the reader's command has had no effect.
         let conclusion = phases.episodes.current(player).and_then(|episode| episode.conclusion);
@@ -226,8 +250,10 @@ impl Clip {
 
     /// Like [`Self::caption`], for the periods that a [`TimeLapse`] hurries through.
     pub fn hurried_caption(&self, player: &Player, phases: &Phases, lang: Lang) -> Line {
-        let held = phases.held_caption(player, lang).filter(|_| self.note(player, lang).is_none());
-        held.unwrap_or_else(|| self.caption(player, phases, lang))
+        match phases.held_caption(player, lang) {
+            Some(held_caption) if self.note(player, lang).is_none() => held_caption,
+            _ => self.caption(player, phases, lang),
+        }
     }
 
     /// Returns the times of the notes that describe this run. After the reader's own action, they may be false.
@@ -242,48 +268,66 @@ impl Clip {
 
     /// Plans the pace of a link or button, from the position of `player` to `stop`.
     pub fn time_lapse(&self, player: &Player, stop: Time, lang: Lang) -> TimeLapse {
-        let (mut stops, mut limit_ms) = (Vec::new(), MAX_PLAYBACK_MS);
+        let mut stops = Vec::new();
+        let mut limit_ms = MAX_PLAYBACK_MS;
         for (index, at) in self.note_times(player).into_iter().enumerate() {
             if player.now() < at && at < stop {
                 stops.push(at);
-                limit_ms = limit_ms.saturating_sub(reading_time_ms(player.scenario().note_in(index, lang)));
+                let pause_ms = reading_time_ms(player.scenario().note_in(index, lang));
+                limit_ms = limit_ms.saturating_sub(pause_ms);
             }
         }
         stops.push(stop);
+
         TimeLapse::new(player, &stops, u64::from(limit_ms) * 1_000)
     }
 
     /// Returns the author's note to show now. A note is hidden once its phase ends, or a link or button acts.
     pub fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
         let note_index = player.step_told()?;
-        let (note_time, segment_index) = (*self.note_times(player).get(note_index)?, self.index_at(player.now()));
-        if player.script().iter().any(|entry| entry.by == By::User && (note_time..=player.now()).contains(&entry.at)) {
+        let note_time = *self.note_times(player).get(note_index)?;
+        let now = player.now();
+        if player.script().iter().any(|entry| entry.by == By::User && (note_time..=now).contains(&entry.at)) {
             return None;
         }
+
         // Also show the first note in the opening segment: an introduction is often timed during startup, which the
         // figure skips.
-        let is_before_first_action =
-            || player.script().iter().all(|entry| entry.at == Time::ZERO || entry.at > player.now());
-        let is_current = note_time >= self.segments[segment_index].phase_start
-            || note_index == 0 && segment_index == 0 && is_before_first_action();
+        let segment_index = self.index_at(now);
+        let segment = &self.segments[segment_index];
+        let is_introduction = note_index == 0 && segment_index == 0 && is_before_first_action(player);
+        if note_time < segment.phase_start && !is_introduction {
+            return None;
+        }
+
         // The phases follow one side of a partition, but the other side may detect it first.
-        let is_reaction =
-            |mark: &Event| mark.kind == EventKind::State && note_time < mark.at && mark.at <= player.now();
-        let is_detected = self.segments[segment_index].kind == Some(PhaseKind::Detect)
-            && player.known_marks().iter().any(is_reaction);
-        (is_current && !is_detected).then(|| player.scenario().note_in(note_index, lang))
+        let is_reaction = |mark: &Event| mark.kind == EventKind::State && note_time < mark.at && mark.at <= now;
+        if segment.kind == Some(PhaseKind::Detect) && player.known_marks().iter().any(is_reaction) {
+            return None;
+        }
+
+        Some(player.scenario().note_in(note_index, lang))
     }
+}
+
+/// Whether all actions, except those at 0 s, are still in the future.
+fn is_before_first_action(player: &Player) -> bool {
+    player.script().iter().all(|entry| entry.at == Time::ZERO || entry.at > player.now())
 }
 
 fn reading_time_ms(text: &str) -> u32 {
     note::reading_ms(text) * 2 / 3
 }
 
+/// Returns the start and the end of the clip that [`Clip::new`] describes.
 fn bounds(spec: &FigureSpec, player: &Player) -> (Time, Ending) {
-    let ending = |start, until| Ending::new(player, start, until, spec.offers_commands);
-    match (player.script().iter().rfind(|entry| entry.by == By::User), spec.to) {
-        (Some(action), _) => (action.at, ending(action.at, action.at)),
-        (None, Some(to)) => (spec.from, Ending { at: to, search_limit: to, steady_phase: None }),
-        (None, None) => (spec.from, ending(spec.from, last_scripted_time(player).max(spec.from))),
+    if let Some(action) = player.script().iter().rfind(|entry| entry.by == By::User) {
+        return (action.at, Ending::new(player, action.at, action.at, spec.offers_commands));
     }
+    if let Some(to) = spec.to {
+        return (spec.from, Ending { at: to, search_limit: to, steady_phase: None });
+    }
+
+    let until = last_scripted_time(player).max(spec.from);
+    (spec.from, Ending::new(player, spec.from, until, spec.offers_commands))
 }

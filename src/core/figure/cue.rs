@@ -6,6 +6,7 @@ use super::links::{LinkAttributes, PlayTarget, ProseLink};
 use super::spec::{FigureSpec, attribute_error, check_reachable};
 use crate::mon::Time;
 use crate::player::Player;
+use crate::player::phases::PhaseKind;
 use crate::scenario::{Action, By, DocError, Scenario};
 use crate::text::Phrase;
 
@@ -29,11 +30,14 @@ impl Cue {
     /// Plans the link at `index`. In a figure with `steps`, the result does not depend on the `current` run.
     pub fn new(spec: &FigureSpec, links: &[LinkAttributes], index: usize, current: &Player) -> Result<Self, DocError> {
         let link = links[index].parse(&spec.scenario)?;
-        let replacement = starting_player(spec, &link, &links[..index], current);
-        let restore = replacement.as_ref().map(|player| {
-            (if player.by_hand() == 0 { spec.scenario.clone() } else { player.single_run_document() }, player.now())
-        });
-        Ok(Self { restore, ..play(spec, &link, &mut replacement.unwrap_or_else(|| current.clone()))? })
+        let Some(mut player) = starting_player(spec, &link, &links[..index], current) else {
+            return play(spec, &link, &mut current.clone());
+        };
+
+        let run = if player.by_hand() == 0 { spec.scenario.clone() } else { player.single_run_document() };
+        let restore = Some((run, player.now()));
+        let cue = play(spec, &link, &mut player)?;
+        Ok(Self { restore, ..cue })
     }
 }
 
@@ -47,26 +51,39 @@ pub(super) fn starting_player(
     // An invalid link reports its own error, and does not affect the others.
     let mut earlier_links: Vec<_> = earlier_links.iter().filter_map(|link| link.parse(&spec.scenario).ok()).collect();
     if spec.has_steps {
+        if link.resets {
+            return Some(spec.new_player());
+        }
         let last_reset = earlier_links.iter().rposition(|link| link.resets).unwrap_or(0);
-        return Some(replay(spec, if link.resets { &[] } else { &earlier_links[last_reset..] }));
+        return Some(replay(spec, &earlier_links[last_reset..]));
     }
+
     // Without `steps`, only the earlier actions are replayed, and only if the link does not suit the current run.
-    earlier_links.iter_mut().for_each(|link| link.play = None);
-    if let Some(first_action) = link.actions.first() {
-        return current.world().is_redundant(first_action).then(|| replay(spec, &earlier_links));
+    for earlier_link in &mut earlier_links {
+        earlier_link.play = None;
     }
+    if let Some(first_action) = link.actions.first() {
+        let is_redundant = current.world().is_redundant(first_action);
+        return is_redundant.then(|| replay(spec, &earlier_links));
+    }
+
     let target = link.play?;
     let has_target = |player: &Player| match target {
         PlayTarget::Phase(kind) => Clip::with_phase(spec, player, kind, Time::ZERO).is_some(),
         PlayTarget::Time(_) => true,
     };
-    let mut user_actions = current.script().iter().filter(|entry| entry.by == By::User);
     let reader_followed_links =
-        user_actions.all(|entry| earlier_links.iter().any(|link| link.actions.contains(&entry.action)));
+        user_actions(current).all(|action| earlier_links.iter().any(|link| link.actions.contains(action)));
     if reader_followed_links && has_target(current) {
         return None;
     }
-    Some(replay(spec, &earlier_links)).filter(has_target)
+
+    let replayed = replay(spec, &earlier_links);
+    has_target(&replayed).then_some(replayed)
+}
+
+fn user_actions(player: &Player) -> impl Iterator<Item = &Action> {
+    player.script().iter().filter(|entry| entry.by == By::User).map(|entry| &entry.action)
 }
 
 fn replay(spec: &FigureSpec, links: &[ProseLink]) -> Player {
@@ -80,37 +97,70 @@ fn replay(spec: &FigureSpec, links: &[ProseLink]) -> Player {
 
 /// Plays `link` from the position of `run`, and leaves the run where the link stops. An error changes nothing.
 pub(super) fn play(spec: &FigureSpec, link: &ProseLink, run: &mut Player) -> Result<Cue, DocError> {
-    let player = &mut run.clone();
+    let mut player = run.clone();
     for action in &link.actions {
         player.apply(action.clone()).map_err(|reason| attribute_error("data-do", reason))?;
     }
-    let now = player.now();
-    let (start, stop, phase, mut clip) = match link.play {
-        None => {
-            let clip = Clip::new(spec, player);
-            (now, if link.actions.is_empty() { now } else { clip.end() }, None, clip)
-        }
-        Some(PlayTarget::Time(at)) if at < now && spec.has_steps && !link.actions.is_empty() => {
+
+    let has_actions = !link.actions.is_empty();
+    let Playback { mut clip, start, stop, phase } = match link.play {
+        None => Playback::without_target(spec, &player, has_actions),
+        Some(PlayTarget::Time(at)) => Playback::until(spec, &player, at, has_actions)?,
+        Some(PlayTarget::Phase(kind)) => Playback::of_phase(spec, &player, kind)?,
+    };
+    clip.step_action_count =
+        user_actions(&player).zip(&spec.narrated_actions).take_while(|(applied, narrated)| applied == narrated).count();
+
+    player.seek(stop);
+    let failures = link.claims.iter().filter_map(|claim| claim.check(&player).err());
+    let false_claims = failures.map(|message| attribute_error("data-expect", message)).collect();
+
+    *run = player;
+    Ok(Cue { restore: None, actions: link.actions.clone(), clip, start, stop, phase, false_claims })
+}
+
+/// The part of a run that a link plays, once its actions have been applied. The fields are those of [`Cue`].
+struct Playback {
+    clip: Clip,
+    start: Time,
+    stop: Time,
+    phase: Option<ClipSegment>,
+}
+
+impl Playback {
+    /// Plays the link's actions to their conclusion. A link without actions plays nothing.
+    fn without_target(spec: &FigureSpec, player: &Player, has_actions: bool) -> Self {
+        let clip = Clip::new(spec, player);
+        let start = player.now();
+        let stop = if has_actions { clip.end() } else { start };
+        Self { clip, start, stop, phase: None }
+    }
+
+    fn until(spec: &FigureSpec, player: &Player, stop: Time, has_actions: bool) -> Result<Self, DocError> {
+        let now = player.now();
+        if stop < now && spec.has_steps && has_actions {
             let message = Phrase::FigureStopBeforeAction.with("time", seconds(now.since(Time::ZERO)));
             return Err(attribute_error("data-play", message));
         }
-        Some(PlayTarget::Time(at)) => {
-            check_reachable("data-play", at, &mut player.clone())?;
-            let clip = Clip::including(spec, player, at);
-            (if now < at || now == at && !link.actions.is_empty() { now } else { clip.start() }, at, None, clip)
+        check_reachable("data-play", stop, &mut player.clone())?;
+
+        let clip = Clip::including(spec, player, stop);
+        let continues = now < stop || (now == stop && has_actions);
+        let start = if continues { now } else { clip.start() };
+        Ok(Self { clip, start, stop, phase: None })
+    }
+
+    fn of_phase(spec: &FigureSpec, player: &Player, kind: PhaseKind) -> Result<Self, DocError> {
+        let mut found = Clip::with_phase(spec, player, kind, Time::ZERO);
+        if found.is_none()
+            && let Some(last_link_time) = spec.last_link_time
+        {
+            found = Clip::with_phase(spec, player, kind, last_link_time);
         }
-        Some(PlayTarget::Phase(kind)) => {
-            let (clip, segment, stop) = Clip::with_phase(spec, player, kind, Time::ZERO)
-                .or_else(|| Clip::with_phase(spec, player, kind, spec.last_link_time?))
-                .ok_or_else(|| attribute_error("data-play", Phrase::FigureNoPhase.with("phase", kind.label())))?;
-            (segment.start, stop, Some(segment), clip)
-        }
-    };
-    let applied = player.script().iter().filter(|entry| entry.by == By::User);
-    clip.step_action_count = applied.zip(&spec.narrated_actions).take_while(|(entry, it)| entry.action == **it).count();
-    player.seek(stop);
-    let failures = link.claims.iter().filter_map(|claim| claim.check(player).err());
-    let false_claims = failures.map(|message| attribute_error("data-expect", message)).collect();
-    std::mem::swap(run, player);
-    Ok(Cue { restore: None, actions: link.actions.clone(), clip, start, stop, phase, false_claims })
+
+        let Some((clip, segment, stop)) = found else {
+            return Err(attribute_error("data-play", Phrase::FigureNoPhase.with("phase", kind.label())));
+        };
+        Ok(Self { clip, start: segment.start, stop, phase: Some(segment) })
+    }
 }

@@ -34,26 +34,34 @@ impl Ending {
         player.seek(until);
         let outcome = seek_conclusion(&mut player);
         let concluded_at = player.now();
-        let next_action_at = next_action_at(&player).unwrap_or(Time(u64::MAX));
-        let after = |duration| (concluded_at + duration).min(Time(next_action_at.0 - 1));
-        let mut at = match outcome {
-            Outcome::RepeatedElections if concluded_at == start => after(REPETITION_DURATION),
-            _ if concluded_at == start => after(IDLE_DURATION),
-            Outcome::Quorum | Outcome::SeveralLeaders => after(TAIL_DURATION),
-            _ => concluded_at,
+
+        let latest_end = next_action_at(&player).unwrap_or(Time::MAX).just_before();
+        let after = |duration| (concluded_at + duration).min(latest_end);
+        let mut at = if concluded_at == start {
+            match outcome {
+                Outcome::RepeatedElections => after(REPETITION_DURATION),
+                _ => after(IDLE_DURATION),
+            }
+        } else {
+            match outcome {
+                Outcome::Quorum | Outcome::SeveralLeaders => after(TAIL_DURATION),
+                _ => concluded_at,
+            }
         };
         if outcome == Outcome::RepeatedElections && offers_commands {
             player.seek(at);
             at = working_moment(&mut player, after(MAX_STORM_WAIT)).unwrap_or(at);
         }
+
         if outcome != Outcome::Quorum {
             let steady_phase = (outcome == Outcome::NoQuorum).then_some((PhaseKind::Blocked, concluded_at));
             return Self { at, search_limit: after(REPETITION_DURATION).max(at), steady_phase };
         }
+
         // Under random loss, the quorum can fail again at any time.
         player.seek(at);
         if let Some(change) = player.reigns().iter().find(|period| period.at > concluded_at) {
-            at = at.min(Time(change.at.0 - 1));
+            at = at.min(change.at.just_before());
         }
         Self { at, search_limit: at, steady_phase: Some((PhaseKind::Quorum, concluded_at)) }
     }
@@ -69,6 +77,7 @@ fn seek_conclusion(player: &mut Player) -> Outcome {
         if conclusion.at <= player.now() {
             return conclusion.outcome();
         }
+
         let interruption = episodes.scheduled(player).map(|(actions, _)| actions[0].at).find(|at| *at > player.now());
         player.seek(interruption.map_or(conclusion.at, |at| at.min(conclusion.at)));
     }
@@ -78,11 +87,11 @@ fn seek_conclusion(player: &mut Player) -> Outcome {
 /// Finds a moment between repeated elections at which a quorum is working. At other moments, a command could be queued
 /// forever on a monitor that never gets to commit it.
 fn working_moment(player: &mut Player, limit: Time) -> Option<Time> {
-    let now = player.now();
+    let search_start = player.now();
     while player.now() + TAIL_DURATION <= limit {
         player.seek(player.now() + TAIL_DURATION);
         let period = player.reigns().iter().rfind(|period| period.at <= player.now())?;
-        let moment = period.at.max(now) + TAIL_DURATION;
+        let moment = period.at.max(search_start) + TAIL_DURATION;
         if period.leader.is_some() && moment <= player.now() {
             return Some(moment);
         }

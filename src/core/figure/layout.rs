@@ -11,6 +11,8 @@ pub fn figure_layout(viewport: &Room, scene: &Scene, lang: Lang) -> Layout {
         clear: vec![top_corner_rect(0.0, 96.0), top_corner_rect(viewport.width - 28.0, viewport.width)],
         ..*viewport
     };
-    let is_wide = room.width > 1.9 * room.height && scene.monitors.len() <= 7;
-    Layout::with_aspect(&room, scene, lang, if is_wide { 1.4 } else { 1.0 })
+
+    let is_wide = room.width > 1.9 * room.height;
+    let aspect = if is_wide && scene.monitors.len() <= 7 { 1.4 } else { 1.0 };
+    Layout::with_aspect(&room, scene, lang, aspect)
 }

@@ -51,9 +51,14 @@ pub struct LinkAttributes {
 
 impl LinkAttributes {
     pub fn read(get_attribute: &dyn Fn(&str) -> Option<String>) -> Self {
-        let [reset, actions, play, expect, monitor] = ["data-reset", "data-do", "data-play", "data-expect", "data-mon"]
-            .map(|name| get_attribute(name).map(without_secrets));
-        Self { reset, actions, play, expect, monitor }
+        let read = |name| get_attribute(name).map(without_secrets);
+        Self {
+            reset: read("data-reset"),
+            actions: read("data-do"),
+            play: read("data-play"),
+            expect: read("data-expect"),
+            monitor: read("data-mon"),
+        }
     }
 
     /// Returns whether the link controls playback, and is not just a monitor's badge.
@@ -76,12 +81,7 @@ impl LinkAttributes {
             link.play = Some(parse_target(value.trim())?);
         }
         if let Some(list) = &self.expect {
-            for text in split_list(list) {
-                link.claims.push(Claim::parse(&text, scenario).map_err(|error| error.with_path("data-expect".into()))?);
-            }
-            if link.claims.is_empty() {
-                return Err(attribute_error("data-expect", Phrase::FigureNoClaim));
-            }
+            link.claims = parse_claims(list, scenario)?;
         }
         if let Some(name) = &self.monitor {
             let monitor = parse_monitor(name.trim()).and_then(|monitor| monitor.find(scenario));
@@ -91,12 +91,28 @@ impl LinkAttributes {
     }
 }
 
+fn parse_claims(list: &str, scenario: &Scenario) -> Result<Vec<Claim>, DocError> {
+    let mut claims = Vec::new();
+    for text in split_list(list) {
+        let claim = Claim::parse(&text, scenario).map_err(|error| error.with_path("data-expect".into()))?;
+        claims.push(claim);
+    }
+
+    if claims.is_empty() {
+        return Err(attribute_error("data-expect", Phrase::FigureNoClaim));
+    }
+    Ok(claims)
+}
+
 fn parse_target(value: &str) -> Result<PlayTarget, DocError> {
     if value.starts_with(char::is_numeric) {
         return parse_time("data-play", value).map(PlayTarget::Time);
     }
-    let index = parse_choice("data-play", Phrase::FigurePhase, value, &PHASES_BY_NAME.map(|(name, _)| name))?;
-    Ok(PlayTarget::Phase(PHASES_BY_NAME[index].1))
+
+    let names = PHASES_BY_NAME.map(|(name, _)| name);
+    let index = parse_choice("data-play", Phrase::FigurePhase, value, &names)?;
+    let (_, kind) = PHASES_BY_NAME[index];
+    Ok(PlayTarget::Phase(kind))
 }
 
 /// Returns the border, text and fill colors of the monitor badge in a `data-mon` link.

@@ -15,28 +15,43 @@ pub(super) fn check_controls(spec: &FigureSpec, buttons: &str, links: &[LinkAttr
     let scenario = &spec.scenario;
     let parsed: Vec<ProseLink> = links.iter().map(|link| link.parse(scenario).unwrap_or_default()).collect();
     let is_classic = stays_classic(scenario);
+
     let offers_strategy = has_strategy_change(&parsed) || spec.actions.iter().any(leaves_classic);
     if offers_strategy {
         // The reader can give the scenario's own lines their effect.
         findings.retain(|finding| !finding.error.said.contains(Phrase::MistakeClassic));
     }
-    let mut check = |link: Option<usize>, list: &str, actions: &[Action], may_follow_change: bool| {
-        let mut messages = check_words(list, scenario);
-        messages.extend(check_disallow(actions, scenario).filter(|_| is_classic && !may_follow_change));
-        for message in messages {
-            let error = attribute_error(if link.is_some() { "data-do" } else { "actions" }, message);
-            if findings.iter().all(|finding| finding.error.said != error.said) {
-                findings.push(Finding { link, kind: FindingKind::Warning, error });
-            }
-        }
-    };
+
     for (index, link) in parsed.iter().enumerate() {
-        let start = parsed[..=index].iter().rposition(|link| link.resets).unwrap_or(0);
-        let may_follow_change =
-            if spec.has_steps { has_strategy_change(&parsed[start..index]) } else { offers_strategy };
-        check(Some(index), links[index].actions.as_deref().unwrap_or_default(), &link.actions, may_follow_change);
+        let may_follow_change = if spec.has_steps {
+            let last_reset = parsed[..=index].iter().rposition(|link| link.resets).unwrap_or(0);
+            has_strategy_change(&parsed[last_reset..index])
+        } else {
+            offers_strategy
+        };
+
+        let mut messages = check_words(links[index].actions.as_deref().unwrap_or_default(), scenario);
+        if is_classic && !may_follow_change {
+            messages.extend(check_disallow(&link.actions, scenario));
+        }
+        add_new_warnings(findings, Some(index), "data-do", messages);
     }
-    check(None, buttons, &spec.actions, offers_strategy);
+
+    let mut messages = check_words(buttons, scenario);
+    if is_classic && !offers_strategy {
+        messages.extend(check_disallow(&spec.actions, scenario));
+    }
+    add_new_warnings(findings, None, "actions", messages);
+}
+
+/// Adds a warning for each message that is not among the findings yet.
+fn add_new_warnings(findings: &mut Vec<Finding>, link: Option<usize>, attribute: &str, messages: Vec<Said>) {
+    for message in messages {
+        let error = attribute_error(attribute, message);
+        if findings.iter().all(|finding| finding.error.said != error.said) {
+            findings.push(Finding { link, kind: FindingKind::Warning, error });
+        }
+    }
 }
 
 /// Warns if the scenario itself disallows a leader under the classic strategy.
@@ -45,9 +60,15 @@ pub(super) fn check_script(scenario: &Scenario) -> Option<Said> {
     if scenario.strategy != Strategy::Classic || !scenario.asks.is_empty() || !scenario.compare.is_empty() {
         return None;
     }
-    let initial = scenario.disallowed.first().filter(|_| stays_classic(scenario)).map(|mon| Action::Disallow(*mon));
-    let scripted = scenario.timeline().into_iter().map(|entry| entry.action);
-    check_disallow(&initial.into_iter().chain(scripted).collect::<Vec<_>>(), scenario)
+
+    let mut actions = Vec::new();
+    if let Some(mon) = scenario.disallowed.first()
+        && stays_classic(scenario)
+    {
+        actions.push(Action::Disallow(*mon));
+    }
+    actions.extend(scenario.timeline().into_iter().map(|entry| entry.action));
+    check_disallow(&actions, scenario)
 }
 
 fn check_words(list: &str, scenario: &Scenario) -> Vec<Said> {

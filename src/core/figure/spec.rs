@@ -64,60 +64,46 @@ impl FigureSpec {
         links: &[LinkAttributes],
     ) -> Result<Self, DocError> {
         let get_attribute = |name: &str| get_attribute(name).map(without_secrets);
-        let mut options = PageOptions::default();
-        for name in ["scenario", "seed", "autoplay", "theme"] {
-            get_attribute(name).map_or(Ok(()), |value| options.set(name, &value))?;
-        }
-        if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| get_attribute(name).is_some()) {
-            return Err(attribute_error(name, Phrase::FigureForeignAttribute));
-        }
-        let built_in = options.scenario.filter(|_| text.trim().is_empty());
+        let options = parse_page_options(&get_attribute)?;
+        let built_in = if text.trim().is_empty() { options.scenario } else { None };
         let mut scenario = load_scenario(text, built_in.and_then(gallery::find), &options)?;
+
         let buttons = get_attribute("actions").unwrap_or_default();
         let mut offers_commands = false;
         for actions in links.iter().filter_map(|link| link.actions.as_ref()).chain([&buttons]) {
             introduce_monitors(actions, &mut scenario);
-            offers_commands |=
-                parse_actions("", actions, &scenario).iter().flatten().any(Action::requests_monmap_change);
+            offers_commands |= requests_monmap_change(actions, &scenario);
         }
-        let has_steps = get_attribute("steps").map_or(Ok(false), |value| parse_flag("steps", &value))?;
-        let first_step = links.iter().find(|link| has_steps && (link.actions.is_some() || link.play.is_some()));
-        let starts_with_action = first_step.is_some_and(|step| step.actions.is_some());
-        let parse_time_attribute = |name| get_attribute(name).map(|value| parse_time(name, &value)).transpose();
-        let (from, to, should_loop) =
-            match (parse_time_attribute("from")?, parse_time_attribute("to")?, scenario.loops.first()) {
-                (None, None, Some(loop_range)) => (Some(loop_range.from), Some(loop_range.to), true),
-                (from, to, _) => (from, to, false),
-            };
-        let default_from =
-            || default_start(&scenario, starts_with_action).filter(|start| to.is_none_or(|to| *start < to));
-        let from = from.or_else(default_from).unwrap_or(Time::ZERO);
-        if to.is_some_and(|to| to <= from) {
-            return Err(attribute_error("to", Phrase::FigureEmptyRange));
-        }
+
+        let has_steps = parse_flag_attribute("steps", &get_attribute)?.unwrap_or(false);
+        let starts_with_action = has_steps && first_step_has_actions(links);
+        let TimeRange { from, to, is_scenario_loop } = TimeRange::parse(&get_attribute, &scenario, starts_with_action)?;
+
         let mut player = Player::new(scenario.clone());
         check_reachable("from", from, &mut player)?;
-        check_reachable("to", to.unwrap_or(last_scripted_time(&player)), &mut player)?;
+        let end = to.unwrap_or(last_scripted_time(&player));
+        check_reachable("to", end, &mut player)?;
+
+        let should_loop = parse_flag_attribute("loop", &get_attribute)?.unwrap_or(is_scenario_loop);
+        let view = parse_view(&get_attribute, &player)?;
+        let actions = parse_actions("actions", &buttons, &scenario)?;
+
         // The notes of a built-in scenario were not written for these steps.
         let has_own_notes = built_in.is_none() && !scenario.notes.is_empty();
-        let parse_view =
-            |value: String| parse_choice("view", Phrase::FigureView, &value, &["cluster", "sequence", "code"]);
+        let narrated_actions = if has_steps && has_own_notes { main_actions(links, &scenario) } else { Vec::new() };
+
         Ok(Self {
             from,
             to,
-            should_loop: get_attribute("loop").map_or(Ok(should_loop), |value| parse_flag("loop", &value))?,
+            should_loop,
             autoplay: options.autoplay == Some(true),
-            view: match get_attribute("view").map_or(Ok(0), parse_view)? {
-                0 => FigureView::Cluster,
-                1 => FigureView::Sequence,
-                _ => FigureView::Code(CodeSpec::parse(&get_attribute, &player)?),
-            },
-            actions: parse_actions("actions", &buttons, &scenario)?,
+            view,
+            actions,
             has_steps,
             built_in,
-            narrated_actions: if has_steps && has_own_notes { main_actions(links, &scenario) } else { Vec::new() },
+            narrated_actions,
             offers_commands,
-            last_link_time: links.iter().filter_map(|link| parse_time("", link.play.as_ref()?.trim()).ok()).max(),
+            last_link_time: last_link_time(links),
             scenario,
         })
     }
@@ -129,7 +115,8 @@ impl FigureSpec {
     /// Returns the built-in scenario, unless a link or button has added a monitor to it.
     pub fn unchanged_built_in(&self) -> Option<&'static Entry> {
         let entry = gallery::find(self.built_in?)?;
-        (parse_with(entry.text, read_figure_scenario).ok()?.monitors == self.scenario.monitors).then_some(entry)
+        let original = parse_with(entry.text, read_figure_scenario).ok()?;
+        (original.monitors == self.scenario.monitors).then_some(entry)
     }
 
     pub const fn code(&self) -> Option<&CodeSpec> {
@@ -142,6 +129,90 @@ impl FigureSpec {
         player.seek(self.from);
         player
     }
+}
+
+/// The part of the run that a figure shows.
+struct TimeRange {
+    from: Time,
+    to: Option<Time>,
+    /// Whether the range is the scenario's first loop, because the figure has neither `from` nor `to`.
+    is_scenario_loop: bool,
+}
+
+impl TimeRange {
+    fn parse(
+        get_attribute: &dyn Fn(&str) -> Option<String>,
+        scenario: &Scenario,
+        starts_with_action: bool,
+    ) -> Result<Self, DocError> {
+        let from = parse_time_attribute("from", get_attribute)?;
+        let to = parse_time_attribute("to", get_attribute)?;
+
+        let range = match (from, to, scenario.loops.first()) {
+            (None, None, Some(section)) => Self { from: section.from, to: Some(section.to), is_scenario_loop: true },
+            (Some(from), to, _) => Self { from, to, is_scenario_loop: false },
+            (None, to, _) => {
+                let from = match default_start(scenario, starts_with_action) {
+                    Some(start) if to.is_none_or(|to| start < to) => start,
+                    _ => Time::ZERO,
+                };
+                Self { from, to, is_scenario_loop: false }
+            }
+        };
+
+        if range.to.is_some_and(|to| to <= range.from) {
+            return Err(attribute_error("to", Phrase::FigureEmptyRange));
+        }
+        Ok(range)
+    }
+}
+
+/// Reads the page's options that a figure supports, and rejects those that it does not.
+fn parse_page_options(get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<PageOptions, DocError> {
+    let mut options = PageOptions::default();
+    for name in ["scenario", "seed", "autoplay", "theme"] {
+        if let Some(value) = get_attribute(name) {
+            options.set(name, &value)?;
+        }
+    }
+
+    if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| get_attribute(name).is_some()) {
+        return Err(attribute_error(name, Phrase::FigureForeignAttribute));
+    }
+    Ok(options)
+}
+
+fn parse_flag_attribute(name: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<Option<bool>, DocError> {
+    get_attribute(name).map(|value| parse_flag(name, &value)).transpose()
+}
+
+fn parse_time_attribute(name: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<Option<Time>, DocError> {
+    get_attribute(name).map(|value| parse_time(name, &value)).transpose()
+}
+
+/// Reads `view` and the attributes that go with it. `player` must be past the figure's last action.
+fn parse_view(get_attribute: &dyn Fn(&str) -> Option<String>, player: &Player) -> Result<FigureView, DocError> {
+    let Some(value) = get_attribute("view") else { return Ok(FigureView::Cluster) };
+    match parse_choice("view", Phrase::FigureView, &value, &["cluster", "sequence", "code"])? {
+        0 => Ok(FigureView::Cluster),
+        1 => Ok(FigureView::Sequence),
+        _ => CodeSpec::parse(get_attribute, player).map(FigureView::Code),
+    }
+}
+
+/// Whether a list of actions is valid, and one of them requests a monmap change.
+fn requests_monmap_change(actions_text: &str, scenario: &Scenario) -> bool {
+    parse_actions("", actions_text, scenario).is_ok_and(|actions| actions.iter().any(Action::requests_monmap_change))
+}
+
+fn first_step_has_actions(links: &[LinkAttributes]) -> bool {
+    let first_step = links.iter().find(|link| link.actions.is_some() || link.play.is_some());
+    first_step.is_some_and(|step| step.actions.is_some())
+}
+
+fn last_link_time(links: &[LinkAttributes]) -> Option<Time> {
+    let targets = links.iter().filter_map(|link| link.play.as_deref());
+    targets.filter_map(|target| parse_time("", target.trim()).ok()).max()
 }
 
 /// Returns the actions of the steps before the first alternative.
@@ -160,8 +231,10 @@ fn main_actions(links: &[LinkAttributes], scenario: &Scenario) -> Vec<Action> {
 fn read_figure_scenario(value: &Value) -> Result<Scenario, DocError> {
     let scenario = read_single_run(value)?;
     for (field, message) in [("ask", Phrase::FigureQuestions), ("compare", Phrase::FigureComparison)] {
-        if let Some(place) = Node::root(value).get(field).and_then(|list| Some(list.items_or_self().next()?.value.at)) {
-            return Err(DocError::new(place, message));
+        if let Some(list) = Node::root(value).get(field)
+            && let Some(first_item) = list.items_or_self().next()
+        {
+            return Err(DocError::new(first_item.value.at, message));
         }
     }
     Ok(scenario)
@@ -175,13 +248,18 @@ fn load_scenario(text: &str, built_in: Option<&Entry>, options: &PageOptions) ->
             if is_ceph_output(text) { attribute_error("", Phrase::FigureCephOutput) } else { error }
         })?,
     };
-    scenario.seed = options.seed.unwrap_or(scenario.seed);
+    if let Some(seed) = options.seed {
+        scenario.seed = seed;
+    }
+
     // A shared scenario may include actions that a user applied during playback. Treat them as scripted, and drop the
     // notes and expectations from that point on, which may no longer be true.
     if let Some(at) = scenario.script.iter().find(|entry| entry.by == By::User).map(|entry| entry.at) {
         scenario.notes.retain(|note| note.at < at);
         scenario.expects.retain(|expect| expect.when.time() < at);
-        scenario.script.iter_mut().for_each(|entry| entry.by = By::Author);
+        for entry in &mut scenario.script {
+            entry.by = By::Author;
+        }
     }
     Ok(scenario)
 }
@@ -206,15 +284,18 @@ fn default_start(scenario: &Scenario, starts_with_action: bool) -> Option<Time> 
     let player = Player::new(scenario.clone());
     let first_action_at = player.script().iter().map(|entry| entry.at).find(|at| *at > Time::ZERO);
     if starts_with_action && first_action_at.is_none() {
+        let startup_end = Ending::new(&player, Time::ZERO, Time::ZERO, false).at;
         // A whole second is easier to read on the clock.
-        return Some(Time(Ending::new(&player, Time::ZERO, Time::ZERO, false).at.0.next_multiple_of(1_000_000)));
+        return Some(startup_end.round_up(Span::SECOND));
     }
     if !scenario.notes.is_empty() {
         return LeadIn::for_scenario(scenario).map(|lead_in| lead_in.start);
     }
+
     let first_action_at = first_action_at?;
     let settled_at = Phases::new(&player).all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?.start;
-    (settled_at + LEAD_IN_DURATION <= first_action_at).then(|| Time(first_action_at.0 - LEAD_IN_DURATION.0))
+    let has_room_for_lead_in = settled_at + LEAD_IN_DURATION <= first_action_at;
+    has_room_for_lead_in.then(|| first_action_at - LEAD_IN_DURATION)
 }
 
 /// Masks the secret keys in a text that an error may quote, or a link may contain.
@@ -223,15 +304,20 @@ pub(crate) fn without_secrets(value: String) -> String {
 }
 
 pub(super) fn parse_time(attribute: &str, value: &str) -> Result<Time, DocError> {
-    let time = syntax::parse_time(value).filter(|micros| *micros <= limits::TIME_MAX).map(Time);
-    time.ok_or_else(|| {
-        DocError::expected(Place::NOWHERE, quoted(value), Phrase::DocTimeSuch.with("what", Phrase::DocTime))
-            .with_path(attribute.to_owned())
-    })
+    if let Some(micros) = syntax::parse_time(value)
+        && micros <= limits::TIME_MAX
+    {
+        return Ok(Time(micros));
+    }
+
+    let expected = Phrase::DocTimeSuch.with("what", Phrase::DocTime);
+    Err(DocError::expected(Place::NOWHERE, quoted(value), expected).with_path(attribute.to_owned()))
 }
 
+/// Moves `player` to `at`. Fails if that takes too many simulation steps.
 pub(super) fn check_reachable(attribute: &str, at: Time, player: &mut Player) -> Result<(), DocError> {
-    if player.seek_on(at, MAX_SEEK_STEPS) { Ok(()) } else { Err(attribute_error(attribute, Phrase::FigureTooLate)) }
+    let is_reached = player.seek_on(at, MAX_SEEK_STEPS);
+    if is_reached { Ok(()) } else { Err(attribute_error(attribute, Phrase::FigureTooLate)) }
 }
 
 pub(super) fn attribute_error(attribute: &str, message: impl Into<Said>) -> DocError {

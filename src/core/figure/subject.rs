@@ -6,6 +6,7 @@ use super::links::LinkAttributes;
 use super::spec::FigureSpec;
 use crate::mon::Time;
 use crate::player::Player;
+use crate::player::phases::PhaseKind;
 use crate::text::Lang;
 use crate::view::Source;
 use crate::view::code::Listings;
@@ -29,33 +30,51 @@ impl Subject {
         if opens_on_subject && (!spec.has_steps || links.is_empty()) {
             return None;
         }
-        let shows_subject = |Self { player, .. }: &Self| match code {
+
+        let ends = || link_ends(spec, links).map(|(_, end)| end);
+        // A note is the author's own choice of an important moment.
+        let seeks_note = code.is_none() && start.steps().any(|at| at > spec.from);
+        if seeks_note && let Some(end) = ends().find(|end| end.shows_note_after(&start)) {
+            return Some(end);
+        }
+
+        let shows_subject = |player: &Player| match code {
             Some((code, listings)) => code.is_called_since(listings, &start, player),
             None => !is_healthy(player),
         };
-        // A note is the author's own choice of an important moment.
-        let seeks_note = code.is_none() && start.steps().any(|at| at > spec.from);
-        let has_new_note = |Self { player, clip }: &Self| {
-            player.step_told() > start.step_told() && clip.note(player, Lang::En).is_some()
-        };
-        let ends = || link_ends(spec, links).map(|(_, end)| end);
-        let noted_end = if seeks_note { ends().find(has_new_note) } else { None };
-        let best_end = noted_end.or_else(|| ends().find(shows_subject));
-        if opens_on_subject {
-            return best_end;
+        if let Some(end) = ends().find(|end| shows_subject(&end.player)) {
+            return Some(end);
         }
-        best_end.or_else(|| ends().next()).or_else(|| {
-            let mut subject = Self { clip: Clip::new(spec, &start), player: start.clone() };
-            // A scenario may end by repairing its fault, so go back to the last state that lasted.
-            let segments = subject.clip.segments().iter().filter(|it| it.kind.is_some_and(|kind| kind.is_steady()));
-            let mut times = Vec::from_iter(segments.map(|segment| Time(segment.start.0.midpoint(segment.end.0))));
-            times.push(subject.clip.end());
-            let is_found = times.into_iter().rev().any(|at| {
-                subject.player.seek(at);
-                shows_subject(&subject)
-            });
-            is_found.then_some(subject)
-        })
+
+        if opens_on_subject {
+            return None;
+        }
+        if let Some(first_end) = ends().next() {
+            return Some(first_end);
+        }
+        Self::search_scenario(spec, &start, shows_subject)
+    }
+
+    fn shows_note_after(&self, start: &Player) -> bool {
+        self.player.step_told() > start.step_told() && self.clip.note(&self.player, Lang::En).is_some()
+    }
+
+    /// Tries the end of the clip, and then the states that lasted, latest first, because a scenario may end by
+    /// repairing its fault.
+    fn search_scenario(spec: &FigureSpec, start: &Player, shows_subject: impl Fn(&Player) -> bool) -> Option<Self> {
+        let clip = Clip::new(spec, start);
+        let steady_segments = clip.segments().iter().filter(|segment| segment.kind.is_some_and(PhaseKind::is_steady));
+        let mut times: Vec<Time> = steady_segments.map(|segment| segment.start.midpoint(segment.end)).collect();
+        times.push(clip.end());
+
+        let mut player = start.clone();
+        for at in times.into_iter().rev() {
+            player.seek(at);
+            if shows_subject(&player) {
+                return Some(Self { player, clip });
+            }
+        }
+        None
     }
 }
 
@@ -67,15 +86,19 @@ pub(super) fn link_ends(spec: &FigureSpec, links: &[LinkAttributes]) -> impl Ite
         if spec.has_steps && link.resets {
             player = spec.new_player();
         }
+
         let cue = play(spec, &link, &mut player).ok()?;
-        (cue.stop != spec.from || !cue.actions.is_empty())
-            .then(|| (cue.start, Subject { player: player.clone(), clip: cue.clip }))
+        if cue.stop == spec.from && cue.actions.is_empty() {
+            return None;
+        }
+        Some((cue.start, Subject { player: player.clone(), clip: cue.clip }))
     })
 }
 
 /// Whether every monitor is in a working quorum, on a network without cuts.
 fn is_healthy(player: &Player) -> bool {
     let scene = player.scene();
-    let quorum_size = scene.leader.and_then(|leader| Some(scene.mon(leader)?.quorum.len()));
-    scene.cuts.is_empty() && quorum_size == Some(scene.monitors.iter().filter(|mon| mon.exists()).count())
+    let Some(leader) = scene.leader.and_then(|leader| scene.mon(leader)) else { return false };
+    let monitor_count = scene.monitors.iter().filter(|mon| mon.exists()).count();
+    scene.cuts.is_empty() && leader.quorum.len() == monitor_count
 }
