@@ -7,3 +7,8 @@ mod scenario;
 pub(crate) use monmap::{choose_monmap, is_monmap_outdated, is_stray_solo_monmap, is_unrelated};
 pub(crate) use quorum::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims};
 pub(super) use scenario::derive_scenario;
+
+/// Whether both values are present and unequal.
+fn known_to_differ<T: PartialEq>(a: &Option<T>, b: &Option<T>) -> bool {
+    a.is_some() && b.is_some() && a != b
+}

@@ -1,28 +1,30 @@
 //! Chooses the cluster's current monmap when the input contains several.
 
-use super::{QuorumClaim, StatusClaims};
+use super::{QuorumClaim, StatusClaims, known_to_differ};
 use crate::input::observation::{Fact, Member, Monmap, Observation, is_ceph_placeholder};
 
 /// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.
 pub(crate) fn is_stray_solo_monmap(monmap: &Monmap, observations: &[Observation]) -> bool {
     let [member] = &monmap.members[..] else { return false };
     observations.iter().any(|observation| {
-        let Some(larger_monmap) = observation
-            .monmap()
-            .filter(|candidate| candidate.members.len() > 1 && candidate.member(&member.name).is_some())
-        else {
+        let Some(larger_monmap) = observation.monmap() else { return false };
+        if larger_monmap.members.len() <= 1 || larger_monmap.member(&member.name).is_none() {
             return false;
-        };
+        }
+        if larger_monmap.epoch >= monmap.epoch {
+            return true;
+        }
+
         // If the one-member monmap is the newer one, the cluster was really reduced to that monitor, so the larger
         // monmap is obsolete.
-        let is_larger_obsolete = larger_monmap.epoch.is_some()
-            && larger_monmap.epoch < monmap.epoch
-            && observations.iter().any(|solo_observation| {
-                solo_observation.monmap() == Some(monmap) && !observation.is_after(solo_observation)
-            });
-        let is_quorum_status = matches!(observation.fact, Fact::Quorum(_)) && observation.period.is_none();
-        larger_monmap.epoch >= monmap.epoch || is_quorum_status && !is_larger_obsolete
+        let may_be_newer = |solo: &Observation| solo.monmap() == Some(monmap) && !observation.is_after(solo);
+        let is_larger_obsolete = larger_monmap.epoch.is_some() && observations.iter().any(may_be_newer);
+        is_quorum_status(observation) && !is_larger_obsolete
     })
+}
+
+fn is_quorum_status(observation: &Observation) -> bool {
+    matches!(observation.fact, Fact::Quorum(_)) && observation.period.is_none()
 }
 
 /// Whether this is the `mon_status` of a monitor in an unrelated cluster. A monitor that was merely created with the
@@ -32,12 +34,11 @@ pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Mo
     let (Fact::Answer(answer), Some(cluster_monmap)) = (&observation.fact, cluster_monmap) else { return false };
     let reported_monmap = &answer.monmap;
     let is_cluster_member = |member: &Member| {
-        cluster_monmap
-            .members
-            .iter()
-            .any(|peer| peer.name == member.name || peer.address.is_some() && peer.address == member.address)
+        let has_same_address = |peer: &Member| peer.address.is_some() && peer.address == member.address;
+        cluster_monmap.members.iter().any(|peer| peer.name == member.name || has_same_address(peer))
     };
-    reported_monmap.fsid.as_ref().zip(cluster_monmap.fsid.as_ref()).is_some_and(|(a, b)| a != b)
+
+    known_to_differ(&reported_monmap.fsid, &cluster_monmap.fsid)
         && reported_monmap.members.len() > 1
         && !reported_monmap.members.iter().any(|member| is_cluster_member(member) || is_ceph_placeholder(&member.name))
 }
@@ -49,72 +50,82 @@ pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Mo
 /// may never have used.
 pub(crate) fn is_monmap_outdated(status: &Observation, observations: &[Observation]) -> bool {
     let Some(old) = status.monmap() else { return false };
-    let is_same_cluster = |new: &Monmap| new.fsid.as_ref().zip(old.fsid.as_ref()).is_none_or(|(a, b)| a == b);
-    let monmaps = || observations.iter().filter_map(|it| Some((it, it.monmap().filter(|new| is_same_cluster(new))?)));
-    let newest_epoch = monmaps().filter_map(|(_, monmap)| monmap.epoch).max().filter(|epoch| Some(*epoch) > old.epoch);
-    let may_replace = |(source, new): (&Observation, &Monmap)| {
-        let is_dump = source.source.summary == "ceph mon dump";
-        let has_further_member = new.members.iter().any(|member| old.member(&member.name).is_none());
-        old.epoch.is_some()
-            || is_dump && source.is_after(status)
-            || (is_dump || source.period.is_some()) && has_further_member && !status.is_after(source)
-    };
-    monmaps()
-        .filter(|(_, new)| new.epoch.is_some() && new.epoch == newest_epoch && !new.has_same_members(old))
-        .any(may_replace)
+    let monmaps = || monmaps_with_sources(observations).filter(|(_, new)| !known_to_differ(&new.fsid, &old.fsid));
+    let newest_epoch = monmaps().filter_map(|(_, new)| new.epoch).max();
+    if newest_epoch <= old.epoch {
+        return false;
+    }
+
+    let mut rivals = monmaps().filter(|(_, new)| new.epoch == newest_epoch && !new.has_same_members(old));
+    rivals.any(|(source, new)| old.epoch.is_some() || may_replace((source, new), (status, old)))
+}
+
+/// Whether a monmap may have replaced that of a status without an epoch.
+fn may_replace((source, new): (&Observation, &Monmap), (status, old): (&Observation, &Monmap)) -> bool {
+    let is_dump = source.source.summary == "ceph mon dump";
+    if is_dump && source.is_after(status) {
+        return true;
+    }
+
+    let is_log = source.period.is_some();
+    let has_further_member = new.members.iter().any(|member| old.member(&member.name).is_none());
+    (is_dump || is_log) && has_further_member && !status.is_after(source)
 }
 
 /// Picks the cluster (by fsid) that the observations support best, and returns its newest monmap. Ties go to the most
 /// detailed monmap.
 pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
-    let monmaps = || {
-        observations.iter().filter_map(|observation| {
-            Some((observation, observation.monmap().filter(|monmap| !monmap.members.is_empty())?))
-        })
-    };
-    let evidence_weight = |monmap: &Monmap| {
-        let same_cluster_monmaps = monmaps().filter(|(_, other_monmap)| {
-            other_monmap.fsid.is_none() || monmap.fsid.is_none() || other_monmap.fsid == monmap.fsid
-        });
-        let weight = |(observation, other_monmap): (&Observation, &Monmap)| match observation.fact {
-            Fact::Quorum(_) => 2 * observation.monitors.len(),
-            _ => usize::from(other_monmap.epoch != Some(0)),
-        };
-        same_cluster_monmaps.map(weight).sum::<usize>()
-    };
-    let monmaps_with_fsid =
-        monmaps().filter(|(_, monmap)| monmap.fsid.is_some() && !is_stray_solo_monmap(monmap, observations));
-    let fsid = monmaps_with_fsid
-        .rev()
-        .max_by_key(|(_, monmap)| evidence_weight(monmap))
-        .and_then(|(_, monmap)| monmap.fsid.as_ref());
+    let fsid = best_supported_fsid(observations);
     let candidates = || {
-        monmaps().filter(|(_, monmap)| {
+        nonempty_monmaps(observations).filter(|(_, monmap)| {
             (monmap.fsid.is_none() || monmap.fsid.as_ref() == fsid) && !is_stray_solo_monmap(monmap, observations)
         })
     };
-    let (newest_source, newest) = candidates().max_by_key(|(observation, monmap)| {
-        (
-            monmap.epoch,
-            observation.period.is_none(),
-            matches!(observation.fact, Fact::Quorum(_)),
-            monmap.is_in_rank_order,
-        )
+    let (newest_source, newest) = candidates().max_by_key(|(source, monmap)| {
+        (monmap.epoch, source.period.is_none(), matches!(source.fact, Fact::Quorum(_)), monmap.is_in_rank_order)
     })?;
+
     // `ceph status` prints no monmap epoch. It is still more recent than a quorum above it in the same file, and than a
     // monmap from a log or an out-of-quorum monitor.
     let replaces_newest = |monmap: &&Monmap| monmap.epoch.is_none() && !monmap.has_same_members(newest);
-    let is_quorum_status =
-        |observation: &Observation| matches!(observation.fact, Fact::Quorum(_)) && observation.period.is_none();
-    let replacement = match QuorumClaim::from_observation(newest_source).filter(|_| is_quorum_status(newest_source)) {
-        Some(claim) => {
-            let later_claims = StatusClaims { observations, monmap: Some(newest) }.later_than(&claim);
-            later_claims.iter().rev().find_map(|claim| claim.observation.monmap()).filter(replaces_newest)
-        }
-        None => candidates()
+    let replacement = if is_quorum_status(newest_source)
+        && let Some(claim) = QuorumClaim::from_observation(newest_source)
+    {
+        let later_claims = StatusClaims { observations, monmap: Some(newest) }.later_than(&claim);
+        later_claims.iter().rev().find_map(|claim| claim.observation.monmap()).filter(replaces_newest)
+    } else {
+        candidates()
             .filter(|(source, _)| is_quorum_status(source) && !is_monmap_outdated(source, observations))
             .map(|(_, monmap)| monmap)
-            .rfind(replaces_newest),
+            .rfind(replaces_newest)
     };
-    replacement.or(Some(newest))
+    Some(replacement.unwrap_or(newest))
+}
+
+/// Returns the fsid with the most evidence. Ties go to the first.
+fn best_supported_fsid(observations: &[Observation]) -> Option<&String> {
+    let (_, best) = nonempty_monmaps(observations)
+        .filter(|(_, monmap)| monmap.fsid.is_some() && !is_stray_solo_monmap(monmap, observations))
+        .rev()
+        .max_by_key(|(_, monmap)| evidence_weight(monmap, observations))?;
+    best.fsid.as_ref()
+}
+
+/// Measures how well the observations support the cluster that `monmap` belongs to.
+fn evidence_weight(monmap: &Monmap, observations: &[Observation]) -> usize {
+    nonempty_monmaps(observations)
+        .filter(|(_, other)| !known_to_differ(&other.fsid, &monmap.fsid))
+        .map(|(source, other)| match source.fact {
+            Fact::Quorum(_) => 2 * source.monitors.len(),
+            _ => usize::from(other.epoch != Some(0)),
+        })
+        .sum()
+}
+
+fn monmaps_with_sources(observations: &[Observation]) -> impl DoubleEndedIterator<Item = (&Observation, &Monmap)> {
+    observations.iter().filter_map(|observation| Some((observation, observation.monmap()?)))
+}
+
+fn nonempty_monmaps(observations: &[Observation]) -> impl DoubleEndedIterator<Item = (&Observation, &Monmap)> {
+    monmaps_with_sources(observations).filter(|(_, monmap)| !monmap.members.is_empty())
 }

@@ -1,6 +1,6 @@
 //! Chooses among the quorums that status output reports.
 
-use super::is_stray_solo_monmap;
+use super::{is_stray_solo_monmap, known_to_differ};
 use crate::input::observation::{Election, Fact, Monmap, Observation, Quorum};
 
 /// How long after an election health checks can still report the previous quorum.
@@ -20,12 +20,16 @@ pub(crate) struct QuorumClaim<'a> {
 
 impl<'a> QuorumClaim<'a> {
     pub fn from_observation(observation: &'a Observation) -> Option<Self> {
-        let (leader, size, epoch, age_secs) = match &observation.fact {
-            Fact::Quorum(quorum) => (&quorum.leader, quorum.size, quorum.epoch, quorum.age_secs),
-            Fact::Election(Election { leader: leader @ Some(_), epoch, .. }) => (leader, None, *epoch, None),
-            _ => return None,
-        };
-        Some(Self { observation, members: &observation.monitors, leader: leader.as_deref(), size, epoch, age_secs })
+        let claim = Self::without_details(observation);
+        match &observation.fact {
+            Fact::Quorum(Quorum { leader, size, epoch, age_secs, .. }) => {
+                Some(Self { leader: leader.as_deref(), size: *size, epoch: *epoch, age_secs: *age_secs, ..claim })
+            }
+            Fact::Election(Election { leader: Some(leader), epoch, .. }) => {
+                Some(Self { leader: Some(leader), epoch: *epoch, ..claim })
+            }
+            _ => None,
+        }
     }
 
     pub fn without_details(observation: &'a Observation) -> Self {
@@ -40,28 +44,41 @@ impl<'a> QuorumClaim<'a> {
         self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
     }
 
+    /// Whether this claim has the members of `other`, and either the same epoch or none.
+    pub(super) fn repeats(&self, other: &Self) -> bool {
+        self.has_same_members(other) && (self.epoch.is_none() || self.epoch == other.epoch)
+    }
+
     /// Whether the claims disagree about the members of the quorum or of the monmap.
     fn differs_from(&self, other: &Self) -> bool {
         !self.has_same_members(other)
-            || self.size.zip(other.size).is_some_and(|(a, b)| a != b)
+            || known_to_differ(&self.size, &other.size)
             || self.observation.monmap().zip(other.observation.monmap()).is_some_and(|(a, b)| !a.has_same_members(b))
     }
 
     /// Whether the input establishes that this claim is more recent than `other`.
     pub fn is_newer_than(&self, other: &Self) -> bool {
-        match self.epoch.zip(other.epoch) {
-            Some((epoch, other_epoch)) if epoch != other_epoch => epoch > other_epoch,
-            // A log that was merely pasted below a status may be older.
-            _ if self.is_from_log() && !other.is_from_log() => self.observation.updates(other.observation),
-            _ => self.observation.is_after(other.observation),
+        if known_to_differ(&self.epoch, &other.epoch) {
+            return self.epoch > other.epoch;
         }
+        // A log that was merely pasted below a status may be older.
+        if self.is_from_log() && !other.is_from_log() {
+            return self.observation.updates(other.observation);
+        }
+        self.observation.is_after(other.observation)
     }
 
     /// Whether a member's `mon_status` shows that it has since left this quorum.
     pub fn is_ended_by(&self, status: &Observation) -> bool {
         let Fact::Answer(answer) = &status.fact else { return false };
-        let is_newer = answer.epoch.zip(self.epoch).map(|(status_epoch, quorum_epoch)| status_epoch >= quorum_epoch);
-        !answer.state.in_quorum() && is_newer.unwrap_or(self.is_from_log() || !self.observation.is_after(status))
+        if answer.state.in_quorum() {
+            return false;
+        }
+
+        match (answer.epoch, self.epoch) {
+            (Some(status_epoch), Some(quorum_epoch)) => status_epoch >= quorum_epoch,
+            _ => self.is_from_log() || !self.observation.is_after(status),
+        }
     }
 
     /// Whether the quorum comes from a health message.
@@ -92,9 +109,8 @@ pub(crate) struct StatusClaims<'a> {
 
 impl<'a> StatusClaims<'a> {
     pub fn iter(self) -> impl Iterator<Item = QuorumClaim<'a>> {
-        let fsid = self.monmap.and_then(|monmap| monmap.fsid.as_ref());
         let is_other_cluster = move |monmap: &Monmap| {
-            monmap.fsid.as_ref().zip(fsid).is_some_and(|(a, b)| a != b)
+            self.monmap.is_some_and(|chosen_monmap| known_to_differ(&monmap.fsid, &chosen_monmap.fsid))
                 || is_stray_solo_monmap(monmap, self.observations)
         };
         self.observations
@@ -106,24 +122,22 @@ impl<'a> StatusClaims<'a> {
     }
 
     pub fn newest(self) -> Option<QuorumClaim<'a>> {
-        let best = self.iter().filter(|claim| !claim.is_logged_check() || !self.may_have_cleared(claim)).max_by_key(
-            |claim| {
-                let source = &claim.observation.source;
-                (
-                    !claim.members.is_empty(),
-                    !claim.is_from_health(),
-                    !claim.is_logged_check(),
-                    claim.epoch,
-                    source.file,
-                    source.line,
-                )
-            },
-        )?;
+        let candidates = self.iter().filter(|claim| !claim.is_logged_check() || !self.may_have_cleared(claim));
+        let best = candidates.max_by_key(|claim| {
+            let has_members = !claim.members.is_empty();
+            let source = &claim.observation.source;
+            (has_members, !claim.is_from_health(), !claim.is_logged_check(), claim.epoch, source.file, source.line)
+        })?;
+
         // Later output in the same file takes precedence, even if it prints no epoch.
         let later_claims = self.later_than(&best);
-        let last = later_claims.last().filter(|last| last.epoch.is_none() && last.differs_from(&best));
+        let Some(last) = later_claims.last() else { return Some(best) };
+        if last.epoch.is_some() || !last.differs_from(&best) {
+            return Some(best);
+        }
+
         // Health output repeats its quorum on several lines, so use the most detailed one.
-        let repetitions = later_claims.iter().rev().take_while(|claim| last.is_some_and(|it| !it.differs_from(claim)));
+        let repetitions = later_claims.iter().rev().take_while(|claim| !last.differs_from(claim));
         let detailed = repetitions.min_by_key(|claim| (claim.is_from_health(), claim.observation.monmap().is_none()));
         Some(detailed.cloned().unwrap_or(best))
     }
@@ -135,6 +149,7 @@ impl<'a> StatusClaims<'a> {
             .filter(|claim| !claim.members.is_empty() && claim.observation.is_after(earlier.observation))
             .collect();
         claims.sort_by_cached_key(|claim| claim.observation.source.line);
+
         let status = claims.iter().rfind(|claim| !claim.is_from_health()).unwrap_or(earlier).clone();
         claims.retain(|claim| !claim.is_from_health() || self.is_health_current(claim, &status));
         claims
@@ -148,41 +163,50 @@ impl<'a> StatusClaims<'a> {
 
     /// Whether health output replaces `status`. It must report a monitor as down, so that it gives no all-clear.
     fn is_health_current(self, health: &QuorumClaim<'_>, status: &QuorumClaim<'_>) -> bool {
-        // In JSON, the overall health can follow the checks of the same output.
-        let is_later_output = |line: &Observation| {
-            let starts_output = matches!(line.fact, Fact::Quorum(Quorum { starts_health_output: true, .. }));
-            line.is_health_output()
-                && line.is_after(health.observation)
-                && (starts_output || line.has_health("HEALTH_OK"))
-        };
-        // The log also repeats lines of `ceph health detail`, but not its first line.
-        let has_heading = self.observations.iter().any(|line| {
-            matches!(line.fact, Fact::Quorum(Quorum { starts_health_output: true, .. }))
-                && line.is_after(status.observation)
-        });
+        let reports_monitor_down = health.size > Some(health.members.len());
+        if !reports_monitor_down || health.is_logged_check() || !health.observation.is_after(status.observation) {
+            return false;
+        }
+
         // Soon after an election, a check can still list a monitor that has failed.
         let may_be_stale = status.age_secs <= Some(MAX_HEALTH_LAG_SECS) && health.members.len() > status.members.len();
-        health.observation.is_after(status.observation)
-            && !health.is_logged_check()
-            && (has_heading || !self.may_have_cleared(health))
-            && health.size > Some(health.members.len())
-            && !self.observations.iter().any(is_later_output)
-            && !may_be_stale
+        if may_be_stale {
+            return false;
+        }
+
+        // The log also repeats lines of `ceph health detail`, but not its first line.
+        let has_heading =
+            self.observations.iter().any(|line| starts_health_output(line) && line.is_after(status.observation));
+        if !has_heading && self.may_have_cleared(health) {
+            return false;
+        }
+
+        // In JSON, the overall health can follow the checks of the same output.
+        let is_later_output = |line: &Observation| {
+            line.is_health_output()
+                && line.is_after(health.observation)
+                && (starts_health_output(line) || line.has_health("HEALTH_OK"))
+        };
+        !self.observations.iter().any(is_later_output)
     }
 
     /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.
     pub fn fill_in_details(self, mut claim: QuorumClaim<'a>) -> QuorumClaim<'a> {
         for other_claim in self.iter() {
-            if other_claim.has_same_members(&claim) && (other_claim.epoch.is_none() || other_claim.epoch == claim.epoch)
-            {
+            if other_claim.repeats(&claim) {
                 claim.leader = claim.leader.or(other_claim.leader);
                 claim.size = claim.size.or(other_claim.size);
                 claim.age_secs = claim.age_secs.or(other_claim.age_secs);
             }
         }
+
         if claim.observation.monmap().is_some_and(|monmap| monmap.is_classic) {
             claim.leader = claim.leader.or(claim.members.first().map(String::as_str));
         }
         claim
     }
+}
+
+fn starts_health_output(line: &Observation) -> bool {
+    matches!(line.fact, Fact::Quorum(Quorum { starts_health_output: true, .. }))
 }

@@ -8,9 +8,11 @@ use crate::text::Phrase;
 pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
     listing.guess_edition();
     listing.assign_placeholders();
-    if listing.fsid.take_if(|fsid| fsid.len() > limits::NAME_MAX).is_some() {
+    if listing.fsid.as_ref().is_some_and(|fsid| fsid.len() > limits::NAME_MAX) {
+        listing.fsid = None;
         listing.warn_unparsed("fsid");
     }
+
     let mut scenario = Scenario::of(0);
     scenario.origin = Origin::Ceph { command: listing.command, down: Vec::new(), led: Led::Unsaid };
     scenario.edition = listing.edition;
@@ -19,6 +21,7 @@ pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
     scenario.monmap_epoch = listing.monmap_epoch.unwrap_or(1) as u32;
     scenario.fsid = listing.fsid;
     scenario.import_remarks = listing.remarks;
+
     for (index, member) in listing.mons.into_iter().enumerate() {
         if member.location.is_unusable() {
             scenario.import_remarks.push(Phrase::PrintedNoSite.with("name", member.name.as_str()));
@@ -33,14 +36,17 @@ pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
             ..MonSpec::nth(index)
         });
     }
+
     scenario.rank_order = scenario.usual_rank_order();
     if scenario.by_rank() != rank_order(&scenario.monitors, RankOrder::AsListed) {
         scenario.rank_order = RankOrder::AsListed;
     }
+
     scenario.tiebreaker = resolve_names(&mut scenario, &listing.tiebreaker).first().copied();
     scenario.disallowed = resolve_names(&mut scenario, &listing.disallowed_leaders);
     scenario.marked_down = resolve_names(&mut scenario, &listing.marked_down_mons);
     scenario.marked_down.sort();
+
     if listing.edition == Edition::Modern && listing.min_release > 0 {
         set_min_release(&mut scenario, listing.min_release);
     }

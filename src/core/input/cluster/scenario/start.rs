@@ -1,7 +1,7 @@
 //! Decides which monitors are running when the simulation starts, and records the observed quorum.
 
-use super::{ObservedCluster, members};
-use crate::input::cluster::{QuorumClaim, StatusClaims, is_monmap_outdated};
+use super::{MonStatus, ObservedCluster, members};
+use crate::input::cluster::{StatusClaims, is_monmap_outdated};
 use crate::input::observation::{Fact, Observation};
 use crate::input::status::Listing;
 use crate::mon::MonId;
@@ -17,83 +17,93 @@ struct InitialState<'a> {
     leader_status: Led,
 }
 
-pub(super) fn apply_initial_state(cluster: &ObservedCluster<'_>, scenario: &mut Scenario) {
-    let quorum_state = state_from_quorum(cluster, scenario);
-    let has_reported_quorum = quorum_state.is_some();
-    let initial_state = quorum_state.or_else(|| state_without_quorum(cluster, scenario));
-    let is_quorum_known =
-        has_reported_quorum || initial_state.as_ref().is_some_and(|state| state.leader_status == Led::Nobody);
-    update_assumption_remarks(&mut scenario.import_remarks, is_quorum_known);
-    let Some(InitialState { source_command, election_epoch, running_names, leader_status }) = initial_state else {
-        return;
-    };
-    let mut down_mons = Vec::new();
-    for (index, mon) in scenario.monitors.iter_mut().enumerate() {
-        let answer = cluster.mon_status(&mon.name);
-        let epoch =
-            answer.and_then(|answer| answer.epoch).or(election_epoch).filter(|epoch| *epoch <= limits::EPOCH_MAX);
-        mon.epoch = epoch.map(|epoch| epoch as u32).or(mon.epoch);
-        let is_running = match answer {
-            Some(_) if leader_status == Led::Nobody => true,
+impl InitialState<'_> {
+    fn is_running(&self, name: &str, cluster: &ObservedCluster<'_>) -> bool {
+        let has_no_quorum = self.leader_status == Led::Nobody;
+        match cluster.mon_status(name) {
+            Some(_) if has_no_quorum => true,
             // Start this monitor down: the fault that keeps it out of quorum is not simulated, so it would join
             // immediately.
             Some(answer) if !answer.state.in_quorum() => false,
-            None if leader_status == Led::Nobody && cluster.mon_statuses.len() > 1 => {
-                cluster.mon_statuses.iter().any(|(.., answer)| answer.reached_mons.contains(&mon.name))
+            None if has_no_quorum && cluster.mon_statuses.len() > 1 => {
+                cluster.answers().any(|answer| answer.reached_mons.iter().any(|peer| peer == name))
             }
-            _ => running_names.contains(&mon.name.as_str()),
-        };
-        if !is_running {
+            _ => self.running_names.contains(&name),
+        }
+    }
+}
+
+pub(super) fn apply_initial_state(cluster: &ObservedCluster<'_>, scenario: &mut Scenario) {
+    let quorum_state = state_from_quorum(cluster, scenario);
+    let has_reported_quorum = quorum_state.is_some();
+    let state = quorum_state.or_else(|| state_without_quorum(cluster, scenario));
+    let is_quorum_known = has_reported_quorum || state.as_ref().is_some_and(|state| state.leader_status == Led::Nobody);
+    update_assumption_remarks(&mut scenario.import_remarks, is_quorum_known);
+
+    let Some(state) = state else { return };
+    let mut down_mons = Vec::new();
+    for (index, mon) in scenario.monitors.iter_mut().enumerate() {
+        let own_epoch = cluster.mon_status(&mon.name).and_then(|answer| answer.epoch);
+        if let Some(epoch) = own_epoch.or(state.election_epoch)
+            && epoch <= limits::EPOCH_MAX
+        {
+            mon.epoch = Some(epoch as u32);
+        }
+        if !state.is_running(&mon.name, cluster) {
             mon.starts = Starts::Down;
             down_mons.push(MonId(index as u8));
         }
     }
-    scenario.origin = Origin::Ceph { command: source_command, down: down_mons, led: leader_status };
+    scenario.origin = Origin::Ceph { command: state.source_command, down: down_mons, led: state.leader_status };
 }
 
 fn state_from_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &mut Scenario) -> Option<InitialState<'a>> {
     let claims = StatusClaims { observations: cluster.observations, monmap: cluster.monmap };
     let newest_claim = claims.newest().filter(|claim| !claim.members.is_empty())?;
-    let is_same_quorum = |claim: &QuorumClaim<'_>| {
-        claim.has_same_members(&newest_claim) && (claim.epoch.is_none() || claim.epoch == newest_claim.epoch)
-    };
-    // Record the leader only if an output names it. Attribute the quorum to the most detailed output.
-    let leader = newest_claim.leader.or_else(|| claims.iter().filter(is_same_quorum).find_map(|claim| claim.leader));
-    let observation =
-        claims.iter().filter(is_same_quorum).max_by_key(|claim| (claim.epoch, claim.leader.is_some()))?.observation;
-    let output = cluster
-        .outputs
-        .iter()
-        .find(|(_, observations)| observations.iter().any(|candidate| std::ptr::eq(candidate, observation)));
-    let known_command = IMPORT_COMMANDS
-        .iter()
-        .find(|command| **command == observation.source.summary)
-        .unwrap_or(&UNKNOWN_COMMAND_LABEL);
-    let mut initial_state = InitialState {
-        source_command: output.map_or(known_command, |(listing, _)| listing.command),
+    let repetitions = || claims.iter().filter(|claim| claim.repeats(&newest_claim));
+
+    // Attribute the quorum to the most detailed output.
+    let source = repetitions().max_by_key(|claim| (claim.epoch, claim.leader.is_some()))?.observation;
+    let listing = listing_of(source, cluster);
+
+    // Record the leader only if an output names it.
+    let leader_name = newest_claim.leader.or_else(|| repetitions().find_map(|claim| claim.leader));
+    let leader = members::resolve_names(scenario, leader_name.unwrap_or_default()).first().copied();
+
+    let mut state = InitialState {
+        source_command: listing.map_or_else(|| command_of(source), |listing| listing.command),
         election_epoch: newest_claim.epoch,
         running_names: newest_claim.members.iter().map(String::as_str).collect(),
-        leader_status: members::resolve_names(scenario, leader.unwrap_or_default())
-            .first()
-            .map_or(Led::Unnamed, |id| Led::Mon(*id)),
+        leader_status: leader.map_or(Led::Unnamed, Led::Mon),
     };
-    if cluster
-        .mon_statuses
-        .iter()
-        .any(|(answer, name, _)| newest_claim.contains(name) && newest_claim.is_ended_by(answer))
-    {
-        initial_state.leader_status = Led::Nobody;
+
+    let has_left_quorum =
+        |status: &MonStatus<'_>| newest_claim.contains(status.name) && newest_claim.is_ended_by(status.observation);
+    if cluster.mon_statuses.iter().any(has_left_quorum) {
+        state.leader_status = Led::Nobody;
     } else if is_monmap_outdated(newest_claim.observation, cluster.observations) {
         // The quorum was reported for another monmap, so the scenario must not present it as observed.
-        initial_state.leader_status = Led::Unsaid;
-    } else if let Some((listing, _)) =
-        output.filter(|(listing, _)| listing.running_names().len() > newest_claim.members.len())
+        state.leader_status = Led::Unsaid;
+    } else if let Some(listing) = listing
+        && listing.running_names().len() > newest_claim.members.len()
     {
         // The input asks to start more monitors than were in quorum (`"as_now": false`), so leave the leader
         // unspecified.
-        (initial_state.running_names, initial_state.leader_status) = (listing.running_names(), Led::Unsaid);
+        state.running_names = listing.running_names();
+        state.leader_status = Led::Unsaid;
     }
-    Some(initial_state)
+    Some(state)
+}
+
+/// Returns the listing from the same command output as `observation`.
+fn listing_of<'a>(observation: &Observation, cluster: &ObservedCluster<'a>) -> Option<&'a Listing> {
+    let is_same = |candidate: &Observation| std::ptr::eq(candidate, observation);
+    cluster.outputs.iter().find(|(_, observations)| observations.iter().any(is_same)).map(|(listing, _)| *listing)
+}
+
+fn command_of(observation: &Observation) -> &'static str {
+    let summary = observation.source.summary;
+    if IMPORT_COMMANDS.contains(&summary) { summary } else { UNKNOWN_COMMAND_LABEL }
 }
 
 /// Derives the initial state when no quorum is reported: from the status of a monitor that is out of quorum, or else
@@ -102,14 +112,18 @@ fn state_without_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &Scenario) 
     let is_out_of_quorum =
         |observation: &Observation| matches!(&observation.fact, Fact::Answer(answer) if !answer.state.in_quorum());
     let is_complete = |listing: &Listing| listing.mons.len() > 1 || scenario.monitors.len() == 1;
-    let outputs = cluster
-        .outputs
-        .iter()
-        .map(|(listing, observations)| (*listing, listing.has_no_quorum || observations.iter().any(is_out_of_quorum)));
-    let (listing, is_out_of_quorum) = outputs
-        .filter(|(listing, is_out_of_quorum)| (*is_out_of_quorum || listing.quorum.is_some()) && is_complete(listing))
-        .max_by_key(|(listing, is_out_of_quorum)| (*is_out_of_quorum, listing.election_epoch))?;
-    let leader_status = if is_out_of_quorum { Led::Nobody } else { Led::Unsaid };
+
+    let mut candidates = Vec::new();
+    for &(listing, observations) in &cluster.outputs {
+        let has_no_quorum = listing.has_no_quorum || observations.iter().any(is_out_of_quorum);
+        if (has_no_quorum || listing.quorum.is_some()) && is_complete(listing) {
+            candidates.push((listing, has_no_quorum));
+        }
+    }
+
+    let (listing, has_no_quorum) =
+        candidates.into_iter().max_by_key(|(listing, has_no_quorum)| (*has_no_quorum, listing.election_epoch))?;
+    let leader_status = if has_no_quorum { Led::Nobody } else { Led::Unsaid };
     Some(InitialState {
         source_command: listing.command,
         election_epoch: listing.election_epoch,
