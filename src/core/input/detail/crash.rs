@@ -72,23 +72,13 @@ impl Crash {
             return Some(Self::Abort(sanitize(call_argument(rest)?.trim_matches(['"', '\\']))));
         }
         if let Some(rest) = text_after(line, "an instance of '") {
-            return Some(Self::Exception(sanitize(rest.split_once('\'')?.0)));
+            let (exception_type, _) = rest.split_once('\'')?;
+            return Some(Self::Exception(sanitize(exception_type)));
         }
-        let logged_signal = text_after(line, "Caught signal (");
-        let systemd_signal = text_after(line, "signal=").or_else(|| text_after(text_after(line, "status=")?, "/"));
-        // `(core dumped)` follows the signal's description when a shell or a Go program reports a child's crash.
-        let before_core_dumped =
-            line.split_once("(core dumped)").map(|(before, _)| before.trim_end().to_ascii_lowercase());
-        let is_signal_mentioned = |(description, signal_name): &&(&str, &str)| {
-            logged_signal.is_some_and(|text| text.starts_with(description))
-                || systemd_signal.is_some_and(|text| text.starts_with(&signal_name[3..]))
-                || before_core_dumped.as_ref().is_some_and(|text| text.ends_with(&description.to_ascii_lowercase()))
-        };
-        SIGNALS
-            .iter()
-            .find(is_signal_mentioned)
-            .map(|(_, signal_name)| Self::Signal(signal_name))
-            .or_else(|| Self::parse_context(line))
+        if let Some(signal_name) = find_signal(line) {
+            return Some(Self::Signal(signal_name));
+        }
+        Self::parse_context(line)
     }
 
     /// Parses an exception message or a stack frame, which adds detail to a crash that another line reports.
@@ -96,15 +86,12 @@ impl Crash {
         if let Some(text) = text_after(line, "what():") {
             return Some(Self::ExceptionMessage(sanitize(text)));
         }
+
         let (depth, signature) = match text_after(line, ": In function '") {
             Some(signature) => (0, signature),
-            // Parse a backtrace line, such as `3: (MonMap::add(mon_info_t const&)+0x78) [0x7f41ba2a5ed8]`.
-            None => {
-                let signature = text_after(line, ": (")?;
-                (line[..line.len() - signature.len() - 3].rsplit(' ').next()?.parse().ok()?, signature)
-            }
+            None => split_backtrace_line(line)?,
         };
-        let function = signature.split_once('(')?.0.split('[').next()?.rsplit(' ').next()?;
+        let function = function_name(signature)?;
         let may_identify_cause = (depth == 0 || function.contains("::"))
             && function.chars().all(|c| c.is_ascii_alphanumeric() || "_:~".contains(c))
             && function.starts_with(|c: char| c.is_ascii_alphabetic())
@@ -131,12 +118,52 @@ impl Crash {
     }
 }
 
+/// Returns the name of the signal that a line reports, such as `SIGABRT`.
+fn find_signal(line: &str) -> Option<&'static str> {
+    let logged_signal = text_after(line, "Caught signal (");
+    let systemd_signal = text_after(line, "signal=").or_else(|| text_after(text_after(line, "status=")?, "/"));
+    // `(core dumped)` follows the signal's description when a shell or a Go program reports a child's crash.
+    let before_core_dumped = line.split_once("(core dumped)").map(|(before, _)| before.trim_end().to_ascii_lowercase());
+
+    for (description, name) in SIGNALS {
+        let short_name = &name["SIG".len()..];
+        if logged_signal.is_some_and(|text| text.starts_with(description))
+            || systemd_signal.is_some_and(|text| text.starts_with(short_name))
+            || before_core_dumped.as_ref().is_some_and(|text| text.ends_with(&description.to_ascii_lowercase()))
+        {
+            return Some(name);
+        }
+    }
+    None
+}
+
+/// Returns the depth in a line such as `3: (MonMap::add(mon_info_t const&)+0x78) [0x7f41ba2a5ed8]`, and the text from
+/// the function's signature on.
+fn split_backtrace_line(line: &str) -> Option<(u8, &str)> {
+    const SEPARATOR: &str = ": (";
+    let signature = text_after(line, SEPARATOR)?;
+    let before_separator = &line[..line.len() - signature.len() - SEPARATOR.len()];
+    let depth = before_separator.rsplit(' ').next()?.parse().ok()?;
+    Some((depth, signature))
+}
+
+/// Removes the return type, the parameters and any tag such as `[abi:cxx11]` from a signature.
+fn function_name(signature: &str) -> Option<&str> {
+    let (before_parameters, _) = signature.split_once('(')?;
+    let before_tag = before_parameters.split('[').next()?;
+    before_tag.rsplit(' ').next()
+}
+
 /// Given the text after a call's `(`, returns the part before the matching `)`, or `None` if the line is cut off.
 fn call_argument(text: &str) -> Option<&str> {
     let mut depth = 1;
-    let end = text.find(|c| {
-        depth += i32::from(c == '(') - i32::from(c == ')');
-        depth == 0
-    })?;
-    Some(&text[..end])
+    for (offset, c) in text.char_indices() {
+        match c {
+            '(' => depth += 1,
+            ')' if depth == 1 => return Some(&text[..offset]),
+            ')' => depth -= 1,
+            _ => {}
+        }
+    }
+    None
 }

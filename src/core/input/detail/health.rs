@@ -35,6 +35,43 @@ const TOPIC_KEYWORDS: [(HealthTopic, &[&str]); 7] = [
     (HealthTopic::Unknown, &["daemon", "stray", "cephadm", "upgrade", "stretch", "service"]),
 ];
 
+impl HealthTopic {
+    /// Finds the topic of a check from its summary and code, in lowercase.
+    fn detect(text: &str, has_slow_osds: bool) -> Option<Self> {
+        let words: Vec<&str> = text.split(|c: char| !c.is_ascii_alphanumeric()).collect();
+
+        // In a summary such as `1 host (3 osds) down`, the second word is the CRUSH bucket type.
+        if text.contains(" osds) down")
+            && let Some(bucket_type) = words.get(1)
+        {
+            if let Some(site_type) = SITE_BUCKET_TYPES.into_iter().find(|site| bucket_type.starts_with(site)) {
+                return Some(Self::SiteDown(site_type));
+            }
+            if bucket_type.starts_with("host") {
+                return Some(Self::HostDown);
+            }
+        }
+        if text.contains("fail cephadm check") {
+            return Some(Self::HostDown);
+        }
+        if text.contains("missing stretch mode buckets") {
+            return Some(Self::DegradedStretch);
+        }
+        // A failed cephadm service or a truncated list of daemons (Ceph prints at most ten) may involve a monitor
+        // without naming it, so leave the topic unknown.
+        if text.contains("failed to apply") || text.contains("]...") {
+            return Some(Self::Unknown);
+        }
+        if has_slow_osds {
+            return Some(Self::Osds);
+        }
+
+        let has_keyword =
+            |keyword: &&str| words.iter().any(|word| word == keyword || word.strip_suffix('s') == Some(keyword));
+        TOPIC_KEYWORDS.iter().find(|(_, keywords)| keywords.iter().any(has_keyword)).map(|(topic, _)| *topic)
+    }
+}
+
 /// A failed Ceph health check.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct FailedCheck {
@@ -54,38 +91,16 @@ impl FailedCheck {
     /// Classifies a health check. Returns `None` if it has neither a code nor a known keyword.
     pub fn new(code: Option<&str>, summary: &str) -> Option<Self> {
         let text = format!("{summary} {}", code.unwrap_or_default()).to_ascii_lowercase();
-        let words: Vec<&str> = text.split(|c: char| !c.is_ascii_alphanumeric()).collect();
-        let has_keyword =
-            |keyword: &&str| words.iter().any(|word| word == keyword || word.strip_suffix('s') == Some(keyword));
-        // In a summary such as `1 host (3 osds) down`, the second word is the CRUSH bucket type.
-        let bucket_type = words.get(1).filter(|_| text.contains(" osds) down"));
-        let site_type = SITE_BUCKET_TYPES
-            .into_iter()
-            .find(|site_type| bucket_type.is_some_and(|bucket| bucket.starts_with(site_type)));
-        let osd_mentions =
-            text_after(&text, " slow ops, ").into_iter().flat_map(|daemons| daemons.split("osd.").skip(1));
-        let slow_osds: Vec<u32> = osd_mentions.filter_map(leading_number).collect();
-        let topic = match site_type {
-            Some(site_type) => HealthTopic::SiteDown(site_type),
-            _ if bucket_type.is_some_and(|bucket| bucket.starts_with("host"))
-                || text.contains("fail cephadm check") =>
-            {
-                HealthTopic::HostDown
-            }
-            _ if text.contains("missing stretch mode buckets") => HealthTopic::DegradedStretch,
-            // A failed cephadm service or a truncated list of daemons (Ceph prints at most ten) may involve a monitor
-            // without naming it, so leave the topic unknown.
-            _ if text.contains("failed to apply") || text.contains("]...") => HealthTopic::Unknown,
-            _ if !slow_osds.is_empty() => HealthTopic::Osds,
-            _ => TOPIC_KEYWORDS
-                .iter()
-                .find(|(_, keywords)| keywords.iter().any(has_keyword))
-                .map_or(code.map(|_| HealthTopic::Unknown), |row| Some(row.0))?,
+        let slow_osds = parse_slow_osds(&text);
+        let topic = match HealthTopic::detect(&text, !slow_osds.is_empty()) {
+            Some(topic) => topic,
+            None if code.is_some() => HealthTopic::Unknown,
+            None => return None,
         };
-        let is_mon_down = summary.contains(" mons down");
+
         Some(Self {
             code: code.map(str::to_owned),
-            is_mon_down,
+            is_mon_down: summary.contains(" mons down"),
             topic,
             count: leading_number(summary),
             slow_osds,
@@ -113,8 +128,13 @@ impl FailedCheck {
 
     /// Parses a log line such as `Health check failed: 1 osds down (OSD_DOWN)`.
     pub fn from_log(line: &str) -> Option<Self> {
-        let (summary, code) = text_after(text_after(line, "Health check ")?, ": ")?.rsplit_once(" (")?;
-        Self::new(Some(code.split_once(')').map(|(code, _)| code).filter(|code| Self::is_code(code))?), summary)
+        let after_heading = text_after(line, "Health check ")?;
+        let (summary, rest) = text_after(after_heading, ": ")?.rsplit_once(" (")?;
+        let (code, _) = rest.split_once(')')?;
+        if !Self::is_code(code) {
+            return None;
+        }
+        Self::new(Some(code), summary)
     }
 
     /// Parses a line that reports a host as down: `host n3 (root=default) (3 osds) is down`, cephadm's
@@ -126,11 +146,21 @@ impl FailedCheck {
         let is_down = line.ends_with("Offline")
             || rest.contains("osds) is down")
             || text_after(rest, "failed check").is_some_and(is_unreachable);
-        let host = Some(host.split('.').next()?.to_owned());
-        is_down.then(|| Self { topic: HealthTopic::HostDown, host, ..Self::default() })
+        if !is_down {
+            return None;
+        }
+
+        let short_name = host.split('.').next()?;
+        Some(Self { topic: HealthTopic::HostDown, host: Some(short_name.to_owned()), ..Self::default() })
     }
 
     pub fn is_code(word: &str) -> bool {
         word.contains('_') && word.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
     }
+}
+
+/// Parses the OSD numbers in `… slow ops, … daemons [osd.1,osd.4] have slow ops`.
+fn parse_slow_osds(text: &str) -> Vec<u32> {
+    let Some(daemons) = text_after(text, " slow ops, ") else { return Vec::new() };
+    daemons.split("osd.").skip(1).filter_map(leading_number).collect()
 }

@@ -19,80 +19,121 @@ enum Section {
     Details,
 }
 
+/// A health check, and the text that it was parsed from.
+type ParsedCheck<'a> = (&'a str, FailedCheck);
+
 /// Returns an observation for each health check in the most recent health output in `text`.
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
-    let mut all_checks: Vec<(Source, FailedCheck)> = Vec::new();
-    let mut section = Section::OutsideList;
-    let mut previous_line = "";
+    let mut checks: Vec<(Source, FailedCheck)> = Vec::new();
+    let mut parser = LineParser { section: Section::OutsideList, previous_line: "" };
     let mut lines = text.lines().zip(1..);
-    while let Some((line, line_number)) = lines.next() {
-        let indented_line = line.trim_start_matches('>');
-        let line = line.trim_start_matches(|c: char| c == '>' || c == '`' || c.is_whitespace()).trim_end();
-        let mut line_checks: Vec<(&str, FailedCheck)> = Vec::new();
-        let after_health_prefix =
-            line.trim_start_matches("health").trim_start_matches([':', ' ']).strip_prefix("HEALTH_");
-        if after_health_prefix.is_some() || line.contains("\"checks\"") {
+    while let Some((source_line, line_number)) = lines.next() {
+        let line = Line::new(source_line);
+        if line.after_health_prefix.is_some() || line.text.contains("\"checks\"") {
             // Discard the earlier checks, because new health output starts here. Unless it is `HEALTH_OK`, keep those
             // that name a failed host: the new output may only say how many hosts are down.
-            all_checks.retain(|(_, check)| check.host.is_some() && !line.contains("HEALTH_OK"));
+            checks.retain(|(_, check)| check.host.is_some() && !line.text.contains("HEALTH_OK"));
         }
-        if let Some(rest) = after_health_prefix {
-            section = if line.starts_with("health") { Section::Summaries } else { Section::Details };
-            // The other sections follow on the same line if the line breaks were lost.
-            let rest =
-                &rest[..SECTION_HEADINGS.iter().filter_map(|heading| rest.find(heading)).min().unwrap_or(rest.len())];
-            line_checks.extend(
-                rest.split_once(' ').into_iter().flat_map(|(_, list)| list.split("; ")).filter_map(parse_summary),
-            );
-        } else if let Some((code, text)) = split_code_and_summary(line, section) {
-            section = Section::Details;
-            line_checks.extend(FailedCheck::new(Some(code), text).map(|check| (text, check)));
-        } else if line.contains("\"message\"") {
-            line_checks.extend(parse_json_checks(line, previous_line));
-        } else if ends_list(line) {
-            section = Section::OutsideList;
-        } else if section == Section::Summaries && !line.starts_with("(muted") {
-            // Treat the line as a complete summary only if another check or section follows. Otherwise it may be
-            // truncated or wrapped.
-            let next_line = lines
-                .clone()
-                .map(|(next_line, _)| next_line.trim_start_matches('>'))
-                .find(|next_line| !next_line.trim().is_empty());
-            let is_complete =
-                indented_line.starts_with("        ") && next_line.is_some_and(|next_line| next_line.starts_with("  "));
-            line_checks.extend(if is_complete { parse_complete_summary(line) } else { parse_summary(line) });
-        } else {
-            line_checks.extend(parse_failed_host(line));
-            // A check on all daemons names a monitor only in its details.
-            let is_detail = section != Section::OutsideList && indented_line.starts_with("    ");
-            line_checks
-                .extend(is_detail.then(|| FailedCheck::about_monitors(line)).flatten().map(|check| (line, check)));
-        }
-        previous_line = line;
-        for (text, check) in line_checks {
+
+        let following_lines = lines.clone().map(|(line, _)| line);
+        for (text, check) in parser.parse(&line, following_lines) {
             let source = Source { file, line: line_number, text: excerpt(text), summary: "health check" };
-            all_checks.retain(|(earlier_source, _)| earlier_source.text != source.text);
-            all_checks.push((source, check));
-            all_checks.truncate(MAX_CHECKS);
+            checks.retain(|(earlier_source, _)| earlier_source.text != source.text);
+            checks.push((source, check));
+            checks.truncate(MAX_CHECKS);
         }
     }
+
     let to_observation = |(source, check)| Observation {
         detail: Some(Box::new(Detail::Check(check))),
         ..Observation::new(Fact::Message(Message::ClusterCheck, None), Vec::new(), source)
     };
-    all_checks.into_iter().map(to_observation).collect()
+    checks.into_iter().map(to_observation).collect()
+}
+
+struct Line<'a> {
+    /// The line without quote markers and surrounding whitespace.
+    text: &'a str,
+    /// The line without quote markers, but with its indentation.
+    indented_text: &'a str,
+    /// The text after `HEALTH_`, if the line gives the overall health.
+    after_health_prefix: Option<&'a str>,
+}
+
+impl<'a> Line<'a> {
+    fn new(line: &'a str) -> Self {
+        let text = line.trim_start_matches(|c: char| c == '>' || c == '`' || c.is_whitespace()).trim_end();
+        let unlabeled_text = text.trim_start_matches("health").trim_start_matches([':', ' ']);
+        Self {
+            text,
+            indented_text: line.trim_start_matches('>'),
+            after_health_prefix: unlabeled_text.strip_prefix("HEALTH_"),
+        }
+    }
+
+    /// Whether the line is indented like a summary, and another check or section follows. Otherwise it may be truncated
+    /// or wrapped.
+    fn is_complete_summary(&self, following_lines: impl Iterator<Item = &'a str>) -> bool {
+        let next_line = following_lines.map(|line| line.trim_start_matches('>')).find(|line| !line.trim().is_empty());
+        self.indented_text.starts_with("        ") && next_line.is_some_and(|line| line.starts_with("  "))
+    }
+}
+
+struct LineParser<'a> {
+    section: Section,
+    previous_line: &'a str,
+}
+
+impl<'a> LineParser<'a> {
+    /// Returns the checks in the next line.
+    fn parse(&mut self, line: &Line<'a>, following_lines: impl Iterator<Item = &'a str>) -> Vec<ParsedCheck<'a>> {
+        let text = line.text;
+        let mut checks = Vec::new();
+        if let Some(rest) = line.after_health_prefix {
+            self.section = if text.starts_with("health") { Section::Summaries } else { Section::Details };
+            checks = parse_inline_summaries(rest);
+        } else if let Some((code, summary)) = split_code_and_summary(text, self.section) {
+            self.section = Section::Details;
+            checks.extend(FailedCheck::new(Some(code), summary).map(|check| (summary, check)));
+        } else if text.contains("\"message\"") {
+            checks.extend(parse_json_checks(text, self.previous_line));
+        } else if ends_list(text) {
+            self.section = Section::OutsideList;
+        } else if self.section == Section::Summaries && !text.starts_with("(muted") {
+            let is_complete = line.is_complete_summary(following_lines);
+            checks.extend(if is_complete { parse_complete_summary(text) } else { parse_summary(text) });
+        } else {
+            checks.extend(parse_failed_host(text));
+            // A check on all daemons names a monitor only in its details.
+            let is_detail = self.section != Section::OutsideList && line.indented_text.starts_with("    ");
+            if is_detail && let Some(check) = FailedCheck::about_monitors(text) {
+                checks.push((text, check));
+            }
+        }
+
+        self.previous_line = text;
+        checks
+    }
+}
+
+/// Parses the summaries that follow the overall health on its line, as in `WARN 1 osds down; 1 mons down`.
+fn parse_inline_summaries(text: &str) -> Vec<ParsedCheck<'_>> {
+    // The other sections follow on the same line if the line breaks were lost.
+    let end = SECTION_HEADINGS.iter().filter_map(|heading| text.find(heading)).min().unwrap_or(text.len());
+    let Some((_, summaries)) = text[..end].split_once(' ') else { return Vec::new() };
+    summaries.split("; ").filter_map(parse_summary).collect()
 }
 
 /// Parses text that may be a health check's summary. Returns `None` if no keyword identifies its topic.
-fn parse_summary(text: &str) -> Option<(&str, FailedCheck)> {
+fn parse_summary(text: &str) -> Option<ParsedCheck<'_>> {
     Some((text, FailedCheck::new(None, text)?))
 }
 
-fn parse_complete_summary(text: &str) -> Option<(&str, FailedCheck)> {
+fn parse_complete_summary(text: &str) -> Option<ParsedCheck<'_>> {
     Some((text, FailedCheck::from_summary(text)))
 }
 
-fn parse_failed_host(text: &str) -> Option<(&str, FailedCheck)> {
+fn parse_failed_host(text: &str) -> Option<ParsedCheck<'_>> {
     Some((text, FailedCheck::from_host_detail(text)?))
 }
 
@@ -105,9 +146,10 @@ fn ends_list(line: &str) -> bool {
 }
 
 /// Parses the checks in a line of JSON, where each summary and each detail is an object with a `message` field.
-fn parse_json_checks<'a>(line: &'a str, previous_line: &'a str) -> impl Iterator<Item = (&'a str, FailedCheck)> {
+fn parse_json_checks<'a>(line: &'a str, previous_line: &'a str) -> impl Iterator<Item = ParsedCheck<'a>> {
     line.match_indices("\"message\"").filter_map(move |(start, key)| {
-        let message = line[start + key.len()..].split_once('"')?.1.split_once('"')?.0;
+        let (_, after_quote) = line[start + key.len()..].split_once('"')?;
+        let (message, _) = after_quote.split_once('"')?;
         let before = if start == 0 { previous_line } else { &line[..start] };
         if before.trim_end_matches([':', ' ', '{']).ends_with("\"summary\"") {
             parse_complete_summary(message)
@@ -119,9 +161,10 @@ fn parse_json_checks<'a>(line: &'a str, previous_line: &'a str) -> impl Iterator
 
 /// Splits `[WRN] OSD_DOWN: 1 osds down` (before Octopus, `OSD_DOWN 1 osds down`) into code and summary.
 fn split_code_and_summary(line: &str, section: Section) -> Option<(&str, &str)> {
-    let parts = match line.strip_prefix("[WRN] ").or_else(|| line.strip_prefix("[ERR] ")) {
-        Some(rest) => rest.split_once(": "),
-        None => line.split_once(' ').filter(|_| section == Section::Details),
+    let (code, summary) = match line.strip_prefix("[WRN] ").or_else(|| line.strip_prefix("[ERR] ")) {
+        Some(rest) => rest.split_once(": ")?,
+        None if section == Section::Details => line.split_once(' ')?,
+        None => return None,
     };
-    parts.filter(|(code, _)| FailedCheck::is_code(code))
+    FailedCheck::is_code(code).then_some((code, summary))
 }

@@ -57,16 +57,11 @@ impl Detail {
                 Self::CheckHeading
             }
             // JSON output has a `health` field for each monitor, which is not the cluster's.
-            Fact::Quorum(_) if !line.contains("\"health\"") => Self::Health(
-                ["HEALTH_OK", "HEALTH_WARN", "HEALTH_ERR"].into_iter().find(|status| line.contains(status))?,
-            ),
+            Fact::Quorum(_) if !line.contains("\"health\"") => Self::Health(parse_overall_health(line)?),
             Fact::Message(Exited, _) if line.contains("result 'exit-code'") => Self::Exit(None),
             Fact::Message(Exited, _) => Self::Exit(Some(parse_failure_status(line)?)),
             Fact::Process { is_running: false } if line.contains("Result: exit-code") => Self::Exit(None),
-            Fact::Message(Netsplit, _) if !line.contains(" mon.") => {
-                let (first_site, rest) = text_after(line, " between ")?.split_once(" and ")?;
-                Self::PartitionedSites([first_site, rest.split([' ', '"']).next()?].map(sanitize))
-            }
+            Fact::Message(Netsplit, _) if !line.contains(" mon.") => Self::PartitionedSites(parse_sites(line)?),
             _ => return None,
         };
         Some(Box::new(detail))
@@ -95,9 +90,14 @@ impl Detail {
                 *host = placeholder_for(host).unwrap_or_else(|| "HOST".to_owned())
             }
             Self::Crash(Crash::Abort(text) | Crash::ExceptionMessage(text), _) => *text = "...".to_owned(),
-            Self::System(error) => (error.operation, error.path) = (None, None),
+            Self::System(error) => {
+                error.operation = None;
+                error.path = None;
+            }
             Self::PartitionedSites(sites) => {
-                sites.iter_mut().for_each(|site| *site = format!("SITE_{}", site_index(site) + 1))
+                for site in sites {
+                    *site = format!("SITE_{}", site_index(site) + 1);
+                }
             }
             _ => {}
         }
@@ -119,6 +119,7 @@ pub(super) struct GenericError {
 /// Classifies a line that matches no known message. `is_error` is true at log level -1.
 pub(super) fn classify_error_line(line: &str, is_error: bool) -> Option<GenericError> {
     let classified_as = |message, is_from_monitor| Some(GenericError { message, is_from_monitor });
+
     // Also detect errors by their format, because Ceph logs some at an ordinary level:
     // `unable to write to 'PATH': (13) Permission denied`.
     let is_error = is_error || line.contains("': (");
@@ -126,23 +127,42 @@ pub(super) fn classify_error_line(line: &str, is_error: bool) -> Option<GenericE
     if !is_error && ["mon.", "log_channel(", "paxos.", "rocksdb: ["].iter().any(|prefix| line.starts_with(prefix)) {
         return None;
     }
+
     if line.starts_with("Main PID: ") {
-        return match Crash::parse(line) {
-            Some(_) => classified_as(Message::Crashed, false),
-            None => parse_failure_status(line).and(classified_as(Message::Exited, false)),
-        };
+        if Crash::parse(line).is_some() {
+            return classified_as(Message::Crashed, false);
+        }
+        if parse_failure_status(line).is_some() {
+            return classified_as(Message::Exited, false);
+        }
+        return None;
     }
     if line.contains("(core dumped)") && line.contains("ceph-mon") && Crash::parse(line).is_some() {
         return classified_as(Message::Crashed, true);
     }
-    let error = (is_error || line.contains('/')).then(|| SystemError::parse(line)).flatten();
+
+    let error = if is_error || line.contains('/') { SystemError::parse(line) } else { None };
     if let Some(message) = error.as_ref().and_then(SystemError::store_fault) {
         return classified_as(message, true);
     }
-    match Crash::parse_context(line) {
-        Some(crash) => classified_as(Message::CrashDetail, crash.is_in_monitor_code()),
-        None => error.filter(|_| is_error).and(classified_as(Message::SystemError, false)),
+    if let Some(crash) = Crash::parse_context(line) {
+        return classified_as(Message::CrashDetail, crash.is_in_monitor_code());
     }
+    if is_error && error.is_some() {
+        return classified_as(Message::SystemError, false);
+    }
+    None
+}
+
+fn parse_overall_health(line: &str) -> Option<&'static str> {
+    ["HEALTH_OK", "HEALTH_WARN", "HEALTH_ERR"].into_iter().find(|status| line.contains(status))
+}
+
+/// Parses the site names in `… between dc1 and dc2`.
+fn parse_sites(line: &str) -> Option<[String; 2]> {
+    let (first_site, rest) = text_after(line, " between ")?.split_once(" and ")?;
+    let second_site = rest.split([' ', '"']).next()?;
+    Some([sanitize(first_site), sanitize(second_site)])
 }
 
 /// Parses the status in `code=exited, status=1/FAILURE`. Returns `None` for 0 and for 143, a container's normal exit on
@@ -153,7 +173,10 @@ fn parse_failure_status(line: &str) -> Option<u8> {
 
 fn text_after<'a>(line: &'a str, marker: &str) -> Option<&'a str> {
     // Check `contains` first, because it rejects a line much faster than `split_once` does.
-    line.contains(marker).then(|| line.split_once(marker))?.map(|(_, rest)| rest)
+    if !line.contains(marker) {
+        return None;
+    }
+    line.split_once(marker).map(|(_, rest)| rest)
 }
 
 fn leading_number<T: std::str::FromStr>(text: &str) -> Option<T> {

@@ -26,22 +26,28 @@ impl SlowOps {
 
     pub(super) fn parse(line: &str) -> Option<Self> {
         let (before, rest) = line.split_once(" slow ops")?;
+        let count = before.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?;
         let oldest_op = text_after(rest, "oldest is ").and_then(|oldest_op| oldest_op.split_once('('));
+        let oldest_created_at = match oldest_op {
+            Some(("log", arguments)) => parse_creation_time(arguments),
+            _ => None,
+        };
         let is_identifier = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-        // A `log` operation includes its creation time. Only the ISO format (with a `T`) is accepted below, because the
-        // older format has no time zone.
-        let timestamp_and_rest = oldest_op
-            .filter(|(name, _)| *name == "log")
-            .and_then(|(_, arguments)| text_after(arguments, " at ")?.split_once(')'));
+
         Some(Self {
-            count: before.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?,
+            count,
             age_secs: text_after(rest, "blocked for ").and_then(leading_number),
-            oldest_created_at: timestamp_and_rest
-                .filter(|(time, _)| time.contains('T'))
-                .and_then(|(time, _)| Instant::parse(time, 0)),
+            oldest_created_at,
             oldest_op_type: oldest_op.map(|(name, _)| name).filter(is_identifier).map(super::sanitize),
             includes_other_daemons: rest.split(';').next()?.contains("daemons ["),
             has_initial_monmap: before.contains(") e0 "),
         })
     }
+}
+
+/// Parses the creation time in the arguments of a `log` operation.
+fn parse_creation_time(arguments: &str) -> Option<Instant> {
+    let (time, _) = text_after(arguments, " at ")?.split_once(')')?;
+    // Accept only the ISO format (with a `T`), because the older format has no time zone.
+    if time.contains('T') { Instant::parse(time, 0) } else { None }
 }

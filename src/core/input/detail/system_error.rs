@@ -68,36 +68,39 @@ impl SystemError {
     pub fn parse(line: &str) -> Option<Self> {
         let (reason, class) = ERROR_CLASSES.into_iter().find(|(reason, _)| line.contains(reason))?;
         let before_reason = &line[..line.find(reason)?];
+
         let lowercase = before_reason.to_ascii_lowercase();
         let operation_start = OPERATION_PREFIXES.iter().filter_map(|prefix| lowercase.rfind(prefix)).max();
-        let operation = operation_start.and_then(|start| before_reason[start..].split([':', '/', '(']).next());
+        let operation = operation_start
+            .and_then(|start| before_reason[start..].split([':', '/', '(']).next())
+            .map(|operation| sanitize(operation.trim_end_matches(PATH_DELIMITERS)));
+
         let mut words = line[operation_start.unwrap_or_default()..].split(PATH_DELIMITERS);
         let path = words.find(|word| word.starts_with('/')).map(|path| sanitize(path.trim_end_matches(':')));
-        Some(Self {
-            operation: operation.map(|operation| sanitize(operation.trim_end_matches(PATH_DELIMITERS))),
-            path_kind: path
-                .as_ref()
-                .map(|path| if path.contains("store.db") { PathKind::Store } else { PathKind::Other }),
-            path,
-            reason,
-            class,
-        })
+        let path_kind =
+            path.as_ref().map(|path| if path.contains("store.db") { PathKind::Store } else { PathKind::Other });
+
+        Some(Self { operation, path, path_kind, reason, class })
     }
 
     /// Returns the store fault that this error indicates, if it concerns a monitor's data directory.
     pub(super) fn store_fault(&self) -> Option<Message> {
         let path = self.path.as_ref()?;
+        if !["store.db", "/ceph/mon/", "/data/mon/", "/rook/mon-"].iter().any(|part| path.contains(part)) {
+            return None;
+        }
+
         // Ignore errors from `ls` and `du`, which may only mean that the user is not root.
-        let is_listing_error = |operation: &&String| {
-            ["cannot access", "cannot open directory", "cannot read directory"].contains(&operation.as_str())
-        };
-        self.operation.as_ref().filter(|operation| !is_listing_error(operation))?;
-        let message = match self.class {
-            ErrorClass::Permission => Message::StoreForbidden,
-            ErrorClass::NoSpace => Message::DiskFull,
-            ErrorClass::Device => Message::StoreUnreadable,
-            _ => return None,
-        };
-        ["store.db", "/ceph/mon/", "/data/mon/", "/rook/mon-"].iter().any(|part| path.contains(part)).then_some(message)
+        let operation = self.operation.as_deref()?;
+        if ["cannot access", "cannot open directory", "cannot read directory"].contains(&operation) {
+            return None;
+        }
+
+        match self.class {
+            ErrorClass::Permission => Some(Message::StoreForbidden),
+            ErrorClass::NoSpace => Some(Message::DiskFull),
+            ErrorClass::Device => Some(Message::StoreUnreadable),
+            _ => None,
+        }
     }
 }
