@@ -5,7 +5,7 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use super::observation::{Evidence, Fact, Message, is_ceph_placeholder, parse_rank_placeholder};
+use super::observation::{Evidence, Fact, Message, Observation, is_ceph_placeholder, parse_rank_placeholder};
 use crate::scenario::placeholder_name;
 
 /// The networks that RFC 5737 reserves for documentation.
@@ -13,14 +13,35 @@ const EXAMPLE_NETWORKS: [[u8; 3]; 3] = [[192, 0, 2], [198, 51, 100], [203, 0, 11
 
 /// Assigns consecutive numbers to distinct values.
 #[derive(Default)]
-struct ValueIndexer(Vec<String>);
+struct ValueIndexer {
+    values: Vec<String>,
+}
 
 impl ValueIndexer {
+    fn index(&self, value: &str) -> Option<usize> {
+        self.values.iter().position(|known_value| known_value == value)
+    }
+
     fn index_or_insert(&mut self, value: &str) -> usize {
-        self.0.iter().position(|known_value| known_value == value).unwrap_or_else(|| {
-            self.0.push(value.to_owned());
-            self.0.len() - 1
-        })
+        if let Some(index) = self.index(value) {
+            return index;
+        }
+        self.values.push(value.to_owned());
+        self.values.len() - 1
+    }
+
+    /// Gives a monitor its number, unless `name` identifies nothing.
+    fn register_name(&mut self, name: &str) {
+        if is_real_name(name) {
+            self.index_or_insert(name);
+        }
+    }
+
+    fn replace_name(&mut self, name: &mut String) {
+        if is_real_name(name) {
+            let index = self.index_or_insert(name);
+            *name = placeholder_name(index, &self.values);
+        }
     }
 
     fn replace_fsid(&mut self, fsid: &mut String) {
@@ -30,14 +51,65 @@ impl ValueIndexer {
     /// Replaces the host with one in the given network. Keeps loopback and unspecified addresses: they identify
     /// nothing, and the diagnosis depends on them.
     fn replace_address(&mut self, address: &mut String, [a, b, c]: [u8; 3]) {
-        *address = match address.parse::<SocketAddr>() {
-            Ok(socket) if socket.ip().is_loopback() || socket.ip().is_unspecified() => return,
-            Ok(socket) => {
-                let host = IpAddr::from([a, b, c, (self.index_or_insert(&socket.ip().to_string()) % 254 + 1) as u8]);
-                SocketAddr::new(host, socket.port()).to_string()
-            }
-            Err(_) => "ADDRESS".to_owned(),
+        let Ok(socket) = address.parse::<SocketAddr>() else {
+            *address = "ADDRESS".to_owned();
+            return;
         };
+        if socket.ip().is_loopback() || socket.ip().is_unspecified() {
+            return;
+        }
+
+        let host_number = self.index_or_insert(&socket.ip().to_string()) % 254 + 1;
+        let host = IpAddr::from([a, b, c, host_number as u8]);
+        *address = SocketAddr::new(host, socket.port()).to_string();
+    }
+}
+
+fn is_real_name(name: &str) -> bool {
+    parse_rank_placeholder(name).is_none() && !is_ceph_placeholder(name) && !name.is_empty()
+}
+
+/// Replaces each value with the same placeholder in all observations.
+#[derive(Default)]
+struct Anonymizer {
+    names: ValueIndexer,
+    hosts: ValueIndexer,
+    fsids: ValueIndexer,
+    sites: ValueIndexer,
+    /// The network of the placeholder addresses.
+    network: [u8; 3],
+}
+
+impl Anonymizer {
+    fn anonymize(&mut self, observation: &mut Observation) {
+        observation.rename(&mut |name| self.names.replace_name(name));
+
+        if let Some(detail) = &mut observation.detail {
+            let placeholder_for =
+                |host: &str| self.names.index(host).map(|index| placeholder_name(index, &self.names.values));
+            detail.anonymize(placeholder_for, |site| self.sites.index_or_insert(site));
+        }
+
+        if let Some(monmap) = observation.monmap_mut() {
+            if let Some(fsid) = &mut monmap.fsid {
+                self.fsids.replace_fsid(fsid);
+            }
+            for address in monmap.members.iter_mut().filter_map(|member| member.address.as_mut()) {
+                self.hosts.replace_address(address, self.network);
+            }
+        }
+
+        if let Fact::Message(message, Some(value)) = &mut observation.fact {
+            match message {
+                Message::Fsid => self.fsids.replace_fsid(value),
+                Message::AddressMissing
+                | Message::AddressInUse
+                | Message::BindFailed
+                | Message::PeerTooOld
+                | Message::PeerUnknown => self.hosts.replace_address(value, self.network),
+                _ => {}
+            }
+        }
     }
 }
 
@@ -45,75 +117,52 @@ impl Evidence {
     /// Replaces monitor names, addresses, fsids, file names and the namespace, and drops the text of quoted lines.
     /// Returns the original names, in the order of their placeholders: `MON_1`, `MON_2` and so on.
     pub fn anonymize(&mut self) -> Vec<String> {
-        let [mut names, mut hosts, mut fsids, mut sites] = [(); 4].map(|()| ValueIndexer::default());
-        // Register the monmap's members first, so that placeholders are numbered in rank order.
-        let monmap = self
-            .observations
-            .iter()
-            .filter_map(|observation| observation.monmap())
-            .max_by_key(|monmap| monmap.members.len());
-        let is_real_name =
-            |name: &str| parse_rank_placeholder(name).is_none() && !is_ceph_placeholder(name) && !name.is_empty();
-        for member in monmap.iter().flat_map(|monmap| &monmap.members).filter(|member| is_real_name(&member.name)) {
-            names.index_or_insert(&member.name);
+        let mut names = self.number_names();
+        for name in &mut self.unranked_monitors {
+            names.replace_name(name);
         }
+
+        let mut anonymizer = Anonymizer { names, network: self.unused_network(), ..Anonymizer::default() };
         for observation in &mut self.observations {
-            observation.rename(&mut |name| _ = is_real_name(name).then(|| names.index_or_insert(name)));
+            anonymizer.anonymize(observation);
         }
-        for name in self.unranked_monitors.iter_mut().filter(|name| is_real_name(name)) {
-            *name = placeholder_name(names.index_or_insert(name), &names.0);
-        }
-        let network = self.unused_network();
-        for observation in &mut self.observations {
-            observation.rename(&mut |name| {
-                if is_real_name(name) {
-                    *name = placeholder_name(names.index_or_insert(name), &names.0);
-                }
-            });
-            if let Some(detail) = &mut observation.detail {
-                let placeholder_for = |host: &str| {
-                    names.0.iter().position(|name| name == host).map(|index| placeholder_name(index, &names.0))
-                };
-                detail.anonymize(placeholder_for, |site| sites.index_or_insert(site));
-            }
-            if let Some(monmap) = observation.monmap_mut() {
-                monmap.fsid.iter_mut().for_each(|fsid| fsids.replace_fsid(fsid));
-                monmap
-                    .members
-                    .iter_mut()
-                    .flat_map(|member| &mut member.address)
-                    .for_each(|address| hosts.replace_address(address, network));
-            }
-            match &mut observation.fact {
-                Fact::Message(Message::Fsid, Some(fsid)) => fsids.replace_fsid(fsid),
-                Fact::Message(
-                    Message::AddressMissing
-                    | Message::AddressInUse
-                    | Message::BindFailed
-                    | Message::PeerTooOld
-                    | Message::PeerUnknown,
-                    Some(address),
-                ) => {
-                    hosts.replace_address(address, network);
-                }
-                _ => {}
-            }
-        }
+
         self.remove_excerpts();
-        self.files.iter_mut().enumerate().for_each(|(index, name)| *name = format!("file{}", index + 1));
-        self.install.namespace = self.install.namespace.take().map(|_| "NAMESPACE".to_owned());
+        for (index, name) in self.files.iter_mut().enumerate() {
+            *name = format!("file{}", index + 1);
+        }
+        if let Some(namespace) = &mut self.install.namespace {
+            *namespace = "NAMESPACE".to_owned();
+        }
         self.is_anonymized = true;
-        names.0
+        anonymizer.names.values
+    }
+
+    /// Numbers the monitor names in the observations, without replacing them.
+    fn number_names(&mut self) -> ValueIndexer {
+        let mut names = ValueIndexer::default();
+
+        // Register the monmap's members first, so that placeholders are numbered in rank order.
+        let monmaps = self.observations.iter().filter_map(Observation::monmap);
+        if let Some(monmap) = monmaps.max_by_key(|monmap| monmap.members.len()) {
+            for member in &monmap.members {
+                names.register_name(&member.name);
+            }
+        }
+
+        for observation in &mut self.observations {
+            observation.rename(&mut |name| names.register_name(name));
+        }
+        names
     }
 
     /// Returns a documentation network that no monitor uses, so that a placeholder cannot equal a real address. Test
     /// clusters sometimes use these networks.
     fn unused_network(&self) -> [u8; 3] {
-        let members = || {
-            self.observations.iter().filter_map(|observation| observation.monmap()).flat_map(|monmap| &monmap.members)
-        };
         let is_unused = |[a, b, c]: &[u8; 3]| {
-            members().flat_map(|member| &member.address).all(|address| !address.starts_with(&format!("{a}.{b}.{c}.")))
+            let prefix = format!("{a}.{b}.{c}.");
+            let members = self.observations.iter().filter_map(Observation::monmap).flat_map(|monmap| &monmap.members);
+            members.filter_map(|member| member.address.as_ref()).all(|address| !address.starts_with(&prefix))
         };
         EXAMPLE_NETWORKS.into_iter().find(is_unused).unwrap_or(EXAMPLE_NETWORKS[0])
     }

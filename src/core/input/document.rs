@@ -1,5 +1,7 @@
 //! Parses a single document: a scenario, or status output with any surrounding text.
 
+use std::ops::Range;
+
 use super::decode::{encoding, keys, strip_colors, whitespace};
 use super::exported_page::exported_scenario;
 use super::prose;
@@ -40,21 +42,32 @@ impl Document {
 pub fn read(document: &str) -> Result<Scenario, DocError> {
     let exported = exported_scenario(document).transpose()?;
     let document = exported.as_deref().unwrap_or(document);
-    parse_scenario_only(document, read_scenario).or_else(|scenario_error| {
-        if is_scenario(document) {
-            return Err(scenario_error);
-        }
-        parse_document(document).map(|parsed| parsed.scenario).map_err(|document_error| {
-            let is_unrecognized = document_error.said == refusal::with_next_step(Phrase::GivenNothing);
-            if is_unrecognized { scenario_error } else { document_error }
-        })
-    })
+
+    let scenario_error = match parse_scenario_only(document, read_scenario) {
+        Ok(scenario) => return Ok(scenario),
+        Err(error) => error,
+    };
+    if is_scenario(document) {
+        return Err(scenario_error);
+    }
+
+    match parse_document(document) {
+        Ok(parsed) => Ok(parsed.scenario),
+        Err(error) if error.said == refusal::with_next_step(Phrase::GivenNothing) => Err(scenario_error),
+        Err(error) => Err(error),
+    }
 }
 
 /// Parses a scenario, but not Ceph output. Secret keys are masked in any error message that quotes the text.
 pub fn parse_scenario_only(document: &str, read: Reader) -> Result<Scenario, DocError> {
-    let parse = |text: &str| scenario::parse_with(text, read);
-    parse(document).map_err(|error| mask_secret_keys(document).and_then(|masked| parse(&masked).err()).unwrap_or(error))
+    let result = scenario::parse_with(document, read);
+    if result.is_err()
+        && let Some(masked) = mask_secret_keys(document)
+        && let Err(masked_error) = scenario::parse_with(&masked, read)
+    {
+        return Err(masked_error);
+    }
+    result
 }
 
 /// Returns the document with its secret keys masked, or `None` if it has none.
@@ -70,6 +83,7 @@ fn is_scenario(document: &str) -> bool {
     if document.len() > limits::DOCUMENT_MAX {
         return !document.contains("\"mons\"");
     }
+
     if first_statement.starts_with('{') {
         return match json::parse_value(&mut Cursor::new(document)) {
             Ok(value) => import::classify(&value) == import::JsonKind::Scenario,
@@ -90,6 +104,7 @@ fn only_quotes_output(text: &str) -> bool {
     if !scenario::first_statement(text).is_some_and(is_statement) {
         return false;
     }
+
     let may_quote = |line: &str| ["#", "note ", "ask "].iter().any(|start| line.trim_start().starts_with(start));
     let other_lines: Vec<&str> = text.lines().filter(|line| !may_quote(line)).collect();
     Outputs::from_text(&surroundings::strip_formatting(&other_lines.join("\n"))).is_empty()
@@ -101,11 +116,16 @@ fn has_scenario_fields(json: &str) -> bool {
 
 /// Whether the text is JSON that shares a field name, such as `monitors`, with scenarios, but does not claim to be one.
 pub(super) fn only_resembles_scenario(text: &str) -> bool {
-    let has_version = || match (text.len() <= limits::DOCUMENT_MAX).then(|| json::parse(text)) {
-        Some(Ok(value)) => value.fields().iter().any(|field| field.name == "monscope"),
-        _ => text.contains("\"monscope\""),
-    };
-    text.trim_start().starts_with('{') && has_scenario_fields(text) && !has_version()
+    text.trim_start().starts_with('{') && has_scenario_fields(text) && !has_version_field(text)
+}
+
+fn has_version_field(text: &str) -> bool {
+    if text.len() <= limits::DOCUMENT_MAX
+        && let Ok(value) = json::parse(text)
+    {
+        return value.fields().iter().any(|field| field.name == "monscope");
+    }
+    text.contains("\"monscope\"")
 }
 
 /// Reads an already parsed document: a scenario in its JSON form, or Ceph's JSON output.
@@ -126,11 +146,12 @@ pub fn read_object(object: &Value) -> Result<Scenario, DocError> {
 
 /// Like [`read`], but also accepts prose and markup anywhere around the statements.
 pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
-    let (found_scenario, status_outputs) = find_or_derive_scenario(mask_secret_keys(text).as_deref().unwrap_or(text));
-    found_scenario.map(|found_scenario| match found_scenario {
-        FoundScenario::Written(scenario) => Document::from_scenario(scenario),
-        FoundScenario::Derived(scenario) => Document { scenario, status_outputs },
-    })
+    let masked = mask_secret_keys(text);
+    let (found_scenario, status_outputs) = find_or_derive_scenario(masked.as_deref().unwrap_or(text));
+    match found_scenario? {
+        FoundScenario::Written(scenario) => Ok(Document::from_scenario(scenario)),
+        FoundScenario::Derived(scenario) => Ok(Document { scenario, status_outputs }),
+    }
 }
 
 pub(super) enum FoundScenario {
@@ -146,10 +167,12 @@ pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, 
     if document.len() > FILE_MAX {
         return (refusal::reject(Phrase::GivenLong), Outputs::default());
     }
+
     let scenario_error = match scenario::parse(document) {
         Ok(scenario) => return (Ok(FoundScenario::Written(scenario)), Outputs::default()),
         Err(error) => error,
     };
+
     // JSON this large is probably one command's raw output, so first try it without stripping any formatting.
     if document.len() > limits::DOCUMENT_MAX && document.starts_with('{') {
         let outputs = Outputs::from_text(document);
@@ -157,6 +180,7 @@ pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, 
             return (Ok(FoundScenario::Derived(scenario)), outputs);
         }
     }
+
     let text = whitespace::normalize(document);
     let stripped_text = surroundings::strip_formatting(&text);
     let mut outputs = Outputs::from_text(&stripped_text);
@@ -164,9 +188,13 @@ pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, 
     if !outputs.is_empty() && only_quotes_output(&text) {
         outputs = Outputs::default();
     }
-    let found_scenario = outputs.merge().map(FoundScenario::Derived).or_else(|error| {
-        find_scenario(document, &text, &stripped_text, error, scenario_error).map(FoundScenario::Written)
-    });
+
+    let found_scenario = match outputs.merge() {
+        Ok(scenario) => Ok(FoundScenario::Derived(scenario)),
+        Err(status_error) => {
+            find_scenario(document, &text, &stripped_text, status_error, scenario_error).map(FoundScenario::Written)
+        }
+    };
     (found_scenario, outputs)
 }
 
@@ -181,28 +209,37 @@ fn find_scenario(
     if text.trim().is_empty() {
         return Err(DocError::new(Place::NOWHERE, refusal::with_next_step(Phrase::GivenEmpty)));
     }
+
     let is_too_large = text.len() > limits::DOCUMENT_MAX;
-    if status_error.is_none() && is_too_large {
-        return Err(scenario_error);
+    if status_error.is_none() {
+        if is_too_large {
+            return Err(scenario_error);
+        }
+        if let Some(scenario) = prose::parse_scenario(&strip_colors(document)) {
+            return scenario;
+        }
     }
-    if status_error.is_none()
-        && let Some(scenario) = prose::parse_scenario(&strip_colors(document))
-    {
-        return scenario;
-    }
+
     let values = if is_too_large { Vec::new() } else { status::json_values(stripped_text) };
-    if let Some((value, range)) = values.iter().find(|(value, _)| import::classify(value) == import::JsonKind::Scenario)
-    {
-        let line_breaks = "\n".repeat(stripped_text[range.clone()].matches('\n').count());
-        let surrounding_text = [&stripped_text[..range.start], &line_breaks, &stripped_text[range.end..]].concat();
-        return prose::check_text_around_json(scenario::parse_value(value)?, &surrounding_text);
+    let json_scenario = values.iter().find(|(value, _)| import::classify(value) == import::JsonKind::Scenario);
+    if let Some((value, range)) = json_scenario {
+        let scenario = scenario::parse_value(value)?;
+        return prose::check_text_around_json(scenario, &blank_out(stripped_text, range));
     }
+
     let is_json = stripped_text.trim_start().starts_with(['{', '`']);
     if is_json && has_scenario_fields(stripped_text) {
         return Err(scenario_error);
     }
+
     // For truncated JSON, build the error from the original text: `strip_formatting` may have removed the start of each
     // line, mistaking it for a log prefix.
     let text_to_explain = if status_error.is_none() && hint::is_truncated(text) { text } else { stripped_text };
     Err(refusal::explain_unusable_input(text_to_explain, status_error, values.first().map(|(value, _)| value)))
+}
+
+/// Removes a range from `text`, but keeps its line breaks so that the line numbers stay the same.
+fn blank_out(text: &str, range: &Range<usize>) -> String {
+    let line_breaks = "\n".repeat(text[range.clone()].matches('\n').count());
+    [&text[..range.start], &line_breaks, &text[range.end..]].concat()
 }

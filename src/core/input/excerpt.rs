@@ -33,7 +33,8 @@ impl Evidence {
         let mut numbers = BTreeMap::new();
         for excerpt in self.observations.iter_mut().map(|observation| &mut observation.source.text) {
             let next_number = numbers.len();
-            let number = *numbers.entry(std::mem::take(&mut excerpt.text)).or_insert(next_number);
+            let text = std::mem::take(&mut excerpt.text);
+            let number = *numbers.entry(text).or_insert(next_number);
             excerpt.replacement.get_or_insert(number);
         }
     }
@@ -47,16 +48,21 @@ pub(super) fn excerpt_at(text: &str, offset: usize) -> Excerpt {
     if offset - message_start <= MAX_BYTES_BEFORE_MATCH {
         return excerpt(&text[message_start..]);
     }
+
     // Start the excerpt at a word boundary. `/` is one too, because a build path can be longer than the excerpt.
     let separator_offset =
         (offset - MAX_BYTES_BEFORE_MATCH..offset).find(|index| b" /,".contains(&text.as_bytes()[*index]));
-    let Excerpt { text, replacement } = excerpt(&text[separator_offset.map_or(offset, |index| index + 1)..]);
+    let start = separator_offset.map_or(offset, |index| index + 1);
+    let Excerpt { text, replacement } = excerpt(&text[start..]);
     Excerpt { text: format!("... {text}"), replacement }
 }
 
 pub(super) fn excerpt(text: &str) -> Excerpt {
     let text = text.trim();
-    let end = (text.len() > MAX_EXCERPT_CHARS).then(|| text.char_indices().nth(MAX_EXCERPT_CHARS)).flatten();
-    let text = end.map_or_else(|| text.to_owned(), |(end, _)| format!("{} ...", text[..end].trim_end()));
-    Excerpt { text, replacement: None }
+    if text.len() > MAX_EXCERPT_CHARS
+        && let Some((end, _)) = text.char_indices().nth(MAX_EXCERPT_CHARS)
+    {
+        return Excerpt { text: format!("{} ...", text[..end].trim_end()), replacement: None };
+    }
+    Excerpt { text: text.to_owned(), replacement: None }
 }

@@ -21,6 +21,7 @@ pub fn exported_scenario(html: &str) -> Option<Result<String, DocError>> {
     if !html.starts_with('<') {
         return None;
     }
+
     let mut scanner = Scanner::default();
     scanner.feed(html);
     scanner.into_scenario()
@@ -36,7 +37,9 @@ pub(super) struct ExportedPageFilter {
 impl ExportedPageFilter {
     /// Whether this line has the scenario, or the application that follows it.
     pub fn should_skip(&mut self, line: &[u8]) -> bool {
-        self.is_markup = self.is_markup.or_else(|| line.trim_ascii_start().first().map(|byte| *byte == b'<'));
+        if self.is_markup.is_none() {
+            self.is_markup = line.trim_ascii_start().first().map(|byte| *byte == b'<');
+        }
         if self.is_markup == Some(true) {
             self.scanner.feed(&String::from_utf8_lossy(line));
             self.scanner.feed("\n");
@@ -115,14 +118,24 @@ impl Scanner {
 
     fn into_scenario(self) -> Option<Result<String, DocError>> {
         let Self::Content { version, encoded, is_complete } = self else { return None };
-        let problem = match percent_decode(encoded.trim(), false) {
-            _ if version != VERSION && version.parse::<u32>().is_ok_and(|number| number > 0) => Phrase::ExportedLater,
-            Err(_) => Phrase::ExportedDamaged,
-            Ok(_) if version != VERSION || !is_complete => Phrase::ExportedDamaged,
-            Ok(text) if text.is_empty() => Phrase::ExportedEmpty,
-            Ok(text) => return Some(Ok(text)),
-        };
-        Some(Err(DocError::new(Place::NOWHERE, problem)))
+        let scenario = decode_content(&version, &encoded, is_complete);
+        Some(scenario.map_err(|problem| DocError::new(Place::NOWHERE, problem)))
+    }
+}
+
+fn decode_content(version: &str, encoded: &str, is_complete: bool) -> Result<String, Phrase> {
+    if version != VERSION {
+        let is_later_version = version.parse::<u32>().is_ok_and(|number| number > 0);
+        return Err(if is_later_version { Phrase::ExportedLater } else { Phrase::ExportedDamaged });
+    }
+    if !is_complete {
+        return Err(Phrase::ExportedDamaged);
+    }
+
+    match percent_decode(encoded.trim(), false) {
+        Ok(text) if text.is_empty() => Err(Phrase::ExportedEmpty),
+        Ok(text) => Ok(text),
+        Err(_) => Err(Phrase::ExportedDamaged),
     }
 }
 

@@ -32,32 +32,36 @@ pub(super) struct FileNameHints<'a> {
 
 pub(super) fn parse(path: &str) -> Option<FileNameHints<'_>> {
     const EXTENSIONS: [&str; 5] = [".gz", ".txt", ".json", ".out", ".err"];
+    const MON_STATUS_NAMES: [&str; 2] = ["mon_status", "mon-status"];
+
     let mut stem = base_name(path);
     while let Some(rest) = EXTENSIONS.iter().find_map(|extension| stem.strip_suffix(extension)) {
         stem = rest;
     }
     let is_log = stem.contains(".log") || stem.contains("journal");
     let stem = stem.split(".log").next()?;
-    let range_without_affix = |stem: &'_ str, affixes: &[&str]| -> Option<(usize, usize)> {
-        affixes.iter().find_map(|affix| {
-            let start = stem.strip_prefix(affix).filter(|rest| rest.starts_with(SEPARATORS)).map(|_| affix.len() + 1);
-            let find_end = || stem.strip_suffix(affix)?.strip_suffix(SEPARATORS).map(str::len);
-            start.map(|start| (start, stem.len())).or_else(|| Some((0, find_end()?)))
-        })
-    };
-    if ["mon_status", "mon-status"].contains(&stem) {
+    if MON_STATUS_NAMES.contains(&stem) {
         return None;
     }
-    let name_range = range_without_affix(stem, &["mon_status", "mon-status"]);
-    let stem =
-        name_range.or_else(|| range_without_affix(stem, &["status"])).map_or(stem, |(start, end)| &stem[start..end]);
-    let explicit_name = stem.strip_prefix("ceph-mon.").or_else(|| stem.strip_prefix("mon."));
-    let monitor = explicit_name.unwrap_or(stem);
-    mentions::parse_name(monitor.as_bytes()).is_some().then_some(FileNameHints {
-        monitor,
-        is_explicit_monitor: name_range.is_some() || explicit_name.is_some(),
-        is_log,
-    })
+
+    let queried_name = MON_STATUS_NAMES.iter().find_map(|command| strip_affix(stem, command));
+    let stem = queried_name.or_else(|| strip_affix(stem, "status")).unwrap_or(stem);
+    let daemon_name = stem.strip_prefix("ceph-mon.").or_else(|| stem.strip_prefix("mon."));
+    let monitor = daemon_name.unwrap_or(stem);
+    let is_explicit_monitor = queried_name.is_some() || daemon_name.is_some();
+
+    let is_valid_name = mentions::parse_name(monitor.as_bytes()).is_some();
+    is_valid_name.then_some(FileNameHints { monitor, is_explicit_monitor, is_log })
+}
+
+/// Removes `affix` and the separator next to it from the start of `stem`, or else from its end.
+fn strip_affix<'a>(stem: &'a str, affix: &str) -> Option<&'a str> {
+    if let Some(rest) = stem.strip_prefix(affix)
+        && let Some(name) = rest.strip_prefix(SEPARATORS)
+    {
+        return Some(name);
+    }
+    stem.strip_suffix(affix)?.strip_suffix(SEPARATORS)
 }
 
 /// The monitor names that appear in the files' contents, as opposed to their paths.
@@ -73,8 +77,11 @@ impl KnownNames {
     pub fn new(observations: &[Observation], guesses: &[(usize, String)]) -> Self {
         let members = observations.iter().filter_map(Observation::monmap).flat_map(|monmap| &monmap.members);
         let is_from_file_name = |observation: &Observation, name: &String| {
-            let search_result = guesses.binary_search_by_key(&observation.source.file, |(file, _)| *file);
-            search_result.is_ok_and(|index| guesses[index].1 == *name)
+            let Ok(index) = guesses.binary_search_by_key(&observation.source.file, |(file, _)| *file) else {
+                return false;
+            };
+            let (_, guess) = &guesses[index];
+            guess == name
         };
         let mentioned_names = observations.iter().flat_map(|observation| {
             observation.monitors.iter().filter(move |name| !is_from_file_name(observation, name))
@@ -93,17 +100,17 @@ impl KnownNames {
         if known_names().any(|name| name == guess) {
             return Some(guess);
         }
+
         let bare_name = without_suffixes(guess);
         let has_same_hostname = |name: &str| name.split_once('.').is_some_and(|(host, _)| host == bare_name);
         let candidates: Vec<&str> =
             known_names().filter(|name| contains_name(guess, name) || has_same_hostname(name)).collect();
-        let longest_name = candidates.iter().copied().max_by_key(|name| name.len());
-        match longest_name {
-            Some(longest_name) => {
-                candidates.iter().all(|name| contains_name(longest_name, name)).then_some(longest_name)
-            }
-            None => self.monmap_members.is_empty().then_some(bare_name),
-        }
+        let Some(longest_name) = candidates.iter().copied().max_by_key(|name| name.len()) else {
+            return self.monmap_members.is_empty().then_some(bare_name);
+        };
+
+        let is_unambiguous = candidates.iter().all(|name| contains_name(longest_name, name));
+        is_unambiguous.then_some(longest_name)
     }
 }
 
@@ -114,15 +121,18 @@ pub(super) fn reassign_monitor(observations: &mut Vec<Observation>, file: usize,
         observation.source.file == file
             || matches!(observation.fact, Fact::Election(_) | Fact::Incident(_) | Fact::Change(_))
     };
-    let needs_name =
-        |observation: &Observation| matches!(observation.fact, Fact::Log | Fact::Incident(_) | Fact::Change(_));
-    observations.retain(|observation| {
-        name.is_some() || !(is_affected(observation) && observation.is_about(guess) && needs_name(observation))
-    });
+
+    if name.is_none() {
+        observations.retain(|observation| {
+            let needs_name = matches!(observation.fact, Fact::Log | Fact::Incident(_) | Fact::Change(_));
+            !(needs_name && is_affected(observation) && observation.is_about(guess))
+        });
+    }
+
     for observation in observations.iter_mut().filter(|observation| is_affected(observation)) {
         observation.rename(&mut |monitor| {
             if monitor == guess {
-                name.unwrap_or_default().clone_into(monitor);
+                *monitor = name.unwrap_or_default().to_owned();
             }
         });
     }
@@ -150,29 +160,40 @@ fn base_name(path: &str) -> &str {
 /// Whether `text` is the monitor's `name`, possibly with affixes such as a date or domain. A short numeric suffix makes
 /// a different name: `node-1-2` does not match `node-1`.
 fn contains_name(text: &str, name: &str) -> bool {
-    let is_ignorable_suffix = |part: &str, separator: &str| {
-        let is_index = part.len() < 4 && part.parse::<u16>().is_ok();
-        separator == "." || !is_index
-    };
-    text.match_indices(name).any(|(offset, _)| {
-        let (before, after) = (&text[..offset], &text[offset + name.len()..]);
-        let next_part = after.strip_prefix(SEPARATORS).and_then(|rest| rest.split(SEPARATORS).next());
-        let previous_part = before.strip_suffix(SEPARATORS).and_then(|rest| rest.rsplit(SEPARATORS).next());
-        (after.is_empty() || next_part.is_some_and(|part| is_ignorable_suffix(part, &after[..1])))
-            && (before.is_empty()
-                || previous_part.is_some_and(|part| part.parse::<u64>().is_ok() || is_copy_suffix(part)))
-    })
+    text.match_indices(name)
+        .any(|(offset, _)| is_ignorable_prefix(&text[..offset]) && is_ignorable_suffix(&text[offset + name.len()..]))
+}
+
+/// Whether the text before a name is empty, or ends with a number or a word such as `old`, and a separator.
+fn is_ignorable_prefix(prefix: &str) -> bool {
+    let Some(rest) = prefix.strip_suffix(SEPARATORS) else { return prefix.is_empty() };
+    let last_part = rest.rsplit(SEPARATORS).next().unwrap_or(rest);
+    last_part.parse::<u64>().is_ok() || is_copy_suffix(last_part)
+}
+
+/// Whether the text after a name is empty, or starts with a separator and does not number the name, as `-2` does.
+fn is_ignorable_suffix(suffix: &str) -> bool {
+    let Some(rest) = suffix.strip_prefix(SEPARATORS) else { return suffix.is_empty() };
+    let first_part = rest.split(SEPARATORS).next().unwrap_or(rest);
+    let is_index = first_part.len() < 4 && first_part.parse::<u16>().is_ok();
+    suffix.starts_with('.') || !is_index
 }
 
 /// Removes a date or a suffix such as `.bak`, and everything after it.
 fn without_suffixes(name: &str) -> &str {
-    let is_suffix = |(offset, separator): &(usize, &str)| {
+    for (offset, separator) in name.match_indices(SEPARATORS) {
         let rest = &name[offset + 1..];
-        let digits = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b'-').filter(u8::is_ascii_digit);
-        rest.starts_with("20") && digits.count() >= 8
-            || *separator == "." && rest.split('.').next().is_some_and(is_copy_suffix)
-    };
-    name.match_indices(SEPARATORS).find(is_suffix).map_or(name, |(offset, _)| &name[..offset])
+        let is_copy = separator == "." && rest.split('.').next().is_some_and(is_copy_suffix);
+        if is_copy || starts_with_date(rest) {
+            return &name[..offset];
+        }
+    }
+    name
+}
+
+fn starts_with_date(text: &str) -> bool {
+    let digits = text.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b'-').filter(u8::is_ascii_digit);
+    text.starts_with("20") && digits.count() >= 8
 }
 
 /// Whether `part` is a word commonly added to the name of a saved or copied file.

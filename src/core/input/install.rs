@@ -13,10 +13,14 @@ const MARKERS: &[(Method, &[&str])] = &[
 
 /// Updates the installation method and Kubernetes namespace from the markers in `text`.
 pub(crate) fn detect(text: &str, install: &mut Install) {
-    let is_match = |(method, markers): &&(Method, &[&str])| {
-        *method == install.method || markers.iter().any(|marker| has_marker(text, marker))
-    };
-    install.method = MARKERS.iter().find(is_match).map_or(install.method, |(method, _)| *method);
+    // Only a method that precedes the current one in the table can replace it.
+    for &(method, markers) in MARKERS {
+        if method == install.method || markers.iter().any(|marker| has_marker(text, marker)) {
+            install.method = method;
+            break;
+        }
+    }
+
     // Kubernetes does not imply Rook, but the namespace is needed if the user then chooses Rook.
     if install.namespace.is_none() && (install.method == Method::Rook || text.contains("kubectl")) {
         install.namespace = find_namespace(text).map(str::to_owned);
@@ -27,6 +31,7 @@ fn has_marker(text: &str, marker: &str) -> bool {
     if marker != "cephadm" {
         return text.contains(marker);
     }
+
     // Installations of any kind have users and hosts with names such as `cephadm` and `cephadmin`.
     let is_part_of_name = |c: char| c.is_ascii_alphanumeric() || c == '@';
     text.match_indices(marker).any(|(offset, _)| {
@@ -39,18 +44,26 @@ fn has_marker(text: &str, marker: &str) -> bool {
 /// Whether the line has the `debug` prefix of a containerized monitor (Rook or cephadm), optionally after a timestamp
 /// from `kubectl logs`.
 pub(super) fn is_container_line(line: &str) -> bool {
-    let line = line.split_once("Z ").filter(|(time, _)| !time.contains(' ')).map_or(line, |(_, rest)| rest);
+    let line = match line.split_once("Z ") {
+        Some((time, rest)) if !time.contains(' ') => rest,
+        _ => line,
+    };
     line.strip_prefix("debug ")
         .is_some_and(|rest| rest.trim_start().starts_with(|c: char| c.is_ascii_digit() || c == '-'))
 }
 
 fn find_namespace(text: &str) -> Option<&str> {
-    let namespace_argument = text.lines().find_map(|line| {
-        let words = line.split([' ', '=']).skip_while(|word| !["kubectl", "oc"].contains(word));
-        words
-            .take_while(|word| !["--", "|"].contains(word))
-            .skip_while(|word| !["-n", "--namespace"].contains(word))
-            .nth(1)
-    });
-    namespace_argument.or_else(|| text.contains("openshift-storage").then_some("openshift-storage"))
+    if let Some(namespace) = text.lines().find_map(namespace_argument) {
+        return Some(namespace);
+    }
+    text.contains("openshift-storage").then_some("openshift-storage")
+}
+
+/// Returns the value of `-n` or `--namespace` in a `kubectl` or `oc` command.
+fn namespace_argument(line: &str) -> Option<&str> {
+    let command = line
+        .split([' ', '='])
+        .skip_while(|word| !["kubectl", "oc"].contains(word))
+        .take_while(|word| !["--", "|"].contains(word));
+    command.skip_while(|word| !["-n", "--namespace"].contains(word)).nth(1)
 }

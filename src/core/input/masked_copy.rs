@@ -20,7 +20,9 @@ impl MaskedCopy {
 
     pub fn line(&mut self, line: &[u8]) {
         self.total_bytes = self.total_bytes.saturating_add(line.len() + 1);
-        if let Some((_, text)) = self.files.last_mut().filter(|_| self.total_bytes <= MAX_SAVED_BYTES) {
+        if self.total_bytes <= MAX_SAVED_BYTES
+            && let Some((_, text)) = self.files.last_mut()
+        {
             text.extend(line);
             text.push(b'\n');
         }
@@ -38,6 +40,9 @@ impl MaskedCopy {
 
     /// Returns the masked files, an empty list if they are too large to store, or `None` if no key was masked.
     pub fn finish(self) -> Option<MaskedFiles> {
-        self.has_secret_key.then(|| if self.total_bytes <= MAX_SAVED_BYTES { self.files } else { Vec::new() })
+        if !self.has_secret_key {
+            return None;
+        }
+        Some(if self.total_bytes <= MAX_SAVED_BYTES { self.files } else { Vec::new() })
     }
 }

@@ -352,11 +352,17 @@ impl Observation {
     }
 
     pub fn crash_kind(&self) -> Option<CrashKind> {
-        if let Detail::Crash(_, kind) = self.detail.as_deref()? { *kind } else { None }
+        match self.detail.as_deref() {
+            Some(Detail::Crash(_, kind)) => *kind,
+            _ => None,
+        }
     }
 
     pub fn slow_ops(&self) -> Option<&SlowOps> {
-        if let Detail::SlowOps(ops) = self.detail.as_deref()? { Some(ops) } else { None }
+        match self.detail.as_deref() {
+            Some(Detail::SlowOps(ops)) => Some(ops),
+            _ => None,
+        }
     }
 
     pub fn is_netsplit(&self) -> bool {
@@ -386,17 +392,30 @@ impl Observation {
 
     /// Replaces every monitor name, wherever it is stored.
     pub fn rename(&mut self, rename: &mut impl FnMut(&mut String)) {
-        self.monitors.iter_mut().chain(&mut self.reporter).for_each(&mut *rename);
+        for name in self.monitors.iter_mut().chain(&mut self.reporter) {
+            rename(name);
+        }
+
         match &mut self.fact {
-            Fact::Quorum(Quorum { leader, .. }) | Fact::Election(Election { leader, .. }) => {
-                leader.iter_mut().for_each(&mut *rename);
+            Fact::Quorum(Quorum { leader: Some(leader), .. })
+            | Fact::Election(Election { leader: Some(leader), .. }) => {
+                rename(leader);
             }
-            Fact::Answer(answer) => answer.reached_mons.iter_mut().for_each(&mut *rename),
+            Fact::Answer(answer) => {
+                for name in &mut answer.reached_mons {
+                    rename(name);
+                }
+            }
             _ => {}
         }
-        if let Some(Monmap { members, barred_leaders, .. }) = self.monmap_mut() {
-            let barred_names = barred_leaders.iter_mut().flatten();
-            members.iter_mut().map(|member| &mut member.name).chain(barred_names).for_each(rename);
+
+        if let Some(monmap) = self.monmap_mut() {
+            for member in &mut monmap.members {
+                rename(&mut member.name);
+            }
+            for name in monmap.barred_leaders.iter_mut().flatten() {
+                rename(name);
+            }
         }
     }
 

@@ -24,6 +24,7 @@ static FIRST_LINE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
         Phrase::DiagnosisUnsaid,
         Phrase::SummaryConflict,
     ];
+
     // Include the member count, because `Quorum:` alone also occurs in other text.
     let quorum_line = Phrase::SummaryQuorum.with("quorum", Phrase::SummaryCount);
     let evidence_line = Phrase::verbatim("{label}  {file}:{line}").with("label", Phrase::ReportEvidence);
@@ -32,6 +33,7 @@ static FIRST_LINE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let outage_line = Phrase::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
     let composed_phrases =
         [quorum_line, outage_line, evidence_line, heading_for(Phrase::ReportError), heading_for(Phrase::ReportWarning)];
+
     let headlines: Vec<Said> = plain_phrases.into_iter().map(Said::from).chain(composed_phrases).collect();
     Lang::ALL.iter().flat_map(|lang| headlines.iter().map(|headline| literal_parts(headline, *lang))).collect()
 });
@@ -48,9 +50,14 @@ static TITLE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let phrases =
         PHRASE_TABLES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
     let subjects = [Phrase::verbatim("mon.{name}"), Phrase::ReportRank, Phrase::ReportUnnamed];
-    let titles = phrases.flat_map(|phrase| subjects.map(|subject| phrase.with("mons", subject)));
-    let mut patterns: Vec<_> =
-        titles.flat_map(|title| Lang::ALL.iter().map(move |lang| literal_parts(&title, *lang))).collect();
+
+    let mut patterns = Vec::new();
+    for phrase in phrases {
+        for subject in subjects {
+            let title = phrase.with("mons", subject);
+            patterns.extend(Lang::ALL.iter().map(|lang| literal_parts(&title, *lang)));
+        }
+    }
     patterns.retain(|parts| parts.concat().len() >= MIN_LITERAL_BYTES);
     patterns
 });
@@ -80,26 +87,36 @@ impl ReportFilter {
         if !self.is_in_report && line.first().is_none_or(u8::is_ascii_digit) {
             return false;
         }
+
         let line = String::from_utf8_lossy(&line[..line.len().min(MAX_SCANNED_LINE_BYTES)]);
-        self.is_in_report = self.is_in_report && !begins_other_output(&line) || begins_report(&line);
-        self.first_line_number = self.first_line_number.or(self.is_in_report.then_some(line_number));
+        let continues_report = self.is_in_report && !begins_other_output(&line);
+        self.is_in_report = continues_report || begins_report(&line);
+        if self.is_in_report {
+            self.first_line_number.get_or_insert(line_number);
+        }
         self.is_in_report
     }
 }
 
 fn begins_report(line: &str) -> bool {
     let line = line.trim_start_matches(['>', '*', ' ', '\t']).trim_end();
-    let unbulleted_line = line.trim_start_matches(['-', '#', ' ']);
-    let title = SEVERITY_LABELS
-        .iter()
-        .find_map(|label| unbulleted_line.strip_prefix(label))
-        .map(|title| title.replace('\\', ""));
-    // Recognize a JSON report by its first key: `quorum`, or `findings` after `jq --sort-keys`. Ceph's own `quorum`
-    // does not match, because it is a list.
+    begins_json_report(line)
+        || FIRST_LINE_PATTERNS.iter().any(|parts| matches_pattern(line, parts))
+        || is_finding_title(line)
+}
+
+/// Recognizes a JSON report by its first key: `quorum`, or `findings` after `jq --sort-keys`. Ceph's own `quorum` does
+/// not match, because it is a list.
+fn begins_json_report(line: &str) -> bool {
     ["\"quorum\": {", "\"findings\": ["].contains(&line)
         || ["{\"quorum\":{\"state\":", "{\"findings\":["].iter().any(|prefix| line.starts_with(prefix))
-        || FIRST_LINE_PATTERNS.iter().any(|parts| matches_pattern(line, parts))
-        || title.is_some_and(|title| TITLE_PATTERNS.iter().any(|parts| matches_pattern(&title, parts)))
+}
+
+fn is_finding_title(line: &str) -> bool {
+    let line = line.trim_start_matches(['-', '#', ' ']);
+    let Some(title) = SEVERITY_LABELS.iter().find_map(|label| line.strip_prefix(label)) else { return false };
+    let title = title.replace('\\', "");
+    TITLE_PATTERNS.iter().any(|parts| matches_pattern(&title, parts))
 }
 
 /// Whether `line` contains all of `parts` in order. A long enough partial match is accepted too, because the line may
@@ -108,6 +125,7 @@ fn matches_pattern(line: &str, parts: &[String]) -> bool {
     let Some(mut rest) = line.strip_prefix(parts[0].as_str()) else {
         return line.len() >= 2 * MIN_LITERAL_BYTES && parts[0].starts_with(line);
     };
+
     let mut matched_bytes = parts[0].len();
     for part in &parts[1..] {
         let Some((_, after)) = rest.split_once(part.as_str()) else {
@@ -115,7 +133,8 @@ fn matches_pattern(line: &str, parts: &[String]) -> bool {
                 rest.char_indices().map(|(index, _)| &rest[index..]).find(|suffix| part.starts_with(suffix));
             return matched_bytes + partial_match.map_or(0, str::len) >= MIN_LITERAL_BYTES;
         };
-        (rest, matched_bytes) = (after, matched_bytes + part.len());
+        rest = after;
+        matched_bytes += part.len();
     }
     true
 }
@@ -124,9 +143,10 @@ fn matches_pattern(line: &str, parts: &[String]) -> bool {
 fn begins_other_output(line: &str) -> bool {
     const OUTPUT_PREFIXES: [&str; 9] =
         ["{", "}", "==> ", "+ ", "  cluster:", "HEALTH_", "admin_socket:", "[errno ", "timed out"];
+
     let is_prompt = |word: &str| word.ends_with(['#', '$']) && !word.starts_with("##");
     let is_timestamp = matches!(line.as_bytes(), [b'2', _, _, _, b'-', _, _, b'-', _, _, b'T' | b' ', ..]);
     is_timestamp
         || OUTPUT_PREFIXES.iter().any(|prefix| line.starts_with(prefix))
-        || !line.starts_with(' ') && line.split(' ').take(3).any(is_prompt)
+        || (!line.starts_with(' ') && line.split(' ').take(3).any(is_prompt))
 }

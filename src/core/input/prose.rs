@@ -1,6 +1,8 @@
 //! Finds a scenario in an email, ticket or Markdown document. The surrounding text and markup are blanked out, so each
 //! statement keeps its characters, its line and its column.
 
+use std::ops::Range;
+
 use crate::scenario::format::text::{
     LineClassifier, LineKind, begins_with_action, has_valid_syntax, statement_keyword,
 };
@@ -31,15 +33,16 @@ struct MixedText<'a> {
 impl<'a> MixedText<'a> {
     fn new(text: &'a str) -> Self {
         let markup = Markup::detect(text);
+        let mut lines = Vec::new();
         let mut fence_count = 0;
-        let line = |line: &'a str| {
+        for line in source_lines(text) {
             let (content, has_leading_fence, has_trailing_fence) = strip_fences(markup.strip_markers(line));
-            let block_index = fence_count + usize::from(has_leading_fence);
-            fence_count = block_index + usize::from(has_trailing_fence);
             let indent = line[..line.find(content).unwrap_or(0)].chars().count();
-            TextLine { content, indent, block_index, keyword: statement_keyword(content) }
-        };
-        let lines: Vec<TextLine<'_>> = source_lines(text).map(line).collect();
+            fence_count += usize::from(has_leading_fence);
+            lines.push(TextLine { content, indent, block_index: fence_count, keyword: statement_keyword(content) });
+            fence_count += usize::from(has_trailing_fence);
+        }
+
         let keyword_lines: Vec<_> = lines.iter().map(|line| line.content).filter(|line| has_keyword(line)).collect();
         Self { classifier: LineClassifier::new(&keyword_lines), lines }
     }
@@ -54,10 +57,12 @@ impl<'a> MixedText<'a> {
         let is_statement = |line: &&TextLine<'_>| self.classify(line) == Some(LineKind::Statement);
         let statements: Vec<_> =
             self.lines.iter().filter(|line| line.keyword != Some("")).filter(is_statement).collect();
+
         // Require an argument, because "monitors" alone is usually a table heading.
         let has_monitors_statement =
             statements.iter().any(|line| line.keyword == Some("monitors") && line.content.len() > "monitors".len());
-        has_monitors_statement || 2 * statements.len() > self.lines.iter().filter(|line| line.keyword.is_some()).count()
+        let text_line_count = self.lines.iter().filter(|line| line.keyword.is_some()).count();
+        has_monitors_statement || 2 * statements.len() > text_line_count
     }
 }
 
@@ -75,33 +80,44 @@ pub(super) fn parse_scenario(text: &str) -> Option<Result<Scenario, DocError>> {
 
 /// Returns the statements of a text, each on its original line, and the numbers of the prose lines.
 pub(super) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
-    let text = Some(MixedText::new(text)).filter(MixedText::is_scenario)?;
-    let classified_lines: Vec<_> = text.lines.iter().map(|line| text.classify(line)).collect();
+    let text = MixedText::new(text);
+    if !text.is_scenario() {
+        return None;
+    }
+
+    let last_block_index = text.lines.last()?.block_index;
+    let kinds: Vec<_> = text.lines.iter().map(|line| text.classify(line)).collect();
     // For each section between code fences, the range of line indexes from its first statement to its last.
-    let mut statement_ranges = vec![None; text.lines.last()?.block_index + 1];
+    let mut statement_ranges: Vec<Option<Range<usize>>> = vec![None; last_block_index + 1];
     for (index, line) in text.lines.iter().enumerate() {
-        if classified_lines[index] == Some(LineKind::Statement) {
-            statement_ranges[line.block_index].get_or_insert(index..index).end = index;
+        if kinds[index] == Some(LineKind::Statement) {
+            let range = statement_ranges[line.block_index].get_or_insert(index..index);
+            range.end = index;
         }
     }
-    let (mut document, mut skipped_lines) = (String::new(), Vec::new());
-    for (index, (line, classified)) in text.lines.iter().zip(classified_lines).enumerate() {
+
+    let mut document = String::new();
+    let mut skipped_lines = Vec::new();
+    for (index, (line, kind)) in text.lines.iter().zip(kinds).enumerate() {
         let is_between_statements =
-            statement_ranges[line.block_index].as_ref().is_some_and(|span| span.contains(&index));
+            statement_ranges[line.block_index].as_ref().is_some_and(|range| range.contains(&index));
         // Beside a fenced scenario, a sentence is a remark about it.
-        let is_remark = text.lines.last()?.block_index > 1
-            && line.block_index % 2 == 0
-            && line.content.ends_with(['.', '?', '。', '？']);
-        let is_kept = classified.map(|kind| match kind {
-            LineKind::Statement => true,
-            LineKind::Attempt => !is_remark,
-            LineKind::Ambiguous => is_between_statements,
-            LineKind::Prose => false,
-        });
-        match is_kept {
-            Some(true) => document.extend([&" ".repeat(line.indent), line.content]),
-            Some(false) => skipped_lines.push(index + 1),
-            None => {}
+        let is_beside_fences = last_block_index > 1 && line.block_index % 2 == 0;
+        let is_remark = is_beside_fences && line.content.ends_with(['.', '?', '。', '？']);
+
+        if let Some(kind) = kind {
+            let is_kept = match kind {
+                LineKind::Statement => true,
+                LineKind::Attempt => !is_remark,
+                LineKind::Ambiguous => is_between_statements,
+                LineKind::Prose => false,
+            };
+            if is_kept {
+                document.push_str(&" ".repeat(line.indent));
+                document.push_str(line.content);
+            } else {
+                skipped_lines.push(index + 1);
+            }
         }
         document.push('\n');
     }
@@ -131,6 +147,10 @@ fn with_skipped_lines_remark(mut scenario: Scenario, skipped_lines: &[usize]) ->
 }
 
 fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<Said> {
+    if skipped_lines.is_empty() {
+        return None;
+    }
+
     let format_range = |lines: &[usize]| match lines {
         [first, .., last] => format!("{first}-{last}"),
         _ => lines[0].to_string(),
@@ -140,14 +160,15 @@ fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<Said> {
     if let Some(last) = ranges.get_mut(MAX_LISTED_RANGES) {
         *last = "…".to_owned();
     }
+
     let phrase = if skipped_lines.len() == 1 { Phrase::GivenProseLine } else { Phrase::GivenProseLines };
-    (!skipped_lines.is_empty()).then(|| phrase.with("lines", ranges.join(", ")))
+    Some(phrase.with("lines", ranges.join(", ")))
 }
 
 /// Splits a text into lines. A mail can mix several kinds of line break.
 pub(super) fn source_lines(text: &str) -> impl Iterator<Item = &str> {
     split_lines(text).flat_map(|line| {
-        let is_whole = !line.contains(is_line_break) || line.ends_with('"') && has_valid_syntax(line);
+        let is_whole = !line.contains(is_line_break) || (line.ends_with('"') && has_valid_syntax(line));
         line.split(move |c| !is_whole && is_line_break(c))
     })
 }
@@ -167,43 +188,66 @@ struct Markup {
 impl Markup {
     fn detect(text: &str) -> Self {
         let lines = || source_lines(text).map(|line| line.trim_start_matches(|c| c == '>' || is_blank(c)));
+
+        let has_line_numbers = lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit())).nth(1).is_some();
+
         let is_added = |line: &str| line.strip_prefix('+').is_some_and(has_keyword);
+        let is_diff = lines().any(|line| line.starts_with("@@ ") || line.starts_with("```diff") || is_added(line));
+
         let is_monitors = |line: &&str| statement_keyword(line.trim_start_matches(['-', '+'])) == Some("monitors");
-        Self {
-            has_line_numbers: lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit())).nth(1).is_some(),
-            is_diff: lines().any(|line| line.starts_with("@@ ") || line.starts_with("```diff") || is_added(line)),
-            bullet_dashes: match lines().filter(is_monitors).collect::<Vec<_>>()[..] {
-                [line] => line.len() - line.trim_start_matches('-').len(),
-                _ => 0,
-            },
-        }
+        let monitors_lines: Vec<&str> = lines().filter(is_monitors).collect();
+        let bullet_dashes = match monitors_lines[..] {
+            [line] => line.len() - line.trim_start_matches('-').len(),
+            _ => 0,
+        };
+
+        Self { has_line_numbers, is_diff, bullet_dashes }
     }
 
     /// Strips the markers of a quotation, a list, a numbered listing or a horizontal rule.
     fn strip_markers<'a>(&self, source: &'a str) -> &'a str {
-        let is_marker = |c: char| is_blank(c) || ">|-*•+=_".contains(c);
-        let is_number = |word: &str| word.parse::<u32>().is_ok();
-        let line = source.trim_start_matches(is_marker);
-        let rest = line.trim_start_matches(|c: char| is_marker(c) || c.is_ascii_digit() || ".:)".contains(c));
-        let words: Vec<&str> = line.split_whitespace().take(3).collect();
-        // Keep the leading number of prose such as "3 monitors remain", because it is not a line number.
-        let is_count = !self.has_line_numbers
-            && matches!(words[..], [count, "monitors", name] if is_number(count) && !is_number(name));
-        // Strip leading digits only before a statement, code or a comment. Elsewhere they may be a time.
-        let is_code = has_keyword(rest) || rest.starts_with(['`', '#']) || begins_with_action(rest);
-        let content = if is_code && !is_count { rest } else { line };
+        let content = self.strip_leading_markers(source);
         let markers = &source[..source.len() - content.len()];
+
         // A dash can also disable a line, in a diff or as the comment marker `--`. Such a line must not run.
-        if let Some(dash) = markers.find('-').filter(|_| has_keyword(content)) {
+        if let Some(dash) = markers.find('-')
+            && has_keyword(content)
+        {
             let is_bullet = markers[dash + 1..].starts_with(is_blank)
                 || markers.contains("->")
                 || markers.contains(char::is_numeric);
-            if markers.matches('-').count() != self.bullet_dashes && (self.is_diff || !is_bullet) {
+            let is_singled_out = markers.matches('-').count() != self.bullet_dashes;
+            if is_singled_out && (self.is_diff || !is_bullet) {
                 return &source[dash..];
             }
         }
-        content.trim_end().strip_suffix("**").filter(|_| markers.contains("**")).unwrap_or(content).trim_end()
+
+        let content = content.trim_end();
+        match content.strip_suffix("**") {
+            Some(bold_text) if markers.contains("**") => bold_text.trim_end(),
+            _ => content,
+        }
     }
+
+    fn strip_leading_markers<'a>(&self, source: &'a str) -> &'a str {
+        let is_marker = |c: char| is_blank(c) || ">|-*•+=_".contains(c);
+        let line = source.trim_start_matches(is_marker);
+        // Keep the leading number of prose such as "3 monitors remain", because it is not a line number.
+        if !self.has_line_numbers && starts_with_monitor_count(line) {
+            return line;
+        }
+
+        // Strip leading digits only before a statement, code or a comment. Elsewhere they may be a time.
+        let rest = line.trim_start_matches(|c: char| is_marker(c) || c.is_ascii_digit() || ".:)".contains(c));
+        let is_code = has_keyword(rest) || rest.starts_with(['`', '#']) || begins_with_action(rest);
+        if is_code { rest } else { line }
+    }
+}
+
+fn starts_with_monitor_count(line: &str) -> bool {
+    let is_number = |word: &str| word.parse::<u32>().is_ok();
+    let words: Vec<&str> = line.split_whitespace().take(3).collect();
+    matches!(words[..], [count, "monitors", next_word] if is_number(count) && !is_number(next_word))
 }
 
 /// Removes code fences and the backticks of inline code. Also returns whether a fence precedes and follows the rest.
@@ -217,10 +261,19 @@ fn strip_fences(line: &str) -> (&str, bool, bool) {
     if has_leading_fence {
         // Drop the text after an opening fence only if it looks like a Markdown language tag, because chat programs
         // allow code there.
-        let is_language = !rest.contains(' ') || rest.starts_with(['{', '.']) || rest.contains('=');
-        let is_info_string = is_language && !begins_with_action(rest) || statement_keyword(rest) == Some("monscope");
-        return (if is_info_string { "" } else { rest }, true, false);
+        let content = if is_language_tag(rest) { "" } else { rest };
+        return (content, true, false);
     }
-    let code = rest.trim_end_matches(['.', ',', ';']).strip_prefix('`').and_then(|rest| rest.strip_suffix('`'));
-    (code.filter(|code| !code.contains('`')).unwrap_or(rest).trim(), false, false)
+    (inline_code(rest).unwrap_or(rest).trim(), false, false)
+}
+
+fn is_language_tag(text: &str) -> bool {
+    let has_tag_form = !text.contains(' ') || text.starts_with(['{', '.']) || text.contains('=');
+    (has_tag_form && !begins_with_action(text)) || statement_keyword(text) == Some("monscope")
+}
+
+/// Returns the code in a line that has only one piece of inline code and any closing punctuation.
+fn inline_code(line: &str) -> Option<&str> {
+    let code = line.trim_end_matches(['.', ',', ';']).strip_prefix('`')?.strip_suffix('`')?;
+    (!code.contains('`')).then_some(code)
 }

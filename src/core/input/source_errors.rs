@@ -17,14 +17,18 @@ pub struct SourceError {
 
 /// Lists all errors of a file that [`open`](super::open) rejected with `first_error`.
 pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
-    let text = encoding::decode(bytes).map(|text| mask_secret_keys(&text).unwrap_or_else(|| text.to_string()));
-    let text = strip_colors(&text.unwrap_or_default());
-    let reproduces_error = |text: &str| scenario::parse(text).err().as_ref() == Some(&first_error);
-    let errors = match prose::extract_statements(&text) {
-        Some((statements, _)) if reproduces_error(&statements) => parse_with_recovery(&statements).errors,
-        _ if reproduces_error(&text) => vec![first_error],
-        _ => return vec![SourceError { error: first_error, line: None }],
+    let text = strip_colors(&decode_and_mask(bytes).unwrap_or_default());
+    let reproduces_error = |text: &str| scenario::parse(text).is_err_and(|error| error == first_error);
+    let errors = if let Some((statements, _)) = prose::extract_statements(&text)
+        && reproduces_error(&statements)
+    {
+        parse_with_recovery(&statements).errors
+    } else if reproduces_error(&text) {
+        vec![first_error]
+    } else {
+        return vec![SourceError { error: first_error, line: None }];
     };
+
     let lines: Vec<&str> = prose::source_lines(&text).collect();
     let quote_line = |error: DocError| {
         let line = (error.line as usize).checked_sub(1).and_then(|index| lines.get(index));
@@ -39,18 +43,32 @@ pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<Said> {
     if document.is_status() {
         return warnings;
     }
+
     let is_extracted = || encoding::decode(bytes).is_ok_and(|text| scenario::parse(&text).is_err());
     if document.scenario.import_remarks.is_empty() && is_extracted() {
         warnings.push(Phrase::MistakeMarkup.into());
     }
-    warnings.extend(syntax_tree(bytes).iter().flat_map(|tree| all_warnings(&document.scenario, tree)));
+    if let Some(tree) = syntax_tree(bytes) {
+        warnings.extend(all_warnings(&document.scenario, &tree));
+    }
     warnings
 }
 
 /// The syntax tree of a valid scenario file, which has the line number of each value.
 pub fn syntax_tree(bytes: &[u8]) -> Option<Value> {
+    let text = decode_and_mask(bytes)?;
+    if let Ok(tree) = scenario::format::text::parse(&text) {
+        return Some(tree);
+    }
+    if let Ok(tree) = json::parse(&text) {
+        return Some(tree);
+    }
+
+    let (statements, _) = prose::extract_statements(&strip_colors(&text))?;
+    parse_with_recovery(&statements).tree
+}
+
+fn decode_and_mask(bytes: &[u8]) -> Option<String> {
     let text = encoding::decode(bytes).ok()?;
-    let text = mask_secret_keys(&text).unwrap_or(text);
-    let parse_from_prose = || parse_with_recovery(&prose::extract_statements(&strip_colors(&text))?.0).tree;
-    scenario::format::text::parse(&text).or_else(|_| json::parse(&text)).ok().or_else(parse_from_prose)
+    Some(mask_secret_keys(&text).unwrap_or(text))
 }

@@ -24,8 +24,10 @@ pub(super) struct StatusText {
     total_bytes: usize,
     /// Pairs of (line number in `text`, line number in the file), one for each line that follows omitted lines.
     line_map: Vec<(u64, u64)>,
-    /// The start of the current window in `text`, as (byte offset, number of preceding lines).
-    window_start: (usize, u64),
+    /// The byte offset of the current window in `text`.
+    window_offset: usize,
+    /// The number of lines in `text` before the current window.
+    lines_before_window: u64,
     /// Whether one of `LARGE_OUTPUT_MARKERS` was found, after which no window is dropped.
     has_large_output: bool,
     /// Whether parts without status output were dropped, because the file is too long to be a scenario.
@@ -35,22 +37,21 @@ pub(super) struct StatusText {
 
 impl StatusText {
     pub fn push(&mut self, line: &[u8], file_line: u64, is_log: bool) {
-        if self.total_bytes + line.len() > if is_log { MAX_SEARCHED_LOG_BYTES } else { FILE_MAX } {
+        let max_bytes = if is_log { MAX_SEARCHED_LOG_BYTES } else { FILE_MAX };
+        if self.total_bytes + line.len() > max_bytes {
             self.is_too_long |= !is_log;
             return;
         }
         self.total_bytes += line.len() + 1;
-        let window_bytes = self.text.len() - self.window_start.0;
-        // Avoid ending the window inside an output, by doubling the limit at an indented or empty line or a closing
-        // bracket.
-        let is_continuation = line.first().is_none_or(|byte| b" \t}]".contains(byte));
-        if !self.has_large_output && window_bytes > if is_continuation { 2 * DOCUMENT_MAX } else { DOCUMENT_MAX } {
+
+        if !self.has_large_output && self.is_window_full(line) {
             self.end_window();
         }
         if !self.has_large_output && line.len() > 2 * DOCUMENT_MAX && !has_large_output(line) {
             self.has_dropped_lines = true;
             return;
         }
+
         self.line_count += 1;
         if self.file_line(self.line_count) != file_line {
             self.line_map.push((self.line_count, file_line));
@@ -59,20 +60,27 @@ impl StatusText {
         self.text.push(b'\n');
     }
 
+    fn is_window_full(&self, next_line: &[u8]) -> bool {
+        // Avoid ending the window inside an output, by doubling the limit at an indented or empty line or a closing
+        // bracket.
+        let is_continuation = next_line.first().is_none_or(|byte| b" \t}]".contains(byte));
+        let max_bytes = if is_continuation { 2 * DOCUMENT_MAX } else { DOCUMENT_MAX };
+        self.text.len() - self.window_offset > max_bytes
+    }
+
     /// Starts a new window, and drops the current one if it has no status output.
     fn end_window(&mut self) {
-        let (start_offset, start_line) = self.window_start;
-        self.has_large_output = has_large_output(&self.text[start_offset..]);
-        let has_no_output = || {
-            Outputs::from_text(&surroundings::strip_formatting(&encoding::to_utf8(&self.text[start_offset..])))
-                .is_empty()
-        };
-        if !self.has_large_output && has_no_output() {
-            self.text.truncate(start_offset);
-            self.line_map.retain(|(line, _)| *line <= start_line);
-            (self.line_count, self.has_dropped_lines) = (start_line, true);
+        let window = &self.text[self.window_offset..];
+        self.has_large_output = has_large_output(window);
+        if !self.has_large_output && !has_status_output(window) {
+            self.text.truncate(self.window_offset);
+            self.line_map.retain(|(line, _)| *line <= self.lines_before_window);
+            self.line_count = self.lines_before_window;
+            self.has_dropped_lines = true;
         }
-        self.window_start = (self.text.len(), self.line_count);
+
+        self.window_offset = self.text.len();
+        self.lines_before_window = self.line_count;
     }
 
     pub fn take(&mut self) -> String {
@@ -82,12 +90,17 @@ impl StatusText {
     /// Converts a line number in the buffer to the line number in the file.
     pub fn file_line(&self, buffer_line: u64) -> u64 {
         let gap_count = self.line_map.partition_point(|(text_start, _)| *text_start <= buffer_line);
-        self.line_map[..gap_count]
-            .last()
-            .map_or(buffer_line, |(text_start, file_start)| file_start + (buffer_line - text_start))
+        match self.line_map[..gap_count].last() {
+            Some((text_start, file_start)) => file_start + (buffer_line - text_start),
+            None => buffer_line,
+        }
     }
 }
 
 fn has_large_output(text: &[u8]) -> bool {
     LARGE_OUTPUT_MARKERS.iter().any(|marker| memmem::find(text, marker.as_bytes()).is_some())
+}
+
+fn has_status_output(text: &[u8]) -> bool {
+    !Outputs::from_text(&surroundings::strip_formatting(&encoding::to_utf8(text))).is_empty()
 }

@@ -46,21 +46,32 @@ pub(super) struct ChangeRecord {
     pub line_index: u32,
 }
 
+/// The incidents of one kind and set of monitors.
+struct IncidentGroup {
+    count: u32,
+    period: Period,
+    last_index: usize,
+}
+
 pub(super) fn log_observations(log_run: &Run) -> Vec<Observation> {
+    election_observations(log_run).chain(incident_observations(log_run)).chain(change_observations(log_run)).collect()
+}
+
+fn election_observations(log_run: &Run) -> impl Iterator<Item = Observation> {
+    const DELIBERATE_REASONS: [Reason; 4] = [Reason::Restart, Reason::Monmap, Reason::QuorumExit, Reason::QuorumEnter];
+
     let recent_elections = &log_run.elections[log_run.elections.len().saturating_sub(MAX_ELECTIONS)..];
-    let elections = recent_elections.iter().map(|election| {
-        let deliberate_reasons = [Reason::Restart, Reason::Monmap, Reason::QuorumExit, Reason::QuorumEnter];
+    recent_elections.iter().map(|election| {
         let fact = Fact::Election(Election {
             leader: election.won_by.map(|leader| monitor_name(log_run, leader)),
             epoch: election.epoch.map(u64::from),
-            is_requested: deliberate_reasons.contains(&election.reason),
+            is_requested: DELIBERATE_REASONS.contains(&election.reason),
         });
         let members = monitor_names(log_run, election.quorum.as_deref().unwrap_or_default());
         let source = line_source(log_run, election.lines.last(), "monitor election");
         let period = Period { first: election.at, last: election.won_at.unwrap_or(election.tried_at) };
         Observation { period: Some(period), ..Observation::new(fact, members, source) }
-    });
-    elections.chain(incident_observations(log_run)).chain(change_observations(log_run)).collect()
+    })
 }
 
 /// Returns one observation per kind of change and set of monitors, based on its last occurrence.
@@ -69,43 +80,45 @@ fn change_observations(log_run: &Run) -> impl Iterator<Item = Observation> {
     for record in &log_run.changes {
         groups.entry((record.change, &record.monitors)).or_default().push(record);
     }
+
     groups.into_values().filter_map(|records| {
         let ChangeRecord { change, monitors, period, line_index } = records.last()?;
         let summary = match change {
             ClusterChange::NoQuorum | ClusterChange::PastOutage | ClusterChange::PastIsolation => "no quorum",
             ClusterChange::Added | ClusterChange::Removed | ClusterChange::Setting(_) => "monmap change",
         };
-        let fact = Fact::Change(*change);
-        let observation =
-            Observation::new(fact, monitor_names(log_run, monitors), line_source(log_run, Some(line_index), summary));
+        let source = line_source(log_run, Some(line_index), summary);
+        let observation = Observation::new(Fact::Change(*change), monitor_names(log_run, monitors), source);
         Some(Observation { period: Some(*period), count: records.len() as u32, ..observation })
     })
 }
 
 /// Returns one observation per kind of incident and set of monitors.
-fn incident_observations(log_run: &Run) -> Vec<Observation> {
-    let mut groups: BTreeMap<(Kind, &[usize]), (u32, Period, usize)> = Default::default();
+fn incident_observations(log_run: &Run) -> impl Iterator<Item = Observation> {
+    let mut groups: BTreeMap<(Kind, &[usize]), IncidentGroup> = BTreeMap::new();
     for (index, (kind, monitors, interval)) in log_run.incidents().enumerate() {
-        let (count, period, last_index) = groups.entry((kind, monitors)).or_insert((0, Period::at(interval.to), index));
-        (*count, *period, *last_index) = (*count + 1, period.union(Period::at(interval.to)), index);
+        let period = Period::at(interval.to);
+        let group = groups.entry((kind, monitors)).or_insert(IncidentGroup { count: 0, period, last_index: index });
+        group.count += 1;
+        group.period = group.period.union(period);
+        group.last_index = index;
     }
-    let observations = groups.into_iter().map(|((kind, monitors), (count, period, last_index))| {
-        let lines = log_run.episode(last_index).map(|incident| incident.lines).unwrap_or_default();
+
+    groups.into_iter().map(|((kind, monitors), group)| {
+        let lines = log_run.episode(group.last_index).map(|incident| incident.lines).unwrap_or_default();
         let source = line_source(log_run, lines.first(), kind.name());
-        Observation {
-            period: Some(period),
-            count,
-            ..Observation::new(Fact::Incident(kind), monitor_names(log_run, monitors), source)
-        }
-    });
-    observations.collect()
+        let observation = Observation::new(Fact::Incident(kind), monitor_names(log_run, monitors), source);
+        Observation { period: Some(group.period), count: group.count, ..observation }
+    })
 }
 
 /// Returns a monitor's name, or a rank placeholder if the logs identify it only by rank.
 pub(super) fn monitor_name(log_run: &Run, monitor_index: usize) -> String {
     let name = log_run.name(monitor_index);
-    let rank = log_run.monitors.get(monitor_index).and_then(|monitor| monitor.rank);
-    rank.filter(|rank| rank.to_string() == name).map_or_else(|| name.to_owned(), rank_placeholder)
+    match log_run.monitors.get(monitor_index).and_then(|monitor| monitor.rank) {
+        Some(rank) if rank.to_string() == name => rank_placeholder(rank),
+        _ => name.to_owned(),
+    }
 }
 
 fn monitor_names(log_run: &Run, monitors: &[usize]) -> Vec<String> {
@@ -118,8 +131,14 @@ fn monitor_names(log_run: &Run, monitors: &[usize]) -> Vec<String> {
 
 fn line_source(log_run: &Run, line_index: Option<&u32>, summary: &'static str) -> Source {
     let line = line_index.map(|line| log_run.line(*line)).unwrap_or_default();
-    let message_start =
-        ["[INF] : ", "[INF] ", "[WRN] "].iter().find_map(|level| Some(line.text.find(level)? + level.len()));
-    let message_start = message_start.or_else(|| line.text.find(" mon.")).unwrap_or_default();
-    Source { file: line.file, line: line.number, text: excerpt(&line.text[message_start..]), summary }
+    Source { file: line.file, line: line.number, text: excerpt(without_header(&line.text)), summary }
+}
+
+fn without_header(line: &str) -> &str {
+    for level in ["[INF] : ", "[INF] ", "[WRN] "] {
+        if let Some((_, message)) = line.split_once(level) {
+            return message;
+        }
+    }
+    &line[line.find(" mon.").unwrap_or(0)..]
 }

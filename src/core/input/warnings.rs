@@ -12,19 +12,22 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
     let mut groups: Vec<(&DocError, Vec<&str>)> = Vec::new();
     let mut overflow_files: Vec<&str> = Vec::new();
     for (file, problem) in problems {
-        match groups.iter().position(|(other, _)| *other == problem) {
-            Some(index) => groups[index].1.push(file),
-            None if groups.len() < MAX_WARNINGS => groups.push((problem, vec![file])),
-            None => overflow_files.push(file),
+        if let Some((_, files)) = groups.iter_mut().find(|(other, _)| *other == problem) {
+            files.push(file);
+        } else if groups.len() < MAX_WARNINGS {
+            groups.push((problem, vec![file]));
+        } else {
+            overflow_files.push(file);
         }
     }
-    let shown_groups = groups.iter().map(|(problem, files)| (files, problem.text(lang)));
-    let overflow_group =
-        (!overflow_files.is_empty()).then(|| (&overflow_files, lang.owned(Phrase::InputOtherProblems)));
-    shown_groups
-        .chain(overflow_group)
-        .map(|(files, problem)| format!("{}: {problem}", format_files(files, lang)))
-        .collect()
+
+    let format_warning = |files: &[&str], problem: String| format!("{}: {problem}", format_files(files, lang));
+    let mut warnings: Vec<String> =
+        groups.iter().map(|(problem, files)| format_warning(files, problem.text(lang))).collect();
+    if !overflow_files.is_empty() {
+        warnings.push(format_warning(&overflow_files, lang.owned(Phrase::InputOtherProblems)));
+    }
+    warnings
 }
 
 impl Reading {
@@ -32,15 +35,15 @@ impl Reading {
     pub fn log_warnings(&self, lang: Lang) -> Vec<String> {
         let (file_remarks, general_remarks): (Vec<&Said>, Vec<&Said>) =
             self.run.remarks.iter().partition(|remark| remark.value("file").is_some());
-        let omitted_count = file_remarks.len().saturating_sub(MAX_WARNINGS);
-        let omission_remark = (omitted_count > 0).then(|| Phrase::InputMoreSkipped.with("count", omitted_count as u64));
-        file_remarks
-            .into_iter()
-            .take(MAX_WARNINGS)
-            .chain(&omission_remark)
-            .chain(general_remarks)
-            .map(|remark| remark.text(lang))
-            .collect()
+
+        let mut warnings: Vec<String> =
+            file_remarks.iter().take(MAX_WARNINGS).map(|remark| remark.text(lang)).collect();
+        let omitted_count = file_remarks.len() - warnings.len();
+        if omitted_count > 0 {
+            warnings.push(Phrase::InputMoreSkipped.with("count", omitted_count as u64).text(lang));
+        }
+        warnings.extend(general_remarks.iter().map(|remark| remark.text(lang)));
+        warnings
     }
 }
 

@@ -33,25 +33,36 @@ pub(super) struct WatchFinder {
 impl WatchFinder {
     pub fn add_text(&mut self, line_number: u64, text: &str, is_command: bool) {
         if is_command {
-            (self.command_line, self.follows_status) = (line_number, false);
+            self.command_line = line_number;
+            self.follows_status = false;
             self.is_other_command = !text.split(' ').any(|word| word == "-w" || word.starts_with("--watch"));
         } else if !text.is_empty() {
-            // The last line of a status has a number, or is a lone label such as `pgs:`.
-            self.follows_prose = text.trim().contains(' ') && text.ends_with(':')
-                || !text.contains(|c: char| c == ':' || c.is_ascii_digit());
+            self.follows_prose = is_prose(text);
             self.follows_status = self.follows_status || text.contains("quorum") || text.contains("HEALTH_");
         }
     }
 
     /// Adds an entry of the cluster log. `message` is the text after its timestamp.
     pub fn add_entry(&mut self, line_number: u64, start: Instant, message: &[u8]) {
-        if std::mem::take(&mut self.follows_status) && self.watches.len() < MAX_WATCHES {
-            // `ceph -w` prints `mon.a [INF]` where the file has `mon.a (mon.0) 41 : cluster [INF]`.
-            let has_file_format = message.iter().take_while(|byte| **byte != b'[').any(|byte| *byte == b':');
-            let may_be_excerpt = has_file_format || self.is_other_command || self.follows_prose;
-            self.watches.push(Watch { status_lines: self.command_line..=line_number, start, may_be_excerpt });
+        if !self.follows_status {
+            return;
         }
+        self.follows_status = false;
+        if self.watches.len() >= MAX_WATCHES {
+            return;
+        }
+
+        // `ceph -w` prints `mon.a [INF]` where the file has `mon.a (mon.0) 41 : cluster [INF]`.
+        let has_file_format = message.iter().take_while(|byte| **byte != b'[').any(|byte| *byte == b':');
+        let may_be_excerpt = has_file_format || self.is_other_command || self.follows_prose;
+        self.watches.push(Watch { status_lines: self.command_line..=line_number, start, may_be_excerpt });
     }
+}
+
+/// Whether a line cannot be the last one of a status, which has a number or is a lone label such as `pgs:`.
+fn is_prose(line: &str) -> bool {
+    let is_introduction = line.trim().contains(' ') && line.ends_with(':');
+    is_introduction || !line.contains(|c: char| c == ':' || c.is_ascii_digit())
 }
 
 impl Watch {
@@ -60,12 +71,16 @@ impl Watch {
         let is_earlier_output = |output: &Observation| {
             output.period.is_none() && output.source.file == file && output.source.line <= *self.status_lines.end()
         };
-        let mut outputs = observations.iter().filter(|output| is_earlier_output(output));
-        if !outputs.any(|output| output.is_status() && self.status_lines.contains(&output.source.line)) {
+        let is_watched_status = |output: &Observation| {
+            is_earlier_output(output) && output.is_status() && self.status_lines.contains(&output.source.line)
+        };
+        if !observations.iter().any(is_watched_status) {
             return;
         }
+
         let start = log_run.corrected_time(file, *self.status_lines.end(), self.start);
-        let (later_lines, others): (Vec<_>, Vec<_>) = observations.iter_mut().partition(|it| it.at() >= Some(start));
+        let (later_lines, others): (Vec<_>, Vec<_>) =
+            observations.iter_mut().partition(|observation| observation.at() >= Some(start));
         for output in others.into_iter().filter(|output| is_earlier_output(output)) {
             let has_changed = |monmap| later_lines.iter().any(|line| implies_other_monmap(line, monmap));
             let has_old_monmap = output.monmap().is_some_and(has_changed);
@@ -73,6 +88,7 @@ impl Watch {
             if self.may_be_excerpt && (has_old_monmap || !shows_no_fault(output)) {
                 continue;
             }
+
             output.watch_start.get_or_insert(start);
             if has_old_monmap {
                 forget_monmap(output);
@@ -99,7 +115,10 @@ fn implies_other_monmap(line: &Observation, monmap: &Monmap) -> bool {
 
 fn forget_monmap(output: &mut Observation) {
     match &mut output.fact {
-        Fact::Quorum(quorum) => (quorum.monmap, quorum.size) = (None, None),
+        Fact::Quorum(quorum) => {
+            quorum.monmap = None;
+            quorum.size = None;
+        }
         Fact::Monmap(_) => output.fact = Fact::Listed,
         _ => {}
     }

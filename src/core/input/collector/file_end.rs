@@ -1,0 +1,235 @@
+//! Ends a file: parses the text that is not a log, attributes observations to monitors, and records the file's errors.
+
+use std::collections::BTreeMap;
+
+use super::{Collector, OpenFile, own_file_warning, unusable_input_error};
+use crate::input::decode::Problem;
+use crate::input::document::{self, FoundScenario};
+use crate::input::file_names::{self, FileNameHints};
+use crate::input::observation::{Fact, Observation, Source};
+use crate::input::prose::is_lone_sentence;
+use crate::input::status::import::hint::with_advice;
+use crate::input::status::{Outputs, scenario_evidence};
+use crate::input::{detail, install};
+use crate::scenario::{DocError, Place, Scenario};
+use crate::text::{Phrase, Said};
+
+/// What has been found in the file that is ending.
+struct FileResult {
+    index: usize,
+    observations: Vec<Observation>,
+    /// The error to report if the file turns out to be of no use.
+    error: Option<DocError>,
+    is_partly_read: bool,
+}
+
+impl Collector {
+    pub(super) fn end_file(&mut self, problem: Option<Problem>) {
+        let parsed_log = self.log_reader.end_file(problem.as_ref());
+        if let (Some(Problem::Unsupported(_)), Some(copy)) = (&problem, &mut self.masked_copy) {
+            copy.discard_file();
+        }
+
+        let mut file = std::mem::take(&mut self.current_file);
+        let index = self.evidence.files.len().saturating_sub(1);
+        if file.is_skipped {
+            self.problems.push((index, own_file_warning()));
+            return;
+        }
+
+        if let Some(name) = parsed_log.guessed_writer {
+            self.guessed_monitors.push((index, name));
+        }
+        if file.has_ceph_log {
+            self.ceph_log_files.push(index);
+        }
+        self.rank_by_name.extend(parsed_log.ranks);
+        self.watches.extend(parsed_log.watches.into_iter().map(|watch| (index, watch)));
+
+        let is_partly_read = matches!(problem, Some(Problem::Truncated | Problem::Damaged));
+        let mut result = FileResult { index, observations: parsed_log.observations, error: None, is_partly_read };
+        self.parse_remaining_text(&mut file, &mut result);
+        if result.is_partly_read && !file.is_other_daemon_log {
+            self.evidence.gap = Some(Phrase::TolerancePartlyRead);
+        }
+
+        if let Some(host) = parsed_log.host {
+            self.guess_monitor(&host, &result.observations);
+        }
+        let path = self.evidence.files.last().cloned().unwrap_or_default();
+        let hints = file_names::parse(&path);
+        let is_log = file.has_ceph_log || hints.as_ref().is_some_and(|hints| hints.is_log);
+        if !is_log && problem.is_none() {
+            let is_empty_output = !file.has_output && !file_names::is_standard_error(&path);
+            if let Some(hints) = &hints {
+                self.apply_name_hints(hints, is_empty_output, &mut result);
+            }
+            if is_empty_output && file_names::is_cluster_command_output(&path) {
+                self.empty_output_files.push(index);
+            }
+        }
+
+        // Report an empty file as an error unless it is a log, because log rotation leaves empty logs.
+        if file.text_line_count == 0 && !is_log {
+            result.error = Some(unusable_input_error(Phrase::GivenEmpty));
+        }
+        if let Some(message) = problem_message(problem, &file) {
+            self.problems.push((index, DocError::new(Place::NOWHERE, message)));
+        } else if let Some(error) = result.error {
+            self.deferred_errors.push((index, error));
+        }
+        self.evidence.observations.append(&mut result.observations);
+    }
+
+    /// Parses the scenario of an exported web page, or else the lines that are not entries of a Ceph log.
+    fn parse_remaining_text(&mut self, file: &mut OpenFile, result: &mut FileResult) {
+        let exported_scenario = match file.exported_page.finish().transpose() {
+            Ok(exported_scenario) => exported_scenario,
+            Err(error) => {
+                result.error = Some(error);
+                return;
+            }
+        };
+        if file.status_text.is_too_long {
+            result.error = Some(unusable_input_error(Phrase::GivenLong));
+            return;
+        }
+        if file.text_line_count == 0 || file.is_other_daemon_log {
+            return;
+        }
+
+        let is_exported_page = exported_scenario.is_some();
+        let text = match exported_scenario {
+            Some(text) => document::mask_secret_keys(&text).unwrap_or(text),
+            None => file.status_text.take(),
+        };
+        install::detect(&text, &mut self.evidence.install);
+        self.parse_document(&text, is_exported_page, file, result);
+    }
+
+    /// Adds the status output or the scenario in `text` to `result`.
+    fn parse_document(&mut self, text: &str, is_exported_page: bool, file: &OpenFile, result: &mut FileResult) {
+        let (found_scenario, outputs) = document::find_or_derive_scenario(text);
+        let mut observations = outputs.observations(result.index);
+        mark_socket_replies(&mut observations, text);
+        for mut observation in detail::observe_output(text, result.index) {
+            if matches!(observation.fact, Fact::StepResult(_)) {
+                observation.source.line = file.status_text.file_line(observation.source.line);
+                self.follow_up_observations.push(observation);
+            } else {
+                observations.push(observation);
+            }
+        }
+
+        if file.status_text.has_dropped_lines && outputs.is_empty() {
+            // Report the input as too long: lines were dropped, so the remaining text is not a complete document.
+            result.error = Some(unusable_input_error(Phrase::InputLongText));
+        } else {
+            match found_scenario {
+                Ok(FoundScenario::Derived(_)) => {}
+                Ok(FoundScenario::Written(_)) if is_lone_sentence(text) => {
+                    result.error = Some(unusable_input_error(Phrase::InputUnknownLine.with("count", 1_u64)));
+                }
+                Ok(FoundScenario::Written(scenario)) => {
+                    observations = self.add_scenario(scenario, is_exported_page, result.index);
+                    result.error = Some(unusable_input_error(Phrase::InputScenario));
+                    // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
+                    // messages.
+                    result.observations.clear();
+                }
+                Err(parse_error) => {
+                    self.first_parse_error.get_or_insert_with(|| parse_error.clone());
+                    result.error = Some(explain_parse_error(parse_error, text, file, &outputs));
+                }
+            }
+        }
+
+        for mut observation in observations {
+            observation.source.line = file.status_text.file_line(observation.source.line);
+            result.observations.push(observation);
+        }
+        for (phrase, line) in outputs.ignored_output_warnings() {
+            result.is_partly_read = true;
+            if !result.observations.is_empty() {
+                let warning = phrase.with("line", file.status_text.file_line(line));
+                self.problems.push((result.index, DocError::new(Place::NOWHERE, warning)));
+            }
+        }
+        self.outputs.append(outputs);
+    }
+
+    /// Records that a file is a scenario, and returns the observations that describe the scenario.
+    fn add_scenario(&mut self, scenario: Scenario, is_exported_page: bool, file_index: usize) -> Vec<Observation> {
+        let mut observations = scenario_evidence::scenario_observations(&scenario);
+        for observation in &mut observations {
+            observation.source.file = file_index;
+        }
+
+        if is_exported_page {
+            self.exported_page_files.push(file_index);
+        } else if !observations.is_empty() {
+            self.evidence.gap = Some(Phrase::ToleranceNoEvidence);
+        }
+        self.scenario.get_or_insert(scenario);
+        observations
+    }
+
+    /// Attributes a command's output, or the lack of it, to the monitor that the file is named after.
+    fn apply_name_hints(&mut self, hints: &FileNameHints<'_>, is_empty_output: bool, result: &mut FileResult) {
+        if is_empty_output {
+            let source = Source { file: result.index, ..Source::default() };
+            let no_answer = Observation::new(Fact::NoAnswer, vec![hints.monitor.to_owned()], source);
+            if hints.is_explicit_monitor {
+                result.observations.push(no_answer);
+            } else {
+                self.tentative_observations.push(no_answer);
+            }
+        }
+        if !hints.is_explicit_monitor {
+            self.guess_monitor(hints.monitor, &result.observations);
+        }
+    }
+
+    /// Tentatively attributes the observations about an unnamed monitor to `name`.
+    fn guess_monitor(&mut self, name: &str, observations: &[Observation]) {
+        for observation in observations.iter().filter(|observation| observation.monitors == [""]) {
+            self.tentative_observations.push(Observation { monitors: vec![name.to_owned()], ..observation.clone() });
+        }
+    }
+}
+
+/// Marks the quorums that came from an admin socket. For `quorum_status`, only the pasted command shows that.
+fn mark_socket_replies(observations: &mut [Observation], text: &str) {
+    let commands: BTreeMap<u64, &str> = (1..).zip(text.lines()).filter(|(_, line)| line.contains("ceph ")).collect();
+    for Observation { fact, reporter, source, .. } in observations {
+        if let Fact::Quorum(quorum) = fact {
+            let command = commands.range(..=source.line).next_back().map_or("", |(_, command)| command);
+            quorum.is_from_socket = (reporter.is_some() && !command.contains(" tell "))
+                || (command.contains("daemon") && command.contains("quorum_status"));
+        }
+    }
+}
+
+/// Chooses the error to show for a text that yields no scenario.
+fn explain_parse_error(parse_error: DocError, text: &str, file: &OpenFile, outputs: &Outputs) -> DocError {
+    // Do not describe a log by its keywords, because it can quote anything.
+    let is_unrecognized = (file.is_log() && outputs.is_empty()) || parse_error.said.contains(Phrase::GivenNothing);
+    if is_unrecognized {
+        let phrase = if file.text_line_count == 1 { Phrase::InputUnknownLine } else { Phrase::InputUnknownLines };
+        return unusable_input_error(phrase.with("count", file.text_line_count));
+    }
+    if outputs.is_empty() && document::only_resembles_scenario(text) {
+        return DocError::new(Place::NOWHERE, with_advice(Phrase::PrintedNeither.into()));
+    }
+    parse_error
+}
+
+/// Returns the reason why all or part of a file was not read, if any.
+fn problem_message(problem: Option<Problem>, file: &OpenFile) -> Option<Said> {
+    match problem {
+        Some(Problem::Unsupported(message)) => Some(message),
+        Some(Problem::Truncated) => Some(Phrase::InputTruncated.into()),
+        Some(Problem::Damaged) => Some(Phrase::InputDamaged.into()),
+        None => file.report_filter.first_line_number.map(|line| Phrase::InputOwnReport.with("line", line)),
+    }
+}
