@@ -59,9 +59,11 @@ impl Baseline {
                 break;
             }
         }
+
         let last_action_at = simulation.now();
         let mut run = RecoveryRun::new(simulation.world);
         while run.step() {}
+
         Recovery {
             leads: run.quorum.map(|quorum| quorum.leader),
             outage: run.world().unwritable() - self.simulation.world.unwritable(),
@@ -89,12 +91,16 @@ pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
     if scenario.engine.is_some() || matches!(scenario.origin, Origin::Written | Origin::Ceph { led: Led::Nobody, .. }) {
         return None;
     }
+
     let settled_run = SettlingRun::new(Simulation::from_scenario(scenario)).finish();
     let quorum = settled_run.stable_quorum()?;
     for mon in &mut scenario.monitors {
+        let Some(reported_epoch) = mon.epoch else { continue };
+        let stored_epoch = (2 * reported_epoch).saturating_sub(quorum.epoch);
         // Do not lower an epoch below 2, which would change the monitor's startup behavior.
-        let stored_epoch = mon.epoch.map(|reported_epoch| (2 * reported_epoch).saturating_sub(quorum.epoch));
-        mon.epoch = stored_epoch.filter(|stored_epoch| *stored_epoch >= 2).or(mon.epoch);
+        if stored_epoch >= 2 {
+            mon.epoch = Some(stored_epoch);
+        }
     }
     Some((settled_run.simulation.now(), quorum.leader))
 }

@@ -40,19 +40,32 @@ impl Comparison {
         if player.scenario().compare.is_empty() {
             return None;
         }
-        let first = Some(player.document()).filter(|first| !first.compare.is_empty())?;
+        let first = player.document();
+        if first.compare.is_empty() {
+            return None;
+        }
         let second = first.second_run().ok()?;
-        let (plain_first, real_run) = (first.plain(), read_real_run(&first));
+
+        let real_run = read_real_run(&first);
         let warnings = match &real_run {
-            None => warnings::check_changes(&plain_first, &first.compare, &[&plain_first, &second]),
+            None => {
+                let plain_first = first.plain();
+                warnings::check_changes(&plain_first, &first.compare, &[&plain_first, &second])
+            }
             Some(Ok(real_run)) if real_run.scenario_hash == RealRun::fingerprint(&first) => Vec::new(),
             Some(Ok(_)) => vec![Phrase::RealOutdated.into()],
             Some(Err(error)) => vec![error.clone()],
         };
-        let cutoff = real_run.iter().flatten().map(|real_run| real_run.end).chain(first.compare_until()).min();
+
+        let recording_end = match &real_run {
+            Some(Ok(real_run)) => Some(real_run.end),
+            _ => None,
+        };
+        let cutoff = [recording_end, first.compare_until()].into_iter().flatten().min();
         let end = cutoff.unwrap_or_else(|| first.default_end());
+
         let real_run = real_run.map(Result::unwrap_or_default);
-        let first_difference = real_run.is_none().then(|| first_difference(&first, &second, end)).flatten();
+        let first_difference = if real_run.is_none() { first_difference(&first, &second, end) } else { None };
         Some(Self { first, second, real_run, cutoff, end, first_difference, warnings })
     }
 
@@ -80,10 +93,13 @@ impl Comparison {
         if at <= self.end || self.cutoff.is_some() {
             return;
         }
+
         while self.end < at {
-            self.end += Span(self.end.0);
+            self.end += self.end.since(Time::ZERO);
         }
-        self.first_difference = self.first_difference.or_else(|| first_difference(&self.first, &self.second, self.end));
+        if self.first_difference.is_none() {
+            self.first_difference = first_difference(&self.first, &self.second, self.end);
+        }
     }
 
     pub const fn first_difference(&self) -> Option<Time> {
@@ -98,28 +114,25 @@ impl Comparison {
     pub fn for_both(&self, at: Time, action: Action, uses_second_ids: bool) -> Result<Action, Said> {
         let source_scenario = if uses_second_ids { &self.second } else { &self.first };
         let name_of = |mon: MonId| source_scenario.monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
-        let find_monitor_index =
-            |scenario: &Scenario, mon: MonId| scenario.monitors.iter().position(|spec| spec.name == name_of(mon));
-        let mon_in_one_run = action
-            .monitors()
-            .find(|mon| find_monitor_index(&self.first, *mon).and(find_monitor_index(&self.second, *mon)).is_none());
+        let id_in = |scenario: &Scenario, mon: MonId| find_monitor(scenario, name_of(mon));
+        let mon_in_one_run =
+            action.monitors().find(|mon| id_in(&self.first, *mon).is_none() || id_in(&self.second, *mon).is_none());
         let make_error = || match mon_in_one_run {
             Some(mon) => Phrase::CompareOnlyInOne.with("mon", name_of(mon)),
             None => Phrase::CompareNotInSecond.into(),
         };
 
         let mut mapped_action = action.clone();
-        match &mut mapped_action {
+        if let Action::Partition { groups, .. } = &mut mapped_action {
             // Drop monitors that the first run lacks instead of failing, because the second run adapts a partition to
             // its own monitors.
-            Action::Partition { groups, .. } => {
-                groups.iter_mut().for_each(|group| group.retain(|mon| find_monitor_index(&self.first, *mon).is_some()));
+            for group in groups {
+                group.retain(|mon| id_in(&self.first, *mon).is_some());
             }
-            _ if mon_in_one_run.is_some() => return Err(make_error()),
-            _ => {}
+        } else if mon_in_one_run.is_some() {
+            return Err(make_error());
         }
-        mapped_action
-            .each_mon(&mut |mon| mon.0 = find_monitor_index(&self.first, *mon).map_or(mon.0, |index| index as u8));
+        mapped_action.each_mon(&mut |mon| *mon = id_in(&self.first, *mon).unwrap_or(*mon));
 
         let mut first = self.first.clone();
         first.script.push(Scripted { at, action: mapped_action.clone(), by: By::User });
@@ -140,6 +153,10 @@ impl Comparison {
     }
 }
 
+fn find_monitor(scenario: &Scenario, name: &str) -> Option<MonId> {
+    scenario.monitors.iter().position(|spec| spec.name == name).map(|index| MonId(index as u8))
+}
+
 /// Reads the scenario's `compare real` line, if it has one.
 fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, Said>> {
     scenario.compare.iter().find_map(|change| match change {
@@ -154,28 +171,44 @@ fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, Said>> {
 pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Option<Time> {
     let mut runs =
         [first, second].map(|scenario| Simulation::from_scenario(scenario).with_event_limit(MAX_EVENTS_PER_RUN));
-    let compared_state = |run: &Simulation, scenario: &'_ Scenario| {
-        // Compare leaders by name, because ids can differ between runs with different numbers of monitors.
-        let leaders = run.world.serving_leaders().map(|leader| scenario.monitors[leader.id.index()].name.clone());
-        run.world.serving().map(|_| (leaders.collect::<Vec<_>>(), Outcome::of(&run.world).elections))
-    };
     let compares_states = first.rules_off != second.rules_off;
     let mut differs_since = None;
-    loop {
-        let next_event_at = runs.iter().filter_map(Simulation::next_at).min().unwrap_or(Time(u64::MAX));
-        if runs.iter().any(Simulation::has_reached_limit) {
-            return None;
-        }
+    while !runs.iter().any(Simulation::has_reached_limit) {
+        let next_event_at = runs.iter().filter_map(Simulation::next_at).min().unwrap_or(Time::MAX);
         match differs_since {
-            Some(differs_since) if next_event_at.since(differs_since) >= MIN_DIFFERENCE_DURATION => {
-                return Some(differs_since);
-            }
+            Some(start) if next_event_at.since(start) >= MIN_DIFFERENCE_DURATION => return Some(start),
             None if next_event_at > until => return None,
-            _ => runs.iter_mut().for_each(|run| run.advance_to(next_event_at)),
+            _ => {}
         }
-        let mut monitor_pairs = runs[0].world.monitors().iter().zip(runs[1].world.monitors());
-        let differ = compared_state(&runs[0], first) != compared_state(&runs[1], second)
-            || compares_states && monitor_pairs.any(|(one, other)| one.state != other.state);
-        differs_since = differ.then(|| differs_since.unwrap_or(next_event_at));
+
+        for run in &mut runs {
+            run.advance_to(next_event_at);
+        }
+
+        let [first_run, second_run] = &runs;
+        let differ = leaders_and_elections(first_run, first) != leaders_and_elections(second_run, second)
+            || (compares_states && monitor_states_differ(first_run, second_run));
+        if !differ {
+            differs_since = None;
+        } else if differs_since.is_none() {
+            differs_since = Some(next_event_at);
+        }
     }
+    None
+}
+
+/// Returns the serving leaders and the number of elections, or `None` if map updates are blocked.
+fn leaders_and_elections<'a>(run: &Simulation, scenario: &'a Scenario) -> Option<(Vec<&'a str>, u32)> {
+    let is_blocked = run.world.serving().is_none();
+    if is_blocked {
+        return None;
+    }
+
+    // Compare leaders by name, because ids can differ between runs with different numbers of monitors.
+    let leaders = run.world.serving_leaders().map(|leader| scenario.monitors[leader.id.index()].name.as_str());
+    Some((leaders.collect(), Outcome::of(&run.world).elections))
+}
+
+fn monitor_states_differ(first: &Simulation, second: &Simulation) -> bool {
+    first.world.monitors().iter().zip(second.world.monitors()).any(|(one, other)| one.state != other.state)
 }

@@ -20,7 +20,8 @@ pub(super) fn check(run_count: u64, until: Time) -> Result<(), Said> {
     if until == Time::ZERO || until > MAX_UNTIL {
         return Err(Phrase::ExperimentUntil.into());
     }
-    let seconds_per_run = until.0.div_ceil(1_000_000);
+
+    let seconds_per_run = until.as_micros().div_ceil(1_000_000);
     if run_count * seconds_per_run > MAX_SIMULATED_SECONDS {
         let error = Phrase::ExperimentTooLarge.with("runs", run_count).with("seconds", seconds_per_run);
         return Err(error.with("most", MAX_SIMULATED_SECONDS / seconds_per_run));

@@ -9,7 +9,6 @@ use crate::scenario::Scenario;
 /// The time at which Sandbox opens, chosen to be after its first election.
 pub const SANDBOX_START: Time = Time::from_ms(9_000);
 
-const SECOND_US: u64 = 1_000_000;
 /// The time between the start of playback and the run's first action.
 const LEAD_IN: Span = Span::from_secs(1);
 
@@ -29,14 +28,13 @@ pub fn opening_time(scenario: &Scenario) -> Time {
     if !scenario.notes.is_empty() {
         return LeadIn::for_scenario(scenario).map_or(Time::ZERO, |lead_in| lead_in.start);
     }
-    match scenario.timeline().iter().find(|entry| entry.at > Time::ZERO) {
-        Some(first_action) => Time(first_action.at.0.saturating_sub(LEAD_IN.0)),
-        None => {
-            let run = SettlingRun::new(Simulation::from_scenario(scenario)).finish();
-            let elected_at = run.stable_quorum().map_or(Time::ZERO, |_| run.quorum_changed_at);
-            Time(elected_at.0.next_multiple_of(SECOND_US)).max(SANDBOX_START)
-        }
+    if let Some(first_action) = scenario.timeline().iter().find(|entry| entry.at > Time::ZERO) {
+        return first_action.at - LEAD_IN;
     }
+
+    let run = SettlingRun::new(Simulation::from_scenario(scenario)).finish();
+    let elected_at = if run.stable_quorum().is_some() { run.quorum_changed_at } else { Time::ZERO };
+    elected_at.round_up(Span::SECOND).max(SANDBOX_START)
 }
 
 #[cfg(test)]

@@ -33,34 +33,30 @@ impl FaultQuestion {
         if scenario.first_fault().is_some() || last_action_at > Time::ZERO + STARTUP_TIMEOUT {
             return Vec::new();
         }
+
         let mut simulation = Simulation::from_scenario(&scenario.plain());
         simulation.advance_to(last_action_at);
         let settled_run = SettlingRun::new(simulation).finish();
         let Some(leader) = settled_run.stable_quorum().map(|quorum| quorum.leader) else { return Vec::new() };
-        let (world, at) = (
-            &settled_run.simulation.world,
-            Time(settled_run.simulation.now().0.next_multiple_of(FAULT_TIME_GRANULARITY.0)),
-        );
+
+        let world = &settled_run.simulation.world;
+        let at = world.now().round_up(FAULT_TIME_GRANULARITY);
         let members: Vec<MonId> = running_monitors(world).filter(|mon| world.monitor(*mon).state.in_quorum()).collect();
 
         let make_question = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
-        let mut questions = vec![make_question(
-            FaultQuestionKind::LeaderCrash,
-            Phrase::AskLeaderCrash.into(),
-            Action::Kill(vec![leader]),
-        )];
+        let crash = Action::Kill(vec![leader]);
+        let mut questions = vec![make_question(FaultQuestionKind::LeaderCrash, Phrase::AskLeaderCrash.into(), crash)];
+
         if let Some(&peon) = members.iter().find(|mon| **mon != leader) {
             let cut = Action::Cut { from: leader, to: peon, both: true, how: How::Drop };
             questions.push(make_question(FaultQuestionKind::BrokenLink, Phrase::AskBrokenLink.into(), cut));
         }
+
         let crash_count = members.len().saturating_sub(world.monitor(leader).monmap.len() / 2);
         if crash_count > 1 {
             let text = Phrase::AskCrashes.with("n", crash_count as u64);
-            questions.push(make_question(
-                FaultQuestionKind::LostMajority,
-                text,
-                Action::Kill(members[..crash_count].to_vec()),
-            ));
+            let crashes = Action::Kill(members[..crash_count].to_vec());
+            questions.push(make_question(FaultQuestionKind::LostMajority, text, crashes));
         }
         questions
     }

@@ -63,9 +63,14 @@ impl RecoveryRun {
             // The outage continues even if no monitor is left to cause an event.
             self.forecast.run.advance_to(self.quorum_changed_at + quiet_period(self.world()));
         }
-        let quorum = Quorum::from_world(self.world()).filter(|_| matches!(outcome, None | Some(Outcome::Quorum)));
+
+        let quorum = match outcome {
+            None | Some(Outcome::Quorum) => Quorum::from_world(self.world()),
+            Some(_) => None,
+        };
         if quorum != self.quorum {
-            (self.quorum, self.quorum_changed_at) = (quorum, self.world().now());
+            self.quorum = quorum;
+            self.quorum_changed_at = self.world().now();
         }
         outcome.is_none()
     }
@@ -104,9 +109,11 @@ impl SettlingRun {
             self.simulation.advance_to(deadline);
             return false;
         }
+
         let quorum = Quorum::from_world(&self.simulation.world);
         if quorum != self.quorum {
-            (self.quorum, self.quorum_changed_at) = (quorum, self.simulation.now());
+            self.quorum = quorum;
+            self.quorum_changed_at = self.simulation.now();
         }
         self.quorum_changed_at < self.earliest_end || self.stable_quorum().is_none()
     }
@@ -118,11 +125,11 @@ impl SettlingRun {
 
     /// Returns the quorum if it has lasted long enough for an experiment to begin.
     pub fn stable_quorum(&self) -> Option<Quorum> {
-        self.quorum.filter(|quorum| {
-            let includes_all_running = running_monitors(&self.simulation.world).count() == quorum.members.len();
-            self.simulation.now().since(self.quorum_changed_at)
-                >= if includes_all_running { FULL_QUORUM_SETTLE_TIME } else { PARTIAL_QUORUM_SETTLE_TIME }
-        })
+        let quorum = self.quorum?;
+        let includes_all_running = running_monitors(&self.simulation.world).count() == quorum.members.len();
+        let settle_time = if includes_all_running { FULL_QUORUM_SETTLE_TIME } else { PARTIAL_QUORUM_SETTLE_TIME };
+        let age = self.simulation.now().since(self.quorum_changed_at);
+        (age >= settle_time).then_some(quorum)
     }
 }
 

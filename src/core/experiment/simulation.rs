@@ -60,11 +60,15 @@ impl Simulation {
 
     /// The time of the next event or action, if there is one.
     pub fn next_at(&self) -> Option<Time> {
-        let next_time = match (self.world.next_at(), self.pending_actions.last()) {
+        if self.has_reached_limit() {
+            return None;
+        }
+
+        match (self.world.next_at(), self.pending_actions.last()) {
             (Some(event_time), Some(action)) => Some(event_time.min(action.at)),
-            (event_time, action) => event_time.or(action.map(|action| action.at)),
-        };
-        next_time.filter(|_| !self.has_reached_limit())
+            (None, Some(action)) => Some(action.at),
+            (event_time, None) => event_time,
+        }
     }
 
     /// Runs the next event or action, unless it is later than `until`. Returns whether one was run.
@@ -72,6 +76,7 @@ impl Simulation {
         let Some(at) = self.next_at().filter(|at| *at <= until) else {
             return false;
         };
+
         // If a simulator event and a scripted action are due at the same time, run the event first.
         if self.world.next_at() == Some(at) {
             self.world.step(&mut self.trace);

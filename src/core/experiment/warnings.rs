@@ -13,14 +13,17 @@ pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
     let mut baseline = base.clone();
     for change in changes {
         if let Change::Option(option_index, _) = change {
-            OPTIONS[*option_index].set(&mut baseline.options, OPTIONS[*option_index].get(&Options::default()));
+            let option = &OPTIONS[*option_index];
+            option.set(&mut baseline.options, option.get(&Options::default()));
         }
     }
     let base_remarks = baseline.remarks();
+
     let remarks = variants.iter().flat_map(|variant| variant.remarks()).filter(|remark| !base_remarks.contains(remark));
     let overrides = variants.iter().flat_map(|variant| override_warnings(variant, changes));
     let scored_variants = variants.iter().filter(|variant| variant.strategy == Strategy::Connectivity);
     let caveats = scored_variants.filter_map(|variant| connectivity_caveat(variant.oldest_release()).map(Said::from));
+
     let mut warnings = Vec::new();
     for warning in remarks.chain(overrides).chain(caveats) {
         if !warnings.contains(&warning) {
@@ -33,17 +36,25 @@ pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
 /// Returns a warning for each changed setting that a scripted action later overrides for the whole cluster.
 fn override_warnings(scenario: &Scenario, changes: &[Change]) -> Vec<Said> {
     let timeline = scenario.timeline();
-    let warn_if_overridden = |change: &Change| {
-        timeline.iter().find_map(|scripted| {
-            let setting = match (change, &scripted.action) {
-                (Change::Latency(..), Action::Latency { link: None, .. }) => "latency",
-                (Change::Loss(_), Action::Loss { link: None, .. }) => "loss",
-                (Change::Strategy(_), Action::SetStrategy(_)) => "strategy",
-                _ => return None,
-            };
-            let action = scenario.action_line(scripted.at, &scripted.action);
-            Some(Phrase::ExperimentOverridden.with("option", setting).with("action", action))
-        })
-    };
-    changes.iter().filter_map(warn_if_overridden).collect()
+    let mut warnings = Vec::new();
+    for change in changes {
+        for scripted in &timeline {
+            if let Some(setting) = overridden_setting(change, &scripted.action) {
+                let action = scenario.action_line(scripted.at, &scripted.action);
+                warnings.push(Phrase::ExperimentOverridden.with("option", setting).with("action", action));
+                break;
+            }
+        }
+    }
+    warnings
+}
+
+/// Returns the name of the setting that `change` makes, if `action` overrides it.
+fn overridden_setting(change: &Change, action: &Action) -> Option<&'static str> {
+    match (change, action) {
+        (Change::Latency(..), Action::Latency { link: None, .. }) => Some("latency"),
+        (Change::Loss(_), Action::Loss { link: None, .. }) => Some("loss"),
+        (Change::Strategy(_), Action::SetStrategy(_)) => Some("strategy"),
+        _ => None,
+    }
 }

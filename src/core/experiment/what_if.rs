@@ -53,13 +53,13 @@ pub struct Answer {
 impl Case {
     /// Summarizes the case's runs. Returns `None` until the case is done, and for a case without runs.
     pub fn answer(&self) -> Option<Answer> {
+        if !self.done {
+            return None;
+        }
+
         let mut runs = self.runs.clone();
-        runs.sort_by_cached_key(|run| run.outage.0);
-        Some(Answer {
-            run: *runs.get(runs.len() / 2).filter(|_| self.done)?,
-            least: runs.first()?.outage,
-            most: runs.last()?.outage,
-        })
+        runs.sort_by_cached_key(|run| run.outage.as_micros());
+        Some(Answer { run: *runs.get(runs.len() / 2)?, least: runs.first()?.outage, most: runs.last()?.outage })
     }
 
     /// Whether every run ends with a leader. Returns `None` until the case is done.
@@ -83,6 +83,16 @@ enum Job {
     Baseline(Box<SettlingRun>),
     /// Produces a result for the first unfinished case.
     Loss(Box<RecoveryRun>),
+}
+
+impl Job {
+    /// Takes one step. Returns `false` once the job is finished.
+    fn step(&mut self) -> bool {
+        match self {
+            Self::Check(run) | Self::Loss(run) => run.step(),
+            Self::Baseline(run) => run.step(),
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -163,8 +173,9 @@ impl WhatIf {
     /// Returns how many more monitor failures the cluster tolerates. With broken links, quorum can be lost even though
     /// a majority is still running.
     pub fn spare(&self) -> usize {
+        let above_majority = self.alive().saturating_sub(self.needed());
         let quorum_loss_cases = self.cases.iter().filter(|case| case.survives() == Some(false));
-        quorum_loss_cases.map(|case| case.lost.len() - 1).fold(self.alive().saturating_sub(self.needed()), usize::min)
+        quorum_loss_cases.map(|case| case.lost.len() - 1).fold(above_majority, usize::min)
     }
 
     pub fn answered(&self) -> usize {
@@ -174,12 +185,8 @@ impl WhatIf {
     /// Returns a placeholder run for a case that leaves no majority and is therefore not simulated. Returns `None`
     /// until the cluster has settled.
     pub fn bare_run(&self) -> Option<Run> {
-        self.baselines.first().map(|baseline| Run {
-            seed: baseline.seed,
-            at: baseline.simulation.now(),
-            leads: None,
-            outage: Span::ZERO,
-        })
+        let baseline = self.baselines.first()?;
+        Some(Run { seed: baseline.seed, at: baseline.simulation.now(), leads: None, outage: Span::ZERO })
     }
 
     /// The scenario that replays a run.
@@ -193,31 +200,38 @@ impl WhatIf {
     pub fn work(&mut self, events: u32) -> bool {
         for _ in 0..events {
             let Some(mut job) = self.job.take().or_else(|| self.next_job()) else { return false };
-            let is_running = match &mut job {
-                Job::Check(run) | Job::Loss(run) => run.step(),
-                Job::Baseline(run) => run.step(),
-            };
-            match job {
-                _ if is_running => self.job = Some(job),
-                Job::Check(check) if check.quorum.is_none() => self.failed_to_settle = true,
-                Job::Check(check) => {
-                    let run = SettlingRun::new(self.next_initial_state()).not_before(check.quorum_changed_at);
-                    self.job = Some(Job::Baseline(Box::new(run)));
-                }
-                Job::Baseline(run) => self.add_baseline(*run),
-                Job::Loss(run) => self.record_run_result(&run),
+            let is_running = job.step();
+            if is_running {
+                self.job = Some(job);
+            } else {
+                self.finish_job(job);
             }
         }
         true
     }
 
+    fn finish_job(&mut self, job: Job) {
+        match job {
+            Job::Check(check) if check.quorum.is_none() => self.failed_to_settle = true,
+            Job::Check(check) => {
+                let run = SettlingRun::new(self.next_initial_state()).not_before(check.quorum_changed_at);
+                self.job = Some(Job::Baseline(Box::new(run)));
+            }
+            Job::Baseline(run) => self.add_baseline(*run),
+            Job::Loss(run) => self.record_run_result(&run),
+        }
+    }
+
     fn next_seed(&self) -> u64 {
-        self.scenario.seed.wrapping_add(if self.initial_state.is_some() { 0 } else { self.baselines.len() as u64 })
+        let offset = if self.initial_state.is_some() { 0 } else { self.baselines.len() as u64 };
+        self.scenario.seed.wrapping_add(offset)
     }
 
     fn next_initial_state(&self) -> Simulation {
-        let new_run = || Simulation::from_scenario(&Scenario { seed: self.next_seed(), ..self.scenario.clone() });
-        let mut simulation = self.initial_state.clone().unwrap_or_else(new_run);
+        let mut simulation = match &self.initial_state {
+            Some(initial_state) => initial_state.clone(),
+            None => Simulation::from_scenario(&Scenario { seed: self.next_seed(), ..self.scenario.clone() }),
+        };
         // A forecast has no script, so apply the actions at 0 s first.
         simulation.advance_to(simulation.now());
         simulation
@@ -230,6 +244,7 @@ impl WhatIf {
         if self.baselines.len() < RUNS {
             return Some(Job::Check(Box::new(RecoveryRun::new(self.next_initial_state().world))));
         }
+
         let case = self.cases.iter().find(|case| !case.done)?;
         let mut simulation = self.baselines[case.runs.len()].simulation.clone();
         simulation.advance_to(simulation.now());
@@ -242,19 +257,22 @@ impl WhatIf {
             self.failed_to_settle = true;
             return;
         };
+
         let mut simulation = finished_run.simulation;
-        simulation.advance_to(simulation.now() + Span(FAILURE_TIME_STEP.0 * self.baselines.len() as u64));
+        simulation.advance_to(simulation.now() + FAILURE_TIME_STEP * self.baselines.len() as u64);
         if self.baselines.is_empty() {
             let is_member =
                 |mon: &MonId| simulation.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
             self.quorum_members = running_monitors(&simulation.world).filter(is_member).collect();
         }
+
         // Runs that share an initial state are identical up to here, so it is checked and settled only once.
         while self.initial_state.is_some() && self.baselines.len() + 1 < RUNS {
             self.baselines.push(SettledCluster { seed: self.next_seed(), simulation: simulation.clone() });
             simulation.advance_to(simulation.now() + FAILURE_TIME_STEP);
         }
         self.baselines.push(SettledCluster { seed: self.next_seed(), simulation });
+
         if self.baselines.len() == RUNS {
             self.create_cases();
         }
@@ -273,14 +291,17 @@ impl WhatIf {
     }
 
     fn create_cases(&mut self) {
-        let (members, majority) = (&self.quorum_members, self.needed());
-        let pairs = members.iter().enumerate().flat_map(|(i, a)| members[i + 1..].iter().map(|b| vec![*a, *b]));
+        let members = &self.quorum_members;
+        let majority = self.needed();
         // Count all running monitors, because one that is out of quorum may join the next quorum.
         let running_count = running_monitors(&self.baselines[0].simulation.world).count();
         let new_case = |lost: Vec<MonId>| {
-            let remaining_count = members.len() - lost.len();
-            Case { done: running_count - lost.len() < majority, lost, left: remaining_count, runs: Vec::new() }
+            let lacks_majority = running_count - lost.len() < majority;
+            Case { left: members.len() - lost.len(), lost, runs: Vec::new(), done: lacks_majority }
         };
-        self.cases = members.iter().map(|mon| vec![*mon]).chain(pairs).map(new_case).collect();
+
+        let singles = members.iter().map(|mon| vec![*mon]);
+        let pairs = members.iter().enumerate().flat_map(|(i, a)| members[i + 1..].iter().map(|b| vec![*a, *b]));
+        self.cases = singles.chain(pairs).map(new_case).collect();
     }
 }

@@ -23,20 +23,39 @@ const EVENTS_WITHOUT_ARGS: [(&str, RealEvent); 6] = [
 
 impl fmt::Display for RealRun {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{FORMAT_VERSION} {} {:08x} {}", self.version, self.scenario_hash, self.end.0 / 1_000)?;
+        write!(f, "{FORMAT_VERSION} {} {:08x} {}", self.version, self.scenario_hash, self.end.as_micros() / 1_000)?;
         for (at, mon, event) in &self.events {
-            let (keyword, epoch, monitors) = match event {
-                RealEvent::Role { state, epoch, leader } => (state.name(), Some(*epoch), leader.as_slice()),
-                RealEvent::Victory { epoch, quorum } => ("victory", Some(*epoch), quorum.as_slice()),
-                RealEvent::Cut(peer) => ("cut", None, std::slice::from_ref(peer)),
-                RealEvent::Heal(peer) => ("heal", None, std::slice::from_ref(peer)),
-                _ => (EVENTS_WITHOUT_ARGS.iter().find(|(_, other)| other == event).ok_or(fmt::Error)?.0, None, &[][..]),
-            };
-            write!(f, "; {} {} {keyword}", at.0 / 1_000, mon.0)?;
-            epoch.into_iter().chain(monitors.iter().map(|mon| mon.0.into())).try_for_each(|n| write!(f, " {n}"))?;
+            write!(f, "; {} {} ", at.as_micros() / 1_000, mon.index())?;
+            write_event(f, event)?;
         }
         Ok(())
     }
+}
+
+fn write_event(f: &mut fmt::Formatter<'_>, event: &RealEvent) -> fmt::Result {
+    match event {
+        RealEvent::Role { state, epoch, leader } => {
+            write!(f, "{} {epoch}", state.name())?;
+            write_monitors(f, leader.as_slice())
+        }
+        RealEvent::Victory { epoch, quorum } => {
+            write!(f, "victory {epoch}")?;
+            write_monitors(f, quorum)
+        }
+        RealEvent::Cut(peer) => write!(f, "cut {}", peer.index()),
+        RealEvent::Heal(peer) => write!(f, "heal {}", peer.index()),
+        _ => {
+            let (keyword, _) = EVENTS_WITHOUT_ARGS.iter().find(|(_, other)| other == event).ok_or(fmt::Error)?;
+            f.write_str(keyword)
+        }
+    }
+}
+
+fn write_monitors(f: &mut fmt::Formatter<'_>, monitors: &[MonId]) -> fmt::Result {
+    for mon in monitors {
+        write!(f, " {}", mon.index())?;
+    }
+    Ok(())
 }
 
 impl RealRun {
@@ -51,8 +70,10 @@ impl RealRun {
         let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(Phrase::RealUnknownFormat)?;
         for (event_number, words) in (1_u64..).zip(entries) {
             let valid_times = run.events.last().map_or(Time::ZERO, |(at, ..)| *at)..=run.end;
-            let event = parse_event(&words, monitor_count).filter(|(at, ..)| valid_times.contains(at));
-            run.events.push(event.ok_or_else(|| Phrase::RealInvalidEvent.with("n", event_number))?);
+            match parse_event(&words, monitor_count) {
+                Some((at, mon, event)) if valid_times.contains(&at) => run.events.push((at, mon, event)),
+                _ => return Err(Phrase::RealInvalidEvent.with("n", event_number)),
+            }
         }
         Ok(run)
     }
@@ -68,8 +89,12 @@ fn parse_time(millis: &str) -> Option<Time> {
 
 fn parse_header(words: &[&str]) -> Option<RealRun> {
     let [FORMAT_VERSION, version, hash_hex, end] = *words else { return None };
+    if version.len() > MAX_CEPH_VERSION_BYTES {
+        return None;
+    }
+
     Some(RealRun {
-        version: (version.len() <= MAX_CEPH_VERSION_BYTES).then(|| version.to_owned())?,
+        version: version.to_owned(),
         scenario_hash: u32::from_str_radix(hash_hex, 16).ok()?,
         end: parse_time(end).filter(|end| *end > Time::ZERO)?,
         events: Vec::new(),
@@ -80,8 +105,12 @@ fn parse_event(words: &[&str], monitor_count: usize) -> Option<(Time, MonId, Rea
     let [at, mon_id, keyword, args @ ..] = words else { return None };
     let parse_mon = |id: &&str| id.parse().ok().map(MonId).filter(|mon| mon.index() < monitor_count);
     let parse_mons = |ids: &[&str]| ids.iter().map(parse_mon).collect::<Option<Vec<MonId>>>();
+
     let event = match (*keyword, args) {
-        (_, []) => EVENTS_WITHOUT_ARGS.into_iter().find(|(name, _)| name == keyword)?.1,
+        (_, []) => {
+            let (_, event) = EVENTS_WITHOUT_ARGS.into_iter().find(|(name, _)| name == keyword)?;
+            event
+        }
         ("cut", [peer]) => RealEvent::Cut(parse_mon(peer)?),
         ("heal", [peer]) => RealEvent::Heal(parse_mon(peer)?),
         ("victory", [epoch, quorum @ ..]) => {

@@ -49,8 +49,13 @@ impl RealRun {
     /// Hashes the monitor count, options, election strategy and actions. Ignores everything else, including notes, the
     /// seed and the network.
     pub fn fingerprint(scenario: &Scenario) -> u32 {
-        let (script, options, strategy) = (scenario.plain().timeline(), scenario.options, scenario.strategy);
-        stable_hash(&Scenario { script, options, strategy, ..Scenario::of(scenario.monitors.len()) }.to_text())
+        let essentials = Scenario {
+            script: scenario.plain().timeline(),
+            options: scenario.options,
+            strategy: scenario.strategy,
+            ..Scenario::of(scenario.monitors.len())
+        };
+        stable_hash(&essentials.to_text())
     }
 
     /// Calls `visit` with each event up to `until` and the state after it. Returns the last state.
@@ -70,32 +75,33 @@ impl RealRun {
     /// Returns the start and end of each period in which `predicate` is true. The last period may have no end.
     pub fn periods(&self, predicate: impl Fn(Time, &RealState) -> bool) -> Vec<(Time, Option<Time>)> {
         let mut periods = Vec::new();
-        let mut update_periods = |at: Time, state: &RealState| match (periods.last_mut(), predicate(at, state)) {
-            (Some((_, end @ None)), false) => *end = Some(at),
-            (None | Some((_, Some(_))), true) => periods.push((at, None)),
-            _ => {}
+        let mut open_since = None;
+        let mut update = |at: Time, state: &RealState| {
+            if predicate(at, state) {
+                open_since.get_or_insert(at);
+            } else if let Some(start) = open_since.take() {
+                periods.push((start, Some(at)));
+            }
         };
-        update_periods(Time::ZERO, &RealState::default());
-        self.replay(self.end, |at, _, state| update_periods(at, state));
+        update(Time::ZERO, &RealState::default());
+        self.replay(self.end, |at, _, state| update(at, state));
+
+        if let Some(start) = open_since {
+            periods.push((start, None));
+        }
         periods
     }
 
     /// Computes the same metrics as [`Outcome::of`], also excluding startup. Startup ends with the last quorum before a
     /// fault is applied or a member is lost.
     pub fn outcome(&self, now: Time) -> Outcome {
-        let (mut last_startup_quorum, mut is_startup_over) = (None::<(Time, u32, Vec<MonId>)>, false);
-        let final_state = self.replay(now, |at, event, state| {
-            is_startup_over |=
-                last_startup_quorum.is_some() && !matches!(event, RealEvent::Role { .. } | RealEvent::Victory { .. });
-            let Some(quorum) = state.serving_leader().map(|leader| state.quorum_of(leader)) else { return };
-            is_startup_over |=
-                last_startup_quorum.iter().flat_map(|(.., members)| members).any(|mon| !quorum.contains(mon));
-            if !is_startup_over {
-                last_startup_quorum = Some((at, state.victory_count, quorum.to_vec()));
-            }
-        });
-        let (startup_end, startup_victory_count) =
-            last_startup_quorum.map_or((Time::ZERO, final_state.victory_count), |(at, count, _)| (at, count));
+        let mut startup = Startup::default();
+        let final_state = self.replay(now, |at, event, state| startup.update(at, event, state));
+        let (startup_end, startup_victory_count) = match startup.last_quorum {
+            Some(quorum) => (quorum.at, quorum.victory_count),
+            None => (Time::ZERO, final_state.victory_count),
+        };
+
         let outages = self.periods(|_, state| state.serving_leader().is_none());
         let outages = outages.iter().filter(|(from, _)| (startup_end..=now).contains(from));
         let outage_durations = outages.map(|(from, to)| to.unwrap_or(now).min(now).since(*from));
@@ -104,6 +110,37 @@ impl RealRun {
             elections: final_state.victory_count - startup_victory_count,
             blocked: outage_durations.clone().fold(Span::ZERO, |sum, duration| sum + duration),
             longest_blocked: outage_durations.max().unwrap_or_default(),
+        }
+    }
+}
+
+/// Follows the events of a run to find the end of its startup.
+#[derive(Default)]
+struct Startup {
+    last_quorum: Option<StartupQuorum>,
+    is_over: bool,
+}
+
+struct StartupQuorum {
+    at: Time,
+    victory_count: u32,
+    members: Vec<MonId>,
+}
+
+impl Startup {
+    fn update(&mut self, at: Time, event: &RealEvent, state: &RealState) {
+        let quorum = state.serving_leader().map(|leader| state.quorum_of(leader));
+        if let Some(last_quorum) = &self.last_quorum {
+            let is_fault = !matches!(event, RealEvent::Role { .. } | RealEvent::Victory { .. });
+            let has_lost_member =
+                quorum.is_some_and(|quorum| last_quorum.members.iter().any(|mon| !quorum.contains(mon)));
+            self.is_over |= is_fault || has_lost_member;
+        }
+
+        if !self.is_over
+            && let Some(quorum) = quorum
+        {
+            self.last_quorum = Some(StartupQuorum { at, victory_count: state.victory_count, members: quorum.to_vec() });
         }
     }
 }

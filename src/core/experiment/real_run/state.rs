@@ -37,8 +37,11 @@ impl RealState {
     pub(super) fn apply(&mut self, mon: MonId, event: &RealEvent) {
         if let RealEvent::Role { state: State::Electing, epoch, leader: Some(candidate) } = *event {
             let voters = self.voters_by_candidate_epoch.entry((candidate, epoch)).or_default();
-            voters.extend((!voters.contains(&mon)).then_some(mon));
+            if !voters.contains(&mon) {
+                voters.push(mon);
+            }
         }
+
         let monitor = self.monitors.entry(mon).or_insert(STOPPED_MONITOR);
         match *event {
             RealEvent::Role { state, epoch, leader } => *monitor = RealMonitor { state, epoch, leader, ..*monitor },
@@ -48,7 +51,8 @@ impl RealState {
                 self.victory_count += 1;
             }
             RealEvent::Start | RealEvent::Stop => *monitor = STOPPED_MONITOR,
-            RealEvent::Pause | RealEvent::Resume => monitor.is_paused = *event == RealEvent::Pause,
+            RealEvent::Pause => monitor.is_paused = true,
+            RealEvent::Resume => monitor.is_paused = false,
             RealEvent::QuorumExit => monitor.has_exited_quorum = true,
             RealEvent::QuorumEnter => monitor.has_exited_quorum = false,
             RealEvent::Cut(peer) => self.cut_links.extend([(mon, peer), (peer, mon)]),
@@ -79,21 +83,23 @@ impl RealState {
 
     /// Returns the leader that all members of its quorum follow in the same epoch, if there is one.
     pub fn leader(&self) -> Option<MonId> {
-        self.leaders().find(|leader| {
-            let (epoch, quorum) = (self.monitor(*leader).epoch, self.quorum_of(*leader));
-            let is_following = |monitor: RealMonitor| {
-                monitor.state.in_quorum() && monitor.leader == Some(*leader) && monitor.epoch == epoch
-            };
-            !quorum.is_empty() && quorum.iter().all(|mon| is_following(self.monitor(*mon)))
-        })
+        self.leaders().find(|leader| self.is_followed_by_quorum(*leader))
+    }
+
+    fn is_followed_by_quorum(&self, leader: MonId) -> bool {
+        let epoch = self.monitor(leader).epoch;
+        let is_following = |mon: &MonId| {
+            let monitor = self.monitor(*mon);
+            monitor.state.in_quorum() && monitor.leader == Some(leader) && monitor.epoch == epoch
+        };
+        let quorum = self.quorum_of(leader);
+        !quorum.is_empty() && quorum.iter().all(is_following)
     }
 
     /// Returns the leader if its whole quorum is running and reachable, so that maps can be updated.
     pub fn serving_leader(&self) -> Option<MonId> {
-        self.leader().filter(|leader| {
-            self.quorum_of(*leader)
-                .iter()
-                .all(|mon| self.is_running(*mon) && !self.cut_links.contains(&(*leader, *mon)))
-        })
+        let leader = self.leader()?;
+        let is_available = |mon: &MonId| self.is_running(*mon) && !self.cut_links.contains(&(leader, *mon));
+        self.quorum_of(leader).iter().all(is_available).then_some(leader)
     }
 }

@@ -50,26 +50,19 @@ impl FaultGenerator {
         let monitors: Vec<MonId> = members.map(|(_, mon)| mon).collect();
         let is_cut = |from: MonId, to: MonId| world.wire().link(from, to).cut_by.is_some();
         let has_initial_cuts = monitors.iter().any(|from| monitors.iter().any(|to| is_cut(*from, *to)));
-        let is_kind_applicable = |kind: &FaultKind| {
+
+        let is_applicable = |kind: &FaultKind| {
             monitors.len() > 1 || !matches!(kind, FaultKind::Cut | FaultKind::Partition | FaultKind::Heal)
         };
         // Use the order of `FaultKind::ALL`, so that the order in `spec.faults` does not affect the result.
         let kinds: Vec<FaultKind> =
-            FaultKind::ALL.into_iter().filter(|kind| spec.faults.contains(kind)).filter(is_kind_applicable).collect();
-        if !kinds.iter().any(|kind| *kind != FaultKind::Heal || has_initial_cuts) {
+            FaultKind::ALL.into_iter().filter(|kind| spec.faults.contains(kind)).filter(is_applicable).collect();
+        // `Heal` needs an earlier cut, so it can be the first fault only if the cluster starts with one.
+        let has_first_fault = kinds.iter().any(|kind| *kind != FaultKind::Heal || has_initial_cuts);
+        if !has_first_fault {
             return Err(Phrase::FindNoFaults.into());
         }
-        let options = &scenario.options;
-        let lease_timeout = options.mon_lease.times_milli(options.mon_lease_ack_timeout_factor);
-        let max_fault_intervals = [
-            // In order, these bounds let the next fault occur during an election's message exchange, before its
-            // timeout, during a failover, just after a failover, or at any time.
-            scenario.network.latency.1.times_milli(10_000),
-            options.mon_election_timeout,
-            lease_timeout + options.mon_election_timeout,
-            (lease_timeout + options.mon_election_timeout).times_milli(2_000),
-            Span(spec.until.0),
-        ];
+
         Ok(Self {
             kinds,
             monitors,
@@ -77,7 +70,7 @@ impl FaultGenerator {
             max_faults: spec.max_faults,
             start: world.now(),
             until: spec.until,
-            max_fault_intervals,
+            max_fault_intervals: max_fault_intervals(scenario, spec.until),
         })
     }
 
@@ -90,11 +83,12 @@ impl FaultGenerator {
         // Take the larger of two random counts to favor long sequences. Unneeded faults are removed once the goal is
         // reached.
         let fault_count = 1 + rng.below(self.max_faults.into()).max(rng.below(self.max_faults.into()));
-        let mut at = Time::from_ms(self.start.0 / 1_000 + 1);
+
+        let mut at = Time::from_ms(self.start.as_micros() / 1_000 + 1);
         let mut faults: Vec<Scripted> = Vec::new();
         for _ in 0..fault_count {
             let max_interval = pick_random(rng, &self.max_fault_intervals).min(self.until.since(at));
-            at += Span::from_ms(rng.below(max_interval.0 / 1_000 + 1));
+            at += Span::from_ms(rng.below(max_interval.as_micros() / 1_000 + 1));
             let action = self.random_action(rng, &faults);
             faults.push(Scripted { at, action, by: By::Author });
         }
@@ -102,34 +96,18 @@ impl FaultGenerator {
     }
 
     fn random_action(&self, rng: &mut Chance, earlier_faults: &[Scripted]) -> Action {
-        let is_link_fault = |fault: &Scripted| matches!(fault.action, Action::Cut { .. } | Action::Partition { .. });
-        let can_heal = self.has_initial_cuts || earlier_faults.iter().any(is_link_fault);
-        let kinds: Vec<FaultKind> =
-            self.kinds.iter().copied().filter(|kind| *kind != FaultKind::Heal || can_heal).collect();
-        // Half of the faults target a monitor that an earlier fault has affected, for example to restart it.
-        let affected_mons: Vec<MonId> = earlier_faults.iter().filter_map(|fault| fault.action.about().0).collect();
-        let is_follow_up = !affected_mons.is_empty() && rng.below(2) == 0;
-        let mon = pick_random(rng, if is_follow_up { &affected_mons } else { &self.monitors });
-        let start_or_end_fault = |start_fault: Action, end_fault: Action| {
-            let last_toggle =
-                earlier_faults.iter().rfind(|fault| fault.action == start_fault || fault.action == end_fault);
-            if last_toggle.is_some_and(|fault| fault.action == start_fault) { end_fault } else { start_fault }
-        };
-        let peers: Vec<MonId> = self.monitors.iter().copied().filter(|other| *other != mon).collect();
-        match pick_random(rng, &kinds) {
+        let mon = self.random_target(rng, earlier_faults);
+        let kind = self.random_kind(rng, earlier_faults);
+        match kind {
             FaultKind::Kill => Action::Kill(vec![mon]),
             FaultKind::Restart => Action::Restart(vec![mon]),
-            FaultKind::Pause => start_or_end_fault(Action::Pause(vec![mon]), Action::Resume(vec![mon])),
-            FaultKind::QuorumExit => start_or_end_fault(Action::QuorumExit(mon), Action::QuorumEnter(mon)),
+            FaultKind::Pause => start_or_end(Action::Pause(vec![mon]), Action::Resume(vec![mon]), earlier_faults),
+            FaultKind::QuorumExit => start_or_end(Action::QuorumExit(mon), Action::QuorumEnter(mon), earlier_faults),
             FaultKind::Cut => {
-                Action::Cut { from: mon, to: pick_random(rng, &peers), both: rng.below(2) == 0, how: How::Drop }
+                let peer = self.random_peer(rng, mon);
+                Action::Cut { from: mon, to: peer, both: flip_coin(rng), how: How::Drop }
             }
-            FaultKind::Partition => {
-                let separated_mon = pick_random(rng, &peers);
-                let is_on_same_side = |other: &MonId| *other == mon || *other != separated_mon && rng.below(2) == 0;
-                let (same_side, other_side) = self.monitors.iter().copied().partition(is_on_same_side);
-                Action::Partition { groups: vec![same_side, other_side], how: How::Drop }
-            }
+            FaultKind::Partition => self.random_partition(rng, mon),
             FaultKind::Heal => Action::Heal(None),
             FaultKind::Clock => {
                 let offset_ms = pick_random(rng, &CLOCK_OFFSETS_MS) * pick_random(rng, &[1, -1]);
@@ -137,6 +115,71 @@ impl FaultGenerator {
             }
         }
     }
+
+    /// Half of the faults target a monitor that an earlier fault has affected, for example to restart it.
+    fn random_target(&self, rng: &mut Chance, earlier_faults: &[Scripted]) -> MonId {
+        let target_of = |fault: &Scripted| {
+            let (mon, _) = fault.action.about();
+            mon
+        };
+        let affected_mons: Vec<MonId> = earlier_faults.iter().filter_map(target_of).collect();
+        let is_follow_up = !affected_mons.is_empty() && flip_coin(rng);
+        pick_random(rng, if is_follow_up { &affected_mons } else { &self.monitors })
+    }
+
+    fn random_kind(&self, rng: &mut Chance, earlier_faults: &[Scripted]) -> FaultKind {
+        let is_link_fault = |fault: &Scripted| matches!(fault.action, Action::Cut { .. } | Action::Partition { .. });
+        let can_heal = self.has_initial_cuts || earlier_faults.iter().any(is_link_fault);
+        let kinds: Vec<FaultKind> =
+            self.kinds.iter().copied().filter(|kind| *kind != FaultKind::Heal || can_heal).collect();
+        pick_random(rng, &kinds)
+    }
+
+    fn random_peer(&self, rng: &mut Chance, mon: MonId) -> MonId {
+        let peers: Vec<MonId> = self.monitors.iter().copied().filter(|other| *other != mon).collect();
+        pick_random(rng, &peers)
+    }
+
+    /// Separates `mon` from one peer, and puts each other monitor on a random side.
+    fn random_partition(&self, rng: &mut Chance, mon: MonId) -> Action {
+        let separated_mon = self.random_peer(rng, mon);
+        let mut same_side = Vec::new();
+        let mut other_side = Vec::new();
+        for &other in &self.monitors {
+            if other == mon || (other != separated_mon && flip_coin(rng)) {
+                same_side.push(other);
+            } else {
+                other_side.push(other);
+            }
+        }
+        Action::Partition { groups: vec![same_side, other_side], how: How::Drop }
+    }
+}
+
+/// In order, these bounds let the next fault occur during an election's message exchange, before its timeout, during a
+/// failover, just after a failover, or at any time.
+fn max_fault_intervals(scenario: &Scenario, until: Time) -> [Span; 5] {
+    let (_, max_latency) = scenario.network.latency;
+    let options = &scenario.options;
+    let lease_timeout = options.mon_lease.times_milli(options.mon_lease_ack_timeout_factor);
+    let failover_time = lease_timeout + options.mon_election_timeout;
+    [
+        max_latency.times_milli(10_000),
+        options.mon_election_timeout,
+        failover_time,
+        failover_time.times_milli(2_000),
+        until.since(Time::ZERO),
+    ]
+}
+
+/// Returns `end` if the fault that `start` begins is in effect, and `start` otherwise.
+fn start_or_end(start: Action, end: Action, earlier_faults: &[Scripted]) -> Action {
+    let last_toggle = earlier_faults.iter().rfind(|fault| fault.action == start || fault.action == end);
+    if last_toggle.is_some_and(|fault| fault.action == start) { end } else { start }
+}
+
+fn flip_coin(rng: &mut Chance) -> bool {
+    rng.below(2) == 0
 }
 
 fn pick_random<T: Copy>(rng: &mut Chance, items: &[T]) -> T {

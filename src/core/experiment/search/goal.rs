@@ -25,11 +25,13 @@ impl Goal {
         let (has_never, conditions) =
             parse_goal(&spec.goal, scenario).map_err(|reason| Phrase::FindBadGoal.with("reason", reason))?;
         let is_negated = has_never != spec.violate;
+
         let event_filters = conditions.iter().filter_map(event_filter);
         let period_end = event_filters.map(|filter| filter.to).max().unwrap_or_default();
         if period_end > spec.until {
             return Err(Phrase::FindPeriodTooLate.into());
         }
+
         // A bound such as `unwritable <= 60s` holds early in every run, so check such a goal only at the end.
         let check_from = if !is_negated && needs_full_period(&conditions) { spec.until } else { period_end };
         let depends_on_time = conditions.iter().any(|condition| {
@@ -40,7 +42,9 @@ impl Goal {
 
     /// Enables the event counters and invariant checks that the goal's conditions need.
     pub fn prepare(&self, world: &mut World) {
-        self.conditions.iter().filter_map(event_filter).for_each(|filter| world.count(filter));
+        for filter in self.conditions.iter().filter_map(event_filter) {
+            world.count(filter);
+        }
         if self.conditions.iter().any(|condition| matches!(condition, Condition::Violation(_))) {
             world.set_checked(world.supports_invariant_checks());
         }
@@ -56,16 +60,19 @@ impl Goal {
         let trace = Trace::off();
         simulation.advance_to(self.check_from);
         while !simulation.has_reached_limit() {
-            let (now, next_event_at) =
-                (simulation.now(), simulation.next_at().filter(|next_event_at| *next_event_at <= self.until));
+            let now = simulation.now();
             if self.holds(now, &simulation.world, &trace) {
                 return Some(now);
             }
-            let just_before_next_event = next_event_at.map_or(self.until, |next_event_at| Time(next_event_at.0 - 1));
+
+            let next_event_at = simulation.next_at().filter(|at| *at <= self.until);
+            let just_before_next_event = next_event_at.map_or(self.until, Time::just_before);
             if self.depends_on_time && self.holds(just_before_next_event, &simulation.world, &trace) {
                 return Some(just_before_next_event);
             }
-            simulation.advance_to(next_event_at?);
+
+            let Some(next_event_at) = next_event_at else { break };
+            simulation.advance_to(next_event_at);
         }
         None
     }
@@ -92,8 +99,10 @@ fn parse_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>),
     if bounds.next().is_some() {
         return Err(Phrase::FindLowerBoundAlone.into());
     }
-    match parse_conditions(&format!("{}{upper_bound}", &text[..bound_offset]))? {
-        (has_never, conditions) if conditions.len() == 1 => Ok((!has_never, conditions)),
-        _ => Err(Phrase::FindLowerBoundAlone.into()),
+
+    let (has_never, conditions) = parse_conditions(&format!("{}{upper_bound}", &text[..bound_offset]))?;
+    if conditions.len() != 1 {
+        return Err(Phrase::FindLowerBoundAlone.into());
     }
+    Ok((!has_never, conditions))
 }

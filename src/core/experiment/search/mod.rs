@@ -111,11 +111,14 @@ impl Search {
             return Err(Phrase::FindMaxFaults.with("most", u64::from(MAX_FAULTS)));
         }
         let goal = Goal::parse(spec, scenario)?;
+
         let mut base_scenario = scenario.plain();
         let script = base_scenario.timeline();
         let quorum_formed_at = first_full_quorum_time(&base_scenario, spec.until).ok_or(Phrase::FindNoQuorum)?;
         let startup_action_count = script.partition_point(|entry| entry.at <= quorum_formed_at);
-        (base_scenario.script, base_scenario.every) = (script[..startup_action_count].to_vec(), Vec::new());
+        base_scenario.script = script[..startup_action_count].to_vec();
+        base_scenario.every.clear();
+
         let mut initial_state = Simulation::from_scenario(&base_scenario);
         goal.prepare(&mut initial_state.world);
         initial_state.advance_to(quorum_formed_at);
@@ -157,14 +160,19 @@ impl Search {
     pub fn shrink(&self, run: u32, lang: Lang) -> Option<Found> {
         let simulation_with = |faults: &[Scripted]| self.initial_state.clone().with_script(faults.to_vec());
         let reaches_goal = |faults: &[Scripted]| self.goal.run_until_reached(&mut simulation_with(faults)).is_some();
-        let faults = Some(self.generate_faults(run)).filter(|faults| reaches_goal(faults))?;
+        let faults = self.generate_faults(run);
+        if !reaches_goal(&faults) {
+            return None;
+        }
+
         let faults = shrink::shrink(faults, self.initial_state.now(), &reaches_goal);
         let reached_at = self.goal.run_until_reached(&mut simulation_with(&faults))?;
         let at = shrink::round_up(reached_at, &|at| self.goal.holds_at(&mut simulation_with(&faults), at));
+
         let mut scenario = self.base_scenario.clone();
         scenario.script.extend(faults.iter().cloned());
         scenario.expects.push(self.goal.expectation(at));
-        scenario.title = Phrase::FindTitle.with("goal", self.goal_text(shorten)).text(lang);
+        scenario.title = Phrase::FindTitle.with("goal", shorten(&self.goal_text())).text(lang);
         scenario.lesson.title.clear();
         Some(Found { scenario, faults, at })
     }
@@ -173,20 +181,22 @@ impl Search {
     pub fn not_found(&self, scan: Scan, lang: Lang) -> String {
         let kinds: Vec<&str> = self.generator.kinds().iter().map(|kind| kind.name()).collect();
         let summary = Phrase::FindNotFound
-            .with("goal", self.goal_text(str::to_owned))
+            .with("goal", self.goal_text())
             .with("runs", u64::from(scan.runs))
             .with("until", self.spec.until.to_string().trim_end_matches(".000"))
             .with("faults", u64::from(self.spec.max_faults))
             .with("kinds", kinds.join(", "))
             .with("seed", self.spec.seed);
+
         let incomplete_notice = Phrase::FindIncomplete.with("runs", u64::from(scan.incomplete));
         let text = if scan.incomplete > 0 { incomplete_notice.with("searched", summary) } else { summary };
         text.text(lang)
     }
 
-    fn goal_text(&self, format: fn(&str) -> String) -> String {
+    /// Returns the goal as an `expect` line, without the leading `expect at TIME`.
+    fn goal_text(&self) -> String {
         let line = self.base_scenario.expect_line(&self.goal.expectation(Time::ZERO));
-        format(line.splitn(4, ' ').last().unwrap_or_default())
+        line.splitn(4, ' ').last().unwrap_or_default().to_owned()
     }
 
     fn generate_faults(&self, run_index: u32) -> Vec<Scripted> {
@@ -198,16 +208,22 @@ impl Search {
 fn first_full_quorum_time(scenario: &Scenario, until: Time) -> Option<Time> {
     /// How long a quorum must last to count as formed, since a late message from the initial election can still end it.
     const ELECTION_RACE_WINDOW: Span = Span::from_secs(1);
-    let (script, mut simulation) = (scenario.timeline(), Simulation::from_scenario(scenario));
-    let (mut quorum_formed_at, mut deadline) = (None, until);
+
+    let script = scenario.timeline();
+    let mut simulation = Simulation::from_scenario(scenario);
+    let mut quorum_formed_at = None;
+    let mut deadline = until;
     while simulation.step_if_due(deadline) {
-        let (now, world) = (simulation.now(), &simulation.world);
-        if world.startup().and(world.serving()).is_none() {
-            (quorum_formed_at, deadline) = (None, until);
+        let now = simulation.now();
+        let world = &simulation.world;
+        if world.startup().is_none() || world.serving().is_none() {
+            quorum_formed_at = None;
+            deadline = until;
         } else if quorum_formed_at.is_none() && !holds(&Condition::LeftOut, now, world, &Trace::off()) {
-            let before_next_action =
-                script.iter().find(|entry| entry.at > now).map_or(until, |entry| Time(entry.at.0 - 1));
-            (quorum_formed_at, deadline) = (Some(now), (now + ELECTION_RACE_WINDOW).min(before_next_action).min(until));
+            let next_action = script.iter().find(|entry| entry.at > now);
+            let before_next_action = next_action.map_or(until, |entry| entry.at.just_before());
+            quorum_formed_at = Some(now);
+            deadline = (now + ELECTION_RACE_WINDOW).min(before_next_action).min(until);
         }
     }
     quorum_formed_at.or_else(|| simulation.world.startup().map(|startup| startup.ended_at))

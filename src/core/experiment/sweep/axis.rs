@@ -25,14 +25,8 @@ impl Axis {
     pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, Said> {
         let (name, values) = text.split_once('=').ok_or_else(|| Phrase::SweepVaryForm.with("text", shorten(text)))?;
         let name = name.trim();
-        let known_names: Vec<&str> = SCENARIO_SETTINGS
-            .into_iter()
-            .chain(ElectionRule::NAMES)
-            .chain(OPTIONS.iter().map(|option| option.name))
-            .collect();
-        if !known_names.contains(&name) {
-            return Err(DocError::unknown(Place::NOWHERE, Phrase::SweepSetting, name, &known_names).said.clone());
-        }
+        check_name(name)?;
+
         if values.trim().is_empty() {
             return Err(Phrase::SweepNoValues.with("name", name));
         }
@@ -42,6 +36,7 @@ impl Axis {
                 .with("count", value_count as u64)
                 .with("most", MAX_VARIANTS as u64));
         }
+
         let mut axis = Self { name: name.to_owned(), values: Vec::new() };
         for value in values.split(VALUE_SEPARATORS).map(str::trim) {
             let value_error = |reason: Said| {
@@ -61,6 +56,7 @@ impl Axis {
         if self.name == other.name {
             return Err(Phrase::SweepSettingTwice.with("name", &self.name));
         }
+
         let changes = || self.values.iter().chain(&other.values).map(|(_, change)| change);
         let varies_strategy = changes().any(|change| matches!(change, Change::Strategy(_)));
         if varies_strategy && changes().any(|change| *change == Change::Edition(Edition::Luminous)) {
@@ -70,34 +66,66 @@ impl Axis {
     }
 }
 
+fn check_name(name: &str) -> Result<(), Said> {
+    let option_names = OPTIONS.iter().map(|option| option.name);
+    let known_names: Vec<&str> = SCENARIO_SETTINGS.into_iter().chain(ElectionRule::NAMES).chain(option_names).collect();
+    if !known_names.contains(&name) {
+        return Err(DocError::unknown(Place::NOWHERE, Phrase::SweepSetting, name, &known_names).said.clone());
+    }
+    Ok(())
+}
+
 /// Parses one value of the setting `name`, in scenario syntax. A loss rate may also be a percentage.
 fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, Said> {
-    if value.is_empty() || value.contains('#') || value.contains(char::is_whitespace) && parse_time(value).is_none() {
+    let has_stray_space = value.contains(char::is_whitespace) && parse_time(value).is_none();
+    if value.is_empty() || value.contains('#') || has_stray_space {
         return Err(Phrase::SweepValueForm.into());
     }
-    let percentage = value.strip_suffix('%').filter(|_| name == "loss");
-    let loss_ppm = percentage.and_then(|text| Number::parse(text)?.scaled(10_000));
-    let value = loss_ppm.map_or_else(|| value.to_owned(), |loss_ppm| Number::millionths(loss_ppm).to_string());
-    let prefix = match name {
-        _ if SCENARIO_SETTINGS.contains(&name) => "",
-        _ if ElectionRule::NAMES.contains(&name) => "rule ",
-        _ => "option ",
+
+    let value = if name == "loss"
+        && let Some(loss_ppm) = parse_percentage(value)
+    {
+        Number::millionths(loss_ppm).to_string()
+    } else {
+        value.to_owned()
+    };
+    let prefix = if SCENARIO_SETTINGS.contains(&name) {
+        ""
+    } else if ElectionRule::NAMES.contains(&name) {
+        "rule "
+    } else {
+        "option "
     };
     read_change(&format!("{prefix}{name} {value}"), scenario).map_err(|error| error.said.clone())
 }
 
-/// One value from each axis, both as `(setting, value)` text and as scenario changes.
-type Combination = (Vec<(String, String)>, Vec<Change>);
+/// Parses a percentage such as `0.5%` into parts per million.
+fn parse_percentage(text: &str) -> Option<u64> {
+    Number::parse(text.strip_suffix('%')?)?.scaled(10_000)
+}
 
-/// Returns every combination of the axes' values, each as `(setting, value)` text pairs and as parsed changes.
+/// One value from each axis.
+#[derive(Clone, Default)]
+pub(super) struct Combination {
+    /// Each setting and its value, as they were written.
+    pub values: Vec<(String, String)>,
+    pub changes: Vec<Change>,
+}
+
+/// Returns every combination of the axes' values.
 pub(super) fn combinations(axes: &[Axis]) -> Vec<Combination> {
-    axes.iter().fold(vec![Combination::default()], |combinations, axis| {
-        let append_value = |base: &Combination, (text, change): &(String, Change)| {
-            let (mut values, mut changes) = base.clone();
-            values.push((axis.name.clone(), text.clone()));
-            changes.push(change.clone());
-            (values, changes)
-        };
-        combinations.iter().flat_map(|base| axis.values.iter().map(move |value| append_value(base, value))).collect()
-    })
+    let mut combinations = vec![Combination::default()];
+    for axis in axes {
+        let mut extended = Vec::new();
+        for base in &combinations {
+            for (text, change) in &axis.values {
+                let mut combination = base.clone();
+                combination.values.push((axis.name.clone(), text.clone()));
+                combination.changes.push(change.clone());
+                extended.push(combination);
+            }
+        }
+        combinations = extended;
+    }
+    combinations
 }

@@ -20,8 +20,10 @@ impl Sweep {
                 names.push(name);
             }
         }
+
         // A rule that the sweep varies is in the variants' labels.
-        let is_always_off = |rule: &ElectionRule| self.variants.iter().all(|it| it.scenario.rules_off.contains(*rule));
+        let is_always_off =
+            |rule: &ElectionRule| self.variants.iter().all(|variant| variant.scenario.rules_off.contains(*rule));
         let rules_off: RulesOff = ElectionRule::ALL.into_iter().filter(is_always_off).collect();
         scenario::release_note(&names.join(" / "), rules_off)
     }
@@ -34,22 +36,26 @@ impl Sweep {
     /// Warnings about the results so far. `tallies` has one entry for each variant.
     pub fn result_warnings(&self, tallies: &[Tally]) -> Vec<Said> {
         let sum_over_tallies = |get_count: fn(&Tally) -> u32| tallies.iter().map(get_count).map(u64::from).sum::<u64>();
-        let (run_count, early_fault_count) =
-            (sum_over_tallies(|tally| tally.runs), sum_over_tallies(|tally| tally.early_faults));
+        let run_count = sum_over_tallies(|tally| tally.runs);
+
         let mut warnings = Vec::new();
         if tallies.iter().any(|tally| tally.unwritable_ms.lower_bound_flags().contains(&true)) {
             let cut_off_count = sum_over_tallies(|tally| tally.unwritable_ms.cut_off_count());
             warnings.push(Phrase::SweepCutOff.with("n", cut_off_count).with("runs", run_count));
         }
+
+        let early_fault_count = sum_over_tallies(|tally| tally.early_faults);
         if early_fault_count > 0 {
             warnings.push(Phrase::SweepEarlyFault.with("n", early_fault_count).with("runs", run_count));
         }
+
         let split_count = sum_over_tallies(|tally| tally.several_leaders);
         if split_count > 0 {
             warnings.push(Phrase::SweepSeveralLeaders.with("n", split_count).with("runs", run_count));
         }
-        let setting_names = self.variants.iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name);
-        for (axis_index, name) in setting_names.enumerate() {
+
+        let Some(first_variant) = self.variants.first() else { return warnings };
+        for (axis_index, (name, _)) in first_variant.values.iter().enumerate() {
             let has_warning = self.warnings.iter().any(|warning| warning.value("option") == Some(&Arg::from(name)));
             if !has_warning && axis_has_no_effect(axis_index, &self.variants, tallies) {
                 warnings.push(Phrase::SweepNoDifference.with("option", name));
@@ -65,8 +71,17 @@ fn axis_has_no_effect(axis_index: usize, variants: &[Variant], tallies: &[Tally]
     let differs_only_on_axis = |left: &Variant, right: &Variant| {
         left.values.iter().zip(&right.values).enumerate().all(|(index, (a, b))| (a != b) == (index == axis_index))
     };
-    let variant_tallies = || variants.iter().zip(tallies);
-    let pairs = variant_tallies().flat_map(|left| variant_tallies().map(move |right| (left, right)));
-    let mut pairs = pairs.filter(|(left, right)| differs_only_on_axis(left.0, right.0)).peekable();
-    pairs.peek().is_some() && pairs.all(|(left, right)| left.1.runs > 0 && left.1 == right.1)
+
+    let mut has_pair = false;
+    for (left, left_tally) in variants.iter().zip(tallies) {
+        for (right, right_tally) in variants.iter().zip(tallies) {
+            if differs_only_on_axis(left, right) {
+                if left_tally.runs == 0 || left_tally != right_tally {
+                    return false;
+                }
+                has_pair = true;
+            }
+        }
+    }
+    has_pair
 }

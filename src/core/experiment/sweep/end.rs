@@ -11,8 +11,7 @@ const DEFAULT_RECOVERY_TIME: Span = Span::from_secs(30);
 /// so that their numbers of elections can be compared.
 pub(super) fn default_end<'a>(scenario: &Scenario, variants: impl Iterator<Item = &'a Scenario>) -> Time {
     let longest_failover = variants.map(estimate_failover_time).max().unwrap_or_default();
-    let extra_time =
-        Span(longest_failover.0.next_multiple_of(DEFAULT_RECOVERY_TIME.0).saturating_sub(DEFAULT_RECOVERY_TIME.0));
+    let extra_time = longest_failover.round_up(DEFAULT_RECOVERY_TIME) - DEFAULT_RECOVERY_TIME;
     let end = scenario.default_end();
     (end + extra_time).min(MAX_UNTIL).max(end)
 }
@@ -26,23 +25,37 @@ pub(super) fn lease_renew_interval(scenario: &Scenario) -> Span {
 fn estimate_failover_time(scenario: &Scenario) -> Span {
     /// The number of message delays in two elections, including probing and Paxos recovery.
     const MESSAGE_HOPS: u64 = 16;
+
     let options = &scenario.options;
-    let actions = || scenario.script.iter().map(|scripted| &scripted.action);
     let timeout_factor = options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor);
     let detection_time = options.mon_lease.times_milli(timeout_factor).max(options.mon_elector_ping_timeout);
     // Add one second, because a monitor that has voted waits that much longer than the candidate before timing out.
     let election_time = options.mon_election_timeout + Span::from_secs(1);
-    let latencies =
-        actions().filter_map(|action| if let Action::Latency { range, .. } = action { Some(range.1) } else { None });
-    let network_time = Span(latencies.fold(scenario.network.latency.1, Span::max).0 * MESSAGE_HOPS);
-    let may_sync = scenario.monitors.iter().any(|mon| mon.last_committed.is_some())
-        || actions().any(|action| matches!(action, Action::Commit { .. } | Action::Wipe(_) | Action::Add(_)));
-    let sync_time = if may_sync { options.mon_sync_timeout } else { Span::ZERO };
+    let network_time = max_latency(scenario) * MESSAGE_HOPS;
+    let sync_time = if may_sync(scenario) { options.mon_sync_timeout } else { Span::ZERO };
+
     lease_renew_interval(scenario)
         + detection_time
         + options.mon_probe_timeout
         + sync_time
-        + election_time
-        + election_time
+        + election_time * 2
         + network_time
+}
+
+/// Returns the highest latency of the network, or of any `latency` action.
+fn max_latency(scenario: &Scenario) -> Span {
+    let (_, mut highest) = scenario.network.latency;
+    for scripted in &scenario.script {
+        if let Action::Latency { range: (_, max), .. } = scripted.action {
+            highest = highest.max(max);
+        }
+    }
+    highest
+}
+
+/// Whether a monitor may need to synchronize its store.
+fn may_sync(scenario: &Scenario) -> bool {
+    let mut actions = scenario.script.iter().map(|scripted| &scripted.action);
+    scenario.monitors.iter().any(|mon| mon.last_committed.is_some())
+        || actions.any(|action| matches!(action, Action::Commit { .. } | Action::Wipe(_) | Action::Add(_)))
 }

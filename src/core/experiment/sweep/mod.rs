@@ -15,11 +15,11 @@ use super::limits::{self, MAX_VARIANTS};
 use super::simulation::Simulation;
 use super::{Outcome, warnings};
 use crate::mon::{Span, Time};
-use crate::scenario::{Action, Change, Scenario};
+use crate::scenario::{Action, Change, Scenario, Scripted};
 use crate::sim::Cluster;
 use crate::sim::random::Chance;
 use crate::text::{Phrase, Said};
-use axis::Axis;
+use axis::{Axis, Combination};
 
 /// Maximum number of settings that one sweep can vary.
 const MAX_AXES: usize = 2;
@@ -53,36 +53,66 @@ impl Variant {
         self.scenario.seed.wrapping_add(run_index.into())
     }
 
-    /// Returns a function that delays an action by a random fraction of the lease renewal interval, fixed for each run.
-    /// Setup actions at time zero are not delayed.
-    fn make_delay_fn(&self, run_index: u32) -> impl Fn(&mut Time) + use<> {
-        let renew_interval = end::lease_renew_interval(&self.scenario);
+    /// Returns the delay of a run's actions: a random fraction of the lease renewal interval.
+    fn delay(&self, run_index: u32) -> Span {
+        let renew_interval_ms = end::lease_renew_interval(&self.scenario).as_micros() / 1_000;
         let fraction_ppm = Chance::for_run(self.scenario.seed, run_index).below(1_000_000);
-        let offset = Span::from_ms(renew_interval.0 / 1_000 * fraction_ppm / 1_000_000);
-        move |at| {
-            if *at > Time::ZERO {
-                *at += offset;
-            }
+        Span::from_ms(renew_interval_ms * fraction_ppm / 1_000_000)
+    }
+
+    fn delayed_script(&self, run_index: u32) -> Vec<Scripted> {
+        let delay = self.delay(run_index);
+        let mut script = self.scenario.script.clone();
+        for scripted in &mut script {
+            scripted.at = delayed(scripted.at, delay);
         }
+        script
     }
 
     /// Whether this run's random delay moves an action past `until`.
     fn delays_action_past(&self, run_index: u32, until: Time) -> bool {
         let last_due_action = self.scenario.script.iter().rfind(|scripted| scripted.at <= until);
-        last_due_action.map(|scripted| scripted.at).is_some_and(|mut at| {
-            self.make_delay_fn(run_index)(&mut at);
-            at > until
-        })
+        last_due_action.is_some_and(|scripted| delayed(scripted.at, self.delay(run_index)) > until)
     }
 
     fn ends_before_last_action(&self, run_count: u32, until: Time) -> bool {
-        self.scenario.script.last().is_some_and(|last_action| {
-            let may_be_postponed =
-                last_action.at > Time::ZERO && last_action.at + end::lease_renew_interval(&self.scenario) > until;
-            last_action.at > until
-                || may_be_postponed && (0..run_count).any(|run_index| self.delays_action_past(run_index, until))
-        })
+        let Some(last_action) = self.scenario.script.last() else { return false };
+        if last_action.at > until {
+            return true;
+        }
+
+        let max_delay = end::lease_renew_interval(&self.scenario);
+        delayed(last_action.at, max_delay) > until
+            && (0..run_count).any(|run_index| self.delays_action_past(run_index, until))
     }
+}
+
+/// Returns the time of an action in a run that has this delay. Setup actions at time zero are not delayed.
+fn delayed(at: Time, delay: Span) -> Time {
+    if at == Time::ZERO { at } else { at + delay }
+}
+
+fn first_fault_time(script: &[Scripted]) -> Option<Time> {
+    let is_fault = |entry: &&Scripted| entry.at > Time::ZERO && !matches!(entry.action, Action::Boot(_));
+    script.iter().find(is_fault).map(|entry| entry.at)
+}
+
+/// Parses the settings to vary, and checks that they can be combined.
+fn parse_axes(texts: &[String], scenario: &Scenario) -> Result<Vec<Axis>, Said> {
+    if texts.len() > MAX_AXES {
+        return Err(Phrase::SweepTooManyAxes.into());
+    }
+
+    let axes = texts.iter().map(|text| Axis::parse(text, scenario)).collect::<Result<Vec<_>, _>>()?;
+    if let [first, second] = &axes[..] {
+        first.check_compatible(second)?;
+    }
+
+    let variant_count: usize = axes.iter().map(|axis| axis.values.len()).product();
+    if variant_count > MAX_VARIANTS {
+        return Err(Phrase::SweepTooManyVariants.with("count", variant_count as u64).with("most", MAX_VARIANTS as u64));
+    }
+    Ok(axes)
 }
 
 /// A validated plan to simulate each variant of a scenario many times.
@@ -101,32 +131,24 @@ impl Sweep {
     /// # Errors
     /// Fails if a setting or value is invalid, a variant cannot play the script, or the sweep exceeds a limit.
     pub fn new(scenario: &Scenario, spec: &SweepSpec) -> Result<Self, Said> {
-        if spec.vary.len() > MAX_AXES {
-            return Err(Phrase::SweepTooManyAxes.into());
-        }
-        let axes = spec.vary.iter().map(|text| Axis::parse(text, scenario)).collect::<Result<Vec<_>, _>>()?;
-        if let [first, second] = &axes[..] {
-            first.check_compatible(second)?;
-        }
-        let variant_count: usize = axes.iter().map(|axis| axis.values.len()).product();
-        if variant_count > MAX_VARIANTS {
-            return Err(Phrase::SweepTooManyVariants
-                .with("count", variant_count as u64)
-                .with("most", MAX_VARIANTS as u64));
-        }
+        let axes = parse_axes(&spec.vary, scenario)?;
+        let all_changes: Vec<Change> =
+            axes.iter().flat_map(|axis| &axis.values).map(|(_, change)| change.clone()).collect();
 
-        let all_changes: Vec<Change> = axes.iter().flat_map(|axis| &axis.values).map(|entry| entry.1.clone()).collect();
         let mut base_scenario = scenario.plain().prepared_for(&all_changes)?;
         // Expand repeating actions into individual ones, so that a run's random delay applies to each occurrence.
-        (base_scenario.script, base_scenario.every) = (base_scenario.timeline(), Vec::new());
-        let build_variant = |(values, changes): (Vec<(String, String)>, Vec<Change>)| {
+        base_scenario.script = base_scenario.timeline();
+        base_scenario.every.clear();
+
+        let mut variants = Vec::new();
+        for Combination { values, changes } in axis::combinations(&axes) {
             let scenario = base_scenario.variant(&changes)?;
-            Ok(Variant { values, cluster: scenario.cluster(), scenario })
-        };
-        let variants = axis::combinations(&axes).into_iter().map(build_variant).collect::<Result<Vec<_>, Said>>()?;
+            variants.push(Variant { values, cluster: scenario.cluster(), scenario });
+        }
+
         let scenarios: Vec<&Scenario> = variants.iter().map(|variant| &variant.scenario).collect();
         let until = spec.until.unwrap_or_else(|| end::default_end(scenario, scenarios.iter().copied()));
-        limits::check(u64::from(spec.runs) * variant_count as u64, until)?;
+        limits::check(u64::from(spec.runs) * variants.len() as u64, until)?;
 
         let warnings = warnings::check_changes(&base_scenario, &all_changes, &scenarios);
         let is_in_sweep = |change: &Change| matches!(change, Change::Until(_)) || all_changes.contains(change);
@@ -160,30 +182,29 @@ impl Sweep {
     /// Fails if a run has more events or messages in flight than the simulator allows.
     pub fn measure(&self, variant: usize, runs: Range<u32>) -> Result<Tally, Said> {
         let variant = &self.variants[variant];
-        let (mut cluster, mut tally) = (variant.cluster.clone(), Tally::default());
+        let mut cluster = variant.cluster.clone();
+        let mut tally = Tally::default();
         for run_index in runs {
-            let (mut script, apply_delay) = (variant.scenario.script.clone(), variant.make_delay_fn(run_index));
-            script.iter_mut().for_each(|scripted| apply_delay(&mut scripted.at));
             cluster.seed = variant.seed(run_index);
-            let faults =
-                script.iter().filter(|entry| entry.at > Time::ZERO && !matches!(entry.action, Action::Boot(_)));
-            let first_fault_at = faults.map(|entry| entry.at).next().filter(|at| *at <= self.until);
+            let script = variant.delayed_script(run_index);
+            let first_fault_at = first_fault_time(&script);
             let mut simulation = Simulation::new(&cluster, script);
-            if let Some(at) = first_fault_at {
-                simulation.advance_to(Time(at.0 - 1));
+
+            if let Some(at) = first_fault_at
+                && at <= self.until
+            {
+                simulation.advance_to(at.just_before());
                 tally.early_faults += u32::from(simulation.world.is_starting());
             }
             simulation.advance_to(self.until);
             if simulation.has_reached_limit() {
                 return Err(Phrase::SweepRunTooLarge.into());
             }
+
             tally.several_leaders += u32::from(simulation.world.serving_leaders().count() > 1);
             let outcome = Outcome::of(&simulation.world);
-            tally.add(
-                run_index,
-                outcome,
-                outcome.leader.is_none() || variant.delays_action_past(run_index, self.until),
-            );
+            let is_cut_off = outcome.leader.is_none() || variant.delays_action_past(run_index, self.until);
+            tally.add(run_index, outcome, is_cut_off);
         }
         Ok(tally)
     }
@@ -191,9 +212,6 @@ impl Sweep {
     /// The scenario that replays one run of a variant.
     pub fn scenario(&self, variant: usize, run: u32) -> Scenario {
         let variant = &self.variants[variant];
-        let (mut scenario, apply_delay) = (variant.scenario.clone(), variant.make_delay_fn(run));
-        scenario.seed = variant.seed(run);
-        scenario.script.iter_mut().for_each(|scripted| apply_delay(&mut scripted.at));
-        scenario
+        Scenario { seed: variant.seed(run), script: variant.delayed_script(run), ..variant.scenario.clone() }
     }
 }

@@ -27,9 +27,10 @@ impl Tally {
     /// Adds one run's outcome. `is_cut_off` means that the run ended too soon to measure its longest outage.
     pub(super) fn add(&mut self, run_index: u32, outcome: Outcome, is_cut_off: bool) {
         let single_run = Occurrences { count: 1, cut_off: 0, first_run: run_index };
+        let longest_blocked_ms = (outcome.longest_blocked.as_micros() + 500) / 1_000;
+
         self.runs += 1;
-        self.unwritable_ms
-            .add((outcome.longest_blocked.0 + 500) / 1_000, Occurrences { cut_off: is_cut_off.into(), ..single_run });
+        self.unwritable_ms.add(longest_blocked_ms, Occurrences { cut_off: is_cut_off.into(), ..single_run });
         self.elections.add(outcome.elections.into(), single_run);
         if let Some(leader) = outcome.leader {
             *self.leaders.entry(leader.0).or_default() += 1;
@@ -40,9 +41,11 @@ impl Tally {
         self.runs += other.runs;
         self.early_faults += other.early_faults;
         self.several_leaders += other.several_leaders;
-        other.unwritable_ms.0.iter().for_each(|(value, occurrences)| self.unwritable_ms.add(*value, *occurrences));
-        other.elections.0.iter().for_each(|(value, occurrences)| self.elections.add(*value, *occurrences));
-        other.leaders.iter().for_each(|(leader, count)| *self.leaders.entry(*leader).or_default() += count);
+        self.unwritable_ms.merge(&other.unwritable_ms);
+        self.elections.merge(&other.elections);
+        for (leader, count) in &other.leaders {
+            *self.leaders.entry(*leader).or_default() += count;
+        }
     }
 
     /// The final leaders, and the number of runs that end with each.
@@ -97,6 +100,12 @@ impl Distribution {
         occurrences.first_run = occurrences.first_run.min(new_occurrences.first_run);
     }
 
+    fn merge(&mut self, other: &Self) {
+        for (value, occurrences) in &other.0 {
+            self.add(*value, *occurrences);
+        }
+    }
+
     pub(super) fn cut_off_count(&self) -> u32 {
         self.0.values().map(|occurrences| occurrences.cut_off).sum()
     }
@@ -105,15 +114,22 @@ impl Distribution {
     /// bound if it depends on runs that ended before the measurement was complete.
     fn percentiles(&self) -> Option<[(u64, bool); 4]> {
         let run_count: u64 = self.0.values().map(|occurrences| u64::from(occurrences.count)).sum();
-        let percentile = |percent: u64| {
-            let (rank, mut cumulative_count, mut exact_count) = ((run_count * percent).div_ceil(100).max(1), 0, 0);
-            self.0.iter().find_map(|(value, occurrences)| {
-                cumulative_count += u64::from(occurrences.count);
-                exact_count += u64::from(occurrences.count - occurrences.cut_off);
-                (cumulative_count >= rank).then_some((*value, exact_count < rank))
-            })
-        };
+        let percentile = |percent: u64| self.value_at_rank((run_count * percent).div_ceil(100).max(1));
         Some([percentile(0)?, percentile(50)?, percentile(95)?, percentile(100)?])
+    }
+
+    /// Returns the value of the run at this position in ascending order, from 1, and whether it is only a lower bound.
+    fn value_at_rank(&self, rank: u64) -> Option<(u64, bool)> {
+        let mut cumulative_count = 0;
+        let mut exact_count = 0;
+        for (value, occurrences) in &self.0 {
+            cumulative_count += u64::from(occurrences.count);
+            exact_count += u64::from(occurrences.count - occurrences.cut_off);
+            if cumulative_count >= rank {
+                return Some((*value, exact_count < rank));
+            }
+        }
+        None
     }
 
     /// Returns the percentiles, or `None` if there are no runs.
@@ -127,9 +143,12 @@ impl Distribution {
         let mut bins: Vec<Bin> = Vec::new();
         for (value, occurrences) in &self.0 {
             let from = value - value % width.max(1);
-            match bins.last_mut().filter(|bin| bin.from == from) {
-                Some(bin) => (bin.count, bin.run) = (bin.count + occurrences.count, bin.run.min(occurrences.first_run)),
-                None => bins.push(Bin { from, count: occurrences.count, run: occurrences.first_run }),
+            match bins.last_mut() {
+                Some(bin) if bin.from == from => {
+                    bin.count += occurrences.count;
+                    bin.run = bin.run.min(occurrences.first_run);
+                }
+                _ => bins.push(Bin { from, count: occurrences.count, run: occurrences.first_run }),
             }
         }
         bins
@@ -142,8 +161,10 @@ impl Distribution {
 
     /// The minimum, median, 95th percentile and maximum as text, with `≥` before a lower bound. `None` without runs.
     pub fn format_quantiles(&self, format: impl Fn(u64) -> String) -> Option<[String; 4]> {
-        let format_with_mark =
-            |(value, is_lower_bound)| format!("{}{}", if is_lower_bound { "≥" } else { "" }, format(value));
+        let format_with_mark = |(value, is_lower_bound)| {
+            let mark = if is_lower_bound { "≥" } else { "" };
+            format!("{mark}{}", format(value))
+        };
         Some(self.percentiles()?.map(format_with_mark))
     }
 
