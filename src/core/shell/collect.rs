@@ -27,6 +27,7 @@ impl Install {
         let loop_variable = if target.method == Method::Cephadm { "unit" } else { "name" };
         let monitor_queries = build_monitor_queries(&target).join("\n    ");
         let cluster_queries = build_cluster_queries(&target);
+
         format!(
             r#"sh <<'EOF'
 export LC_ALL=C
@@ -60,6 +61,7 @@ fn build_discovery_code(target: &CommandTarget<'_>) -> String {
     };
     let list_data_dirs =
         format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.data_dir("").trim_end_matches("/ceph-"));
+
     match target.method {
         Method::Packages | Method::Proxmox => list_units_or("ceph-mon@*", "ceph-mon@", &list_data_dirs),
         Method::Cephadm => list_units_or(
@@ -92,6 +94,7 @@ fn build_monitor_queries(target: &CommandTarget<'_>) -> Vec<String> {
         build_socket_query("mon_status"),
         build_socket_query("connection scores dump")
     );
+
     let build_host_commands = |log_dir: &str| {
         vec![
             status_queries.clone(),
@@ -101,6 +104,7 @@ fn build_monitor_queries(target: &CommandTarget<'_>) -> Vec<String> {
             format!("log_file {log_dir}/ceph-mon.$name.log"),
         ]
     };
+
     match target.method {
         Method::Packages | Method::Proxmox => build_host_commands("/var/log/ceph"),
         Method::MicroCeph => build_host_commands("/var/snap/microceph/common/logs"),
@@ -137,6 +141,7 @@ fn build_cluster_queries(target: &CommandTarget<'_>) -> String {
         Method::Proxmox => Some("run ls /etc/pve/ceph.conf".into()),
         _ => None,
     };
+
     let queries = [Command::ClusterStatus, Command::HealthDetail].map(|command| format_run_line(command, target));
     // cephadm cannot infer the fsid on a host that has daemons of several clusters.
     let queries = queries.map(|query| query.replace("cephadm shell", "cephadm shell --fsid $fsid"));

@@ -241,7 +241,10 @@ impl Command {
     pub(crate) fn lines(self, target: &CommandTarget<'_>) -> Vec<String> {
         use Method::*;
         let CommandTarget { method, name, .. } = *target;
-        let (unit, data_dir, deployment) = (target.systemd_unit(), target.data_dir(name), target.deployment());
+        let unit = target.systemd_unit();
+        let data_dir = target.data_dir(name);
+        let deployment = target.deployment();
+
         let line = match (self, method) {
             (Self::ServiceStatus, Rook) => target.kubectl(&format!("get pods -l mon={name}")),
             (Self::ServiceStatus, MicroCeph) => "snap services microceph.mon".into(),
@@ -285,27 +288,8 @@ impl Command {
             (Self::TimeSource, _) => "timedatectl".into(),
             (Self::HostAddresses, _) => "ip addr".into(),
             (Self::ListeningPorts, _) => "ss -ltnp".into(),
-            (Self::TestPorts, _) => {
-                return target
-                    .ports_to_test()
-                    .iter()
-                    .map(|port| format!("nc -zv -w 5 {} {port}", target.ip_or_placeholder()))
-                    .collect();
-            }
-            // Ping the pod directly. The monmap usually has the address of a Kubernetes Service, which forwards only
-            // TCP.
-            (Self::TestMtu, Rook) => {
-                let list_pods = target.kubectl(&format!("get pods -l mon={name} -o wide"));
-                return vec![list_pods, "ping -c 3 -M do -s SIZE POD_IP".into()];
-            }
-            (Self::TestMtu, _) => {
-                // The largest payloads for MTUs of 1500 and 9000.
-                let payload_sizes =
-                    if target.address.is_some_and(|address| address.is_ipv6()) { [1452, 8952] } else { [1472, 8972] };
-                return payload_sizes
-                    .map(|size| format!("ping -c 3 -M do -s {size} {}", target.ip_or_placeholder()))
-                    .into();
-            }
+            (Self::TestPorts, _) => return port_test_commands(target),
+            (Self::TestMtu, _) => return mtu_test_commands(target),
             (Self::ClusterStatus, _) => target.cluster_query("-s"),
             (Self::HealthDetail, _) => target.cluster_query("health detail"),
             (Self::MonDump, _) => target.cluster_query("mon dump"),
@@ -321,9 +305,10 @@ impl Command {
             // Scale up and also restart: scaling starts a stopped deployment, and the restart ends a crashed pod's
             // back-off.
             (Self::Start, Rook) => {
-                let kubectl_args =
-                    [format!("scale {deployment} --replicas=1"), format!("rollout restart {deployment}")];
-                return kubectl_args.map(|arguments| target.kubectl(&arguments)).into();
+                return vec![
+                    target.kubectl(&format!("scale {deployment} --replicas=1")),
+                    target.kubectl(&format!("rollout restart {deployment}")),
+                ];
             }
             (Self::Start, MicroCeph) => "snap start microceph.mon".into(),
             // Run `reset-failed` first, because systemd refuses a sixth start within 30 minutes.
@@ -337,26 +322,25 @@ impl Command {
             (Self::ResumeOperator, Rook) => target.kubectl(&format!("label {deployment} {ROOK_PAUSE_LABEL}-")),
             (Self::ResumeOperator, _) => return Vec::new(),
             (Self::Restart, Rook) => target.kubectl(&format!("rollout restart {deployment}")),
-            (Self::Restart, _) => return [Self::Stop.lines(target), Self::Start.lines(target)].concat(),
+            (Self::Restart, _) => return while_stopped(target, Vec::new()),
             // Run the monitor once with `--set-crush-location`, which stores the location in the monmap. Pass
             // `--foreground`, or `timeout` signals twice and kills the monitor during its shutdown.
             (Self::JoinWithLocation, Packages | Proxmox) => {
                 let daemon_command = format!("ceph-mon -f -i {name} --setuser ceph --setgroup ceph");
                 let join_command =
                     format!("timeout --foreground --preserve-status 30 {daemon_command} --set-crush-location LOCATION");
-                return [Self::Stop.lines(target), vec![join_command], Self::Start.lines(target)].concat();
+                return while_stopped(target, vec![join_command]);
             }
             (Self::JoinWithLocation, Cephadm) => target.client_command("", &format!("orch daemon redeploy mon.{name}")),
             (Self::JoinWithLocation, _) => return Vec::new(),
             (Self::RestoreOwner, Packages | Proxmox) => format!("chown -R ceph:ceph {data_dir}"),
             (Self::RestoreOwner, _) => return Vec::new(),
             (Self::RestoreKey, Packages | Proxmox) => {
-                let stop_commands = Self::Stop.lines(target);
-                let restore_commands = [
+                let steps = vec![
                     format!("cp -a --backup=numbered {data_dir}/keyring {data_dir}/keyring.old"),
                     target.cluster_query(&format!("auth get mon. -o {data_dir}/keyring")),
                 ];
-                return [stop_commands, restore_commands.into(), Self::Start.lines(target)].concat();
+                return while_stopped(target, steps);
             }
             (Self::RestoreKey | Self::Rebuild, _) => return rebuild_commands(target),
         };
@@ -364,31 +348,57 @@ impl Command {
     }
 }
 
+/// Returns the commands that stop a monitor, run `steps`, and start it again.
+fn while_stopped(target: &CommandTarget<'_>, steps: Vec<String>) -> Vec<String> {
+    [Command::Stop.lines(target), steps, Command::Start.lines(target)].concat()
+}
+
+fn port_test_commands(target: &CommandTarget<'_>) -> Vec<String> {
+    let ip = target.ip_or_placeholder();
+    target.ports_to_test().iter().map(|port| format!("nc -zv -w 5 {ip} {port}")).collect()
+}
+
+fn mtu_test_commands(target: &CommandTarget<'_>) -> Vec<String> {
+    // Ping the pod directly. The monmap usually has the address of a Kubernetes Service, which forwards only TCP.
+    if target.method == Method::Rook {
+        let list_pods = target.kubectl(&format!("get pods -l mon={} -o wide", target.name));
+        return vec![list_pods, "ping -c 3 -M do -s SIZE POD_IP".into()];
+    }
+
+    let ip = target.ip_or_placeholder();
+    let is_ipv6 = target.address.is_some_and(|address| address.is_ipv6());
+    // The largest payloads for MTUs of 1500 and 9000.
+    let payload_sizes = if is_ipv6 { [1452, 8952] } else { [1472, 8972] };
+    payload_sizes.iter().map(|size| format!("ping -c 3 -M do -s {size} {ip}")).collect()
+}
+
 /// Returns the commands that replace a monitor's store with an empty one, which then syncs from the quorum.
 fn rebuild_commands(target: &CommandTarget<'_>) -> Vec<String> {
-    let (name, data_dir) = (target.name, target.data_dir(target.name));
+    let name = target.name;
+    let data_dir = target.data_dir(name);
     let backup_command = format!(r#"[ ! -e {data_dir} ] || mv {data_dir} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#);
+
     match target.method {
         Method::Packages => {
-            let steps = [
+            let steps = vec![
                 r#"D=$(mktemp -d) && ceph auth get mon. -o "$D/key" && ceph mon getmap -o "$D/map""#.to_owned(),
                 backup_command,
                 format!(r#"ceph-mon --mkfs -i {name} --monmap "$D/map" --keyring "$D/key""#),
                 r#"rm -r "$D""#.to_owned(),
                 format!("chown -R ceph:ceph {data_dir} /var/log/ceph/ceph-mon.{name}.log"),
             ];
-            [Command::Stop.lines(target), steps.into(), Command::Start.lines(target)].concat()
+            while_stopped(target, steps)
         }
         // Move the store aside and leave an empty directory: `pveceph mon destroy` deletes the directory without a
         // backup, and refuses to run if it is missing.
         Method::Proxmox => {
-            let steps = [
+            let steps = vec![
                 backup_command,
                 format!("mkdir -p {data_dir}"),
                 format!("pveceph mon destroy {name}"),
                 format!("systemctl reset-failed {}; pveceph mon create --monid {name}", target.systemd_unit()),
             ];
-            [Command::Stop.lines(target), steps.into()].concat()
+            [Command::Stop.lines(target), steps].concat()
         }
         // Removing the daemon is enough, because cephadm redeploys it according to the service's placement.
         Method::Cephadm => vec![target.client_command("", &format!("orch daemon rm mon.{name} --force"))],
