@@ -103,7 +103,10 @@ impl BlockTracker {
 
     /// Returns the monitor that probably wrote the current line, judging by the lines before it.
     pub fn likely_writer(&self) -> Option<&str> {
-        self.last_named_writer().or(self.current_block.heading_monitor.as_deref()).filter(|_| !self.is_interleaved())
+        if self.is_interleaved() {
+            return None;
+        }
+        self.last_named_writer().or(self.current_block.heading_monitor.as_deref())
     }
 
     pub fn has_named_writer(&self) -> bool {
@@ -120,26 +123,34 @@ impl BlockTracker {
         self.end_process();
         let mut block = mem::replace(&mut self.current_block, Block::new(origin));
         self.is_on_monitor_host |= block.is_client_command && block.heading_monitor.is_some();
-        block.writers.extend(block.heading_monitor);
+        block.writers.extend(block.heading_monitor.take());
+
+        for observation in block.ambiguous.drain() {
+            self.resolve_ambiguous(observation, &block);
+        }
+
+        let free_slots = MAX_WRITERS.saturating_sub(self.writers.len());
+        self.writers.extend(block.writers.into_iter().take(free_slots));
+    }
+
+    /// Attributes an observation of a finished block to the block's only monitor, or else defers or drops it.
+    fn resolve_ambiguous(&mut self, mut observation: Observation, block: &Block) {
+        if block.source == Source::Monitor {
+            observation = with_writer(observation, UNNAMED_MONITOR);
+        }
+
         // Attribute a systemd unit without a monitor name, such as MicroCeph's, to the monitor on this host.
         let is_local_unit = self.is_on_monitor_host && block.source == Source::Monitor && block.writers.is_empty();
-        for mut observation in block.ambiguous.drain() {
-            if block.source == Source::Monitor {
-                observation = with_writer(observation, UNNAMED_MONITOR);
-            }
-            match sole_name(if is_local_unit && is_command_reply(&observation) {
-                &self.writers
-            } else {
-                &block.writers
-            }) {
-                Some(name) => self.attributed.add(with_writer(observation, name)),
-                None if self.container_tag.is_empty() => self.unattributed.add(observation),
-                // Do not fall back to the file's monitor, because a named container runs a different one.
-                None if observation.is_about(UNNAMED_MONITOR) => self.attributed.add(observation),
-                None => {}
-            }
+        let candidates = if is_local_unit && is_command_reply(&observation) { &self.writers } else { &block.writers };
+
+        if let Some(name) = sole_name(candidates) {
+            self.attributed.add(with_writer(observation, name));
+        } else if self.container_tag.is_empty() {
+            self.unattributed.add(observation);
+        } else if observation.is_about(UNNAMED_MONITOR) {
+            // Do not fall back to the file's monitor, because a named container runs a different one.
+            self.attributed.add(observation);
         }
-        self.writers.extend(block.writers.into_iter().take(MAX_WRITERS.saturating_sub(self.writers.len())));
     }
 
     /// Suspends the current block, and resumes that of the container `tag`. An empty tag selects the untagged lines.
@@ -150,7 +161,9 @@ impl BlockTracker {
         } else {
             self.begin_block(Origin::default());
         }
-        (self.current_block, self.container_tag) = (resumed_block, tag.to_owned());
+
+        self.current_block = resumed_block;
+        self.container_tag = tag.to_owned();
         self.last_writer = self.last_named_writer().unwrap_or_default().to_owned();
     }
 
@@ -168,24 +181,41 @@ impl BlockTracker {
     /// Records the monitor that wrote a line. `is_rewind` is whether time went backward, or `None` if the line has no
     /// timestamp.
     pub fn set_writer(&mut self, name: &str, is_in_quorum: bool, is_rewind: Option<bool>) {
-        let block = &mut self.current_block;
-        if let Some(is_rewind) = is_rewind.filter(|_| self.last_writer != name) {
-            self.rewind_count += u64::from(is_rewind && !self.last_writer.is_empty());
-            self.interleave_count +=
-                u64::from(!is_rewind && block.writers.contains(name) && block.writers.contains(&self.last_writer));
-            name.clone_into(&mut self.last_writer);
+        if let Some(is_rewind) = is_rewind
+            && self.last_writer != name
+        {
+            self.count_writer_change(name, is_rewind);
         }
-        let is_same_writer = if mem::take(&mut block.is_process_starting) {
+
+        let block = &mut self.current_block;
+        let is_same_writer = if block.is_process_starting {
             // A process that has just started cannot be in a quorum, so a line from a quorum member has another writer.
             !is_in_quorum
         } else {
-            block.writer.as_ref().or(block.heading_monitor.as_ref()).is_none_or(|known_name| known_name == name)
+            let known_name = block.writer.as_ref().or(block.heading_monitor.as_ref());
+            known_name.is_none_or(|known_name| known_name == name)
         };
+        block.is_process_starting = false;
+
         if block.writer.as_deref() != Some(name) {
             block.writer = Some(name.to_owned());
-            block.writers.extend((block.writers.len() < MAX_WRITERS).then(|| name.to_owned()));
+            if block.writers.len() < MAX_WRITERS {
+                block.writers.insert(name.to_owned());
+            }
         }
         self.resolve_pending(is_same_writer);
+    }
+
+    /// Counts a change from `last_writer` to `name` as evidence of concatenated logs, or of logs merged by time.
+    fn count_writer_change(&mut self, name: &str, is_rewind: bool) {
+        let block_writers = &self.current_block.writers;
+        if is_rewind && !self.last_writer.is_empty() {
+            self.rewind_count += 1;
+        }
+        if !is_rewind && block_writers.contains(name) && block_writers.contains(&self.last_writer) {
+            self.interleave_count += 1;
+        }
+        name.clone_into(&mut self.last_writer);
     }
 
     /// Attributes the pending observations to the current writer if `is_same_writer`, or else marks them as ambiguous.
@@ -194,11 +224,12 @@ impl BlockTracker {
         if self.current_block.pending.is_empty() {
             return;
         }
-        let writer = self.current_block.writer.as_deref().filter(|_| is_same_writer && !self.is_interleaved());
+
+        let is_writer_known = is_same_writer && !self.is_interleaved();
         for observation in self.current_block.pending.drain() {
-            match writer {
-                Some(name) => self.attributed.add(with_writer(observation, name)),
-                None => self.current_block.ambiguous.add(observation),
+            match &self.current_block.writer {
+                Some(name) if is_writer_known => self.attributed.add(with_writer(observation, name)),
+                _ => self.current_block.ambiguous.add(observation),
             }
         }
     }
@@ -211,12 +242,15 @@ impl BlockTracker {
         if !matches!(source, Source::OtherDaemon | Source::Client) || self.current_block.has_monitor_crash {
             return;
         }
+
         for mut observation in self.current_block.pending.drain() {
             let is_crash = observation.is_message(Message::Crashed) || observation.is_message(Message::CrashDetail);
-            if !is_crash || observation.is_about(UNNAMED_MONITOR) && self.likely_writer().is_some() {
+            let is_from_known_monitor = observation.is_about(UNNAMED_MONITOR) && self.likely_writer().is_some();
+            if !is_crash || is_from_known_monitor {
                 self.current_block.pending.add(observation);
             } else if source == Source::Client && observation.is_message(Message::Crashed) {
-                (observation.fact, observation.monitors) = (Fact::Message(Message::ClientError, None), Vec::new());
+                observation.fact = Fact::Message(Message::ClientError, None);
+                observation.monitors = Vec::new();
                 self.attributed.add(observation);
             }
         }
@@ -225,9 +259,9 @@ impl BlockTracker {
     /// Queues an observation until its monitor is known. Its first monitor must be [`UNNAMED_MONITOR`] or
     /// [`ANY_DAEMON`].
     pub fn add_unattributed(&mut self, observation: Observation) {
-        match self.current_block.heading_monitor.as_deref().filter(|_| is_command_reply(&observation)) {
-            Some(subject) => self.attributed.add(with_writer(observation, subject)),
-            None => self.current_block.pending.add(observation),
+        match &self.current_block.heading_monitor {
+            Some(subject) if is_command_reply(&observation) => self.attributed.add(with_writer(observation, subject)),
+            _ => self.current_block.pending.add(observation),
         }
     }
 
@@ -235,17 +269,22 @@ impl BlockTracker {
     /// Falls back to `name_from_path` if no line names a monitor.
     pub fn finish(&mut self, name_from_path: Option<&str>) -> Option<String> {
         self.begin_block(Origin::default());
-        while let Some(tag_and_block) = self.suspended_blocks.pop_first() {
-            (self.container_tag, self.current_block) = tag_and_block;
+        while let Some((tag, block)) = self.suspended_blocks.pop_first() {
+            self.container_tag = tag;
+            self.current_block = block;
             self.begin_block(Origin::default());
         }
-        let file_writer = if self.writers.is_empty() { name_from_path } else { sole_name(&self.writers) };
+
+        let file_writer = if self.has_named_writer() { sole_name(&self.writers) } else { name_from_path };
         for observation in self.unattributed.drain() {
             // Do not attribute a command's reply to the log's writer: the command may have queried another monitor.
-            match file_writer.filter(|_| self.writers.is_empty() || !is_command_reply(&observation)) {
-                Some(name) => self.attributed.add(with_writer(observation, name)),
-                None if observation.is_about(UNNAMED_MONITOR) => self.attributed.add(observation),
-                None => {}
+            let is_reply_beside_log = self.has_named_writer() && is_command_reply(&observation);
+            if let Some(name) = file_writer
+                && !is_reply_beside_log
+            {
+                self.attributed.add(with_writer(observation, name));
+            } else if observation.is_about(UNNAMED_MONITOR) {
+                self.attributed.add(observation);
             }
         }
         file_writer.map(str::to_owned)
@@ -253,7 +292,7 @@ impl BlockTracker {
 }
 
 fn sole_name(names: &BTreeSet<String>) -> Option<&str> {
-    names.first().filter(|_| names.len() == 1).map(String::as_str)
+    if names.len() == 1 { names.first().map(String::as_str) } else { None }
 }
 
 /// Whether the observation is the reply to a command, and so concerns the monitor that the command named.
@@ -272,6 +311,6 @@ fn with_writer(mut observation: Observation, writer: &str) -> Observation {
     if let Some(first_monitor) = observation.monitors.first_mut() {
         writer.clone_into(first_monitor);
     }
-    observation.reporter = Some(writer.to_owned()).filter(|name| name != UNNAMED_MONITOR);
+    observation.reporter = if writer == UNNAMED_MONITOR { None } else { Some(writer.to_owned()) };
     observation
 }

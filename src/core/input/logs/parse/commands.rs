@@ -35,17 +35,25 @@ pub(in crate::input) fn parse(text: &[u8]) -> Option<Command<'_>> {
     if let Some(index) = MONMAP_COMMANDS.iter().position(|command| command.as_bytes() == prefix) {
         return Some(Command::Monmap(index, find_argument(text, b"name").unwrap_or_default()));
     }
+
     let verb = prefix.rsplit(|byte| *byte == b' ').next()?;
-    [&b"set"[..], b"put", b"rm", b"create", b"add"].contains(&verb).then_some(Command::Write(prefix))
+    match verb {
+        b"set" | b"put" | b"rm" | b"create" | b"add" => Some(Command::Write(prefix)),
+        _ => None,
+    }
 }
 
+/// Returns the value in `"NAME": "VALUE"` or `NAME=VALUE`.
 fn find_argument<'a>(text: &'a [u8], name: &[u8]) -> Option<&'a [u8]> {
-    let offset = memchr::memmem::find(text, name)? + name.len();
-    let value = text[offset..].strip_prefix(b"\"").unwrap_or(&text[offset..]);
-    let value = value.strip_prefix(b":").or_else(|| value.strip_prefix(b"="))?.trim_ascii_start();
-    let terminators: &[u8] = if value.starts_with(b"\"") { b"\"" } else { b",}]" };
-    let value = value.strip_prefix(b"\"").unwrap_or(value);
-    value.split(|byte| terminators.contains(byte)).next()
+    let name_end = memchr::memmem::find(text, name)? + name.len();
+    let rest = &text[name_end..];
+    let rest = rest.strip_prefix(b"\"").unwrap_or(rest);
+    let [b':' | b'=', value @ ..] = rest else { return None };
+
+    match value.trim_ascii_start() {
+        [b'"', quoted @ ..] => quoted.split(|byte| *byte == b'"').next(),
+        unquoted => unquoted.split(|byte| b",}]".contains(byte)).next(),
+    }
 }
 
 #[cfg(test)]

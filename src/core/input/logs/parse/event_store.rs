@@ -35,7 +35,8 @@ impl EventStore {
     pub fn extend_coverage(&mut self, mon: MonitorRef, LineTime { at, segment_index }: LineTime) {
         if mon != MonitorRef::Unknown {
             let (from, to) = self.coverage.entry((segment_index, mon)).or_insert((at, at));
-            (*from, *to) = (at.min(*from), at.max(*to));
+            *from = at.min(*from);
+            *to = at.max(*to);
         }
     }
 
@@ -46,6 +47,7 @@ impl EventStore {
         if event.kind != EventKind::RankAssigned && (is_too_old || self.is_outside_window(&event)) {
             return false;
         }
+
         let line_index = self.lines.push(file_index, line_number, text);
         self.events.push(Event { line: line_index, ..event });
         true
@@ -54,10 +56,13 @@ impl EventStore {
     /// Whether the event is outside the time window, even allowing for later corrections of its year or zone.
     fn is_outside_window(&self, event: &Event) -> bool {
         let Some(segment) = self.timebase.segments.get(event.segment as usize) else { return false };
+        if segment.lacks_year {
+            return false;
+        }
+
         let margin_us = if segment.lacks_zone { MAX_ZONE_CORRECTION_US } else { 0 };
-        !segment.lacks_year
-            && (self.window.since.is_some_and(|since| event.at.plus(margin_us) < since)
-                || self.window.until.is_some_and(|until| event.at.plus(-margin_us) > until))
+        self.window.since.is_some_and(|since| event.at.plus(margin_us) < since)
+            || self.window.until.is_some_and(|until| event.at.plus(-margin_us) > until)
     }
 
     pub fn is_full(&self) -> bool {
@@ -73,10 +78,12 @@ impl EventStore {
         if !keep_rank_events {
             times = self.events.iter().map(|event| event.at).collect();
         }
+
         let cutoff_index = times.len() / 5;
-        let cutoff = *times.select_nth_unstable(cutoff_index).1;
+        let (_, &mut cutoff, _) = times.select_nth_unstable(cutoff_index);
         self.dropped_until = self.dropped_until.max(Some(cutoff));
-        let is_kept = |event: &Event| event.at > cutoff || keep_rank_events && event.kind == EventKind::RankAssigned;
+
+        let is_kept = |event: &Event| event.at > cutoff || (keep_rank_events && event.kind == EventKind::RankAssigned);
         for index in event_indices {
             *index = self.events.iter().take(*index).filter(|event| is_kept(event)).count();
         }

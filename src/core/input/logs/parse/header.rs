@@ -36,6 +36,11 @@ impl Entry<'_> {
         }
     }
 
+    /// Whether the line is in the format of a Ceph log, and not that of another tool.
+    pub const fn is_ceph_format(&self) -> bool {
+        self.has_thread_id || self.body.is_some()
+    }
+
     /// Whether the timestamp starts the line, unlike in `Active: failed since Tue 2026-03-01 10:00:00 UTC`.
     pub fn starts_with_timestamp(&self) -> bool {
         self.preamble == b"debug " || !self.preamble.iter().any(u8::is_ascii_alphabetic)
@@ -51,9 +56,11 @@ impl Entry<'_> {
         self.preamble.ends_with(b":") && !self.preamble.contains(&b' ')
     }
 
+    /// Returns the word before the level in this entry's `line`, or `None` if there is no level.
     pub fn thread_id<'a>(&self, line: &'a [u8]) -> Option<&'a [u8]> {
-        let words = line[..line.len() - self.message.len()].rsplit(|byte| *byte == b' ');
-        self.level.and(words.filter(|word| !word.is_empty()).nth(1))
+        let header = &line[..line.len() - self.message.len()];
+        let mut words_from_end = header.rsplit(|byte| *byte == b' ').filter(|word| !word.is_empty());
+        if self.level.is_some() { words_from_end.nth(1) } else { None }
     }
 }
 
@@ -100,11 +107,10 @@ pub(super) struct MessageBody<'a> {
 
 impl<'a> MessageBody<'a> {
     pub const fn new(component: Component, text: &'a [u8]) -> Self {
-        let (text, provenance) = (text.trim_ascii_start(), Provenance::Own);
         Self {
             component,
-            text,
-            provenance,
+            text: text.trim_ascii_start(),
+            provenance: Provenance::Own,
             prefix: b"",
             name: b"",
             rank: b"",
@@ -135,6 +141,7 @@ const RELAY_SEPARATORS: [&[u8]; 9] =
 
 /// Parses a line's header. Returns `None` if the line has no timestamp.
 pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
+    // Try the most common format first: a timestamp and a thread ID at the start of the line.
     let stripped = line.strip_prefix(b"debug ").unwrap_or(line);
     if let [b'1' | b'2', ..] = stripped
         && let Some(timestamp) = timestamp::parse(stripped)
@@ -151,25 +158,32 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
             message,
         });
     }
+    parse_any_format(line)
+}
+
+/// Parses a header that may have a preamble, several timestamps, or no thread ID.
+fn parse_any_format(line: &[u8]) -> Option<Entry<'_>> {
     let line = strip_email_quoting(line);
     // Skip timestamps that start no entry: the journal's `-- Logs begin at …` banner, and the `"stamp":` field of
     // `ceph log last -f json-pretty`.
     if line.starts_with(b"-- ") || line.starts_with(b"\"stamp\":") {
         return None;
     }
-    let (start, mut timestamp) = next_timestamp(line)?;
-    let (first_timestamp, mut relay_timestamp) = (timestamp, None);
-    let mut rest = &line[start + timestamp.length..];
-    while let Some((offset, inner_timestamp)) = next_timestamp(rest)
-        && RELAY_SEPARATORS.iter().any(|separator| rest[..offset].ends_with(separator))
-        && !is_journal_prefix(rest[offset + inner_timestamp.length..].trim_ascii_start())
-    {
-        (timestamp, relay_timestamp) = (inner_timestamp, Some(first_timestamp));
-        rest = &rest[offset + inner_timestamp.length..];
+
+    let (start, first_timestamp) = next_timestamp(line)?;
+    let mut timestamp = first_timestamp;
+    let mut relay_timestamp = None;
+    let mut rest = &line[start + first_timestamp.length..];
+    while let Some((inner_timestamp, after)) = next_relayed_timestamp(rest) {
+        timestamp = inner_timestamp;
+        relay_timestamp = Some(first_timestamp);
+        rest = after;
     }
+
     let rest = rest.trim_ascii_start();
     let level_and_message = parse_after_thread_id(rest);
-    let (has_thread_id, (level, message)) = (level_and_message.is_some(), level_and_message.unwrap_or((None, rest)));
+    let has_thread_id = level_and_message.is_some();
+    let (level, message) = level_and_message.unwrap_or((None, rest));
     let body = if has_thread_id {
         parse_daemon_message(message)
     } else if rest.starts_with(b"mon") {
@@ -178,6 +192,19 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
         parse_journal(rest)
     };
     Some(Entry { timestamp, relay_timestamp, body, preamble: &line[..start], has_thread_id, level, message })
+}
+
+/// Returns the next timestamp and the text after it, if it starts a line that a tool such as journald relayed.
+fn next_relayed_timestamp(text: &[u8]) -> Option<(LogTimestamp, &[u8])> {
+    let (offset, timestamp) = next_timestamp(text)?;
+    let before = &text[..offset];
+    let after = &text[offset + timestamp.length..];
+
+    let follows_separator = RELAY_SEPARATORS.iter().any(|separator| before.ends_with(separator));
+    if !follows_separator || is_journal_prefix(after.trim_ascii_start()) {
+        return None;
+    }
+    Some((timestamp, after))
 }
 
 /// Returns the offset of the second record in a line that holds several because their line breaks were lost.
@@ -191,11 +218,12 @@ pub(super) fn next_record_offset(line: &[u8], entry: &Entry<'_>, message_start: 
     if is_debug && line.len() <= MAX_DEBUG_LINE_BYTES {
         return None;
     }
+
     let message = &line[message_start..];
     let starts_record = |(start, timestamp): &(usize, LogTimestamp)| {
         let Some(rest) = message[start + timestamp.length..].strip_prefix(b" ") else { return false };
         let is_cluster_log = [b"mon.", b"mgr.", b"osd."].iter().any(|name| rest.starts_with(*name));
-        parse_after_thread_id(rest).is_some() || is_cluster_log && !is_debug || is_journal_prefix(rest)
+        parse_after_thread_id(rest).is_some() || (is_cluster_log && !is_debug) || is_journal_prefix(rest)
     };
     let (start, _) = find_timestamps(message, message.len()).find(starts_record)?;
     Some(message_start + start)
@@ -211,7 +239,8 @@ fn is_journal_prefix(text: &[u8]) -> bool {
 pub(super) fn parse_journal_end_year(line: &[u8]) -> Option<i64> {
     let line = strip_email_quoting(line).strip_prefix(b"-- ")?;
     let end_label_offset = memmem::find(line, b"end at ").or_else(|| memmem::find(line, b"ends at "))?;
-    Some(next_timestamp(&line[end_label_offset..])?.1.at.year())
+    let (_, end) = next_timestamp(&line[end_label_offset..])?;
+    Some(end.at.year())
 }
 
 /// Strips leading whitespace and the `>` markers of quoted email.
@@ -225,25 +254,35 @@ pub(in crate::input::logs) fn strip_email_quoting(line: &[u8]) -> &[u8] {
 
 /// Returns the offset and value of the first timestamp near the start of a line.
 fn next_timestamp(line: &[u8]) -> Option<(usize, LogTimestamp)> {
-    timestamp::parse_unix(line)
-        .map(|timestamp| (0, timestamp))
-        .or_else(|| find_timestamps(line, MAX_PREAMBLE_BYTES).next())
+    if let Some(timestamp) = timestamp::parse_unix(line) {
+        return Some((0, timestamp));
+    }
+    find_timestamps(line, MAX_PREAMBLE_BYTES).next()
 }
 
 /// Returns the offset and value of each timestamp in the first `max_offset` bytes.
 fn find_timestamps(line: &[u8], max_offset: usize) -> impl Iterator<Item = (usize, LogTimestamp)> {
-    // Find each `:MM:`, then step back to the start of the date: over `2026-11-23T03` (13 bytes), or over ` 23 03` (6
-    // bytes) and a month name.
-    memchr_iter(b':', &line[..line.len().min(max_offset)]).filter_map(|colon_offset| {
-        if line.get(colon_offset + 3) != Some(&b':') {
-            return None;
-        }
-        let parse_at = |start: usize| Some((start, timestamp::parse(&line[start..])?));
-        colon_offset.checked_sub(13).and_then(parse_at).or_else(|| {
-            let month_end = colon_offset.checked_sub(6).filter(|end| line[*end] == b' ')?;
-            (month_end.saturating_sub(timestamp::MAX_MONTH_NAME_BYTES)..month_end).find_map(parse_at)
-        })
-    })
+    // Find each `:MM:`.
+    memchr_iter(b':', &line[..line.len().min(max_offset)])
+        .filter(|colon_offset| line.get(colon_offset + 3) == Some(&b':'))
+        .filter_map(|colon_offset| parse_timestamp_around(line, colon_offset))
+}
+
+/// Returns the offset and value of the timestamp whose hour ends at `colon_offset`.
+fn parse_timestamp_around(line: &[u8], colon_offset: usize) -> Option<(usize, LogTimestamp)> {
+    // Step back to the start of the date: over a whole ISO date, or else over a syslog day and its month name.
+    if let Some(start) = colon_offset.checked_sub("2026-11-23T03".len())
+        && let Some(timestamp) = timestamp::parse(&line[start..])
+    {
+        return Some((start, timestamp));
+    }
+
+    let month_end = colon_offset.checked_sub(" 23 03".len())?;
+    if line[month_end] != b' ' {
+        return None;
+    }
+    let earliest_start = month_end.saturating_sub(timestamp::MAX_MONTH_NAME_BYTES);
+    (earliest_start..month_end).find_map(|start| Some((start, timestamp::parse(&line[start..])?)))
 }
 
 /// Parses the level and message that follow a thread ID such as `7f99aaffd6c0`. Returns `None` if there is no ID.
@@ -256,7 +295,11 @@ fn parse_after_thread_id(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
         .is_some_and(|id| id.iter().fold(true, |all_hex, byte| all_hex & byte.is_ascii_hexdigit()));
     let checked_len = if has_usual_length { 12 } else { 0 };
     let digit_count = checked_len + rest[checked_len..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
-    let text = rest[digit_count..].strip_prefix(b" ").filter(|_| (8..=16).contains(&digit_count))?;
+    if !(8..=16).contains(&digit_count) {
+        return None;
+    }
+
+    let text = rest[digit_count..].strip_prefix(b" ")?;
     Some(match text.trim_ascii_start() {
         [b'-', b'0'..=b'9', b' ', text @ ..] => (Some(-1), text),
         [ones @ b'0'..=b'9', b' ', text @ ..] => (Some((ones - b'0') as i8), text),
@@ -268,12 +311,19 @@ fn parse_after_thread_id(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
 }
 
 pub(super) fn parse_journal_prefix(line: &[u8]) -> Option<JournalPrefix<'_>> {
-    let (head, rest) = line.split_at(memchr(b'[', &line[..line.len().min(MAX_PREAMBLE_BYTES)])?);
-    let digit_count = rest[1..].iter().take_while(|byte| byte.is_ascii_digit()).count();
-    let rest = rest[1 + digit_count..].strip_prefix(b"]:").filter(|_| digit_count > 0)?;
-    let mut words = head.rsplit(|byte| *byte == b' ').map(mentions::parse_name);
-    let (program, host) = (words.next()??, words.next().flatten());
-    Some(JournalPrefix { host: host.and_then(|host| host.split('.').next()), program, rest })
+    let bracket_offset = memchr(b'[', &line[..line.len().min(MAX_PREAMBLE_BYTES)])?;
+    let after_bracket = &line[bracket_offset + 1..];
+    let pid_length = after_bracket.iter().take_while(|byte| byte.is_ascii_digit()).count();
+    if pid_length == 0 {
+        return None;
+    }
+    let rest = after_bracket[pid_length..].strip_prefix(b"]:")?;
+
+    let mut words_from_end = line[..bracket_offset].rsplit(|byte| *byte == b' ');
+    let program = mentions::parse_name(words_from_end.next()?)?;
+    let full_host = words_from_end.next().and_then(mentions::parse_name);
+    let host = full_host.and_then(|host| host.split('.').next());
+    Some(JournalPrefix { host, program, rest })
 }
 
 /// Finds a monitor's message in a line whose header is missing or has an unknown format.
@@ -297,10 +347,10 @@ fn parse_daemon_message(text: &[u8]) -> Option<MessageBody<'_>> {
             let (epoch, text) = split_once(rest, b") ")?;
             Some(MessageBody { rank, epoch, ..MessageBody::new(Component::Elector, text) })
         }
-        b'l' => {
+        b'l' if text.starts_with(b"log") => {
             let component = if text.starts_with(b"log_channel(audit)") { Component::Audit } else { Component::Cluster };
-            text.strip_prefix(b"log")?;
-            Some(MessageBody::new(component, split_once(text, b"] : ")?.1))
+            let (_, text) = split_once(text, b"] : ")?;
+            Some(MessageBody::new(component, text))
         }
         b'c' | b'e' | b'r' | b's' | b'*' => Some(MessageBody::new(Component::Process, text)),
         _ => None,
@@ -313,47 +363,62 @@ fn parse_with_monitor_prefix(text: &[u8]) -> Option<MessageBody<'_>> {
     let (rank, rest) = split_once(rest, b"(")?;
     let (state, rest) = split_once(rest, b")")?;
     let prefix = &text[..text.len() - rest.len()];
+
     if let Some(rest) = rest.strip_prefix(b".elector(") {
         let (epoch, text) = split_once(rest, b") ").unwrap_or_default();
         return Some(MessageBody { prefix, name, rank, state, epoch, ..MessageBody::new(Component::Elector, text) });
     }
-    let (component, text) = match rest.first().unwrap_or(&b' ') {
-        b' ' => (Component::Monitor, rest),
-        b'.' if rest.starts_with(b".paxos(") => (Component::Paxos, split_once(rest, b") ").unwrap_or_default().1),
-        b'.' if rest.starts_with(b".monmap v") || rest.starts_with(b".data_health(") => {
-            (Component::Monitor, &rest[memchr(b' ', rest)?..])
-        }
-        // For other services, such as `.osd`, keep only the prefix.
-        _ => (Component::Monitor, &b""[..]),
-    };
-    let mut text = text.trim_ascii_start();
-    // Skip the monmap epoch, such as `e3 ` or `v3 `.
-    if component == Component::Monitor
-        && let [b'e' | b'v', b'0'..=b'9', ..] = text
-    {
-        text = text[memchr(b' ', text).unwrap_or(text.len())..].trim_ascii_start();
+    if rest.starts_with(b".paxos(") {
+        let (_, text) = split_once(rest, b") ").unwrap_or_default();
+        let is_writing = rest.starts_with(b".paxos(paxos updating");
+        return Some(MessageBody { prefix, name, rank, state, is_writing, ..MessageBody::new(Component::Paxos, text) });
     }
-    let is_writing = component == Component::Paxos && rest.starts_with(b".paxos(paxos updating");
-    Some(MessageBody { prefix, name, rank, state, is_writing, ..MessageBody::new(component, text) })
+
+    let text = if rest.starts_with(b" ") {
+        rest
+    } else if rest.starts_with(b".monmap v") || rest.starts_with(b".data_health(") {
+        &rest[memchr(b' ', rest)?..]
+    } else {
+        // For other services, such as `.osd`, keep only the prefix.
+        b""
+    };
+    Some(MessageBody { prefix, name, rank, state, ..MessageBody::new(Component::Monitor, skip_monmap_epoch(text)) })
+}
+
+/// Skips leading whitespace and a monmap epoch, such as `e3` or `v3`.
+fn skip_monmap_epoch(text: &[u8]) -> &[u8] {
+    let text = text.trim_ascii_start();
+    match text {
+        [b'e' | b'v', b'0'..=b'9', ..] => &text[memchr(b' ', text).unwrap_or(text.len())..],
+        _ => text,
+    }
 }
 
 /// Parses a cluster log entry such as `mon.b (mon.1) 26519 : cluster [INF] …`, or one of its older forms.
 fn parse_cluster_log(line: &[u8]) -> Option<MessageBody<'_>> {
     let (preamble, text) = split_at_level(line)?;
     let component = if preamble.ends_with(b"audit ") { Component::Audit } else { Component::Cluster };
+    let (name, rank) = parse_name_and_rank(preamble)?;
+    Some(MessageBody { provenance: Provenance::Copy, name, rank, ..MessageBody::new(component, text) })
+}
+
+/// Parses the name and rank of a cluster log entry's author. Either is empty if the format does not show it.
+fn parse_name_and_rank(preamble: &[u8]) -> Option<(&[u8], &[u8])> {
     let mut words = preamble.split(|byte| *byte == b' ').filter(|word| !word.is_empty());
     let author = words.next()?.strip_prefix(b"mon")?;
     let author = author.strip_prefix(b".").unwrap_or(author);
     let second_word = words.next().unwrap_or_default();
-    let rank = second_word.strip_prefix(b"(").unwrap_or(second_word).strip_prefix(b"mon.");
-    let (name, rank) = match rank {
-        Some(rank) => (author, rank.strip_suffix(b")").unwrap_or(rank)),
-        None if second_word.contains(&b':') && second_word.len() > 1 => (&b""[..], author),
-        // Up to Ceph 12.0, `ceph -w` prints only the rank: `mon.1 [INF] …`.
-        None if second_word.is_empty() && author.iter().all(u8::is_ascii_digit) => (&b""[..], author),
-        None => (&b""[..], &b""[..]),
-    };
-    Some(MessageBody { provenance: Provenance::Copy, name, rank, ..MessageBody::new(component, text) })
+
+    // `mon.b (mon.1)` or `mon.b mon.1`.
+    if let Some(rank) = second_word.strip_prefix(b"(").unwrap_or(second_word).strip_prefix(b"mon.") {
+        return Some((author, rank.strip_suffix(b")").unwrap_or(rank)));
+    }
+
+    let is_rank_and_address = second_word.contains(&b':') && second_word.len() > 1;
+    // Up to Ceph 12.0, `ceph -w` prints only the rank: `mon.1 [INF] …`.
+    let is_rank_only = second_word.is_empty() && author.iter().all(u8::is_ascii_digit);
+    let rank = if is_rank_and_address || is_rank_only { author } else { b"" };
+    Some((b"", rank))
 }
 
 /// Returns the text before and after a cluster log line's severity. The severity is a tag such as `[INF]` or, in Ceph
@@ -361,15 +426,15 @@ fn parse_cluster_log(line: &[u8]) -> Option<MessageBody<'_>> {
 fn split_at_level(line: &[u8]) -> Option<(&[u8], &[u8])> {
     let preamble = &line[..line.len().min(MAX_PREAMBLE_BYTES)];
     for channel in [&b" : cluster "[..], b" : audit "] {
-        if let Some(offset) = memmem::find(preamble, channel).map(|offset| offset + channel.len())
-            && let [b'0'..=b'4', b' ', text @ ..] = &line[offset..]
-        {
-            return Some((&line[..offset], text));
+        let Some(offset) = memmem::find(preamble, channel) else { continue };
+        if let (before, [b'0'..=b'4', b' ', text @ ..]) = line.split_at(offset + channel.len()) {
+            return Some((before, text));
         }
     }
+
     let levels = [&b"[INF] "[..], b"[WRN] ", b"[DBG] ", b"[ERR] ", b"[SEC] "];
     let offset = levels.iter().find_map(|level| memmem::find(preamble, level))?;
-    Some((&line[..offset], &line[offset + 6..]))
+    Some((&line[..offset], &line[offset + "[INF] ".len()..]))
 }
 
 /// Parses `box7 ceph-mon[29621]: …`. Since Ceph 17, monitors write to the journal directly, without their own
@@ -381,13 +446,23 @@ fn parse_journal(line: &[u8]) -> Option<MessageBody<'_>> {
             return Some(MessageBody::new(Component::Host, &line[offset + program_prefix.len()..]));
         }
     }
+
     let (preamble, text) = split_once(line, b"]: ")?;
     if memmem::find(preamble, b"ceph").is_none() && memmem::find(preamble, b"bash").is_none() {
         return None;
     }
+
     let text = text.strip_prefix(b"debug ").unwrap_or(text);
-    let daemon_prefixes = [
-        &b"log_channel("[..],
+    if is_daemon_message(text) {
+        return parse_daemon_message(text);
+    }
+    Some(MessageBody { provenance: Provenance::Late, ..MessageBody::new(Component::Cluster, text) })
+}
+
+/// Whether a message in the journal is from the monitor's own log, and not from the cluster log.
+fn is_daemon_message(text: &[u8]) -> bool {
+    const DAEMON_PREFIXES: [&[u8]; 9] = [
+        b"log_channel(",
         b"log [",
         b"paxos.",
         b"ceph version",
@@ -397,13 +472,12 @@ fn parse_journal(line: &[u8]) -> Option<MessageBody<'_>> {
         b"error: ",
         b"*** ",
     ];
-    // Use the state in parentheses to tell the monitor's own log (`mon.a@0(leader) …`) from the cluster log
-    // (`mon.a@0 won leader election …`).
-    let has_state = || text.iter().take_while(|byte| **byte != b' ').any(|byte| *byte == b'(');
-    if daemon_prefixes.iter().any(|prefix| text.starts_with(prefix)) || text.starts_with(b"mon.") && has_state() {
-        return parse_daemon_message(text);
+    if text.starts_with(b"mon.") {
+        // Use the state in parentheses to tell the monitor's own log (`mon.a@0(leader) …`) from the cluster log
+        // (`mon.a@0 won leader election …`).
+        return text.iter().take_while(|byte| **byte != b' ').any(|byte| *byte == b'(');
     }
-    Some(MessageBody { provenance: Provenance::Late, ..MessageBody::new(Component::Cluster, text) })
+    DAEMON_PREFIXES.iter().any(|prefix| text.starts_with(prefix))
 }
 
 fn split_once<'a>(text: &'a [u8], separator: &[u8]) -> Option<(&'a [u8], &'a [u8])> {

@@ -42,16 +42,20 @@ impl Instant {
     pub fn parse(text: &str, zone_minutes: i64) -> Option<Self> {
         let (date, rest) = text.trim().split_at_checked(10)?;
         let rest = if rest.is_empty() { "00:00" } else { rest.strip_prefix(['T', 't', ' '])? };
-        let (time, zone_text) = rest.split_at(rest.find(['+', '-', 'Z', 'z', 'U', ' ']).unwrap_or(rest.len()));
+        let zone_start = rest.find(['+', '-', 'Z', 'z', 'U', ' ']).unwrap_or(rest.len());
+        let (time, zone_text) = rest.split_at(zone_start);
         let offset_minutes = match zone_text.trim_start() {
             "" => zone_minutes,
             "UTC" | "z" => 0,
-            hours if hours.len() == 3 => timestamp::parse_zone(format!("{hours}00").as_bytes())?.0,
-            offset => timestamp::parse_zone(offset.as_bytes()).filter(|(_, length)| *length == offset.len())?.0,
+            offset => parse_offset_minutes(offset)?,
         };
-        let local_text = format!("{date}T{time}{}", if time.len() == 5 { ":00" } else { "" });
-        let timestamp = timestamp::parse(local_text.as_bytes())
-            .filter(|timestamp| timestamp.has_year && timestamp.length == local_text.len())?;
+
+        let missing_seconds = if time.len() == "00:00".len() { ":00" } else { "" };
+        let local_text = format!("{date}T{time}{missing_seconds}");
+        let timestamp = timestamp::parse(local_text.as_bytes())?;
+        if !timestamp.has_year || timestamp.length != local_text.len() {
+            return None;
+        }
         Some(timestamp.at.plus(offset_minutes.saturating_mul(-MINUTE)))
     }
 
@@ -92,10 +96,24 @@ impl Instant {
     }
 }
 
+/// Parses `+02`, `+0200`, `+02:00` or `Z` into minutes east of UTC.
+fn parse_offset_minutes(text: &str) -> Option<i64> {
+    if text.len() == "+02".len() {
+        let (minutes, _) = timestamp::parse_zone(format!("{text}00").as_bytes())?;
+        return Some(minutes);
+    }
+    let (minutes, length) = timestamp::parse_zone(text.as_bytes())?;
+    (length == text.len()).then_some(minutes)
+}
+
 /// Formats an offset as `UTC` or `+02:00`.
 pub(in crate::input) fn format_zone(minutes: i64) -> String {
-    let (sign, abs_minutes) = (if minutes < 0 { '-' } else { '+' }, minutes.unsigned_abs());
-    if minutes == 0 { "UTC".to_owned() } else { format!("{sign}{:02}:{:02}", abs_minutes / 60, abs_minutes % 60) }
+    if minutes == 0 {
+        return "UTC".to_owned();
+    }
+    let sign = if minutes < 0 { '-' } else { '+' };
+    let abs_minutes = minutes.unsigned_abs();
+    format!("{sign}{:02}:{:02}", abs_minutes / 60, abs_minutes % 60)
 }
 
 /// Formats the time as `2026-11-23T03:24:04.374524Z`.

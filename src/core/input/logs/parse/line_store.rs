@@ -1,5 +1,7 @@
 //! Stores the position and text of each event's log line, so that reports can quote it.
 
+use std::ops::Range;
+
 const MAX_LINE_BYTES: usize = 400;
 
 /// A line of a log.
@@ -21,6 +23,14 @@ struct StoredLine {
     text_offset: u32,
 }
 
+impl StoredLine {
+    /// The position of the line in `LineStore::text`.
+    fn text_range(self) -> Range<usize> {
+        let start = self.text_offset as usize;
+        start..start + usize::from(self.text_len)
+    }
+}
+
 #[derive(Debug, Default)]
 pub(in crate::input) struct LineStore {
     text: Vec<u8>,
@@ -34,15 +44,17 @@ impl LineStore {
 
     /// Keeps only the lines at `indices`, which must be ascending, and updates each index to its line's new position.
     pub(in crate::input) fn retain<'a>(&mut self, indices: impl Iterator<Item = &'a mut u32>) {
-        let (mut kept_line_count, mut kept_bytes) = (0, 0);
+        let mut kept_line_count = 0;
+        let mut kept_bytes = 0;
         for index in indices {
             let stored_line = self.lines[*index as usize];
-            let start = stored_line.text_offset as usize;
-            self.text.copy_within(start..start + usize::from(stored_line.text_len), kept_bytes);
+            self.text.copy_within(stored_line.text_range(), kept_bytes);
             self.lines[kept_line_count] = StoredLine { text_offset: kept_bytes as u32, ..stored_line };
             *index = kept_line_count as u32;
-            (kept_line_count, kept_bytes) = (kept_line_count + 1, kept_bytes + usize::from(stored_line.text_len));
+            kept_line_count += 1;
+            kept_bytes += usize::from(stored_line.text_len);
         }
+
         self.lines.truncate(kept_line_count);
         self.text.truncate(kept_bytes);
     }
@@ -62,8 +74,7 @@ impl LineStore {
 
     pub(in crate::input) fn line(&self, index: u32) -> Line {
         let Some(stored_line) = self.lines.get(index as usize) else { return Line::default() };
-        let start = stored_line.text_offset as usize;
-        let text = String::from_utf8_lossy(&self.text[start..start + usize::from(stored_line.text_len)]);
+        let text = String::from_utf8_lossy(&self.text[stored_line.text_range()]);
         Line {
             file: stored_line.file_index as usize,
             number: stored_line.line_number.into(),

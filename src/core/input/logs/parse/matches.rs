@@ -23,7 +23,8 @@ static KEYWORD_SEARCHER: LazyLock<KeywordSearcher> = LazyLock::new(|| {
     let mut builder = AhoCorasick::builder();
     // Use an NFA, because a DFA for this many patterns takes megabytes.
     builder.match_kind(MatchKind::LeftmostLongest).kind(Some(AhoCorasickKind::ContiguousNFA));
-    let automaton = builder.build(rows.iter().map(|row| row.0)).expect("the table is within the automaton's limits");
+    let keywords = rows.iter().map(|(keywords, _)| *keywords);
+    let automaton = builder.build(keywords).expect("the table is within the automaton's limits");
     KeywordSearcher { automaton, rows }
 });
 
@@ -38,6 +39,20 @@ pub(super) struct MessageMatch {
 /// Returns the messages recognized in a line. `is_log_entry` is whether the line has a timestamp, and `is_error` is
 /// whether it was logged as an error.
 pub(super) fn find_messages(line: &str, is_log_entry: bool, is_error: bool) -> Vec<MessageMatch> {
+    let mut matches = find_table_messages(line, is_log_entry);
+    // A severity label such as `[WRN]` counts only if nothing else matches.
+    let warning = matches.extract_if(.., |found| found.fact == Fact::Message(Message::Unrecognized, None)).last();
+
+    if matches.is_empty()
+        && let Some(fallback) = find_generic_error(line, is_error).or(warning)
+        && !HARMLESS_ERRORS.iter().any(|marker| line.contains(marker))
+    {
+        matches.push(fallback);
+    }
+    matches
+}
+
+fn find_table_messages(line: &str, is_log_entry: bool) -> Vec<MessageMatch> {
     let mut matches: Vec<MessageMatch> = Vec::new();
     for hit in KEYWORD_SEARCHER.automaton.find_iter(line).take(MAX_MATCHES_PER_LINE) {
         let (keywords, (message, subject)) = KEYWORD_SEARCHER.rows[hit.pattern()];
@@ -45,27 +60,21 @@ pub(super) fn find_messages(line: &str, is_log_entry: bool, is_error: bool) -> V
             Subject::Writer => Some(values::plain_message(message, values::writer_only())),
             Subject::Daemon => Some(values::plain_message(message, Attribution::VerifiedWriter)),
             // Keep only the first client error, which is usually more specific than those after it.
-            Subject::Client if matches.iter().any(|earlier_match| earlier_match.attribution == Attribution::Client) => {
-                None
-            }
+            Subject::Client if matches.iter().any(|earlier| earlier.attribution == Attribution::Client) => None,
             Subject::Client => Some(values::plain_message(message, Attribution::Client)),
-            Subject::Parsed(parse) => parse(
-                &KeywordMatch { line, before: &line[..hit.start()], after: &line[hit.end()..], is_log_entry },
-                message,
-            ),
+            Subject::Parsed(parse) => {
+                let (before, after) = (&line[..hit.start()], &line[hit.end()..]);
+                parse(&KeywordMatch { line, before, after, is_log_entry }, message)
+            }
         };
         let Some(ParsedMessage { fact, attribution }) = parsed else { continue };
+
         // Stop after a cleared health check, because the rest of the line quotes the old warning.
         let is_cleared_check = matches!(fact, Fact::Message(Message::Cleared, Some(_)));
         matches.push(MessageMatch { fact, attribution, offset: hit.start(), keywords });
         if is_cleared_check {
             break;
         }
-    }
-    let warning = matches.extract_if(.., |found| found.fact == Fact::Message(Message::Unrecognized, None)).last();
-    let is_harmless = || HARMLESS_ERRORS.iter().any(|marker| line.contains(marker));
-    if matches.is_empty() {
-        matches.extend(find_generic_error(line, is_error).or(warning).filter(|_| !is_harmless()));
     }
     matches
 }

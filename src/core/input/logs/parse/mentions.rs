@@ -17,8 +17,12 @@ pub(super) struct MonitorPrefix<'a> {
 pub(super) fn parse_prefix(text: &[u8]) -> Option<MonitorPrefix<'_>> {
     let (name, rest) = str::from_utf8(text).ok()?.strip_prefix("mon.")?.split_once('@')?;
     let (rank, state) = rest.strip_suffix(')')?.split_once('(')?;
+
+    let name = parse_name(name.as_bytes())?;
+    // Ceph logs -1 for a monitor without a rank.
+    let signed_rank: i8 = rank.parse().ok()?;
     let state = State::ALL.into_iter().find(|candidate| candidate.name() == state && *candidate != State::Down);
-    Some(MonitorPrefix { name: parse_name(name.as_bytes())?, rank: rank.parse::<i8>().ok()?.try_into().ok(), state })
+    Some(MonitorPrefix { name, rank: u8::try_from(signed_rank).ok(), state })
 }
 
 /// Returns `text` as a string if all of it is a valid monitor name.
@@ -30,7 +34,8 @@ pub(in crate::input) fn parse_name(text: &[u8]) -> Option<&str> {
 fn leading_name(text: &str) -> Option<&str> {
     let end = text.find(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c)).unwrap_or(text.len());
     let name = text[..end].trim_end_matches(['.', '-']);
-    (name.len() <= MAX_NAME_BYTES && name.starts_with(|c: char| c.is_ascii_alphanumeric())).then_some(name)
+    let is_valid = name.len() <= MAX_NAME_BYTES && name.starts_with(|c: char| c.is_ascii_alphanumeric());
+    is_valid.then_some(name)
 }
 
 /// Parses a comma-separated list of monitor names.
@@ -47,15 +52,49 @@ pub(super) fn prefixed_names(text: &str) -> Vec<String> {
 /// Returns the monitor that wrote a cluster log line, such as `mon.a (mon.0) 41 : cluster [WRN] …`. Old releases log
 /// only the rank: `mon.0 [INF] …`.
 pub(super) fn parse_author(line: &str) -> Option<String> {
-    let name = leading_name(line.strip_prefix("mon.")?)?;
-    let rest = &line[4 + name.len()..];
+    let text = line.strip_prefix("mon.")?;
+    let name = leading_name(text)?;
+    let rest = &text[name.len()..];
     let has_level = ["[INF]", "[WRN]", "[ERR]", "[DBG]", " : cluster "].iter().any(|level| rest.contains(level));
+    if !has_level || !rest.starts_with(' ') {
+        return None;
+    }
+
     let is_rank = name.parse::<u8>().is_ok() && !rest.starts_with(" (mon.") && !rest.starts_with(" mon.");
-    (has_level && rest.starts_with(' ')).then(|| if is_rank { rank_placeholder(name) } else { name.to_owned() })
+    Some(if is_rank { rank_placeholder(name) } else { name.to_owned() })
 }
 
 /// Finds a monitor name in a systemd unit, pod name, path or command in the line.
 pub(super) fn find_in_line(line: &str) -> Option<&str> {
+    const SUFFIXES: [&str; 3] = [".service", ".asok", ".log"];
+    if !line.contains("mon") {
+        return None;
+    }
+
+    let name = name_after_any_marker(line)
+        .or_else(|| name_in_data_dir(line))
+        .or_else(|| name_in_pod(line))
+        .or_else(|| name_in_store_path(line))
+        .or_else(|| name_in_join_message(line))
+        .or_else(|| name_of_numbered_pod(line))
+        .or_else(|| name_in_container(line))
+        .or_else(|| name_in_teuthology_log(line))?;
+    let name = SUFFIXES.iter().find_map(|suffix| name.split_once(suffix)).map_or(name, |(name, _)| name);
+
+    // Reject bare suffixes: in `ceph-mon.target`, `target` is not a monitor name.
+    if ["target", "service", "log"].contains(&name) { None } else { Some(name) }
+}
+
+fn name_after<'a>(line: &'a str, marker: &str) -> Option<&'a str> {
+    // Check with `contains` before calling `split_once`, because it rejects a line much faster.
+    if !line.contains(marker) {
+        return None;
+    }
+    let (_, rest) = line.split_once(marker)?;
+    leading_name(rest)
+}
+
+fn name_after_any_marker(line: &str) -> Option<&str> {
     const NAME_MARKERS: &[&str] = &[
         "ceph-mon@",
         "@mon.",
@@ -68,58 +107,75 @@ pub(super) fn find_in_line(line: &str) -> Option<&str> {
         "ceph-mon -i ",
         "Ceph mon.",
     ];
-    const SUFFIXES: [&str; 3] = [".service", ".asok", ".log"];
-    // Check with `contains` before calling `split_once`, because it rejects a line much faster.
-    let line = Some(line).filter(|line| line.contains("mon"))?;
-    let name_after = |marker: &str| leading_name(line.contains(marker).then(|| line.split_once(marker))??.1);
-    let from_pod = || name_after("rook-ceph-mon-")?.split('-').next().filter(|name| *name != "endpoints");
-    let from_store_path = || name_after("/mon.").filter(|_| line.contains("/store.db"));
-    // A data directory is named `CLUSTER-NAME`, so take the part after the first hyphen.
-    let from_data_dir = || {
-        Some(
-            name_after("/ceph/mon/")
-                .or_else(|| name_after("/mon/").filter(|dir| dir.starts_with("ceph-")))?
-                .split_once('-')?
-                .1,
-        )
-        .filter(|name| !name.is_empty())
+    NAME_MARKERS.iter().find_map(|marker| name_after(line, marker))
+}
+
+/// A data directory is named `CLUSTER-NAME`, so this takes the part after the first hyphen.
+fn name_in_data_dir(line: &str) -> Option<&str> {
+    let directory = match name_after(line, "/ceph/mon/") {
+        Some(directory) => directory,
+        None => name_after(line, "/mon/").filter(|directory| directory.starts_with("ceph-"))?,
     };
-    let from_join_message = || leading_name(line.split_once(" does not exist in monmap")?.0.rsplit_once("mon.")?.1);
-    // Early releases of Rook named monitors like their pods: `rook-ceph-mon0`.
-    let from_numbered_pod = || {
-        let (before, after) = line.split_once("rook-ceph-mon")?;
-        let rest = after.strip_prefix(char::is_numeric)?.trim_start_matches(char::is_numeric);
-        leading_name(&line[before.len()..line.len() - rest.len()])
-    };
-    // cephadm's containers are `ceph-FSID-mon-NAME`.
-    let from_container = || {
-        let (before, name) = line.split_once("-mon-").or_else(|| line.split_once("-mon."))?;
-        leading_name(name).filter(|_| before.rsplit("ceph-").next().is_some_and(is_uuid))
-    };
-    let from_teuthology = || name_after("tasks.ceph.mon.")?.split('.').next();
-    let name_from_marker = NAME_MARKERS.iter().find_map(|marker| name_after(marker));
-    let name =
-        name_from_marker.or_else(from_data_dir).or_else(from_pod).or_else(from_store_path).or_else(from_join_message);
-    let name = name.or_else(from_numbered_pod).or_else(from_container).or_else(from_teuthology)?;
-    let name = SUFFIXES.iter().find_map(|suffix| name.split_once(suffix)).map_or(name, |(name, _)| name);
-    // Reject bare suffixes: in `ceph-mon.target`, `target` is not a monitor name.
-    (!["target", "service", "log"].contains(&name)).then_some(name)
+    let (_, name) = directory.split_once('-')?;
+    if name.is_empty() { None } else { Some(name) }
+}
+
+fn name_in_pod(line: &str) -> Option<&str> {
+    name_after(line, "rook-ceph-mon-")?.split('-').next().filter(|name| *name != "endpoints")
+}
+
+fn name_in_store_path(line: &str) -> Option<&str> {
+    let name = name_after(line, "/mon.")?;
+    line.contains("/store.db").then_some(name)
+}
+
+fn name_in_join_message(line: &str) -> Option<&str> {
+    let (subject, _) = line.split_once(" does not exist in monmap")?;
+    let (_, name) = subject.rsplit_once("mon.")?;
+    leading_name(name)
+}
+
+/// Early releases of Rook named monitors like their pods: `rook-ceph-mon0`.
+fn name_of_numbered_pod(line: &str) -> Option<&str> {
+    let (before, after) = line.split_once("rook-ceph-mon")?;
+    let after_number = after.strip_prefix(char::is_numeric)?.trim_start_matches(char::is_numeric);
+    leading_name(&line[before.len()..line.len() - after_number.len()])
+}
+
+/// cephadm's containers are `ceph-FSID-mon-NAME`.
+fn name_in_container(line: &str) -> Option<&str> {
+    let (before, name) = line.split_once("-mon-").or_else(|| line.split_once("-mon."))?;
+    let fsid = before.rsplit("ceph-").next()?;
+    if is_uuid(fsid) { leading_name(name) } else { None }
+}
+
+fn name_in_teuthology_log(line: &str) -> Option<&str> {
+    name_after(line, "tasks.ceph.mon.")?.split('.').next()
 }
 
 /// Restores the `@` in `mon.a@0` or `ceph-mon@a`, which mailing list archives replace by ` at ` or `(a)`. Returns
 /// `None` if there is nothing to restore.
 pub(in crate::input) fn restore_at_sign(line: &str) -> Option<String> {
-    [" at ", "(a)"].into_iter().flat_map(|substitute| line.match_indices(substitute)).find_map(
-        |(offset, substitute)| {
+    for substitute in [" at ", "(a)"] {
+        for (offset, _) in line.match_indices(substitute) {
             let (before, after) = (&line[..offset], &line[offset + substitute.len()..]);
-            let word = before.rsplit(' ').next()?;
-            let rest = after.trim_start_matches(|c: char| c == '-' || c.is_ascii_digit());
-            let is_rank = rest.len() < after.len() && (rest.starts_with('(') || rest.starts_with(" won"));
-            let is_unit =
-                word.ends_with("ceph-mon") && leading_name(after).is_some_and(|name| name.ends_with(".service"));
-            (word.starts_with("mon.") && is_rank || is_unit).then(|| format!("{before}@{after}"))
-        },
-    )
+            if needs_at_sign(before, after) {
+                return Some(format!("{before}@{after}"));
+            }
+        }
+    }
+    None
+}
+
+/// Whether an `@` between the two texts would complete a monitor prefix or the name of a monitor's unit.
+fn needs_at_sign(before: &str, after: &str) -> bool {
+    let word = before.rsplit(' ').next().unwrap_or_default();
+    let after_rank = after.trim_start_matches(|c: char| c == '-' || c.is_ascii_digit());
+    let has_rank = after_rank.len() < after.len() && (after_rank.starts_with('(') || after_rank.starts_with(" won"));
+
+    let is_prefix = word.starts_with("mon.") && has_rank;
+    let is_unit = word.ends_with("ceph-mon") && leading_name(after).is_some_and(|name| name.ends_with(".service"));
+    is_prefix || is_unit
 }
 
 #[cfg(test)]

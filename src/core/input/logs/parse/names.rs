@@ -42,6 +42,7 @@ impl NameInterner {
         if name.is_empty() || name.len() > MAX_NAME_BYTES || !name.iter().all(is_name_byte) {
             return MonitorRef::Unknown;
         }
+
         if let Some(index) = self.names.iter().position(|known_name| known_name.as_bytes() == name) {
             return MonitorRef::Name(index as u16);
         }
@@ -68,27 +69,36 @@ impl NameInterner {
     /// Interns a list such as `a,b,c`, `0,1,2` or `mon.b, mon.c`, and returns its index. Returns 0 if the list is empty
     /// or `MAX_LISTS` has been reached.
     pub(in crate::input) fn intern_list(&mut self, text: &[u8], are_ranks: bool) -> u32 {
-        let key = [if are_ranks { b"#" } else { b"=" }, text].concat();
+        let key_prefix = if are_ranks { b"#" } else { b"=" };
+        let key = [key_prefix, text].concat();
         if let Some(index) = self.list_indexes.get(&key) {
             return *index;
         }
-        let words = text.split(|byte| matches!(byte, b',' | b' ')).filter(|word| !word.is_empty());
-        let mut list: Vec<MonitorRef> = Vec::new();
-        for word in words {
-            match if are_ranks { parse_rank(word) } else { self.intern_name(word) } {
-                // The list ends at the first word that is not a name or rank.
-                MonitorRef::Unknown => break,
-                mon if list.contains(&mon) => {}
-                mon => list.push(mon),
-            }
-        }
+
+        let list = self.parse_list(text, are_ranks);
         if list.is_empty() || self.lists.len() >= MAX_LISTS {
             return 0;
         }
+
+        let index = self.lists.len() as u32;
         self.lists.push(list);
-        let index = self.lists.len() as u32 - 1;
         self.list_indexes.insert(key, index);
         index
+    }
+
+    /// Returns the distinct monitors in a list, which ends at the first word that is not a name or rank.
+    fn parse_list(&mut self, text: &[u8], are_ranks: bool) -> Vec<MonitorRef> {
+        let mut list = Vec::new();
+        for word in text.split(|byte| matches!(byte, b',' | b' ')).filter(|word| !word.is_empty()) {
+            let mon = if are_ranks { parse_rank(word) } else { self.intern_name(word) };
+            if mon == MonitorRef::Unknown {
+                break;
+            }
+            if !list.contains(&mon) {
+                list.push(mon);
+            }
+        }
+        list
     }
 
     pub(in crate::input) fn members(&self, list_index: u32) -> &[MonitorRef] {
@@ -99,6 +109,7 @@ impl NameInterner {
     pub(in crate::input) fn intern_monmap(&mut self, text: &[u8]) -> u32 {
         let Some(text) = text.strip_prefix(b"{") else { return 0 };
         let text = String::from_utf8_lossy(text.split(|byte| *byte == b'}').next().unwrap_or_default());
+
         let mut rest = text.as_ref();
         let mut names: Vec<&str> = Vec::new();
         while let Some((name, after)) = rest.split_once('=') {
@@ -117,15 +128,15 @@ impl NameInterner {
 /// Returns the length of the leading address, which can have commas in brackets: `[v2:[::1]:3300/0,v1:[::1]:6789/0]`.
 fn address_length(text: &str) -> usize {
     let mut bracket_depth = 0_usize;
-    let mut ends_address = |c: char| {
+    for (offset, c) in text.char_indices() {
         match c {
             '[' => bracket_depth += 1,
             ']' => bracket_depth = bracket_depth.saturating_sub(1),
+            ',' if bracket_depth == 0 => return offset,
             _ => {}
         }
-        c == ',' && bracket_depth == 0
-    };
-    text.find(&mut ends_address).unwrap_or(text.len())
+    }
+    text.len()
 }
 
 /// Returns the v1 address, or else the first one, without its protocol and nonce.

@@ -66,32 +66,42 @@ fn starts_with_any(text: &str, patterns: &[&str]) -> bool {
 pub(super) fn from_mention(text: &str) -> Origin<'_> {
     const MONITOR_MARKERS: [&str; 6] =
         ["ceph-mon@", "ceph-mon:", "/ceph-mon ", "microceph.mon", "/ceph/mon/", "/store.db"];
-    let mentions_daemon = |daemon: &&str| {
-        text.match_indices(daemon).any(|(offset, _)| {
-            let (before, after) = (&text[..offset], &text[offset + daemon.len()..]);
-            ["ceph-", "ceph.", "/ceph/", "@"].iter().any(|marker| before.ends_with(marker))
-                || before.ends_with('-') && after.starts_with('-')
-        })
-    };
-    match mentions::find_in_line(text) {
-        Some(name) => Origin { source: Source::Monitor, monitor: Some(name) },
-        None if contains_any(text, &MONITOR_MARKERS) => Source::Monitor.into(),
-        None if OTHER_DAEMONS.iter().any(mentions_daemon) => Source::OtherDaemon.into(),
-        None => Origin::default(),
+    if let Some(name) = mentions::find_in_line(text) {
+        Origin { source: Source::Monitor, monitor: Some(name) }
+    } else if contains_any(text, &MONITOR_MARKERS) {
+        Source::Monitor.into()
+    } else if OTHER_DAEMONS.iter().any(|daemon| mentions_daemon(text, daemon)) {
+        Source::OtherDaemon.into()
+    } else {
+        Origin::default()
     }
+}
+
+/// Whether a daemon type such as `osd` occurs as part of a unit, pod, container or path.
+fn mentions_daemon(text: &str, daemon: &str) -> bool {
+    text.match_indices(daemon).any(|(offset, _)| {
+        let (before, after) = (&text[..offset], &text[offset + daemon.len()..]);
+        let is_between_hyphens = before.ends_with('-') && after.starts_with('-');
+        is_between_hyphens || ["ceph-", "ceph.", "/ceph/", "@"].iter().any(|marker| before.ends_with(marker))
+    })
 }
 
 /// Infers the origin from a command, or from a container or program name. Unlike `from_mention`, this accepts a bare
 /// word such as `mon1`.
 pub(super) fn from_label(text: &str) -> Origin<'_> {
+    let mentioned = from_mention(text);
+    if mentioned.source != Source::Unknown {
+        return mentioned;
+    }
+
     let words = || text.split(|c: char| !c.is_ascii_alphabetic());
-    from_mention(text).or_else(|| {
-        match (words().any(|word| word == "mon"), words().any(|word| OTHER_DAEMONS.contains(&word))) {
-            (true, false) => Source::Monitor.into(),
-            (false, true) => Source::OtherDaemon.into(),
-            _ => Origin::default(),
-        }
-    })
+    let names_monitor = words().any(|word| word == "mon");
+    let names_other_daemon = words().any(|word| OTHER_DAEMONS.contains(&word));
+    match (names_monitor, names_other_daemon) {
+        (true, false) => Source::Monitor.into(),
+        (false, true) => Source::OtherDaemon.into(),
+        _ => Origin::default(),
+    }
 }
 
 /// Classifies the program named in a journal line. Returns `None` if the program is unrelated to Ceph.
@@ -102,10 +112,17 @@ pub(super) fn from_program(program: &str) -> Option<Source> {
         "pvedaemon" | "microceph.daemon" => Some(Source::Client),
         // These programs relay a container's output, so the real source is unknown.
         "bash" | "sh" | "podman" | "docker" | "conmon" => Some(Source::Unknown),
-        _ if program.contains("crash") || !contains_any(program, &["ceph", "mon", "rados"]) => None,
-        _ => {
-            Some(from_label(program).source).filter(|source| *source != Source::Unknown || program.starts_with("ceph"))
-        }
+        _ => from_unlisted_program(program),
+    }
+}
+
+fn from_unlisted_program(program: &str) -> Option<Source> {
+    if program.contains("crash") || !contains_any(program, &["ceph", "mon", "rados"]) {
+        return None;
+    }
+    match from_label(program).source {
+        Source::Unknown if !program.starts_with("ceph") => None,
+        source => Some(source),
     }
 }
 
@@ -114,22 +131,28 @@ pub(super) fn from_content(text: &str, is_ceph_format: bool) -> Origin<'_> {
     const CLIENT_MARKERS: [&str; 3] = ["monclient", "librados", "[errno "];
     const OTHER_DAEMON_MARKERS: [&str; 8] = ["osd.", "mds.", "mgr ", "mgr.", "mgr[", "bluestore(", "bluefs ", "bdev("];
     if starts_with_any(text, &CLIENT_MARKERS) {
-        Source::Client.into()
-    } else if starts_with_any(text, &OTHER_DAEMON_MARKERS) {
+        return Source::Client.into();
+    }
+    if starts_with_any(text, &OTHER_DAEMON_MARKERS) {
         // Status output and the cluster log also have lines that start with `osd.` or similar, so attribute the line to
         // that daemon only if it is in Ceph's own log format.
-        if is_ceph_format { Source::OtherDaemon } else { Source::Host }.into()
-    } else if text.starts_with("ceph-mon: ") {
-        from_mention(text)
-    } else if let Some(name) = text.strip_prefix("\"entity_name\": \"mon.") {
-        // This JSON field of `ceph crash info` names the crashed monitor.
-        Origin { source: Source::Monitor, monitor: mentions::parse_name(name.trim_end_matches(['"', ',']).as_bytes()) }
-    } else if let Some((_, process)) = text.strip_prefix("ceph version ").and_then(|rest| rest.split_once(", process "))
-    {
-        from_label(process)
-    } else {
-        Origin::default()
+        let source = if is_ceph_format { Source::OtherDaemon } else { Source::Host };
+        return source.into();
     }
+    if text.starts_with("ceph-mon: ") {
+        return from_mention(text);
+    }
+    // This JSON field of `ceph crash info` names the crashed monitor.
+    if let Some(rest) = text.strip_prefix("\"entity_name\": \"mon.") {
+        let name = rest.trim_end_matches(['"', ',']);
+        return Origin { source: Source::Monitor, monitor: mentions::parse_name(name.as_bytes()) };
+    }
+    if let Some(rest) = text.strip_prefix("ceph version ")
+        && let Some((_, process)) = rest.split_once(", process ")
+    {
+        return from_label(process);
+    }
+    Origin::default()
 }
 
 /// Whether the text is a shell utility's error, such as `cp: cannot stat …`. Excludes `chown`, which a monitor's
@@ -152,7 +175,7 @@ pub(super) fn from_crash(text: &str) -> Source {
         ["(OSD::", "BlueStore::", "PG::", "MDSRank::", "(Mgr", ":ceph-osd", ":ceph-mgr", ":ceph-mds"];
     if !contains_any(text, &["::", "thread_name:", "+0x", "src/mon/"]) {
         Source::Unknown
-    } else if contains_any(text, &MONITOR_MARKERS) || text.contains("src/mon/") && !text.contains("MonClient") {
+    } else if contains_any(text, &MONITOR_MARKERS) || (text.contains("src/mon/") && !text.contains("MonClient")) {
         Source::Monitor
     } else if contains_any(text, &OTHER_DAEMON_MARKERS) {
         Source::OtherDaemon
@@ -169,14 +192,17 @@ pub(super) fn split_container_tag(line: &[u8]) -> Option<(&str, &[u8])> {
     if line.first()?.is_ascii_digit() || line.starts_with(b"debug ") {
         return None;
     }
+
     let line = line.trim_ascii_start();
-    let (tag, rest) = line.split_at(line.iter().take(MAX_HEADING_BYTES).position(|byte| *byte == b' ')?);
-    let is_valid_tag = || tag.iter().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(byte));
-    let rest = match rest.trim_ascii_start() {
-        _ if tag.starts_with(b"[pod/") => rest,
-        [b'|', rest @ ..] if is_valid_tag() => rest,
-        _ => return None,
-    };
+    let tag_length = line.iter().take(MAX_HEADING_BYTES).position(|byte| *byte == b' ')?;
+    let (tag, mut rest) = line.split_at(tag_length);
+    let is_kubectl_tag = tag.starts_with(b"[pod/");
+    if !is_kubectl_tag {
+        rest = rest.trim_ascii_start().strip_prefix(b"|")?;
+        if !tag.iter().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(byte)) {
+            return None;
+        }
+    }
     Some((str::from_utf8(tag).ok()?, rest.trim_ascii_start()))
 }
 
@@ -191,17 +217,25 @@ pub(super) fn from_heading(text: &str) -> Option<Origin<'_>> {
     }
     if let Some(command) = strip_prompt(text) {
         let has_output = command.contains(" HEALTH_") && !command.contains("grep ");
-        return (!has_output).then(|| from_command(command));
+        return if has_output { None } else { Some(from_command(command)) };
     }
-    // Require a digit, as in a pod's name, because `kubectl describe` also prints `Name:` for volumes.
-    if let Some(pod) = text.strip_prefix("Name: ") {
-        return Some(from_mention(pod).or_else(|| Source::Host.into())).filter(|_| pod.contains(char::is_numeric));
-    }
+
+    let pod_or_unit = match text.strip_prefix("Name: ") {
+        Some(pod) if pod.contains(char::is_numeric) => pod,
+        // Require a digit, as in a pod's name, because `kubectl describe` also prints `Name:` for volumes.
+        Some(_) => return None,
+        None => unit_in_title(text)?,
+    };
+    Some(from_mention(pod_or_unit).or_else(|| Source::Host.into()))
+}
+
+/// Returns the unit in a title of `systemctl status`, such as `● ceph-mon@a.service - Ceph cluster monitor daemon`.
+fn unit_in_title(text: &str) -> Option<&str> {
     let title = text.strip_prefix("x ").unwrap_or(text).trim_start_matches(['●', '○', '×', '*', ' ']);
     let (unit, description) = title.split_once(' ').unwrap_or((title, "-"));
     let is_unit = [".service", ".target", ".mount"].iter().any(|suffix| unit.ends_with(suffix));
     let is_title = is_unit && description.starts_with('-');
-    is_title.then(|| from_mention(unit).or_else(|| Source::Host.into()))
+    is_title.then_some(unit)
 }
 
 pub(in crate::input) fn monitor_in_heading(line: &str) -> Option<&str> {
@@ -233,7 +267,8 @@ fn strip_prompt(text: &str) -> Option<&str> {
     if first_word.ends_with(['#', '$', '❯']) {
         Some(rest)
     } else if text.starts_with('[') {
-        ["]# ", "]$ ", "] # ", "] $ "].iter().find_map(|prompt| Some(text.split_once(prompt)?.1))
+        let (_, command) = ["]# ", "]$ ", "] # ", "] $ "].iter().find_map(|prompt| text.split_once(prompt))?;
+        Some(command)
     } else if contains_any(first_word, &[":~", ":/"]) {
         rest.strip_prefix("# ").or_else(|| rest.strip_prefix("$ "))
     } else {
@@ -241,17 +276,22 @@ fn strip_prompt(text: &str) -> Option<&str> {
     }
 }
 
+/// Whether the word can be part of a prefix such as `sudo -E` or `timeout 10`.
+fn precedes_program(word: &str) -> bool {
+    ["sudo", "timeout"].contains(&word) || word.starts_with(|c: char| c == '-' || c.is_numeric())
+}
+
 fn from_command(command: &str) -> Origin<'_> {
     // Ignore everything after a pipe: a `grep` pattern does not identify the output's source.
     let command = command.split('|').next().unwrap_or(command);
     let inner_command = command.rsplit(" -- ").next().unwrap_or(command);
-    let precedes_program =
-        |word: &&str| ["sudo", "timeout"].contains(word) || word.starts_with(|c: char| c == '-' || c.is_numeric());
-    let program =
-        program_name(inner_command.split_whitespace().find(|word| !precedes_program(word)).unwrap_or_default());
+    let program_path = inner_command.split_whitespace().find(|word| !precedes_program(word)).unwrap_or_default();
+    let program = program_name(program_path);
     let named_origin = from_label(command);
+
     if CLIENT_PROGRAMS.contains(&program) {
-        match (inner_command.contains("daemon "), named_origin.source) {
+        let uses_admin_socket = inner_command.contains("daemon ");
+        match (uses_admin_socket, named_origin.source) {
             (true, Source::OtherDaemon) => named_origin,
             (true, _) => Origin { source: Source::Client, ..named_origin },
             (false, _) => Source::Client.into(),

@@ -29,6 +29,22 @@ pub(super) struct Captures<'a> {
     pub text: &'a [u8],
 }
 
+impl<'a> Captures<'a> {
+    fn set(&mut self, placeholder: &str, value: &'a [u8]) {
+        match placeholder {
+            "mon" => self.mon = value,
+            "peer" => self.peer = value,
+            "rank" => self.rank = value,
+            "from" => self.peer_rank = value,
+            "n" => self.number = value,
+            "mons" => self.mons = value,
+            "ranks" => self.ranks = value,
+            "map" => self.monmap = value,
+            _ => self.text = value,
+        }
+    }
+}
+
 pub(super) struct EventMatch<'a> {
     pub spec: &'static EventSpec,
     pub captures: Captures<'a>,
@@ -43,15 +59,10 @@ struct Pattern {
 
 static PATTERNS: LazyLock<[Vec<Pattern>; Component::COUNT]> = LazyLock::new(|| {
     let mut patterns: [Vec<Pattern>; Component::COUNT] = Default::default();
-    for (text, spec) in ROWS.iter().filter_map(|row| Some((row.text, row.event.as_ref()?))) {
-        let strip_backticks = |text: &str| text.replace('`', "").into_bytes();
-        let mut parts = text.split('{');
-        let prefix = strip_backticks(parts.next().unwrap_or_default());
-        let placeholders = parts.filter_map(|part| part.split_once('}'));
-        let placeholders = placeholders
-            .map(|(name, terminator)| (name, Finder::new(&strip_backticks(terminator)).into_owned()))
-            .collect();
-        patterns[spec.component as usize].push(Pattern { spec, prefix, placeholders });
+    for row in ROWS {
+        if let Some(spec) = &row.event {
+            patterns[spec.component as usize].push(Pattern::new(row.text, spec));
+        }
     }
     patterns
 });
@@ -60,34 +71,41 @@ static PATTERNS: LazyLock<[Vec<Pattern>; Component::COUNT]> = LazyLock::new(|| {
 #[inline]
 pub(super) fn find_event<'a>(body: &MessageBody<'a>) -> Option<EventMatch<'a>> {
     let first_byte = body.text.first()?;
-    let patterns = PATTERNS[body.component as usize].iter();
-    patterns
-        .filter(|pattern| {
-            pattern.prefix.first().is_none_or(|byte| byte == first_byte) && body.text.starts_with(&pattern.prefix)
-        })
-        .find_map(|pattern| Some(EventMatch { spec: pattern.spec, captures: pattern.capture(body.text)? }))
+    for pattern in &PATTERNS[body.component as usize] {
+        // Comparing the first byte rejects most patterns cheaply.
+        if pattern.prefix.first().is_none_or(|byte| byte == first_byte)
+            && body.text.starts_with(&pattern.prefix)
+            && let Some(captures) = pattern.capture(body.text)
+        {
+            return Some(EventMatch { spec: pattern.spec, captures });
+        }
+    }
+    None
 }
 
 impl Pattern {
+    fn new(text: &'static str, spec: &'static EventSpec) -> Self {
+        let strip_backticks = |text: &str| text.replace('`', "").into_bytes();
+        let mut parts = text.split('{');
+        let prefix = strip_backticks(parts.next().unwrap_or_default());
+        let placeholders = parts
+            .filter_map(|part| part.split_once('}'))
+            .map(|(name, terminator)| (name, Finder::new(&strip_backticks(terminator)).into_owned()))
+            .collect();
+        Self { spec, prefix, placeholders }
+    }
+
+    /// Matches the placeholders against `text`, which must start with the prefix.
     fn capture<'a>(&self, text: &'a [u8]) -> Option<Captures<'a>> {
-        let (mut rest, mut captures) = (&text[self.prefix.len()..], Captures::default());
+        let mut rest = &text[self.prefix.len()..];
+        let mut captures = Captures::default();
         for (name, terminator) in &self.placeholders {
             let length = match (terminator.needle(), *name) {
                 ([], "text" | "map") => rest.len(),
                 ([], _) => list_length(rest),
                 _ => terminator.find(rest)?,
             };
-            *match *name {
-                "mon" => &mut captures.mon,
-                "peer" => &mut captures.peer,
-                "rank" => &mut captures.rank,
-                "from" => &mut captures.peer_rank,
-                "n" => &mut captures.number,
-                "mons" => &mut captures.mons,
-                "ranks" => &mut captures.ranks,
-                "map" => &mut captures.monmap,
-                _ => &mut captures.text,
-            } = &rest[..length];
+            captures.set(name, &rest[..length]);
             rest = &rest[length + terminator.needle().len()..];
         }
         Some(captures)
@@ -97,7 +115,8 @@ impl Pattern {
 /// Returns the length of the word or comma-separated list at the start of `text`. This excludes any unrelated text that
 /// was appended when wrapped lines were joined.
 fn list_length(text: &[u8]) -> usize {
-    text.windows(2).position(|pair| pair[0] != b',' && pair[1] == b' ').map_or(text.len(), |last_index| last_index + 1)
+    let last_index = text.windows(2).position(|pair| pair[0] != b',' && pair[1] == b' ');
+    last_index.map_or(text.len(), |index| index + 1)
 }
 
 #[cfg(test)]

@@ -3,11 +3,11 @@
 use super::commands::{self, Command};
 use super::event::{Event, EventKind, MonitorRef, Precision, Provenance};
 use super::event_store::EventStore;
-use super::header::{Component, MessageBody};
+use super::header::{Component, Entry, MessageBody};
 use super::instant::{Instant, SECOND};
-use super::names::{parse_number, parse_rank, parse_seconds_as_ms};
-use super::parser::Record;
+use super::names::{NameInterner, parse_number, parse_rank, parse_seconds_as_ms};
 use super::pattern::{Captures, EventMatch};
+use super::record::Record;
 use super::timebase::LineTime;
 
 /// Minimum time without log lines that is recorded as a gap, during which the monitor may have been paused.
@@ -56,8 +56,8 @@ pub(super) struct EventRecorder {
 
 impl EventRecorder {
     pub fn new(file_index: usize, name_from_path: Option<&str>, store: &mut EventStore) -> Self {
-        let (first_event_index, fallback_writer) =
-            (store.events.len(), store.names.intern_name(name_from_path.unwrap_or_default().as_bytes()));
+        let first_event_index = store.events.len();
+        let fallback_writer = store.names.intern_name(name_from_path.unwrap_or_default().as_bytes());
         Self {
             file_index,
             fallback_writer,
@@ -76,69 +76,71 @@ impl EventRecorder {
             store.drop_oldest([&mut self.first_event_index, &mut self.first_pending_index]);
             self.write_burst = None;
         }
-        let named_writer = self.update_writer(record, writer, store);
-        if record.event_kind() == Some(EventKind::Started) {
-            self.pending_gap = self
-                .last_line_time
-                .filter(|previous_time| previous_time.at <= time.at)
-                .map(|previous_time| (previous_time, time.at));
-        }
-        if entry.is_from_daemon() && !entry.is_grep_output() {
-            self.section_start.get_or_insert(time);
-            if let Some(previous_time) = self
-                .last_line_time
-                .replace(time)
-                .filter(|previous_time| time.at.since(previous_time.at) >= MIN_LOG_GAP_US)
-            {
-                self.pending_gap = Some((previous_time, time.at));
-            }
-        }
+
+        let named_writer = self.identify_writer(record, writer, &mut store.names);
+        self.switch_writer(named_writer, entry, store);
+        self.track_gaps(record, entry, time);
+
         let Some(body) = record.body else { return };
-        let precision = match (entry.has_thread_id, entry.timestamp.has_fraction) {
-            (true, _) => Precision::Daemon,
-            (false, true) => Precision::Relayed,
-            (false, false) => Precision::WholeSeconds,
-        };
-        let base_event = Event {
-            at: time.at,
-            segment: time.segment_index,
-            precision,
-            named_writer,
-            kind: EventKind::Alive,
-            mon: MonitorRef::Unknown,
-            peer: MonitorRef::Unknown,
-            provenance: body.provenance,
-            is_writing: false,
-            number: 0,
-            list: 0,
-            line: 0,
-        };
+        let base_event = new_base_event(entry, time, body, named_writer);
         self.track_quorum_entry(&base_event, body, record.line, store);
-        let is_first_prefix = !body.prefix.is_empty() && !std::mem::replace(&mut self.has_writer_rank, true);
+
+        let is_first_prefix = !body.prefix.is_empty() && !self.has_writer_rank;
+        if is_first_prefix {
+            self.has_writer_rank = true;
+        }
         let event = record.event.filter(|event| event.spec.kind != EventKind::Commit || self.record_next_commit);
-        if is_first_prefix || event.is_some() && body.provenance == Provenance::Own && body.component != Component::Host
-        {
+        let is_own_event = event.is_some() && body.provenance == Provenance::Own && body.component != Component::Host;
+        if is_first_prefix || is_own_event {
             store.extend_coverage(self.section_writer, time);
         }
+
         if let Some(EventMatch { spec, captures }) = event {
             self.max_debug_level = self.max_debug_level.max(spec.level);
             self.min_release = newer_release(spec.first_release(), self.min_release);
             store.names.has_ranks_by_address |= spec.has_ranks_by_address();
             self.push_event(Event { kind: spec.kind, ..base_event }, body, captures, record.line, store);
-        } else if is_first_prefix || store.events.is_empty() && body.provenance == Provenance::Copy {
+        } else if is_first_prefix || (store.events.is_empty() && body.provenance == Provenance::Copy) {
             self.push_rank(&base_event, body, store);
         }
     }
 
+    /// Notes a gap before a process start or after a long silence, and tracks the times of the daemon's lines.
+    fn track_gaps(&mut self, record: &Record<'_>, entry: &Entry<'_>, time: LineTime) {
+        if record.event_kind() == Some(EventKind::Started) {
+            self.pending_gap = match self.last_line_time {
+                Some(previous_time) if previous_time.at <= time.at => Some((previous_time, time.at)),
+                _ => None,
+            };
+        }
+        if !entry.is_from_daemon() || entry.is_grep_output() {
+            return;
+        }
+
+        if let Some(previous_time) = self.last_line_time
+            && time.at.since(previous_time.at) >= MIN_LOG_GAP_US
+        {
+            self.pending_gap = Some((previous_time, time.at));
+        }
+        self.section_start.get_or_insert(time);
+        self.last_line_time = Some(time);
+    }
+
     /// Records the writer's rank for a line that is not an event.
     fn push_rank(&mut self, base_event: &Event, body: &MessageBody<'_>, store: &mut EventStore) {
-        let (mon, peer) = (store.names.intern_name(body.name), parse_rank(body.rank));
-        let MonitorRef::Rank(rank) = peer else { return };
+        let name = store.names.intern_name(body.name);
+        let rank = parse_rank(body.rank);
+        let MonitorRef::Rank(rank_number) = rank else { return };
         // In merged logs, the writer changes with nearly every line, so record only ranks that have changed.
-        if !self.is_interleaved || store.names.update_rank(mon, rank) {
-            let mon = if mon == MonitorRef::Unknown { peer } else { mon };
-            self.push(Event { kind: EventKind::RankAssigned, mon, peer, ..*base_event }, b"", store);
+        if self.is_interleaved {
+            let has_changed = store.names.update_rank(name, rank_number);
+            if !has_changed {
+                return;
+            }
         }
+
+        let mon = if name == MonitorRef::Unknown { rank } else { name };
+        self.push(Event { kind: EventKind::RankAssigned, mon, peer: rank, ..*base_event }, b"", store);
     }
 
     /// Records when an electing monitor first appears in a quorum, which ends the election even if no line names the
@@ -166,54 +168,64 @@ impl EventRecorder {
         }
     }
 
-    /// Returns the monitor that wrote the line, and starts a new section if the writer changed. `ElectionLogic` lines
-    /// identify their writer only by rank.
-    fn update_writer(&mut self, record: &Record<'_>, name: &[u8], store: &mut EventStore) -> MonitorRef {
-        let mon = match (self.section_writer, record.body) {
-            (_, Some(body)) if name.is_empty() && record.event.is_some() && body.provenance == Provenance::Own => {
-                parse_rank(body.rank)
-            }
-            _ if name.is_empty() => MonitorRef::Unknown,
-            (MonitorRef::Name(name_index), _) if store.names.name_at(name_index).as_bytes() == name => {
-                self.section_writer
-            }
-            _ => store.names.intern_name(name),
-        };
-        let is_grep_output = || record.header.is_some_and(|(entry, _)| entry.is_grep_output());
-        let is_same_writer_by_rank =
-            matches!((self.section_writer, mon), (MonitorRef::Name(_), MonitorRef::Rank(_))) && !is_grep_output();
-        if mon != MonitorRef::Unknown && mon != self.section_writer && !is_same_writer_by_rank {
-            if self.section_writer != MonitorRef::Unknown {
-                self.end_section(None, store);
-            }
-            self.section_writer = mon;
-            self.attribute_pending(mon, store);
+    /// Returns the monitor that wrote the line. `ElectionLogic` lines identify their writer only by rank.
+    fn identify_writer(&self, record: &Record<'_>, name: &[u8], names: &mut NameInterner) -> MonitorRef {
+        if name.is_empty() {
+            return match record.body {
+                Some(body) if record.event.is_some() && body.provenance == Provenance::Own => parse_rank(body.rank),
+                _ => MonitorRef::Unknown,
+            };
         }
-        mon
+
+        // The writer rarely changes, so try the current one before searching all names.
+        match self.section_writer {
+            MonitorRef::Name(index) if names.name_at(index).as_bytes() == name => self.section_writer,
+            _ => names.intern_name(name),
+        }
+    }
+
+    /// Starts a new section if `mon` is another monitor than the current section's writer.
+    fn switch_writer(&mut self, mon: MonitorRef, entry: &Entry<'_>, store: &mut EventStore) {
+        let is_same_writer_by_rank =
+            matches!((self.section_writer, mon), (MonitorRef::Name(_), MonitorRef::Rank(_))) && !entry.is_grep_output();
+        if mon == MonitorRef::Unknown || mon == self.section_writer || is_same_writer_by_rank {
+            return;
+        }
+
+        if self.section_writer != MonitorRef::Unknown {
+            self.end_section(None, store);
+        }
+        self.section_writer = mon;
+        self.attribute_pending(mon, store);
     }
 
     fn attribute_pending(&mut self, writer: MonitorRef, store: &mut EventStore) {
-        let first_pending_index = std::mem::replace(&mut self.first_pending_index, store.events.len());
-        store.events[first_pending_index..]
-            .iter_mut()
-            .filter(|event| event.mon == MonitorRef::LogOwner)
-            .for_each(|event| event.mon = writer);
+        for event in &mut store.events[self.first_pending_index..] {
+            if event.mon == MonitorRef::LogOwner {
+                event.mon = writer;
+            }
+        }
+        self.first_pending_index = store.events.len();
     }
 
     /// Ends the section and attributes its pending events. `writer` is used if no record in the section named a
     /// monitor.
     pub fn end_section(&mut self, writer: Option<&str>, store: &mut EventStore) {
         let writer = store.names.intern_name(writer.unwrap_or_default().as_bytes());
-        let named_writer =
-            [self.section_writer, writer, self.fallback_writer].into_iter().find(|mon| *mon != MonitorRef::Unknown);
-        let section_writer = named_writer.unwrap_or_default();
+        let candidates = [self.section_writer, writer, self.fallback_writer];
+        let section_writer = candidates.into_iter().find(|mon| *mon != MonitorRef::Unknown).unwrap_or_default();
+
         self.attribute_pending(section_writer, store);
-        if let (Some(start), Some(end)) = (self.section_start.take(), self.last_line_time) {
+        if let (Some(start), Some(end)) = (self.section_start, self.last_line_time) {
             store.extend_coverage(section_writer, start);
             store.extend_coverage(section_writer, end);
         }
+
         self.fallback_writer = section_writer;
-        (self.section_writer, self.is_electing, self.has_writer_rank) = (MonitorRef::Unknown, false, false);
+        self.section_writer = MonitorRef::Unknown;
+        self.section_start = None;
+        self.is_electing = false;
+        self.has_writer_rank = false;
     }
 
     /// Fills in `base_event` with the values captured from its line, and stores it.
@@ -225,35 +237,8 @@ impl EventRecorder {
         line: &[u8],
         store: &mut EventStore,
     ) {
-        let kind = base_event.kind;
-        let names = &mut store.names;
-        let section_writer =
-            if self.section_writer == MonitorRef::Unknown { MonitorRef::LogOwner } else { self.section_writer };
-        let mon = match body.provenance {
-            _ if !captures.mon.is_empty() => names.intern_name(captures.mon),
-            Provenance::Own => section_writer,
-            Provenance::Copy | Provenance::Late if !body.name.is_empty() => names.intern_name(body.name),
-            Provenance::Copy | Provenance::Late => parse_rank(body.rank),
-        };
-        let mut event = Event {
-            mon,
-            named_writer: if captures.mon.is_empty() { base_event.named_writer } else { mon },
-            peer: match parse_rank(captures.peer) {
-                // In `mon.1 10.0.0.2:6789/0 clock skew …`, the `1` is a rank rather than a name.
-                rank @ MonitorRef::Rank(_) if kind == EventKind::ClockSkew => rank,
-                _ if captures.peer.is_empty() => parse_rank(captures.peer_rank),
-                _ => names.intern_name(captures.peer),
-            },
-            is_writing: body.is_writing,
-            number: parse_number(if captures.number.is_empty() { body.epoch } else { captures.number }),
-            ..base_event
-        };
-        if !captures.mons.is_empty() {
-            event.list = names.intern_list(captures.mons, false);
-        } else if !captures.ranks.is_empty() {
-            event.list = names.intern_list(captures.ranks, true);
-        }
-        match kind {
+        let mut event = self.with_captures(base_event, body, captures, &mut store.names);
+        match base_event.kind {
             EventKind::ElectionCall => {
                 self.record_next_commit = true;
                 if body.provenance == Provenance::Own {
@@ -263,41 +248,73 @@ impl EventRecorder {
             EventKind::NewLeader | EventKind::Commit => self.record_next_commit = false,
             EventKind::ClockSkew | EventKind::FutureMessage => event.number = parse_seconds_as_ms(captures.number),
             EventKind::Alive if matches!(body.state, b"probing" | b"synchronizing" | b"electing") => {
-                event.kind = EventKind::SeekingQuorum
+                event.kind = EventKind::SeekingQuorum;
             }
-            EventKind::Monmap => event.list = names.intern_monmap(captures.monmap),
+            EventKind::Monmap => event.list = store.names.intern_monmap(captures.monmap),
             EventKind::Command => match commands::parse(captures.text) {
                 Some(Command::Monmap(index, name)) => {
                     event.number = index as u32;
-                    event.peer = names.intern_name(name);
+                    event.peer = store.names.intern_name(name);
                 }
                 Some(Command::Write(command)) => {
-                    let command: Vec<u8> =
-                        command.iter().map(|byte| if *byte == b' ' { b'_' } else { *byte }).collect();
-                    return self.push_write(
-                        Event { kind: EventKind::WriteBurst, number: 1, peer: MonitorRef::Unknown, ..event },
-                        &command,
-                        store,
-                    );
+                    self.push_write(event, command, store);
+                    return;
                 }
                 None => return,
             },
-            EventKind::Started if store.latest_version.as_ref().is_none_or(|(at, _)| *at <= event.at) => {
-                let version = captures.text.split(|byte| *byte == b' ').next().unwrap_or_default();
-                store.latest_version =
-                    Some((event.at, String::from_utf8_lossy(&version[..version.len().min(20)]).into()));
-            }
+            EventKind::Started => record_version(event.at, captures.text, store),
             _ => {}
         }
+
         self.record_ranks(&event, body, captures, store);
-        if kind != EventKind::RankAssigned {
+        if event.kind != EventKind::RankAssigned {
             self.push(event, line, store);
         }
     }
 
+    /// Fills in the fields that have the same meaning for all kinds of events.
+    fn with_captures(
+        &self,
+        mut event: Event,
+        body: &MessageBody<'_>,
+        captures: &Captures<'_>,
+        names: &mut NameInterner,
+    ) -> Event {
+        if captures.mon.is_empty() {
+            event.mon = self.author(body, names);
+        } else {
+            event.mon = names.intern_name(captures.mon);
+            event.named_writer = event.mon;
+        }
+        event.peer = captured_peer(event.kind, captures, names);
+        event.is_writing = body.is_writing;
+        event.number = parse_number(if captures.number.is_empty() { body.epoch } else { captures.number });
+
+        if !captures.mons.is_empty() {
+            event.list = names.intern_list(captures.mons, false);
+        } else if !captures.ranks.is_empty() {
+            event.list = names.intern_list(captures.ranks, true);
+        }
+        event
+    }
+
+    /// Returns the monitor that a message comes from. In the cluster log, that need not be the section's writer.
+    fn author(&self, body: &MessageBody<'_>, names: &mut NameInterner) -> MonitorRef {
+        match body.provenance {
+            Provenance::Own if self.section_writer == MonitorRef::Unknown => MonitorRef::LogOwner,
+            Provenance::Own => self.section_writer,
+            Provenance::Copy | Provenance::Late if body.name.is_empty() => parse_rank(body.rank),
+            Provenance::Copy | Provenance::Late => names.intern_name(body.name),
+        }
+    }
+
     /// Records a write command, or increments the previous event's count if the same command was just repeated.
-    fn push_write(&mut self, mut event: Event, command: &[u8], store: &mut EventStore) {
-        event.list = store.names.intern_list(command, false);
+    fn push_write(&mut self, command_event: Event, command: &[u8], store: &mut EventStore) {
+        // Replace the spaces, so that the command is interned as a single name.
+        let command: Vec<u8> = command.iter().map(|byte| if *byte == b' ' { b'_' } else { *byte }).collect();
+        let list = store.names.intern_list(&command, false);
+        let event = Event { kind: EventKind::WriteBurst, number: 1, peer: MonitorRef::Unknown, list, ..command_event };
+
         if let Some((index, last_write_at)) = &mut self.write_burst
             && let Some(burst_event) = store.events.get_mut(*index)
             && burst_event.kind == EventKind::WriteBurst
@@ -308,35 +325,17 @@ impl EventRecorder {
             *last_write_at = event.at;
             return;
         }
-        self.write_burst = self.push(event, command, store).then(|| (store.events.len() - 1, event.at));
+
+        let was_stored = self.push(event, &command, store);
+        self.write_burst = if was_stored { Some((store.events.len() - 1, event.at)) } else { None };
     }
 
     /// Records a `RankAssigned` event for each new or changed rank that the line reveals.
     fn record_ranks(&mut self, event: &Event, body: &MessageBody<'_>, captures: &Captures<'_>, store: &mut EventStore) {
-        let names = &mut store.names;
-        let mut mon_rank_pairs: Vec<(MonitorRef, MonitorRef)> = Vec::new();
-        if !body.name.is_empty() {
-            mon_rank_pairs.push((names.intern_name(body.name), parse_rank(body.rank)));
-        } else if body.provenance == Provenance::Copy
-            && matches!(event.kind, EventKind::ElectionCall | EventKind::NewLeader)
-            && captures.mon != body.rank
-        {
-            mon_rank_pairs.push((event.mon, parse_rank(body.rank)));
-        }
-        if !captures.peer.is_empty() && !captures.peer_rank.is_empty() {
-            mon_rank_pairs.push((event.peer, parse_rank(captures.peer_rank)));
-        }
-        if !captures.rank.is_empty() {
-            mon_rank_pairs.push((event.mon, parse_rank(captures.rank)));
-        }
-        if !captures.mons.is_empty() && !captures.ranks.is_empty() {
-            let rank_list_index = names.intern_list(captures.ranks, true);
-            mon_rank_pairs
-                .extend(names.members(event.list).iter().copied().zip(names.members(rank_list_index).iter().copied()));
-        }
-        for (mon, rank) in mon_rank_pairs {
-            let MonitorRef::Rank(rank_number) = rank else { continue };
-            if matches!(mon, MonitorRef::Name(_)) && store.names.update_rank(mon, rank_number) {
+        for (mon, rank) in revealed_ranks(event, body, captures, &mut store.names) {
+            let (MonitorRef::Name(_), MonitorRef::Rank(rank_number)) = (mon, rank) else { continue };
+            let has_changed = store.names.update_rank(mon, rank_number);
+            if has_changed {
                 let event = Event { kind: EventKind::RankAssigned, mon, peer: rank, number: 0, list: 0, ..*event };
                 self.push(event, b"", store);
             }
@@ -345,35 +344,127 @@ impl EventRecorder {
 
     /// Stores an event, preceded by a `LogGap` event if one is due. Returns whether the store accepted the event.
     fn push(&mut self, event: Event, line: &[u8], store: &mut EventStore) -> bool {
-        if event.provenance == Provenance::Own
-            && event.kind != EventKind::RankAssigned
-            && let Some((LineTime { at, segment_index }, gap_end)) = self.pending_gap.take()
-        {
-            let gap_secs = u32::try_from(gap_end.since(at) / 1_000_000).unwrap_or(u32::MAX);
-            let (kind, named_writer, peer) = (EventKind::LogGap, MonitorRef::Unknown, MonitorRef::Unknown);
-            store.push(
-                Event { at, segment: segment_index, kind, named_writer, peer, number: gap_secs, list: 0, ..event },
-                self.file_index,
-                self.line_number,
-                b"",
-            );
+        if is_from_own_log(&event) {
+            self.push_pending_gap(&event, store);
         }
         store.push(event, self.file_index, self.line_number, line)
+    }
+
+    /// Stores the pending gap, if any, as an event of the same monitor as `next_event`.
+    fn push_pending_gap(&mut self, next_event: &Event, store: &mut EventStore) {
+        let Some((gap_start, gap_end)) = self.pending_gap.take() else { return };
+        let gap_secs = u32::try_from(gap_end.since(gap_start.at) / SECOND).unwrap_or(u32::MAX);
+        let gap_event = Event {
+            at: gap_start.at,
+            segment: gap_start.segment_index,
+            kind: EventKind::LogGap,
+            named_writer: MonitorRef::Unknown,
+            peer: MonitorRef::Unknown,
+            number: gap_secs,
+            list: 0,
+            ..*next_event
+        };
+        store.push(gap_event, self.file_index, self.line_number, b"");
     }
 
     /// Discards the writers and log coverage inferred from neighboring lines, which are unreliable in logs merged from
     /// several monitors.
     pub fn forget_inferred_writers(&self, store: &mut EventStore) {
-        let is_from_own_log =
-            |event: &&mut Event| event.provenance == Provenance::Own && event.kind != EventKind::RankAssigned;
-        for event in store.events[self.first_event_index..].iter_mut().filter(is_from_own_log) {
-            if !matches!(event.named_writer, MonitorRef::Rank(rank) if !store.names.has_rank(rank)) {
+        for event in store.events[self.first_event_index..].iter_mut().filter(|event| is_from_own_log(event)) {
+            let is_unknown_rank = matches!(event.named_writer, MonitorRef::Rank(rank) if !store.names.has_rank(rank));
+            if !is_unknown_rank {
                 event.mon = event.named_writer;
             }
         }
+
         let segments = &store.timebase.segments;
         store.coverage.retain(|(segment, _), _| segments[*segment as usize].file != self.file_index);
     }
+}
+
+/// Creates an event with only the fields that all events of a line share.
+fn new_base_event(entry: &Entry<'_>, time: LineTime, body: &MessageBody<'_>, named_writer: MonitorRef) -> Event {
+    let precision = if entry.has_thread_id {
+        Precision::Daemon
+    } else if entry.timestamp.has_fraction {
+        Precision::Relayed
+    } else {
+        Precision::WholeSeconds
+    };
+    Event {
+        at: time.at,
+        segment: time.segment_index,
+        precision,
+        named_writer,
+        kind: EventKind::Alive,
+        mon: MonitorRef::Unknown,
+        peer: MonitorRef::Unknown,
+        provenance: body.provenance,
+        is_writing: false,
+        number: 0,
+        list: 0,
+        line: 0,
+    }
+}
+
+/// Whether the event is from a monitor's own log, and is more than a rank assignment.
+fn is_from_own_log(event: &Event) -> bool {
+    event.provenance == Provenance::Own && event.kind != EventKind::RankAssigned
+}
+
+fn captured_peer(kind: EventKind, captures: &Captures<'_>, names: &mut NameInterner) -> MonitorRef {
+    if captures.peer.is_empty() {
+        return parse_rank(captures.peer_rank);
+    }
+    match parse_rank(captures.peer) {
+        // In `mon.1 10.0.0.2:6789/0 clock skew …`, the `1` is a rank rather than a name.
+        rank @ MonitorRef::Rank(_) if kind == EventKind::ClockSkew => rank,
+        _ => names.intern_name(captures.peer),
+    }
+}
+
+/// Returns each monitor whose rank the event's line shows, with that rank.
+fn revealed_ranks(
+    event: &Event,
+    body: &MessageBody<'_>,
+    captures: &Captures<'_>,
+    names: &mut NameInterner,
+) -> Vec<(MonitorRef, MonitorRef)> {
+    let mut pairs = Vec::new();
+    if !body.name.is_empty() {
+        pairs.push((names.intern_name(body.name), parse_rank(body.rank)));
+    } else if body.provenance == Provenance::Copy
+        && matches!(event.kind, EventKind::ElectionCall | EventKind::NewLeader)
+        && captures.mon != body.rank
+    {
+        pairs.push((event.mon, parse_rank(body.rank)));
+    }
+
+    if !captures.peer.is_empty() && !captures.peer_rank.is_empty() {
+        pairs.push((event.peer, parse_rank(captures.peer_rank)));
+    }
+    if !captures.rank.is_empty() {
+        pairs.push((event.mon, parse_rank(captures.rank)));
+    }
+    if !captures.mons.is_empty() && !captures.ranks.is_empty() {
+        let rank_list = names.intern_list(captures.ranks, true);
+        let mons = names.members(event.list).iter().copied();
+        let ranks = names.members(rank_list).iter().copied();
+        pairs.extend(mons.zip(ranks));
+    }
+    pairs
+}
+
+/// Stores the Ceph version at the start of `text`, unless a later start of a monitor is known.
+fn record_version(started_at: Instant, text: &[u8], store: &mut EventStore) {
+    const MAX_VERSION_BYTES: usize = 20;
+    if store.latest_version.as_ref().is_some_and(|(latest_at, _)| *latest_at > started_at) {
+        return;
+    }
+
+    let version = text.split(|byte| *byte == b' ').next().unwrap_or_default();
+    let version = &version[..version.len().min(MAX_VERSION_BYTES)];
+    store.latest_version = Some((started_at, String::from_utf8_lossy(version).into_owned()));
 }
 
 /// Returns the newer of two releases, comparing numerically: `9` is older than `12.2.3`.

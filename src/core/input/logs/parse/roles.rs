@@ -6,7 +6,8 @@
 use super::event::EventKind;
 use super::instant::Instant;
 use super::names::parse_number;
-use super::{header, mentions, pattern};
+use super::pattern::{self, EventMatch};
+use super::{header, mentions};
 use crate::input::logs::analysis::victories::round_epoch;
 use crate::mon::{Rank, State};
 
@@ -22,37 +23,61 @@ pub struct LoggedRole {
 
 const INITIAL_ROLE: LoggedRole = LoggedRole { state: State::Down, epoch: 0, supports: None };
 
+impl LoggedRole {
+    /// Applies the epoch in a line's prefix, which is 0 if the line has none.
+    fn apply_epoch(&mut self, epoch: u32) {
+        if epoch > self.epoch {
+            // `ElectionLogic` lines do not include the state, so treat a higher epoch as the start of an election.
+            if self.state.in_quorum() {
+                self.state = State::Electing;
+            }
+            self.epoch = epoch;
+            self.supports = None;
+        }
+        if self.state == State::Probing {
+            self.supports = None;
+        }
+    }
+
+    fn after_event(self, event: &EventMatch<'_>, own_rank: Option<Rank>) -> Self {
+        let epoch = parse_number(event.captures.number);
+        if let Some(epoch) = round_epoch(event.spec.kind, epoch) {
+            return Self { state: State::Electing, epoch, supports: own_rank };
+        }
+
+        let peer_rank = u8::try_from(parse_number(event.captures.peer_rank)).ok().map(Rank);
+        match event.spec.kind {
+            EventKind::Deferred => Self { supports: peer_rank, ..self },
+            EventKind::WinElection => Self { state: State::Leader, epoch, supports: own_rank },
+            EventKind::LoseElection => Self { state: State::Peon, epoch, supports: peer_rank },
+            EventKind::Started => INITIAL_ROLE,
+            _ => self,
+        }
+    }
+}
+
 pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
-    let (mut changes, mut role, mut own_rank) = (Vec::new(), INITIAL_ROLE, None);
+    let mut changes = Vec::new();
+    let mut role = INITIAL_ROLE;
+    let mut own_rank = None;
+
     // Skip indented lines, because they are a crash report's copies of earlier entries.
     let lines = log.split(|byte| *byte == b'\n').filter(|line| line.first().is_some_and(u8::is_ascii_digit));
-    for (at, body) in lines.filter_map(header::parse).filter_map(|entry| Some((entry.timestamp.at, entry.body?))) {
+    for entry in lines.filter_map(header::parse) {
+        let Some(body) = entry.body else { continue };
         let previous_role = role;
+
         if let Some(prefix) = mentions::parse_prefix(body.prefix) {
             role.state = prefix.state.unwrap_or(role.state);
             own_rank = prefix.rank.map(Rank);
         }
-        // `ElectionLogic` lines do not include the state, so treat a higher epoch as the start of an election.
-        if parse_number(body.epoch) > role.epoch && role.state.in_quorum() {
-            role.state = State::Electing;
-        }
-        if parse_number(body.epoch) > role.epoch || role.state == State::Probing {
-            (role.epoch, role.supports) = (role.epoch.max(parse_number(body.epoch)), None);
-        }
+        role.apply_epoch(parse_number(body.epoch));
         if let Some(event) = pattern::find_event(&body) {
-            let epoch = parse_number(event.captures.number);
-            let peer_rank = u8::try_from(parse_number(event.captures.peer_rank)).ok().map(Rank);
-            role = match (event.spec.kind, round_epoch(event.spec.kind, epoch)) {
-                (_, Some(epoch)) => LoggedRole { state: State::Electing, epoch, supports: own_rank },
-                (EventKind::Deferred, _) => LoggedRole { supports: peer_rank, ..role },
-                (EventKind::WinElection, _) => LoggedRole { state: State::Leader, epoch, supports: own_rank },
-                (EventKind::LoseElection, _) => LoggedRole { state: State::Peon, epoch, supports: peer_rank },
-                (EventKind::Started, _) => INITIAL_ROLE,
-                _ => role,
-            };
+            role = role.after_event(&event, own_rank);
         }
+
         if role != previous_role && role.state != State::Down {
-            changes.push((at, role));
+            changes.push((entry.timestamp.at, role));
         }
     }
     changes

@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 
 use super::blocks::BlockTracker;
 use super::event::{EventKind, Provenance};
+use super::header::{Entry, MessageBody};
 use super::mentions;
 use super::names::parse_number;
-use super::parser::Record;
-use super::tally::ObservationSet;
+use super::record::Record;
+use super::tally::{ObservationSet, merge_periods};
 use crate::input::detail::Detail;
 use crate::input::excerpt::excerpt;
 use crate::input::logs::Instant;
@@ -54,45 +55,71 @@ impl StateTracker {
 
     #[inline]
     pub fn add_record(&mut self, record: &Record<'_>, blocks: &BlockTracker, is_reversed: bool) {
-        let position = LinePosition { line_number: record.line_number, at: record.at() };
-        if let Some((_, time)) = record.header.filter(|(entry, _)| entry.is_from_daemon()) {
-            let line_period = Period::at(time.at);
-            // If time jumps back before any line names a monitor, the earlier lines may be from another monitor's log.
-            let is_other_log = |period: &Period| {
-                !is_reversed && self.period_by_monitor.is_empty() && period.last.since(time.at) > MAX_LINE_DISORDER_US
-            };
-            let period = self.daemon_period.filter(|period| !is_other_log(period));
-            self.daemon_period = Some(period.map_or(line_period, |period| period.union(line_period)));
-        }
-        let Some(body) = record.body else { return };
-        if let Some(event) = record.event.filter(|event| event.spec.kind == EventKind::ProbeReply)
-            && let [Some(name), Some(peer)] = [body.name, event.captures.peer].map(mentions::parse_name)
+        if let Some((entry, time)) = record.header
+            && entry.is_from_daemon()
         {
-            let text = excerpt(&String::from_utf8_lossy(body.text));
-            let source =
-                Source { file: self.file_index, line: record.line_number, text, summary: "handle_probe_reply" };
-            let fact = Fact::Message(Message::QuorumReached, Some(String::from_utf8_lossy(body.rank).into()));
-            let reply = Observation::new(fact, vec![name.into()], source);
-            self.past_states.add(Observation {
-                reporter: Some(peer.into()),
-                period: record.at().map(Period::at),
-                ..reply
-            });
+            self.extend_daemon_period(time.at, is_reversed);
         }
-        if !record.header.is_some_and(|(entry, _)| entry.is_debug()) {
+
+        let Some(body) = record.body else { return };
+        if let Some(event) = record.event
+            && event.spec.kind == EventKind::ProbeReply
+        {
+            self.record_probe_reply(record, body, event.captures.peer);
+        }
+
+        let position = LinePosition { line_number: record.line_number, at: record.at() };
+        if record.entry().is_some_and(Entry::is_debug) {
+            self.record_debug_prefix(position, body.prefix);
+        } else {
             self.flush_repeated_prefix();
             self.record_prefix(position, body.prefix, record.event_kind().is_some_and(EventKind::is_timeout));
             self.record_event(position, record, blocks.likely_writer());
-        } else if !body.prefix.is_empty() {
-            // For speed, do not parse a repeated prefix again; only remember its position.
-            if body.prefix == self.debug_prefix {
-                self.last_prefix_repeat = Some(position);
-            } else {
-                self.flush_repeated_prefix();
-                self.debug_prefix.extend(body.prefix);
-                self.record_prefix(position, body.prefix, false);
-            }
         }
+    }
+
+    #[inline]
+    fn extend_daemon_period(&mut self, at: Instant, is_reversed: bool) {
+        let line_period = Period::at(at);
+        let Some(period) = self.daemon_period else {
+            self.daemon_period = Some(line_period);
+            return;
+        };
+
+        // If time jumps back before any line names a monitor, the earlier lines may be from another monitor's log.
+        let is_other_log =
+            !is_reversed && self.period_by_monitor.is_empty() && period.last.since(at) > MAX_LINE_DISORDER_US;
+        self.daemon_period = Some(if is_other_log { line_period } else { period.union(line_period) });
+    }
+
+    /// Records that `peer` answered a probe of the line's writer with the current quorum.
+    fn record_probe_reply(&mut self, record: &Record<'_>, body: &MessageBody<'_>, peer: &[u8]) {
+        let Some(name) = mentions::parse_name(body.name) else { return };
+        let Some(peer) = mentions::parse_name(peer) else { return };
+
+        let text = excerpt(&String::from_utf8_lossy(body.text));
+        let source = Source { file: self.file_index, line: record.line_number, text, summary: "handle_probe_reply" };
+        let fact = Fact::Message(Message::QuorumReached, Some(String::from_utf8_lossy(body.rank).into()));
+        let mut reply = Observation::new(fact, vec![name.into()], source);
+        reply.reporter = Some(peer.into());
+        reply.period = record.at().map(Period::at);
+        self.past_states.add(reply);
+    }
+
+    #[inline]
+    fn record_debug_prefix(&mut self, position: LinePosition, prefix: &[u8]) {
+        if prefix.is_empty() {
+            return;
+        }
+        // For speed, do not parse a repeated prefix again; only remember its position.
+        if prefix == self.debug_prefix {
+            self.last_prefix_repeat = Some(position);
+            return;
+        }
+
+        self.flush_repeated_prefix();
+        self.debug_prefix.extend(prefix);
+        self.record_prefix(position, prefix, false);
     }
 
     fn flush_repeated_prefix(&mut self) {
@@ -100,6 +127,8 @@ impl StateTracker {
         if let Some(position) = self.last_prefix_repeat.take() {
             self.record_prefix(position, &prefix, false);
         }
+
+        // Put the buffer back, to reuse its allocation.
         prefix.clear();
         self.debug_prefix = prefix;
     }
@@ -107,28 +136,41 @@ impl StateTracker {
     fn record_prefix(&mut self, position: LinePosition, text: &[u8], is_timeout: bool) {
         let Some(prefix) = mentions::parse_prefix(text) else { return };
         self.record_monitor(prefix.name, prefix.rank, position.at);
-        match prefix.state {
-            Some(_) if is_timeout => {}
-            Some(state) => {
-                let detail = (state == State::Probing && prefix.rank.is_none()).then_some(Detail::BeforeRank);
-                self.record_state(position, prefix.name, state, detail, text);
-            }
-            None => self.end_state(prefix.name),
+
+        let Some(state) = prefix.state else {
+            self.end_state(prefix.name);
+            return;
+        };
+        if !is_timeout {
+            let is_before_rank = state == State::Probing && prefix.rank.is_none();
+            self.record_state(position, prefix.name, state, is_before_rank.then_some(Detail::BeforeRank), text);
         }
     }
 
     /// Records the monitor state that an event implies, such as probing after a timeout.
     fn record_event(&mut self, position: LinePosition, record: &Record<'_>, writer: Option<&str>) {
         let (Some(body), Some(event)) = (record.body, record.event) else { return };
-        let text = record.header.map_or(record.line, |(entry, _)| entry.message);
+        let kind = event.spec.kind;
+        let text = record.entry().map_or(record.line, |entry| entry.message);
+
+        // Only the leader logs map updates, so the line's author is the leader.
+        let is_map_update = kind == EventKind::Commit && !event.captures.number.is_empty();
+        if is_map_update && body.provenance == Provenance::Copy {
+            if let Some(author) = mentions::parse_author(&String::from_utf8_lossy(text)) {
+                self.record_state(position, &author, State::Leader, None, text);
+            }
+            return;
+        }
+
         let name_in_line = mentions::parse_name(event.captures.mon).or_else(|| mentions::parse_name(body.name));
-        match (event.spec.kind, body.provenance, name_in_line.or(writer)) {
-            (kind, _, Some(name)) if kind.is_timeout() => {
+        let Some(name) = name_in_line.or(writer) else { return };
+        match kind {
+            kind if kind.is_timeout() => {
                 // The monitor was in a quorum until now, even if a filtered log does not show that.
                 self.end_state(name);
                 self.record_state(position, name, State::Probing, Some(Detail::AfterTimeout), text);
             }
-            (kind @ (EventKind::RoundStarted | EventKind::RoundBumped), _, Some(name)) => {
+            EventKind::RoundStarted | EventKind::RoundBumped => {
                 // An even epoch means that the previous election had a winner, so start a new electing period.
                 if parse_number(event.captures.number).is_multiple_of(2) {
                     self.end_state(name);
@@ -136,16 +178,10 @@ impl StateTracker {
                 let detail = (kind == EventKind::RoundBumped).then_some(Detail::RepeatedRound);
                 self.record_state(position, name, State::Electing, detail, text);
             }
-            (kind @ (EventKind::ElectionCall | EventKind::NewLeader), Provenance::Own, Some(name)) => {
+            EventKind::ElectionCall | EventKind::NewLeader if body.provenance == Provenance::Own => {
                 self.record_monitor(name, None, position.at);
                 let state = if kind == EventKind::NewLeader { State::Leader } else { State::Electing };
                 self.record_state(position, name, state, None, text);
-            }
-            // Only the leader logs map updates, so the line's author is the leader.
-            (EventKind::Commit, Provenance::Copy, _) if !event.captures.number.is_empty() => {
-                if let Some(author) = mentions::parse_author(&String::from_utf8_lossy(text)) {
-                    self.record_state(position, &author, State::Leader, None, text);
-                }
             }
             _ => {}
         }
@@ -155,72 +191,94 @@ impl StateTracker {
         if self.ranks.len().max(self.period_by_monitor.len()) >= MAX_MONITORS {
             return;
         }
-        if let Some(rank) = rank.filter(|rank| self.ranks.get(name) != Some(rank)) {
+
+        if let Some(rank) = rank
+            && self.ranks.get(name) != Some(&rank)
+        {
             self.ranks.insert(name.to_owned(), rank);
         }
-        match (self.period_by_monitor.get_mut(name), at.map(Period::at)) {
-            (Some(period), Some(line_period)) => *period = period.union(line_period),
-            (None, Some(line_period)) => _ = self.period_by_monitor.insert(name.to_owned(), line_period),
-            (_, None) => {}
+
+        let Some(line_period) = at.map(Period::at) else { return };
+        if let Some(period) = self.period_by_monitor.get_mut(name) {
+            *period = period.union(line_period);
+        } else {
+            self.period_by_monitor.insert(name.to_owned(), line_period);
         }
     }
 
+    /// Extends the monitor's current state to this line, or begins a new state.
     fn record_state(&mut self, position: LinePosition, name: &str, state: State, detail: Option<Detail>, text: &[u8]) {
-        let (LinePosition { line_number, at }, file) = (position, self.file_index);
+        let LinePosition { line_number, at } = position;
+        let file = self.file_index;
         let make_source =
             || Source { file, line: line_number, text: excerpt(&String::from_utf8_lossy(text)), summary: state.name() };
-        let is_full = self.current_states.len() >= MAX_MONITORS;
-        match self.current_states.get_mut(name) {
-            Some(current_state) if current_state.fact == Fact::State(state) && !is_new_election(current_state, at) => {
-                if current_state.at() <= at {
-                    current_state.source = make_source();
-                    // Keep the reason for probing. The period shows whether the monitor has been probing for long.
-                    if state != State::Probing || at.is_none() {
-                        current_state.detail = detail.map(Box::new);
-                    }
+
+        if let Some(current_state) = self.current_states.get_mut(name)
+            && current_state.fact == Fact::State(state)
+            && !is_new_election(current_state, at)
+        {
+            if current_state.at() <= at {
+                current_state.source = make_source();
+                // Keep the reason for probing. The period shows whether the monitor has been probing for long.
+                if state != State::Probing || at.is_none() {
+                    current_state.detail = detail.map(Box::new);
                 }
-                current_state.period = current_state.period.into_iter().chain(at.map(Period::at)).reduce(Period::union);
             }
-            None if is_full => {}
-            _ => {
-                let mut observation = Observation::new(Fact::State(state), vec![name.to_owned()], make_source());
-                (observation.period, observation.detail) = (at.map(Period::at), detail.map(Box::new));
-                if let (State::Synchronizing, Some(at)) = (state, at) {
-                    let start = *self.sync_starts.entry(name.to_owned()).or_insert(at);
-                    observation.period = Some(Period::at(start).union(Period::at(at)));
-                } else if state != State::Probing {
-                    self.sync_starts.remove(name);
-                }
-                self.current_states
-                    .insert(name.to_owned(), observation)
-                    .into_iter()
-                    .for_each(|ended_state| self.past_states.add(ended_state));
-            }
+            current_state.period = merge_periods(current_state.period, at.map(Period::at));
+            return;
+        }
+
+        if self.current_states.len() < MAX_MONITORS || self.current_states.contains_key(name) {
+            self.begin_state(name, state, detail, at, make_source());
+        }
+    }
+
+    fn begin_state(&mut self, name: &str, state: State, detail: Option<Detail>, at: Option<Instant>, source: Source) {
+        let mut observation = Observation::new(Fact::State(state), vec![name.to_owned()], source);
+        observation.period = at.map(Period::at);
+        observation.detail = detail.map(Box::new);
+
+        if let (State::Synchronizing, Some(at)) = (state, at) {
+            let start = *self.sync_starts.entry(name.to_owned()).or_insert(at);
+            observation.period = Some(Period::at(start).union(Period::at(at)));
+        } else if state != State::Probing {
+            self.sync_starts.remove(name);
+        }
+
+        if let Some(ended_state) = self.current_states.insert(name.to_owned(), observation) {
+            self.past_states.add(ended_state);
         }
     }
 
     /// Ends the monitor's current state, so that the next one starts a new period even if it is the same state.
     fn end_state(&mut self, name: &str) {
-        self.current_states.remove(name).into_iter().for_each(|ended_state| self.past_states.add(ended_state));
+        if let Some(ended_state) = self.current_states.remove(name) {
+            self.past_states.add(ended_state);
+        }
     }
 
     /// Appends each monitor's states and the period that its log covers to `observations`, and returns the last known
     /// ranks. `file_writer` is the monitor that wrote the file, if there is exactly one.
     pub fn finish(mut self, file_writer: Option<String>, observations: &mut Vec<Observation>) -> BTreeMap<String, u8> {
         self.flush_repeated_prefix();
-        self.current_states.into_values().for_each(|observation| self.past_states.add(observation));
+        for observation in self.current_states.into_values() {
+            self.past_states.add(observation);
+        }
         observations.extend(self.past_states.drain());
-        self.period_by_monitor.extend(file_writer.zip(self.daemon_period));
+
+        if let (Some(name), Some(period)) = (file_writer, self.daemon_period) {
+            self.period_by_monitor.insert(name, period);
+        }
         for (name, period) in self.period_by_monitor {
-            let log_observation =
-                Observation::new(Fact::Log, vec![name], Source { file: self.file_index, ..Source::default() });
-            observations.push(Observation { period: Some(period), ..log_observation });
+            let source = Source { file: self.file_index, ..Source::default() };
+            observations.push(Observation { period: Some(period), ..Observation::new(Fact::Log, vec![name], source) });
         }
         self.ranks
     }
 }
 
 fn is_new_election(current_state: &Observation, at: Option<Instant>) -> bool {
-    let gap_us = current_state.period.zip(at).map(|(period, at)| at.since(period.last).max(period.first.since(at)));
-    current_state.fact == Fact::State(State::Electing) && gap_us.is_some_and(|gap_us| gap_us > MAX_ELECTION_GAP_US)
+    let (Some(period), Some(at)) = (current_state.period, at) else { return false };
+    let gap_us = at.since(period.last).max(period.first.since(at));
+    current_state.fact == Fact::State(State::Electing) && gap_us > MAX_ELECTION_GAP_US
 }

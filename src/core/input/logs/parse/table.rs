@@ -10,6 +10,7 @@
 
 use super::event::EventKind as E;
 use super::header::Component::{self, *};
+use super::health;
 use super::values::{self, KeywordMatch, ParsedMessage};
 use crate::input::observation::Message::{self, *};
 use Subject::{Client, Daemon, Parsed, Writer};
@@ -89,14 +90,14 @@ pub(super) static ROWS: &[Row] = &[
         "`Health check cleared: `MON_DOWN (was: {text}/{n} mons down, quorum {mons})",
         E::MonDownCleared,
     )
-    .with_message(Cleared, Parsed(values::parse_cleared_check)),
+    .with_message(Cleared, Parsed(health::parse_cleared_check)),
     event(Cluster, 0, "12.2..", "Health check failed: {text}/{n}` mons down, quorum `{mons} (MON_DOWN)", E::MonDown)
-        .with_message(OutOfQuorum, Parsed(values::parse_mons_down)),
+        .with_message(OutOfQuorum, Parsed(health::parse_mons_down)),
     event(Cluster, 0, "14.2..", "mon.{mon} (rank {rank}) addr {text}` is down (out of quorum)`", E::RankAssigned)
-        .with_message(OutOfQuorum, Parsed(values::parse_mon_before)),
+        .with_message(OutOfQuorum, Parsed(health::parse_mon_before)),
     event(Cluster, 0, "..12.1", "HEALTH_WARN; {text} mons down, quorum {ranks} {mons}", E::RankAssigned),
     event(Cluster, 0, "12.2..", "Health check failed: `clock skew detected on `{mons} (MON_CLOCK_SKEW)", E::ClockSkew)
-        .with_message(ClockSkew, Parsed(values::parse_mons_after)),
+        .with_message(ClockSkew, Parsed(health::parse_mons_after)),
     event(Cluster, 0, "..", "mon.{peer} {text} clock skew {n} > max ", E::ClockSkew),
     event(
         Cluster,
@@ -359,30 +360,30 @@ pub(super) static ROWS: &[Row] = &[
     message(" slow ops, oldest one blocked for ", SlowOps, Parsed(values::parse_slow_daemons)),
     message("resetting beacon timeouts due to mon delay", Stalled, Parsed(values::parse_stall)),
     // Health checks.
-    message("clock skew ", ClockSkew, Parsed(values::parse_clock_skew)),
-    message("low on", DiskLow, Parsed(values::parse_mons_before)),
-    message("very low on", DiskCritical, Parsed(values::parse_mons_before)),
-    message("% avail", DiskLow, Parsed(values::parse_free_space)),
-    message("low disk space", DiskLow, Parsed(values::parse_mon_before)),
-    message("very low disk space", DiskCritical, Parsed(values::parse_mon_before)),
-    message("using a lot of disk space", StoreLarge, Parsed(values::parse_mons_before)),
-    message("store is getting too big", StoreLarge, Parsed(values::parse_mon_before)),
-    message("Netsplit detected between ", Netsplit, Parsed(values::parse_mons_after)),
-    message(" crashed on host ", RecentCrash, Parsed(values::parse_mon_before)),
-    message("MON_", OtherCheck, Parsed(values::parse_check_code)),
+    message("clock skew ", ClockSkew, Parsed(health::parse_clock_skew)),
+    message("low on", DiskLow, Parsed(health::parse_mons_before)),
+    message("very low on", DiskCritical, Parsed(health::parse_mons_before)),
+    message("% avail", DiskLow, Parsed(health::parse_free_space)),
+    message("low disk space", DiskLow, Parsed(health::parse_mon_before)),
+    message("very low disk space", DiskCritical, Parsed(health::parse_mon_before)),
+    message("using a lot of disk space", StoreLarge, Parsed(health::parse_mons_before)),
+    message("store is getting too big", StoreLarge, Parsed(health::parse_mon_before)),
+    message("Netsplit detected between ", Netsplit, Parsed(health::parse_mons_after)),
+    message(" crashed on host ", RecentCrash, Parsed(health::parse_mon_before)),
+    message("MON_", OtherCheck, Parsed(health::parse_check_code)),
     message(
         "have not enabled msgr2",
         OtherCheck,
-        Parsed(|hit, _| values::with_check_code(hit, "MON_MSGR2_NOT_ENABLED")),
+        Parsed(|hit, _| health::with_check_code(hit, "MON_MSGR2_NOT_ENABLED")),
     ),
-    message(" network partition", OtherCheck, Parsed(values::parse_netsplit_summary)),
+    message(" network partition", OtherCheck, Parsed(health::parse_netsplit_summary)),
     message("Cluster is now healthy", Cleared, Parsed(values::for_cluster)),
-    message("HEALTH_", Cleared, Parsed(values::parse_health_status)),
+    message("HEALTH_", Cleared, Parsed(health::parse_health_status)),
     message(" mons at {", Fsid, Parsed(values::parse_monmap_line)),
-    message("have nonexistent CRUSH location", OtherCheck, Parsed(values::parse_unknown_location)),
-    message("Health check failed: ", ClusterCheck, Parsed(values::parse_cluster_check)),
-    message("Health check update: ", ClusterCheck, Parsed(values::parse_cluster_check)),
-    message(">= mon_data_size_warn", StoreLarge, Parsed(values::parse_mon_before)),
+    message("have nonexistent CRUSH location", OtherCheck, Parsed(health::parse_unknown_location)),
+    message("Health check failed: ", ClusterCheck, Parsed(health::parse_cluster_check)),
+    message("Health check update: ", ClusterCheck, Parsed(health::parse_cluster_check)),
+    message(">= mon_data_size_warn", StoreLarge, Parsed(health::parse_mon_before)),
     // Rook's operator.
     message("marking mon ", OutOfQuorum, Parsed(values::parse_rook_quorum_change)),
     message(" not found in quorum", OutOfQuorum, Parsed(values::parse_rook_missing_mon)),
@@ -412,13 +413,13 @@ pub(super) static ROWS: &[Row] = &[
     message("error connecting to the cluster", ClientError, Client),
     message("connecting to cluster: ", ClientError, Client),
     // The severity labels of Ceph, Rook, Kubernetes and deployment tools. They count only if nothing else matches.
-    message("[WRN]", Unrecognized, Parsed(values::parse_warning)),
-    message("[ERR]", Unrecognized, Parsed(values::parse_warning)),
-    message("W | ", Unrecognized, Parsed(values::parse_warning)),
-    message("E | ", Unrecognized, Parsed(values::parse_warning)),
-    message("Warning ", Unrecognized, Parsed(values::parse_warning)),
-    message("WARNING", Unrecognized, Parsed(values::parse_warning)),
-    message("ERROR", Unrecognized, Parsed(values::parse_warning)),
+    message("[WRN]", Unrecognized, Parsed(health::parse_warning)),
+    message("[ERR]", Unrecognized, Parsed(health::parse_warning)),
+    message("W | ", Unrecognized, Parsed(health::parse_warning)),
+    message("E | ", Unrecognized, Parsed(health::parse_warning)),
+    message("Warning ", Unrecognized, Parsed(health::parse_warning)),
+    message("WARNING", Unrecognized, Parsed(health::parse_warning)),
+    message("ERROR", Unrecognized, Parsed(health::parse_warning)),
 ];
 
 /// Substrings of error-level lines to ignore, because they are routine or merely follow an error that [`ROWS`]

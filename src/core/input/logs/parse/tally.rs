@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::input::observation::{Fact, Message, Observation};
+use crate::input::observation::{Fact, Message, Observation, Period};
 
 /// Maximum number of distinct observations. Bounds memory for damaged logs, which can name any number of monitors.
 const MAX_OBSERVATIONS: usize = 2_000;
@@ -43,29 +43,27 @@ impl ObservationKey {
 
 /// A set of observations in which repetitions are merged and counted.
 #[derive(Default)]
-pub(super) struct ObservationSet(BTreeMap<ObservationKey, Observation>);
+pub(super) struct ObservationSet {
+    by_key: BTreeMap<ObservationKey, Observation>,
+}
 
 impl ObservationSet {
     pub fn add(&mut self, mut new: Observation) {
         let key = ObservationKey::new(&new);
-        let is_full = self.0.len() >= MAX_OBSERVATIONS;
-        let Some(old) = self.0.get_mut(&key) else {
-            if !is_full {
-                self.0.insert(key, new);
+        let Some(old) = self.by_key.get_mut(&key) else {
+            if self.by_key.len() < MAX_OBSERVATIONS {
+                self.by_key.insert(key, new);
             }
             return;
         };
+
         let is_newer = !old.is_after(&new);
         // Merge counts and periods, except for monitor states: a state's period must cover only its latest occurrence.
         if !matches!(new.fact, Fact::State(_)) {
-            // A crash report repeats recent lines with their original times. Do not count those copies again.
-            let is_lifecycle_event =
-                [Message::Crashed, Message::Started, Message::Terminated].iter().any(|kind| new.is_message(*kind));
-            let is_duplicate =
-                is_lifecycle_event && old.period.zip(new.period).is_some_and(|(old, new)| old.union(new) == old);
-            new.count = if is_duplicate { old.count.max(new.count) } else { old.count.saturating_add(new.count) };
-            new.period = old.period.into_iter().chain(new.period).reduce(|a, b| a.union(b));
-            (old.count, old.period) = (new.count, new.period);
+            new.count = if is_copy(old, &new) { old.count.max(new.count) } else { old.count.saturating_add(new.count) };
+            new.period = merge_periods(old.period, new.period);
+            old.count = new.count;
+            old.period = new.period;
         }
         if is_newer {
             *old = new;
@@ -73,10 +71,26 @@ impl ObservationSet {
     }
 
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.by_key.is_empty()
     }
 
     pub fn drain(&mut self) -> impl Iterator<Item = Observation> + use<> {
-        std::mem::take(&mut self.0).into_values()
+        std::mem::take(&mut self.by_key).into_values()
+    }
+}
+
+/// Whether `new` has already been counted in `old`. A crash report repeats recent lines with their original times.
+fn is_copy(old: &Observation, new: &Observation) -> bool {
+    let (Some(old_period), Some(new_period)) = (old.period, new.period) else { return false };
+    let is_lifecycle_event =
+        [Message::Crashed, Message::Started, Message::Terminated].iter().any(|kind| new.is_message(*kind));
+    is_lifecycle_event && old_period.union(new_period) == old_period
+}
+
+/// Returns the smallest period that contains the known ones.
+pub(super) fn merge_periods(a: Option<Period>, b: Option<Period>) -> Option<Period> {
+    match (a, b) {
+        (Some(a), Some(b)) => Some(a.union(b)),
+        _ => a.or(b),
     }
 }

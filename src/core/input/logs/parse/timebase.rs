@@ -97,73 +97,98 @@ impl FileClock {
         line_number: u64,
         timebase: &mut Timebase,
     ) -> LineTime {
-        if let Some(zone) = outer.and_then(|outer| infer_outer_zone(outer, timestamp))
-            && self.zone_minutes.replace(zone).is_none()
-        {
-            for segment in timebase.segments[self.first_segment_index..].iter_mut().filter(|segment| segment.lacks_zone)
-            {
-                (segment.correction_us, segment.lacks_zone) = ((self.time_defaults.zone - zone) * MINUTE, false);
-            }
+        if let Some(zone) = outer.and_then(|outer| infer_outer_zone(outer, timestamp)) {
+            self.learn_zone(zone, timebase);
         }
-        let zone_offset_us = if timestamp.has_zone {
-            0
-        } else {
-            self.zone_minutes.unwrap_or(self.time_defaults.zone).saturating_mul(MINUTE)
-        };
-        let at = if timestamp.has_year { timestamp.at } else { self.with_inferred_year(timestamp.at, timebase) }
-            .plus(-zone_offset_us);
-        if timestamp.has_year && !std::mem::replace(&mut self.has_year, true) {
-            let earlier_segments = &mut timebase.segments[self.first_segment_index..];
-            let correction_years = self.previous_time.map(|previous| year_shift_toward(previous, (at, at)));
-            earlier_segments
-                .iter_mut()
-                .for_each(|segment| (segment.correction_years, segment.lacks_year) = (correction_years, false));
+        let zone_offset_us = if timestamp.has_zone { 0 } else { self.local_offset_us() };
+        let dated = if timestamp.has_year { timestamp.at } else { self.with_inferred_year(timestamp.at, timebase) };
+        let at = dated.plus(-zone_offset_us);
+        if timestamp.has_year && !self.has_year {
+            self.learn_year(at, timebase);
         }
 
-        let (lacks_year, lacks_zone) = (!self.has_year, !timestamp.has_zone && self.zone_minutes.is_none());
+        let lacks_year = !self.has_year;
+        let lacks_zone = !timestamp.has_zone && self.zone_minutes.is_none();
         let is_clock_change = lacks_zone && self.is_dst_end(at, zone_offset_us);
-        if let Some(previous) = self.previous_time.replace(at) {
-            self.forward_steps += u64::from(at > previous);
-            self.backward_steps += u64::from(at < previous);
-        }
+        self.step_to(at);
+
         let is_at_segment_limit = timebase.segments.len() >= MAX_SEGMENTS;
-        let last_segment = timebase.segments[self.first_segment_index..].last_mut();
-        let can_extend = |segment: &Segment| {
-            let is_corrected = segment.correction_us != 0 || segment.correction_years.is_some_and(|years| years != 0);
-            !is_corrected && (segment.lacks_year, segment.lacks_zone) == (lacks_year, lacks_zone)
-        };
-        match last_segment {
-            Some(segment) if is_at_segment_limit || can_extend(segment) && !is_clock_change => {
-                segment.range = (segment.range.0.min(at), segment.range.1.max(at));
+        if let Some(segment) = self.own_segments(timebase).last_mut()
+            && (is_at_segment_limit || (segment.can_extend(lacks_year, lacks_zone) && !is_clock_change))
+        {
+            segment.range = range_union(segment.range, (at, at));
+        } else {
+            if is_clock_change {
+                self.mark_dst_end(at, zone_offset_us, timebase);
             }
-            last_segment => {
-                if let Some(previous_segment) = last_segment.filter(|_| is_clock_change) {
-                    previous_segment.is_dst.get_or_insert(true);
-                    timebase.repeated_hour_start = Some(at.plus(-at.plus(zone_offset_us).0.rem_euclid(HOUR)));
-                }
-                timebase.segments.push(Segment {
-                    file: self.file,
-                    first_line_number: line_number,
-                    range: (at, at),
-                    lacks_year,
-                    lacks_zone,
-                    is_dst: is_clock_change.then_some(false),
-                    correction_years: (!lacks_year).then_some(0),
-                    correction_us: 0,
-                });
-            }
+            timebase.segments.push(Segment {
+                file: self.file,
+                first_line_number: line_number,
+                range: (at, at),
+                lacks_year,
+                lacks_zone,
+                is_dst: if is_clock_change { Some(false) } else { None },
+                correction_years: if lacks_year { None } else { Some(0) },
+                correction_us: 0,
+            });
         }
         LineTime { at, segment_index: timebase.segments.len() as u32 - 1 }
     }
 
+    fn own_segments<'a>(&self, timebase: &'a mut Timebase) -> &'a mut [Segment] {
+        &mut timebase.segments[self.first_segment_index..]
+    }
+
+    /// Returns how far the file's times without a zone are ahead of UTC.
+    fn local_offset_us(&self) -> i64 {
+        self.zone_minutes.unwrap_or(self.time_defaults.zone).saturating_mul(MINUTE)
+    }
+
+    /// Sets the file's zone. The first zone that is found also corrects the earlier lines.
+    fn learn_zone(&mut self, zone: i64, timebase: &mut Timebase) {
+        if self.zone_minutes.is_none() {
+            for segment in self.own_segments(timebase).iter_mut().filter(|segment| segment.lacks_zone) {
+                segment.correction_us = (self.time_defaults.zone - zone) * MINUTE;
+                segment.lacks_zone = false;
+            }
+        }
+        self.zone_minutes = Some(zone);
+    }
+
+    /// Corrects the year of the earlier lines, given the time of the file's first line with a year.
+    fn learn_year(&mut self, at: Instant, timebase: &mut Timebase) {
+        self.has_year = true;
+        let correction_years = self.previous_time.map(|previous| year_shift_toward(previous, (at, at)));
+        for segment in self.own_segments(timebase) {
+            segment.correction_years = correction_years;
+            segment.lacks_year = false;
+        }
+    }
+
+    fn step_to(&mut self, at: Instant) {
+        if let Some(previous) = self.previous_time {
+            self.forward_steps += u64::from(at > previous);
+            self.backward_steps += u64::from(at < previous);
+        }
+        self.previous_time = Some(at);
+    }
+
+    /// Records that daylight saving time ended between the file's last segment and the line at `at`.
+    fn mark_dst_end(&self, at: Instant, zone_offset_us: i64, timebase: &mut Timebase) {
+        let Some(previous_segment) = self.own_segments(timebase).last_mut() else { return };
+        previous_segment.is_dst.get_or_insert(true);
+
+        let Instant(local_us) = at.plus(zone_offset_us);
+        let since_full_hour_us = local_us.rem_euclid(HOUR);
+        timebase.repeated_hour_start = Some(at.plus(-since_full_hour_us));
+    }
+
     /// Applies `end_year`, if known, to this file's segments that still have no year.
     pub fn finish(&self, timebase: &mut Timebase) {
-        let segments = &mut timebase.segments[self.first_segment_index..];
-        if let (Some(year), Some((_, end))) =
-            (self.end_year, enclosing_range(segments.iter().map(|segment| segment.range)))
-        {
-            segments.iter_mut().for_each(|segment| _ = segment.correction_years.get_or_insert(year - end.year()));
-        }
+        let Some(end_year) = self.end_year else { return };
+        let segments = self.own_segments(timebase);
+        let Some((_, end)) = enclosing_range(segments.iter().map(|segment| segment.range)) else { return };
+        correct_missing_years(segments, end_year - end.year());
     }
 
     /// Adds a year to `date`, chosen so that it follows the previous line. For a file's first line, chooses the year
@@ -174,44 +199,45 @@ impl FileClock {
             let at = date.with_year(earliest.year());
             return if at >= earliest { at } else { date.with_year(earliest.year() + 1) };
         }
+
         let at = date.with_year(self.end_year.unwrap_or(self.time_defaults.year));
-        let known_range = enclosing_range(timebase.segments.iter().map(|segment| segment.range));
-        known_range.map_or(at, |known_range| date.with_year(at.year() + year_shift_toward(at, known_range)))
+        match enclosing_range(timebase.segments.iter().map(|segment| segment.range)) {
+            Some(known_range) => date.with_year(at.year() + year_shift_toward(at, known_range)),
+            None => at,
+        }
     }
 
     /// Whether the step back from the previous line to `at` matches the end of daylight saving time in Europe, North
     /// America or Australia.
     fn is_dst_end(&self, at: Instant, zone_offset_us: i64) -> bool {
-        let Some(previous) = self.previous_time.filter(|previous| previous.since(at) >= MIN_CLOCK_CHANGE_US) else {
+        let Some(previous) = self.previous_time else { return false };
+        if previous.since(at) < MIN_CLOCK_CHANGE_US || self.forward_steps <= self.backward_steps {
             return false;
-        };
-        let (previous_local, local_time) =
-            (previous.plus(zone_offset_us).utc_datetime(), at.plus(zone_offset_us).utc_datetime());
-        self.forward_steps > self.backward_steps
-            && (previous_local.date(), previous_local.hour()) == (local_time.date(), local_time.hour())
-            && local_time.weekday() == Weekday::Sunday
-            && matches!(
-                (local_time.month(), local_time.day(), local_time.hour()),
-                (10, 25.., 0..=3) | (4 | 11, ..=7, 1..=2)
-            )
+        }
+
+        let previous_local = previous.plus(zone_offset_us).utc_datetime();
+        let local = at.plus(zone_offset_us).utc_datetime();
+        let is_same_hour = previous_local.date() == local.date() && previous_local.hour() == local.hour();
+        // Clocks go back at night, on the last Sunday of October or the first Sunday of April or November.
+        let is_night_of_change = local.weekday() == Weekday::Sunday
+            && matches!((local.month(), local.day(), local.hour()), (10, 25.., 0..=3) | (4 | 11, ..=7, 1..=2));
+        is_same_hour && is_night_of_change
     }
 }
 
 impl Timebase {
     /// Assigns a year to every segment that still lacks one. Call once, after the last file.
     pub fn finish(&mut self, assumed: Assumed) {
-        let (dated_segments, undated_segments): (Vec<&Segment>, Vec<_>) =
-            self.segments.iter().partition(|segment| segment.correction_years.is_some());
-        let dated_range = enclosing_range(
-            dated_segments
-                .iter()
-                .map(|segment| (segment.corrected_time(segment.range.0), segment.corrected_time(segment.range.1))),
-        );
-        if let Some((_, end)) = enclosing_range(undated_segments.iter().map(|segment| segment.range)) {
-            let years =
-                dated_range.map_or(assumed.year.saturating_sub(end.year()), |range| year_shift_toward(end, range));
-            self.segments.iter_mut().for_each(|segment| _ = segment.correction_years.get_or_insert(years));
+        let dated_segments = self.segments.iter().filter(|segment| segment.correction_years.is_some());
+        let undated_segments = self.segments.iter().filter(|segment| segment.correction_years.is_none());
+        if let Some((_, undated_end)) = enclosing_range(undated_segments.map(|segment| segment.range)) {
+            let years = match enclosing_range(dated_segments.map(Segment::corrected_range)) {
+                Some(dated_range) => year_shift_toward(undated_end, dated_range),
+                None => assumed.year.saturating_sub(undated_end.year()),
+            };
+            correct_missing_years(&mut self.segments, years);
         }
+
         self.ranges_around_dst_end = [true, false].map(|is_dst| {
             let segments = self.segments.iter().filter(|segment| segment.is_dst == Some(is_dst));
             enclosing_range(segments.map(|segment| segment.range))
@@ -234,19 +260,15 @@ impl Timebase {
 
     /// The index of the segment that contains a line.
     pub fn segment_index_of(&self, file: usize, line_number: u64) -> Option<u32> {
-        let index = self
-            .segments
-            .partition_point(|segment| (segment.file, segment.first_line_number) <= (file, line_number))
-            .checked_sub(1)?;
+        let starts_by_line = |segment: &Segment| (segment.file, segment.first_line_number) <= (file, line_number);
+        let index = self.segments.partition_point(starts_by_line).checked_sub(1)?;
         (self.segments[index].file == file).then_some(index as u32)
     }
 
     fn is_dst(&self, at: Instant, segment: &Segment) -> bool {
-        let (Some(hour_start), [Some(dst_range), Some(standard_range)]) =
-            (self.repeated_hour_start, self.ranges_around_dst_end)
-        else {
-            return false;
-        };
+        let Some(hour_start) = self.repeated_hour_start else { return false };
+        let [Some(dst_range), Some(standard_range)] = self.ranges_around_dst_end else { return false };
+
         match at.since(hour_start) {
             ..0 => true,
             // This hour occurs twice. If the segment does not show which occurrence applies, choose the one whose known
@@ -260,9 +282,30 @@ impl Timebase {
 }
 
 impl Segment {
+    /// Whether a new line needs the same correction as this segment's lines.
+    fn can_extend(&self, lacks_year: bool, lacks_zone: bool) -> bool {
+        let is_corrected = self.correction_us != 0 || self.correction_years.is_some_and(|years| years != 0);
+        !is_corrected && self.lacks_year == lacks_year && self.lacks_zone == lacks_zone
+    }
+
     fn corrected_time(&self, at: Instant) -> Instant {
-        let years = self.correction_years.filter(|years| *years != 0);
-        years.map_or(at, |years| at.with_year(at.year().saturating_add(years))).plus(self.correction_us)
+        let dated = match self.correction_years {
+            None | Some(0) => at,
+            Some(years) => at.with_year(at.year().saturating_add(years)),
+        };
+        dated.plus(self.correction_us)
+    }
+
+    fn corrected_range(&self) -> (Instant, Instant) {
+        let (from, to) = self.range;
+        (self.corrected_time(from), self.corrected_time(to))
+    }
+}
+
+/// Sets the year correction of each segment that has none yet.
+fn correct_missing_years(segments: &mut [Segment], years: i64) {
+    for segment in segments {
+        segment.correction_years.get_or_insert(years);
     }
 }
 
@@ -270,7 +313,11 @@ impl Segment {
 pub(in crate::input) fn enclosing_range(
     ranges: impl Iterator<Item = (Instant, Instant)>,
 ) -> Option<(Instant, Instant)> {
-    ranges.reduce(|union, range| (union.0.min(range.0), union.1.max(range.1)))
+    ranges.reduce(range_union)
+}
+
+fn range_union((from, to): (Instant, Instant), (other_from, other_to): (Instant, Instant)) -> (Instant, Instant) {
+    (from.min(other_from), to.max(other_to))
 }
 
 fn distance_to_range_us(at: Instant, (from, to): (Instant, Instant)) -> i64 {
@@ -279,7 +326,8 @@ fn distance_to_range_us(at: Instant, (from, to): (Instant, Instant)) -> i64 {
 
 /// Returns the years to add to `at` to bring it closest to `range`. Ties go to the latest year.
 fn year_shift_toward(at: Instant, range: (Instant, Instant)) -> i64 {
-    let end_year = range.1.year();
+    let (_, end) = range;
+    let end_year = end.year();
     let closest_year = [end_year + 1, end_year, end_year - 1]
         .into_iter()
         .min_by_key(|year| distance_to_range_us(at.with_year(*year), range));
@@ -293,8 +341,10 @@ fn infer_outer_zone(outer: &LogTimestamp, inner: &LogTimestamp) -> Option<i64> {
     if outer.has_zone || !inner.has_zone {
         return None;
     }
+
     let years = if outer.has_year { 0 } else { year_shift_toward(outer.at, (inner.at, inner.at)) };
-    let quarter_hours =
-        (outer.at.with_year(outer.at.year() + years).since(inner.at) + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR);
+    let offset_us = outer.at.with_year(outer.at.year() + years).since(inner.at);
+    let quarter_hours = (offset_us + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR);
+    // Time zones range from -12:00 to +14:00.
     (-48..=56).contains(&quarter_hours).then_some(quarter_hours * 15)
 }

@@ -42,25 +42,30 @@ pub(in crate::input) fn parse(bytes: &[u8]) -> Option<LogTimestamp> {
 }
 
 fn parse_two_digits(bytes: &[u8], offset: usize) -> Option<i64> {
-    let (tens, ones) = (bytes.get(offset)?.wrapping_sub(b'0'), bytes.get(offset + 1)?.wrapping_sub(b'0'));
+    let tens = bytes.get(offset)?.wrapping_sub(b'0');
+    let ones = bytes.get(offset + 1)?.wrapping_sub(b'0');
     (tens < 10 && ones < 10).then(|| i64::from(tens * 10 + ones))
 }
 
 /// Parses `23:16:21` into microseconds since midnight.
 fn parse_time_of_day(bytes: &[u8], offset: usize) -> Option<i64> {
-    let (hours, minutes, seconds) =
-        (parse_two_digits(bytes, offset)?, parse_two_digits(bytes, offset + 3)?, parse_two_digits(bytes, offset + 6)?);
-    let is_valid = bytes[offset + 2] == b':' && bytes[offset + 5] == b':' && hours < 24 && minutes < 60 && seconds < 61;
+    let hours = parse_two_digits(bytes, offset)?;
+    let minutes = parse_two_digits(bytes, offset + 3)?;
+    let seconds = parse_two_digits(bytes, offset + 6)?;
+
+    let has_colons = bytes[offset + 2] == b':' && bytes[offset + 5] == b':';
+    let is_valid = has_colons && hours < 24 && minutes < 60 && seconds < 61;
     is_valid.then_some((hours * 3_600 + minutes * 60 + seconds) * SECOND)
 }
 
 #[inline]
 fn parse_iso(bytes: &[u8]) -> Option<LogTimestamp> {
     let (date_time, rest) = bytes.split_first_chunk()?;
-    let whole_second = parse_date_time(date_time)?;
+    let Instant(whole_second_us) = parse_date_time(date_time)?;
     let (micros, fraction_length) = parse_fraction(rest);
-    let mut unix_us = whole_second.0 + micros;
-    let mut length = 19 + fraction_length;
+    let mut unix_us = whole_second_us + micros;
+    let mut length = date_time.len() + fraction_length;
+
     let zone = parse_zone(&bytes[length..]);
     if let Some((zone_minutes, zone_length)) = zone {
         unix_us -= zone_minutes * MINUTE;
@@ -85,38 +90,47 @@ fn parse_date_time(text: &[u8; 19]) -> Option<Instant> {
     if cached_text == *text {
         return Some(cached_time);
     }
+
     if text[4] != b'-' || text[7] != b'-' || !matches!(text[10], b' ' | b'T') {
         return None;
     }
-    let date = Instant::from_date(
-        parse_two_digits(text, 0)? * 100 + parse_two_digits(text, 2)?,
-        parse_two_digits(text, 5)?,
-        parse_two_digits(text, 8)?,
-    )?;
-    let at = date.plus(parse_time_of_day(text, 11)?);
+    let year = parse_two_digits(text, 0)? * 100 + parse_two_digits(text, 2)?;
+    let month = parse_two_digits(text, 5)?;
+    let day = parse_two_digits(text, 8)?;
+    let at = Instant::from_date(year, month, day)?.plus(parse_time_of_day(text, 11)?);
+
     LAST_DATE.set((*text, at));
     Some(at)
 }
 
-/// Parses the format of `journalctl -o short-unix`.
+/// Parses the format of `journalctl -o short-unix`: `1795404296.454687`, followed by a space.
 pub(in crate::input) fn parse_unix(bytes: &[u8]) -> Option<LogTimestamp> {
     if bytes.get(10) != Some(&b'.') || bytes.get(17) != Some(&b' ') {
         return None;
     }
-    let seconds = (0..5).try_fold(0, |seconds, index| Some(seconds * 100 + parse_two_digits(bytes, 2 * index)?))?;
-    let (micros, 7) = parse_fraction(&bytes[10..]) else { return None };
+
+    let mut seconds = 0;
+    for offset in (0..10).step_by(2) {
+        seconds = seconds * 100 + parse_two_digits(bytes, offset)?;
+    }
+    let (micros, fraction_length) = parse_fraction(&bytes[10..]);
+    if fraction_length != 7 {
+        return None;
+    }
+
     let at = Instant(seconds * SECOND + micros);
     Some(LogTimestamp { at, has_zone: true, has_year: true, has_fraction: true, length: 17 })
 }
 
 /// Parses `.374524`. Returns the microseconds and the bytes consumed.
 fn parse_fraction(bytes: &[u8]) -> (i64, usize) {
-    let [b'.' | b',', rest @ ..] = bytes else { return (0, 0) };
     const SCALE_BY_DIGIT_COUNT: [i64; 7] = [1_000_000, 100_000, 10_000, 1_000, 100, 10, 1];
-    let digits = &rest[..rest.iter().take_while(|byte| byte.is_ascii_digit()).count()];
-    let significant_digits = &digits[..digits.len().min(6)];
+    let [b'.' | b',', rest @ ..] = bytes else { return (0, 0) };
+
+    let digit_count = rest.iter().take_while(|byte| byte.is_ascii_digit()).count();
+    let significant_digits = &rest[..digit_count.min(6)];
     let value = significant_digits.iter().fold(0, |value, digit| value * 10 + i64::from(digit - b'0'));
-    (value * SCALE_BY_DIGIT_COUNT[significant_digits.len()], 1 + digits.len())
+    (value * SCALE_BY_DIGIT_COUNT[significant_digits.len()], 1 + digit_count)
 }
 
 /// Parses `+0200`, `-05:00` or `Z`. Returns the minutes east of UTC and the bytes consumed.
@@ -127,12 +141,19 @@ pub(super) fn parse_zone(bytes: &[u8]) -> Option<(i64, usize)> {
         b'-' => -1,
         _ => return None,
     };
+
     let colon_length = usize::from(bytes.get(3) == Some(&b':'));
-    let (hours, minutes) = (parse_two_digits(bytes, 1)?, parse_two_digits(bytes, 3 + colon_length)?);
-    (hours < 24 && minutes < 60).then_some((sign * (hours * 60 + minutes), 5 + colon_length))
+    let hours = parse_two_digits(bytes, 1)?;
+    let minutes = parse_two_digits(bytes, 3 + colon_length)?;
+    if hours >= 24 || minutes >= 60 {
+        return None;
+    }
+    Some((sign * (hours * 60 + minutes), 5 + colon_length))
 }
 
+/// Parses `Oct 03 23:16:21` or `Oct  3 23:16:21`, with an optional fraction.
 fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
+    const DAY_AND_TIME_LENGTH: usize = " 03 23:16:21".len();
     let name_length = bytes.iter().take(MAX_MONTH_NAME_BYTES + 1).position(|byte| *byte == b' ')?;
     let (month_name, rest) = bytes.split_at(name_length);
     let day = match rest.get(1..4)? {
@@ -141,7 +162,8 @@ fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
         _ => return None,
     };
     let time_of_day_us = parse_time_of_day(rest, 4)?;
-    let (micros, fraction_length) = parse_fraction(&rest[12..]);
+    let (micros, fraction_length) = parse_fraction(&rest[DAY_AND_TIME_LENGTH..]);
+
     // Use 2000 as a placeholder year, because a leap year accepts February 29.
     let at = Instant::from_date(2000, parse_month(month_name)?, day)?.plus(time_of_day_us + micros);
     Some(LogTimestamp {
@@ -149,7 +171,7 @@ fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
         has_zone: false,
         has_year: false,
         has_fraction: fraction_length > 0,
-        length: name_length + 12 + fraction_length,
+        length: name_length + DAY_AND_TIME_LENGTH + fraction_length,
     })
 }
 

@@ -38,20 +38,23 @@ pub(super) fn continues_on_next_line(text: &str) -> bool {
 /// Appends `line` to `record` if it is a continuation. Returns whether the line was appended.
 pub(super) fn try_join(record: &mut Vec<u8>, line: &[u8]) -> bool {
     let text = header::strip_email_quoting(line);
-    let digit_count = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
-    let is_stack_frame = (1..=2).contains(&digit_count) && text[digit_count..].starts_with(b": ");
-    let is_assertion = [": FAILED ", ": ceph_abort", ": In function '"]
-        .iter()
-        .any(|marker| memmem::find(text, marker.as_bytes()).is_some());
-    let starts_record =
-        is_stack_frame || is_assertion || RECORD_PREFIXES.iter().any(|prefix| text.starts_with(prefix.as_bytes()));
-    if text.is_empty() || starts_record || record.len() > MAX_JOINED_BYTES {
+    if text.is_empty() || starts_record(text) || record.len() > MAX_JOINED_BYTES {
         return false;
     }
-    if !quoted_printable::strip_line_ending(record) {
+
+    let had_soft_break = quoted_printable::strip_line_ending(record);
+    if !had_soft_break {
         record.truncate(record.trim_ascii_end().len());
         record.push(b' ');
     }
     record.extend(text);
     true
+}
+
+fn starts_record(text: &[u8]) -> bool {
+    const ASSERTION_MARKERS: [&str; 3] = [": FAILED ", ": ceph_abort", ": In function '"];
+    let digit_count = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
+    let is_stack_frame = (1..=2).contains(&digit_count) && text[digit_count..].starts_with(b": ");
+    let is_assertion = ASSERTION_MARKERS.iter().any(|marker| memmem::find(text, marker.as_bytes()).is_some());
+    is_stack_frame || is_assertion || RECORD_PREFIXES.iter().any(|prefix| text.starts_with(prefix.as_bytes()))
 }

@@ -1,0 +1,325 @@
+//! Processes the records that are not debug output: finds their fault messages, infers which program wrote them, and
+//! turns the messages into observations.
+
+use super::{FileParser, origin_from_preamble};
+use crate::input::detail::{Detail, SystemError};
+use crate::input::excerpt::excerpt_at;
+use crate::input::logs::parse::blocks::{ANY_DAEMON, UNNAMED_MONITOR};
+use crate::input::logs::parse::event::EventKind;
+use crate::input::logs::parse::event_store::EventStore;
+use crate::input::logs::parse::header::{self, Component, Entry, JournalPrefix};
+use crate::input::logs::parse::matches::{self, MessageMatch};
+use crate::input::logs::parse::mentions;
+use crate::input::logs::parse::origin::{self, Origin, Source};
+use crate::input::logs::parse::record::Record;
+use crate::input::logs::parse::values::Attribution;
+use crate::input::observation::{self, Fact, Message, Observation, Period};
+
+/// A fact, and the monitors that it is about.
+struct AttributedFact {
+    fact: Fact,
+    /// Set if the fact is about the line's writer. It stands in for the writer's name until that is known.
+    writer_placeholder: Option<&'static str>,
+    other_monitors: Vec<String>,
+}
+
+impl AttributedFact {
+    const fn about_monitors(fact: Fact, monitors: Vec<String>) -> Self {
+        Self { fact, writer_placeholder: None, other_monitors: monitors }
+    }
+
+    const fn about_writer(fact: Fact, placeholder: &'static str, peers: Vec<String>) -> Self {
+        Self { fact, writer_placeholder: Some(placeholder), other_monitors: peers }
+    }
+
+    const fn client_message(message: Message) -> Self {
+        Self::about_monitors(Fact::Message(message, None), Vec::new())
+    }
+}
+
+impl FileParser {
+    /// Searches a record for fault messages, identifies its writer, and records its events and observations.
+    pub(super) fn process_non_debug_record(&mut self, record: &Record<'_>, store: &mut EventStore) {
+        let journal = find_journal_prefix(record);
+        let journal = journal.as_ref();
+        let Some(prefix_origin) = origin_from_prefix(record, journal) else { return };
+        let is_tool_output = self.blocks.source() == Source::OfflineTool && journal.is_none();
+        if (prefix_origin.source == Source::OtherDaemon || is_tool_output) && record.writer().is_empty() {
+            return;
+        }
+        let text = String::from_utf8_lossy(message_of(record, journal).trim_ascii());
+        if record.header.is_none() && self.blocks.source() != Source::Monitor && origin::is_utility_error(&text) {
+            return;
+        }
+
+        let matches = find_messages(record, &text, journal);
+        let origin = self.find_origin(record, &text, prefix_origin, &matches, store);
+        self.track_writer(record, origin, store);
+        if origin.source == Source::Monitor
+            && let Some(host) = journal.and_then(|journal| journal.host)
+        {
+            self.add_host(host);
+        }
+
+        let source = if origin.source == Source::Unknown { self.blocks.source() } else { origin.source };
+        let is_other_program_log = record.has_thread_id() && matches!(source, Source::Client | Source::OtherDaemon);
+        if !is_other_program_log {
+            self.update_trackers(record, origin.monitor.unwrap_or_default().as_bytes(), store);
+        }
+
+        // Reset the source after a client command's result, because any further lines were pasted from somewhere else.
+        let is_command_result =
+            record.header.is_none() && !matches.iter().any(|found| found.attribution == Attribution::VerifiedWriter);
+        if is_command_result && self.blocks.source() == Source::Client {
+            self.blocks.set_source(Source::Unknown);
+        }
+
+        if record.at().is_none_or(|at| store.window.contains(at)) {
+            for message_match in matches {
+                self.add_observation(message_match, record, &text, origin, source);
+            }
+        }
+    }
+
+    /// Records the start of a process, and the monitor that the record names as its writer.
+    fn track_writer(&mut self, record: &Record<'_>, origin: Origin<'_>, store: &mut EventStore) {
+        if record.event_kind() == Some(EventKind::Started) && origin.source != Source::OtherDaemon {
+            self.recorder.end_section(self.blocks.likely_writer(), store);
+            self.blocks.start_process();
+        }
+        if let Some(name) = origin.monitor {
+            self.set_writer(name, record);
+        }
+    }
+
+    fn add_host(&mut self, host: &str) {
+        if self.hosts.len() < 2 && !self.hosts.iter().any(|known_host| known_host == host) {
+            self.hosts.push(host.to_owned());
+        }
+    }
+
+    /// Infers which program wrote a record, and starts a new block if it differs from the current block's source.
+    fn find_origin<'a>(
+        &mut self,
+        record: &Record<'a>,
+        text: &'a str,
+        prefix_origin: Origin<'a>,
+        matches: &[MessageMatch],
+        store: &mut EventStore,
+    ) -> Origin<'a> {
+        let client_thread = self.client_thread.take();
+        if let Some(name) = mentions::parse_name(record.writer()) {
+            self.enter_source(Source::Monitor, store);
+            return Origin { source: Source::Monitor, monitor: Some(name) };
+        }
+
+        let mut origin = origin_from_line(record, text, prefix_origin, matches);
+        if origin.source == Source::Unknown && client_thread.is_some() && client_thread.as_deref() == record.thread_id()
+        {
+            origin = Source::Client.into();
+        }
+        if origin.source == Source::Unknown && origin::is_rook_operator_line(text) {
+            origin = origin::from_mention(text.split(':').next().unwrap_or(text));
+            let source = if origin.source == Source::Unknown { Source::Client } else { origin.source };
+            self.enter_source(source, store);
+        }
+        let crash_source = self.identify_crash(text);
+        origin = origin.or_else(|| crash_source.into());
+
+        match origin.source {
+            Source::Monitor => self.enter_source(Source::Monitor, store),
+            Source::OtherDaemon if record.has_thread_id() || crash_source == Source::OtherDaemon => {
+                self.enter_source(Source::OtherDaemon, store);
+            }
+            // Attribute a client error in another daemon's log to that daemon, which is also a client of the monitors.
+            Source::Client if record.has_thread_id() && self.blocks.source() == Source::OtherDaemon => {
+                return Source::OtherDaemon.into();
+            }
+            Source::Client if crash_source == Source::Client => self.enter_source(Source::Client, store),
+            Source::Client => self.client_thread = record.thread_id().map(<[u8]>::to_vec),
+            _ => {}
+        }
+        origin
+    }
+
+    /// Records and returns which program crashed, if `text` is a line of a crash report that reveals it.
+    fn identify_crash(&mut self, text: &str) -> Source {
+        let source = if self.blocks.source() == Source::Client { Source::Unknown } else { origin::from_crash(text) };
+        // Do not record a crash in `MonMap` as a monitor's, because all Ceph programs share that code.
+        if !text.contains("src/mon/MonMap") {
+            self.blocks.identify_crash(source);
+        }
+        source
+    }
+
+    /// Records a matched message as an observation. `origin` is inferred from this line alone. `source` is
+    /// `origin.source`, or the enclosing block's source if that is unknown.
+    fn add_observation(
+        &mut self,
+        message_match: MessageMatch,
+        record: &Record<'_>,
+        text: &str,
+        origin: Origin<'_>,
+        source: Source,
+    ) {
+        let MessageMatch { fact, attribution, offset, keywords } = message_match;
+        let Some(attributed) = self.attribute(fact, attribution, origin, source) else { return };
+        let AttributedFact { fact, writer_placeholder, other_monitors } = attributed;
+
+        let writer = writer_placeholder.map(|placeholder| origin.monitor.unwrap_or(placeholder).to_owned());
+        let monitors = writer.into_iter().chain(other_monitors).collect();
+        let citation = observation::Source {
+            file: self.file_index,
+            line: record.line_number,
+            text: excerpt_at(text, offset),
+            summary: keywords,
+        };
+        let mut observation = Observation::new(fact, monitors, citation);
+        observation.detail = Detail::parse(&observation.fact, text);
+        observation.period = record.at().map(Period::at);
+        observation.reporter = mentions::parse_author(text).or_else(|| origin.monitor.map(str::to_owned));
+
+        if writer_placeholder.is_some() && origin.monitor.is_none() {
+            self.blocks.add_unattributed(observation);
+        } else {
+            self.blocks.attributed.add(observation);
+        }
+    }
+
+    /// Determines which monitors a fact is about. Returns `None` if the fact is irrelevant in the output of `source`.
+    fn attribute(
+        &self,
+        fact: Fact,
+        attribution: Attribution,
+        origin: Origin<'_>,
+        source: Source,
+    ) -> Option<AttributedFact> {
+        match (attribution, source) {
+            (Attribution::Monitors(monitors), _) => Some(AttributedFact::about_monitors(fact, monitors)),
+            (_, Source::OtherDaemon) | (Attribution::VerifiedWriter, Source::Host) => None,
+            (Attribution::Client, _) => Some(AttributedFact::about_monitors(fact, Vec::new())),
+            (Attribution::NamedTarget, _) => self.attribute_to_named_target(fact),
+            (Attribution::CommandTarget, _) => Some(AttributedFact::about_writer(fact, UNNAMED_MONITOR, Vec::new())),
+            (_, Source::Client) => matches::to_client_message(&fact).map(AttributedFact::client_message),
+            (Attribution::Writer { peers }, _) => Some(AttributedFact::about_writer(fact, UNNAMED_MONITOR, peers)),
+            (Attribution::VerifiedWriter, _) => {
+                let placeholder = if origin.source == Source::Monitor { UNNAMED_MONITOR } else { ANY_DAEMON };
+                Some(AttributedFact::about_writer(fact, placeholder, Vec::new()))
+            }
+        }
+    }
+
+    /// Attributes the result of a command to the monitor that the command names.
+    fn attribute_to_named_target(&self, fact: Fact) -> Option<AttributedFact> {
+        let is_timeout = fact == Fact::NoAnswer;
+        if is_timeout && !self.blocks.is_client_command() {
+            return None;
+        }
+        if self.blocks.has_heading_monitor() {
+            return Some(AttributedFact::about_writer(fact, UNNAMED_MONITOR, Vec::new()));
+        }
+        if is_timeout {
+            return Some(AttributedFact::client_message(Message::ClientTimeout));
+        }
+        None
+    }
+}
+
+/// Whether the line is as a Ceph program wrote it, without a prefix from another tool.
+const fn is_plain_ceph_line(entry: &Entry<'_>) -> bool {
+    entry.has_thread_id && entry.relay_timestamp.is_none() && entry.preamble.is_empty()
+}
+
+fn find_journal_prefix<'a>(record: &Record<'a>) -> Option<JournalPrefix<'a>> {
+    if record.entry().is_some_and(is_plain_ceph_line) {
+        return None;
+    }
+    header::parse_journal_prefix(record.line)
+}
+
+/// Returns the text after both the header and the journal prefix.
+fn message_of<'a>(record: &Record<'a>, journal: Option<&JournalPrefix<'a>>) -> &'a [u8] {
+    let message = match record.entry() {
+        Some(entry) => entry.message,
+        None => header::strip_email_quoting(record.line),
+    };
+    match journal {
+        Some(journal) if journal.rest.len() < message.len() => journal.rest,
+        _ => message,
+    }
+}
+
+/// Infers the origin from the text before the message. Returns `None` for a journal line that is unrelated to Ceph.
+fn origin_from_prefix<'a>(record: &Record<'a>, journal: Option<&JournalPrefix<'_>>) -> Option<Origin<'a>> {
+    if let Some(journal) = journal {
+        return match origin::from_program(journal.program) {
+            Some(source) => Some(source.into()),
+            None if record.has_thread_id() => Some(Origin::default()),
+            None => None,
+        };
+    }
+    if record.component() == Some(Component::Host) {
+        return Some(Source::Host.into());
+    }
+    match record.entry() {
+        Some(entry) if !is_plain_ceph_line(entry) => Some(origin_from_preamble(entry)),
+        _ => Some(Origin::default()),
+    }
+}
+
+/// Infers the origin from a line's text, messages and prefix, without considering the lines before it.
+fn origin_from_line<'a>(
+    record: &Record<'_>,
+    text: &'a str,
+    prefix_origin: Origin<'a>,
+    matches: &[MessageMatch],
+) -> Origin<'a> {
+    if matches.iter().any(|found| found.attribution == Attribution::Client) {
+        return Source::Client.into();
+    }
+
+    let mut origin = origin::from_content(text, record.has_thread_id());
+    let needs_writer = matches.iter().any(|found| !matches!(found.attribution, Attribution::Monitors(_)));
+    if needs_writer {
+        origin = origin.or_else(|| origin::from_mention(text));
+    }
+
+    let is_from_monitor = matches.iter().any(|found| matches!(found.attribution, Attribution::Writer { .. }))
+        || record.component() == Some(Component::Elector)
+        || record.event_kind() == Some(EventKind::UnitStarted)
+        || prefix_origin.source == Source::Monitor;
+    if is_from_monitor && origin.source != Source::Client {
+        return Origin { source: Source::Monitor, monitor: origin.monitor.or(prefix_origin.monitor) };
+    }
+    origin.or_else(|| prefix_origin)
+}
+
+/// Returns the messages recognized in `text`. A client's error counts as the monitor's own if `ceph-mon` printed it.
+fn find_messages(record: &Record<'_>, text: &str, journal: Option<&JournalPrefix<'_>>) -> Vec<MessageMatch> {
+    let is_monitor_process = journal.is_some_and(|journal| journal.program == "ceph-mon");
+    let is_error = is_error(record, text, is_monitor_process);
+    let mut matches = matches::find_messages(text, record.header.is_some(), is_error);
+
+    if is_monitor_process {
+        for found in matches.iter_mut().filter(|found| found.attribution == Attribution::Client) {
+            found.fact = Fact::Message(Message::Unrecognized, None);
+            found.attribution = Attribution::VerifiedWriter;
+        }
+    }
+    matches
+}
+
+fn is_error(record: &Record<'_>, text: &str, is_monitor_process: bool) -> bool {
+    const ERROR_PREFIXES: [&str; 3] = ["ceph-mon: error ", "ceph-mon: unable ", "ceph-mon: failed "];
+    if let Some(level) = record.entry().and_then(|entry| entry.level) {
+        return level == -1;
+    }
+
+    // A monitor's standard error reaches the journal without log levels, so errors there are recognized by their text.
+    if ERROR_PREFIXES.iter().any(|prefix| text.starts_with(prefix)) {
+        return true;
+    }
+    is_monitor_process
+        && record.body.is_none()
+        && SystemError::parse(text).is_some_and(|error| error.operation.is_some())
+}
