@@ -29,12 +29,8 @@ pub fn is_log(bytes: &[u8]) -> bool {
     let mut decoder = Decoder::new("", &mut sample);
     decoder.feed(&bytes[..bytes.len().min(SAMPLE_BYTES)], &mut sample);
     decoder.finish(&mut sample);
-    let SampleStats { log_reader, line_count, entry_count, has_dump_marker, has_status_marker } = sample;
-    // Allow many lines without timestamps, because email clients wrap each entry into two or three lines.
-    let min_entries = if has_status_marker { line_count / 2 } else { line_count / 4 };
-    let min_entries =
-        if log_reader.event_count() == 0 { (line_count * 9 / 10).max(MIN_ENTRIES_WITHOUT_EVENTS) } else { min_entries };
-    !has_dump_marker && entry_count >= min_entries
+
+    !sample.has_dump_marker && sample.entry_count >= sample.min_entries()
 }
 
 /// Statistics about the first lines of a file.
@@ -49,6 +45,17 @@ struct SampleStats {
     has_status_marker: bool,
 }
 
+impl SampleStats {
+    /// Returns how many of the lines must have a timestamp for the file to be a log.
+    fn min_entries(&self) -> u64 {
+        if self.log_reader.event_count() == 0 {
+            return (self.line_count * 9 / 10).max(MIN_ENTRIES_WITHOUT_EVENTS);
+        }
+        // Allow many lines without timestamps, because email clients wrap each entry into two or three lines.
+        if self.has_status_marker { self.line_count / 2 } else { self.line_count / 4 }
+    }
+}
+
 impl Sink for SampleStats {
     fn begin(&mut self, _name: &str) {
         self.log_reader.begin_file("");
@@ -56,8 +63,12 @@ impl Sink for SampleStats {
 
     fn line(&mut self, line: &[u8]) {
         let unquoted = header::strip_email_quoting(line);
-        self.line_count += u64::from(!unquoted.is_empty());
-        if self.log_reader.parse_line(line).is_some() {
+        if !unquoted.is_empty() {
+            self.line_count += 1;
+        }
+
+        let log_line = self.log_reader.parse_line(line);
+        if log_line.is_some() {
             self.entry_count += 1;
         } else {
             self.has_dump_marker |= DUMP_MARKERS.iter().any(|marker| memmem::find(unquoted, marker).is_some());

@@ -123,7 +123,10 @@ impl Election {
 
     /// Milliseconds from the first call to the victory.
     pub fn took_ms(&self) -> Option<u64> {
-        let duration_us = self.won_at.filter(|_| !self.called_by.is_empty())?.since(self.at);
+        if self.called_by.is_empty() {
+            return None;
+        }
+        let duration_us = self.won_at?.since(self.at);
         u64::try_from(duration_us / 1_000).ok()
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::input::decode::Problem;
 use crate::input::logs::model::{File, Trouble};
+use crate::input::logs::parse::event::Event;
 use crate::input::logs::parse::event_store::EventStore;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::parser::{FileParser, ParsedFile};
@@ -38,7 +39,8 @@ impl Window {
 
     /// The part of a period that is inside the window.
     pub(super) fn clip(self, from: Instant, to: Instant) -> Option<(Instant, Instant)> {
-        let (from, to) = (self.since.map_or(from, |since| since.max(from)), self.until.map_or(to, |end| end.min(to)));
+        let from = self.since.map_or(from, |since| since.max(from));
+        let to = self.until.map_or(to, |until| until.min(to));
         (from <= to).then_some((from, to))
     }
 }
@@ -88,7 +90,10 @@ impl LogReader {
         let index = self.files.len() - 1;
         let file = &mut self.files[index];
         let parsed_file = parser.finish(file, &mut self.store);
-        self.reversed_files.extend(parsed_file.is_reversed.then_some(index));
+
+        if parsed_file.is_reversed {
+            self.reversed_files.push(index);
+        }
         if let Some(Problem::Unsupported(message)) = problem {
             self.unsupported_files.push((index, message.clone()));
         }
@@ -106,19 +111,26 @@ impl LogReader {
 
     pub fn finish(mut self) -> Run {
         self.end_file(None);
-        let EventStore { events, timebase, .. } = &mut self.store;
-        timebase.finish(self.time_defaults);
-        let file_index_of = |segment: u32| timebase.segments[segment as usize].file;
-        for events in events.chunk_by_mut(|event, next| file_index_of(event.segment) == file_index_of(next.segment)) {
-            if self.reversed_files.contains(&file_index_of(events[0].segment)) {
-                events.reverse();
-            }
-        }
-        for segment in &timebase.segments {
-            self.files[segment.file].lacks_year |= segment.lacks_year;
-            self.files[segment.file].lacks_zone |= segment.lacks_zone;
+        self.store.timebase.finish(self.time_defaults);
+        self.reorder_reversed_files();
+
+        for segment in &self.store.timebase.segments {
+            let file = &mut self.files[segment.file];
+            file.lacks_year |= segment.lacks_year;
+            file.lacks_zone |= segment.lacks_zone;
         }
         Run::new(self.store, self.files, self.unsupported_files, self.time_defaults.zone)
+    }
+
+    /// Reverses the events of each file that has its newest line first.
+    fn reorder_reversed_files(&mut self) {
+        let EventStore { events, timebase, .. } = &mut self.store;
+        let file_index_of = |event: &Event| timebase.segments[event.segment as usize].file;
+        for file_events in events.chunk_by_mut(|event, next| file_index_of(event) == file_index_of(next)) {
+            if self.reversed_files.contains(&file_index_of(&file_events[0])) {
+                file_events.reverse();
+            }
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! Builds the remarks about assumed years and time zones, and about unreadable log files.
 
-use super::model::Trouble;
+use super::model::{File, Trouble};
 use super::parse::instant::{HOUR, format_zone};
 use super::run::Run;
 use crate::text::{Phrase, Said};
@@ -14,23 +14,25 @@ pub(super) struct RemarkContext {
     pub hit_event_limit: bool,
 }
 
+impl RemarkContext {
+    fn unsupported_message(&self, file_index: usize) -> Option<&Said> {
+        let position = self.unsupported_files.binary_search_by_key(&file_index, |(index, _)| *index).ok()?;
+        let (_, message) = &self.unsupported_files[position];
+        Some(message)
+    }
+}
+
 pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<Said> {
     let mut remarks: Vec<Said> = Vec::new();
-    let log_files = || log_run.files.iter().filter(|file| file.entries > 0);
     for (index, file) in log_run.files.iter().enumerate() {
-        let unsupported_position = context.unsupported_files.binary_search_by_key(&index, |(file, _)| *file);
-        let remark = match (unsupported_position, file.trouble) {
-            (Ok(position), _) => Phrase::LogsUnsupported.with("why", context.unsupported_files[position].1.clone()),
-            (_, Some(Trouble::NoLog)) if file.lines > 0 => Phrase::LogsNoLog.into(),
-            // Log rotation leaves empty files, so report them only if no file has entries.
-            (_, Some(Trouble::NoLog)) if log_run.from.is_none() => Phrase::LogsEmpty.into(),
-            (_, Some(Trouble::Cut)) => Phrase::LogsCut.into(),
-            (_, Some(Trouble::Damaged)) => Phrase::LogsDamaged.into(),
-            _ => continue,
-        };
-        remarks.push(remark.with("file", file.name.as_str()).with("lines", file.lines));
+        if let Some(remark) = file_remark(log_run, file, context.unsupported_message(index)) {
+            remarks.push(remark.with("file", file.name.as_str()).with("lines", file.lines));
+        }
     }
-    if log_files().any(|file| file.lacks_zone) {
+
+    let log_files = || log_run.files.iter().filter(|file| file.entries > 0);
+    let lacks_zone = log_files().any(|file| file.lacks_zone);
+    if lacks_zone {
         remarks.push(Phrase::LogsNoZone.with("zone", format_zone(log_run.zone)));
     }
     if let Some(end) = log_files().filter(|file| file.lacks_year).filter_map(|file| file.to).max() {
@@ -42,20 +44,44 @@ pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<Said> 
     if let Some(at) = log_run.time_corrections.timebase.dst_end() {
         remarks.push(Phrase::LogsSummerTime.with("at", at.in_zone(log_run.zone)));
     }
-    for (name, offset_us) in context.zone_offsets {
-        let phrase = if offset_us > 0 { Phrase::LogsZoneAhead } else { Phrase::LogsZoneBehind };
-        let offset_text = format!("{}{} h", offset_us.abs() / HOUR, if offset_us % HOUR == 0 { "" } else { ".5" });
-        remarks.push(phrase.with("mons", format!("mon.{name}")).with("span", offset_text));
-    }
+    remarks.extend(context.zone_offsets.iter().map(|(name, offset_us)| zone_remark(name, *offset_us)));
+
     let unaligned_mons: Vec<usize> =
         log_run.clocks.iter().filter(|clock| clock.ahead.is_none()).map(|clock| clock.monitor).collect();
     // Warn about unknown clock offsets only if some timestamps lack a zone. Otherwise, any large offset is clock skew,
     // which Ceph itself reports.
-    if !unaligned_mons.is_empty() && log_files().any(|file| file.lacks_zone) {
+    if !unaligned_mons.is_empty() && lacks_zone {
         remarks.push(Phrase::LogsNoClock.with("mons", log_run.names(&unaligned_mons)));
     }
-    if let (true, Some(from), Some(to)) = (context.hit_event_limit, log_run.from, log_run.to) {
+
+    if context.hit_event_limit
+        && let (Some(from), Some(to)) = (log_run.from, log_run.to)
+    {
         remarks.push(Phrase::LogsFull.with("from", from.in_zone(log_run.zone)).with("to", to.in_zone(log_run.zone)));
     }
     remarks
+}
+
+/// Explains why a file could not be fully read, if that is worth reporting.
+fn file_remark(log_run: &Run, file: &File, unsupported_message: Option<&Said>) -> Option<Said> {
+    if let Some(message) = unsupported_message {
+        return Some(Phrase::LogsUnsupported.with("why", message.clone()));
+    }
+
+    let phrase = match file.trouble? {
+        Trouble::NoLog if file.lines > 0 => Phrase::LogsNoLog,
+        // Log rotation leaves empty files, so report them only if no file has entries.
+        Trouble::NoLog if log_run.from.is_none() => Phrase::LogsEmpty,
+        Trouble::NoLog => return None,
+        Trouble::Cut => Phrase::LogsCut,
+        Trouble::Damaged => Phrase::LogsDamaged,
+    };
+    Some(phrase.into())
+}
+
+fn zone_remark(name: &str, offset_us: i64) -> Said {
+    let phrase = if offset_us > 0 { Phrase::LogsZoneAhead } else { Phrase::LogsZoneBehind };
+    let hours = offset_us.abs() / HOUR;
+    let fraction = if offset_us % HOUR == 0 { "" } else { ".5" };
+    phrase.with("mons", format!("mon.{name}")).with("span", format!("{hours}{fraction} h"))
 }

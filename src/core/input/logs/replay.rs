@@ -1,7 +1,7 @@
 //! Builds a scenario that follows the timing of the logs, for testing fixes.
 
 use super::analysis::incidents::Incident;
-use crate::input::logs::model::{Kind, When};
+use crate::input::logs::model::{Election, Kind, When};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::Run;
 use crate::mon::rank::MONITORS_MAX;
@@ -18,6 +18,8 @@ const FIRST_INCIDENT_US: i64 = 12_000_000;
 const FIRST_MODERN_RELEASE: u32 = 15;
 /// How long a crash-looping monitor stays down each time.
 const CRASH_LOOP_DOWNTIME: Span = Span::from_ms(1_400);
+/// The shortest interval between two failures of a flapping monitor.
+const MIN_FLAP_PERIOD: Span = Span::from_secs(30);
 /// Duration of the pause that simulates a slow store, long enough for all lease timeouts to fire.
 const SLOW_STORE_PAUSE_US: i64 = 11_000_000;
 const MAX_ACTIONS: usize = 500;
@@ -28,53 +30,79 @@ pub fn like_this(run: &Run) -> Option<Scenario> {
     if mons.is_empty() || mons.len() > MONITORS_MAX {
         return None;
     }
+
+    let mut scenario = scenario_without_actions(run, &mons);
+    add_actions(&mut scenario, run, &mons);
+    if scenario.script.is_empty() && scenario.every.is_empty() {
+        return None;
+    }
+
+    // Validate by parsing, because a name from a log may be invalid in a scenario.
+    read(&scenario.to_text()).ok()
+}
+
+fn scenario_without_actions(run: &Run, mons: &[usize]) -> Scenario {
     let mut scenario = Scenario::of(mons.len());
-    for (index, (spec, mon)) in scenario.monitors.iter_mut().zip(&mons).enumerate() {
+    for (index, (spec, mon)) in scenario.monitors.iter_mut().zip(mons).enumerate() {
         let name = run.name(*mon).to_owned();
         *spec = MonSpec { name, addr: default_addr(index), ..MonSpec::nth(index) };
     }
-    let parse_major = |release: &str| release.split('.').next().and_then(|digits| digits.parse::<u32>().ok());
-    let releases = run.files.iter().map(|file| file.since).chain(run.release.as_deref());
-    // Timestamps with a time zone imply the modern election logic, because Ceph added both in the same release.
-    let has_zones = run.files.iter().any(|file| file.entries > 0 && !file.lacks_zone && !file.lacks_year);
-    if has_zones || releases.filter_map(parse_major).any(|major| major >= FIRST_MODERN_RELEASE) {
+
+    if has_modern_elections(run) {
         scenario.edition = Edition::Modern;
         scenario.strategy = infer_strategy(run);
     }
     scenario.rank_order = scenario.usual_rank_order();
     scenario.network.session = Session::Messenger;
     scenario.title = Phrase::LogsLikeThis.with("mons", mons.len() as u64).text(Lang::En);
+    scenario
+}
+
+/// Adds the actions that reproduce the run's incidents, as far as they fit within the limits of a scenario.
+fn add_actions(scenario: &mut Scenario, run: &Run, mons: &[usize]) {
     let incidents: Vec<&Incident> =
         run.episodes.iter().filter(|episode| is_replayable(episode.kind)).take(MAX_ACTIONS).collect();
-    let mut builder = ScriptBuilder {
-        mons: &mons,
-        first_incident_at: incidents.first()?.when.from,
-        script: Vec::new(),
-        repeating_actions: Vec::new(),
-    };
+    let Some(first_incident) = incidents.first() else { return };
+
+    let first_incident_at = first_incident.when.from;
+    let mut builder = ScriptBuilder { mons, first_incident_at, script: Vec::new(), repeating_actions: Vec::new() };
     for incident in &incidents {
         builder.add_incident(incident, &incidents);
     }
-    builder.script.retain(|scripted| scripted.at.0 <= limits::TIME_MAX);
-    builder.repeating_actions.retain(|repeat| repeat.to.0.saturating_add(repeat.period.0) <= limits::TIME_MAX);
-    if builder.script.is_empty() && builder.repeating_actions.is_empty() {
-        return None;
-    }
+
+    let time_limit = Time(limits::TIME_MAX);
+    builder.script.retain(|scripted| scripted.at <= time_limit);
     builder.script.sort_by_key(|scripted| scripted.at);
     builder.script.truncate(MAX_ACTIONS);
-    (scenario.script, scenario.every) = (builder.script, builder.repeating_actions);
-    // Validate by parsing, because a name from a log may be invalid in a scenario.
-    read(&scenario.to_text()).ok()
+    builder.repeating_actions.retain(|repeat| repeat.to + repeat.period <= time_limit);
+
+    scenario.script = builder.script;
+    scenario.every = builder.repeating_actions;
+}
+
+fn has_modern_elections(run: &Run) -> bool {
+    // Timestamps with a time zone imply the modern election logic, because Ceph added both in the same release.
+    if run.files.iter().any(|file| file.entries > 0 && !file.lacks_zone && !file.lacks_year) {
+        return true;
+    }
+
+    let parse_major = |release: &str| release.split('.').next()?.parse::<u32>().ok();
+    let releases = run.files.iter().map(|file| file.since).chain(run.release.as_deref());
+    releases.filter_map(parse_major).any(|major| major >= FIRST_MODERN_RELEASE)
 }
 
 /// Infers the election strategy. With `classic`, the lowest rank of a quorum always leads.
-fn infer_strategy(log_run: &Run) -> Strategy {
-    let lowest_rank_won = |election: &super::Election| {
-        let rank_of = |mon: &usize| log_run.monitors[*mon].rank;
-        let lowest_rank = election.quorum.as_ref().and_then(|quorum| quorum.iter().filter_map(rank_of).min());
-        lowest_rank.is_none() || election.won_by.as_ref().and_then(rank_of) == lowest_rank
-    };
-    if log_run.elections.iter().all(lowest_rank_won) { Strategy::Classic } else { Strategy::Connectivity }
+fn infer_strategy(run: &Run) -> Strategy {
+    let is_classic = run.elections.iter().all(|election| fits_classic_strategy(run, election));
+    if is_classic { Strategy::Classic } else { Strategy::Connectivity }
+}
+
+/// Whether the lowest known rank of the quorum won, or no rank is known.
+fn fits_classic_strategy(run: &Run, election: &Election) -> bool {
+    let rank_of = |mon: usize| run.monitors[mon].rank;
+    let Some(quorum) = &election.quorum else { return true };
+    let Some(lowest_rank) = quorum.iter().copied().filter_map(rank_of).min() else { return true };
+    election.won_by.and_then(rank_of) == Some(lowest_rank)
 }
 
 const fn is_replayable(kind: Kind) -> bool {
@@ -102,37 +130,13 @@ impl ScriptBuilder<'_> {
 
     /// Adds the actions that reproduce `incident`. For a recovery, searches `incidents` for the fault to undo.
     fn add_incident(&mut self, incident: &Incident, incidents: &[&Incident]) {
-        let to_mon_id = |mon: &usize| Some(MonId(self.mons.iter().position(|member| member == mon)? as u8));
-        let Some(mon_ids) = incident.monitors.iter().map(to_mon_id).collect::<Option<Vec<MonId>>>() else { return };
-        let Some(first_mon) = mon_ids.first().copied() else { return };
+        let Some(mon_ids) = self.mon_ids(&incident.monitors) else { return };
+        let Some(&first_mon) = mon_ids.first() else { return };
+
         let at = midpoint(incident.when);
         match incident.kind {
-            Kind::CrashLoop => {
-                let interval_count = u64::from(incident.number.max(2)) - 1;
-                let (from, to) = (self.simulated_time(incident.when.from), self.simulated_time(incident.when.to));
-                let period = Span((to.since(from).0 / interval_count).max(limits::PERIOD_MIN));
-                let follow_ups = vec![Then { after: CRASH_LOOP_DOWNTIME, action: Action::Restart(mon_ids.clone()) }];
-                self.repeating_actions.push(Every {
-                    period,
-                    from,
-                    to,
-                    action: Action::Kill(mon_ids),
-                    then: follow_ups,
-                });
-            }
-            Kind::ComesAndGoes => {
-                let flap_count = u64::from(incident.number.max(1));
-                let (from, to) = (self.simulated_time(incident.when.from), self.simulated_time(incident.when.to));
-                let period = Span((to.since(from).0 / flap_count).max(30_000_000));
-                let follow_ups = vec![Then { after: Span(period.0 / 2), action: Action::Restart(mon_ids.clone()) }];
-                self.repeating_actions.push(Every {
-                    period,
-                    from,
-                    to: to.max(from),
-                    action: Action::Kill(mon_ids),
-                    then: follow_ups,
-                });
-            }
+            Kind::CrashLoop => self.add_crash_loop(incident, mon_ids),
+            Kind::ComesAndGoes => self.add_flapping(incident, mon_ids),
             Kind::BrokenLink if mon_ids.len() == 2 => {
                 self.schedule(at, Action::Cut { from: first_mon, to: mon_ids[1], both: true, how: How::Drop });
             }
@@ -150,24 +154,63 @@ impl ScriptBuilder<'_> {
             kind if kind.is_exit() || kind == Kind::Lost => self.schedule(at, Action::Kill(mon_ids)),
             Kind::Restart => self.schedule(at, Action::Restart(mon_ids)),
             Kind::Back => {
-                let is_departure = |other: &&&Incident| other.kind != Kind::Back && other.monitors == incident.monitors;
-                let departures =
-                    incidents.iter().filter(is_departure).filter(|other| other.when.from <= incident.when.to);
-                let action = match departures.max_by_key(|other| other.when.from).map(|other| other.kind) {
-                    Some(Kind::BrokenLink) if mon_ids.len() == 2 => {
-                        Action::Heal(Some(HealLink { from: first_mon, to: mon_ids[1], both: true }))
-                    }
-                    Some(Kind::CutOff) => Action::Heal(None),
-                    Some(Kind::Freeze) => Action::Resume(mon_ids),
-                    Some(Kind::Lost) => Action::Restart(mon_ids),
-                    _ => return,
-                };
-                self.schedule(at, action);
+                if let Some(action) = recovery_action(incident, incidents, mon_ids) {
+                    self.schedule(at, action);
+                }
             }
             Kind::QuorumExit => self.schedule(at, Action::QuorumExit(first_mon)),
             Kind::QuorumEnter => self.schedule(at, Action::QuorumEnter(first_mon)),
             _ => {}
         }
+    }
+
+    /// Converts indexes in `Run::monitors` to IDs. Returns `None` unless all of the monitors are simulated.
+    fn mon_ids(&self, monitors: &[usize]) -> Option<Vec<MonId>> {
+        let to_mon_id = |mon: &usize| {
+            let index = self.mons.iter().position(|member| member == mon)?;
+            Some(MonId(index as u8))
+        };
+        monitors.iter().map(to_mon_id).collect()
+    }
+
+    fn add_crash_loop(&mut self, incident: &Incident, mon_ids: Vec<MonId>) {
+        let from = self.simulated_time(incident.when.from);
+        let to = self.simulated_time(incident.when.to);
+        let interval_count = u64::from(incident.number.max(2)) - 1;
+        let period = (to.since(from) / interval_count).max(Span(limits::PERIOD_MIN));
+
+        let restart = Then { after: CRASH_LOOP_DOWNTIME, action: Action::Restart(mon_ids.clone()) };
+        self.repeating_actions.push(Every { period, from, to, action: Action::Kill(mon_ids), then: vec![restart] });
+    }
+
+    fn add_flapping(&mut self, incident: &Incident, mon_ids: Vec<MonId>) {
+        let from = self.simulated_time(incident.when.from);
+        let to = self.simulated_time(incident.when.to).max(from);
+        let flap_count = u64::from(incident.number.max(1));
+        let period = (to.since(from) / flap_count).max(MIN_FLAP_PERIOD);
+
+        let restart = Then { after: period / 2, action: Action::Restart(mon_ids.clone()) };
+        self.repeating_actions.push(Every { period, from, to, action: Action::Kill(mon_ids), then: vec![restart] });
+    }
+}
+
+/// Returns the action that undoes the last fault of the same monitors before `recovery`.
+fn recovery_action(recovery: &Incident, incidents: &[&Incident], mon_ids: Vec<MonId>) -> Option<Action> {
+    let departure = incidents
+        .iter()
+        .filter(|other| other.kind != Kind::Back && other.monitors == recovery.monitors)
+        .filter(|other| other.when.from <= recovery.when.to)
+        .max_by_key(|other| other.when.from)?;
+
+    match departure.kind {
+        Kind::BrokenLink => {
+            let [from, to] = mon_ids[..] else { return None };
+            Some(Action::Heal(Some(HealLink { from, to, both: true })))
+        }
+        Kind::CutOff => Some(Action::Heal(None)),
+        Kind::Freeze => Some(Action::Resume(mon_ids)),
+        Kind::Lost => Some(Action::Restart(mon_ids)),
+        _ => None,
     }
 }
 

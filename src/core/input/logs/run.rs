@@ -4,15 +4,16 @@
 use super::analysis::clocks::{self, Clock};
 use super::analysis::episodes::Episode;
 use super::analysis::incidents::{self, Incident};
-use super::analysis::merge::{self, Mon};
+use super::analysis::merge::{self, MergedLog, Mon};
 use super::analysis::times::TimeCorrections;
 use super::analysis::votes::{self, Vote};
 use super::analysis::{changes, elections, outages, skew, stalls, states, victories};
 use super::model::{Election, File, Finding, Kind, Outage, Stretch, When};
-use super::parse::event::{EventKind, MonitorRef};
+use super::parse::event::{Event, EventKind, MonitorRef};
 use super::parse::event_store::EventStore;
 use super::parse::instant::Instant;
 use super::parse::line_store::{Line, LineStore};
+use super::parse::names::NameInterner;
 use super::parse::timebase::enclosing_range;
 use super::reader::Window;
 use super::remarks::{RemarkContext, build_remarks};
@@ -62,19 +63,21 @@ impl Run {
         for (index, file) in files.iter_mut().enumerate() {
             (file.from, file.to) = time_corrections.file_period(index).unzip();
         }
+
         let EventStore { mut events, names, lines, latest_version, mut window, dropped_until, .. } = store;
         events.retain(|event| event.kind == EventKind::RankAssigned || window.contains(event.at));
-        if dropped_until.is_some() {
-            let first_event_at =
-                events.iter().filter(|event| event.kind != EventKind::RankAssigned).map(|event| event.at).min();
-            window.since = window.since.max(first_event_at);
+        let hit_event_limit = dropped_until.is_some();
+        if hit_event_limit {
+            window.since = window.since.max(first_event_time(&events));
         }
         let log_periods: Vec<_> =
             log_periods.into_iter().filter_map(|(mon, from, to)| Some((mon, window.clip(from, to)?))).collect();
+
         let mut merged_log = merge::merge(events, &names, &log_periods);
         let clocks = clocks::align(&mut merged_log);
         let mut victories = victories::find(&merged_log);
-        if clocks::order_by_epochs(&mut merged_log, &victories) {
+        let was_reordered = clocks::order_by_epochs(&mut merged_log, &victories);
+        if was_reordered {
             victories = victories::find(&merged_log);
         }
         let initial_quorum = victories::initial_quorum(&merged_log, &victories);
@@ -82,28 +85,27 @@ impl Run {
         drop(victories);
 
         let clocks_disagree = !time_corrections.zone_offsets.is_empty() || clocks.iter().any(Clock::has_large_offset);
-        let file_periods = files.iter().filter_map(|file| window.clip(file.from?, file.to?));
-        let (from, to) = match (merged_log.events.first(), merged_log.events.last()) {
-            // Take the period from the clock-corrected events, because the hosts' clocks disagree.
-            (Some(first), Some(last)) if clocks_disagree => (Some(first.at), Some(last.at)),
-            _ => enclosing_range(file_periods).unzip(),
-        };
-        let (begin, end) = (from.unwrap_or_default(), to.unwrap_or_default());
+        let (from, to) = covered_period(&merged_log, &files, window, clocks_disagree).unzip();
+        let period = When { from: from.unwrap_or_default(), to: to.unwrap_or_default() };
+
         let stalls = stalls::find(&merged_log, &elections);
         let ongoing_stall = stalls.last().filter(|stall| stall.until.is_none());
-        let mut incidents = incidents::find(&merged_log, &elections, skew::find(&merged_log), ongoing_stall, end);
+        let mut incidents = incidents::find(&merged_log, &elections, skew::find(&merged_log), ongoing_stall, period.to);
         incidents.sort_by_key(|incident| incident.when.from);
+
         let outages = outages::find(&elections, &incidents, &stalls);
         let changes = changes::find(&merged_log, &elections, &incidents, &stalls, &outages);
-        let (votes, episodes) = (votes::find(&merged_log), incidents::summarize(&merged_log, &incidents));
+        let votes = votes::find(&merged_log);
+        let episodes = incidents::summarize(&merged_log, &incidents);
         let monitors = merged_log.mons.clone();
-        let states = states::find(merged_log, &elections, &incidents, &stalls, When { from: begin, to: end });
-        elections.drain(..usize::from(initial_quorum.is_some()));
-        let name_of = |mon: &MonitorRef| {
-            if let MonitorRef::Name(name) = mon { Some(names.name_at(*name).to_owned()) } else { None }
-        };
-        let zone_offsets =
-            time_corrections.zone_offsets.iter().filter_map(|(mon, offset)| Some((name_of(mon)?, *offset))).collect();
+        let states = states::find(merged_log, &elections, &incidents, &stalls, period);
+
+        // The placeholder for the initial quorum serves only the steps above.
+        if initial_quorum.is_some() {
+            elections.remove(0);
+        }
+
+        let zone_offsets = zone_offsets_by_name(&time_corrections, &names);
         let mut run = Self {
             from,
             to,
@@ -124,10 +126,7 @@ impl Run {
             window,
             ..Self::default()
         };
-        run.remarks = build_remarks(
-            &run,
-            RemarkContext { unsupported_files, zone_offsets, hit_event_limit: dropped_until.is_some() },
-        );
+        run.remarks = build_remarks(&run, RemarkContext { unsupported_files, zone_offsets, hit_event_limit });
         run
     }
 
@@ -193,17 +192,55 @@ impl Run {
     }
 
     pub fn outage_ms(&self) -> u64 {
-        let durations = self.outages.iter().filter_map(|outage| Some(outage.to.or(self.to)?.since(outage.from)));
-        u64::try_from(durations.sum::<i64>() / 1_000).unwrap_or_default()
+        let duration_us = |outage: &Outage| {
+            let end = outage.to.or(self.to)?;
+            Some(end.since(outage.from))
+        };
+        let total_us: i64 = self.outages.iter().filter_map(duration_us).sum();
+        u64::try_from(total_us / 1_000).unwrap_or_default()
     }
 
     /// Returns the leader and quorum at the end of the logs, or `None` if there is no quorum or it is unknown.
     pub fn last_quorum(&self) -> Option<(usize, &[usize])> {
-        let last_election = self.elections.last().filter(|_| self.quorum_lost_at().is_none())?;
+        if self.quorum_lost_at().is_some() {
+            return None;
+        }
+        let last_election = self.elections.last()?;
         Some((last_election.won_by?, last_election.quorum.as_deref()?))
     }
 
     pub fn name(&self, monitor: usize) -> &str {
         self.monitors.get(monitor).map_or("", |monitor| monitor.name.as_str())
     }
+}
+
+/// Returns the time of the earliest event, ignoring rank assignments, which are kept regardless of their age.
+fn first_event_time(events: &[Event]) -> Option<Instant> {
+    events.iter().filter(|event| event.kind != EventKind::RankAssigned).map(|event| event.at).min()
+}
+
+/// Returns the part of the window that the logs cover.
+fn covered_period(
+    merged_log: &MergedLog,
+    files: &[File],
+    window: Window,
+    clocks_disagree: bool,
+) -> Option<(Instant, Instant)> {
+    // Take the period from the clock-corrected events if the hosts' clocks disagree.
+    if clocks_disagree && let (Some(first), Some(last)) = (merged_log.events.first(), merged_log.events.last()) {
+        return Some((first.at, last.at));
+    }
+    enclosing_range(files.iter().filter_map(|file| window.clip(file.from?, file.to?)))
+}
+
+/// Returns the zone offsets of the monitors whose names are known.
+fn zone_offsets_by_name(time_corrections: &TimeCorrections, names: &NameInterner) -> Vec<(String, i64)> {
+    time_corrections
+        .zone_offsets
+        .iter()
+        .filter_map(|(mon, offset_us)| match mon {
+            MonitorRef::Name(index) => Some((names.name_at(*index).to_owned(), *offset_us)),
+            _ => None,
+        })
+        .collect()
 }
