@@ -39,9 +39,10 @@ pub(super) fn is_tar(bytes: &[u8]) -> bool {
     let Some(header) = bytes.get(..BLOCK_BYTES).map(Header::from_byte_slice) else { return false };
     let mut recomputed_header = header.clone();
     recomputed_header.set_cksum();
-    header
-        .cksum()
-        .is_ok_and(|stored_sum| recomputed_header.cksum().is_ok_and(|computed_sum| computed_sum == stored_sum))
+    match (header.cksum(), recomputed_header.cksum()) {
+        (Ok(stored_sum), Ok(computed_sum)) => stored_sum == computed_sum,
+        _ => false,
+    }
 }
 
 impl TarDecoder {
@@ -63,46 +64,68 @@ impl TarDecoder {
         while !chunk.is_empty() && !self.is_damaged {
             if self.remaining_bytes > 0 {
                 let data = take_prefix(&mut chunk, self.remaining_bytes);
-                self.remaining_bytes -= data.len() as u64;
-                match &mut self.body {
-                    EntryBody::Skipped => {}
-                    EntryBody::File(decoder) => decoder.feed(data, sink),
-                    EntryBody::LongName(bytes) | EntryBody::Pax(bytes) => bytes.extend(data),
-                }
+                self.feed_body(data, sink);
             } else if self.padding_bytes > 0 {
-                self.padding_bytes -= take_prefix(&mut chunk, self.padding_bytes).len() as u64;
+                let padding = take_prefix(&mut chunk, self.padding_bytes);
+                self.padding_bytes -= padding.len() as u64;
             } else {
-                self.partial_header.extend(take_prefix(&mut chunk, (BLOCK_BYTES - self.partial_header.len()) as u64));
-                if self.partial_header.len() == BLOCK_BYTES {
-                    self.is_damaged = self.begin_entry().is_none();
-                    self.partial_header.clear();
-                }
+                let missing_bytes = BLOCK_BYTES - self.partial_header.len();
+                let data = take_prefix(&mut chunk, missing_bytes as u64);
+                self.feed_header(data);
             }
+
             if self.remaining_bytes == 0 {
                 self.end_entry(None, sink);
             }
         }
     }
 
+    fn feed_header(&mut self, data: &[u8]) {
+        self.partial_header.extend(data);
+        if self.partial_header.len() == BLOCK_BYTES {
+            let is_valid = self.begin_entry();
+            self.is_damaged = !is_valid;
+            self.partial_header.clear();
+        }
+    }
+
+    fn feed_body(&mut self, data: &[u8], sink: &mut impl Sink) {
+        self.remaining_bytes -= data.len() as u64;
+        match &mut self.body {
+            EntryBody::Skipped => {}
+            EntryBody::File(decoder) => decoder.feed(data, sink),
+            EntryBody::LongName(bytes) | EntryBody::Pax(bytes) => bytes.extend(data),
+        }
+    }
+
     /// Closes the current entry. Returns `container_problem` if set, or else any damage or truncation of this archive.
     pub(super) fn finish(mut self, container_problem: Option<Problem>, sink: &mut impl Sink) -> Option<Problem> {
-        let is_truncated = self.remaining_bytes > 0 || self.partial_header.iter().any(|byte| *byte != 0);
-        let archive_problem =
-            self.is_damaged.then_some(Problem::Damaged).or(is_truncated.then_some(Problem::Truncated));
-        let problem = container_problem.or(archive_problem);
+        let problem = container_problem.or_else(|| self.problem_at_end());
         self.end_entry(problem.clone(), sink);
         problem
     }
 
-    /// Starts an entry from the buffered header. Returns `None` if the header is invalid.
-    fn begin_entry(&mut self) -> Option<()> {
+    fn problem_at_end(&self) -> Option<Problem> {
+        if self.is_damaged {
+            return Some(Problem::Damaged);
+        }
+        let is_truncated = self.remaining_bytes > 0 || self.partial_header.iter().any(|byte| *byte != 0);
+        is_truncated.then_some(Problem::Truncated)
+    }
+
+    /// Starts an entry from the buffered header. Returns whether the header is valid.
+    fn begin_entry(&mut self) -> bool {
         // Skip all-zero blocks instead of stopping. They mark the end of an archive, but another may be concatenated to
         // it.
         if self.partial_header.iter().all(|byte| *byte == 0) {
-            return Some(());
+            return true;
         }
-        let header = is_tar(&self.partial_header).then(|| Header::from_byte_slice(&self.partial_header))?;
-        let mut size = header.entry_size().ok()?;
+        if !is_tar(&self.partial_header) {
+            return false;
+        }
+        let header = Header::from_byte_slice(&self.partial_header);
+        let Ok(mut size) = header.entry_size() else { return false };
+
         self.body = match header.entry_type() {
             EntryType::GNULongName if size <= MAX_EXTENSION_BYTES => EntryBody::LongName(Vec::new()),
             EntryType::XHeader if size <= MAX_EXTENSION_BYTES => EntryBody::Pax(Vec::new()),
@@ -118,9 +141,11 @@ impl TarDecoder {
                 }
             }
         };
+
         self.remaining_bytes = size;
+        // The contents are padded to a whole number of blocks. Unlike rounding up, this cannot overflow.
         self.padding_bytes = size.wrapping_neg() % BLOCK_BYTES as u64;
-        Some(())
+        true
     }
 
     fn end_entry(&mut self, problem: Option<Problem>, sink: &mut impl Sink) {

@@ -13,9 +13,13 @@ pub(in crate::input) fn strip_colors(text: &str) -> String {
 pub(super) fn strip_escapes(mut bytes: &[u8]) -> Vec<u8> {
     let mut text = Vec::with_capacity(bytes.len());
     while let Some(start) = memchr2(ESCAPE, b'[', bytes) {
-        let length = sequence_length(&bytes[start..]);
-        text.extend(&bytes[..start + usize::from(length.is_none())]);
-        bytes = &bytes[start + length.unwrap_or(1)..];
+        if let Some(length) = sequence_length(&bytes[start..]) {
+            text.extend(&bytes[..start]);
+            bytes = &bytes[start + length..];
+        } else {
+            text.extend(&bytes[..=start]);
+            bytes = &bytes[start + 1..];
+        }
     }
     text.extend(bytes);
     text
@@ -26,11 +30,13 @@ fn sequence_length(bytes: &[u8]) -> Option<usize> {
     match bytes {
         [ESCAPE, b'[', rest @ ..] => {
             let parameter_len = rest.iter().take_while(|byte| matches!(byte, b'0'..=b'?')).count();
-            Some(2 + parameter_len + usize::from(matches!(rest.get(parameter_len), Some(b'@'..=b'~'))))
+            let has_final_byte = matches!(rest.get(parameter_len), Some(b'@'..=b'~'));
+            Some(2 + parameter_len + usize::from(has_final_byte))
         }
         [b'[', rest @ ..] => {
             let parameter_len = rest.iter().take_while(|byte| matches!(byte, b'0'..=b'9' | b';')).count();
-            (parameter_len > 0 && rest.get(parameter_len) == Some(&b'm')).then_some(parameter_len + 2)
+            let is_color_code = parameter_len > 0 && rest.get(parameter_len) == Some(&b'm');
+            is_color_code.then_some(parameter_len + 2)
         }
         _ => Some(1),
     }

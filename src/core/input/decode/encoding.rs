@@ -19,22 +19,18 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
     for chunk in bytes.chunks(64 << 10) {
         // The limit applies before and after decompression.
         if bytes.len().max(sink.bytes.len()) > FILE_MAX {
-            return Err(DocError::new(Place::NOWHERE, unsupported_message(Phrase::GivenLong)));
+            return Err(unsupported_error(Phrase::GivenLong));
         }
         decoder.feed(chunk, &mut sink);
     }
     decoder.finish(&mut sink);
-    let message = match sink.problem {
-        _ if sink.bytes.len() > FILE_MAX => unsupported_message(Phrase::GivenLong),
-        Some(Problem::Truncated) => unsupported_message(Phrase::DecodeTruncated),
-        Some(Problem::Damaged) => unsupported_message(Phrase::DecodeDamaged),
-        Some(Problem::Unsupported(message)) if sink.bytes.is_empty() => message,
-        _ => {
-            let text = String::from_utf8(sink.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()));
-            return exported_scenario(&text).unwrap_or(Ok(text));
-        }
-    };
-    Err(DocError::new(Place::NOWHERE, message))
+
+    let text = sink.into_text()?;
+    exported_scenario(&text).unwrap_or(Ok(text))
+}
+
+fn unsupported_error(description: Phrase) -> DocError {
+    DocError::new(Place::NOWHERE, unsupported_message(description))
 }
 
 /// Concatenates all decoded lines into one buffer.
@@ -42,6 +38,20 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
 struct TextSink {
     bytes: Vec<u8>,
     problem: Option<Problem>,
+}
+
+impl TextSink {
+    fn into_text(self) -> Result<String, DocError> {
+        if self.bytes.len() > FILE_MAX {
+            return Err(unsupported_error(Phrase::GivenLong));
+        }
+        match self.problem {
+            Some(Problem::Truncated) => Err(unsupported_error(Phrase::DecodeTruncated)),
+            Some(Problem::Damaged) => Err(unsupported_error(Phrase::DecodeDamaged)),
+            Some(Problem::Unsupported(message)) if self.bytes.is_empty() => Err(DocError::new(Place::NOWHERE, message)),
+            _ => Ok(String::from_utf8(self.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()))),
+        }
+    }
 }
 
 impl Sink for TextSink {
@@ -57,7 +67,9 @@ impl Sink for TextSink {
     }
 
     fn unterminated_line(&mut self, line: &[u8]) {
-        self.bytes.extend(&line[..line.len().min(FILE_MAX + 1 - self.bytes.len())]);
+        // Keep one byte more than the limit, to show that it was exceeded.
+        let free_bytes = FILE_MAX + 1 - self.bytes.len();
+        self.bytes.extend(&line[..line.len().min(free_bytes)]);
     }
 
     fn end(&mut self, problem: Option<Problem>) {
@@ -73,21 +85,34 @@ pub(in crate::input) fn to_utf8(bytes: &[u8]) -> String {
     if let Ok(text) = str::from_utf8(bytes) {
         return text.to_owned();
     }
-    let (mut multibyte_char_count, mut invalid_byte_count) = (0, 0);
+    if is_mostly_utf8(bytes) {
+        return String::from_utf8_lossy(bytes).into_owned();
+    }
+
+    let (text, _) = guess_legacy_encoding(bytes).decode_without_bom_handling(bytes);
+    text.into_owned()
+}
+
+/// Whether there are more valid multibyte characters than invalid bytes.
+fn is_mostly_utf8(bytes: &[u8]) -> bool {
+    let mut multibyte_char_count = 0;
+    let mut invalid_byte_count = 0;
     for chunk in bytes.utf8_chunks() {
         multibyte_char_count += chunk.valid().bytes().filter(|byte| *byte >= 0xc0).count();
         invalid_byte_count += chunk.invalid().len();
     }
-    if multibyte_char_count > invalid_byte_count {
-        return String::from_utf8_lossy(bytes).into_owned();
-    }
-    // Sample from near the first non-ASCII byte, because ASCII is the same in all candidate encodings.
+    multibyte_char_count > invalid_byte_count
+}
+
+fn guess_legacy_encoding(bytes: &[u8]) -> &'static encoding_rs::Encoding {
     const SAMPLE_BYTES: usize = 1 << 16;
+    // Sample from near the first non-ASCII byte, because ASCII is the same in all candidate encodings.
     let sample_start = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or_default().saturating_sub(16);
+    let sample_end = bytes.len().min(sample_start + SAMPLE_BYTES);
+
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(&bytes[sample_start..bytes.len().min(sample_start + SAMPLE_BYTES)], true);
-    let encoding = detector.guess(None, Utf8Detection::Deny);
-    encoding.decode_without_bom_handling(bytes).0.into_owned()
+    detector.feed(&bytes[sample_start..sample_end], true);
+    detector.guess(None, Utf8Detection::Deny)
 }
 
 #[cfg(test)]

@@ -36,7 +36,7 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
         return Format::Tar;
     }
     if let Some((encoding, _)) = Encoding::for_bom(head) {
-        return Format::Text(Some(encoding).filter(|encoding| *encoding != UTF_8));
+        return Format::Text(if encoding == UTF_8 { None } else { Some(encoding) });
     }
     if is_complete && is_monmap(head) {
         return Format::Unsupported(unsupported_message(Phrase::GivenMonmap));
@@ -47,15 +47,21 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     if let Some(encoding) = detect_utf16_without_bom(head) {
         return Format::Text(Some(encoding));
     }
-    // Count consecutive zeros as one byte: a power cut or logrotate's `copytruncate` can leave many in a text log.
-    let collapsed_bytes = || head.chunk_by(|byte, next| *byte == 0 && *next == 0).map(|run| run[0]);
-    let is_zero_filled_start = !is_complete && head.first() == Some(&0) && collapsed_bytes().count() < 8;
-    if !is_zero_filled_start
-        && collapsed_bytes().filter(|byte| is_binary_control(*byte)).count() > collapsed_bytes().count() / 8
-    {
+    if looks_binary(head, is_complete) {
         return Format::Unsupported(unsupported_message(Phrase::GivenBinary));
     }
     Format::Text(None)
+}
+
+/// Whether more than an eighth of the bytes are control characters that text does not have.
+fn looks_binary(head: &[u8], is_complete: bool) -> bool {
+    // Count consecutive zeros as one byte: a power cut or logrotate's `copytruncate` can leave many in a text log.
+    let collapsed_bytes = || head.chunk_by(|byte, next| *byte == 0 && *next == 0).map(|run| run[0]);
+    let byte_count = collapsed_bytes().count();
+    let control_count = collapsed_bytes().filter(|byte| is_binary_control(*byte)).count();
+
+    let is_zero_filled_start = !is_complete && head.first() == Some(&0) && byte_count < 8;
+    !is_zero_filled_start && control_count > byte_count / 8
 }
 
 /// Builds the error for an unsupported file: what the file is, and what to provide instead.
@@ -82,29 +88,32 @@ fn describe_binary_format(head: &[u8]) -> Option<Said> {
         (_, "application/zip") if head_contains(b"word/") || head_contains(b"xl/") => {
             unsupported_message(Phrase::GivenDocument)
         }
-        (MatcherType::Archive, mime) => {
-            match UNSUPPORTED_ARCHIVES.iter().find(|(known_mime, ..)| *known_mime == mime) {
-                Some((_, format, command)) => Phrase::GivenThen
-                    .with("what", Phrase::DecodeArchive.with("format", *format))
-                    .with("instead", Phrase::DecodeUnpack.with("command", *command)),
-                None => unsupported_message(Phrase::GivenPacked),
-            }
-        }
+        (MatcherType::Archive, mime) => describe_archive(mime),
         _ => unsupported_message(Phrase::GivenBinary),
     };
+
     // Also require a control character, because some signatures are just two letters that could start a text.
-    head.iter().any(|byte| is_binary_control(*byte)).then_some(message)
+    let has_control = head.iter().any(|byte| is_binary_control(*byte));
+    has_control.then_some(message)
+}
+
+fn describe_archive(mime: &str) -> Said {
+    match UNSUPPORTED_ARCHIVES.iter().find(|(known_mime, ..)| *known_mime == mime) {
+        Some((_, format, command)) => Phrase::GivenThen
+            .with("what", Phrase::DecodeArchive.with("format", *format))
+            .with("instead", Phrase::DecodeUnpack.with("command", *command)),
+        None => unsupported_message(Phrase::GivenPacked),
+    }
 }
 
 /// Whether `bytes` is a binary monmap from `ceph mon getmap`. Its header has the encoding version, the oldest
 /// compatible version, and the length of the rest.
 fn is_monmap(bytes: &[u8]) -> bool {
-    let [version @ 3..=30, compat_version, length @ ..] = bytes else { return false };
-    let Some((length, rest)) = length.split_first_chunk() else { return false };
-    compat_version <= version
-        && *compat_version > 0
-        && u32::from_le_bytes(*length) as usize == rest.len()
-        && rest.len() > 16
+    let [version, compat_version, rest @ ..] = bytes else { return false };
+    let Some((length, contents)) = rest.split_first_chunk() else { return false };
+
+    let has_valid_versions = (3..=30).contains(version) && (1..=*version).contains(compat_version);
+    has_valid_versions && u32::from_le_bytes(*length) as usize == contents.len() && contents.len() > 16
 }
 
 /// Detects UTF-16 without a byte order mark: every other byte of ASCII text is then zero.
@@ -114,8 +123,12 @@ fn detect_utf16_without_bom(head: &[u8]) -> Option<&'static Encoding> {
         let is_ascii = |pair: &&[u8; 2]| pair[high_byte_index] == 0 && !is_binary_control(pair[1 - high_byte_index]);
         2 * pairs.iter().filter(is_ascii).count() > pairs.len()
     };
-    [(1, UTF_16LE), (0, UTF_16BE)]
-        .into_iter()
-        .find(|(high_byte_index, _)| is_mostly_ascii(*high_byte_index))
-        .map(|(_, encoding)| encoding)
+
+    if is_mostly_ascii(1) {
+        Some(UTF_16LE)
+    } else if is_mostly_ascii(0) {
+        Some(UTF_16BE)
+    } else {
+        None
+    }
 }

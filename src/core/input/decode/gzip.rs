@@ -26,12 +26,15 @@ impl GzipDecoder {
                 }
                 continue;
             };
-            if let Ok(consumed_len @ 1..) = decoder.write(chunk) {
+
+            let consumed_len = decoder.write(chunk).unwrap_or(0);
+            if consumed_len > 0 {
                 chunk = &chunk[consumed_len..];
                 drain_output(decoder, on_output);
             } else {
                 // The decoder accepts no more input, so this gzip member has either ended or is corrupt.
-                self.is_damaged = !finish_member(decoder, on_output);
+                let is_valid = finish_member(decoder, on_output);
+                self.is_damaged = !is_valid;
                 self.member_decoder = None;
             }
         }
@@ -42,12 +45,15 @@ impl GzipDecoder {
         while decoder.write(&[]).is_ok() && !decoder.get_ref().is_empty() {
             drain_output(&mut decoder, on_output);
         }
+
         // flate2 reports the same error for a wrong and a missing checksum. To tell them apart, offer one more byte:
         // only a truncated member accepts it.
         if !matches!(decoder.write(&[0]), Ok(0)) {
             return Some(Problem::Truncated);
         }
-        (!finish_member(&mut decoder, on_output)).then_some(Problem::Damaged)
+
+        let is_valid = finish_member(&mut decoder, on_output);
+        if is_valid { None } else { Some(Problem::Damaged) }
     }
 }
 

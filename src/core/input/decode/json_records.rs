@@ -32,19 +32,23 @@ fn convert_records(line: &[u8], sink: &mut impl Sink) -> bool {
         [b'[', b'{', ..] => convert_cluster_records(line),
         _ => None,
     };
+    let Some(text) = text else { return false };
+
     // Mask secret keys again after decoding, because JSON can encode them as escapes or as an array of bytes.
-    for line in text.iter().flat_map(|text| text.lines()) {
+    for line in text.lines() {
         let line = super::lines::mask_keys(line.as_bytes(), sink);
         sink.line(&line);
     }
-    text.is_some()
+    true
 }
 
 /// Converts a `journalctl -o json` record to the format of `journalctl -o short-iso-precise --utc`.
 fn convert_journal_record(line: &[u8]) -> Option<String> {
+    // Reject other JSON without parsing it.
     memmem::find(line, b"\"__REALTIME_TIMESTAMP\"")?;
     let record: Value = serde_json::from_slice(line).ok()?;
     let first_field = |names: &[&str]| names.iter().find_map(|name| field_text(record.get(name)?));
+
     let timestamp_us = first_field(&["_SOURCE_REALTIME_TIMESTAMP", "__REALTIME_TIMESTAMP"])?.parse().ok()?;
     let time = format!("{:.6}", Timestamp::from_microsecond(timestamp_us).ok()?).replace('Z', "+00:00");
     let host = first_field(&["_HOSTNAME"]).unwrap_or_else(|| "localhost".to_owned());

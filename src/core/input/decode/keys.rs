@@ -27,22 +27,28 @@ pub(in crate::input) fn contains_key(text: &[u8]) -> bool {
 }
 
 pub(in crate::input) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
-    let (mut masked_text, mut last_key_end) = (Vec::new(), 0);
+    let mut masked_text = Vec::new();
+    let mut last_key_end = 0;
     while let Some(key_range) = find_key(text, last_key_end) {
         masked_text.extend(&text[last_key_end..key_range.start.max(last_key_end)]);
         masked_text.extend(REDACTION_TEXT);
         last_key_end = key_range.end;
     }
-    if last_key_end == 0 { text.into() } else { [&masked_text, &text[last_key_end..]].concat().into() }
+
+    if masked_text.is_empty() {
+        return Cow::Borrowed(text);
+    }
+    masked_text.extend(&text[last_key_end..]);
+    Cow::Owned(masked_text)
 }
 
 fn find_key(text: &[u8], start_offset: usize) -> Option<Range<usize>> {
-    memchr3_iter(b'A', b'y', b'=', &text[start_offset..]).map(|offset| start_offset + offset).find_map(|offset| {
-        match text[offset] {
-            b'A' => match_prefix(text, offset).or_else(|| match_length_field(text, offset)),
-            b'y' => match_label(text, offset + 1),
-            _ => match_padding(text, offset),
-        }
+    // A key is recognized at an `A` of its header, at the end of the word `key`, or at its padding.
+    let mut offsets = memchr3_iter(b'A', b'y', b'=', &text[start_offset..]).map(|offset| start_offset + offset);
+    offsets.find_map(|offset| match text[offset] {
+        b'A' => match_prefix(text, offset).or_else(|| match_length_field(text, offset)),
+        b'y' => match_label(text, offset + 1),
+        _ => match_padding(text, offset),
     })
 }
 
@@ -50,31 +56,41 @@ fn find_key(text: &[u8], start_offset: usize) -> Option<Range<usize>> {
 fn match_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let (before, rest) = text.split_at(start);
     let has_exact_prefix = matches!(rest, [_, b'Q' | b'g', b'A'..=b'D', ..]);
-    if !has_exact_prefix && !rest.starts_with(b"AQ") || before.last().is_some_and(u8::is_ascii_alphanumeric) {
+    let has_prefix = has_exact_prefix || rest.starts_with(b"AQ");
+    if !has_prefix || before.last().is_some_and(u8::is_ascii_alphanumeric) {
         return None;
     }
+
     let base64_len = rest.iter().take(MAX_KEY_CHARS).take_while(|byte| is_base64(**byte)).count();
     let alphanumeric_len = rest[..base64_len].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
-    let mut preceding_words = before[start.saturating_sub(16)..].split(|byte| !byte.is_ascii_alphabetic());
-    let is_labeled =
-        preceding_words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"));
+    let match_len = if has_exact_prefix { base64_len } else { alphanumeric_len };
+    let is_long = match_len >= HEADER_CHARS || base64_len >= 2 * HEADER_CHARS;
+
     // Host names and paths can begin like a key, so mask a short match only after "key" or "secret". A match that short
     // cannot include the secret.
-    let is_long =
-        if has_exact_prefix { base64_len } else { alphanumeric_len } >= HEADER_CHARS || base64_len >= 2 * HEADER_CHARS;
-    (is_long || is_labeled && base64_len > 3).then(|| start..end_of_key(text, start))
+    let is_key = is_long || (base64_len > 3 && has_key_word_near_end(before));
+    is_key.then(|| start..end_of_key(text, start))
+}
+
+/// Whether the last 16 bytes contain the word "key" or "secret".
+fn has_key_word_near_end(text: &[u8]) -> bool {
+    let mut words = text[text.len().saturating_sub(16)..].split(|byte| !byte.is_ascii_alphabetic());
+    words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"))
 }
 
 /// Finds a key by the last field of its header, the secret's length (16 or 32). This works even if the key's start is
 /// damaged.
 fn match_length_field(text: &[u8], offset: usize) -> Option<Range<usize>> {
-    if !text[offset..].starts_with(b"AA") || !b"BRhxCSiy".contains(text[..offset].last()?) {
+    let (before, rest) = text.split_at(offset);
+    let secret = rest.strip_prefix(b"AA")?;
+    if !b"BRhxCSiy".contains(before.last()?) {
         return None;
     }
-    let secret_len = text[offset + 2..].iter().take_while(|byte| is_base64(**byte)).take(HEADER_CHARS).count();
-    let header_len = text[..offset].iter().rev().take(HEADER_CHARS - 2).take_while(|byte| is_base64(**byte)).count();
-    (secret_len > 0 && header_len + secret_len >= HEADER_CHARS - 1)
-        .then(|| offset - header_len..end_of_key(text, offset))
+
+    let secret_len = secret.iter().take_while(|byte| is_base64(**byte)).take(HEADER_CHARS).count();
+    let header_len = before.iter().rev().take(HEADER_CHARS - 2).take_while(|byte| is_base64(**byte)).count();
+    let is_key = secret_len > 0 && header_len + secret_len >= HEADER_CHARS - 1;
+    is_key.then(|| offset - header_len..end_of_key(text, offset))
 }
 
 /// Returns the end of the key, including padding, URL-safe base64, and characters escaped for JSON or a URL.
@@ -82,8 +98,10 @@ fn end_of_key(text: &[u8], start_offset: usize) -> usize {
     let is_key_char_at = |offset: &usize| {
         is_base64(text[*offset]) || matches!(text[*offset..], [b'%' | b'-' | b'_', ..] | [b'\\', b'/' | b'u', ..])
     };
-    let end = start_offset + (start_offset..text.len()).take(MAX_KEY_CHARS).take_while(is_key_char_at).count();
-    end + text[end..].iter().take_while(|byte| **byte == b'=').count()
+    let key_len = (start_offset..text.len()).take(MAX_KEY_CHARS).take_while(is_key_char_at).count();
+    let padding_start = start_offset + key_len;
+    let padding_len = text[padding_start..].iter().take_while(|byte| **byte == b'=').count();
+    padding_start + padding_len
 }
 
 /// Returns the range of a key that follows a label, such as `--key`, which ends at `offset`.
@@ -92,6 +110,7 @@ fn match_label(text: &[u8], offset: usize) -> Option<Range<usize>> {
     let (_, separator, terminators) = KEY_LABELS
         .iter()
         .find(|(label, separator, _)| before.ends_with(label.as_bytes()) && after.starts_with(separator.as_bytes()))?;
+
     let start = offset + separator.len();
     let length = text[start..].iter().take_while(|byte| !terminators.contains(byte) && !b"\r\n".contains(byte)).count();
     (length > 0).then_some(start..start + length)
@@ -101,20 +120,27 @@ fn match_label(text: &[u8], offset: usize) -> Option<Range<usize>> {
 /// start.
 fn match_padding(text: &[u8], offset: usize) -> Option<Range<usize>> {
     const MIN_FRAGMENT_CHARS: usize = 8;
-    let end = if text[offset..].starts_with(b"==") { offset + 2 } else { offset + 1 };
+    let has_double_padding = text[offset..].starts_with(b"==");
+    let end = if has_double_padding { offset + 2 } else { offset + 1 };
     if text.get(end).is_some_and(|next| !next.is_ascii_whitespace() && !b":;,.'\")]<\\".contains(next)) {
         return None;
     }
+
     let base64_len = text[..offset].iter().rev().take(MAX_KEY_CHARS).take_while(|byte| is_base64(**byte)).count();
-    let byte_before_indent =
-        text[..offset - base64_len].iter().rev().take(MAX_KEY_CHARS).find(|byte| !b"> \t".contains(byte));
-    let starts_line = byte_before_indent.is_none_or(|byte| b"\r\n".contains(byte));
-    let has_capital = text[offset - base64_len..offset].iter().any(u8::is_ascii_uppercase);
-    let is_key = match end - offset {
-        2 => base64_len >= MIN_FRAGMENT_CHARS || starts_line && base64_len > 0,
-        _ => base64_len >= MIN_FRAGMENT_CHARS && starts_line && has_capital,
+    let start = offset - base64_len;
+    let is_long = base64_len >= MIN_FRAGMENT_CHARS;
+    let is_key = if has_double_padding {
+        is_long || (base64_len > 0 && starts_line(text, start))
+    } else {
+        is_long && starts_line(text, start) && text[start..offset].iter().any(u8::is_ascii_uppercase)
     };
-    is_key.then_some(offset - base64_len..end)
+    is_key.then_some(start..end)
+}
+
+/// Whether only indentation and email quoting precede `offset` on its line.
+fn starts_line(text: &[u8], offset: usize) -> bool {
+    let byte_before_indent = text[..offset].iter().rev().take(MAX_KEY_CHARS).find(|byte| !b"> \t".contains(byte));
+    byte_before_indent.is_none_or(|byte| b"\r\n".contains(byte))
 }
 
 const fn is_base64(byte: u8) -> bool {

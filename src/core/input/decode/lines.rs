@@ -38,7 +38,8 @@ impl LineSplitter {
         // Process 32 KiB at a time, so that the data stays in the CPU cache while it is scanned several times.
         for piece in chunk.chunks(32 << 10) {
             if let Some(zero_count) = self.all_zero_len {
-                self.all_zero_len = piece.iter().all(|byte| *byte == 0).then(|| zero_count.saturating_add(piece.len()));
+                let is_all_zero = piece.iter().all(|byte| *byte == 0);
+                self.all_zero_len = is_all_zero.then(|| zero_count.saturating_add(piece.len()));
             }
             let text = self.transcode(piece, false);
             self.split_lines(&text, sink);
@@ -48,9 +49,14 @@ impl LineSplitter {
     pub(super) fn finish(mut self, sink: &mut impl Sink) {
         let text = self.transcode(&[], true);
         self.split_lines(&text, sink);
+
         let line = normalize_line(&self.partial_line);
         let line = mask_keys(&line, sink);
-        if !line.is_empty() && !json_records::try_emit_as_text(&line, sink) {
+        if line.is_empty() {
+            return;
+        }
+        let was_emitted = json_records::try_emit_as_text(&line, sink);
+        if !was_emitted {
             sink.unterminated_line(&line);
         }
     }
@@ -65,46 +71,78 @@ impl LineSplitter {
 
     fn split_lines(&mut self, mut text: &[u8], sink: &mut impl Sink) {
         let can_skip_cleanup = is_clean_ascii(text);
-        while let Some(first_byte) = text.first() {
+        while !text.is_empty() {
             if self.carriage_return_count > 0 {
-                match first_byte {
-                    b'\r' => self.carriage_return_count = self.carriage_return_count.saturating_add(1),
-                    b'\n' => self.carriage_return_count = 0,
-                    _ => {
-                        (1..std::mem::take(&mut self.carriage_return_count)).for_each(|_| sink.line(b""));
-                        continue;
-                    }
-                }
-                text = &text[1..];
+                text = self.continue_line_break(text, sink);
                 continue;
             }
-            let Some(end) = memchr3(b'\n', b'\r', 0, text) else { return self.append(text) };
+
+            let Some(end) = memchr3(b'\n', b'\r', 0, text) else {
+                self.append(text);
+                return;
+            };
             let (line, rest) = text.split_at(end);
-            if rest[0] == 0 {
+            let terminator = rest[0];
+
+            // Zero bytes are dropped, and do not end the line.
+            if terminator == 0 {
                 self.append(line);
-                text = &rest[rest.iter().take_while(|byte| **byte == 0).count()..];
+                let zero_count = rest.iter().take_while(|byte| **byte == 0).count();
+                text = &rest[zero_count..];
                 continue;
             }
+
             if can_skip_cleanup && self.partial_line.is_empty() {
                 emit_line(line, sink);
             } else {
                 self.append(line);
-                emit_line(&mask_keys(&normalize_line(&self.partial_line), sink), sink);
-                self.partial_line.clear();
+                self.emit_partial_line(sink);
             }
-            self.carriage_return_count = usize::from(rest[0] == b'\r');
+            self.carriage_return_count = usize::from(terminator == b'\r');
             text = &rest[1..];
         }
     }
 
+    /// Handles the first byte of `text`, which follows a `\r`. Returns the text that remains to be split.
+    fn continue_line_break<'a>(&mut self, text: &'a [u8], sink: &mut impl Sink) -> &'a [u8] {
+        match text {
+            [b'\r', rest @ ..] => {
+                self.carriage_return_count = self.carriage_return_count.saturating_add(1);
+                rest
+            }
+            [b'\n', rest @ ..] => {
+                self.carriage_return_count = 0;
+                rest
+            }
+            _ => {
+                // The first `\r` ended the previous line, and each further one ends an empty line.
+                for _ in 1..self.carriage_return_count {
+                    sink.line(b"");
+                }
+                self.carriage_return_count = 0;
+                text
+            }
+        }
+    }
+
+    /// Cleans up and emits the buffered line, whose end has now arrived.
+    fn emit_partial_line(&mut self, sink: &mut impl Sink) {
+        let line = normalize_line(&self.partial_line);
+        let line = mask_keys(&line, sink);
+        emit_line(&line, sink);
+        self.partial_line.clear();
+    }
+
     /// Appends to the unfinished line, up to one byte more than `FILE_MAX`, so that a sink can detect an overlong line.
     fn append(&mut self, bytes: &[u8]) {
-        self.partial_line.extend(&bytes[..bytes.len().min(FILE_MAX + 1 - self.partial_line.len())]);
+        let free_bytes = FILE_MAX + 1 - self.partial_line.len();
+        self.partial_line.extend(&bytes[..bytes.len().min(free_bytes)]);
     }
 }
 
 fn emit_line(line: &[u8], sink: &mut impl Sink) {
-    if !json_records::try_emit_as_text(line, sink) {
+    let was_emitted = json_records::try_emit_as_text(line, sink);
+    if !was_emitted {
         sink.line(line);
     }
 }

@@ -101,7 +101,7 @@ impl Decoder {
     /// Whether the input has been identified as unsupported, so that any further chunks will be ignored.
     pub(super) fn is_unsupported(&self) -> bool {
         match &self.state {
-            DecoderState::Text(splitter) => splitter.all_zero_len() > Some(encoding::FILE_MAX),
+            DecoderState::Text(splitter) => splitter.all_zero_len().is_some_and(|len| len > encoding::FILE_MAX),
             DecoderState::Gzip(_, inner) => inner.is_unsupported(),
             DecoderState::Unsupported(_) => true,
             DecoderState::Detecting(_) | DecoderState::Archive(_) => false,
@@ -120,7 +120,8 @@ impl Decoder {
                 DecoderState::Unsupported(format::unsupported_message(Phrase::GivenPacked))
             }
             Format::Gzip => {
-                DecoderState::Gzip(Box::default(), Box::new(Self::nested(self.name.clone(), self.nesting_depth + 1)))
+                let inner = Self::nested(self.name.clone(), self.nesting_depth + 1);
+                DecoderState::Gzip(Box::default(), Box::new(inner))
             }
             Format::Tar => DecoderState::Archive(Box::new(TarDecoder::new(self.name.clone(), self.nesting_depth + 1))),
             Format::Text(utf16_encoding) => {
@@ -136,31 +137,41 @@ impl Decoder {
     /// stream.
     fn close(mut self, container_problem: Option<Problem>, sink: &mut impl Sink) {
         self.detect_format(true, sink);
-        let problem = match self.state {
-            DecoderState::Detecting(_) => None,
-            DecoderState::Text(splitter) if splitter.all_zero_len() > Some(0) => {
-                return sink.end(
-                    container_problem.or(Some(Problem::Unsupported(format::unsupported_message(Phrase::DecodeZeros)))),
-                );
+        match self.state {
+            DecoderState::Detecting(_) => {}
+            DecoderState::Text(splitter) if splitter.all_zero_len().is_some_and(|len| len > 0) => {
+                let problem = Problem::Unsupported(format::unsupported_message(Phrase::DecodeZeros));
+                sink.end(container_problem.or(Some(problem)));
             }
             DecoderState::Text(splitter) => {
                 splitter.finish(sink);
-                return sink.end(container_problem);
+                sink.end(container_problem);
             }
             DecoderState::Gzip(gzip, mut inner) => {
-                let problem = gzip.finish(&mut |data| inner.feed(data, sink));
+                let mut problem = gzip.finish(&mut |data| inner.feed(data, sink));
                 // Reading stops early for an unsupported file, so do not report it as truncated.
-                let problem = problem.filter(|problem| *problem != Problem::Truncated || !inner.is_unsupported());
-                return inner.close(container_problem.or(problem), sink);
+                if problem == Some(Problem::Truncated) && inner.is_unsupported() {
+                    problem = None;
+                }
+                inner.close(container_problem.or(problem), sink);
             }
-            DecoderState::Archive(archive) => archive.finish(container_problem, sink),
-            DecoderState::Unsupported(message) => container_problem.or(Some(Problem::Unsupported(message))),
-        };
-        if problem.is_some() {
-            sink.begin(&self.name);
-            sink.end(problem);
+            DecoderState::Archive(archive) => {
+                if let Some(problem) = archive.finish(container_problem, sink) {
+                    report_unreadable_file(&self.name, problem, sink);
+                }
+            }
+            DecoderState::Unsupported(message) => {
+                let problem = container_problem.unwrap_or(Problem::Unsupported(message));
+                report_unreadable_file(&self.name, problem, sink);
+            }
         }
     }
+}
+
+/// Passes `sink` a file that has a problem and no lines.
+fn report_unreadable_file(name: &str, problem: Problem, sink: &mut impl Sink) {
+    sink.begin(name);
+    sink.end(Some(problem));
 }
 
 #[cfg(test)]

@@ -11,9 +11,12 @@ pub(in crate::input) fn normalize(text: &str) -> String {
         out.push_str(before);
         let c = tail.chars().next().unwrap_or_default();
         rest = &tail[c.len_utf8()..];
+
         // Treat CRLF as one line break.
         let is_crlf = c == '\r' && rest.starts_with('\n');
-        out.push_str(replacement_for(c).filter(|_| !is_crlf).unwrap_or_default());
+        if !is_crlf {
+            out.push_str(replacement_for(c).unwrap_or_default());
+        }
     }
     out.push_str(rest);
     out
