@@ -26,7 +26,9 @@ pub(in crate::input) fn find(
 ) -> Vec<ChangeRecord> {
     let mut records: Vec<ChangeRecord> = incidents.iter().filter_map(monmap_change).collect();
     records.extend(elections.iter().filter_map(|election| past_outage(merged_log, election, stalls)));
-    if let Some(outage) = outages.last().filter(|outage| outage.to.is_none()) {
+    if let Some(outage) = outages.last()
+        && outage.to.is_none()
+    {
         // Start after the last victory, because an outage can include quorums that ended before committing anything.
         let last_victory_at = elections
             .iter()
@@ -44,55 +46,66 @@ fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
     {
         return None;
     }
-    let change = match MONMAP_COMMANDS.get(incident.number as usize).copied().unwrap_or_default() {
-        _ if incident.is_removal() => ClusterChange::Removed,
-        _ if incident.number == JOINED_MONMAP => ClusterChange::Added,
-        "mon add" => ClusterChange::Added,
-        "mon set election_strategy" => ClusterChange::Setting(SettingChange::Strategy),
-        "mon add disallowed_leader" => ClusterChange::Setting(SettingChange::LeaderDisallowed),
-        "mon rm disallowed_leader" => ClusterChange::Setting(SettingChange::LeaderAllowed),
-        "mon enable_stretch_mode" => ClusterChange::Setting(SettingChange::StretchEnabled),
-        "mon disable_stretch_mode" => ClusterChange::Setting(SettingChange::StretchDisabled),
-        "mon set_new_tiebreaker" => ClusterChange::Setting(SettingChange::Tiebreaker),
-        "mon set_location" => ClusterChange::Setting(SettingChange::Location),
-        _ => return None,
+
+    let change = if incident.is_removal() {
+        ClusterChange::Removed
+    } else if incident.number == JOINED_MONMAP {
+        ClusterChange::Added
+    } else {
+        change_by_command(MONMAP_COMMANDS.get(incident.number as usize)?)?
     };
     let period = Period { first: incident.when.from, last: incident.when.to };
     Some(ChangeRecord { change, monitors: incident.monitors.clone(), period, line_index: *incident.lines.first()? })
 }
 
+fn change_by_command(command: &str) -> Option<ClusterChange> {
+    let setting = match command {
+        "mon add" => return Some(ClusterChange::Added),
+        "mon set election_strategy" => SettingChange::Strategy,
+        "mon add disallowed_leader" => SettingChange::LeaderDisallowed,
+        "mon rm disallowed_leader" => SettingChange::LeaderAllowed,
+        "mon enable_stretch_mode" => SettingChange::StretchEnabled,
+        "mon disable_stretch_mode" => SettingChange::StretchDisabled,
+        "mon set_new_tiebreaker" => SettingChange::Tiebreaker,
+        "mon set_location" => SettingChange::Location,
+        _ => return None,
+    };
+    Some(ClusterChange::Setting(setting))
+}
+
 /// Returns the outage that `election` ended, if the election followed a long period without a quorum or took many
 /// rounds.
 fn past_outage(merged_log: &MergedLog, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
-    let decided_at = election.won_at.or(election.is_decided().then_some(election.tried_at))?;
-    let has_no_gap = are_rounds_continuous(merged_log.between(election.at, decided_at), decided_at);
-    let (monitor, period, line_index) = match stalls::ended_by(stalls, election) {
-        Some(stall) => {
-            let outage_end = if has_no_gap { decided_at } else { election.at };
-            (stall.monitor, Period { first: stall.outage_start(), last: outage_end }, stall.line)
-        }
-        None if has_no_gap && election.rounds > 2 && election.won_at?.since(election.at) >= MIN_LONG_ELECTION_US => {
-            (*election.called_by.first()?, Period { first: election.at, last: decided_at }, *election.lines.first()?)
-        }
+    let decided_at = match election.won_at {
+        Some(won_at) => won_at,
+        None if election.is_decided() => election.tried_at,
         None => return None,
     };
-    if !stalls::rules_out_other_quorum(merged_log, election, monitor) {
-        return Some(ChangeRecord {
-            change: ClusterChange::PastIsolation,
-            monitors: vec![monitor],
-            period,
-            line_index,
-        });
+    let has_no_gap = are_rounds_continuous(merged_log.between(election.at, decided_at), decided_at);
+    let is_long =
+        election.rounds > 2 && election.won_at.is_some_and(|won_at| won_at.since(election.at) >= MIN_LONG_ELECTION_US);
+
+    let (monitor, period, line_index) = if let Some(stall) = stalls::ended_by(stalls, election) {
+        let outage_end = if has_no_gap { decided_at } else { election.at };
+        (stall.monitor, Period { first: stall.outage_start(), last: outage_end }, stall.line)
+    } else if has_no_gap && is_long {
+        (*election.called_by.first()?, Period { first: election.at, last: decided_at }, *election.lines.first()?)
+    } else {
+        return None;
+    };
+
+    if stalls::rules_out_other_quorum(merged_log, election, monitor) {
+        let monitors = started_monitors(merged_log.between(period.first, period.last));
+        Some(ChangeRecord { change: ClusterChange::PastOutage, monitors, period, line_index })
+    } else {
+        Some(ChangeRecord { change: ClusterChange::PastIsolation, monitors: vec![monitor], period, line_index })
     }
-    let start_events =
-        merged_log.between(period.first, period.last).iter().filter(|event| event.kind == EventKind::Started);
-    let restarted_monitors: BTreeSet<usize> = start_events.map(|event| event.mon).collect();
-    Some(ChangeRecord {
-        change: ClusterChange::PastOutage,
-        monitors: restarted_monitors.into_iter().collect(),
-        period,
-        line_index,
-    })
+}
+
+fn started_monitors(events: &[MergedEvent]) -> Vec<usize> {
+    let starts = events.iter().filter(|event| event.kind == EventKind::Started);
+    let monitors: BTreeSet<usize> = starts.map(|event| event.mon).collect();
+    monitors.into_iter().collect()
 }
 
 /// Whether election rounds continue without a gap until `end`. A gap may hide a quorum, because peons do not log
@@ -107,28 +120,31 @@ fn ongoing_outage(merged_log: &MergedLog, events: &[MergedEvent], monitor: usize
     let (_, log_end) = merged_log.mons[monitor].log?;
     let is_attempt =
         |event: &&MergedEvent| event.mon == monitor && (event.kind.is_timeout() || started_round(event).is_some());
+    let attempts = events.iter().filter(is_attempt);
+    let last_attempt = attempts.clone().next_back()?;
+
     let mut first_attempt: Option<&MergedEvent> = None;
-    let mut attempts = events.iter().rev().filter(is_attempt).peekable();
-    let last_attempt = **attempts.peek()?;
-    for event in attempts {
+    for event in attempts.rev() {
         // Stop searching backward at a timeout, because the monitor was in a quorum until then.
         if event.kind.is_timeout() {
             first_attempt = Some(event);
             break;
         }
-        if first_attempt.map_or(log_end, |next| next.at).since(event.at) > MAX_ROUND_US {
+        let next_at = first_attempt.map_or(log_end, |next| next.at);
+        if next_at.since(event.at) > MAX_ROUND_US {
             break;
         }
         first_attempt = Some(event);
     }
     let first_attempt = first_attempt?;
-    let period = Period { first: first_attempt.at, last: log_end };
-    let record = ChangeRecord {
+    if !last_attempt.kind.is_timeout() && last_attempt.at.since(first_attempt.at) < MIN_FAILED_ELECTION_US {
+        return None;
+    }
+
+    Some(ChangeRecord {
         change: ClusterChange::NoQuorum,
         monitors: vec![monitor],
-        period,
+        period: Period { first: first_attempt.at, last: log_end },
         line_index: first_attempt.line,
-    };
-    (last_attempt.kind.is_timeout() || last_attempt.at.since(first_attempt.at) >= MIN_FAILED_ELECTION_US)
-        .then_some(record)
+    })
 }

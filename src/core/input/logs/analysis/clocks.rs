@@ -11,6 +11,7 @@ use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::skew;
 use crate::input::logs::analysis::victories::{Victory, started_round};
 use crate::input::logs::parse::event::{EventKind, Provenance};
+use crate::input::logs::parse::instant::Instant;
 
 /// Two monitors whose clocks are compared.
 type MonitorPair = (usize, usize);
@@ -49,10 +50,12 @@ pub(in crate::input) fn align(merged_log: &mut MergedLog) -> Vec<Clock> {
     let skew_us_by_mon = skew::compensate(merged_log);
     let skew_us_of = |monitor: usize| skew_us_by_mon.get(&monitor).copied().unwrap_or_default();
     let mut clocks = align_by_messages(merged_log);
+
     let reference_skew_us = clocks.first().map_or(0, |clock| skew_us_of(clock.monitor));
     for clock in clocks.iter_mut().filter(|clock| skew_us_of(clock.monitor) != reference_skew_us) {
         let ahead_us = clock.ahead.unwrap_or_default() + skew_us_of(clock.monitor) - reference_skew_us;
-        (clock.ahead, clock.is_exact) = (Some(ahead_us), false);
+        clock.ahead = Some(ahead_us);
+        clock.is_exact = false;
     }
     clocks
 }
@@ -61,25 +64,9 @@ pub(in crate::input) fn align(merged_log: &mut MergedLog) -> Vec<Clock> {
 pub(in crate::input) fn order_by_epochs(merged_log: &mut MergedLog, victories: &[Victory]) -> bool {
     let mut new_times = BTreeMap::new();
     for victory in victories.iter().filter(|victory| victory.has_exact_time) {
-        let from = victory.at.plus(-MAX_TIE_US);
-        let start_index = merged_log.events.partition_point(|event| event.at < from);
-        let nearby_events = merged_log.between(from, victory.at.plus(MAX_TIMESTAMP_ERROR_US));
-        // Once a monitor starts a later round, all its lines with this timestamp follow, including its own victory.
-        let mut mons_ahead = BTreeSet::new();
-        for (index, event) in (start_index..).zip(nearby_events.iter().take(100)) {
-            let order = started_round(event).zip(victory.epoch).map(|(round, epoch)| round.cmp(&epoch));
-            let previous = (start_index..index).rfind(|other| merged_log.events[*other].mon == event.mon);
-            let call = previous.filter(|call| merged_log.events[*call].kind == EventKind::ElectionCall);
-            if order == Some(Ordering::Less) && event.at > victory.at && victory.quorum.contains(&event.mon) {
-                new_times.extend(call.into_iter().chain([index]).map(|index| (index, victory.at.plus(-1))));
-            } else if event.at.since(victory.at) <= MAX_TIE_US && Some(event.mon) != victory.winner {
-                let is_first = order == Some(Ordering::Greater) && mons_ahead.insert(event.mon);
-                for index in call.filter(|_| is_first).into_iter().chain(mons_ahead.get(&event.mon).and(Some(index))) {
-                    new_times.entry(index).or_insert(merged_log.events[index].at).0 += 1;
-                }
-            }
-        }
+        retime_near_victory(merged_log, victory, &mut new_times);
     }
+
     for (index, new_time) in &new_times {
         merged_log.events[*index].at = *new_time;
     }
@@ -87,74 +74,154 @@ pub(in crate::input) fn order_by_epochs(merged_log: &mut MergedLog, victories: &
     !new_times.is_empty()
 }
 
-fn align_by_messages(merged_log: &mut MergedLog) -> Vec<Clock> {
-    let mut mons_with_logs: Vec<usize> = Vec::new();
-    for event in merged_log.events.iter().filter(|event| event.provenance == Provenance::Own && event.mon != usize::MAX)
-    {
-        if !mons_with_logs.contains(&event.mon) {
-            mons_with_logs.push(event.mon);
+/// Moves the rounds with an older epoch before `victory`, and those with a newer epoch after it. `new_times` is keyed
+/// by the index of the event.
+fn retime_near_victory(merged_log: &MergedLog, victory: &Victory, new_times: &mut BTreeMap<usize, Instant>) {
+    let events = &merged_log.events;
+    let from = victory.at.plus(-MAX_TIE_US);
+    let start_index = events.partition_point(|event| event.at < from);
+    let nearby_events = merged_log.between(from, victory.at.plus(MAX_TIMESTAMP_ERROR_US));
+
+    // Once a monitor starts a later round, all its lines with this timestamp follow, including its own victory.
+    let mut mons_ahead = BTreeSet::new();
+    for (index, event) in (start_index..).zip(nearby_events.iter().take(100)) {
+        let order = started_round(event).zip(victory.epoch).map(|(round, epoch)| round.cmp(&epoch));
+        let previous_index = (start_index..index).rfind(|other| events[*other].mon == event.mon);
+        let call_index = previous_index.filter(|previous| events[*previous].kind == EventKind::ElectionCall);
+
+        if order == Some(Ordering::Less) && event.at > victory.at && victory.quorum.contains(&event.mon) {
+            if let Some(call_index) = call_index {
+                new_times.insert(call_index, victory.at.plus(-1));
+            }
+            new_times.insert(index, victory.at.plus(-1));
+        } else if event.at.since(victory.at) <= MAX_TIE_US && Some(event.mon) != victory.winner {
+            let mut delay = |index: usize| {
+                let at = new_times.entry(index).or_insert(events[index].at);
+                *at = at.plus(1);
+            };
+            if order == Some(Ordering::Greater)
+                && mons_ahead.insert(event.mon)
+                && let Some(call_index) = call_index
+            {
+                delay(call_index);
+            }
+            if mons_ahead.contains(&event.mon) {
+                delay(index);
+            }
         }
     }
-    mons_with_logs.sort_unstable();
+}
+
+fn align_by_messages(merged_log: &mut MergedLog) -> Vec<Clock> {
+    let mut mons = mons_with_logs(&merged_log.events);
+    if mons.len() < 2 {
+        return Vec::new();
+    }
     let exact_offsets = offsets_from_messages(&merged_log.events);
     let rough_offsets = offsets_from_rounds(&merged_log.events);
+
     // The reference is the monitor that can be compared with the most others.
-    let comparison_count = |mon: &&usize| {
+    let comparison_count = |mon: usize| {
         let pairs = exact_offsets.keys().chain(rough_offsets.keys());
-        (pairs.filter(|(a, b)| a == *mon || b == *mon).count(), Reverse(**mon))
+        pairs.filter(|(a, b)| *a == mon || *b == mon).count()
     };
-    let reference_mon = mons_with_logs.iter().max_by_key(comparison_count).copied();
-    let Some(reference) = reference_mon.filter(|_| mons_with_logs.len() > 1) else { return Vec::new() };
-    let mut offsets: BTreeMap<usize, (i64, bool)> = BTreeMap::from([(reference, (0, true))]);
-    // Propagate offsets from monitors with a known offset to their peers.
-    for (pair_offsets, is_exact) in [(&exact_offsets, true), (&rough_offsets, false)] {
-        let mut changed = true;
-        while changed {
-            changed = false;
-            for ((a, b), offset) in pair_offsets {
-                for (from, to, offset) in [(*b, *a, *offset), (*a, *b, -*offset)] {
-                    if let Some((source_offset, is_source_exact)) = offsets.get(&from).copied()
-                        && !offsets.contains_key(&to)
-                    {
-                        offsets.insert(to, (source_offset + offset, is_source_exact && is_exact));
-                        changed = true;
-                    }
-                }
-            }
-        }
-    }
-    let to_clock = |monitor: usize| {
-        let known_offset = offsets.get(&monitor).copied();
-        Clock {
-            monitor,
-            ahead: known_offset.map(|(offset, _)| offset),
-            is_exact: known_offset.is_some_and(|(_, is_exact)| is_exact),
-        }
+    let Some(reference) = mons.iter().copied().max_by_key(|mon| (comparison_count(*mon), Reverse(*mon))) else {
+        return Vec::new();
     };
-    mons_with_logs.sort_by_key(|mon| (*mon != reference, *mon));
-    let clocks: Vec<Clock> = mons_with_logs.into_iter().map(to_clock).collect();
-    let is_significant = |clock: &&Clock| {
-        let threshold_us = if clock.is_exact { MIN_MESSAGE_OFFSET_US } else { MIN_ROUND_OFFSET_US };
-        clock.ahead.is_some_and(|offset| offset.abs() >= threshold_us)
+
+    let mut offsets = BTreeMap::from([(reference, Offset { ahead_us: 0, is_exact: true })]);
+    propagate_offsets(&mut offsets, &exact_offsets, true);
+    propagate_offsets(&mut offsets, &rough_offsets, false);
+
+    mons.sort_by_key(|mon| (*mon != reference, *mon));
+    let to_clock = |monitor: usize| match offsets.get(&monitor) {
+        Some(offset) => Clock { monitor, ahead: Some(offset.ahead_us), is_exact: offset.is_exact },
+        None => Clock { monitor, ahead: None, is_exact: false },
     };
-    let corrections: BTreeMap<usize, i64> =
-        clocks.iter().filter(is_significant).filter_map(|clock| Some((clock.monitor, clock.ahead?))).collect();
-    if !corrections.is_empty() {
-        for event in &mut merged_log.events {
-            event.at = event.at.plus(-corrections.get(&event.mon).copied().unwrap_or_default());
-        }
-        for (mon, offset) in &corrections {
-            if let Some(log_period) = &mut merged_log.mons[*mon].log {
-                *log_period = (log_period.0.plus(-offset), log_period.1.plus(-offset));
-            }
-        }
-        merged_log.events.sort_by_key(|event| event.at);
-    }
+    let clocks = mons.iter().copied().map(to_clock).collect();
+
+    offsets.retain(|mon, offset| mons.contains(mon) && offset.is_significant());
+    subtract_offsets(merged_log, &offsets);
     clocks
+}
+
+/// A known offset from the clock of the reference monitor.
+#[derive(Clone, Copy)]
+struct Offset {
+    ahead_us: i64,
+    is_exact: bool,
+}
+
+impl Offset {
+    fn is_significant(self) -> bool {
+        let threshold_us = if self.is_exact { MIN_MESSAGE_OFFSET_US } else { MIN_ROUND_OFFSET_US };
+        self.ahead_us.abs() >= threshold_us
+    }
+}
+
+fn mons_with_logs(events: &[MergedEvent]) -> Vec<usize> {
+    let mut mons = Vec::new();
+    for event in events {
+        if event.provenance == Provenance::Own && event.mon != usize::MAX && !mons.contains(&event.mon) {
+            mons.push(event.mon);
+        }
+    }
+    mons
+}
+
+/// Propagates offsets from monitors with a known offset to their peers. `is_exact` describes `pair_offsets`.
+fn propagate_offsets(offsets: &mut BTreeMap<usize, Offset>, pair_offsets: &BTreeMap<MonitorPair, i64>, is_exact: bool) {
+    let mut changed = true;
+    while changed {
+        changed = false;
+        for (&(a, b), &offset_us) in pair_offsets {
+            let (peer, known, difference_us) = match (offsets.get(&a), offsets.get(&b)) {
+                (None, Some(known)) => (a, *known, offset_us),
+                (Some(known), None) => (b, *known, -offset_us),
+                _ => continue,
+            };
+            let ahead_us = known.ahead_us + difference_us;
+            offsets.insert(peer, Offset { ahead_us, is_exact: known.is_exact && is_exact });
+            changed = true;
+        }
+    }
+}
+
+fn subtract_offsets(merged_log: &mut MergedLog, offsets: &BTreeMap<usize, Offset>) {
+    if offsets.is_empty() {
+        return;
+    }
+
+    for event in &mut merged_log.events {
+        if let Some(offset) = offsets.get(&event.mon) {
+            event.at = event.at.plus(-offset.ahead_us);
+        }
+    }
+    for (mon, offset) in offsets {
+        if let Some((from, to)) = &mut merged_log.mons[*mon].log {
+            *from = from.plus(-offset.ahead_us);
+            *to = to.plus(-offset.ahead_us);
+        }
+    }
+    merged_log.events.sort_by_key(|event| event.at);
 }
 
 /// Estimates how far the first clock of each pair is ahead of the second, from messages that both monitors logged.
 fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
+    let latencies = min_latencies(events);
+    let mut offsets = BTreeMap::new();
+    for (&(a, b), &inbound_us) in latencies.iter().filter(|((a, b), _)| a < b) {
+        let Some(&outbound_us) = latencies.get(&(b, a)) else { continue };
+        // Only a negative latency proves that the clocks differ: a cut link can delay messages for a long time.
+        let clocks_may_agree = inbound_us >= 0 && outbound_us >= 0;
+        let offset_us = if clocks_may_agree { 0 } else { (inbound_us - outbound_us) / 2 };
+        offsets.insert((a, b), offset_us);
+    }
+    offsets
+}
+
+/// Returns the shortest logged time from sending a message to receiving it, keyed by (receiver, sender).
+fn min_latencies(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
     // Acks are keyed by (sender, receiver, epoch), and victories by (sender, epoch).
     let mut ack_send_times = BTreeMap::new();
     let mut victory_send_times = BTreeMap::new();
@@ -169,6 +236,7 @@ fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
             _ => {}
         }
     }
+
     let mut min_latencies: BTreeMap<MonitorPair, i64> = BTreeMap::new();
     for event in events.iter().filter(|event| event.provenance == Provenance::Own) {
         let Some(peer) = event.peer else { continue };
@@ -183,15 +251,7 @@ fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
             *min_latency = latency.min(*min_latency);
         }
     }
-    let pairs = min_latencies.iter().filter(|((a, b), _)| a < b);
-    pairs
-        .filter_map(|((a, b), inbound_us)| {
-            let outbound_us = min_latencies.get(&(*b, *a))?;
-            // Only a negative latency proves that the clocks differ: a cut link can delay messages for a long time.
-            let clocks_may_agree = *inbound_us >= 0 && *outbound_us >= 0;
-            Some(((*a, *b), if clocks_may_agree { 0 } else { (inbound_us - outbound_us) / 2 }))
-        })
-        .collect()
+    min_latencies
 }
 
 /// Returns a zero offset for each pair of monitors that logged the same round at about the same time.
@@ -200,11 +260,11 @@ fn offsets_from_rounds(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
     let mut offsets = BTreeMap::new();
     for event in events.iter().filter(|event| started_round(event).is_some()) {
         last_round_by_mon.insert(event.mon, event);
-        let is_simultaneous = |other: &&&MergedEvent| {
-            started_round(other) == started_round(event) && event.at.since(other.at) < MIN_ROUND_OFFSET_US
-        };
-        for other in last_round_by_mon.values().filter(|other| other.mon != event.mon).filter(is_simultaneous) {
-            offsets.insert((event.mon.min(other.mon), event.mon.max(other.mon)), 0);
+        for other in last_round_by_mon.values() {
+            let is_same_round = other.mon != event.mon && started_round(other) == started_round(event);
+            if is_same_round && event.at.since(other.at) < MIN_ROUND_OFFSET_US {
+                offsets.insert((event.mon.min(other.mon), event.mon.max(other.mon)), 0);
+            }
         }
     }
     offsets

@@ -36,32 +36,28 @@ pub(in crate::input) fn find(
     initial_victory: Option<&Victory>,
     victories: &[Victory],
 ) -> Vec<Election> {
-    let to_election = |initial_victory: &Victory| Election {
-        at: initial_victory.at,
-        won_by: initial_victory.winner,
-        quorum: Some(initial_victory.quorum.clone()),
-        ..Election::default()
-    };
-    let mut elections: Vec<Election> = initial_victory.map(to_election).into_iter().collect();
-    let mut start_index = 0;
-    for (index, victory) in victories.iter().enumerate() {
-        let end_index = merged_log.events.partition_point(|event| event.at <= victory.at);
-        let previous_victory = index.checked_sub(1).map(|index| &victories[index]).or(initial_victory);
-        let election_events = ElectionEvents {
-            merged_log,
-            events: &merged_log.events[start_index..end_index.max(start_index)],
-            previous_victory,
-            victory: Some(victory),
-        };
-        elections.push(election_events.to_election(elections.last()));
-        start_index = end_index.max(start_index);
+    let mut elections: Vec<Election> = Vec::new();
+    if let Some(initial_victory) = initial_victory {
+        elections.push(Election {
+            at: initial_victory.at,
+            won_by: initial_victory.winner,
+            quorum: Some(initial_victory.quorum.clone()),
+            ..Election::default()
+        });
     }
-    let trailing_events = ElectionEvents {
-        merged_log,
-        events: &merged_log.events[start_index..],
-        previous_victory: victories.last().or(initial_victory),
-        victory: None,
-    };
+
+    let mut previous_victory = initial_victory;
+    let mut remaining_events = merged_log.events.as_slice();
+    for victory in victories {
+        let (events, later_events) =
+            remaining_events.split_at(remaining_events.partition_point(|event| event.at <= victory.at));
+        let election_events = ElectionEvents { merged_log, events, previous_victory, victory: Some(victory) };
+        elections.push(election_events.to_election(elections.last()));
+        previous_victory = Some(victory);
+        remaining_events = later_events;
+    }
+
+    let trailing_events = ElectionEvents { merged_log, events: remaining_events, previous_victory, victory: None };
     // Report an unfinished election only if a quorum member took part, because the quorum may ignore other calls.
     let has_started =
         trailing_events.events.iter().any(|event| is_call(event) && trailing_events.was_in_quorum(event.mon));
@@ -70,6 +66,13 @@ pub(in crate::input) fn find(
     }
     elections
 }
+
+/// Whether the event is a timeout, command or startup, any of which makes a monitor call an election.
+fn can_cause_election(event: &MergedEvent) -> bool {
+    event.kind.is_timeout() || matches!(event.kind, EventKind::QuorumExit | EventKind::QuorumEnter | EventKind::Started)
+}
+
+const UNKNOWN_REASON: (Reason, Sure) = (Reason::Unknown, Sure::Unknown);
 
 /// The events of one election.
 struct ElectionEvents<'a> {
@@ -90,56 +93,62 @@ impl ElectionEvents<'_> {
     fn to_election(&self, previous_election: Option<&Election>) -> Election {
         let Some(first_call) = self.first_call() else { return self.election_without_call(previous_election) };
         let (reason, certainty) = self.find_reason(first_call);
-        let calls = self.events.iter().filter(|event| is_call(event) && event.at >= first_call.at);
-        let tried_at = calls.clone().map(|event| event.at).max().unwrap_or(first_call.at);
-        let rounds = calls.clone().filter_map(started_round);
-        let last_round = rounds.clone().max();
-        let mut distinct_rounds: Vec<u32> = rounds.collect();
-        distinct_rounds.sort_unstable();
-        distinct_rounds.dedup();
-        let mut called_by = vec![self.proposer_without_log(first_call).unwrap_or(first_call.mon)];
-        for event in calls.take_while(|event| event.at.since(first_call.at) <= MAX_REACTION_US) {
-            if !called_by.contains(&event.mon) && self.find_cause(event).is_some() {
-                called_by.push(event.mon);
-            }
-        }
-        let victory = self.victory;
-        Election {
+
+        let mut rounds: Vec<u32> = self.calls_from(first_call).filter_map(started_round).collect();
+        rounds.sort_unstable();
+        rounds.dedup();
+
+        let mut election = Election {
             at: first_call.at,
-            called_by,
+            called_by: self.independent_callers(first_call),
             reason,
             reason_is: certainty,
-            won_by: victory.and_then(|victory| victory.winner),
-            quorum: victory.map(|victory| victory.quorum.clone()).filter(|quorum| !quorum.is_empty()),
-            epoch: victory.map_or(last_round, |victory| victory.epoch),
-            won_at: victory.filter(|victory| victory.has_exact_time).map(|victory| victory.at),
-            tried_at,
-            rounds: distinct_rounds.len().max(1) as u32,
-            lines: [Some(first_call.line), victory.and_then(|victory| victory.line)].into_iter().flatten().collect(),
+            epoch: rounds.last().copied(),
+            tried_at: self.calls_from(first_call).map(|call| call.at).max().unwrap_or(first_call.at),
+            rounds: rounds.len().max(1) as u32,
+            lines: vec![first_call.line],
+            ..Election::default()
+        };
+        if let Some(victory) = self.victory {
+            election.record_victory(victory);
         }
+        election
+    }
+
+    fn calls_from(&self, first_call: &MergedEvent) -> impl Iterator<Item = &MergedEvent> {
+        self.events.iter().filter(|event| is_call(event) && event.at >= first_call.at)
+    }
+
+    /// Returns the monitor that started the election, and those that had their own cause to call it at the same time.
+    fn independent_callers(&self, first_call: &MergedEvent) -> Vec<usize> {
+        let mut callers = vec![self.proposer_without_log(first_call).unwrap_or(first_call.mon)];
+        for call in self.calls_from(first_call).take_while(|call| call.at.since(first_call.at) <= MAX_REACTION_US) {
+            if !callers.contains(&call.mon) && self.find_cause(call).is_some() {
+                callers.push(call.mon);
+            }
+        }
+        callers
     }
 
     /// Builds the election for a victory with no logged call: two monitors won with the same votes, or the log begins
     /// during the election.
     fn election_without_call(&self, previous_election: Option<&Election>) -> Election {
         let Some(victory) = self.victory else { return Election::default() };
-        let concurrent_election = previous_election.filter(|previous| {
-            let is_recent = victory.at.since(previous.won_at.unwrap_or(previous.at)) < 10 * SECOND;
-            is_recent && previous.won_by != victory.winner && !previous.called_by.is_empty()
-        });
-        Election {
-            at: concurrent_election.map_or(victory.at, |election| election.at),
-            called_by: concurrent_election.map(|election| election.called_by.clone()).unwrap_or_default(),
-            reason: concurrent_election.map_or(Reason::Unknown, |election| election.reason),
-            reason_is: concurrent_election.map_or(Sure::Unknown, |election| election.reason_is),
-            won_by: victory.winner,
-            quorum: Some(victory.quorum.clone()).filter(|quorum| !quorum.is_empty()),
-            epoch: victory.epoch,
-            won_at: victory.has_exact_time.then_some(victory.at),
-            tried_at: victory.at,
-            rounds: 1,
-            lines: victory.line.into_iter().collect(),
+        let mut election = Election { at: victory.at, tried_at: victory.at, rounds: 1, ..Election::default() };
+        election.record_victory(victory);
+
+        if let Some(previous) = previous_election
+            && victory.at.since(previous.victory_or_start()) < 10 * SECOND
+            && previous.won_by != victory.winner
+            && !previous.called_by.is_empty()
+        {
+            // Both victories came from the same call.
+            election.at = previous.at;
+            election.called_by = previous.called_by.clone();
+            election.reason = previous.reason;
+            election.reason_is = previous.reason_is;
         }
+        election
     }
 
     /// Returns the call that started the election: the first by a member of the previous quorum, or a call just before
@@ -152,6 +161,7 @@ impl ElectionEvents<'_> {
             let won_at = self.victory?.at;
             return calls.find(|event| won_at.since(event.at) < 10 * SECOND).or(calls.next_back());
         };
+
         let first_call = calls.find(|event| member_call.at.since(event.at) <= MAX_REACTION_US)?;
         // Calls can share a timestamp. Prefer one with a logged cause, and then one from outside the quorum.
         let simultaneous_calls = calls.take_while(|event| event.at == first_call.at).take(100);
@@ -163,120 +173,120 @@ impl ElectionEvents<'_> {
 
     /// Returns the peer whose proposal triggered `first_call`, but only if that peer's log is missing.
     fn proposer_without_log(&self, first_call: &MergedEvent) -> Option<usize> {
-        let is_recent = |event: &&MergedEvent| (0..=SECOND / 20).contains(&first_call.at.since(event.at));
-        let is_proposal = |event: &&MergedEvent| {
+        let earlier_events = self.events.iter().rev().skip_while(|event| event.at > first_call.at);
+        let mut recent_events = earlier_events.take_while(|event| first_call.at.since(event.at) <= SECOND / 20);
+        let proposal = recent_events.find(|event| {
             matches!(event.kind, EventKind::ProposalReceived | EventKind::OldProposal)
                 && event.mon == first_call.mon
                 && event.line < first_call.line
-        };
-        let peer = self
-            .events
-            .iter()
-            .rev()
-            .skip_while(|event| event.at > first_call.at)
-            .take_while(is_recent)
-            .find(is_proposal)?
-            .peer?;
-        self.merged_log.mons[peer].log.is_none().then_some(peer).filter(|peer| {
-            // Skip a peer whose calls appear in the cluster log, because `first_call` has already considered those.
-            !self.events.iter().any(|event| is_call(event) && event.mon == *peer && event.at <= first_call.at)
-        })
+        })?;
+        let peer = proposal.peer?;
+        if self.merged_log.mons[peer].log.is_some() {
+            return None;
+        }
+
+        // Skip a peer whose calls appear in the cluster log, because `first_call` has already considered those.
+        if self.events.iter().any(|event| is_call(event) && event.mon == peer && event.at <= first_call.at) {
+            return None;
+        }
+        Some(peer)
     }
 
     /// Returns the timeout, command or startup that made the monitor call this election.
     fn find_cause(&self, call: &MergedEvent) -> Option<&MergedEvent> {
-        let is_cause = |event: &&MergedEvent| {
-            event.mon == call.mon
-                && matches!(
-                    event.kind,
-                    EventKind::LeaseTimeout
-                        | EventKind::LeaseAckTimeout
-                        | EventKind::CollectTimeout
-                        | EventKind::AcceptTimeout
-                        | EventKind::QuorumExit
-                        | EventKind::QuorumEnter
-                        | EventKind::Started
-                )
-        };
-        let max_delay =
-            |event: &MergedEvent| if event.kind == EventKind::Started { MAX_STARTUP_US } else { MAX_CAUSE_DELAY_US };
-        let events = &self.events[..self.events.partition_point(|event| event.at <= call.at)];
-        events.iter().rev().take(10_000).filter(is_cause).find(|event| call.at.since(event.at) <= max_delay(event))
+        let earlier_events = &self.events[..self.events.partition_point(|event| event.at <= call.at)];
+        earlier_events.iter().rev().take(10_000).find(|event| {
+            let max_delay_us = if event.kind == EventKind::Started { MAX_STARTUP_US } else { MAX_CAUSE_DELAY_US };
+            event.mon == call.mon && can_cause_election(event) && call.at.since(event.at) <= max_delay_us
+        })
     }
 
     fn find_reason(&self, first_call: &MergedEvent) -> (Reason, Sure) {
-        let logged_reason = |reason| (reason, Sure::InLog);
         if let Some(cause) = self.find_cause(first_call) {
-            return match cause.kind {
-                EventKind::LeaseTimeout if self.was_leader_busy() => (Reason::SlowStore, Sure::Concluded),
-                EventKind::LeaseTimeout if cause.is_writing && self.lost_other_peon(cause.mon) => {
-                    (Reason::PeonLost, Sure::Concluded)
-                }
-                EventKind::LeaseTimeout => logged_reason(Reason::Lease),
-                EventKind::LeaseAckTimeout => logged_reason(Reason::PeonLost),
-                EventKind::CollectTimeout => logged_reason(Reason::CollectTimeout),
-                EventKind::AcceptTimeout => logged_reason(Reason::AcceptTimeout),
-                EventKind::QuorumExit => logged_reason(Reason::QuorumExit),
-                EventKind::QuorumEnter => logged_reason(Reason::QuorumEnter),
-                _ => logged_reason(Reason::Restart),
-            };
+            return self.reason_from_cause(cause);
         }
+
         let is_recent = |event: &&MergedEvent| (0..=MAX_CAUSE_DELAY_US).contains(&first_call.at.since(event.at));
-        let mut recent_events = self.events.iter().filter(is_recent);
-        if recent_events
-            .clone()
+        let recent_events = || self.events.iter().filter(is_recent);
+        if recent_events()
             .any(|event| matches!(event.kind, EventKind::Command | EventKind::Joined | EventKind::Removed))
         {
-            return logged_reason(Reason::Monmap);
+            return (Reason::Monmap, Sure::InLog);
         }
         if self.has_monmap_changed() {
             return (Reason::Monmap, Sure::Concluded);
         }
-        if recent_events.any(|event| event.kind == EventKind::OldProposal && event.mon == first_call.mon)
-            || !self.was_in_quorum(first_call.mon)
-        {
-            return logged_reason(Reason::Outsider);
+        let has_old_proposal =
+            recent_events().any(|event| event.kind == EventKind::OldProposal && event.mon == first_call.mon);
+        if has_old_proposal || !self.was_in_quorum(first_call.mon) {
+            return (Reason::Outsider, Sure::InLog);
         }
-        // Check whether the calling monitor logged the round's epoch. If so, its own log is available and shows no
-        // timeout, so a timeout cannot be the reason.
-        let following_events = self
-            .events
+
+        self.infer_reason(first_call)
+    }
+
+    fn reason_from_cause(&self, cause: &MergedEvent) -> (Reason, Sure) {
+        match cause.kind {
+            EventKind::LeaseTimeout if self.was_leader_busy() => (Reason::SlowStore, Sure::Concluded),
+            EventKind::LeaseTimeout if cause.is_writing && self.lost_other_peon(cause.mon) => {
+                (Reason::PeonLost, Sure::Concluded)
+            }
+            EventKind::LeaseTimeout => (Reason::Lease, Sure::InLog),
+            EventKind::LeaseAckTimeout => (Reason::PeonLost, Sure::InLog),
+            EventKind::CollectTimeout => (Reason::CollectTimeout, Sure::InLog),
+            EventKind::AcceptTimeout => (Reason::AcceptTimeout, Sure::InLog),
+            EventKind::QuorumExit => (Reason::QuorumExit, Sure::InLog),
+            EventKind::QuorumEnter => (Reason::QuorumEnter, Sure::InLog),
+            _ => (Reason::Restart, Sure::InLog),
+        }
+    }
+
+    /// Infers the reason for a call that no log line explains.
+    fn infer_reason(&self, first_call: &MergedEvent) -> (Reason, Sure) {
+        if !self.has_logged_epoch(first_call) {
+            return self.reason_from_quorums(first_call);
+        }
+
+        // Blame a monmap change: a new cluster's first leader commits the initial monmap, which causes another
+        // election.
+        if self.previous_victory.is_some_and(|previous| previous.epoch == Some(FIRST_VICTORY_EPOCH)) {
+            return (Reason::Monmap, Sure::Concluded);
+        }
+        // The calling monitor is retrying the previous election, so it missed that victory and is out of quorum.
+        if first_call.kind != EventKind::ElectionCall && self.is_retry(first_call) {
+            return (Reason::Outsider, Sure::Concluded);
+        }
+        // The calling monitor's own log is available and shows no timeout, so a timeout cannot be the reason.
+        match self.reason_from_quorums(first_call) {
+            (Reason::Outsider, certainty) => (Reason::Outsider, certainty),
+            _ => UNKNOWN_REASON,
+        }
+    }
+
+    /// Whether the calling monitor logged the round's epoch, which only its own log contains.
+    fn has_logged_epoch(&self, call: &MergedEvent) -> bool {
+        self.events
             .iter()
-            .skip_while(|event| event.at < first_call.at)
-            .take_while(|event| event.at.since(first_call.at) <= MAX_EPOCH_DELAY_US);
-        match following_events.filter(|event| event.mon == first_call.mon).find_map(started_round) {
-            None => self.reason_from_quorums(first_call),
-            // Blame a monmap change: a new cluster's first leader commits the initial monmap, which causes another
-            // election.
-            Some(_) if self.previous_victory.is_some_and(|previous| previous.epoch == Some(FIRST_VICTORY_EPOCH)) => {
-                (Reason::Monmap, Sure::Concluded)
-            }
-            // The calling monitor is retrying the previous election, so it missed that victory and is out of quorum.
-            Some(_) if first_call.kind != EventKind::ElectionCall && self.is_retry(first_call) => {
-                (Reason::Outsider, Sure::Concluded)
-            }
-            Some(_) => match self.reason_from_quorums(first_call) {
-                (Reason::Outsider, certainty) => (Reason::Outsider, certainty),
-                _ => Default::default(),
-            },
-        }
+            .skip_while(|event| event.at < call.at)
+            .take_while(|event| event.at.since(call.at) <= MAX_EPOCH_DELAY_US)
+            .any(|event| event.mon == call.mon && started_round(event).is_some())
     }
 
     /// Whether the monmap epoch rose by one. Every monmap change causes an election, even if its command is not logged.
     fn has_monmap_changed(&self) -> bool {
-        let monmap_epoch_after = |victory: Option<&Victory>| Some(self.merged_log.monmap_after(victory?.at)?.number);
-        monmap_epoch_after(self.previous_victory)
-            .zip(monmap_epoch_after(self.victory))
-            .is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
+        let (Some(previous), Some(victory)) = (self.previous_victory, self.victory) else { return false };
+        let Some(old_monmap) = self.merged_log.monmap_after(previous.at) else { return false };
+        let Some(new_monmap) = self.merged_log.monmap_after(victory.at) else { return false };
+        new_monmap.number.checked_sub(old_monmap.number) == Some(1)
     }
 
     /// Whether the same monitor also called an election shortly before `first_call`. If not, its log may just begin
     /// here or lack lines.
     fn is_retry(&self, first_call: &MergedEvent) -> bool {
-        let events = &self.merged_log.events;
-        let earlier_events = events[..events.partition_point(|event| event.at < first_call.at)].iter().rev();
-        let mut earlier_events = earlier_events.take_while(|event| first_call.at.since(event.at) <= MAX_ROUND_US);
-        earlier_events.any(|event| event.mon == first_call.mon && is_call(event))
+        let earlier_events = self.merged_log.events_before(first_call.at).iter().rev();
+        earlier_events
+            .take_while(|event| first_call.at.since(event.at) <= MAX_ROUND_US)
+            .any(|event| event.mon == first_call.mon && is_call(event))
     }
 
     /// Whether the leader won again with `peon` but without another peon. That explains a lease timeout on `peon`,
@@ -290,39 +300,40 @@ impl ElectionEvents<'_> {
 
     /// Whether all peons timed out during a write, and the same leader then won with the same quorum.
     fn was_leader_busy(&self) -> bool {
-        let (Some(victory), mut timeouts) =
-            (self.victory, self.events.iter().filter(|event| event.kind == EventKind::LeaseTimeout).peekable())
-        else {
-            return false;
-        };
+        let Some(victory) = self.victory else { return false };
         let leader = self.previous_victory.and_then(|previous| previous.winner).or(victory.quorum.first().copied());
         let is_reelected =
             leader == victory.winner && self.previous_victory.is_none_or(|previous| previous.quorum == victory.quorum);
+
+        let mut timeouts = self.events.iter().filter(|event| event.kind == EventKind::LeaseTimeout);
         let timeout_count = timeouts.clone().count();
-        timeouts.peek().is_some()
-            && timeouts.all(|event| event.is_writing)
-            && is_reelected
-            && timeout_count + 1 == victory.quorum.len()
+        let have_all_peons_timed_out = timeout_count > 0 && timeout_count + 1 == victory.quorum.len();
+        is_reelected && have_all_peons_timed_out && timeouts.all(|event| event.is_writing)
     }
 
     /// Infers the election's reason by comparing the old and new quorums, for logs that state no reason.
     fn reason_from_quorums(&self, first_call: &MergedEvent) -> (Reason, Sure) {
-        let (Some(previous), Some(victory)) = (self.previous_victory, self.victory) else { return Default::default() };
+        let (Some(previous), Some(victory)) = (self.previous_victory, self.victory) else { return UNKNOWN_REASON };
         if previous.quorum.is_empty() || victory.quorum.is_empty() {
-            return Default::default();
+            return UNKNOWN_REASON;
         }
-        let has_left_quorum = |mon: &usize| !victory.quorum.contains(mon);
+
+        let has_left_quorum = |mon: usize| !victory.quorum.contains(&mon);
+        if previous.winner.is_some_and(|leader| has_left_quorum(leader) && first_call.mon != leader) {
+            return (Reason::Lease, Sure::Concluded);
+        }
         let has_new_member = victory.quorum.iter().any(|mon| !previous.quorum.contains(mon));
+        if has_new_member {
+            return (Reason::Outsider, Sure::Concluded);
+        }
+
         // Do not treat a peon as lost if it joined the election at once, because it was still responding.
         let first_events = self.merged_log.between(first_call.at, first_call.at.plus(MAX_REACTION_US));
-        let is_lost =
-            |mon: &usize| has_left_quorum(mon) && !first_events.iter().any(|event| event.mon == *mon && is_call(event));
-        match previous.winner {
-            Some(leader) if has_left_quorum(&leader) && first_call.mon != leader => (Reason::Lease, Sure::Concluded),
-            _ if has_new_member => (Reason::Outsider, Sure::Concluded),
-            _ if previous.quorum.iter().any(is_lost) => (Reason::PeonLost, Sure::Concluded),
-            _ => Default::default(),
+        let has_reacted = |mon: usize| first_events.iter().any(|event| event.mon == mon && is_call(event));
+        if previous.quorum.iter().any(|mon| has_left_quorum(*mon) && !has_reacted(*mon)) {
+            return (Reason::PeonLost, Sure::Concluded);
         }
+        UNKNOWN_REASON
     }
 }
 
@@ -330,6 +341,28 @@ impl Election {
     /// Whether the election is known to have had a winner.
     pub(super) fn is_decided(&self) -> bool {
         self.won_by.is_some() || self.has_victory_epoch()
+    }
+
+    /// When the election was won, or when it began if that is unknown.
+    pub(super) fn victory_or_start(&self) -> Instant {
+        self.won_at.unwrap_or(self.at)
+    }
+
+    /// The members of the resulting quorum, or none if it is unknown.
+    pub(super) fn known_members(&self) -> &[usize] {
+        self.quorum.as_deref().unwrap_or_default()
+    }
+
+    fn record_victory(&mut self, victory: &Victory) {
+        self.won_by = victory.winner;
+        self.epoch = victory.epoch;
+        self.lines.extend(victory.line);
+        if !victory.quorum.is_empty() {
+            self.quorum = Some(victory.quorum.clone());
+        }
+        if victory.has_exact_time {
+            self.won_at = Some(victory.at);
+        }
     }
 }
 

@@ -86,7 +86,7 @@ impl Episode {
             monitors: incident.monitors.clone(),
             when: incident.when,
             certainty: incident.certainty,
-            lines: incident.lines.iter().copied().take(MAX_EVIDENCE_LINES).collect(),
+            lines: evidence_lines(incident.lines.iter()),
             line_count: incident.lines.len(),
             occurrences: 1,
             interval_us: None,
@@ -98,19 +98,12 @@ impl Episode {
 
     /// Combines chronologically sorted incidents into one episode. Returns `None` if there are none.
     fn from_group(incidents: &[&Incident]) -> Option<Self> {
+        let from = incidents.first()?.when.from;
+        let to = incidents.iter().map(|incident| incident.when.to).max()?;
         Some(Self {
-            when: When {
-                from: incidents.first()?.when.from,
-                to: incidents.iter().map(|incident| incident.when.to).max()?,
-            },
+            when: When { from, to },
             certainty: incidents.iter().map(|incident| incident.certainty).max()?,
-            lines: incidents
-                .iter()
-                .rev()
-                .flat_map(|incident| &incident.lines)
-                .copied()
-                .take(MAX_EVIDENCE_LINES)
-                .collect(),
+            lines: evidence_lines(incidents.iter().rev().flat_map(|incident| &incident.lines)),
             line_count: incidents.iter().map(|incident| incident.lines.len()).sum(),
             occurrences: incidents.len() as u32,
             interval_us: regular_interval(incidents.iter().map(|incident| incident.when.from)),
@@ -128,22 +121,21 @@ impl Run {
             let monmap_change = (incident.kind == Kind::Monmap).then_some((incident.number, incident.certainty));
             groups.entry((incident.kind, &incident.monitors, monmap_change)).or_default().push(incident);
         }
-        let mut episodes = vec![Episode {
-            count: self.elections.len() as u32,
-            lines: self
-                .elections
-                .iter()
-                .flat_map(|election| &election.lines)
-                .copied()
-                .take(MAX_EVIDENCE_LINES)
-                .collect(),
-            line_count: self.elections.iter().map(|election| election.lines.len()).sum(),
-            ..Episode::new(&Incident::new(Kind::Elections, Vec::new(), self.period(), Sure::InLog))
-        }];
+
+        let mut episodes = vec![self.elections_episode()];
         episodes.extend(groups.values().filter_map(|incidents| Episode::from_group(incidents)));
         episodes.extend(self.clocks.iter().filter_map(|clock| self.unreported_skew(clock)));
         episodes.sort_by_key(|episode| (episode.kind, episode.when.from));
         episodes
+    }
+
+    fn elections_episode(&self) -> Episode {
+        Episode {
+            count: self.elections.len() as u32,
+            lines: evidence_lines(self.elections.iter().flat_map(|election| &election.lines)),
+            line_count: self.elections.iter().map(|election| election.lines.len()).sum(),
+            ..Episode::new(&Incident::new(Kind::Elections, Vec::new(), self.period(), Sure::InLog))
+        }
     }
 
     pub(crate) fn period(&self) -> When {
@@ -153,40 +145,25 @@ impl Run {
     /// Returns an episode for clock skew that Ceph did not report. The only accepted proof is a message logged as
     /// received before it was sent.
     fn unreported_skew(&self, clock: &Clock) -> Option<Episode> {
-        let ahead_us = clock.ahead.filter(|ahead| clock.is_exact && ahead.abs() > MAX_DRIFT_US)?;
+        let ahead_us = clock.ahead?;
+        if !clock.is_exact || ahead_us.abs() <= MAX_DRIFT_US {
+            return None;
+        }
+
         let reference_mon = Some(self.clocks.first()?.monitor);
-        Some(Episode {
-            count: 1,
-            detail: Some(EpisodeDetail::Skew {
-                ahead_us,
-                has_direction: true,
-                reference_mon,
-                is_reported_by_ceph: false,
-            }),
-            ..Episode::new(&Incident::new(Kind::ClockSkew, vec![clock.monitor], self.period(), Sure::Concluded))
-        })
+        let detail = EpisodeDetail::Skew { ahead_us, has_direction: true, reference_mon, is_reported_by_ceph: false };
+        let incident = Incident::new(Kind::ClockSkew, vec![clock.monitor], self.period(), Sure::Concluded);
+        Some(Episode { count: 1, detail: Some(detail), ..Episode::new(&incident) })
     }
 
     pub(crate) fn assess_elections(&self) -> ElectionAssessment {
         let incidents = &self.episodes;
-        let maintenance_incidents =
-            IncidentIndex::new(incidents, |incident| MAINTENANCE_KINDS.contains(&incident.kind));
-        let is_maintenance = |election: &&Election| {
-            matches!(election.reason, Reason::Restart | Reason::QuorumExit | Reason::QuorumEnter | Reason::Monmap)
-                || !maintenance_incidents
-                    .ending_between(election.at.plus(-MAINTENANCE_WINDOW_US), election.at)
-                    .is_empty()
-        };
-        let is_fault = |incident: &Incident| {
-            !MAINTENANCE_KINDS.contains(&incident.kind) && !matches!(incident.kind, Kind::Back | Kind::Writes)
-        };
+        let maintenance = IncidentIndex::new(incidents, |incident| MAINTENANCE_KINDS.contains(&incident.kind));
         let unexplained_elections: Vec<&Election> =
-            self.elections.iter().filter(|election| !is_maintenance(election)).collect();
-        if self.quorum_lost_at().is_some()
-            || unexplained_elections
-                .iter()
-                .any(|election| !matches!(election.reason, Reason::Unknown | Reason::Outsider))
-        {
+            self.elections.iter().filter(|election| !follows_maintenance(election, &maintenance)).collect();
+
+        let is_abnormal = |election: &&Election| !matches!(election.reason, Reason::Unknown | Reason::Outsider);
+        if self.quorum_lost_at().is_some() || unexplained_elections.iter().any(is_abnormal) {
             return ElectionAssessment::Abnormal;
         }
         if incidents.iter().any(is_fault) {
@@ -205,11 +182,29 @@ impl Run {
     }
 }
 
+fn evidence_lines<'a>(lines: impl Iterator<Item = &'a u32>) -> Vec<u32> {
+    lines.copied().take(MAX_EVIDENCE_LINES).collect()
+}
+
+fn follows_maintenance(election: &Election, maintenance: &IncidentIndex<'_>) -> bool {
+    matches!(election.reason, Reason::Restart | Reason::QuorumExit | Reason::QuorumEnter | Reason::Monmap)
+        || !maintenance.ending_between(election.at.plus(-MAINTENANCE_WINDOW_US), election.at).is_empty()
+}
+
+fn is_fault(incident: &Incident) -> bool {
+    !MAINTENANCE_KINDS.contains(&incident.kind) && !matches!(incident.kind, Kind::Back | Kind::Writes)
+}
+
 /// The median interval between the times, if most intervals are close to it.
 fn regular_interval(times: impl Iterator<Item = Instant> + Clone) -> Option<i64> {
     let mut intervals: Vec<i64> = times.clone().zip(times.skip(1)).map(|(at, next)| next.since(at)).collect();
+    if intervals.len() < 2 {
+        return None;
+    }
+
     intervals.sort_unstable();
-    let median = *intervals.get(intervals.len() / 2)?;
+    let median = intervals[intervals.len() / 2];
     let near_median_count = intervals.iter().filter(|interval| (*interval - median).abs() <= median / 4).count();
-    (intervals.len() >= 2 && median >= SECOND && 5 * near_median_count >= 4 * intervals.len()).then_some(median)
+    let is_regular = median >= SECOND && 5 * near_median_count >= 4 * intervals.len();
+    is_regular.then_some(median)
 }

@@ -59,18 +59,20 @@ pub(in crate::input) struct Incident {
 }
 
 /// A subset of the incidents, sorted by end time.
-pub(in crate::input) struct IncidentIndex<'a>(Vec<&'a Incident>);
+pub(in crate::input) struct IncidentIndex<'a> {
+    incidents: Vec<&'a Incident>,
+}
 
 impl<'a> IncidentIndex<'a> {
     pub(in crate::input) fn new(incidents: &'a [Incident], filter: impl Fn(&Incident) -> bool) -> Self {
         let mut matching_incidents: Vec<&Incident> = incidents.iter().filter(|incident| filter(incident)).collect();
         matching_incidents.sort_by_key(|incident| incident.when.to);
-        Self(matching_incidents)
+        Self { incidents: matching_incidents }
     }
 
     /// Returns the incidents that end in `from..=to`.
     pub(in crate::input) fn ending_between(&self, from: Instant, to: Instant) -> &[&'a Incident] {
-        let ended_incidents = &self.0[..self.0.partition_point(|incident| incident.when.to <= to)];
+        let ended_incidents = &self.incidents[..self.incidents.partition_point(|incident| incident.when.to <= to)];
         &ended_incidents[ended_incidents.partition_point(|incident| incident.when.to < from)..]
     }
 
@@ -106,41 +108,48 @@ pub(in crate::input) fn find(
     let mut incidents = logged_incidents(merged_log);
     incidents.extend(membership_changes(merged_log, &incidents));
     // Ignore late leases around a period of clock skew, because skew makes punctual leases look late.
-    let starts_near = |a: &Incident, b: &Incident| a.when.from <= b.when.to.plus(MAX_INCIDENT_GAP_US);
     incidents.retain(|incident| {
-        incident.kind != Kind::LateLease
-            || !skew_incidents.iter().any(|skew| starts_near(incident, skew) && starts_near(skew, incident))
+        incident.kind != Kind::LateLease || !skew_incidents.iter().any(|skew| are_near(incident.when, skew.when))
     });
     incidents.extend(skew_incidents);
+
     let broken_links = links::find(merged_log, elections);
     incidents.extend(losses::find(merged_log, elections, &broken_links, logs_end));
     incidents.extend(broken_links);
+
+    // Drop a `LeftOut` incident that another fault or a recent restart explains.
     let cause_kinds = [Kind::BrokenLink, Kind::CutOff, Kind::Lost, Kind::Restart, Kind::Freeze];
     let causes = IncidentIndex::new(&incidents, |incident| cause_kinds.contains(&incident.kind));
     let mut inferred_incidents = infer_from_elections(elections);
-    inferred_incidents.retain(|incident| {
-        // Drop a `LeftOut` incident that another fault or a recent restart explains.
-        let explains_incident = |cause: &Incident| {
-            let is_over = match cause.kind {
-                Kind::Restart => incident.when.from.since(cause.when.to) > MAX_CONNECT_DELAY_US,
-                _ => cause.resolved_at.is_some_and(|until| until < incident.when.from),
-            };
-            // A broken link is relevant to every monitor, because the elections that it causes can exclude healthy
-            // ones.
-            let is_relevant =
-                cause.kind == Kind::BrokenLink || incident.monitors.iter().all(|mon| cause.monitors.contains(mon));
-            is_relevant && !is_over && cause.when.from <= incident.when.to
-        };
-        incident.kind != Kind::LeftOut
-            || !causes.recently_ended(incident.when.to.plus(MAX_CONNECT_DELAY_US)).any(explains_incident)
-    });
+    inferred_incidents.retain(|incident| incident.kind != Kind::LeftOut || !is_exclusion_explained(incident, &causes));
     incidents.extend(inferred_incidents);
-    if let Some(stall) = last_stall.filter(|stall| logs_end.since(stall.from) >= MIN_STALL_US) {
+
+    if let Some(stall) = last_stall
+        && logs_end.since(stall.from) >= MIN_STALL_US
+    {
         let incident = Incident::new(Kind::NoMajority, vec![stall.monitor], When::at(stall.from), Sure::Concluded);
         incidents.push(Incident { lines: vec![stall.line], ..incident });
     }
     incidents.extend(probing::find(merged_log, &incidents));
     incidents
+}
+
+fn are_near(a: When, b: When) -> bool {
+    a.from <= b.to.plus(MAX_INCIDENT_GAP_US) && b.from <= a.to.plus(MAX_INCIDENT_GAP_US)
+}
+
+/// Whether one of `causes` was in effect when the monitors were left out of the quorum.
+fn is_exclusion_explained(left_out: &Incident, causes: &IncidentIndex<'_>) -> bool {
+    causes.recently_ended(left_out.when.to.plus(MAX_CONNECT_DELAY_US)).any(|cause| {
+        let is_over = match cause.kind {
+            Kind::Restart => left_out.when.from.since(cause.when.to) > MAX_CONNECT_DELAY_US,
+            _ => cause.resolved_at.is_some_and(|until| until < left_out.when.from),
+        };
+        // A broken link is relevant to every monitor, because the elections that it causes can exclude healthy ones.
+        let is_relevant =
+            cause.kind == Kind::BrokenLink || left_out.monitors.iter().all(|mon| cause.monitors.contains(mon));
+        is_relevant && !is_over && cause.when.from <= left_out.when.to
+    })
 }
 
 /// Merges the incidents that make up a crash loop, or a monitor's flapping, into a single incident.
@@ -158,21 +167,18 @@ fn last_monmap(merged_log: &MergedLog, index: usize) -> Option<&MergedEvent> {
 /// Whether the command at `index` changed the monmap. Ceph logs commands before validating them, so this looks for a
 /// newer monmap or, on a peon, an immediate election call.
 fn changes_monmap(merged_log: &MergedLog, index: usize) -> bool {
-    let events_from_command = &merged_log.events[index..];
+    let command = &merged_log.events[index];
     let previous_epoch = last_monmap(merged_log, index).map(|event| event.number);
-    let mut following_events = events_from_command
+    let mut following_events = merged_log.events[index..]
         .iter()
-        .take_while(|event| event.at.since(events_from_command[0].at) <= MAX_MONMAP_DELAY_US)
+        .take_while(|event| event.at.since(command.at) <= MAX_MONMAP_DELAY_US)
         .take(1_000);
     let has_monmap = following_events.clone().any(|event| event.kind == EventKind::Monmap);
+
     following_events.any(|event| match event.kind {
         EventKind::Removed => true,
-        EventKind::Monmap => Some(event.number) > previous_epoch,
-        EventKind::ElectionCall => {
-            !has_monmap
-                && event.mon == events_from_command[0].mon
-                && event.at.since(events_from_command[0].at) <= SECOND
-        }
+        EventKind::Monmap => previous_epoch.is_none_or(|previous| event.number > previous),
+        EventKind::ElectionCall => !has_monmap && event.mon == command.mon && event.at.since(command.at) <= SECOND,
         _ => false,
     })
 }
@@ -184,25 +190,23 @@ fn membership_changes(merged_log: &MergedLog, known_changes: &[Incident]) -> Vec
     });
     // Skip monmaps with `mon_host` placeholders: replacing those by names is not a membership change.
     let has_real_names = |event: &&MergedEvent| {
-        !merged_log.listed_mons(event).is_empty()
-            && merged_log.listed_mons(event).iter().all(|mon| !merged_log.mons[*mon].name.starts_with("noname-"))
+        let members = merged_log.listed_mons(event);
+        !members.is_empty() && members.iter().all(|mon| !merged_log.mons[*mon].name.starts_with("noname-"))
     };
     let monmaps = merged_log
         .events
         .iter()
         .filter(|event| event.kind == EventKind::Monmap && event.number > 0)
         .filter(has_real_names);
+    let consecutive_monmaps = monmaps.clone().zip(monmaps.skip(1)).filter(|(old, new)| new.number - 1 == old.number);
+
     let mut incidents = Vec::new();
-    for (old, new) in monmaps.clone().zip(monmaps.skip(1)).filter(|(old, new)| new.number - 1 == old.number) {
+    for (old, new) in consecutive_monmaps {
         let logged_changes =
             known_changes.ending_between(old.at.plus(-MAX_MONMAP_DELAY_US), new.at.plus(MAX_MONMAP_DELAY_US));
-        for (number, superset, subset) in [(JOINED_MONMAP, new, old), (REMOVED_FROM_MONMAP, old, new)] {
-            let changed_mons: Vec<usize> = merged_log
-                .listed_mons(superset)
-                .iter()
-                .copied()
-                .filter(|mon| !merged_log.listed_mons(subset).contains(mon))
-                .collect();
+        let added_mons = difference(merged_log.listed_mons(new), merged_log.listed_mons(old));
+        let removed_mons = difference(merged_log.listed_mons(old), merged_log.listed_mons(new));
+        for (number, changed_mons) in [(JOINED_MONMAP, added_mons), (REMOVED_FROM_MONMAP, removed_mons)] {
             // Accept a difference of exactly one monitor, as one epoch allows. A larger one may come from a truncated
             // line.
             if changed_mons.len() == 1 && !logged_changes.iter().any(|incident| incident.monitors == changed_mons) {
@@ -215,144 +219,185 @@ fn membership_changes(merged_log: &MergedLog, known_changes: &[Incident]) -> Vec
     incidents
 }
 
+fn difference(mons: &[usize], excluded: &[usize]) -> Vec<usize> {
+    mons.iter().copied().filter(|mon| !excluded.contains(mon)).collect()
+}
+
 /// Returns the incidents that log lines report directly.
 fn logged_incidents(merged_log: &MergedLog) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
     for (index, event) in merged_log.events.iter().enumerate() {
-        let kind = match event.kind {
-            EventKind::Started | EventKind::UnitStarted => Kind::Restart,
-            EventKind::Terminated => Kind::Shutdown,
-            EventKind::Crashed => Kind::Crash,
-            EventKind::DiskFull => Kind::DiskFull,
-            EventKind::QuorumExit => Kind::QuorumExit,
-            EventKind::QuorumEnter => Kind::QuorumEnter,
-            // Skip existing members, because the leader also logs a join when one updates its address or location.
-            EventKind::Joined
-                if last_monmap(merged_log, index)
-                    .is_some_and(|map| merged_log.listed_mons(map).contains(&event.mon)) =>
-            {
-                continue;
-            }
-            EventKind::Command | EventKind::Joined | EventKind::Removed | EventKind::NotInMap => Kind::Monmap,
-            EventKind::WriteBurst if event.number >= MIN_WRITE_BURST => Kind::Writes,
-            EventKind::OutOfMemory => Kind::OutOfMemory,
-            EventKind::Exited => Kind::Stop,
-            EventKind::ForeignFsid => Kind::OtherCluster,
-            EventKind::LateLease => Kind::LateLease,
-            _ => continue,
-        };
-        let mut incident = Incident::from_event(kind, event);
-        match event.kind {
-            EventKind::Command => {
-                incident.monitors = event.peer.into_iter().collect();
-                incident.certainty = if changes_monmap(merged_log, index) { Sure::InLog } else { Sure::Unknown };
-            }
-            EventKind::WriteBurst => incident.monitors.clear(),
-            EventKind::LateLease => incident.monitors = event.peer.into_iter().collect(),
-            EventKind::UnitStarted => incident.number = STARTED_BY_SYSTEMD,
-            EventKind::Joined => incident.number = JOINED_MONMAP,
-            EventKind::Removed => incident.number = REMOVED_FROM_MONMAP,
-            EventKind::NotInMap => incident.number = STARTED_AFTER_REMOVAL,
-            _ => {}
-        }
-        // Merge lines about the same incident: both peon and leader log a forwarded command, and an exit is logged
-        // twice.
-        let is_recurring = matches!(kind, Kind::LateLease | Kind::OtherCluster);
-        let max_gap_us = match event.kind {
-            _ if is_recurring => MAX_INCIDENT_GAP_US,
-            // Allow a longer gap, because a container exits some time after its process.
-            EventKind::Exited => MAX_EXIT_DELAY_US,
-            EventKind::Started => MAX_LAUNCH_DELAY_US,
-            _ => MAX_COMMAND_SPREAD_US,
-        };
-        // Drop systemd's record of an exit if the monitor's own explanation follows it. The two can be out of order,
-        // because journal timestamps are in whole seconds.
-        let is_misordered_exit = |last: &Incident| {
-            last.kind == Kind::Stop && last.monitors == incident.monitors && event.at.since(last.when.to) < 1_000_000
-        };
-        if kind.is_exit() && kind != Kind::Stop && incidents.last().is_some_and(is_misordered_exit) {
+        let Some(incident) = logged_incident(merged_log, index) else { continue };
+        if incidents.last().is_some_and(|last| is_misordered_exit(last, &incident)) {
             incidents.pop();
         }
-        let is_same_incident = |other: &&mut Incident| {
-            let has_same_monitors = other.monitors == incident.monitors;
-            match kind {
-                Kind::Restart => has_same_monitors && other.kind == kind && other.number == STARTED_BY_SYSTEMD,
-                Kind::Writes => other.kind == kind,
-                Kind::Shutdown | Kind::Crash => {
-                    has_same_monitors && (other.kind == kind || other.kind == Kind::DiskFull)
-                }
-                Kind::Stop => has_same_monitors && (other.kind.is_exit() || other.kind == Kind::Monmap),
-                _ => has_same_monitors && other.kind == kind && (is_recurring || other.number == incident.number),
-            }
-        };
-        let mut recent_incidents =
-            incidents.iter_mut().rev().take(100).filter(|other| event.at.since(other.when.to) <= max_gap_us);
-        match recent_incidents.find(is_same_incident) {
-            Some(other) if kind == Kind::Restart => *other = incident,
-            Some(other) => {
-                other.lines.push(event.line);
-                if is_recurring {
-                    other.when.to = event.at;
-                }
-            }
-            None => incidents.push(incident),
-        }
+        add_or_merge(&mut incidents, incident, event);
     }
     incidents
 }
 
+/// Returns the incident that the event at `index` reports.
+fn logged_incident(merged_log: &MergedLog, index: usize) -> Option<Incident> {
+    let event = &merged_log.events[index];
+    let of_kind = |kind| Incident::from_event(kind, event);
+    let incident = match event.kind {
+        EventKind::Started => of_kind(Kind::Restart),
+        EventKind::UnitStarted => Incident { number: STARTED_BY_SYSTEMD, ..of_kind(Kind::Restart) },
+        EventKind::Terminated => of_kind(Kind::Shutdown),
+        EventKind::Crashed => of_kind(Kind::Crash),
+        EventKind::DiskFull => of_kind(Kind::DiskFull),
+        EventKind::OutOfMemory => of_kind(Kind::OutOfMemory),
+        EventKind::Exited => of_kind(Kind::Stop),
+        EventKind::QuorumExit => of_kind(Kind::QuorumExit),
+        EventKind::QuorumEnter => of_kind(Kind::QuorumEnter),
+        EventKind::Command => Incident {
+            monitors: event.peer.into_iter().collect(),
+            certainty: if changes_monmap(merged_log, index) { Sure::InLog } else { Sure::Unknown },
+            ..of_kind(Kind::Monmap)
+        },
+        EventKind::Joined => {
+            // Skip existing members, because the leader also logs a join when one updates its address or location.
+            if last_monmap(merged_log, index).is_some_and(|map| merged_log.listed_mons(map).contains(&event.mon)) {
+                return None;
+            }
+            Incident { number: JOINED_MONMAP, ..of_kind(Kind::Monmap) }
+        }
+        EventKind::Removed => Incident { number: REMOVED_FROM_MONMAP, ..of_kind(Kind::Monmap) },
+        EventKind::NotInMap => Incident { number: STARTED_AFTER_REMOVAL, ..of_kind(Kind::Monmap) },
+        EventKind::WriteBurst if event.number >= MIN_WRITE_BURST => {
+            Incident { monitors: Vec::new(), ..of_kind(Kind::Writes) }
+        }
+        EventKind::ForeignFsid => of_kind(Kind::OtherCluster),
+        EventKind::LateLease => Incident { monitors: event.peer.into_iter().collect(), ..of_kind(Kind::LateLease) },
+        _ => return None,
+    };
+    Some(incident)
+}
+
+/// Whether `last` is systemd's record of an exit, and `next` is the monitor's own explanation of it. The two can be out
+/// of order, because journal timestamps are in whole seconds.
+fn is_misordered_exit(last: &Incident, next: &Incident) -> bool {
+    let is_explanation = next.kind.is_exit() && next.kind != Kind::Stop;
+    is_explanation
+        && last.kind == Kind::Stop
+        && last.monitors == next.monitors
+        && next.when.from.since(last.when.to) < SECOND
+}
+
+/// Adds the incident that `event` reports. Merges lines about the same incident: both peon and leader log a forwarded
+/// command, and an exit is logged twice.
+fn add_or_merge(incidents: &mut Vec<Incident>, incident: Incident, event: &MergedEvent) {
+    let max_gap_us = match event.kind {
+        EventKind::LateLease | EventKind::ForeignFsid => MAX_INCIDENT_GAP_US,
+        // Allow a longer gap, because a container exits some time after its process.
+        EventKind::Exited => MAX_EXIT_DELAY_US,
+        EventKind::Started => MAX_LAUNCH_DELAY_US,
+        _ => MAX_COMMAND_SPREAD_US,
+    };
+    let mut recent_incidents =
+        incidents.iter_mut().rev().take(100).filter(|earlier| event.at.since(earlier.when.to) <= max_gap_us);
+    let Some(earlier) = recent_incidents.find(|earlier| is_same_incident(earlier, &incident)) else {
+        incidents.push(incident);
+        return;
+    };
+
+    match incident.kind {
+        Kind::Restart => *earlier = incident,
+        Kind::LateLease | Kind::OtherCluster => {
+            earlier.lines.push(event.line);
+            earlier.when.to = event.at;
+        }
+        _ => earlier.lines.push(event.line),
+    }
+}
+
+fn is_same_incident(earlier: &Incident, later: &Incident) -> bool {
+    let has_same_monitors = earlier.monitors == later.monitors;
+    let has_same_kind = earlier.kind == later.kind;
+    match later.kind {
+        Kind::Restart => has_same_monitors && has_same_kind && earlier.number == STARTED_BY_SYSTEMD,
+        Kind::Writes => has_same_kind,
+        Kind::Shutdown | Kind::Crash => has_same_monitors && (has_same_kind || earlier.kind == Kind::DiskFull),
+        Kind::Stop => has_same_monitors && (earlier.kind.is_exit() || earlier.kind == Kind::Monmap),
+        Kind::LateLease | Kind::OtherCluster => has_same_monitors && has_same_kind,
+        _ => has_same_monitors && has_same_kind && earlier.number == later.number,
+    }
+}
+
 fn infer_from_elections(elections: &[Election]) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
-    for election in elections {
-        let won_at = election.won_at.unwrap_or(election.at);
-        let until = if election.reason == Reason::SlowStore { election.at } else { won_at };
-        let when = When { from: election.at, to: until };
-        let (kind, monitors) = match election.reason {
-            Reason::SlowStore => (Kind::SlowStore, election.won_by.into_iter().collect()),
-            Reason::Outsider => {
-                let quorum = election.quorum.as_deref().unwrap_or_default();
-                let excluded_callers = election.called_by.iter().filter(|mon| !quorum.contains(mon));
-                (Kind::LeftOut, excluded_callers.copied().collect::<Vec<_>>())
-            }
-            _ => continue,
-        };
-        if monitors.is_empty() || kind == Kind::LeftOut && election.quorum.is_none() {
-            continue;
-        }
-        let earlier_incident = incidents.iter_mut().rfind(|other| other.kind == kind && other.monitors == monitors);
-        if let Some(earlier_incident) =
-            earlier_incident.filter(|earlier_incident| when.from.since(earlier_incident.when.to) <= MAX_INCIDENT_GAP_US)
+    for incident in elections.iter().filter_map(incident_from_reason) {
+        if let Some(earlier) =
+            incidents.iter_mut().rfind(|other| other.kind == incident.kind && other.monitors == incident.monitors)
+            && incident.when.from.since(earlier.when.to) <= MAX_INCIDENT_GAP_US
         {
-            earlier_incident.number += 1;
-            earlier_incident.when.to = when.to;
-            earlier_incident.lines.extend(&election.lines);
+            earlier.number += 1;
+            earlier.when.to = incident.when.to;
+            earlier.lines.extend(incident.lines);
         } else {
-            let lines = election.lines.clone();
-            incidents.push(Incident { lines, number: 1, ..Incident::new(kind, monitors, when, Sure::Concluded) });
+            incidents.push(incident);
         }
     }
-    if let Some(last_election) = elections
-        .last()
-        .filter(|election| election.won_by.is_none() && election.quorum.is_none() && !election.has_victory_epoch())
-        && last_election.rounds > 2
-        && last_election.tried_at.since(last_election.at) >= MIN_FAILED_ELECTION_US
+
+    if let Some(election) = elections.last()
+        && has_failed(election)
     {
-        let when = When::at(last_election.at);
-        let incident = Incident::new(Kind::NoMajority, last_election.called_by.clone(), when, Sure::InLog);
-        incidents.push(Incident { lines: last_election.lines.clone(), number: last_election.rounds, ..incident });
+        let incident = Incident::new(Kind::NoMajority, election.called_by.clone(), When::at(election.at), Sure::InLog);
+        incidents.push(Incident { lines: election.lines.clone(), number: election.rounds, ..incident });
     }
     incidents
+}
+
+/// Returns the incident that the election's reason implies: a slow leader, or callers that were left out of the quorum.
+fn incident_from_reason(election: &Election) -> Option<Incident> {
+    let incident = match election.reason {
+        Reason::SlowStore => {
+            Incident::new(Kind::SlowStore, vec![election.won_by?], When::at(election.at), Sure::Concluded)
+        }
+        Reason::Outsider => {
+            let excluded_callers = difference(&election.called_by, election.quorum.as_ref()?);
+            if excluded_callers.is_empty() {
+                return None;
+            }
+            let when = When { from: election.at, to: election.victory_or_start() };
+            Incident::new(Kind::LeftOut, excluded_callers, when, Sure::Concluded)
+        }
+        _ => return None,
+    };
+    Some(Incident { lines: election.lines.clone(), number: 1, ..incident })
+}
+
+/// Whether the election has no result after several rounds.
+fn has_failed(election: &Election) -> bool {
+    !election.is_decided()
+        && election.quorum.is_none()
+        && election.rounds > 2
+        && election.tried_at.since(election.at) >= MIN_FAILED_ELECTION_US
 }
 
 /// Replaces each series of rapid restarts by one crash loop incident. `incidents` must be in chronological order.
 fn merge_crash_loops(incidents: &[Incident]) -> Vec<Incident> {
     const LOOP_KINDS: [Kind; 6] = [Kind::Restart, Kind::Stop, Kind::Crash, Kind::Shutdown, Kind::Lost, Kind::Back];
+    let crash_loops = find_crash_loops(incidents);
+    let is_in_crash_loop = |incident: &Incident| {
+        let key = (incident.monitors.as_slice(), incident.when.from);
+        let Some((_, next_loop)) = crash_loops.range(key..).next() else { return false };
+        LOOP_KINDS.contains(&incident.kind)
+            && next_loop.monitors == incident.monitors
+            && incident.when.to >= next_loop.when.from.plus(-MAX_CRASH_LOOP_GAP_US)
+    };
+    incidents.iter().filter(|incident| !is_in_crash_loop(incident)).chain(crash_loops.values()).cloned().collect()
+}
+
+/// Returns the crash loops, keyed by their monitors and the time of their last start.
+fn find_crash_loops(incidents: &[Incident]) -> BTreeMap<(&[usize], Instant), Incident> {
     let mut starts_by_monitor: BTreeMap<&[usize], Vec<&Incident>> = BTreeMap::new();
     for start in incidents.iter().filter(|incident| incident.kind == Kind::Restart) {
         starts_by_monitor.entry(&start.monitors).or_default().push(start);
     }
-    let mut crash_loops: BTreeMap<(&[usize], Instant), Incident> = BTreeMap::new();
-    for (monitors, starts) in &starts_by_monitor {
+
+    let mut crash_loops = BTreeMap::new();
+    for (monitors, starts) in starts_by_monitor {
         let bursts = starts.chunk_by(|start, next| next.when.from.since(start.when.from) <= MAX_CRASH_LOOP_GAP_US);
         for burst in bursts.filter(|burst| burst.len() >= MIN_CRASH_LOOP_STARTS) {
             let when = When { from: burst[0].when.from, to: burst[burst.len() - 1].when.from };
@@ -361,15 +406,7 @@ fn merge_crash_loops(incidents: &[Incident]) -> Vec<Incident> {
             crash_loops.insert((monitors, when.to), Incident { lines, number: burst.len() as u32, ..incident });
         }
     }
-    let is_in_crash_loop = |incident: &Incident| {
-        let next_loop = crash_loops.range((&incident.monitors[..], incident.when.from)..).next();
-        LOOP_KINDS.contains(&incident.kind)
-            && next_loop.is_some_and(|(_, crash_loop)| {
-                crash_loop.monitors == incident.monitors
-                    && incident.when.to >= crash_loop.when.from.plus(-MAX_CRASH_LOOP_GAP_US)
-            })
-    };
-    incidents.iter().filter(|incident| !is_in_crash_loop(incident)).chain(crash_loops.values()).cloned().collect()
+    crash_loops
 }
 
 /// For each monitor whose log is missing, merges repeated losses and returns into one flapping incident.
@@ -382,10 +419,12 @@ fn merge_flapping(merged_log: &MergedLog, incidents: &mut Vec<Incident>) {
         if loss_count < 2 {
             continue;
         }
-        let (flaps, other_incidents): (Vec<Incident>, Vec<Incident>) = incidents.drain(..).partition(is_loss_or_return);
-        *incidents = other_incidents;
-        let (from, to) = (flaps.iter().map(|flap| flap.when.from).min(), flaps.iter().map(|flap| flap.when.to).max());
-        let when = When { from: from.unwrap_or_default(), to: to.unwrap_or_default() };
+
+        let flaps: Vec<Incident> = incidents.extract_if(.., |incident| is_loss_or_return(incident)).collect();
+        let when = When {
+            from: flaps.iter().map(|flap| flap.when.from).min().unwrap_or_default(),
+            to: flaps.iter().map(|flap| flap.when.to).max().unwrap_or_default(),
+        };
         let lines = flaps.into_iter().flat_map(|flap| flap.lines).collect();
         let incident = Incident::new(Kind::ComesAndGoes, vec![mon], when, Sure::Concluded);
         incidents.push(Incident { lines, number: loss_count as u32, ..incident });
@@ -404,5 +443,5 @@ pub(in crate::input) fn shows_mon_running(event: &MergedEvent) -> bool {
         EventKind::Exited,
     ];
     let is_direct = !indirect_kinds.contains(&event.kind);
-    event.provenance == Provenance::Own && is_direct || is_call(event) || event.kind == EventKind::NewLeader
+    (event.provenance == Provenance::Own && is_direct) || is_call(event) || event.kind == EventKind::NewLeader
 }

@@ -1,7 +1,8 @@
 //! Detects broken links: pairs of running monitors that cannot reach each other.
 
 use crate::input::logs::analysis::incidents::{Incident, SECOND, shows_mon_running};
-use crate::input::logs::analysis::merge::MergedLog;
+use crate::input::logs::analysis::losses::DetectionDelay;
+use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories::started_round;
 use crate::input::logs::model::{Election, Kind, Reason, Sure, When};
 use crate::input::logs::parse::event::EventKind;
@@ -9,86 +10,99 @@ use crate::input::logs::parse::instant::Instant;
 
 /// Maximum time between the victories of two monitors that alternate as leader.
 const MAX_LEADER_SWAP_US: i64 = 30 * SECOND;
-/// The longest and shortest time from a link failure to the first lease timeout, on either a peon or the leader.
-const DETECTION_RANGE_US: (i64, i64) = (13_700_000, 6_300_000);
+/// The time from a link failure to the first lease timeout, on either a peon or the leader.
+const DETECTION_DELAY: DetectionDelay = DetectionDelay { longest_us: 13_700_000, shortest_us: 6_300_000 };
 /// Maximum time for a monitor to react to a proposal, including clock skew.
 const MAX_REACTION_US: i64 = 100_000;
 
 pub(in crate::input) fn find(merged_log: &MergedLog, elections: &[Election]) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
     let decided_elections: Vec<&Election> = elections.iter().filter(|election| election.quorum.is_some()).collect();
-    for (index, pair) in decided_elections.windows(2).enumerate() {
-        let (previous, election) = (pair[0], pair[1]);
-        let endpoints = alternating_leaders(merged_log, previous, election)
-            .or_else(|| single_peon_timeout(merged_log, previous, election));
-        let find_outsider_link = || outsider_link(merged_log, &decided_elections[index.saturating_sub(1)..index + 2]);
-        let is_election_storm = endpoints.is_none();
-        let Some(mut endpoints) = endpoints
-            .or_else(find_outsider_link)
-            .filter(|endpoints| !is_starting(merged_log, endpoints, previous, election))
-        else {
-            continue;
-        };
-        endpoints.sort_unstable();
-        let decided_at = election.won_at.unwrap_or(election.at);
-        let known_link = incidents.iter_mut().rfind(|link| link.kind == Kind::BrokenLink && link.monitors == endpoints);
-        if let Some(known_link) = known_link.filter(|link| link.resolved_at.is_none_or(|until| decided_at <= until)) {
-            known_link.number += 1;
-            known_link.lines.extend(&election.lines);
+    for index in 1..decided_elections.len() {
+        let previous = decided_elections[index - 1];
+        let election = decided_elections[index];
+        let Some(mut link) = detect_link(merged_log, &decided_elections[..=index]) else { continue };
+        if is_starting(merged_log, &link.endpoints, previous, election) {
             continue;
         }
-        // Find the first affected election. If two leaders alternate, that is the previous one.
-        let first_affected = if is_election_storm {
-            let lacks_endpoint = |earlier: &&&Election| {
-                endpoints.iter().any(|mon| !earlier.quorum.iter().flatten().any(|member| member == mon))
-            };
-            let storm_elections = decided_elections[..=index]
-                .iter()
-                .rev()
-                .take(10)
-                .take_while(lacks_endpoint)
-                .take_while(|earlier| !earlier.is_initial_quorum());
-            storm_elections
-                .take_while(|earlier| election.at.since(earlier.at) <= 2 * MAX_LEADER_SWAP_US)
-                .last()
-                .map_or(previous, |first| first)
-        } else if previous.won_by.is_some_and(|leader| endpoints.contains(&leader))
-            && index > 0
-            && is_after_timeout(previous)
+        link.endpoints.sort_unstable();
+
+        if let Some(known) =
+            incidents.iter_mut().rfind(|known| known.kind == Kind::BrokenLink && known.monitors == link.endpoints)
+            && known.resolved_at.is_none_or(|until| election.victory_or_start() <= until)
         {
-            previous
-        } else {
-            election
-        };
-        let detected_at = first_timeout(merged_log, first_affected).unwrap_or(first_affected.at);
-        let recovery_election = decided_elections[index + 2..].iter().find(|later| {
-            let quorum = later.quorum.as_deref().unwrap_or_default();
-            endpoints.iter().all(|mon| quorum.contains(mon))
+            known.number += 1;
+            known.lines.extend(&election.lines);
+            continue;
+        }
+
+        let when = failure_window(merged_log, link.first_affected);
+        let recovery = decided_elections[index + 1..]
+            .iter()
+            .find(|later| link.endpoints.iter().all(|mon| later.known_members().contains(mon)));
+        incidents.push(Incident {
+            lines: previous.lines.iter().chain(&election.lines).copied().collect(),
+            number: 1,
+            resolved_at: recovery.map(|recovery| recovery.victory_or_start()),
+            ..Incident::new(Kind::BrokenLink, link.endpoints.clone(), when, Sure::Concluded)
         });
-        // Without a timeout, the link may have worked until the election began.
-        let min_detection_delay_us = if is_after_timeout(first_affected) { DETECTION_RANGE_US.1 } else { 0 };
-        let time_range =
-            When { from: detected_at.plus(-DETECTION_RANGE_US.0), to: detected_at.plus(-min_detection_delay_us) };
-        let resolved_at = recovery_election.map(|later| later.won_at.unwrap_or(later.at));
-        let lines = previous.lines.iter().chain(&election.lines).copied().collect();
-        let incident = Incident::new(Kind::BrokenLink, endpoints.clone(), time_range, Sure::Concluded);
-        incidents.push(Incident { lines, number: 1, resolved_at, ..incident });
-        if let Some(recovery) = recovery_election {
-            let recovered_at = recovery.won_at.unwrap_or(recovery.at);
-            let when = When { from: recovered_at.plus(-75 * SECOND).max(time_range.to), to: recovered_at };
-            let recovery_incident = Incident::new(Kind::Back, endpoints, when, Sure::Concluded);
-            incidents.push(Incident { lines: recovery.lines.clone(), ..recovery_incident });
+        if let Some(recovery) = recovery {
+            incidents.push(recovery_incident(link.endpoints, when.to, recovery));
         }
     }
     incidents
 }
 
+struct BrokenLink<'a> {
+    endpoints: Vec<usize>,
+    first_affected: &'a Election,
+}
+
+/// Returns the broken link that the last of `elections` reveals.
+fn detect_link<'a>(merged_log: &MergedLog, elections: &[&'a Election]) -> Option<BrokenLink<'a>> {
+    let &[.., previous, election] = elections else { return None };
+
+    let endpoints = alternating_leaders(merged_log, previous, election)
+        .or_else(|| single_peon_timeout(merged_log, previous, election));
+    if let Some(endpoints) = endpoints {
+        // If two leaders alternate, the previous election was already affected.
+        let was_previous_affected = elections.len() > 2
+            && previous.won_by.is_some_and(|leader| endpoints.contains(&leader))
+            && is_after_timeout(previous);
+        let first_affected = if was_previous_affected { previous } else { election };
+        return Some(BrokenLink { endpoints, first_affected });
+    }
+
+    let endpoints = outsider_link(merged_log, elections)?;
+    let lacks_endpoint = |earlier: &Election| endpoints.iter().any(|mon| !earlier.known_members().contains(mon));
+    let is_in_storm = |earlier: &&Election| {
+        lacks_endpoint(earlier)
+            && !earlier.is_initial_quorum()
+            && election.at.since(earlier.at) <= 2 * MAX_LEADER_SWAP_US
+    };
+    let earlier_elections = elections.iter().copied().rev().skip(1).take(10);
+    let first_affected = earlier_elections.take_while(is_in_storm).last().unwrap_or(previous);
+    Some(BrokenLink { endpoints, first_affected })
+}
+
+/// Returns the period in which the link must have failed.
+fn failure_window(merged_log: &MergedLog, first_affected: &Election) -> When {
+    let detected_at = first_timeout(merged_log, first_affected).unwrap_or(first_affected.at);
+    let window = DETECTION_DELAY.failure_window(detected_at);
+    // Without a timeout, the link may have worked until the election began.
+    if is_after_timeout(first_affected) { window } else { When { to: detected_at, ..window } }
+}
+
+fn recovery_incident(endpoints: Vec<usize>, broken_at: Instant, recovery: &Election) -> Incident {
+    let recovered_at = recovery.victory_or_start();
+    let when = When { from: recovered_at.plus(-75 * SECOND).max(broken_at), to: recovered_at };
+    Incident { lines: recovery.lines.clone(), ..Incident::new(Kind::Back, endpoints, when, Sure::Concluded) }
+}
+
 /// Whether one of `endpoints` just started. Peers may refuse a new process for a while, which is not a broken link.
 fn is_starting(merged_log: &MergedLog, endpoints: &[usize], previous: &Election, election: &Election) -> bool {
-    let start_index = merged_log.events.partition_point(|event| event.at < previous.at.plus(-MAX_LEADER_SWAP_US));
-    let mut events =
-        merged_log.events[start_index..].iter().take_while(|event| event.at <= election.won_at.unwrap_or(election.at));
-    events.any(|event| event.kind == EventKind::Started && endpoints.contains(&event.mon))
+    let events = merged_log.between(previous.at.plus(-MAX_LEADER_SWAP_US), election.victory_or_start());
+    events.iter().any(|event| event.kind == EventKind::Started && endpoints.contains(&event.mon))
 }
 
 /// Whether a timeout other than `SlowStore` caused the election.
@@ -97,95 +111,96 @@ fn is_after_timeout(election: &Election) -> bool {
 }
 
 fn first_timeout(merged_log: &MergedLog, election: &Election) -> Option<Instant> {
-    let end_index = merged_log.events.partition_point(|event| event.at <= election.at);
-    let events =
-        merged_log.events[..end_index].iter().rev().take_while(|event| election.at.since(event.at) <= 3 * SECOND);
-    let is_timeout = |event: &&crate::input::logs::analysis::merge::MergedEvent| {
-        matches!(event.kind, EventKind::LeaseTimeout | EventKind::LeaseAckTimeout)
-    };
-    events.filter(is_timeout).last().map(|event| event.at)
+    let events = merged_log.between(election.at.plus(-3 * SECOND), election.at);
+    let timeout =
+        events.iter().find(|event| matches!(event.kind, EventKind::LeaseTimeout | EventKind::LeaseAckTimeout))?;
+    Some(timeout.at)
 }
 
 /// Returns two running monitors that each won a quorum without the other.
 fn alternating_leaders(merged_log: &MergedLog, previous: &Election, election: &Election) -> Option<Vec<usize>> {
-    let (old_leader, new_leader) = (previous.won_by?, election.won_by?);
+    let old_leader = previous.won_by?;
+    let new_leader = election.won_by?;
+    let old_leader_won_at = previous.won_at?;
     let new_leader_won_at = election.won_at?;
     let are_disconnected = old_leader != new_leader
         && !previous.quorum.as_ref()?.contains(&new_leader)
         && !election.quorum.as_ref()?.contains(&old_leader)
-        && new_leader_won_at.since(previous.won_at?) <= MAX_LEADER_SWAP_US;
-    // Require that the new leader was running when the old one won. Otherwise it may simply have been down.
-    let start_index = merged_log.events.partition_point(|event| event.at < previous.at.plus(-SECOND));
-    let mut previous_events = merged_log.events[start_index..]
-        .iter()
-        .take_while(|event| previous.won_at.is_some_and(|won_at| event.at <= won_at));
-    if !are_disconnected || !previous_events.any(|event| event.mon == new_leader && shows_mon_running(event)) {
+        && new_leader_won_at.since(old_leader_won_at) <= MAX_LEADER_SWAP_US;
+    if !are_disconnected {
         return None;
     }
+
+    // Require that the new leader was running when the old one won. Otherwise it may simply have been down.
+    let previous_events = merged_log.between(previous.at.plus(-SECOND), old_leader_won_at);
+    if !previous_events.iter().any(|event| event.mon == new_leader && shows_mon_running(event)) {
+        return None;
+    }
+
     // Require that the old leader is still running and has not restarted. Otherwise this is an ordinary failover.
-    let next_index = merged_log.events.partition_point(|event| event.at <= new_leader_won_at);
-    let later_events = merged_log.events[next_index..]
+    let old_leader_event = merged_log
+        .events_after(new_leader_won_at)
         .iter()
-        .take_while(|event| event.at.since(new_leader_won_at) <= MAX_LEADER_SWAP_US);
-    let old_leader_event = later_events
+        .take_while(|event| event.at.since(new_leader_won_at) <= MAX_LEADER_SWAP_US)
         .filter(|event| event.mon == old_leader)
-        .find(|event| shows_mon_running(event) || event.kind == EventKind::Started);
-    old_leader_event.is_some_and(|event| event.kind != EventKind::Started).then(|| vec![old_leader, new_leader])
+        .find(|event| shows_mon_running(event) || event.kind == EventKind::Started)?;
+    if old_leader_event.kind == EventKind::Started {
+        return None;
+    }
+    Some(vec![old_leader, new_leader])
 }
 
 /// Returns the leader and an out-of-quorum monitor that cannot reach it. That monitor keeps starting elections with
 /// current epochs, so it reaches the peons, but the leader always wins without its vote.
 fn outsider_link(merged_log: &MergedLog, elections: &[&Election]) -> Option<Vec<usize>> {
-    let [first, second, third] = elections else { return None };
-    let leader = first.won_by.filter(|_| first.won_by == second.won_by && first.won_by == third.won_by)?;
+    let [.., first, second, third] = elections else { return None };
+    let leader = first.won_by?;
     let outsider = *third.called_by.first()?;
-    let is_left_out = |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| !quorum.contains(&outsider));
-    if !elections.iter().all(is_left_out)
-        || !second.called_by.contains(&outsider)
-        || third.at.since(second.at) > MAX_LEADER_SWAP_US
-    {
+
+    let is_won_without_outsider = |election: &Election| {
+        election.won_by == Some(leader) && election.quorum.as_ref().is_some_and(|quorum| !quorum.contains(&outsider))
+    };
+    let is_repeated = second.called_by.contains(&outsider) && third.at.since(second.at) <= MAX_LEADER_SWAP_US;
+    if !is_repeated || ![*first, *second, *third].into_iter().all(is_won_without_outsider) {
         return None;
     }
-    // Finds the round with which the outsider opened an election, provided that another monitor reacted to it.
-    let find_outsider_round = |election: &Election| {
-        let start_index = merged_log.events.partition_point(|event| event.at < election.at);
-        let round_events = || {
-            let events = merged_log.events[start_index..]
-                .iter()
-                .take_while(|event| event.at.since(election.at) <= MAX_REACTION_US);
-            events.filter(|event| started_round(event).is_some())
-        };
-        round_events().find(|event| event.mon != outsider)?;
-        round_events().find(|event| event.mon == outsider)
-    };
-    (Some(find_outsider_round(third)?.number) > started_round(find_outsider_round(second)?))
-        .then(|| vec![leader, outsider])
+
+    let last_seen_epoch = opening_round(merged_log, third, outsider)?.number;
+    let previous_round = started_round(opening_round(merged_log, second, outsider)?)?;
+    (last_seen_epoch > previous_round).then(|| vec![leader, outsider])
+}
+
+/// Finds the round with which `mon` opened an election, provided that another monitor reacted to it.
+fn opening_round<'a>(merged_log: &'a MergedLog, election: &Election, mon: usize) -> Option<&'a MergedEvent> {
+    let events = merged_log.between(election.at, election.at.plus(MAX_REACTION_US));
+    let rounds = || events.iter().filter(|event| started_round(event).is_some());
+    if rounds().all(|event| event.mon == mon) {
+        return None;
+    }
+    rounds().find(|event| event.mon == mon)
 }
 
 /// Returns the leader and a peon, if only that peon's lease timed out and the leader is still in the quorum.
 fn single_peon_timeout(merged_log: &MergedLog, previous: &Election, election: &Election) -> Option<Vec<usize>> {
     let leader = previous.won_by?;
-    let (previous_quorum, quorum) = (previous.quorum.as_ref()?, election.quorum.as_ref()?);
-    if election.reason != Reason::Lease || !quorum.contains(&leader) || previous_quorum.len() < 3 {
+    let previous_quorum = previous.known_members();
+    if election.reason != Reason::Lease || !election.known_members().contains(&leader) || previous_quorum.len() < 3 {
         return None;
     }
-    let start_index = merged_log.events.partition_point(|event| event.at <= previous.won_at.unwrap_or(previous.at));
-    let end_index = merged_log.events.partition_point(|event| event.at <= election.won_at.unwrap_or(election.at));
-    let mut timed_out_peons: Vec<usize> = Vec::new();
-    for event in merged_log.events[start_index..end_index.max(start_index)]
+
+    let mut timed_out_peons = merged_log
+        .events_after(previous.victory_or_start())
         .iter()
+        .take_while(|event| event.at <= election.victory_or_start())
         .filter(|event| event.kind == EventKind::LeaseTimeout)
-    {
-        if !timed_out_peons.contains(&event.mon) {
-            timed_out_peons.push(event.mon);
-        }
-    }
-    // Require the other peons' logs, because nothing else can show that those peons did not time out.
-    let has_log = |mon: &usize| merged_log.mons[*mon].log.is_some();
-    let [peon] = timed_out_peons[..] else { return None };
-    if !previous_quorum.contains(&peon) {
+        .map(|event| event.mon);
+    let peon = timed_out_peons.next()?;
+    if timed_out_peons.any(|other| other != peon) || !previous_quorum.contains(&peon) {
         return None;
     }
-    let other_peons = previous_quorum.iter().filter(|mon| **mon != leader && **mon != peon);
-    other_peons.clone().all(has_log).then(|| vec![leader, peon])
+
+    // Require the other peons' logs, because nothing else can show that those peons did not time out.
+    let mut other_peons = previous_quorum.iter().filter(|mon| **mon != leader && **mon != peon);
+    let are_logs_complete = other_peons.all(|mon| merged_log.mons[*mon].log.is_some());
+    are_logs_complete.then(|| vec![leader, peon])
 }

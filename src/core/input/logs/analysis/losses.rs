@@ -12,12 +12,11 @@ use crate::input::logs::parse::commands::REMOVAL_COMMAND_INDEXES;
 use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::parse::instant::Instant;
 
-/// The longest and shortest time from a leader's failure to a peon's timeout, which fires 10 s after the last lease.
-/// Includes a margin for busy hosts.
-pub(super) const LEADER_DETECTION_RANGE_US: (i64, i64) = (10_700_000, 6_300_000);
-/// The longest and shortest time from a peon's failure to the leader's timeout, which fires 10 s after the first
-/// unacknowledged lease.
-const PEON_DETECTION_RANGE_US: (i64, i64) = (13_700_000, 9_300_000);
+/// The time from a leader's failure to a peon's timeout, which fires 10 s after the last lease. Includes a margin for
+/// busy hosts.
+pub(super) const LEADER_DETECTION: DetectionDelay = DetectionDelay { longest_us: 10_700_000, shortest_us: 6_300_000 };
+/// The time from a peon's failure to the leader's timeout, which fires 10 s after the first unacknowledged lease.
+const PEON_DETECTION: DetectionDelay = DetectionDelay { longest_us: 13_700_000, shortest_us: 9_300_000 };
 const LEASE_INTERVAL_US: i64 = 3 * SECOND;
 /// Maximum time for a healthy monitor that missed an election to call the next one.
 const MAX_REJOIN_DELAY_US: i64 = 12 * SECOND;
@@ -25,6 +24,20 @@ const MAX_REJOIN_DELAY_US: i64 = 12 * SECOND;
 const MAX_TIMEOUT_SPREAD_US: i64 = 8 * SECOND;
 /// Maximum time for monitors to reconnect after a link is repaired.
 const MAX_RECONNECT_DELAY_US: i64 = 75 * SECOND;
+
+/// The bounds on the time from a failure to its detection.
+#[derive(Clone, Copy)]
+pub(super) struct DetectionDelay {
+    pub(super) longest_us: i64,
+    pub(super) shortest_us: i64,
+}
+
+impl DetectionDelay {
+    /// Returns the period in which a failure occurred, given when it was detected.
+    pub(super) const fn failure_window(self, detected_at: Instant) -> When {
+        When { from: detected_at.plus(-self.longest_us), to: detected_at.plus(-self.shortest_us) }
+    }
+}
 
 /// A monitor that has been out of quorum since an election.
 struct Absence {
@@ -37,57 +50,45 @@ struct Absence {
     lines: Vec<u32>,
 }
 
+impl Absence {
+    fn to_incident(&self, kind: Kind, when: When, resolved_at: Option<Instant>) -> Incident {
+        let incident = Incident::new(kind, vec![self.mon], when, Sure::Concluded);
+        Incident { lines: self.lines.clone(), resolved_at, ..incident }
+    }
+
+    /// Narrows the failure window for a process that was running at `last_seen_at` and had stopped by `stopped_by`.
+    fn stop_window(&self, last_seen_at: Option<Instant>, stopped_by: Instant) -> When {
+        let When { from, to } = self.failure_window;
+        let from = from.max(last_seen_at.unwrap_or(from));
+        let to = to.min(stopped_by);
+        When { from: from.min(to), to }
+    }
+}
+
 pub(in crate::input) fn find(
     merged_log: &MergedLog,
     elections: &[Election],
     broken_links: &[Incident],
     logs_end: Instant,
 ) -> Vec<Incident> {
-    let are_rounds_logged = merged_log
-        .events
-        .iter()
-        .any(|event| matches!(event.kind, EventKind::RoundStarted | EventKind::RoundBumped | EventKind::FirstBoot));
-    let event_indexes_by_mon = vec![Vec::new(); merged_log.mons.len()];
-    let mut tracker =
-        AbsenceTracker { merged_log, event_indexes_by_mon, are_rounds_logged, logs_end, incidents: Vec::new() };
-    for (index, event) in merged_log.events.iter().enumerate().filter(|(_, event)| event.mon < merged_log.mons.len()) {
-        tracker.event_indexes_by_mon[event.mon].push(index);
-    }
-    let decided_elections: Vec<&Election> = elections.iter().filter(|election| election.quorum.is_some()).collect();
-    let mut absences: Vec<Absence> = Vec::new();
-    for (index, election) in decided_elections.iter().enumerate().filter(|(_, election)| !election.is_initial_quorum())
-    {
-        let quorum = election.quorum.as_deref().unwrap_or_default();
-        let previous = index.checked_sub(1).map(|i| decided_elections[i]);
-        for mon in tracker.missing_members(previous, election) {
-            if !absences.iter().any(|absence| absence.mon == mon) {
-                absences.push(tracker.infer_absence(mon, previous, election));
-            }
-        }
-        if let Some(initial_quorum) = previous.filter(|previous| previous.is_initial_quorum()) {
-            tracker.record_initial_returns(initial_quorum, election);
-        }
-        let (ended_absences, ongoing_absences): (Vec<Absence>, Vec<Absence>) =
-            absences.drain(..).partition(|absence| quorum.contains(&absence.mon));
-        absences = ongoing_absences;
-        tracker.record_returns(ended_absences, election, election.won_at.unwrap_or(election.at));
-    }
-    if let Some(last_decided) = decided_elections.last() {
-        absences.extend(tracker.final_leader_loss(last_decided, elections.last()));
-    }
-    tracker.record_ongoing_absences(absences);
+    let mut tracker = AbsenceTracker::new(merged_log, logs_end);
+    tracker.record_absences(elections);
     tracker.record_implied_stops(elections);
     let mut incidents = tracker.incidents;
+
     // Drop losses and returns during a broken link, because the elections that it causes also exclude healthy monitors.
     let broken_links = IncidentIndex::new(broken_links, |link| link.kind == Kind::BrokenLink);
     incidents.retain(|incident| {
-        !broken_links.recently_ended(incident.when.to.plus(MAX_TIMEOUT_SPREAD_US)).any(|link| {
-            let overlaps =
-                incident.when.to >= link.when.from && link.resolved_at.is_none_or(|until| incident.when.from <= until);
-            overlaps && matches!(incident.kind, Kind::CutOff | Kind::Lost | Kind::Back | Kind::Freeze)
-        })
+        let is_loss_or_return = matches!(incident.kind, Kind::CutOff | Kind::Lost | Kind::Back | Kind::Freeze);
+        !is_loss_or_return || !overlaps_broken_link(incident.when, &broken_links)
     });
     merge_simultaneous(incidents)
+}
+
+fn overlaps_broken_link(when: When, broken_links: &IncidentIndex<'_>) -> bool {
+    broken_links
+        .recently_ended(when.to.plus(MAX_TIMEOUT_SPREAD_US))
+        .any(|link| when.to >= link.when.from && link.resolved_at.is_none_or(|until| when.from <= until))
 }
 
 /// Converts monitors' absences from the quorum into incidents.
@@ -100,7 +101,51 @@ struct AbsenceTracker<'a> {
     incidents: Vec<Incident>,
 }
 
-impl AbsenceTracker<'_> {
+impl<'a> AbsenceTracker<'a> {
+    fn new(merged_log: &'a MergedLog, logs_end: Instant) -> Self {
+        let mut event_indexes_by_mon = vec![Vec::new(); merged_log.mons.len()];
+        for (index, event) in merged_log.events.iter().enumerate() {
+            if let Some(indexes) = event_indexes_by_mon.get_mut(event.mon) {
+                indexes.push(index);
+            }
+        }
+        let are_rounds_logged = merged_log.events.iter().any(|event| victories::started_round(event).is_some());
+        Self { merged_log, event_indexes_by_mon, are_rounds_logged, logs_end, incidents: Vec::new() }
+    }
+
+    /// Follows the monitors that leave and rejoin the quorum from one election to the next.
+    fn record_absences(&mut self, elections: &[Election]) {
+        let decided_elections: Vec<&Election> = elections.iter().filter(|election| election.quorum.is_some()).collect();
+        let mut absences: Vec<Absence> = Vec::new();
+        for (index, election) in decided_elections.iter().enumerate() {
+            if election.is_initial_quorum() {
+                continue;
+            }
+            let previous = decided_elections[..index].last().copied();
+            for mon in self.missing_members(previous, election) {
+                if !absences.iter().any(|absence| absence.mon == mon) {
+                    absences.push(self.infer_absence(mon, previous, election));
+                }
+            }
+
+            if let Some(previous) = previous
+                && previous.is_initial_quorum()
+            {
+                self.record_initial_returns(previous, election);
+            }
+            let has_returned = |absence: &mut Absence| election.known_members().contains(&absence.mon);
+            let ended_absences: Vec<Absence> = absences.extract_if(.., has_returned).collect();
+            self.record_returns(&ended_absences, election);
+        }
+
+        if let Some(last_decided) = decided_elections.last() {
+            absences.extend(self.final_leader_loss(last_decided, elections.last()));
+        }
+        for absence in &absences {
+            self.incidents.extend(self.ongoing_incident(absence));
+        }
+    }
+
     /// Returns the events of `mon` in `from..=to`.
     fn events_of(&self, mon: usize, from: Instant, to: Instant) -> impl DoubleEndedIterator<Item = &MergedEvent> {
         let indices = &self.event_indexes_by_mon[mon];
@@ -112,40 +157,41 @@ impl AbsenceTracker<'_> {
 
     /// The members of the previous quorum that are not in this one, or that restarted during the election.
     fn missing_members(&self, previous: Option<&Election>, election: &Election) -> Vec<usize> {
+        let is_previous_logged = previous.is_some_and(|previous| !previous.is_initial_quorum());
         let may_follow_failure =
             matches!(election.reason, Reason::Unknown | Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout);
-        let election_end = election.won_at.unwrap_or(election.at);
+        if !is_previous_logged && !may_follow_failure {
+            return Vec::new();
+        }
+
+        let election_end = election.victory_or_start();
         let monmap = self.merged_log.monmap_after(election_end).map(|monmap| self.merged_log.listed_mons(monmap));
         let is_removed =
-            |mon: &usize| election.reason == Reason::Monmap && monmap.is_some_and(|members| !members.contains(mon));
-        let is_missing =
-            |mon: &usize| !election.quorum.as_ref().is_some_and(|quorum| quorum.contains(mon)) && !is_removed(mon);
-        let is_after_timeout = matches!(election.reason, Reason::Lease | Reason::PeonLost);
-        let has_restarted =
-            |mon: &usize| is_after_timeout && self.find_start(*mon, election.at, election_end).is_some();
-        match previous.and_then(|previous| Some((previous, previous.quorum.as_ref()?))) {
-            Some((previous, quorum)) if may_follow_failure || !previous.is_initial_quorum() => {
-                // Exclude a monitor that has just started: it was down when the logs began, so it never left the
-                // quorum.
-                let has_started = |mon: &usize| self.find_start(*mon, Instant(i64::MIN), election_end).is_some();
-                let was_initially_down =
-                    |mon: &usize| previous.is_initial_quorum() && has_started(mon) && !has_restarted(mon);
-                let absent_mons = quorum.iter().copied().filter(|mon| is_missing(mon) || has_restarted(mon));
-                absent_mons.filter(|mon| !was_initially_down(mon)).collect()
-            }
+            |mon| election.reason == Reason::Monmap && monmap.is_some_and(|members| !members.contains(&mon));
+        let is_missing = |mon| !election.known_members().contains(&mon) && !is_removed(mon);
+        let has_started = |mon| self.find_start(mon, Instant(i64::MIN), election_end).is_some();
+
+        let Some(previous) = previous else {
             // The previous quorum is unknown, so assume that it included every member of the monmap.
-            None if may_follow_failure => {
-                let has_started = |mon: &usize| self.find_start(*mon, Instant(i64::MIN), election_end).is_some();
-                let absent_mons =
-                    victories::monmap_members(self.merged_log, election_end).into_iter().filter(is_missing);
-                absent_mons
-                    .filter(|mon| {
-                        !has_started(mon) && (monmap.is_some() || !self.may_be_added_after(*mon, election_end))
-                    })
-                    .collect()
-            }
-            _ => Vec::new(),
-        }
+            let may_be_added_later = |mon| monmap.is_none() && self.may_be_added_after(mon, election_end);
+            let mut mons = victories::monmap_members(self.merged_log, election_end);
+            mons.retain(|&mon| is_missing(mon) && !has_started(mon) && !may_be_added_later(mon));
+            return mons;
+        };
+
+        // Exclude a monitor that has just started: it was down when the logs began, so it never left the quorum.
+        let was_initially_down = |mon| previous.is_initial_quorum() && has_started(mon);
+        let members = previous.known_members().iter().copied();
+        members
+            .filter(|&mon| {
+                self.has_restarted_after_timeout(mon, election) || (is_missing(mon) && !was_initially_down(mon))
+            })
+            .collect()
+    }
+
+    fn has_restarted_after_timeout(&self, mon: usize, election: &Election) -> bool {
+        matches!(election.reason, Reason::Lease | Reason::PeonLost)
+            && self.find_start(mon, election.at, election.victory_or_start()).is_some()
     }
 
     /// Whether `mon` may have joined the monmap after `at`. A new monitor gets the highest rank, so this holds if its
@@ -158,20 +204,16 @@ impl AbsenceTracker<'_> {
 
     /// Detects a leader that failed after the last election, when too few monitors remained to hold another.
     fn final_leader_loss(&self, last_decided: &Election, last_election: Option<&Election>) -> Option<Absence> {
-        let (leader, won_at) = (last_decided.won_by?, last_decided.won_at?);
         if last_election.is_some_and(|election| election.quorum.is_none()) {
             return None;
         }
-        let events = &self.merged_log.events;
-        let mut later_events = events[events.partition_point(|event| event.at <= won_at)..].iter();
-        let timeout = later_events.find(|event| event.kind == EventKind::LeaseTimeout && event.mon != leader)?;
-        let failure_window = When {
-            from: timeout.at.plus(-LEADER_DETECTION_RANGE_US.0),
-            to: timeout.at.plus(-LEADER_DETECTION_RANGE_US.1),
-        };
+
+        let leader = last_decided.won_by?;
+        let later_events = self.merged_log.events_after(last_decided.won_at?);
+        let timeout = later_events.iter().find(|event| event.kind == EventKind::LeaseTimeout && event.mon != leader)?;
         Some(Absence {
             mon: leader,
-            failure_window,
+            failure_window: LEADER_DETECTION.failure_window(timeout.at),
             detected_at: timeout.at,
             is_failure_detected: true,
             lines: vec![timeout.line],
@@ -180,58 +222,64 @@ impl AbsenceTracker<'_> {
 
     fn infer_absence(&self, mon: usize, previous: Option<&Election>, election: &Election) -> Absence {
         let previous_won_at = previous.and_then(|previous| previous.won_at).unwrap_or(Instant(i64::MIN));
-        let election_end = election.won_at.unwrap_or(election.at);
-        let events = &self.merged_log.events;
-        let events = &events[events.partition_point(|event| event.at <= previous_won_at)
-            ..events.partition_point(|event| event.at <= election_end)];
+        let election_end = election.victory_or_start();
+        let events = self.merged_log.between(previous_won_at.plus(1), election_end);
         let was_leader = match previous {
             Some(previous) => previous.won_by == Some(mon),
             None => events.iter().any(|event| event.kind == EventKind::LeaseTimeout),
         };
-        let (timeout_kinds, delay_range_us): (&[EventKind], (i64, i64)) = if was_leader {
-            (&[EventKind::LeaseTimeout], LEADER_DETECTION_RANGE_US)
-        } else {
-            (&[EventKind::LeaseAckTimeout, EventKind::AcceptTimeout], PEON_DETECTION_RANGE_US)
+        let after_previous_victory = |window: When| When {
+            from: window.from.max(previous_won_at.plus(1)),
+            to: window.to.max(previous_won_at.plus(1)),
         };
-        let timeout = events.iter().find(|event| timeout_kinds.contains(&event.kind) && event.mon != mon);
-        let detected_at = timeout.map_or(election.at, |timeout| timeout.at);
-        let rank_of = |mon: usize| self.merged_log.mons[mon].rank.unwrap_or(u8::MAX);
-        let may_have_led =
-            was_leader || previous.is_none() && election.won_by.is_some_and(|winner| rank_of(mon) < rank_of(winner));
-        // Without a logged timeout, a peon may have been running until the election began.
-        let delay_range_us = if timeout.is_some() {
-            delay_range_us
+
+        let (timeout_kinds, delay): (&[EventKind], DetectionDelay) = if was_leader {
+            (&[EventKind::LeaseTimeout], LEADER_DETECTION)
         } else {
-            (PEON_DETECTION_RANGE_US.0, if may_have_led { LEADER_DETECTION_RANGE_US.1 } else { 0 })
+            (&[EventKind::LeaseAckTimeout, EventKind::AcceptTimeout], PEON_DETECTION)
         };
-        let failure_window = if timeout.is_none() && election.called_by == [mon] {
+        if let Some(timeout) = events.iter().find(|event| timeout_kinds.contains(&event.kind) && event.mon != mon) {
+            return Absence {
+                mon,
+                failure_window: after_previous_victory(delay.failure_window(timeout.at)),
+                detected_at: timeout.at,
+                is_failure_detected: true,
+                lines: [timeout.line].iter().chain(&election.lines).copied().collect(),
+            };
+        }
+
+        let failure_window = if election.called_by == [mon] {
             // The monitor was running until it called the election.
             When::at(election.at)
         } else {
-            let [from, to] = [delay_range_us.0, delay_range_us.1]
-                .map(|delay_us| detected_at.plus(-delay_us).max(previous_won_at.plus(1)));
-            When { from, to }
+            // Without a logged timeout, a peon may have been running until the election began.
+            let may_have_led = was_leader || (previous.is_none() && self.has_lower_rank_than_winner(mon, election));
+            let shortest_us = if may_have_led { LEADER_DETECTION.shortest_us } else { 0 };
+            after_previous_victory(DetectionDelay { shortest_us, ..PEON_DETECTION }.failure_window(election.at))
         };
-        let lines = timeout.map(|timeout| timeout.line).into_iter().chain(election.lines.iter().copied()).collect();
         // With only the cluster log, assume that a timeout fired, because that log never records timeouts.
-        let is_cluster_log_only = || !self.merged_log.mons.iter().any(|mon| mon.log.is_some());
-        let is_timeout_implied = was_leader || election.reason == Reason::PeonLost || is_cluster_log_only();
+        let is_timeout_implied = was_leader || election.reason == Reason::PeonLost || self.has_only_cluster_log();
         // Assume no timeout if the two victories are less than a second apart, because no timeout fires that fast.
-        let is_failure_detected =
-            timeout.is_some() || is_timeout_implied && election_end.since(previous_won_at) >= SECOND;
-        Absence { mon, failure_window, detected_at, is_failure_detected, lines }
+        let is_failure_detected = is_timeout_implied && election_end.since(previous_won_at) >= SECOND;
+        Absence { mon, failure_window, detected_at: election.at, is_failure_detected, lines: election.lines.clone() }
     }
 
-    fn add_incident(
-        &mut self,
-        kind: Kind,
-        absence: &Absence,
-        time_range: When,
-        certainty: Sure,
-        resolved_at: Option<Instant>,
-    ) {
-        let incident = Incident::new(kind, vec![absence.mon], time_range, certainty);
-        self.incidents.push(Incident { lines: absence.lines.clone(), resolved_at, ..incident });
+    fn has_lower_rank_than_winner(&self, mon: usize, election: &Election) -> bool {
+        let rank_of = |mon: usize| self.merged_log.mons[mon].rank.unwrap_or(u8::MAX);
+        election.won_by.is_some_and(|winner| rank_of(mon) < rank_of(winner))
+    }
+
+    fn has_only_cluster_log(&self) -> bool {
+        self.merged_log.mons.iter().all(|mon| mon.log.is_none())
+    }
+
+    fn was_running(&self, mon: usize, from: Instant, to: Instant) -> bool {
+        self.events_of(mon, from, to).any(shows_mon_running)
+    }
+
+    /// Whether a start or exit of an unidentified monitor, up to `until`, may explain the absence.
+    fn may_have_exited(&self, absence: &Absence, until: Instant) -> bool {
+        self.merged_log.has_unattributed_event(absence.failure_window.from.plus(-SECOND), until)
     }
 
     /// The time of the last event in the monitor's own log, up to `before`.
@@ -245,21 +293,20 @@ impl AbsenceTracker<'_> {
     }
 
     /// Whether a log line states why the monitor left.
-    fn has_logged_cause(&self, absence: &Absence, until: Instant) -> bool {
+    fn has_logged_cause(&self, absence: &Absence) -> bool {
         let is_departure = |event: &MergedEvent| {
             event.kind.ends_process() || matches!(event.kind, EventKind::QuorumExit | EventKind::NotParticipating)
         };
-        let from = absence.failure_window.from.plus(-SECOND);
-        let events = &self.merged_log.events;
-        let later_events = &events[events.partition_point(|event| event.at < from)..];
         // Also look for `ceph mon remove`, because it stops the removed monitor.
         let is_removal_command = |event: &MergedEvent| {
             event.kind == EventKind::Command
                 && REMOVAL_COMMAND_INDEXES.contains(&event.number)
                 && event.peer == Some(absence.mon)
         };
-        self.events_of(absence.mon, from, until).any(is_departure)
-            || later_events.iter().take_while(|event| event.at <= until).any(is_removal_command)
+
+        let from = absence.failure_window.from.plus(-SECOND);
+        self.events_of(absence.mon, from, absence.detected_at).any(is_departure)
+            || self.merged_log.between(from, absence.detected_at).iter().any(is_removal_command)
     }
 
     /// Whether the absent monitor was running but cut off: its own lease timeout fired around `detected_at`, and it
@@ -270,206 +317,218 @@ impl AbsenceTracker<'_> {
             absence.detected_at.plus(-MAX_TIMEOUT_SPREAD_US),
             absence.detected_at.plus(MAX_TIMEOUT_SPREAD_US),
         );
-        let timeout_at = nearby_events.find(|event| event.kind == EventKind::LeaseTimeout).map(|event| event.at);
-        timeout_at.is_some_and(|at| !self.events_of(absence.mon, at, at.plus(3 * SECOND)).any(is_call))
+        let Some(timeout) = nearby_events.find(|event| event.kind == EventKind::LeaseTimeout) else { return false };
+        !self.events_of(absence.mon, timeout.at, timeout.at.plus(3 * SECOND)).any(is_call)
     }
 
     /// Records the incidents for monitors that rejoined the quorum in `election`.
-    fn record_returns(&mut self, absences: Vec<Absence>, election: &Election, returned_at: Instant) {
-        // Ignore the second before the election, in which a hung monitor resumes.
-        let resumed_at = election.at.plus(-SECOND - MAX_TIE_US);
-        let kept_running = |absence: &&Absence| {
-            self.events_of(absence.mon, absence.failure_window.to, resumed_at).any(shows_mon_running)
-        };
-        let active_mons: Vec<usize> = absences.iter().filter(kept_running).map(|absence| absence.mon).collect();
+    fn record_returns(&mut self, absences: &[Absence], election: &Election) {
+        let returned_at = election.victory_or_start();
         // If any of the returning monitors was running while absent, assume that a network partition cut them all off.
         let was_partitioned = absences.iter().any(|absence| {
-            self.find_start(absence.mon, absence.failure_window.from, returned_at).is_none()
-                && active_mons.contains(&absence.mon)
+            self.kept_running(absence, election)
+                && self.find_start(absence.mon, absence.failure_window.from, returned_at).is_none()
         });
+
         for absence in absences {
-            if self.has_logged_cause(&absence, absence.detected_at) {
+            if self.has_logged_cause(absence) {
                 continue;
             }
-            if let Some(start) = self.find_start(absence.mon, absence.failure_window.from, returned_at).copied() {
-                let last_seen_at =
-                    self.last_logged_at(absence.mon, start.at.plus(-1)).unwrap_or(absence.failure_window.from);
-                let to = absence.failure_window.to.min(start.at);
-                let when = When { from: absence.failure_window.from.max(last_seen_at).min(to), to };
-                self.add_incident(Kind::Stop, &absence, when, Sure::Concluded, Some(start.at));
+            if let Some(start) = self.find_start(absence.mon, absence.failure_window.from, returned_at) {
+                let when = absence.stop_window(self.last_logged_at(absence.mon, start.at.plus(-1)), start.at);
+                self.incidents.push(absence.to_incident(Kind::Stop, when, Some(start.at)));
                 continue;
             }
-            let is_isolated = self.is_isolated(&absence);
-            if !is_isolated
-                && returned_at.since(absence.detected_at) < MAX_REJOIN_DELAY_US
-                && (!absence.is_failure_detected || active_mons.contains(&absence.mon))
-            {
+
+            let is_isolated = self.is_isolated(absence);
+            let is_brief = returned_at.since(absence.detected_at) < MAX_REJOIN_DELAY_US;
+            let may_be_healthy = !absence.is_failure_detected || self.kept_running(absence, election);
+            if !is_isolated && is_brief && may_be_healthy {
                 continue;
             }
-            let first_activity = self
-                .events_of(absence.mon, absence.detected_at, returned_at)
-                .find(|event| shows_mon_running(event) && event.provenance == Provenance::Own);
-            let has_log = self.are_rounds_logged && self.merged_log.mons[absence.mon].log.is_some();
-            let reconnect_window = When {
-                from: absence.failure_window.to.max(election.at.plus(-MAX_RECONNECT_DELAY_US)),
-                to: returned_at,
-            };
-            let (kind, return_window) = match first_activity {
-                _ if self.merged_log.has_unattributed_event(absence.failure_window.from.plus(-SECOND), returned_at) => {
-                    (Kind::Lost, reconnect_window)
-                }
-                _ if (was_partitioned || is_isolated) && self.are_rounds_logged => (Kind::CutOff, reconnect_window),
-                Some(first_activity) if has_log => (Kind::Freeze, When::at(first_activity.at)),
-                _ => (Kind::Lost, reconnect_window),
-            };
-            self.add_incident(kind, &absence, absence.failure_window, Sure::Concluded, Some(return_window.to));
-            self.add_incident(
-                Kind::Back,
-                &Absence { lines: election.lines.clone(), ..absence },
-                return_window,
-                Sure::Concluded,
-                None,
-            );
+
+            let (kind, return_window) = self.classify_return(absence, election, was_partitioned || is_isolated);
+            self.incidents.push(absence.to_incident(kind, absence.failure_window, Some(return_window.to)));
+            let back = Incident::new(Kind::Back, vec![absence.mon], return_window, Sure::Concluded);
+            self.incidents.push(Incident { lines: election.lines.clone(), ..back });
+        }
+    }
+
+    /// Whether the absent monitor was running between its failure and the election in which it returned.
+    fn kept_running(&self, absence: &Absence, election: &Election) -> bool {
+        // Ignore the second before the election, in which a hung monitor resumes.
+        let resumed_at = election.at.plus(-SECOND - MAX_TIE_US);
+        self.was_running(absence.mon, absence.failure_window.to, resumed_at)
+    }
+
+    /// Returns the kind of fault that kept the monitor out of quorum until `election`, and when that fault ended.
+    fn classify_return(&self, absence: &Absence, election: &Election, seems_cut_off: bool) -> (Kind, When) {
+        let returned_at = election.victory_or_start();
+        let reconnect_window =
+            When { from: absence.failure_window.to.max(election.at.plus(-MAX_RECONNECT_DELAY_US)), to: returned_at };
+        if !self.are_rounds_logged || self.may_have_exited(absence, returned_at) {
+            return (Kind::Lost, reconnect_window);
+        }
+        if seems_cut_off {
+            return (Kind::CutOff, reconnect_window);
+        }
+
+        let has_log = self.merged_log.mons[absence.mon].log.is_some();
+        let first_activity = self
+            .events_of(absence.mon, absence.detected_at, returned_at)
+            .find(|event| shows_mon_running(event) && event.provenance == Provenance::Own);
+        match first_activity {
+            Some(first_activity) if has_log => (Kind::Freeze, When::at(first_activity.at)),
+            _ => (Kind::Lost, reconnect_window),
         }
     }
 
     /// Records the return of monitors that were already out of quorum when the logs began.
     fn record_initial_returns(&mut self, initial_quorum: &Election, election: &Election) {
-        let quorum_of = |election: &Election| election.quorum.clone().unwrap_or_default();
-        let (initial_members, returned_at) = (quorum_of(initial_quorum), election.won_at.unwrap_or(election.at));
-        for mon in quorum_of(election).into_iter().filter(|mon| !initial_members.contains(mon)) {
-            let explains_return = |event: &MergedEvent| {
-                matches!(event.kind, EventKind::Started | EventKind::QuorumEnter | EventKind::Joined)
-            };
-            if !initial_members.is_empty() && !self.events_of(mon, initial_quorum.at, returned_at).any(explains_return)
-            {
-                let when = When { from: initial_quorum.at, to: returned_at };
+        let initial_members = initial_quorum.known_members();
+        if initial_members.is_empty() {
+            return;
+        }
+
+        let when = When { from: initial_quorum.at, to: election.victory_or_start() };
+        let explains_return =
+            |event: &MergedEvent| matches!(event.kind, EventKind::Started | EventKind::QuorumEnter | EventKind::Joined);
+        for &mon in election.known_members() {
+            if !initial_members.contains(&mon) && !self.events_of(mon, when.from, when.to).any(explains_return) {
                 let incident = Incident::new(Kind::Back, vec![mon], when, Sure::Concluded);
                 self.incidents.push(Incident { lines: election.lines.clone(), ..incident });
             }
         }
     }
 
-    fn record_ongoing_absences(&mut self, absences: Vec<Absence>) {
-        for absence in absences {
-            let was_active =
-                self.events_of(absence.mon, absence.failure_window.to, self.logs_end).any(shows_mon_running);
-            let is_isolated = self.is_isolated(&absence);
-            if !is_isolated && self.logs_end.since(absence.detected_at) < MAX_REJOIN_DELAY_US && was_active
-                || self.has_logged_cause(&absence, absence.detected_at)
-            {
-                continue;
-            }
-            let restart = self.find_start(absence.mon, absence.failure_window.from, self.logs_end).copied();
-            let is_alive =
-                self.events_of(absence.mon, absence.detected_at.plus(SECOND), self.logs_end).any(shows_mon_running);
-            let log_period = self.merged_log.mons[absence.mon].log;
-            let last_seen_at =
-                self.last_logged_at(absence.mon, restart.map_or(self.logs_end, |start| start.at.plus(-1)));
-            let last_seen_at = last_seen_at.max(log_period.map(|(_, to)| to).filter(|_| restart.is_none()));
-            let stop_window = When {
-                from: absence
-                    .failure_window
-                    .from
-                    .max(last_seen_at.unwrap_or(absence.failure_window.from))
-                    .min(absence.failure_window.to),
-                to: absence.failure_window.to,
-            };
-            let may_have_exited =
-                self.merged_log.has_unattributed_event(absence.failure_window.from.plus(-SECOND), self.logs_end);
-            match log_period {
-                _ if restart.is_some() => self.add_incident(Kind::Stop, &absence, stop_window, Sure::Concluded, None),
-                _ if (is_alive || is_isolated) && self.are_rounds_logged && !may_have_exited => {
-                    self.add_incident(Kind::CutOff, &absence, absence.failure_window, Sure::Concluded, None)
-                }
-                Some((_, to)) if to <= absence.detected_at => {
-                    self.add_incident(Kind::Stop, &absence, stop_window, Sure::Concluded, None)
-                }
-                _ => self.add_incident(Kind::Lost, &absence, absence.failure_window, Sure::Concluded, None),
-            }
+    /// Returns the incident for a monitor that is still out of quorum at the end of the logs.
+    fn ongoing_incident(&self, absence: &Absence) -> Option<Incident> {
+        let Absence { mon, failure_window, detected_at, .. } = *absence;
+        let is_isolated = self.is_isolated(absence);
+        let may_rejoin_soon = !is_isolated
+            && self.logs_end.since(detected_at) < MAX_REJOIN_DELAY_US
+            && self.was_running(mon, failure_window.to, self.logs_end);
+        if may_rejoin_soon || self.has_logged_cause(absence) {
+            return None;
         }
+
+        if let Some(restart) = self.find_start(mon, failure_window.from, self.logs_end) {
+            let last_seen_at = self.last_logged_at(mon, restart.at.plus(-1));
+            return Some(absence.to_incident(Kind::Stop, absence.stop_window(last_seen_at, failure_window.to), None));
+        }
+
+        let is_alive = is_isolated || self.was_running(mon, detected_at.plus(SECOND), self.logs_end);
+        if is_alive && self.are_rounds_logged && !self.may_have_exited(absence, self.logs_end) {
+            return Some(absence.to_incident(Kind::CutOff, failure_window, None));
+        }
+
+        if let Some((_, log_end)) = self.merged_log.mons[mon].log
+            && log_end <= detected_at
+        {
+            let last_seen_at = self.last_logged_at(mon, self.logs_end).max(Some(log_end));
+            return Some(absence.to_incident(Kind::Stop, absence.stop_window(last_seen_at, failure_window.to), None));
+        }
+        Some(absence.to_incident(Kind::Lost, failure_window, None))
     }
 
     /// Records a stop before each restart for which no stop was logged or inferred from an election.
     fn record_implied_stops(&mut self, elections: &[Election]) {
-        let stops = self.incidents.iter().filter(|incident| incident.kind == Kind::Stop);
-        let stops = stops.flat_map(|stop| stop.monitors.iter().map(|mon| (*mon, stop.resolved_at)));
-        let known_stops: BTreeSet<(usize, Option<Instant>)> = stops.collect();
-        let end_of = |election: &Election| election.won_at.unwrap_or(election.at);
+        let explained_starts: BTreeSet<(usize, Option<Instant>)> = self
+            .incidents
+            .iter()
+            .filter(|incident| incident.kind == Kind::Stop)
+            .flat_map(|stop| stop.monitors.iter().map(|mon| (*mon, stop.resolved_at)))
+            .collect();
+
+        let mut stops = Vec::new();
         for mon in 0..self.merged_log.mons.len() {
-            let starts = self
-                .events_of(mon, Instant(i64::MIN), Instant(i64::MAX))
-                .filter(|event| event.kind == EventKind::Started);
-            let starts: Vec<(Instant, u32)> = starts.map(|event| (event.at, event.line)).collect();
-            let mut next_search_start = Instant(i64::MIN);
-            for (started_at, line) in starts {
-                let previous_start = std::mem::replace(&mut next_search_start, started_at.plus(1));
-                let is_exit = |event: &MergedEvent| event.kind.ends_process();
-                if known_stops.contains(&(mon, Some(started_at)))
-                    || self.events_of(mon, previous_start, started_at).any(is_exit)
-                {
-                    continue;
+            let all_events = self.events_of(mon, Instant(i64::MIN), Instant(i64::MAX));
+            let mut previous_start = Instant(i64::MIN);
+            for start in all_events.filter(|event| event.kind == EventKind::Started) {
+                if !explained_starts.contains(&(mon, Some(start.at))) {
+                    stops.extend(self.implied_stop(start, previous_start, elections));
                 }
-                let earlier_elections =
-                    elections[..elections.partition_point(|election| end_of(election) < started_at)].iter().rev();
-                let mut earlier_elections = earlier_elections
-                    .take_while(|election| end_of(election) >= previous_start && !election.is_initial_quorum());
-                let was_member =
-                    |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| quorum.contains(&mon));
-                let last_logged_at = self.last_logged_at(mon, started_at.plus(-1)).filter(|at| *at >= previous_start);
-                let log_start = self.merged_log.mons[mon].log.map_or(started_at, |(from, _)| from);
-                // Before the first logged start, accept a line that shows the monitor's rank as proof that it was
-                // running. Other lines may come from `--mkfs` or a failed start. Ignore the second before the start,
-                // because journal timestamps can be that early.
-                let ranked_at = self.merged_log.mons[mon].first_ranked_at.filter(|at| {
-                    previous_start == Instant(i64::MIN) && (log_start..started_at.plus(-SECOND)).contains(at)
-                });
-                let Some(last_member_at) = earlier_elections.find(was_member).map(end_of).or(ranked_at) else {
-                    continue;
-                };
-                let from = last_logged_at.map_or(last_member_at, |logged_at| logged_at.max(last_member_at));
-                // If a peer's lease timed out and no election was called, the monitor had stopped by then. Otherwise it
-                // would have logged a timeout or a call too.
-                let gap_events = self.merged_log.between(from.plus(LEASE_INTERVAL_US), started_at);
-                let timeout = gap_events.iter().find(|event| event.kind == EventKind::LeaseTimeout);
-                let to = timeout
-                    .map(|event| event.at.plus(LEASE_INTERVAL_US))
-                    .filter(|to| *to < started_at && !gap_events.iter().any(|event| is_call(event) && event.at <= *to));
-                let when = When { from, to: to.unwrap_or(started_at) };
-                let incident = Incident::new(Kind::Stop, vec![mon], when, Sure::Concluded);
-                self.incidents.push(Incident { lines: vec![line], resolved_at: Some(started_at), ..incident });
+                previous_start = start.at.plus(1);
             }
         }
+        self.incidents.extend(stops);
+    }
+
+    /// Returns the stop that must have preceded `start`, if the monitor was running and logged no exit.
+    fn implied_stop(&self, start: &MergedEvent, previous_start: Instant, elections: &[Election]) -> Option<Incident> {
+        if self.events_of(start.mon, previous_start, start.at).any(|event| event.kind.ends_process()) {
+            return None;
+        }
+
+        let mut from = self.last_member_at(start, previous_start, elections)?;
+        if let Some(logged_at) = self.last_logged_at(start.mon, start.at.plus(-1))
+            && logged_at >= previous_start
+        {
+            from = from.max(logged_at);
+        }
+        let when = When { from, to: self.latest_stop_time(from, start.at) };
+        let incident = Incident::new(Kind::Stop, vec![start.mon], when, Sure::Concluded);
+        Some(Incident { lines: vec![start.line], resolved_at: Some(start.at), ..incident })
+    }
+
+    /// Returns when the process before `start` is known to have been a member of the cluster.
+    fn last_member_at(&self, start: &MergedEvent, previous_start: Instant, elections: &[Election]) -> Option<Instant> {
+        let earlier_count = elections.partition_point(|election| election.victory_or_start() < start.at);
+        let last_election = elections[..earlier_count]
+            .iter()
+            .rev()
+            .take_while(|election| election.victory_or_start() >= previous_start && !election.is_initial_quorum())
+            .find(|election| election.known_members().contains(&start.mon));
+        if let Some(election) = last_election {
+            return Some(election.victory_or_start());
+        }
+
+        // Before the first logged start, accept a line that shows the monitor's rank as proof that it was running.
+        // Other lines may come from `--mkfs` or a failed start. Ignore the second before the start, because journal
+        // timestamps can be that early.
+        if previous_start != Instant(i64::MIN) {
+            return None;
+        }
+        let monitor = &self.merged_log.mons[start.mon];
+        let (log_start, _) = monitor.log?;
+        monitor.first_ranked_at.filter(|at| (log_start..start.at.plus(-SECOND)).contains(at))
+    }
+
+    /// Returns the time by which a monitor that was running at `last_seen_at` must have stopped.
+    fn latest_stop_time(&self, last_seen_at: Instant, restarted_at: Instant) -> Instant {
+        let gap_events = self.merged_log.between(last_seen_at.plus(LEASE_INTERVAL_US), restarted_at);
+        let Some(timeout) = gap_events.iter().find(|event| event.kind == EventKind::LeaseTimeout) else {
+            return restarted_at;
+        };
+
+        // If a peer's lease timed out and no election was called, the monitor had stopped by then. Otherwise it would
+        // have logged a timeout or a call too.
+        let deadline = timeout.at.plus(LEASE_INTERVAL_US);
+        let has_call = gap_events.iter().any(|event| is_call(event) && event.at <= deadline);
+        if has_call { restarted_at } else { deadline.min(restarted_at) }
     }
 }
 
 /// Merges simultaneous incidents of the same kind.
 fn merge_simultaneous(incidents: Vec<Incident>) -> Vec<Incident> {
     let mut merged_incidents: Vec<Incident> = Vec::new();
-    for incident in incidents {
-        let overlapping_incident = merged_incidents.iter_mut().rev().take(16).find(|other| {
+    for mut incident in incidents {
+        let simultaneous_incident = merged_incidents.iter_mut().rev().take(16).find(|other| {
             let overlaps = other.when.from <= incident.when.to && incident.when.from <= other.when.to;
             other.kind == incident.kind && overlaps && !other.monitors.contains(&incident.monitors[0])
         });
-        let Some(overlapping_incident) = overlapping_incident else {
+        let Some(merged) = simultaneous_incident else {
             merged_incidents.push(incident);
             continue;
         };
-        overlapping_incident.monitors.extend(&incident.monitors);
-        overlapping_incident.monitors.sort_unstable();
-        overlapping_incident.when = When {
-            from: overlapping_incident.when.from.min(incident.when.from),
-            to: overlapping_incident.when.to.max(incident.when.to),
-        };
-        overlapping_incident.resolved_at = overlapping_incident.resolved_at.max(incident.resolved_at);
-        overlapping_incident.lines.extend(
-            incident
-                .lines
-                .iter()
-                .filter(|line| !overlapping_incident.lines.contains(line))
-                .copied()
-                .collect::<Vec<_>>(),
-        );
+
+        merged.monitors.extend(&incident.monitors);
+        merged.monitors.sort_unstable();
+        merged.when.from = merged.when.from.min(incident.when.from);
+        merged.when.to = merged.when.to.max(incident.when.to);
+        merged.resolved_at = merged.resolved_at.max(incident.resolved_at);
+        incident.lines.retain(|line| !merged.lines.contains(line));
+        merged.lines.extend(incident.lines);
     }
     merged_incidents
 }

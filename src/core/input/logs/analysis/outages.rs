@@ -14,41 +14,39 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
     let losses = IncidentIndex::new(incidents, |incident| incident.kind.is_loss());
     let exits = IncidentIndex::new(incidents, |incident| incident.kind.is_exit());
     let mut outages: Vec<Outage> = Vec::new();
-    let (mut previous_end, mut previous_leader) = (Instant(i64::MIN), None);
+    let mut previous_end = Instant(i64::MIN);
+    let mut previous_leader = None;
     for election in elections.iter().filter(|election| !election.called_by.is_empty()) {
         let failed_at = match election.reason {
             // The previous leader never finished Paxos recovery, so the previous outage continues.
             Reason::CollectTimeout if previous_end > Instant(i64::MIN) => Some(previous_end),
             Reason::CollectTimeout | Reason::AcceptTimeout => Some(election.at.plus(-ACCEPT_TIMEOUT_US)),
-            Reason::Lease | Reason::PeonLost | Reason::Unknown => losses
-                .ending_between(election.at.plus(-MAX_DETECTION_DELAY_US), election.at)
-                .first()
-                .map(|loss| loss.when.to),
+            Reason::Lease | Reason::PeonLost | Reason::Unknown => first_loss_time(&losses, election),
             Reason::Restart => leader_exit_time(&exits, election, previous_leader)
                 .or_else(|| majority_exit_time(&exits, election, previous_end)),
             _ => None,
         };
-        // Extend the outage over the preceding stall (a period of probing) only if the stall affected the whole cluster
-        // or the winner. Another monitor may just have been cut off from a quorum whose logs are missing.
-        let stall = stalls::ended_by(stalls, election);
-        let stall = stall.filter(|stall| stall.is_cluster_wide || election.won_by == Some(stall.monitor));
-        let from = failed_at.into_iter().chain(stall.map(Stall::outage_start)).min();
-        let from = from.unwrap_or(election.at).max(previous_end).min(election.at);
+        let earliest_sign = [failed_at, stall_start(stalls, election)].into_iter().flatten().min();
+        let from = earliest_sign.unwrap_or(election.at).max(previous_end).min(election.at);
+
+        // Peons do not log the victory, so the end falls back to the last election call as a lower bound.
+        let end = election.won_at.unwrap_or(election.tried_at);
+        previous_end = end;
         previous_leader = election.won_by;
-        // Peons do not log the victory, so `to` falls back to the last election call as a lower bound.
-        let is_unfinished = election.rounds > 1 && !election.is_decided();
-        let to = election.won_at.or((!is_unfinished).then_some(election.tried_at));
-        previous_end = to.unwrap_or(election.tried_at);
-        // Skip a brief election with no logged victory, because its duration is unknown.
-        if !is_unfinished && election.won_at.is_none() && election.tried_at.since(from) < SECOND {
+
+        if election.won_at.is_none() && election.rounds > 1 && !election.is_decided() {
+            add_or_extend(&mut outages, Outage { from, to: None });
             continue;
         }
-        match outages.last_mut().filter(|last_outage| last_outage.to.is_none_or(|to| to >= from)) {
-            Some(last_outage) => last_outage.to = to.map(|to| last_outage.to.map_or(to, |last_end| last_end.max(to))),
-            None => outages.push(Outage { from, to }),
+        // Skip a brief election with no logged victory, because its duration is unknown.
+        if election.won_at.is_none() && end.since(from) < SECOND {
+            continue;
         }
+        add_or_extend(&mut outages, Outage { from, to: Some(end) });
     }
-    if let Some(stall) = stalls.last().filter(|stall| stall.until.is_none())
+
+    if let Some(stall) = stalls.last()
+        && stall.until.is_none()
         && outages.last().is_none_or(|last_outage| last_outage.to.is_some())
     {
         outages.push(Outage { from: stall.from, to: None });
@@ -56,18 +54,55 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
     outages
 }
 
+/// Adds `outage`, or merges it into the last one if they overlap.
+fn add_or_extend(outages: &mut Vec<Outage>, outage: Outage) {
+    if let Some(last) = outages.last_mut()
+        && last.to.is_none_or(|last_end| last_end >= outage.from)
+    {
+        last.to = match (last.to, outage.to) {
+            (Some(last_end), Some(end)) => Some(last_end.max(end)),
+            (_, end) => end,
+        };
+    } else {
+        outages.push(outage);
+    }
+}
+
+/// When the outage began according to the stall (a period of probing) before `election`. The stall counts only if it
+/// affected the whole cluster or the winner. Another monitor may just have been cut off from a quorum whose logs are
+/// missing.
+fn stall_start(stalls: &[Stall], election: &Election) -> Option<Instant> {
+    let stall = stalls::ended_by(stalls, election)?;
+    let is_outage = stall.is_cluster_wide || election.won_by == Some(stall.monitor);
+    is_outage.then(|| stall.outage_start())
+}
+
+/// The time of the first loss that can have caused `election`.
+fn first_loss_time(losses: &IncidentIndex<'_>, election: &Election) -> Option<Instant> {
+    let recent_losses = losses.ending_between(election.at.plus(-MAX_DETECTION_DELAY_US), election.at);
+    Some(recent_losses.first()?.when.to)
+}
+
 /// When the leader exited, if it restarted before its peons could replace it.
 fn leader_exit_time(exits: &IncidentIndex<'_>, election: &Election, leader: Option<usize>) -> Option<Instant> {
-    let leader = leader.or(election.won_by).filter(|leader| election.called_by.contains(leader))?;
+    let leader = leader.or(election.won_by)?;
+    if !election.called_by.contains(&leader) {
+        return None;
+    }
+
     let recent_exits = exits.ending_between(election.at.plus(-LEASE_TIMEOUT_US), election.at);
-    Some(recent_exits.iter().rfind(|exit| exit.monitors == [leader])?.when.to)
+    let exit = recent_exits.iter().rfind(|exit| exit.monitors == [leader])?;
+    Some(exit.when.to)
 }
 
 /// Returns when the last member of the new quorum exited, if all of them did. From then on, the remaining monitors were
 /// too few for a quorum.
 fn majority_exit_time(exits: &IncidentIndex<'_>, election: &Election, since: Instant) -> Option<Instant> {
     let exits = exits.ending_between(since, election.at);
-    election.quorum.as_ref()?.iter().try_fold(since, |latest_exit, member| {
-        Some(latest_exit.max(exits.iter().rfind(|exit| exit.monitors.contains(member))?.when.to))
-    })
+    let mut last_exit_at = since;
+    for member in election.quorum.as_ref()? {
+        let exit = exits.iter().rfind(|exit| exit.monitors.contains(member))?;
+        last_exit_at = last_exit_at.max(exit.when.to);
+    }
+    Some(last_exit_at)
 }

@@ -9,27 +9,30 @@ use crate::input::logs::parse::event::{EventKind, Provenance};
 const MIN_PROBING_US: i64 = 20 * SECOND;
 
 pub(in crate::input) fn find(merged_log: &MergedLog, known_incidents: &[Incident]) -> Vec<Incident> {
+    let is_seeking = |event: &MergedEvent| event.kind == EventKind::SeekingQuorum;
     let mut incidents: Vec<Incident> = Vec::new();
     for mon in 0..merged_log.mons.len() {
-        let own_events = merged_log
+        let own_events: Vec<&MergedEvent> = merged_log
             .events
             .iter()
-            .filter(|event| event.mon == mon && event.provenance == Provenance::Own && event.kind != EventKind::LogGap);
-        let own_events: Vec<&MergedEvent> = own_events.collect();
-        let event_groups = own_events
-            .chunk_by(|event, next| event.kind == EventKind::SeekingQuorum && next.kind == EventKind::SeekingQuorum);
-        for group in event_groups.filter(|group| group[0].kind == EventKind::SeekingQuorum) {
-            let time_range = When { from: group[0].at, to: group[group.len() - 1].at };
-            let explains_probing = |incident: &Incident| {
-                incident.monitors.contains(&mon)
-                    && incident.when.from <= time_range.to
-                    && incident.resolved_at.is_none_or(|until| until >= time_range.from)
-            };
-            if time_range.to.since(time_range.from) >= MIN_PROBING_US && !known_incidents.iter().any(explains_probing) {
-                let lines = group.iter().map(|event| event.line).collect();
-                incidents.push(Incident { lines, ..Incident::new(Kind::Outside, vec![mon], time_range, Sure::InLog) });
+            .filter(|event| event.mon == mon && event.provenance == Provenance::Own && event.kind != EventKind::LogGap)
+            .collect();
+
+        for search in own_events.split(|event| !is_seeking(event)) {
+            let [first, .., last] = search else { continue };
+            let when = When { from: first.at, to: last.at };
+            let is_long = when.to.since(when.from) >= MIN_PROBING_US;
+            if is_long && !known_incidents.iter().any(|incident| affects_during(incident, mon, when)) {
+                let lines = search.iter().map(|event| event.line).collect();
+                incidents.push(Incident { lines, ..Incident::new(Kind::Outside, vec![mon], when, Sure::InLog) });
             }
         }
     }
     incidents
+}
+
+fn affects_during(incident: &Incident, mon: usize, period: When) -> bool {
+    incident.monitors.contains(&mon)
+        && incident.when.from <= period.to
+        && incident.resolved_at.is_none_or(|until| until >= period.from)
 }

@@ -37,73 +37,103 @@ pub(in crate::input) fn find(merged_log: &MergedLog) -> Vec<Incident> {
 }
 
 fn find_in_period(merged_log: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident> {
-    let time_range = When { from: warnings[0].at, to: warnings[warnings.len() - 1].at };
-    let new_incident = |monitors: Vec<usize>, skew| {
-        let mentions = |event: &MergedEvent, mon| {
-            event.mon == mon || event.peer == Some(mon) || merged_log.listed_mons(event).contains(&mon)
-        };
-        let relevant_warnings = warnings.iter().filter(|event| monitors.iter().any(|mon| mentions(event, *mon)));
-        let lines = relevant_warnings.map(|event| event.line).collect();
-        Incident { lines, skew, ..Incident::new(Kind::ClockSkew, monitors, time_range, Sure::InLog) }
-    };
     let mut incidents: Vec<Incident> = Vec::new();
     let mut handled_mons: BTreeSet<usize> = BTreeSet::new();
-    let member_count = merged_log.mons.iter().filter(|mon| mon.is_member()).count();
     for (reporter, skew_by_peer) in median_skews(warnings) {
-        let reference = Some(reporter).filter(|mon| *mon < merged_log.mons.len());
-        let skews: Vec<(usize, Skew)> =
-            skew_by_peer.into_iter().map(|(mon, skew)| (mon, Skew { reference, ..skew })).collect();
-        let first_skew = skews[0].1;
-        let matches_first_skew =
-            |(_, skew): &(usize, Skew)| (skew.offset_us - first_skew.offset_us).abs() <= first_skew.offset_us.abs() / 5;
-        // Ceph always attributes skew to the peons. If they all have the same offset, the reporter's clock is the wrong
-        // one.
-        let is_reporter_skewed =
-            skews.len() >= 2 && skews.len() + 1 >= member_count && skews.iter().all(matches_first_skew);
-        if is_reporter_skewed && reference.is_some() && handled_mons.insert(reporter) {
-            let offset_us = if first_skew.has_direction { -first_skew.offset_us } else { first_skew.offset_us };
-            incidents.push(new_incident(vec![reporter], Some(Skew { offset_us, reference: None, ..first_skew })));
-            handled_mons.extend(skews.iter().map(|(mon, _)| mon));
+        let is_reporter_known = reporter < merged_log.mons.len();
+        if is_reporter_known
+            && let Some(skew) = reporter_skew(merged_log, &skew_by_peer)
+            && handled_mons.insert(reporter)
+        {
+            incidents.push(skew_incident(merged_log, warnings, vec![reporter], Some(skew)));
+            handled_mons.extend(skew_by_peer.keys());
         }
-        let unhandled_skews = skews.into_iter().filter(|(mon, _)| handled_mons.insert(*mon));
-        incidents.extend(unhandled_skews.map(|(mon, skew)| new_incident(vec![mon], Some(skew))));
+
+        let reference = is_reporter_known.then_some(reporter);
+        for (peer, skew) in skew_by_peer {
+            if handled_mons.insert(peer) {
+                incidents.push(skew_incident(merged_log, warnings, vec![peer], Some(Skew { reference, ..skew })));
+            }
+        }
     }
-    let mentioned_mons =
-        warnings.iter().flat_map(|event| merged_log.listed_mons(event).iter().copied().chain(event.peer));
-    let unmeasured_mons: Vec<usize> = mentioned_mons.filter(|mon| handled_mons.insert(*mon)).collect();
+
+    let mut unmeasured_mons = Vec::new();
+    for mon in warnings.iter().flat_map(|event| mentioned_mons(merged_log, event)) {
+        if handled_mons.insert(mon) {
+            unmeasured_mons.push(mon);
+        }
+    }
     if !unmeasured_mons.is_empty() {
-        incidents.push(new_incident(unmeasured_mons, None));
+        incidents.push(skew_incident(merged_log, warnings, unmeasured_mons, None));
     }
     incidents
 }
 
+/// Returns the skew of the reporting monitor's own clock. Ceph always attributes skew to the peons. If they all have
+/// the same offset, the reporter's clock is the wrong one.
+fn reporter_skew(merged_log: &MergedLog, skew_by_peer: &BTreeMap<usize, Skew>) -> Option<Skew> {
+    let member_count = merged_log.mons.iter().filter(|mon| mon.is_member()).count();
+    if skew_by_peer.len() < 2 || skew_by_peer.len() + 1 < member_count {
+        return None;
+    }
+
+    let first = skew_by_peer.values().next()?;
+    let tolerance_us = first.offset_us.abs() / 5;
+    if skew_by_peer.values().any(|skew| (skew.offset_us - first.offset_us).abs() > tolerance_us) {
+        return None;
+    }
+
+    let offset_us = if first.has_direction { -first.offset_us } else { first.offset_us };
+    Some(Skew { offset_us, has_direction: first.has_direction, reference: None })
+}
+
+fn mentioned_mons(merged_log: &MergedLog, warning: &MergedEvent) -> impl Iterator<Item = usize> {
+    merged_log.listed_mons(warning).iter().copied().chain(warning.peer)
+}
+
+fn skew_incident(
+    merged_log: &MergedLog,
+    warnings: &[&MergedEvent],
+    monitors: Vec<usize>,
+    skew: Option<Skew>,
+) -> Incident {
+    let is_relevant = |warning: &MergedEvent| {
+        monitors.contains(&warning.mon) || mentioned_mons(merged_log, warning).any(|mon| monitors.contains(&mon))
+    };
+    let lines = warnings.iter().filter(|warning| is_relevant(warning)).map(|warning| warning.line).collect();
+    let when = When { from: warnings[0].at, to: warnings[warnings.len() - 1].at };
+    Incident { lines, skew, ..Incident::new(Kind::ClockSkew, monitors, when, Sure::InLog) }
+}
+
 /// Returns the median skew, keyed by the reporting monitor and then by the peer that it measured.
 fn median_skews(warnings: &[&MergedEvent]) -> BTreeMap<usize, BTreeMap<usize, Skew>> {
-    let skews_ms_by_pair = |kind: EventKind| {
-        let mut samples_by_pair: BTreeMap<(usize, usize), Vec<u32>> = BTreeMap::new();
-        for event in warnings.iter().filter(|event| event.kind == kind && event.number > 0) {
-            if let Some(peer) = event.peer {
-                samples_by_pair.entry((event.mon, peer)).or_default().push(event.number);
-            }
-        }
-        samples_by_pair
-    };
     // The leader's check gives only the skew's magnitude. A message dated in the future shows which clock is ahead.
-    let (clock_checks, future_messages) =
-        (skews_ms_by_pair(EventKind::ClockSkew), skews_ms_by_pair(EventKind::FutureMessage));
+    let clock_checks = samples_ms_by_pair(warnings, EventKind::ClockSkew);
+    let future_messages = samples_ms_by_pair(warnings, EventKind::FutureMessage);
+    let measurements = if clock_checks.is_empty() { future_messages.clone() } else { clock_checks };
+
     let mut skews: BTreeMap<usize, BTreeMap<usize, Skew>> = BTreeMap::new();
-    for ((reporter, peer), mut samples_ms) in
-        if clock_checks.is_empty() { future_messages.clone() } else { clock_checks }
-    {
+    for ((reporter, peer), mut samples_ms) in measurements {
         samples_ms.sort_unstable();
         let magnitude_us = i64::from(samples_ms[samples_ms.len() / 2]) * 1_000;
-        let [is_ahead, is_behind] =
-            [(reporter, peer), (peer, reporter)].map(|pair| future_messages.contains_key(&pair));
+        let is_ahead = future_messages.contains_key(&(reporter, peer));
+        let is_behind = future_messages.contains_key(&(peer, reporter));
         let offset_us = if is_behind && !is_ahead { -magnitude_us } else { magnitude_us };
         let skew = Skew { offset_us, has_direction: is_ahead != is_behind, reference: None };
         skews.entry(reporter).or_default().insert(peer, skew);
     }
     skews
+}
+
+/// Returns the skews that the warnings of one kind state, keyed by (reporter, peer).
+fn samples_ms_by_pair(warnings: &[&MergedEvent], kind: EventKind) -> BTreeMap<(usize, usize), Vec<u32>> {
+    let mut samples: BTreeMap<(usize, usize), Vec<u32>> = BTreeMap::new();
+    for event in warnings.iter().filter(|event| event.kind == kind && event.number > 0) {
+        if let Some(peer) = event.peer {
+            samples.entry((event.mon, peer)).or_default().push(event.number);
+        }
+    }
+    samples
 }
 
 /// Subtracts the measured skew from each affected monitor's events during the period of the warnings. Returns the
@@ -117,31 +147,46 @@ pub(in crate::input) fn compensate(merged_log: &mut MergedLog) -> BTreeMap<usize
         // Convert the period from the reporting monitor's clock to the skewed clock. If `reference` is `None`, the
         // reporting monitor is itself the skewed one.
         let clock_offset = if skew.reference.is_some() { skew.offset_us } else { 0 };
-        let (from, to) =
-            (incident.when.from.plus(clock_offset - MAX_FIRST_CHECK_DELAY_US), incident.when.to.plus(clock_offset));
-        let events = &merged_log.events;
-        let range = events.partition_point(|event| event.at < from)
-            ..events.partition_point(|event| event.at <= to.plus(MINUTE));
-        let event_indexes = range.filter(|index| events[*index].mon == monitor);
-        // A clock is often set during a reboot, so do not shift the previous process's events.
-        let restart = event_indexes.clone().map(|index| &events[index]).find(|event| event.kind == EventKind::Started);
-        let restart = restart.filter(|restart| restart.at <= from.plus(MAX_FIRST_CHECK_DELAY_US));
-        let is_before_restart = |event: &MergedEvent| {
-            restart.is_some_and(|restart| event.provenance == Provenance::Own && event.line < restart.line)
+        let period = When {
+            from: incident.when.from.plus(clock_offset - MAX_FIRST_CHECK_DELAY_US),
+            to: incident.when.to.plus(clock_offset).plus(MINUTE),
         };
-        skew_us_by_event.extend(
-            event_indexes.filter(|index| !is_before_restart(&events[*index])).map(|index| (index, skew.offset_us)),
-        );
-        if let Some((_, end)) = merged_log.mons[monitor].log.as_mut().filter(|log| log.1 <= to.plus(MINUTE)) {
-            *end = end.plus(-skew.offset_us);
+
+        for index in skewed_event_indexes(&merged_log.events, monitor, period) {
+            skew_us_by_event.insert(index, skew.offset_us);
+        }
+        if let Some((_, log_end)) = &mut merged_log.mons[monitor].log
+            && *log_end <= period.to
+        {
+            *log_end = log_end.plus(-skew.offset_us);
         }
         skew_us_by_mon.insert(monitor, skew.offset_us);
     }
+
     for (index, skew_us) in &skew_us_by_event {
-        merged_log.events[*index].at = merged_log.events[*index].at.plus(-skew_us);
+        let event = &mut merged_log.events[*index];
+        event.at = event.at.plus(-skew_us);
     }
     if !skew_us_by_event.is_empty() {
         merged_log.events.sort_by_key(|event| event.at);
     }
     skew_us_by_mon
+}
+
+/// Returns the indexes of the events that `monitor` logged with a skewed clock during `period`.
+fn skewed_event_indexes(events: &[MergedEvent], monitor: usize, period: When) -> impl Iterator<Item = usize> {
+    let start = events.partition_point(|event| event.at < period.from);
+    let end = events.partition_point(|event| event.at <= period.to);
+    let indexes = (start..end).filter(move |index| events[*index].mon == monitor);
+
+    // A clock is often set during a reboot, so do not shift the previous process's events.
+    let restart = indexes
+        .clone()
+        .map(|index| &events[index])
+        .take_while(|event| event.at <= period.from.plus(MAX_FIRST_CHECK_DELAY_US))
+        .find(|event| event.kind == EventKind::Started);
+    let is_before_restart = move |event: &MergedEvent| {
+        restart.is_some_and(|restart| event.provenance == Provenance::Own && event.line < restart.line)
+    };
+    indexes.filter(move |index| !is_before_restart(&events[*index]))
 }

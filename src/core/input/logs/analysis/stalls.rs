@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::elections::is_call;
-use super::losses::LEADER_DETECTION_RANGE_US;
+use super::losses::LEADER_DETECTION;
 use super::merge::MergedLog;
 use super::victories::{monmap_members, started_round};
 use crate::input::logs::model::Election;
@@ -29,34 +29,37 @@ pub(in crate::input) struct Stall {
 impl Stall {
     /// The latest time at which the outage can have begun. The failure precedes the timeout that detects it.
     pub(super) const fn outage_start(&self) -> Instant {
-        if self.is_cluster_wide { self.from.plus(-LEADER_DETECTION_RANGE_US.1) } else { self.from }
+        if self.is_cluster_wide { LEADER_DETECTION.failure_window(self.from).to } else { self.from }
     }
 }
 
 /// Returns the stalls in chronological order.
 pub(in crate::input) fn find(merged_log: &MergedLog, elections: &[Election]) -> Vec<Stall> {
-    let election_at = |at: Instant| elections[..elections.partition_point(|election| election.at <= at)].last();
-    let was_member = |monitor: usize, at: Instant| {
-        election_at(at).and_then(|election| election.quorum.as_ref()).is_none_or(|quorum| quorum.contains(&monitor))
-    };
     let mut stalls = Vec::new();
     let mut ongoing_stall: Option<Stall> = None;
     for event in &merged_log.events {
+        let Some(stall) = ongoing_stall else {
+            if event.kind.is_timeout() && may_be_in_quorum(elections, event.mon, event.at) {
+                ongoing_stall = Some(Stall {
+                    monitor: event.mon,
+                    from: event.at,
+                    until: None,
+                    line: event.line,
+                    is_cluster_wide: false,
+                });
+            }
+            continue;
+        };
         let shows_quorum = matches!(
             event.kind,
             EventKind::NewLeader | EventKind::LoseElection | EventKind::InQuorum | EventKind::Commit
         );
-        if event.kind.is_timeout() && ongoing_stall.is_none() && was_member(event.mon, event.at) {
-            ongoing_stall = Some(Stall {
-                monitor: event.mon,
-                from: event.at,
-                until: None,
-                line: event.line,
-                is_cluster_wide: false,
-            });
-        } else if (shows_quorum || is_call(event))
-            && let Some(stall) = ongoing_stall.take().filter(|stall| event.at.since(stall.from) >= MIN_STALL_US)
-        {
+        if !shows_quorum && !is_call(event) {
+            continue;
+        }
+
+        ongoing_stall = None;
+        if event.at.since(stall.from) >= MIN_STALL_US {
             let next_election = elections.get(elections.partition_point(|election| election.at <= stall.from));
             let is_cluster_wide = next_election
                 .is_some_and(|next_election| rules_out_other_quorum(merged_log, next_election, stall.monitor));
@@ -65,6 +68,13 @@ pub(in crate::input) fn find(merged_log: &MergedLog, elections: &[Election]) -> 
     }
     stalls.extend(ongoing_stall);
     stalls
+}
+
+/// Whether `monitor` was in the quorum at `at`, or that quorum is unknown.
+fn may_be_in_quorum(elections: &[Election], monitor: usize, at: Instant) -> bool {
+    let last_election = elections[..elections.partition_point(|election| election.at <= at)].last();
+    let quorum = last_election.and_then(|election| election.quorum.as_ref());
+    quorum.is_none_or(|quorum| quorum.contains(&monitor))
 }
 
 /// Returns the stall (period of probing) that lasted until `election` began.
@@ -82,8 +92,9 @@ pub(super) fn rules_out_other_quorum(merged_log: &MergedLog, election: &Election
     for event in merged_log.between(election.at, won_at).iter().filter(|event| started_round(event).is_some()) {
         first_epoch_by_mon.entry(event.mon).or_insert(event.number);
     }
+
     // Halve the epochs, so that a quorum's even epoch equals the odd epoch of the election that follows it.
     let Some(own_half_epoch) = first_epoch_by_mon.get(&monitor).map(|epoch| epoch / 2) else { return false };
-    2 * first_epoch_by_mon.values().filter(|epoch| *epoch / 2 <= own_half_epoch).count()
-        >= monmap_members(merged_log, won_at).len()
+    let not_newer_count = first_epoch_by_mon.values().filter(|epoch| *epoch / 2 <= own_half_epoch).count();
+    2 * not_newer_count >= monmap_members(merged_log, won_at).len()
 }

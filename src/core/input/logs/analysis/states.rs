@@ -1,7 +1,7 @@
 //! Reconstructs each monitor's state over time, such as leader, peon, electing or down.
 
 use super::incidents::Incident;
-use super::merge::{MergedLog, Mon};
+use super::merge::MergedLog;
 use super::stalls::{self, Stall};
 use crate::input::logs::model::{Election, Kind, State, Stretch, Sure, When};
 use crate::input::logs::parse::event::EventKind;
@@ -25,13 +25,15 @@ pub(in crate::input) fn find(
         }
     }
     drop(merged_log.events);
-    let states_of = |(mon, (monitor, election_indexes)): (usize, (&Mon, Vec<usize>))| {
-        let certainty = if monitor.log.is_some() { Sure::InLog } else { Sure::Concluded };
+
+    let mut states_by_mon = Vec::new();
+    for (mon, election_indexes) in elections_by_mon.into_iter().enumerate() {
+        let certainty = if merged_log.mons[mon].log.is_some() { Sure::InLog } else { Sure::Concluded };
         let roles = infer_roles(mon, certainty, elections, &election_indexes, stalls, period);
         let absences = absence_times(mon, elections, &election_indexes, incidents);
-        overlay_downtimes(end_roles(roles, &absences), &downtimes(mon, incidents, period.to))
-    };
-    merged_log.mons.iter().zip(elections_by_mon).enumerate().map(states_of).collect()
+        states_by_mon.push(overlay_downtimes(end_roles(roles, &absences), &downtimes(mon, incidents, period.to)));
+    }
+    states_by_mon
 }
 
 /// The monitors that called an election, voted in it, or are in its quorum.
@@ -39,23 +41,21 @@ fn participants(merged_log: &MergedLog, election: &Election) -> Vec<usize> {
     if election.is_initial_quorum() {
         return Vec::new();
     }
-    let election_end = election.won_at.unwrap_or(election.tried_at);
-    let start_index = merged_log.events.partition_point(|event| event.at < election.at);
-    let election_events = merged_log.events[start_index..].iter().take_while(|event| event.at <= election_end);
-    let events = election_events.filter(|event| {
-        matches!(
-            event.kind,
-            EventKind::ElectionCall | EventKind::RoundStarted | EventKind::Deferred | EventKind::AckReceived
-        )
-    });
-    let active_mons = events
-        .flat_map(|event| [Some(event.mon), event.peer.filter(|_| event.kind == EventKind::AckReceived)])
-        .flatten();
-    let mut participant_mons: Vec<usize> = active_mons.chain(election.called_by.iter().copied()).collect();
-    participant_mons.extend(election.quorum.iter().flatten());
-    participant_mons.sort_unstable();
-    participant_mons.dedup();
-    participant_mons
+
+    let mut mons = [&election.called_by, election.known_members()].concat();
+    for event in merged_log.between(election.at, election.won_at.unwrap_or(election.tried_at)) {
+        match event.kind {
+            EventKind::ElectionCall | EventKind::RoundStarted | EventKind::Deferred => mons.push(event.mon),
+            EventKind::AckReceived => {
+                mons.push(event.mon);
+                mons.extend(event.peer);
+            }
+            _ => {}
+        }
+    }
+    mons.sort_unstable();
+    mons.dedup();
+    mons
 }
 
 /// Returns the times at which a monitor was lost, or its quorum began an election without it, in order.
@@ -67,6 +67,7 @@ fn absence_times(
 ) -> Vec<Instant> {
     let losses = incidents.iter().filter(|incident| incident.kind == Kind::Lost && incident.monitors.contains(&mon));
     let mut times: Vec<Instant> = losses.map(|loss| loss.when.to).collect();
+
     let mut quorum: &[usize] = &[];
     for (index, election) in elections.iter().enumerate() {
         // A monitor that is out of quorum can call an election without ending the quorum.
@@ -83,10 +84,11 @@ fn absence_times(
 /// Ends each period as leader or peon at the first of `times` within it. The rest of that period is unknown.
 fn end_roles(states: Vec<Stretch>, times: &[Instant]) -> impl Iterator<Item = Stretch> {
     states.into_iter().flat_map(|span| {
-        let absent_at = times.get(times.partition_point(|at| *at < span.from));
-        let end = absent_at
-            .filter(|_| matches!(span.state, State::Leader | State::Peon))
-            .map_or(span.to, |at| span.to.min(*at));
+        let has_role = matches!(span.state, State::Leader | State::Peon);
+        let end = match times.get(times.partition_point(|at| *at < span.from)) {
+            Some(absent_at) if has_role => span.to.min(*absent_at),
+            _ => span.to,
+        };
         let parts =
             [Stretch { to: end, ..span }, Stretch { from: end, to: span.to, state: State::Unknown, is: Sure::Unknown }];
         parts.into_iter().filter(|part| part.from < part.to)
@@ -94,7 +96,7 @@ fn end_roles(states: Vec<Stretch>, times: &[Instant]) -> impl Iterator<Item = St
 }
 
 /// Returns the periods in which a monitor was not running, in order.
-fn downtimes(mon: usize, incidents: &[Incident], logs_end: Instant) -> Vec<(Instant, Instant)> {
+fn downtimes(mon: usize, incidents: &[Incident], logs_end: Instant) -> Vec<When> {
     let mut starts_and_stops: Vec<(Instant, bool)> = Vec::new();
     for incident in incidents.iter().filter(|incident| incident.monitors.contains(&mon)) {
         match incident.kind {
@@ -104,55 +106,63 @@ fn downtimes(mon: usize, incidents: &[Incident], logs_end: Instant) -> Vec<(Inst
         }
     }
     starts_and_stops.sort_unstable();
-    let (mut periods, mut down_since) = (Vec::new(), None);
+
+    let mut periods = Vec::new();
+    let mut down_since = None;
     for (at, is_running) in starts_and_stops {
         match down_since {
             Some(from) if is_running => {
-                periods.push((from, at));
+                periods.push(When { from, to: at });
                 down_since = None;
             }
             None if !is_running => down_since = Some(at),
             _ => {}
         }
     }
-    periods.extend(down_since.map(|since| (since, logs_end)));
+    if let Some(from) = down_since {
+        periods.push(When { from, to: logs_end });
+    }
     periods
 }
 
 /// Returns `states` with every period in `down_periods` overwritten by `State::Down`.
-fn overlay_downtimes(states: impl Iterator<Item = Stretch>, down_periods: &[(Instant, Instant)]) -> Vec<Stretch> {
+fn overlay_downtimes(states: impl Iterator<Item = Stretch>, down_periods: &[When]) -> Vec<Stretch> {
     let mut spans: Vec<Stretch> = Vec::new();
-    let mut push_span = |span: Stretch| {
-        if span.to <= span.from {
-            return;
-        }
-        match spans.last_mut().filter(|last| (last.state, last.is) == (span.state, span.is)) {
-            Some(last) => last.to = span.to,
-            None => spans.push(span),
-        }
-    };
     let mut downtime_index = 0;
     for mut span in states {
         let mut from = span.from;
-        while let Some((down_from, down_until)) =
-            down_periods.get(downtime_index).copied().filter(|(down_from, _)| *down_from < span.to)
+        while let Some(downtime) = down_periods.get(downtime_index)
+            && downtime.from < span.to
         {
-            push_span(Stretch { from, to: down_from.max(from), ..span });
-            let (begin, end) = (down_from.max(from), down_until.clamp(from, span.to));
-            push_span(Stretch { from: begin, to: end, state: State::Down, is: Sure::Concluded });
-            from = end.max(begin);
-            if down_until > span.to {
+            let down_from = downtime.from.max(from);
+            let down_until = downtime.to.clamp(from, span.to);
+            push_span(&mut spans, Stretch { from, to: down_from, ..span });
+            push_span(&mut spans, Stretch { from: down_from, to: down_until, state: State::Down, is: Sure::Concluded });
+            from = down_until.max(down_from);
+            if downtime.to > span.to {
                 break;
             }
+
             // Clear the role after a restart, because a new process needs an election to rejoin the quorum.
-            if span.from < down_until && matches!(span.state, State::Leader | State::Peon) {
-                (span.state, span.is) = (State::Unknown, Sure::Unknown);
+            if span.from < downtime.to && matches!(span.state, State::Leader | State::Peon) {
+                (span.state, span.is) = UNKNOWN_STATE;
             }
             downtime_index += 1;
         }
-        push_span(Stretch { from, ..span });
+        push_span(&mut spans, Stretch { from, ..span });
     }
     spans
+}
+
+/// Appends `span` unless it is empty, and merges it into the last one if both have the same state.
+fn push_span(spans: &mut Vec<Stretch>, span: Stretch) {
+    if span.to <= span.from {
+        return;
+    }
+    match spans.last_mut() {
+        Some(last) if last.state == span.state && last.is == span.is => last.to = span.to,
+        _ => spans.push(span),
+    }
 }
 
 /// Returns the states that the elections imply. `election_indexes` lists the elections that the monitor took part in.
@@ -165,49 +175,68 @@ fn infer_roles(
     stalls: &[Stall],
     period: When,
 ) -> Vec<Stretch> {
-    let mut states: Vec<Stretch> = Vec::new();
-    let (mut current_state, mut entered_at) = (UNKNOWN_STATE, period.from);
-    let mut enter_state = |next_state: (State, Sure), at: Instant| {
-        if next_state != current_state && at > entered_at {
-            states.push(Stretch { from: entered_at, to: at, state: current_state.0, is: current_state.1 });
-            entered_at = at;
-        }
-        current_state = next_state;
-    };
+    let mut history = StateHistory { finished: Vec::new(), current: UNKNOWN_STATE, entered_at: period.from };
     let stall_state =
         |stall: &Stall| if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { UNKNOWN_STATE };
+
     for (index, election) in elections.iter().enumerate() {
-        if let Some(stall) =
-            stalls::ended_by(stalls, election).filter(|stall| stall.is_cluster_wide || stall.monitor == mon)
+        if let Some(stall) = stalls::ended_by(stalls, election)
+            && (stall.is_cluster_wide || stall.monitor == mon)
         {
-            enter_state(stall_state(stall), stall.from);
+            history.enter(stall_state(stall), stall.from);
         }
-        let quorum = election.quorum.as_deref().unwrap_or_default();
         let takes_part = election_indexes.binary_search(&index).is_ok();
         if takes_part {
-            enter_state((State::Electing, certainty), election.at);
+            history.enter((State::Electing, certainty), election.at);
         }
-        let initial_quorum_at = election.is_initial_quorum().then_some(election.at);
-        let Some(won_at) = election.won_at.or(initial_quorum_at) else { continue };
-        let certainty = if initial_quorum_at.is_some() { Sure::Concluded } else { certainty };
-        let role = match election.won_by {
-            Some(winner) if winner == mon => {
-                (State::Leader, if initial_quorum_at.is_some() { certainty } else { Sure::InLog })
-            }
-            _ if quorum.contains(&mon) => (State::Peon, certainty),
-            _ if takes_part && !quorum.is_empty() => (State::Outside, certainty),
-            _ => UNKNOWN_STATE,
-        };
-        enter_state(role, won_at);
+        if election.won_at.is_some() || election.is_initial_quorum() {
+            history.enter(role_after(election, mon, takes_part, certainty), election.victory_or_start());
+        }
     }
-    if let Some(stall) = stalls.last().filter(|stall| stall.until.is_none()) {
-        enter_state(stall_state(stall), stall.from.min(period.to));
+
+    if let Some(stall) = stalls.last()
+        && stall.until.is_none()
+    {
+        history.enter(stall_state(stall), stall.from.min(period.to));
     }
-    states.extend((period.to > entered_at).then_some(Stretch {
-        from: entered_at,
-        to: period.to,
-        state: current_state.0,
-        is: current_state.1,
-    }));
-    states
+    history.finish_current(period.to);
+    history.finished
+}
+
+fn role_after(election: &Election, mon: usize, takes_part: bool, certainty: Sure) -> (State, Sure) {
+    let quorum = election.known_members();
+    let (role, certainty) = if election.won_by == Some(mon) {
+        (State::Leader, Sure::InLog)
+    } else if quorum.contains(&mon) {
+        (State::Peon, certainty)
+    } else if takes_part && !quorum.is_empty() {
+        (State::Outside, certainty)
+    } else {
+        return UNKNOWN_STATE;
+    };
+    if election.is_initial_quorum() { (role, Sure::Concluded) } else { (role, certainty) }
+}
+
+/// Converts a monitor's state changes into periods.
+struct StateHistory {
+    finished: Vec<Stretch>,
+    current: (State, Sure),
+    entered_at: Instant,
+}
+
+impl StateHistory {
+    fn enter(&mut self, next: (State, Sure), at: Instant) {
+        if next != self.current {
+            self.finish_current(at);
+            self.current = next;
+        }
+    }
+
+    fn finish_current(&mut self, at: Instant) {
+        if at > self.entered_at {
+            let (state, is) = self.current;
+            self.finished.push(Stretch { from: self.entered_at, to: at, state, is });
+            self.entered_at = at;
+        }
+    }
 }

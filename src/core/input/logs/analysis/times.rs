@@ -33,14 +33,13 @@ impl TimeCorrections {
     /// Corrects the times of the events, and returns the period that each monitor's own log covers.
     pub fn apply(store: &mut EventStore) -> (Self, Vec<(MonitorRef, Instant, Instant)>) {
         let mut corrections = Self { timebase: std::mem::take(&mut store.timebase), ..Self::default() };
-        for (segment, mon_ref) in store.coverage.keys().filter(|(_, mon_ref)| matches!(mon_ref, MonitorRef::Name(_))) {
-            let file_writer = corrections
-                .writer_by_file
-                .entry(corrections.timebase.segments[*segment as usize].file)
-                .or_insert(Some(*mon_ref));
-            *file_writer = file_writer.filter(|file_writer| file_writer == mon_ref);
+        for &(segment_index, mon_ref) in store.coverage.keys() {
+            if matches!(mon_ref, MonitorRef::Name(_)) {
+                corrections.record_writer(segment_index, mon_ref);
+            }
         }
         corrections.zone_offsets = corrections.find_zone_offsets(&store.events);
+
         for event in &mut store.events {
             event.at = corrections.corrected(event.time(), writer(event));
         }
@@ -49,27 +48,34 @@ impl TimeCorrections {
             .events
             .iter()
             .any(|event| event.kind == EventKind::ElectionCall && event.precision == Precision::WholeSeconds);
-        let correct_period = |((segment, mon_ref), range): (&(u32, MonitorRef), &(Instant, Instant))| {
-            let [from, to] =
-                [range.0, range.1].map(|at| corrections.corrected(LineTime { at, segment_index: *segment }, *mon_ref));
-            (*mon_ref, from.min(to), from.max(to))
-        };
-        let log_periods = store.coverage.iter().map(correct_period).collect();
+
+        let mut log_periods = Vec::new();
+        for (&(segment_index, mon_ref), &(from, to)) in &store.coverage {
+            let [from, to] = [from, to].map(|at| corrections.corrected(LineTime { at, segment_index }, mon_ref));
+            log_periods.push((mon_ref, from.min(to), from.max(to)));
+        }
         (corrections, log_periods)
     }
 
+    fn record_writer(&mut self, segment_index: u32, mon_ref: MonitorRef) {
+        let file = self.timebase.segments[segment_index as usize].file;
+        let only_writer = self.writer_by_file.entry(file).or_insert(Some(mon_ref));
+        if *only_writer != Some(mon_ref) {
+            *only_writer = None;
+        }
+    }
+
     pub fn line_time(&self, file: usize, line: u64, at: Instant) -> Instant {
-        self.timebase
-            .segment_index_of(file, line)
-            .map_or(at, |segment_index| self.corrected(LineTime { at, segment_index }, MonitorRef::Unknown))
+        let Some(segment_index) = self.timebase.segment_index_of(file, line) else { return at };
+        self.corrected(LineTime { at, segment_index }, MonitorRef::Unknown)
     }
 
     /// The earliest and the latest time in a file.
     pub fn file_period(&self, file: usize) -> Option<(Instant, Instant)> {
         let segments = &self.timebase.segments;
-        let indices = segments.partition_point(|segment| segment.file < file)
-            ..segments.partition_point(|segment| segment.file <= file);
-        let segment_bounds = indices.flat_map(|index| {
+        let start = segments.partition_point(|segment| segment.file < file);
+        let end = segments.partition_point(|segment| segment.file <= file);
+        let segment_bounds = (start..end).flat_map(|index| {
             let (from, to) = segments[index].range;
             [from, to].map(|at| self.corrected(LineTime { at, segment_index: index as u32 }, MonitorRef::Unknown))
         });
@@ -83,59 +89,89 @@ impl TimeCorrections {
 
     /// Returns the monitor whose local time zone applies to `time`, or `None` if the timestamp includes a zone.
     fn time_zone_host(&self, time: LineTime, writer: MonitorRef) -> Option<MonitorRef> {
-        let segment = self.timebase.segments.get(time.segment_index as usize).filter(|segment| segment.lacks_zone)?;
-        Some(self.writer_by_file.get(&segment.file).copied().flatten().unwrap_or(writer))
+        let segment = self.timebase.segments.get(time.segment_index as usize)?;
+        if !segment.lacks_zone {
+            return None;
+        }
+        let file_writer = self.writer_by_file.get(&segment.file).copied().flatten();
+        Some(file_writer.unwrap_or(writer))
     }
 
     /// Infers each host's time zone offset from when it logged the same election rounds. Only multiples of 30 minutes
     /// are recognized, never clock skew.
     fn find_zone_offsets(&self, events: &[Event]) -> BTreeMap<MonitorRef, i64> {
-        // Keyed by host. All timestamps that include a zone share the key `None`.
-        let mut rounds_by_host: BTreeMap<Option<MonitorRef>, AnchorTimes> = BTreeMap::new();
-        // Keyed by monitor, and by whether the timestamp lacks a zone.
-        let mut anchors_by_mon: BTreeMap<(MonitorRef, bool), AnchorTimes> = BTreeMap::new();
+        let anchors = self.collect_anchors(events);
+        let reference = anchors.reference_rounds();
+        let mut offsets = BTreeMap::new();
+        for &host in anchors.local_by_mon.keys() {
+            if let Some(offset) = anchors.zone_offset(host, reference)
+                && offset != 0
+            {
+                offsets.insert(host, offset);
+            }
+        }
+        offsets
+    }
+
+    fn collect_anchors(&self, events: &[Event]) -> Anchors {
+        let mut anchors = Anchors::default();
         let mut just_started_mons: BTreeSet<MonitorRef> = BTreeSet::new();
         for event in events {
             let round = round_epoch(event.kind, event.number);
             if round.is_none() && event.kind != EventKind::Started {
                 continue;
             }
-            let (host, at) = (self.time_zone_host(event.time(), event.mon), self.timebase.corrected_time(event.time()));
-            anchors_by_mon
-                .entry((event.mon, host.is_some()))
-                .or_default()
-                .entry((event.kind, event.number))
-                .or_insert(at);
-            match round {
-                None => _ = just_started_mons.insert(event.mon),
-                // Skip the first round after a start, which uses the outdated epoch from before the stop.
-                Some(_) if just_started_mons.remove(&event.mon) => {}
-                Some(round) => {
-                    _ = rounds_by_host.entry(host).or_default().entry((EventKind::RoundStarted, round)).or_insert(at)
-                }
+            let host = self.time_zone_host(event.time(), event.mon);
+            let at = self.timebase.corrected_time(event.time());
+
+            let by_mon = if host.is_some() { &mut anchors.local_by_mon } else { &mut anchors.zoned_by_mon };
+            by_mon.entry(event.mon).or_default().entry((event.kind, event.number)).or_insert(at);
+
+            let Some(round) = round else {
+                just_started_mons.insert(event.mon);
+                continue;
+            };
+            // Skip the first round after a start, which uses the outdated epoch from before the stop.
+            let is_first_round = just_started_mons.remove(&event.mon);
+            if !is_first_round {
+                anchors.rounds_by_host.entry(host).or_default().entry((EventKind::RoundStarted, round)).or_insert(at);
             }
         }
-        // Use timestamps with a zone as the reference, or else the zone that most hosts share.
-        let agreement_count =
-            |anchors| rounds_by_host.values().filter(|other| zone_difference(anchors, other) == Some(0)).count();
-        let reference_host = rounds_by_host
-            .get(&None)
-            .or_else(|| rounds_by_host.values().rev().max_by_key(|anchors| agreement_count(anchors)));
-        let zone_offset_of = |host: MonitorRef| {
-            // Prefer comparing two copies of the host's own lines, one with a time zone and one without, such as its
-            // log file and its journal.
-            let offset_from_copies = anchors_by_mon
-                .get(&(host, false))
-                .and_then(|zoned_anchors| zone_difference(anchors_by_mon.get(&(host, true))?, zoned_anchors));
-            offset_from_copies
-                .or_else(|| zone_difference(rounds_by_host.get(&Some(host))?, reference_host?))
-                .filter(|offset| *offset != 0)
-        };
-        anchors_by_mon
-            .keys()
-            .filter(|(_, lacks_zone)| *lacks_zone)
-            .filter_map(|(host, _)| Some((*host, zone_offset_of(*host)?)))
-            .collect()
+        anchors
+    }
+}
+
+/// The events from which time zone offsets are inferred.
+#[derive(Default)]
+struct Anchors {
+    /// Each host's election rounds. All timestamps that include a zone share the key `None`.
+    rounds_by_host: BTreeMap<Option<MonitorRef>, AnchorTimes>,
+    /// Each monitor's rounds and starts whose timestamps lack a zone.
+    local_by_mon: BTreeMap<MonitorRef, AnchorTimes>,
+    /// Each monitor's rounds and starts whose timestamps include a zone.
+    zoned_by_mon: BTreeMap<MonitorRef, AnchorTimes>,
+}
+
+impl Anchors {
+    /// Returns the rounds whose timestamps include a zone, or else those in the zone that most hosts share.
+    fn reference_rounds(&self) -> Option<&AnchorTimes> {
+        if let Some(zoned_rounds) = self.rounds_by_host.get(&None) {
+            return Some(zoned_rounds);
+        }
+        self.rounds_by_host.values().rev().max_by_key(|rounds| {
+            self.rounds_by_host.values().filter(|other| zone_difference(rounds, other) == Some(0)).count()
+        })
+    }
+
+    fn zone_offset(&self, host: MonitorRef, reference_rounds: Option<&AnchorTimes>) -> Option<i64> {
+        // Prefer comparing two copies of the host's own lines, one with a time zone and one without, such as its log
+        // file and its journal.
+        if let (Some(local), Some(zoned)) = (self.local_by_mon.get(&host), self.zoned_by_mon.get(&host))
+            && let Some(offset) = zone_difference(local, zoned)
+        {
+            return Some(offset);
+        }
+        zone_difference(self.rounds_by_host.get(&Some(host))?, reference_rounds?)
     }
 }
 
@@ -151,9 +187,10 @@ fn zone_difference(anchors: &AnchorTimes, other: &AnchorTimes) -> Option<i64> {
     if differences.iter().any(|difference| difference.abs() <= ROUND_TOLERANCE_US) {
         return Some(0);
     }
+
     differences.sort_unstable();
-    let offset_us =
-        (differences.get(differences.len() / 2)? + ZONE_STEP_US / 2).div_euclid(ZONE_STEP_US) * ZONE_STEP_US;
+    let median_us = differences.get(differences.len() / 2)?;
+    let offset_us = (median_us + ZONE_STEP_US / 2).div_euclid(ZONE_STEP_US) * ZONE_STEP_US;
     // A monitor that was cut off reaches a round late, so require only one event to match.
     let has_match = differences.iter().any(|difference| (difference - offset_us).abs() <= ROUND_TOLERANCE_US);
     (has_match && offset_us.abs() <= MAX_ZONE_DIFFERENCE_US).then_some(offset_us)
@@ -165,7 +202,9 @@ fn order_simultaneous(events: &mut [Event]) {
         let mut victory_count = 0;
         for event in group {
             event.at = event.at.plus(victory_count);
-            victory_count += i64::from(event.kind == EventKind::NewLeader);
+            if event.kind == EventKind::NewLeader {
+                victory_count += 1;
+            }
         }
     }
 }

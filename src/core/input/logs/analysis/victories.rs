@@ -27,6 +27,25 @@ pub(in crate::input) struct Victory {
     pub(in crate::input) line: Option<u32>,
 }
 
+impl Victory {
+    /// Creates a victory that no line reports, with an unknown winner, quorum and epoch.
+    const fn inferred(at: Instant) -> Self {
+        Self {
+            at,
+            has_exact_time: false,
+            winner: None,
+            quorum: Vec::new(),
+            epoch: None,
+            is_announced: false,
+            line: None,
+        }
+    }
+
+    fn may_have_epoch(&self, epoch: u32) -> bool {
+        self.epoch.is_none_or(|known_epoch| known_epoch == epoch)
+    }
+}
+
 /// Returns the epoch of the election round that the event starts, or `None` if it starts no round.
 pub(in crate::input) const fn started_round(event: &MergedEvent) -> Option<u32> {
     round_epoch(event.kind, event.number)
@@ -59,6 +78,7 @@ pub(in crate::input) fn find(merged_log: &MergedLog) -> Vec<Victory> {
             _ => {}
         }
     }
+
     victories.extend(infer_from_epochs(merged_log, &victories));
     victories.extend(infer_from_states(merged_log, &victories));
     victories.extend(infer_from_call_gaps(merged_log, &victories));
@@ -82,23 +102,24 @@ fn record_win(
     // A standalone monitor needs no votes, so its epoch rises by only one per election.
     let epoch_increment = u32::from(merged_log.mons.len() > 1 || round == Some(1));
     let epoch = logged_epoch.or(round.map(|round| round.saturating_add(epoch_increment)));
-    let recent_victories =
-        victories.iter_mut().rev().take_while(|victory| event.at.since(victory.at) < MAX_VICTORY_SPREAD_US);
-    let mut recent_victories = recent_victories.filter(|victory| victory.winner == Some(event.mon));
-    let is_same_victory = |victory: &&mut Victory| {
+
+    let same_victory = recent_wins(victories, event.mon, event.at, MAX_VICTORY_SPREAD_US).find(|victory| {
         // Match a victory that only peons have reported so far, because they may log it before the winner does.
-        let is_peon_report = !victory.is_announced
-            && epoch.is_none_or(|epoch| victory.epoch.is_none_or(|known_epoch| known_epoch == epoch));
-        is_peon_report || victory.quorum == quorum && round.is_none()
-    };
-    if let Some(victory) = recent_victories.find(is_same_victory) {
+        let is_peon_report = !victory.is_announced && epoch.is_none_or(|epoch| victory.may_have_epoch(epoch));
+        let is_repetition = victory.quorum == quorum && round.is_none();
+        is_peon_report || is_repetition
+    });
+    if let Some(victory) = same_victory {
         victory.epoch = logged_epoch.or(victory.epoch).or(epoch);
+        victory.quorum = quorum;
         if !victory.is_announced {
-            (victory.at, victory.line) = (event.at, Some(event.line));
+            victory.at = event.at;
+            victory.line = Some(event.line);
+            victory.is_announced = true;
         }
-        (victory.quorum, victory.is_announced) = (quorum, true);
         return;
     }
+
     victories.push(Victory {
         at: event.at,
         has_exact_time: true,
@@ -110,23 +131,37 @@ fn record_win(
     });
 }
 
+/// Returns the victories of `winner` from less than `max_age_us` before `now`, newest first.
+fn recent_wins(
+    victories: &mut [Victory],
+    winner: usize,
+    now: Instant,
+    max_age_us: i64,
+) -> impl Iterator<Item = &mut Victory> {
+    victories
+        .iter_mut()
+        .rev()
+        .take_while(move |victory| now.since(victory.at) < max_age_us)
+        .filter(move |victory| victory.winner == Some(winner))
+}
+
 /// Records a victory that a peon logged.
 fn record_peon_report(merged_log: &MergedLog, event: &MergedEvent, victories: &mut Vec<Victory>) {
     let Some(winner) = event.peer else { return };
     // Round up to the victory's even epoch, because the elector may still log the election's odd one.
     let epoch = event.number.saturating_add(event.number % 2);
     let quorum = merged_log.listed_mons(event).to_vec();
-    let recent_victories =
-        victories.iter_mut().rev().take_while(|victory| event.at.since(victory.at) < 10 * MAX_VICTORY_SPREAD_US);
-    for victory in recent_victories.filter(|victory| victory.winner == Some(winner)) {
-        if victory.epoch.is_none_or(|known_epoch| known_epoch == epoch) {
-            victory.epoch = Some(epoch);
-            if victory.quorum.is_empty() {
-                victory.quorum = quorum;
-            }
-            return;
+
+    let same_victory = recent_wins(victories, winner, event.at, 10 * MAX_VICTORY_SPREAD_US)
+        .find(|victory| victory.may_have_epoch(epoch));
+    if let Some(victory) = same_victory {
+        victory.epoch = Some(epoch);
+        if victory.quorum.is_empty() {
+            victory.quorum = quorum;
         }
+        return;
     }
+
     victories.push(Victory {
         at: event.at,
         has_exact_time: true,
@@ -147,20 +182,13 @@ fn infer_from_epochs(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Victo
         let Some(epoch) = started_round(event) else { continue };
         let previous_call = last_call_by_mon.insert(event.mon, (event.at, epoch));
         let Some((last_call_at, last_epoch)) = previous_call else { continue };
+
         let shows_victory =
             event.kind == EventKind::RoundStarted && event.number.is_multiple_of(2) && event.number > last_epoch;
         let next_index = victories.partition_point(|victory| victory.at <= last_call_at);
         let is_already_recorded = victories.get(next_index).is_some_and(|victory| victory.at <= event.at);
         if shows_victory && !is_already_recorded && known_epochs.insert(event.number) {
-            inferred_victories.push(Victory {
-                at: last_call_at.plus(1),
-                has_exact_time: false,
-                winner: None,
-                quorum: Vec::new(),
-                epoch: Some(event.number),
-                is_announced: false,
-                line: None,
-            });
+            inferred_victories.push(Victory { epoch: Some(event.number), ..Victory::inferred(last_call_at.plus(1)) });
         }
     }
     inferred_victories
@@ -180,22 +208,15 @@ fn infer_from_states(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Victo
             continue;
         }
         let Some((called_at, round)) = last_call_by_mon.remove(&event.mon) else { continue };
+
         let epoch = round.map(|round| round.saturating_add(round % 2));
         let is_already_recorded = epoch.is_some_and(|epoch| known_epochs.contains(&epoch))
             || victory_times.range(called_at..=event.at.plus(MAX_VICTORY_SPREAD_US)).next().is_some();
         if !is_already_recorded {
-            let (at, quorum) = (called_at.plus(1), Vec::new());
+            let at = called_at.plus(1);
             known_epochs.extend(epoch);
             victory_times.insert(at);
-            inferred_victories.push(Victory {
-                at,
-                has_exact_time: false,
-                winner: event.peer,
-                quorum,
-                epoch,
-                is_announced: false,
-                line: None,
-            });
+            inferred_victories.push(Victory { winner: event.peer, epoch, ..Victory::inferred(at) });
         }
     }
     inferred_victories
@@ -204,12 +225,17 @@ fn infer_from_states(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Victo
 /// Infers victories from commits: a leader that commits after an election call has a quorum, even if its victory was
 /// not logged.
 fn infer_from_commits(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
-    let (mut last_call, mut inferred_victories) = (None, Vec::new());
+    let mut last_call = None;
+    let mut inferred_victories = Vec::new();
     for event in &merged_log.events {
         if is_call(event) {
             last_call = Some(event);
         }
-        let Some(call) = last_call.take_if(|_| event.kind == EventKind::Commit) else { continue };
+        if event.kind != EventKind::Commit {
+            continue;
+        }
+        let Some(call) = last_call.take() else { continue };
+
         let (earlier_victories, later_victories) =
             victories.split_at(victories.partition_point(|victory| victory.at < call.at));
         let is_caller_out_of_quorum =
@@ -218,16 +244,7 @@ fn infer_from_commits(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Vict
         let is_commit_explained = event.at.since(call.at) < MAX_HEALTH_DELAY_US / 4
             || later_victories.first().is_some_and(|next| next.at <= event.at);
         if !is_caller_out_of_quorum && !is_commit_explained {
-            let (at, winner, quorum) = (call.at.plus(1), Some(event.mon), Vec::new());
-            inferred_victories.push(Victory {
-                at,
-                has_exact_time: false,
-                winner,
-                quorum,
-                epoch: None,
-                is_announced: false,
-                line: None,
-            });
+            inferred_victories.push(Victory { winner: Some(event.mon), ..Victory::inferred(call.at.plus(1)) });
         }
     }
     inferred_victories
@@ -241,25 +258,20 @@ fn infer_from_call_gaps(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Vi
     if !victories.is_empty() || calls.iter().any(|event| started_round(event).is_some()) {
         return Vec::new();
     }
-    let is_long_gap = |pair: &&[&MergedEvent]| pair[1].at.since(pair[0].at) > MAX_HEALTH_DELAY_US;
-    let to_victory = |pair: &[&MergedEvent]| Victory {
-        at: pair[0].at.plus(1),
-        has_exact_time: false,
-        winner: None,
-        quorum: Vec::new(),
-        epoch: None,
-        is_announced: false,
-        line: None,
-    };
-    calls.windows(2).filter(is_long_gap).map(to_victory).collect()
+
+    calls
+        .windows(2)
+        .filter(|pair| pair[1].at.since(pair[0].at) > MAX_HEALTH_DELAY_US)
+        .map(|pair| Victory::inferred(pair[0].at.plus(1)))
+        .collect()
 }
 
 /// Returns the monmap's members at a victory, from the monmap or health check that is logged right after it.
 pub(in crate::input) fn monmap_members(merged_log: &MergedLog, at: Instant) -> Vec<usize> {
-    let later_events = &merged_log.events[merged_log.events.partition_point(|event| event.at < at)..];
-    let mut following_events =
-        later_events.iter().take_while(|event| event.at.since(at) <= MAX_HEALTH_DELAY_US).take(1_000);
-    let membership_event = following_events
+    let membership_event = merged_log
+        .between(at, at.plus(MAX_HEALTH_DELAY_US))
+        .iter()
+        .take(1_000)
         .find(|event| matches!(event.kind, EventKind::Monmap | EventKind::MonDown | EventKind::MonDownCleared));
     let is_in_monmap = |mon: &usize| match membership_event {
         Some(event) if event.kind == EventKind::Monmap => merged_log.listed_mons(event).contains(mon),
@@ -272,32 +284,33 @@ pub(in crate::input) fn monmap_members(merged_log: &MergedLog, at: Instant) -> V
 /// Fills in missing epochs from the last seen epoch that a quorum member logs in the next election.
 fn fill_epochs(merged_log: &MergedLog, victories: &mut [Victory]) {
     for index in 0..victories.len() {
-        if victories[index].epoch.is_some() {
+        let victory = &victories[index];
+        if victory.epoch.is_some() {
             continue;
         }
-        let (from, to) = (victories[index].at, victories.get(index + 1).map(|next| next.at));
-        let next_index = merged_log.events.partition_point(|event| event.at <= from);
-        let following_events =
-            merged_log.events[next_index..].iter().take_while(|event| to.is_none_or(|to| event.at < to));
-        let has_even_epoch = |event: &&MergedEvent| {
-            event.kind == EventKind::RoundStarted && event.number.is_multiple_of(2) && event.number > 0
-        };
-        let members = &victories[index].quorum;
-        let last_seen_epoch = following_events
-            .filter(has_even_epoch)
-            .find(|event| members.contains(&event.mon))
-            .map(|event| event.number);
-        victories[index].epoch = last_seen_epoch.or_else(|| {
-            // Fall back on the last round that a member started, in case the winner's own log is missing.
-            let previous_won_at = index.checked_sub(1).map(|previous| victories[previous].at);
-            let earlier_events = merged_log.events[..next_index]
-                .iter()
-                .rev()
-                .take_while(|event| previous_won_at.is_none_or(|since| event.at > since));
-            let member_rounds = earlier_events.filter(|event| members.contains(&event.mon)).filter_map(started_round);
-            member_rounds.max().map(|round| round.saturating_add(1))
-        });
+        let previous = victories[..index].last();
+        let next = victories.get(index + 1);
+        // Fall back on the last round that a member started, in case the winner's own log is missing.
+        victories[index].epoch = epoch_seen_after(merged_log, victory, next)
+            .or_else(|| epoch_from_last_round(merged_log, victory, previous));
     }
+}
+
+fn epoch_seen_after(merged_log: &MergedLog, victory: &Victory, next: Option<&Victory>) -> Option<u32> {
+    merged_log
+        .events_after(victory.at)
+        .iter()
+        .take_while(|event| next.is_none_or(|next| event.at < next.at))
+        .filter(|event| event.kind == EventKind::RoundStarted && victory.quorum.contains(&event.mon))
+        .map(|event| event.number)
+        .find(|epoch| *epoch > 0 && epoch.is_multiple_of(2))
+}
+
+fn epoch_from_last_round(merged_log: &MergedLog, victory: &Victory, previous: Option<&Victory>) -> Option<u32> {
+    let from = previous.map_or(Instant(i64::MIN), |previous| previous.at.plus(1));
+    let member_events = merged_log.between(from, victory.at).iter().filter(|event| victory.quorum.contains(&event.mon));
+    let last_round = member_events.filter_map(started_round).max()?;
+    Some(last_round.saturating_add(1))
 }
 
 /// Infers the leader and quorum from before the first logged victory.
@@ -305,36 +318,63 @@ pub(in crate::input) fn initial_quorum(merged_log: &MergedLog, victories: &[Vict
     let first_victory = victories.first()?;
     let events = &merged_log.events;
     let (earlier_events, later_events) = events.split_at(events.partition_point(|event| event.at <= first_victory.at));
-    let following_events =
-        later_events.iter().take_while(|event| event.at.since(first_victory.at) <= MAX_HEALTH_DELAY_US);
-    let health_check =
-        following_events.take(1_000).find(|event| matches!(event.kind, EventKind::MonDownCleared | EventKind::MonDown));
-    let leader_timeout =
-        earlier_events.iter().find(|event| matches!(event.kind, EventKind::LeaseAckTimeout | EventKind::AcceptTimeout));
-    let timed_out_peons: Vec<usize> =
-        earlier_events.iter().filter(|event| event.kind == EventKind::LeaseTimeout).map(|event| event.mon).collect();
-    let mut possible_members = monmap_members(merged_log, first_victory.at);
-    possible_members
-        .retain(|mon| !earlier_events.iter().any(|event| event.kind == EventKind::Joined && event.mon == *mon));
-    possible_members.sort_by_key(|mon| merged_log.mons[*mon].rank.unwrap_or(u8::MAX));
-    // Exclude ranks below the leader's: with the classic strategy the lowest rank leads, so they were out of quorum.
-    if let Some(leader) = leader_timeout.and_then(|event| merged_log.mons.get(event.mon)) {
-        possible_members.retain(|mon| merged_log.mons[*mon].rank.is_none_or(|rank| Some(rank) >= leader.rank));
+
+    let health_check = later_events
+        .iter()
+        .take_while(|event| event.at.since(first_victory.at) <= MAX_HEALTH_DELAY_US)
+        .take(1_000)
+        .find(|event| matches!(event.kind, EventKind::MonDownCleared | EventKind::MonDown));
+    let timed_out_leader = earlier_events
+        .iter()
+        .find(|event| matches!(event.kind, EventKind::LeaseAckTimeout | EventKind::AcceptTimeout))
+        .map(|event| event.mon);
+    let lease_timeouts: Vec<&MergedEvent> =
+        earlier_events.iter().filter(|event| event.kind == EventKind::LeaseTimeout).collect();
+    if health_check.is_none() && timed_out_leader.is_none() && lease_timeouts.is_empty() {
+        return None;
     }
+
     let quorum = match health_check {
         Some(event) if event.kind == EventKind::MonDownCleared => merged_log.listed_mons(event).to_vec(),
-        _ if health_check.is_some() || leader_timeout.is_some() || !timed_out_peons.is_empty() => possible_members,
-        _ => return None,
+        _ => guess_initial_members(merged_log, first_victory, earlier_events, timed_out_leader),
     };
-    let mut possible_leaders = quorum.iter().copied().filter(|mon| !timed_out_peons.contains(mon));
+    let winner = timed_out_leader.or_else(|| guess_initial_leader(&quorum, &lease_timeouts, first_victory));
+    Some(Victory { winner, quorum, ..Victory::inferred(events.first()?.at.plus(-1)) })
+}
+
+/// Returns the monitors that can have been in the quorum before `first_victory`, in order of rank.
+fn guess_initial_members(
+    merged_log: &MergedLog,
+    first_victory: &Victory,
+    earlier_events: &[MergedEvent],
+    leader: Option<usize>,
+) -> Vec<usize> {
+    let is_new = |mon: usize| earlier_events.iter().any(|event| event.kind == EventKind::Joined && event.mon == mon);
+    let mut members = monmap_members(merged_log, first_victory.at);
+    members.retain(|mon| !is_new(*mon));
+    members.sort_by_key(|mon| merged_log.mons[*mon].rank.unwrap_or(u8::MAX));
+
+    // Exclude ranks below the leader's: with the classic strategy the lowest rank leads, so they were out of quorum.
+    if let Some(leader_rank) = leader.and_then(|leader| merged_log.mons.get(leader)?.rank) {
+        members.retain(|mon| merged_log.mons[*mon].rank.is_none_or(|rank| rank >= leader_rank));
+    }
+    members
+}
+
+/// Guesses which member of `quorum` led it before `first_victory`. Only peons log lease timeouts.
+fn guess_initial_leader(quorum: &[usize], lease_timeouts: &[&MergedEvent], first_victory: &Victory) -> Option<usize> {
+    let is_peon = |mon: usize| lease_timeouts.iter().any(|timeout| timeout.mon == mon);
+    let mut candidates = quorum.iter().copied().filter(|mon| !is_peon(*mon));
+    let first_candidate = candidates.clone().next()?;
+
     // Lease timeouts during a write need not mean that the leader failed: it may have been waiting for a lost peon.
     let was_leader_waiting =
-        earlier_events.iter().all(|event| event.kind != EventKind::LeaseTimeout || event.is_writing)
-            && possible_leaders.clone().next() == first_victory.winner;
-    let lost_leader = possible_leaders
-        .clone()
-        .find(|mon| !timed_out_peons.is_empty() && !was_leader_waiting && !first_victory.quorum.contains(mon));
-    let winner = leader_timeout.map(|event| event.mon).or(lost_leader).or_else(|| possible_leaders.next());
-    let at = events.first()?.at.plus(-1);
-    Some(Victory { at, has_exact_time: false, winner, quorum, epoch: None, is_announced: false, line: None })
+        lease_timeouts.iter().all(|timeout| timeout.is_writing) && first_victory.winner == Some(first_candidate);
+    if !lease_timeouts.is_empty()
+        && !was_leader_waiting
+        && let Some(lost_leader) = candidates.find(|mon| !first_victory.quorum.contains(mon))
+    {
+        return Some(lost_leader);
+    }
+    Some(first_candidate)
 }

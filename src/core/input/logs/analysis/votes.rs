@@ -1,6 +1,6 @@
 //! Extracts votes, which are logged only at `debug_mon = 5` or higher.
 
-use super::merge::MergedLog;
+use super::merge::{MergedEvent, MergedLog};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
@@ -14,7 +14,7 @@ pub struct Vote {
 
 /// Returns all votes in chronological order. A vote appears twice if both sender and receiver logged it.
 pub(in crate::input) fn find(merged_log: &MergedLog) -> Vec<Vote> {
-    let to_vote = |event: &super::merge::MergedEvent| {
+    let to_vote = |event: &MergedEvent| {
         let (from, to) = match event.kind {
             EventKind::Deferred => (event.mon, event.peer?),
             EventKind::AckReceived => (event.peer?, event.mon),
