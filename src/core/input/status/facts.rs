@@ -22,11 +22,6 @@ impl Listing {
         // Summaries omit the strategy, so it is unknown. The exception is `ceph status`, which lists the monmap only in
         // old releases that always use `classic`.
         let is_classic = (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic;
-        let barred_lists = [&self.disallowed_leaders, &self.tiebreaker, &self.marked_down_mons];
-        let barred_names =
-            barred_lists.into_iter().flat_map(|names| names.split([',', ' '])).filter(|name| !name.is_empty());
-        // Trust a summary's disallowed leaders if it lists any, as `ceph mon stat` can.
-        let shows_barred_leaders = is_classic || !self.is_summary || !self.disallowed_leaders.is_empty();
         // A summary lists the quorum by rank, so a full quorum shows every rank.
         let is_full_quorum = self.quorum.is_some_and(|ranks| ranks.len() == self.mons.len());
         Monmap {
@@ -35,24 +30,39 @@ impl Listing {
             members: self.mons.iter().map(|mon| new_member(&mon.name, &mon.addr)).collect(),
             is_in_rank_order: !self.is_summary || is_full_quorum,
             is_classic,
-            barred_leaders: shows_barred_leaders
-                .then(|| barred_names.filter(|_| !is_classic).map(str::to_owned).collect()),
+            barred_leaders: if is_classic { Some(Vec::new()) } else { self.barred_leader_names() },
             min_release: u8::try_from(self.min_release).ok().filter(|release| *release > 0),
         }
     }
 
+    /// Returns the monitors that may not lead, or `None` if the output does not show them.
+    fn barred_leader_names(&self) -> Option<Vec<String>> {
+        // Trust a summary's disallowed leaders if it lists any, as `ceph mon stat` can.
+        if self.is_summary && self.disallowed_leaders.is_empty() {
+            return None;
+        }
+        let lists = [&self.disallowed_leaders, &self.tiebreaker, &self.marked_down_mons];
+        let names = lists.into_iter().flat_map(|list| list.split([',', ' '])).filter(|name| !name.is_empty());
+        Some(names.map(str::to_owned).collect())
+    }
+
     pub(super) fn observations(&self) -> Vec<Observation> {
-        let stretch_mode = self.is_stretch_mode.then(|| new_observation(Fact::StretchMode, Vec::new()));
-        [self.membership_observation()].into_iter().chain(stretch_mode).collect()
+        let mut observations = vec![self.membership_observation()];
+        if self.is_stretch_mode {
+            observations.push(new_observation(Fact::StretchMode, Vec::new()));
+        }
+        observations
     }
 
     fn membership_observation(&self) -> Observation {
-        let Some(ranks) = self.quorum.filter(|ranks| !ranks.is_empty() && !self.has_no_quorum) else {
+        let ranks = self.quorum.unwrap_or_default();
+        if ranks.is_empty() || self.has_no_quorum {
             return new_observation(Fact::Monmap(self.monmap()), Vec::new());
-        };
+        }
+
         let members = self.mons.iter().enumerate().filter(|(rank, _)| ranks.contains(Rank(*rank as u8)));
         let quorum = Quorum {
-            leader: Some(self.leader.clone()).filter(|name| !name.is_empty()),
+            leader: (!self.leader.is_empty()).then(|| self.leader.clone()),
             size: Some(self.mons.len()),
             epoch: self.election_epoch,
             age_secs: self.quorum_age_secs,

@@ -1,11 +1,11 @@
 //! Finds command output in a text, including output nested in quoted strings, and passes it to the matching parser.
 
-use super::commands::{FORMATS, LineCursor, OutputFormat, text_field};
-use super::objects::{Fragment, find_fragments};
+use super::commands::{FORMATS, LineCursor, OutputFormat, ParseResult, text_field};
+use super::objects::{Fragment, find_fragments, unescape};
 use super::outputs::Outputs;
 use super::{xml, yaml};
 use crate::input::status::import::hint;
-use crate::scenario::syntax::json::{parse, print};
+use crate::scenario::syntax::json::print;
 use crate::scenario::syntax::{Data, DocError, Node, Place, Value};
 use crate::text::Phrase;
 
@@ -17,93 +17,142 @@ const LOG_MESSAGE_KEYS: [&str; 3] = ["\"log\"", "\"MESSAGE\"", "\"message\""];
 
 /// Parses all command output in `text` into `outputs`. `depth` is the number of enclosing quoted strings.
 pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
+    let non_json_text = scan_json(text, depth, outputs);
+
+    if depth < MAX_QUOTE_DEPTH {
+        for quoted_text in unescape_embedded_json(&non_json_text) {
+            scan_quoted_text(&quoted_text, 0, depth, outputs);
+        }
+    }
+    for value in yaml::find_values(&non_json_text).iter().chain(&xml::find_values(&non_json_text)) {
+        scan_value(&Node::root(value), depth, outputs);
+    }
+    scan_lines(&non_json_text, outputs);
+}
+
+/// Parses the JSON values in `text`, and returns the text without them.
+fn scan_json(text: &str, depth: usize, outputs: &mut Outputs) -> String {
     let mut non_json_text = String::with_capacity(text.len());
     let mut offset = 0;
     let mut log_messages: Vec<String> = Vec::new();
     let mut daemon_entries: Vec<Value> = Vec::new();
     for fragment in find_fragments(text) {
-        let end = fragment.start + fragment.text.len();
         non_json_text.push_str(&text[offset..fragment.start]);
         // Keep the fragment's newlines, so that later lines keep their numbers.
         non_json_text.extend(fragment.text.matches('\n'));
-        offset = end;
+        offset = fragment.end();
+
         let is_log_entry = LOG_MESSAGE_KEYS.iter().any(|name| fragment.text.contains(name));
         if !mentions_monitors(fragment.text) && !is_log_entry {
             continue;
         }
-        let value = fragment.parse_pruned();
-        if let Ok(value) = &value
-            && is_log_entry
-        {
-            let message =
-                LOG_MESSAGE_KEYS.iter().find_map(|name| text_field(&Node::root(value), name.trim_matches('"')));
-            log_messages.extend(message.map(|message| message.trim_end_matches('\n').to_owned()));
-        }
-        match value {
-            // A scenario's notes may quote Ceph. A cluster derived from them would replace the scenario and its errors.
-            Ok(value) if Node::root(&value).get("monscope").is_some() => {}
-            Ok(value) if is_detached_monmap(&value, text, &fragment) => {
-                outputs.record_error(DocError::new(
-                    first_field_position(&non_json_text).unwrap_or(value.at),
-                    Phrase::GivenTornOut,
-                ));
-            }
-            // Collect consecutive monitor objects, as printed by `jq '.[]'`, into one list.
-            Ok(value) if is_daemon_entry(&value) => {
-                daemon_entries.push(value);
-            }
-            Ok(value) => scan_value(&Node::root(&value), depth, outputs),
-            Err(error) if !fragment.text.contains("mons") => {
-                outputs.incomplete_json_line = outputs
-                    .incomplete_json_line
-                    .or((depth == 0 && has_status_field(fragment.text)).then_some(error.line));
-            }
+        let value = match fragment.parse_pruned() {
+            Ok(value) => value,
             Err(error) => {
-                let position = Place { line: error.line, column: error.column };
-                outputs.record_error(DocError::new(position, Phrase::GivenDamaged.with("what", error.said.clone())));
+                record_malformed_json(fragment.text, &error, depth, outputs);
+                continue;
             }
+        };
+        if is_log_entry {
+            log_messages.extend(log_message(&value));
+        }
+
+        // A scenario's notes may quote Ceph. A cluster derived from them would replace the scenario and its errors.
+        if Node::root(&value).get("monscope").is_some() {
+            continue;
+        }
+        if is_detached_monmap(&value, text, &fragment) {
+            let position = first_field_position(&non_json_text).unwrap_or(value.at);
+            outputs.record_error(DocError::new(position, Phrase::GivenTornOut));
+        } else if is_daemon_entry(&value) {
+            daemon_entries.push(value);
+        } else {
+            scan_value(&Node::root(&value), depth, outputs);
         }
     }
     non_json_text.push_str(&text[offset..]);
-    if hint::is_truncated(&non_json_text) {
+
+    let is_truncated = hint::is_truncated(&non_json_text);
+    if is_truncated {
         // Drop the members of a truncated monmap, which would otherwise look like a smaller cluster.
         daemon_entries.retain(|value| Node::root(value).get("rank").is_none());
     }
-    if let Some(value) = if daemon_entries.len() > 1 { Some(daemon_entries.into()) } else { daemon_entries.pop() } {
-        scan_value(&Node::root(&value), depth, outputs);
-    }
+    scan_daemon_entries(daemon_entries, depth, outputs);
     if log_messages.len() > 1 && depth < MAX_QUOTE_DEPTH {
         scan_quoted_text(&log_messages.join("\n"), 0, depth, outputs);
     }
-    if depth == 0 && hint::is_truncated(&non_json_text) {
-        outputs.record_error(DocError::new(
-            first_field_position(&non_json_text).unwrap_or_else(|| end_position(&non_json_text)),
-            Phrase::PrintedCutOff,
-        ));
+
+    if depth == 0 && is_truncated {
+        let position = first_field_position(&non_json_text).unwrap_or_else(|| end_position(&non_json_text));
+        outputs.record_error(DocError::new(position, Phrase::PrintedCutOff));
     }
-    if depth == 0 {
-        outputs.incomplete_json_line = outputs.incomplete_json_line.or_else(|| find_incomplete_json(&non_json_text));
+    if depth == 0 && outputs.incomplete_json_line.is_none() {
+        outputs.incomplete_json_line = find_incomplete_json(&non_json_text);
     }
-    for text in unescape_embedded_json(&non_json_text).filter(|_| depth < MAX_QUOTE_DEPTH) {
-        scan_quoted_text(&text, 0, depth, outputs);
+    non_json_text
+}
+
+fn record_malformed_json(json: &str, error: &DocError, depth: usize, outputs: &mut Outputs) {
+    if json.contains("mons") {
+        let position = Place { line: error.line, column: error.column };
+        outputs.record_error(DocError::new(position, Phrase::GivenDamaged.with("what", error.said.clone())));
+    } else if depth == 0 && has_status_field(json) {
+        outputs.incomplete_json_line.get_or_insert(error.line);
     }
-    for value in yaml::find_values(&non_json_text).iter().chain(&xml::find_values(&non_json_text)) {
-        scan_value(&Node::root(value), depth, outputs);
+}
+
+fn log_message(entry: &Value) -> Option<String> {
+    let message = LOG_MESSAGE_KEYS.iter().find_map(|name| text_field(&Node::root(entry), name.trim_matches('"')))?;
+    Some(message.trim_end_matches('\n').to_owned())
+}
+
+/// Scans consecutive monitor objects, as printed by `jq '.[]'`, as one list.
+fn scan_daemon_entries(entries: Vec<Value>, depth: usize, outputs: &mut Outputs) {
+    match entries.as_slice() {
+        [] => {}
+        [entry] => scan_value(&Node::root(entry), depth, outputs),
+        _ => scan_value(&Node::root(&entries.into()), depth, outputs),
     }
-    let lines: Vec<&str> = non_json_text.lines().collect();
-    for index in 0..lines.len() {
-        if !["mon", "epoch ", "=", "{", "uorum", "MicroCeph"].iter().any(|word| lines[index].contains(word)) {
-            continue;
+}
+
+/// Parses the plain-text formats.
+fn scan_lines(text: &str, outputs: &mut Outputs) {
+    let lines: Vec<&str> = text.lines().collect();
+    for (index, line) in lines.iter().enumerate() {
+        let may_match = ["mon", "epoch ", "=", "{", "uorum", "MicroCeph"].iter().any(|word| line.contains(word));
+        if may_match && let Some((command, result)) = parse_line_format(&LineCursor { lines: &lines, index }) {
+            outputs.add(command, index as u32 + 1, line, result);
         }
-        let result = FORMATS.iter().find_map(|(command, format)| {
-            let OutputFormat::Line(markers, parse_output) = format else { return None };
-            let is_match = markers.iter().all(|word| lines[index].contains(word));
-            Some((*command, is_match.then(|| parse_output(&LineCursor { lines: &lines, index })).flatten()?))
-        });
-        if let Some((command, result)) = result {
-            outputs.add(command, index as u32 + 1, lines[index], result);
+    }
+}
+
+/// Returns the command and the result of the first format that accepts the current line.
+fn parse_line_format(lines: &LineCursor<'_>) -> Option<(&'static str, ParseResult)> {
+    let line = lines.current_line();
+    for (command, format) in FORMATS {
+        if let OutputFormat::Line(markers, parse_output) = format
+            && markers.iter().all(|marker| line.contains(marker))
+            && let Some(result) = parse_output(lines)
+        {
+            return Some((command, result));
         }
     }
+    None
+}
+
+/// Returns the command and the result of the first format that accepts the object or list.
+fn parse_object_format(node: &Node<'_>) -> Option<(&'static str, ParseResult)> {
+    let first_item = node.value.items().first().map(Node::root);
+    let object = first_item.as_ref().unwrap_or(node);
+    for (command, format) in FORMATS {
+        if let OutputFormat::Object(fields, parse_output) = format
+            && fields.iter().all(|name| object.get(name).is_some())
+            && let Some(result) = parse_output(node)
+        {
+            return Some((command, result));
+        }
+    }
+    None
 }
 
 /// Scans the contents of a quoted string. `line_number` is the string's line in the enclosing text, or 0 if unknown.
@@ -116,11 +165,12 @@ fn scan_quoted_text(text: &str, line_number: u32, depth: usize, outputs: &mut Ou
 
 /// Returns the line number and text of the field that a report should quote from this output.
 fn field_to_quote(node: &Node<'_>) -> (u32, String) {
-    let field = ["state", "quorum_names", "quorum"].into_iter().find_map(|name| Some((name, node.get(name)?.value)));
-    match field {
-        Some((name, value)) => (value.at.line, format!("\"{name}\": {}", print(value))),
-        None => (node.value.at.line, String::new()),
+    for name in ["state", "quorum_names", "quorum"] {
+        if let Some(field) = node.get(name) {
+            return (field.value.at.line, format!("\"{name}\": {}", print(field.value)));
+        }
     }
+    (node.value.at.line, String::new())
 }
 
 /// Finds and unescapes JSON in quoted log fields, such as `msg="{\"name\": \"a\"}"`.
@@ -128,18 +178,20 @@ fn unescape_embedded_json(text: &str) -> impl Iterator<Item = String> {
     let mut rest = text;
     std::iter::from_fn(move || {
         let start = rest.find("{\\\"")?;
-        let quoted = &rest[start..];
-        let mut previous_char = ' ';
-        let end = quoted.find(|c| {
-            let is_end = c == '\n' || c == '"' && previous_char != '\\';
-            previous_char = c;
-            is_end
-        });
-        let (quoted, after) = quoted.split_at(end.unwrap_or(quoted.len()));
+        let (escaped, after) = split_at_string_end(&rest[start..]);
         rest = after;
-        let value = parse(&["\"", quoted, "\""].concat()).ok();
-        Some(value.and_then(|value| Node::root(&value).as_text().map(str::to_owned)).unwrap_or_default())
+        Some(unescape(escaped).unwrap_or_default())
     })
+}
+
+/// Splits `text` before its first unescaped quote or line break.
+fn split_at_string_end(text: &str) -> (&str, &str) {
+    for (offset, c) in text.char_indices() {
+        if c == '\n' || (c == '"' && !text[..offset].ends_with('\\')) {
+            return text.split_at(offset);
+        }
+    }
+    (text, "")
 }
 
 fn is_daemon_entry(value: &Value) -> bool {
@@ -155,29 +207,33 @@ fn mentions_monitors(text: &str) -> bool {
 
 /// Parses a value as command output. If no format matches, searches its children and strings recursively.
 pub(super) fn scan_value(node: &Node<'_>, depth: usize, outputs: &mut Outputs) {
-    let first_item = node.value.items().first().map(Node::root);
-    let has_field = |name: &&str| first_item.as_ref().unwrap_or(node).get(name).is_some();
-    let result = FORMATS.iter().find_map(|(command, format)| {
-        let OutputFormat::Object(fields, parse_output) = format else { return None };
-        Some((*command, fields.iter().all(has_field).then(|| parse_output(node)).flatten()?))
-    });
-    if let Some((command, result)) = result {
+    if let Some((command, result)) = parse_object_format(node) {
         let (line_number, text) = field_to_quote(node);
-        return outputs.add(command, line_number, &text, result);
+        outputs.add(command, line_number, &text, result);
+        return;
     }
+
     match &node.value.data {
         Data::Text(text) if depth < MAX_QUOTE_DEPTH && mentions_monitors(text) => {
-            scan_quoted_text(text, node.value.at.line, depth, outputs)
+            scan_quoted_text(text, node.value.at.line, depth, outputs);
         }
-        Data::Object(fields) => fields.iter().for_each(|field| scan_value(&Node::root(&field.value), depth, outputs)),
+        Data::Object(fields) => {
+            for field in fields {
+                scan_value(&Node::root(&field.value), depth, outputs);
+            }
+        }
         Data::List(items) => {
             // Rejoin a list of strings, because Ansible prints command output as a list of lines.
             let lines: Option<Vec<&str>> = items.iter().map(|item| Node::root(item).as_text()).collect();
-            match lines {
-                Some(lines) if lines.len() > 1 && depth < MAX_QUOTE_DEPTH => {
-                    scan_quoted_text(&lines.join("\n"), node.value.at.line, depth, outputs)
+            if let Some(lines) = lines
+                && lines.len() > 1
+                && depth < MAX_QUOTE_DEPTH
+            {
+                scan_quoted_text(&lines.join("\n"), node.value.at.line, depth, outputs);
+            } else {
+                for item in items {
+                    scan_value(&Node::root(item), depth, outputs);
                 }
-                _ => items.iter().for_each(|item| scan_value(&Node::root(item), depth, outputs)),
             }
         }
         _ => {}
@@ -191,30 +247,41 @@ fn is_detached_monmap(value: &Value, text: &str, fragment: &Fragment<'_>) -> boo
     if node.get("mons").is_none() || node.get("quorum").is_some() {
         return false;
     }
+
     let before_colon = text[..fragment.start].trim_end().strip_suffix(':').map(str::trim_end);
-    before_colon.is_some_and(|name| name.ends_with('"') || name.ends_with("monmap"))
-        || text[fragment.start + fragment.text.len()..].trim_start().starts_with('}')
+    let follows_key = before_colon.is_some_and(|name| name.ends_with('"') || name.ends_with("monmap"));
+    follows_key || text[fragment.end()..].trim_start().starts_with('}')
 }
 
 /// Returns the first line of JSON that lacks its end or its beginning. `text` has had all complete values removed.
 fn find_incomplete_json(text: &str) -> Option<u32> {
+    find_unclosed_object(text).or_else(|| find_stray_field(text))
+}
+
+/// Any unclosed object counts, because the fields that would identify it may be the ones that are missing.
+fn find_unclosed_object(text: &str) -> Option<u32> {
     let mut lines = (1..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty()).peekable();
     while let Some((line_number, line)) = lines.next() {
-        // Any unclosed object counts, because the fields that would identify it may be the ones that are missing.
-        let is_unclosed = match line.trim_start_matches('[').strip_prefix('{').map(str::trim_start) {
-            Some("") => lines.peek().is_none_or(|(_, next_line)| next_line.starts_with('"')),
-            rest => rest.is_some_and(|rest| rest.starts_with('"')),
+        let Some(after_brace) = line.trim_start_matches('[').strip_prefix('{') else { continue };
+        let is_unclosed = match after_brace.trim_start() {
+            "" => lines.peek().is_none_or(|(_, next_line)| next_line.starts_with('"')),
+            content => content.starts_with('"'),
         };
         if is_unclosed {
             return Some(line_number);
         }
     }
+    None
+}
+
+/// Returns the first line with a field of status output that belongs to no complete object.
+fn find_stray_field(text: &str) -> Option<u32> {
     let is_unbalanced = text.matches('}').count() != text.matches('{').count();
     let shows_fault = |line: &str| {
         line.contains("\"state\":") && ["probing", "electing", "synchronizing"].iter().any(|it| line.contains(it))
     };
-    let is_remnant = |line| is_unbalanced && has_status_field(line) || shows_fault(line);
-    (1..).zip(text.lines()).find(|(_, line)| is_remnant(line)).map(|(line_number, _)| line_number)
+    let index = text.lines().position(|line| (is_unbalanced && has_status_field(line)) || shows_fault(line))?;
+    Some(index as u32 + 1)
 }
 
 fn has_status_field(text: &str) -> bool {
@@ -227,7 +294,8 @@ fn has_status_field(text: &str) -> bool {
 fn first_field_position(text: &str) -> Option<Place> {
     let is_field = |line: &str| line.trim_start().starts_with('"') && line.contains("\":");
     let (index, line) = text.lines().enumerate().find(|(_, line)| is_field(line))?;
-    Some(Place { line: index as u32 + 1, column: (line.len() - line.trim_start().len()) as u32 + 1 })
+    let indent = line.len() - line.trim_start().len();
+    Some(Place { line: index as u32 + 1, column: indent as u32 + 1 })
 }
 
 /// Returns the position after the last non-whitespace character.

@@ -32,12 +32,14 @@ use crate::scenario::syntax::Value;
 pub(super) fn json_values(text: &str) -> Vec<(Value, Range<usize>)> {
     const MAX_VALUES: usize = 20;
     let parse_fragment = |fragment: &objects::Fragment<'_>| {
-        Some((fragment.parse().ok()?, fragment.start..fragment.start + fragment.text.len()))
+        let value = fragment.parse().ok()?;
+        Some((value, fragment.start..fragment.end()))
     };
     objects::find_fragments(text).iter().take(MAX_VALUES).filter_map(parse_fragment).collect()
 }
 
 /// Parses a monmap from a log line such as `monmap e3: 3 mons at {a=…,b=…,c=…}`.
 pub(super) fn parse_logged_monmap(line: &str) -> Option<Monmap> {
-    Some(import::parse_mon_stat(&[line], 0)?.ok()?.monmap())
+    let listing = import::parse_mon_stat(&[line], 0)?.ok()?;
+    Some(listing.monmap())
 }

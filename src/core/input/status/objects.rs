@@ -1,5 +1,8 @@
 //! Locates and parses JSON that is embedded in arbitrary text.
 
+use std::iter::Peekable;
+use std::str::Chars;
+
 use crate::scenario::Place;
 use crate::scenario::syntax::json::{parse, parse_value};
 use crate::scenario::syntax::{Cursor, Data, DocError, Value};
@@ -19,49 +22,69 @@ struct OpenBracket {
     position: Place,
 }
 
+#[derive(Default)]
+struct BracketStack {
+    brackets: Vec<OpenBracket>,
+    list_count: usize,
+}
+
+impl BracketStack {
+    fn open(&mut self, bracket: OpenBracket) {
+        self.list_count += usize::from(bracket.is_list);
+        self.brackets.push(bracket);
+    }
+
+    /// Returns the nearest open bracket of the given kind, and discards those that were opened after it. Does nothing
+    /// if there is none.
+    fn close(&mut self, is_list: bool) -> Option<OpenBracket> {
+        let matching_count = if is_list { self.list_count } else { self.brackets.len() - self.list_count };
+        if matching_count == 0 {
+            return None;
+        }
+
+        loop {
+            let bracket = self.brackets.pop()?;
+            self.list_count -= usize::from(bracket.is_list);
+            if bracket.is_list == is_list {
+                return Some(bracket);
+            }
+        }
+    }
+}
+
 /// Finds the JSON fragments in one pass, tolerating malformed text around them. A closing bracket matches the nearest
 /// open bracket of its kind. A string ends at the end of its line, unless the next line has an unmatched quote.
 pub(super) fn find_fragments(text: &str) -> Vec<Fragment<'_>> {
     let bytes = text.as_bytes();
     let mut fragments: Vec<Fragment<'_>> = Vec::new();
-    let mut open_brackets: Vec<OpenBracket> = Vec::new();
-    let mut open_list_count = 0;
+    let mut brackets = BracketStack::default();
     // `position` is the line and column at `position_offset`. Advance both together to avoid recounting long lines.
-    let (mut position_offset, mut position) = (0, Place { line: 1, column: 1 });
-    let (mut in_string, mut offset) = (false, 0);
+    let mut position = Place { line: 1, column: 1 };
+    let mut position_offset = 0;
+    let mut in_string = false;
+
+    let mut offset = 0;
     while offset < bytes.len() {
         match bytes[offset] {
             b'\n' => {
-                (position, position_offset) = (Place { line: position.line + 1, column: 1 }, offset + 1);
+                position = Place { line: position.line + 1, column: 1 };
+                position_offset = offset + 1;
                 in_string = in_string && text[offset + 1..].lines().next().is_some_and(has_unmatched_quote);
             }
             b'\\' if bytes.get(offset + 1).is_some_and(|next| *next != b'\n') => offset += 1,
             b'"' => in_string = !in_string,
-            _ if in_string => {}
-            byte @ (b'{' | b'[') => {
-                let is_list = byte == b'[';
-                open_list_count += usize::from(is_list);
+            byte @ (b'{' | b'[') if !in_string => {
                 position.column += text[position_offset..offset].chars().count() as u32;
                 position_offset = offset;
-                open_brackets.push(OpenBracket { is_list, start: offset, position });
+                brackets.open(OpenBracket { is_list: byte == b'[', start: offset, position });
             }
-            byte @ (b'}' | b']') => {
-                let matching_open_count =
-                    if byte == b']' { open_list_count } else { open_brackets.len() - open_list_count };
-                while let Some(bracket) = (matching_open_count > 0).then(|| open_brackets.pop()).flatten() {
-                    open_list_count -= usize::from(bracket.is_list);
-                    if bracket.is_list == (byte == b']') {
-                        let candidate = &text[bracket.start..=offset];
-                        if looks_like_json(candidate) {
-                            fragments.truncate(fragments.partition_point(|fragment| fragment.start < bracket.start));
-                            fragments.push(Fragment {
-                                text: candidate,
-                                start: bracket.start,
-                                position: bracket.position,
-                            });
-                        }
-                        break;
-                    }
+            byte @ (b'}' | b']') if !in_string => {
+                if let Some(OpenBracket { start, position, .. }) = brackets.close(byte == b']')
+                    && looks_like_json(&text[start..=offset])
+                {
+                    // Drop the fragments that this one encloses.
+                    fragments.truncate(fragments.partition_point(|fragment| fragment.start < start));
+                    fragments.push(Fragment { text: &text[start..=offset], start, position });
                 }
             }
             _ => {}
@@ -88,19 +111,25 @@ const MAX_UNRELATED_BYTES: usize = 1 << 18;
 /// Replaces large objects and lists that do not mention monitors with `null`. Preserves line numbers.
 fn prune_large_values(text: &str) -> String {
     let mut out = String::new();
-    let (mut open_bracket_offsets, mut in_string, mut is_escaped, mut copied_until) = (Vec::new(), false, false, 0);
+    let mut open_bracket_offsets = Vec::new();
+    let mut copied_until = 0;
+    let mut in_string = false;
+    let mut is_escaped = false;
+
     for (offset, byte) in text.bytes().enumerate() {
+        if is_escaped {
+            is_escaped = false;
+            continue;
+        }
         match byte {
-            _ if std::mem::take(&mut is_escaped) => {}
             b'\\' => is_escaped = true,
             b'"' => in_string = !in_string,
-            _ if in_string => {}
-            b'{' | b'[' => {
+            b'{' | b'[' if !in_string => {
                 out.push_str(&text[copied_until..offset]);
                 copied_until = offset;
                 open_bracket_offsets.push(out.len());
             }
-            b'}' | b']' => {
+            b'}' | b']' if !in_string => {
                 out.push_str(&text[copied_until..=offset]);
                 copied_until = offset + 1;
                 let Some(start) = open_bracket_offsets.pop() else { continue };
@@ -119,7 +148,20 @@ fn prune_large_values(text: &str) -> String {
     out
 }
 
+/// Decodes the contents of a JSON string, given without its quotes.
+pub(super) fn unescape(escaped: &str) -> Option<String> {
+    match parse(&["\"", escaped, "\""].concat()).ok()?.data {
+        Data::Text(text) => Some(text),
+        _ => None,
+    }
+}
+
 impl Fragment<'_> {
+    /// The byte offset of the fragment's end in the enclosing text.
+    pub(super) fn end(&self) -> usize {
+        self.start + self.text.len()
+    }
+
     /// Parses Ceph's output. Large values that do not mention monitors become `null`.
     pub(super) fn parse_pruned(&self) -> Result<Value, DocError> {
         if self.text.len() > MAX_UNRELATED_BYTES
@@ -131,7 +173,10 @@ impl Fragment<'_> {
     }
 
     pub(super) fn parse(&self) -> Result<Value, DocError> {
-        self.parse_strict(self.text).or_else(|error| self.parse_escaped().or_else(|| self.parse_lenient()).ok_or(error))
+        match self.parse_strict(self.text) {
+            Ok(value) => Ok(value),
+            Err(error) => self.parse_escaped().or_else(|| self.parse_lenient()).ok_or(error),
+        }
     }
 
     fn parse_strict(&self, text: &str) -> Result<Value, DocError> {
@@ -143,8 +188,7 @@ impl Fragment<'_> {
         if !self.text[1..].trim_start().starts_with('\\') {
             return None;
         }
-        let line = self.text.replace('\n', " ");
-        let Data::Text(unescaped) = parse(&["\"", &line, "\""].concat()).ok()?.data else { return None };
+        let unescaped = unescape(&self.text.replace('\n', " "))?;
         parse(&unescaped).ok()
     }
 
@@ -152,50 +196,60 @@ impl Fragment<'_> {
     /// client.
     fn parse_lenient(&self) -> Option<Value> {
         let mut out = String::with_capacity(self.text.len());
-        let mut open_quote = None;
         let mut chars = self.text.chars().peekable();
         while let Some(c) = chars.next() {
-            match (open_quote, c) {
-                (None, '"' | '\'') => {
-                    open_quote = Some(c);
-                    out.push('"');
-                }
-                (None, 'A'..='Z' | 'a'..='z') => {
-                    let mut word = String::from(c);
-                    while let Some(next) = chars.next_if(char::is_ascii_alphanumeric) {
-                        word.push(next);
-                    }
-                    out.push_str(match word.as_str() {
-                        "True" => "true",
-                        "False" => "false",
-                        "None" => "null",
-                        // Drop Python 2's Unicode string prefix.
-                        "u" if chars.peek().is_some_and(|next| matches!(next, '"' | '\'')) => "",
-                        other => other,
-                    });
-                }
+            match c {
+                '"' | '\'' => convert_string(c, &mut chars, &mut out),
+                'A'..='Z' | 'a'..='z' => convert_word(c, &mut chars, &mut out),
                 // Skip an annotation such as `<-- here`, `# …` or `// …`.
-                (None, '<' | '#' | '/') => while chars.next_if(|next| *next != '\n').is_some() {},
-                (Some(open), _) if c == open => {
-                    open_quote = None;
-                    out.push('"');
-                }
-                (Some(_), '"') => out.push_str("\\\""),
-                (Some(_), '\\') if chars.peek() == Some(&'\'') => {}
-                (Some(_), '\\') => {
-                    out.push(c);
-                    out.extend(chars.next());
-                }
-                (Some(_), '\n') => {
-                    out.truncate(out.trim_end().len());
-                    out.push(' ');
-                    while chars.next_if(|next| next.is_whitespace()).is_some() {}
-                }
+                '<' | '#' | '/' => while chars.next_if(|next| *next != '\n').is_some() {},
                 _ => out.push(c),
             }
         }
         parse(&out).ok()
     }
+}
+
+/// Reads the rest of a string that began with `quote`, and appends it to `out` as a JSON string on one line.
+fn convert_string(quote: char, chars: &mut Peekable<Chars<'_>>, out: &mut String) {
+    out.push('"');
+    while let Some(c) = chars.next() {
+        if c == quote {
+            out.push('"');
+            return;
+        }
+        match c {
+            '"' => out.push_str("\\\""),
+            '\\' if chars.peek() == Some(&'\'') => {}
+            '\\' => {
+                out.push(c);
+                out.extend(chars.next());
+            }
+            '\n' => {
+                out.truncate(out.trim_end().len());
+                out.push(' ');
+                while chars.next_if(|next| next.is_whitespace()).is_some() {}
+            }
+            _ => out.push(c),
+        }
+    }
+}
+
+/// Reads the rest of a word that began with `first`, and appends its JSON equivalent to `out`.
+fn convert_word(first: char, chars: &mut Peekable<Chars<'_>>, out: &mut String) {
+    let mut word = String::from(first);
+    while let Some(next) = chars.next_if(char::is_ascii_alphanumeric) {
+        word.push(next);
+    }
+
+    out.push_str(match word.as_str() {
+        "True" => "true",
+        "False" => "false",
+        "None" => "null",
+        // Drop Python 2's Unicode string prefix.
+        "u" if matches!(chars.peek(), Some('"' | '\'')) => "",
+        other => other,
+    });
 }
 
 #[cfg(test)]

@@ -1,7 +1,5 @@
 //! Collects the command outputs found in the input, and merges them into a scenario or a list of observations.
 
-use std::collections::BTreeSet;
-
 use super::commands::{ParseResult, ParsedOutput};
 use super::gather;
 use super::refusal::with_next_step;
@@ -49,10 +47,7 @@ impl Outputs {
         let mut outputs = Self::default();
         gather::scan_text(text, 0, &mut outputs);
         if !outputs.entries.is_empty() {
-            outputs.stretch_check_source = (1..).zip(text.lines()).find_map(|(line, text)| {
-                let summary = STRETCH_CHECK_PATTERNS.into_iter().find(|pattern| text.contains(pattern))?;
-                Some(Source { file: 0, line, text: excerpt(text), summary })
-            });
+            outputs.stretch_check_source = find_stretch_check(text);
         }
         outputs
     }
@@ -90,27 +85,34 @@ impl Outputs {
 
     /// Merges the outputs into one scenario. Fails if they describe no cluster, with the reason if it is known.
     pub fn merge(&self) -> Result<Scenario, Option<DocError>> {
-        let (mut observations, mut listing_ranges) = (Vec::new(), Vec::new());
+        let mut observations = Vec::new();
+        let mut listing_ranges = Vec::new();
         for (output, parsed) in self.parsed_outputs() {
             let start = observations.len();
             observations.extend(output.observations(output.file_index));
-            listing_ranges.extend(parsed.listing.as_ref().map(|listing| (listing, start..observations.len())));
+            if let Some(listing) = &parsed.listing {
+                listing_ranges.push((listing, start..observations.len()));
+            }
         }
         observations.extend(self.stretch_observation(0));
+
         let listings = listing_ranges.into_iter().map(|(listing, range)| (listing, &observations[range])).collect();
-        let mut scenario =
-            derive_scenario(&observations, listings).ok_or_else(|| self.no_cluster_error(&observations))?;
+        let Some(mut scenario) = derive_scenario(&observations, listings) else {
+            return Err(self.no_cluster_error(&observations));
+        };
         scenario.import_remarks.extend(self.ignored_output_warnings().map(|(phrase, line)| phrase.with("line", line)));
         Ok(scenario)
     }
 
     /// Returns the distinct commands whose output is usable, in order of appearance.
     pub fn commands(&self) -> Vec<String> {
-        let mut seen_commands = BTreeSet::new();
-        let usable_outputs = self
-            .parsed_outputs()
-            .filter(|(output, parsed)| parsed.import_error.is_none() && seen_commands.insert(output.command));
-        usable_outputs.map(|(output, _)| output.command.to_owned()).collect()
+        let mut commands: Vec<String> = Vec::new();
+        for (output, parsed) in self.parsed_outputs() {
+            if parsed.import_error.is_none() && !commands.iter().any(|command| command == output.command) {
+                commands.push(output.command.to_owned());
+            }
+        }
+        commands
     }
 
     pub fn views(&self) -> Vec<View> {
@@ -123,20 +125,18 @@ impl Outputs {
 
     /// Returns the error that best explains why the outputs describe no cluster.
     fn no_cluster_error(&self, observations: &[Observation]) -> Option<DocError> {
-        let first_error = self
-            .entries
-            .iter()
-            .find_map(|output| output.result.as_ref().map_or_else(Some, |parsed| parsed.import_error.as_ref()));
-        self.parse_error.as_ref().or(first_error).cloned().or_else(|| {
-            let last_status = observations.iter().rfind(|entry| matches!(entry.fact, Fact::Answer(_)));
-            let observation =
-                last_status.or_else(|| observations.iter().rfind(|entry| matches!(entry.fact, Fact::Release(_))))?;
-            let phrase = if last_status.is_some() { Phrase::GivenEmptyMap } else { Phrase::GivenOneMon };
-            Some(DocError::new(
-                Place::NOWHERE,
-                with_next_step(phrase.with("name", observation.monitors.first()?.as_str())),
-            ))
-        })
+        if let Some(error) = self.parse_error.as_ref().or_else(|| self.entries.iter().find_map(Output::error)) {
+            return Some(error.clone());
+        }
+
+        let last_status = observations.iter().rfind(|entry| matches!(entry.fact, Fact::Answer(_)));
+        let last_release = observations.iter().rfind(|entry| matches!(entry.fact, Fact::Release(_)));
+        let (phrase, observation) = match last_status {
+            Some(status) => (Phrase::GivenEmptyMap, status),
+            None => (Phrase::GivenOneMon, last_release?),
+        };
+        let name = observation.monitors.first()?.as_str();
+        Some(DocError::new(Place::NOWHERE, with_next_step(phrase.with("name", name))))
     }
 
     /// Whether no output was found, not even a damaged one.
@@ -146,15 +146,16 @@ impl Outputs {
 
     /// Returns a warning for each kind of output that was ignored, with the line of its first occurrence.
     pub fn ignored_output_warnings(&self) -> impl Iterator<Item = (Phrase, u64)> {
-        let parse_error = self.parse_error.as_ref().map(|error| (Phrase::GivenLeftOut, error.line.into()));
-        let parse_error = parse_error.or(self.incomplete_json_line.map(|line| (Phrase::GivenIncomplete, line.into())));
-        let output_with_unknown_state = self.parsed_outputs().find(|(_, parsed)| {
-            parsed.views.iter().any(|view| !view.state.is_empty())
-                && !parsed.observations.iter().any(|entry| matches!(entry.fact, Fact::Answer(_)))
-        });
-        parse_error
-            .into_iter()
-            .chain(output_with_unknown_state.map(|(output, _)| (Phrase::GivenUnknownState, output.line.into())))
+        let mut warnings = Vec::new();
+        if let Some(error) = &self.parse_error {
+            warnings.push((Phrase::GivenLeftOut, error.line.into()));
+        } else if let Some(line) = self.incomplete_json_line {
+            warnings.push((Phrase::GivenIncomplete, line.into()));
+        }
+        if let Some((output, _)) = self.parsed_outputs().find(|(_, parsed)| has_unknown_state(parsed)) {
+            warnings.push((Phrase::GivenUnknownState, output.line.into()));
+        }
+        warnings.into_iter()
     }
 
     pub fn observations(&self, file: usize) -> Vec<Observation> {
@@ -162,19 +163,40 @@ impl Outputs {
     }
 
     fn stretch_observation(&self, file: usize) -> Option<Observation> {
-        Some(Observation::new(Fact::StretchMode, Vec::new(), Source { file, ..self.stretch_check_source.clone()? }))
+        let source = Source { file, ..self.stretch_check_source.clone()? };
+        Some(Observation::new(Fact::StretchMode, Vec::new(), source))
     }
 }
 
+fn find_stretch_check(text: &str) -> Option<Source> {
+    (1..).zip(text.lines()).find_map(|(line_number, line)| {
+        let summary = STRETCH_CHECK_PATTERNS.into_iter().find(|pattern| line.contains(pattern))?;
+        Some(Source { file: 0, line: line_number, text: excerpt(line), summary })
+    })
+}
+
+/// Whether the output shows a monitor's state, but that state was not recognized.
+fn has_unknown_state(parsed: &ParsedOutput) -> bool {
+    parsed.views.iter().any(|view| !view.state.is_empty())
+        && !parsed.observations.iter().any(|entry| matches!(entry.fact, Fact::Answer(_)))
+}
+
 impl Output {
+    /// The reason that this output cannot be parsed or simulated.
+    fn error(&self) -> Option<&DocError> {
+        match &self.result {
+            Ok(parsed) => parsed.import_error.as_ref(),
+            Err(error) => Some(error),
+        }
+    }
+
     fn observations(&self, file: usize) -> impl Iterator<Item = Observation> {
-        self.result.iter().flat_map(|parsed| &parsed.observations).map(move |fact| {
-            let row_source = &fact.source;
-            let text = if row_source.text == Excerpt::default() { &self.excerpt } else { &row_source.text }.clone();
-            Observation {
-                source: Source { file, line: u64::from(self.line) + row_source.line, text, summary: self.command },
-                ..fact.clone()
-            }
+        let observations = self.result.iter().flat_map(|parsed| &parsed.observations);
+        observations.map(move |observation| {
+            let row = &observation.source;
+            let text = if row.text == Excerpt::default() { self.excerpt.clone() } else { row.text.clone() };
+            let source = Source { file, line: u64::from(self.line) + row.line, text, summary: self.command };
+            Observation { source, ..observation.clone() }
         })
     }
 }

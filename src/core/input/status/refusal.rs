@@ -62,12 +62,11 @@ const ERROR_WORDS: [&str; 10] =
 /// words for other purposes.
 fn find_error_line(text: &str) -> Option<u32> {
     let is_error_word = |word: &str| ERROR_WORDS.iter().any(|error| word.eq_ignore_ascii_case(error));
-    let mut lines = (1..).zip(text.lines()).take_while(|(_, line)| !line.contains("HEALTH_"));
-    let (line_number, _) = lines.find(|(_, line)| {
-        !line.trim_start().starts_with(['#', ';', '"', '{'])
-            && line.split(|c: char| !c.is_alphanumeric() && c != '_').any(is_error_word)
+    let index = text.lines().take_while(|line| !line.contains("HEALTH_")).position(|line| {
+        let is_comment_or_json = line.trim_start().starts_with(['#', ';', '"', '{']);
+        !is_comment_or_json && line.split(|c: char| !c.is_alphanumeric() && c != '_').any(is_error_word)
     })?;
-    Some(line_number)
+    Some(index as u32 + 1)
 }
 
 /// Appends advice on which command to run to a description of the input.
@@ -88,35 +87,52 @@ pub(in crate::input) fn explain_unusable_input(
     json: Option<&Value>,
 ) -> DocError {
     if hint::is_truncated(text) {
-        // Point to the ellipsis, or else to the end of the text.
-        let ellipsis_line = text.lines().position(|line| matches!(line.trim(), "..." | "…" | "[...]"));
-        let position =
-            ellipsis_line.map_or_else(|| end_position(text), |line| Place { line: line as u32 + 1, column: 1 });
-        return DocError::new(position, Phrase::PrintedCutOff);
+        return DocError::new(truncation_position(text), Phrase::PrintedCutOff);
     }
     if let Some(error) = output_error {
         let message = if suggests_command(&error) { error.said.clone() } else { with_next_step(error.said.clone()) };
         return DocError::new(Place { line: error.line, column: error.column }, message).with_path(error.path.clone());
     }
+
     let error_line = find_error_line(text);
-    let mut matching_kinds =
-        UNUSABLE_OUTPUT_KINDS.iter().filter(|(markers, ..)| markers.iter().any(|marker| text.contains(marker)));
-    let is_known_kind = matching_kinds.clone().next().is_some();
-    // If the text has an error message, skip the routine kinds of output, whose description would hide the error.
-    if let Some((_, description, advice)) =
-        matching_kinds.find(|(_, description, _)| error_line.is_none() || KINDS_WITH_ERRORS.contains(description))
+    let mut is_known_kind = false;
+    for (markers, description, advice) in UNUSABLE_OUTPUT_KINDS {
+        if !markers.iter().any(|marker| text.contains(marker)) {
+            continue;
+        }
+        is_known_kind = true;
+        // If the text has an error message, skip the routine kinds of output, whose description would hide the error.
+        if error_line.is_none() || KINDS_WITH_ERRORS.contains(description) {
+            let message = Phrase::GivenThen.with("what", *description).with("instead", *advice);
+            return DocError::new(Place::NOWHERE, message);
+        }
+    }
+
+    let hint = identify_other_output(text, json);
+    if let Some(line) = error_line
+        && (is_known_kind || hint.is_some())
     {
-        return DocError::new(Place::NOWHERE, Phrase::GivenThen.with("what", *description).with("instead", *advice));
+        return DocError::new(Place { line, column: 1 }, with_next_step(Phrase::GivenErrorOnly));
     }
-    let hint = match json {
-        Some(json) => Some(import::no_monitors_error(json))
-            .filter(|error| error.said != hint::with_advice(Phrase::PrintedNeither.into())),
-        None => hint::for_text(text).map(|hint| DocError::new(Place { line: 1, column: 1 }, hint)),
+    hint.unwrap_or_else(|| DocError::new(Place::NOWHERE, with_next_step(Phrase::GivenNothing)))
+}
+
+/// Returns the position of the ellipsis, or else the end of the text.
+fn truncation_position(text: &str) -> Place {
+    match text.lines().position(|line| matches!(line.trim(), "..." | "…" | "[...]")) {
+        Some(index) => Place { line: index as u32 + 1, column: 1 },
+        None => end_position(text),
+    }
+}
+
+/// Returns the error for recognizable Ceph output that lists no monitors.
+fn identify_other_output(text: &str, json: Option<&Value>) -> Option<DocError> {
+    let Some(json) = json else {
+        return hint::for_text(text).map(|hint| DocError::new(Place { line: 1, column: 1 }, hint));
     };
-    match error_line.filter(|_| is_known_kind || hint.is_some()) {
-        Some(line) => DocError::new(Place { line, column: 1 }, with_next_step(Phrase::GivenErrorOnly)),
-        None => hint.unwrap_or_else(|| DocError::new(Place::NOWHERE, with_next_step(Phrase::GivenNothing))),
-    }
+    let error = import::no_monitors_error(json);
+    let is_recognized = error.said != hint::with_advice(Phrase::PrintedNeither.into());
+    is_recognized.then_some(error)
 }
 
 fn suggests_command(error: &DocError) -> bool {

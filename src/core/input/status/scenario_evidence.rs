@@ -1,7 +1,7 @@
 //! Rebuilds observations from an imported scenario, whose original output is no longer available.
 
 use super::facts::{new_member, new_observation};
-use crate::input::observation::{Answer, Evidence, Fact, Monmap, Observation, Quorum, Source};
+use crate::input::observation::{Answer, Evidence, Fact, Member, Monmap, Observation, Quorum, Source};
 use crate::mon::MonId;
 use crate::scenario::{Led, MonSpec, Origin, Scenario, Strategy, default_addr};
 use crate::text::Phrase;
@@ -23,76 +23,135 @@ impl Evidence {
 
 pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observation> {
     let Origin::Ceph { command, down, led } = &scenario.origin else { return Vec::new() };
-    let spec_of = |id: &MonId| &scenario.monitors[id.index()];
-    let names_of = |ids: &[MonId]| ids.iter().map(|id| spec_of(id).name.clone()).collect::<Vec<_>>();
-    // Treat default addresses as unknown, because the import uses them in place of missing ones.
-    let is_placeholder = |address: &str| (0..2 * scenario.monitors.len()).any(|index| default_addr(index) == address);
-    let to_member = |name: &str, address: &str| new_member(name, if is_placeholder(address) { "" } else { address });
-    let ids_by_rank: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec_of(id).seat).collect();
-    // Ignore the epochs of a saved run that has a leader. They were adjusted so that the run's first election ends at
-    // the epoch that Ceph printed.
-    let has_original_epochs = scenario.engine.is_none() || *led == Led::Nobody;
-    let election_epoch_of = |mon: &MonSpec| mon.epoch.filter(|_| has_original_epochs).map(u64::from);
-    // Trust the ranks, the strategy and an epoch of 1 only if the command prints the monmap. Otherwise they may be
-    // defaults that the import filled in.
-    let prints_monmap = MONMAP_COMMANDS.contains(command);
-    let monmap = Monmap {
-        epoch: Some(scenario.monmap_epoch.into()).filter(|epoch| prints_monmap || *epoch != 1),
-        fsid: scenario.fsid.clone(),
-        members: ids_by_rank.iter().map(|id| to_member(&spec_of(id).name, &spec_of(id).addr)).collect(),
-        is_in_rank_order: prints_monmap,
-        is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
-        min_release: scenario.min_release.map(|release| release.0),
-        barred_leaders: barred_leaders(scenario, command),
-    };
-    let running_mons: Vec<MonId> = ids_by_rank.iter().copied().filter(|id| !down.contains(id)).collect();
+    let members = scenario.by_rank().into_iter().filter(|id| scenario.monitors[id.index()].seat).collect();
+    let import = Import { scenario, command, down, led, members };
+
+    let monmap = import.monmap();
     let mut observations = vec![new_observation(Fact::Monmap(monmap.clone()), Vec::new())];
     if matches!(led, Led::Mon(_) | Led::Unnamed) {
-        let quorum_members: Vec<MonId> =
-            running_mons.iter().copied().filter(|id| spec_of(id).state.is_none_or(|state| state.in_quorum())).collect();
+        observations.push(import.quorum_observation(&monmap));
+    }
+    if scenario.tiebreaker.is_some() {
+        observations.push(new_observation(Fact::StretchMode, Vec::new()));
+    }
+    for mon in &scenario.monitors {
+        if let Some(release) = mon.release {
+            observations.push(new_observation(Fact::Release(release.0), vec![mon.name.clone()]));
+        }
+        if let Some(answer) = import.answer(mon, &monmap) {
+            observations.push(new_observation(Fact::Answer(answer), vec![mon.name.clone()]));
+        }
+    }
+
+    for observation in &mut observations {
+        observation.source = Source { summary: command, ..Source::default() };
+    }
+    observations
+}
+
+/// An imported scenario, with the fields of its `Origin::Ceph`.
+struct Import<'a> {
+    scenario: &'a Scenario,
+    command: &'a str,
+    down: &'a [MonId],
+    led: &'a Led,
+    /// The members of the monmap, in order of rank.
+    members: Vec<MonId>,
+}
+
+impl Import<'_> {
+    fn spec(&self, id: MonId) -> &MonSpec {
+        &self.scenario.monitors[id.index()]
+    }
+
+    fn running_mons(&self) -> impl Iterator<Item = &MonSpec> {
+        self.members.iter().filter(|id| !self.down.contains(id)).map(|id| self.spec(*id))
+    }
+
+    fn monmap_entry(&self, id: MonId) -> Member {
+        let mon = self.spec(id);
+        // Treat default addresses as unknown, because the import uses them in place of missing ones.
+        let is_placeholder = (0..2 * self.scenario.monitors.len()).any(|index| default_addr(index) == mon.addr);
+        new_member(&mon.name, if is_placeholder { "" } else { &mon.addr })
+    }
+
+    fn election_epoch(&self, mon: &MonSpec) -> Option<u64> {
+        // Ignore the epochs of a saved run that has a leader. They were adjusted so that the run's first election ends
+        // at the epoch that Ceph printed.
+        if self.scenario.engine.is_some() && *self.led != Led::Nobody {
+            return None;
+        }
+        mon.epoch.map(u64::from)
+    }
+
+    fn monmap(&self) -> Monmap {
+        let scenario = self.scenario;
+        // Trust the ranks, the strategy and an epoch of 1 only if the command prints the monmap. Otherwise they may be
+        // defaults that the import filled in.
+        let prints_monmap = MONMAP_COMMANDS.contains(&self.command);
+        let is_epoch_known = prints_monmap || scenario.monmap_epoch != 1;
+        Monmap {
+            epoch: is_epoch_known.then_some(scenario.monmap_epoch.into()),
+            fsid: scenario.fsid.clone(),
+            members: self.members.iter().map(|id| self.monmap_entry(*id)).collect(),
+            is_in_rank_order: prints_monmap,
+            is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
+            min_release: scenario.min_release.map(|release| release.0),
+            barred_leaders: barred_leaders(scenario, self.command),
+        }
+    }
+
+    fn quorum_observation(&self, monmap: &Monmap) -> Observation {
+        let members: Vec<&MonSpec> =
+            self.running_mons().filter(|mon| mon.state.is_none_or(|state| state.in_quorum())).collect();
         let quorum = Quorum {
-            leader: if let Led::Mon(id) = led { Some(spec_of(id).name.clone()) } else { None },
-            size: Some(ids_by_rank.len()),
-            epoch: quorum_members.first().and_then(|id| election_epoch_of(spec_of(id))),
+            leader: if let Led::Mon(id) = self.led { Some(self.spec(*id).name.clone()) } else { None },
+            size: Some(self.members.len()),
+            epoch: members.first().and_then(|mon| self.election_epoch(mon)),
             monmap: Some(monmap.clone()),
             ..Quorum::default()
         };
-        observations.push(new_observation(Fact::Quorum(quorum), names_of(&quorum_members)));
+        new_observation(Fact::Quorum(quorum), members.iter().map(|mon| mon.name.clone()).collect())
     }
-    observations.extend(scenario.tiebreaker.map(|_| new_observation(Fact::StretchMode, Vec::new())));
-    for mon in &scenario.monitors {
-        observations
-            .extend(mon.release.map(|release| new_observation(Fact::Release(release.0), vec![mon.name.clone()])));
-        let Some(state) = mon.state else { continue };
-        let mut own_monmap = monmap.clone();
-        own_monmap.epoch = mon.monmap_epoch.map(u64::from).or(own_monmap.epoch);
-        own_monmap.fsid = mon.fsid.clone().or(own_monmap.fsid);
-        if !mon.own_map.is_empty() {
-            own_monmap.members = mon.own_map.iter().map(|id| to_member(&spec_of(id).name, &spec_of(id).addr)).collect();
+
+    /// Returns the monitor's own status, if the import included it.
+    fn answer(&self, mon: &MonSpec, cluster_monmap: &Monmap) -> Option<Answer> {
+        let state = mon.state?;
+
+        // Report only peers with no status output as reached. The scenario does not record whether two monitors that
+        // both have status output can reach each other.
+        let mut reached_mons = Vec::new();
+        if *self.led == Led::Nobody && !self.down.is_empty() {
+            reached_mons.extend(self.running_mons().filter(|peer| peer.state.is_none()).map(|peer| peer.name.clone()));
         }
-        if let (Some(address), Some(own_entry)) =
-            (&mon.public_addr, own_monmap.members.iter_mut().find(|member| member.name == mon.name))
+        reached_mons.push(mon.name.clone());
+
+        let monmap = self.own_monmap(mon, cluster_monmap);
+        Some(Answer { state, epoch: self.election_epoch(mon), reached_mons, monmap })
+    }
+
+    fn own_monmap(&self, mon: &MonSpec, cluster_monmap: &Monmap) -> Monmap {
+        let mut monmap = cluster_monmap.clone();
+        monmap.epoch = mon.monmap_epoch.map(u64::from).or(monmap.epoch);
+        monmap.fsid = mon.fsid.clone().or(monmap.fsid);
+        if !mon.own_map.is_empty() {
+            monmap.members = mon.own_map.iter().map(|id| self.monmap_entry(*id)).collect();
+        }
+        if let Some(address) = &mon.public_addr
+            && let Some(own_entry) = monmap.members.iter_mut().find(|member| member.name == mon.name)
         {
             *own_entry = new_member(&mon.name, address);
         }
-        // Report only peers with no status output as reached. The scenario does not record whether two monitors that
-        // both have status output can reach each other.
-        let peers_without_status = running_mons
-            .iter()
-            .map(spec_of)
-            .filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
-        let reached_mons = peers_without_status.chain([mon]).map(|mon| mon.name.clone()).collect();
-        let answer = Answer { state, epoch: election_epoch_of(mon), reached_mons, monmap: own_monmap };
-        observations.push(new_observation(Fact::Answer(answer), vec![mon.name.clone()]));
+        monmap
     }
-    let source = Source { summary: command, ..Source::default() };
-    observations.into_iter().map(|observation| Observation { source: source.clone(), ..observation }).collect()
 }
 
 /// Returns the monitors that may not lead, or `None` if the imported command does not show them.
 fn barred_leaders(scenario: &Scenario, command: &str) -> Option<Vec<String>> {
-    let disallowed_leaders = scenario.disallowed.iter().chain(&scenario.tiebreaker).chain(&scenario.marked_down);
-    let barred = disallowed_leaders.filter(|_| scenario.strategy != Strategy::Classic);
-    let barred: Vec<String> = barred.map(|id| scenario.monitors[id.index()].name.clone()).collect();
+    let mut barred = Vec::new();
+    if scenario.strategy != Strategy::Classic {
+        let ids = scenario.disallowed.iter().chain(&scenario.tiebreaker).chain(&scenario.marked_down);
+        barred.extend(ids.map(|id| scenario.monitors[id.index()].name.clone()));
+    }
     (MONMAP_COMMANDS.contains(&command) || !barred.is_empty()).then_some(barred)
 }

@@ -4,7 +4,7 @@
 use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
 use crate::input::observation::{Fact, Monmap, Observation, Quorum, Source};
-use crate::input::status::import::{Listing, Member, plain_addr};
+use crate::input::status::import::{Listing, Member, is_printed_addr, plain_addr};
 use crate::mon::{Rank, RankSet};
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{Edition, addr_key, limits};
@@ -48,51 +48,72 @@ impl ListedMon {
 
     /// Sets the address, adding the default port if it has none.
     pub(super) fn with_addr(mut self, addr: &str) -> Self {
-        let has_port = addr_key(&Member::new("", addr).addr).1 != u128::MAX;
-        let addr = if has_port || addr.is_empty() {
-            addr.to_owned()
+        self.addr = if addr.is_empty() {
+            None
+        } else if is_printed_addr(addr) {
+            Some(addr.to_owned())
         } else if addr.contains(':') {
-            format!("[{addr}]:6789")
+            Some(format!("[{addr}]:6789"))
         } else {
-            format!("{addr}:6789")
+            Some(format!("{addr}:6789"))
         };
-        self.addr = Some(addr).filter(|addr| !addr.is_empty());
         self
+    }
+
+    fn to_member(&self) -> Member {
+        Member::new(&self.name, self.addr.as_deref().unwrap_or_default())
+    }
+
+    /// Returns what the monitor's row shows on its own: that it exists, and possibly whether it is running.
+    fn to_observation(&self) -> Observation {
+        let fact = match self.is_running {
+            Some(is_running) => Fact::Process { is_running },
+            None => Fact::Listed,
+        };
+        Observation::new(fact, vec![self.name.clone()], self.row.clone())
     }
 }
 
 impl Summary {
     /// Builds the parse result, guessing any missing ranks. Returns `None` if no monitors are listed.
-    pub(super) fn finish(mut self) -> Option<ParseResult> {
+    pub(super) fn finish(self) -> Option<ParseResult> {
         if self.mons.is_empty() {
             return None;
         }
+
+        let observations = self.facts();
+        let result = ParsedOutput::from_listing(self.into_listing(), |error| error);
+        Some(result.map(|parsed| ParsedOutput { observations, ..parsed }))
+    }
+
+    fn into_listing(mut self) -> Listing {
         let has_states = self.mons.iter().any(|mon| mon.is_up.is_some());
         let has_addresses = self.mons.iter().all(|mon| mon.addr.is_some());
-        let to_member = |mon: &ListedMon| Member::new(&mon.name, mon.addr.as_deref().unwrap_or_default());
-        let observations = self.facts();
-        self.sort_naturally();
+
         let mut remarks: Vec<Said> = Vec::new();
+        self.sort_naturally();
         if has_addresses && self.mons.iter().any(|mon| mon.rank.is_none()) {
-            self.mons.sort_by_cached_key(|mon| addr_key(&to_member(mon).addr));
-            remarks.push(if has_states { Phrase::GivenRanks } else { Phrase::PrintedRanksGuessed }.into());
+            self.mons.sort_by_cached_key(|mon| addr_key(&mon.to_member().addr));
+            let remark = if has_states { Phrase::GivenRanks } else { Phrase::PrintedRanksGuessed };
+            remarks.push(remark.into());
         }
         self.sort_by_rank();
+
         let up_mons = (0..limits::MONS_MAX as u8).zip(&self.mons).filter(|(_, mon)| mon.is_up != Some(false));
-        let listing = Listing {
+        let up_ranks: RankSet = up_mons.map(|(rank, _)| Rank(rank)).collect();
+        Listing {
             command: IMPORT_COMMANDS.iter().find(|command| **command == self.command).unwrap_or(&UNKNOWN_COMMAND_LABEL),
             monmap_epoch: self.monmap_epoch,
             fsid: self.fsid,
             edition: if self.is_modern { Edition::Modern } else { Edition::Luminous },
             election_epoch: self.election_epoch,
-            quorum: has_states.then(|| up_mons.map(|(rank, _)| Rank(rank)).collect::<RankSet>()),
+            quorum: has_states.then_some(up_ranks),
             is_summary: true,
             command_without_addrs: (!has_addresses).then_some(self.command),
-            mons: self.mons.iter().map(to_member).collect(),
+            mons: self.mons.iter().map(ListedMon::to_member).collect(),
             remarks,
             ..Listing::default()
-        };
-        Some(ParsedOutput::from_listing(listing, |error| error).map(|parsed| ParsedOutput { observations, ..parsed }))
+        }
     }
 
     fn facts(&self) -> Vec<Observation> {
@@ -101,37 +122,36 @@ impl Summary {
         if is_ranked {
             mons.sort_by_key(|mon| mon.rank);
         }
+
         // Report each monitor separately, because a list of processes, hosts or endpoints may differ from the monmap.
         if self.is_quorum_assumed || self.command == "microceph status" {
-            let to_fact =
-                |mon: &&ListedMon| mon.is_running.map_or(Fact::Listed, |is_running| Fact::Process { is_running });
             let named_mons = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
-            return named_mons
-                .map(|mon| Observation::new(to_fact(mon), vec![mon.name.clone()], mon.row.clone()))
-                .collect();
+            return named_mons.map(|mon| mon.to_observation()).collect();
         }
-        let to_member =
+
+        let members: Vec<String> =
+            mons.iter().filter(|mon| mon.is_up == Some(true)).map(|mon| mon.name.clone()).collect();
+        let to_entry =
             |mon: &&ListedMon| facts::new_member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()));
         let monmap = Monmap {
             epoch: self.monmap_epoch,
             fsid: self.fsid.clone(),
-            members: mons.iter().map(to_member).collect(),
+            members: mons.iter().map(to_entry).collect(),
             // `ceph status` lists the quorum in rank order, so a full quorum reveals every rank.
-            is_in_rank_order: is_ranked
-                || self.command == "ceph status" && mons.iter().all(|mon| mon.is_up == Some(true)),
+            is_in_rank_order: is_ranked || (self.command == "ceph status" && members.len() == mons.len()),
             ..Monmap::default()
         };
-        if mons.iter().any(|mon| mon.is_up.is_none()) || mons.iter().all(|mon| mon.is_up == Some(false)) {
+        if members.is_empty() || mons.iter().any(|mon| mon.is_up.is_none()) {
             return vec![new_observation(Fact::Monmap(monmap), Vec::new())];
         }
-        let members = mons.iter().filter(|mon| mon.is_up == Some(true)).map(|mon| mon.name.clone());
+
         let quorum = Quorum { monmap: Some(monmap), ..self.quorum(mons.len()) };
-        vec![new_observation(Fact::Quorum(quorum), members.collect())]
+        vec![new_observation(Fact::Quorum(quorum), members)]
     }
 
     fn quorum(&self, monmap_size: usize) -> Quorum {
         Quorum {
-            leader: Some(self.leader.clone()).filter(|name| !name.is_empty()),
+            leader: (!self.leader.is_empty()).then(|| self.leader.clone()),
             size: Some(monmap_size),
             epoch: self.election_epoch,
             age_secs: self.quorum_age_secs,
@@ -160,23 +180,30 @@ impl Summary {
         let mut mons_by_rank: Vec<Option<ListedMon>> = vec![None; self.mons.len()];
         let mut unranked_mons = Vec::new();
         for mon in self.mons.drain(..) {
-            match mon.rank.and_then(|rank| mons_by_rank.get_mut(rank)).filter(|slot| slot.is_none()) {
-                Some(slot) => *slot = Some(mon),
-                None => unranked_mons.push(mon),
+            match mon.rank.and_then(|rank| mons_by_rank.get_mut(rank)) {
+                Some(slot) if slot.is_none() => *slot = Some(mon),
+                _ => unranked_mons.push(mon),
             }
         }
+
         let mut unranked_mons = unranked_mons.into_iter();
-        self.mons = mons_by_rank.into_iter().filter_map(|slot| slot.or_else(|| unranked_mons.next())).collect();
+        for slot in mons_by_rank {
+            match slot {
+                Some(mon) => self.mons.push(mon),
+                None => self.mons.extend(unranked_mons.next()),
+            }
+        }
     }
 }
 
 /// Returns a key that sorts `node2` before `node10`.
 fn natural_sort_key(name: &str) -> Vec<(u64, String)> {
-    let parts = name.split_inclusive(|c: char| !c.is_ascii_digit());
-    parts
+    // Each part is a run of digits, which may be empty, and at most one other character.
+    name.split_inclusive(|c: char| !c.is_ascii_digit())
         .map(|part| {
-            let text = part.trim_start_matches(|c: char| c.is_ascii_digit());
-            (part[..part.len() - text.len()].parse().unwrap_or_default(), text.to_owned())
+            let suffix = part.trim_start_matches(|c: char| c.is_ascii_digit());
+            let digits = &part[..part.len() - suffix.len()];
+            (digits.parse().unwrap_or(0), suffix.to_owned())
         })
         .collect()
 }

@@ -8,7 +8,7 @@ use crate::input::decode::{quoted_printable, strip_colors};
 pub(in crate::input) fn strip_formatting(text: &str) -> String {
     let mut text = strip_colors(text);
     if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|marker| text.contains(marker)) {
-        text = strip_html(&text);
+        text = decode_html_entities(strip_html_tags(&text));
     }
     if quoted_printable::is_encoded(&text) {
         text = quoted_printable::decode(&text);
@@ -20,7 +20,12 @@ pub(in crate::input) fn strip_formatting(text: &str) -> String {
     if ["| mon.", "│"].iter().any(|marker| text.contains(marker)) {
         text = strip_table_borders(&text);
     }
-    rejoin_wrapped_lines(&strip_log_prefix(&group_by_host(&strip_quote_markers(&strip_line_numbers(&text)))))
+
+    text = strip_line_numbers(&text);
+    text = strip_quote_markers(&text);
+    text = group_by_host(&text);
+    text = strip_log_prefix(&text);
+    rejoin_wrapped_lines(&text)
 }
 
 /// Removes Markdown escapes, as in `last\_changed` or `\[v2:10.0.0.1:3300/0\]`. JSON's own escapes use other
@@ -30,29 +35,30 @@ fn unescape_markdown(text: &str) -> String {
     ESCAPED_CHARS.iter().fold(text.to_owned(), |text, c| text.replace(&["\\", c].concat(), c))
 }
 
-fn strip_html(text: &str) -> String {
+fn strip_html_tags(text: &str) -> String {
     const MAX_TAG_BYTES: usize = 200;
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some(offset) = rest.find('<') {
-        out.push_str(&rest[..offset]);
-        let after_bracket = &rest[offset + 1..];
-        let is_tag = after_bracket.starts_with(|c: char| c.is_ascii_alphabetic() || c == '/');
-        match after_bracket.bytes().take(MAX_TAG_BYTES).position(|byte| byte == b'>').filter(|_| is_tag) {
-            Some(tag_end) => {
-                // Separate table cells with a space.
-                if after_bracket.starts_with("td") || after_bracket.starts_with("th") {
-                    out.push(' ');
-                }
-                rest = &after_bracket[tag_end + 1..];
+    while let Some((before, after_bracket)) = rest.split_once('<') {
+        out.push_str(before);
+        if after_bracket.starts_with(|c: char| c.is_ascii_alphabetic() || c == '/')
+            && let Some(tag_end) = after_bracket.bytes().take(MAX_TAG_BYTES).position(|byte| byte == b'>')
+        {
+            // Separate table cells with a space.
+            if after_bracket.starts_with("td") || after_bracket.starts_with("th") {
+                out.push(' ');
             }
-            None => {
-                out.push('<');
-                rest = after_bracket;
-            }
+            rest = &after_bracket[tag_end + 1..];
+        } else {
+            out.push('<');
+            rest = after_bracket;
         }
     }
     out.push_str(rest);
+    out
+}
+
+fn decode_html_entities(text: String) -> String {
     const ENTITIES: [(&str, &str); 7] = [
         ("&quot;", "\""),
         ("&#34;", "\""),
@@ -62,34 +68,36 @@ fn strip_html(text: &str) -> String {
         ("&gt;", ">"),
         ("&amp;", "&"),
     ];
-    ENTITIES.iter().fold(out, |text, (entity, decoded)| text.replace(entity, decoded))
+    ENTITIES.iter().fold(text, |text, (entity, decoded)| text.replace(entity, decoded))
 }
 
 /// Rejoins JSON lines that a terminal wrapped at a fixed width, possibly inside a word.
 fn rejoin_wrapped_lines(text: &str) -> String {
     const MIN_TERMINAL_WIDTH: usize = 32;
     let lines: Vec<&str> = text.lines().collect();
-    let splits_string = |line: &&str| has_unmatched_quote(line);
-    if !lines.iter().any(splits_string) {
+    if !lines.iter().any(|line| has_unmatched_quote(line)) {
         return text.to_owned();
     }
+
+    // `out` gets one line for each input line, so that line numbers do not change.
     let mut out: Vec<String> = Vec::with_capacity(lines.len());
-    while let Some(first_line) = lines.get(out.len()) {
-        let start = out.len();
+    while out.len() < lines.len() {
+        let rest = &lines[out.len()..];
+        let width = rest[0].len();
+        if width < MIN_TERMINAL_WIDTH {
+            out.push(rest[0].to_owned());
+            continue;
+        }
+
         // Allow slightly different lengths, because trailing spaces are often lost.
-        let is_full_width =
-            |line: &&&str| line.len().abs_diff(first_line.len()) <= 2 && first_line.len() >= MIN_TERMINAL_WIDTH;
-        let full_width_count = lines[start..].iter().take_while(is_full_width).count().max(1);
-        let end = lines.len().min(start + full_width_count + 1);
-        let wrapped_lines = &lines[start..end];
-        if first_line.len() >= MIN_TERMINAL_WIDTH
-            && wrapped_lines.iter().any(splits_string)
-            && wrapped_lines.iter().any(|line| line.contains("\":"))
-        {
+        let full_width_count = rest.iter().take_while(|line| line.len().abs_diff(width) <= 2).count();
+        let wrapped_lines = &rest[..rest.len().min(full_width_count + 1)];
+        let splits_string = wrapped_lines.iter().any(|line| has_unmatched_quote(line));
+        if splits_string && wrapped_lines.iter().any(|line| line.contains("\":")) {
             out.push(wrapped_lines.concat());
-            out.resize(end, String::new());
+            out.extend(std::iter::repeat_n(String::new(), wrapped_lines.len() - 1));
         } else {
-            out.extend(lines[start..start + full_width_count].iter().map(|line| (*line).to_owned()));
+            out.extend(rest[..full_width_count].iter().map(|line| (*line).to_owned()));
         }
     }
     out.join("\n")
@@ -106,19 +114,17 @@ fn strip_table_borders(text: &str) -> String {
 
 /// Removes line numbers that are on separate lines, as in text copied from some web pages.
 fn strip_line_numbers(text: &str) -> String {
+    let mut lines: Vec<&str> = text.lines().collect();
     let mut next_number = 1;
-    let mut line_count = 0;
-    let consume_line_number = |line: &str, next_number: &mut usize| {
-        let is_match = line.trim().parse() == Ok(*next_number);
-        *next_number += usize::from(is_match);
-        is_match
-    };
-    let lines: Vec<&str> = text
-        .lines()
-        .inspect(|_| line_count += 1)
-        .map(|line| if consume_line_number(line, &mut next_number) { "" } else { line })
-        .collect();
-    if next_number > 5 && 3 * next_number >= line_count { lines.join("\n") } else { text.to_owned() }
+    for line in &mut lines {
+        if line.trim().parse() == Ok(next_number) {
+            *line = "";
+            next_number += 1;
+        }
+    }
+
+    let is_numbered = next_number > 5 && 3 * next_number >= lines.len();
+    if is_numbered { lines.join("\n") } else { text.to_owned() }
 }
 
 /// Removes email quote markers such as `> > ` from the start of lines.
@@ -130,40 +136,42 @@ fn strip_quote_markers(text: &str) -> String {
     if quoted_count < MIN_QUOTED_LINES && 2 * quoted_count <= line_count {
         return text.to_owned();
     }
+
     let strip_markers = |line| if is_quoted(&line) { line.trim_start_matches(['>', ' ', '\t']) } else { line };
     text.lines().map(strip_markers).collect::<Vec<_>>().join("\n")
 }
 
 /// Removes the `host1: ` prefixes of tools that query several hosts at once, and groups the interleaved lines by host.
 fn group_by_host(text: &str) -> String {
-    let split_host = |line: &'_ str| {
-        let (host, rest) = line.split_once(':')?;
-        let is_hostname = !host.is_empty() && host.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c));
-        is_hostname.then(|| (host.to_owned(), rest.strip_prefix(' ').unwrap_or(rest).to_owned()))
-    };
-    let mut host_outputs: Vec<(String, Vec<String>)> = Vec::new();
+    let mut host_outputs: Vec<(&str, Vec<&str>)> = Vec::new();
     let mut other_lines = Vec::new();
-    let mut prefixed_count = 0;
     for line in text.lines() {
-        let starts_output = |rest: &str| OUTPUT_START_MARKERS.iter().any(|marker| rest.starts_with(marker));
-        match split_host(line).ok_or(line) {
-            Ok((host, rest))
-                if host_outputs.iter().any(|(known_host, _)| *known_host == host) || starts_output(&rest) =>
-            {
-                prefixed_count += 1;
-                match host_outputs.iter_mut().find(|(known_host, _)| *known_host == host) {
-                    Some((_, lines)) => lines.push(rest),
-                    None => host_outputs.push((host, vec![rest])),
-                }
-            }
-            _ => other_lines.push(line),
+        let Some((host, rest)) = split_host_prefix(line) else {
+            other_lines.push(line);
+            continue;
+        };
+        if let Some((_, lines)) = host_outputs.iter_mut().find(|(known_host, _)| *known_host == host) {
+            lines.push(rest);
+        } else if OUTPUT_START_MARKERS.iter().any(|marker| rest.starts_with(marker)) {
+            host_outputs.push((host, vec![rest]));
+        } else {
+            other_lines.push(line);
         }
     }
-    if host_outputs.len() < 2 || prefixed_count < 3 * host_outputs.len() || prefixed_count < other_lines.len() {
+
+    let host_count = host_outputs.len();
+    let prefixed_lines: Vec<&str> = host_outputs.into_iter().flat_map(|(_, lines)| lines).collect();
+    if host_count < 2 || prefixed_lines.len() < 3 * host_count || prefixed_lines.len() < other_lines.len() {
         return text.to_owned();
     }
-    let lines = host_outputs.iter().flat_map(|(_, lines)| lines.iter().map(String::as_str));
-    lines.chain(other_lines).collect::<Vec<_>>().join("\n")
+    [prefixed_lines, other_lines].concat().join("\n")
+}
+
+/// Splits `host1: text` into the host and the text.
+fn split_host_prefix(line: &str) -> Option<(&str, &str)> {
+    let (host, rest) = line.split_once(':')?;
+    let is_hostname = !host.is_empty() && host.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c));
+    is_hostname.then(|| (host, rest.strip_prefix(' ').unwrap_or(rest)))
 }
 
 /// The strings that Ceph's JSON and monmap output begin with.
@@ -173,46 +181,50 @@ const OUTPUT_START_MARKERS: [&str; 3] = ["{", "epoch ", "dumped monmap epoch "];
 ///
 /// The prefix is taken from the line where JSON or a monmap begins. Its numbers may differ on other lines.
 fn strip_log_prefix(text: &str) -> String {
-    let lines: Vec<&str> = text.lines().collect();
-    let find_prefix = |line: &str| {
-        let line_prefix = OUTPUT_START_MARKERS.iter().find_map(|marker| {
-            line.trim_end().strip_suffix(marker.trim_end()).or_else(|| {
-                let (before, after) = line.split_once(marker)?;
-                (*marker != "{" && after.trim().bytes().all(|byte| byte.is_ascii_digit())).then_some(before)
-            })
-        });
-        line_prefix.filter(|before| !before.trim().is_empty()).map(str::to_owned)
-    };
     // Limit the number of prefixes to try, because later matches are usually lines inside the output.
     const MAX_CANDIDATES: usize = 20;
-    for prefix in lines.iter().filter_map(|line| find_prefix(line)).take(MAX_CANDIDATES) {
-        let match_count = lines.iter().filter(|line| strip_similar_prefix(line, &prefix).is_some()).count();
+    let lines: Vec<&str> = text.lines().collect();
+    let prefixes = lines.iter().filter_map(|line| text_before_output(line)).filter(|prefix| !prefix.trim().is_empty());
+    for prefix in prefixes.take(MAX_CANDIDATES) {
+        let match_count = lines.iter().filter(|line| strip_similar_prefix(line, prefix).is_some()).count();
         if match_count >= 4 && 2 * match_count >= lines.len() {
-            let stripped_lines = lines.iter().map(|line| strip_similar_prefix(line, &prefix).unwrap_or(line));
+            let stripped_lines = lines.iter().map(|line| strip_similar_prefix(line, prefix).unwrap_or(line));
             return stripped_lines.collect::<Vec<_>>().join("\n");
         }
     }
     text.to_owned()
 }
 
-/// Strips `prefix` from `line`, allowing numbers and whitespace to differ: `09:14 x` matches `10:00  x`.
-fn strip_similar_prefix<'a>(line: &'a str, prefix: &str) -> Option<&'a str> {
-    let (mut line, mut prefix) = (line, prefix);
-    while let Some(c) = prefix.chars().next() {
-        let is_same_class: fn(char) -> bool = match c {
-            _ if c.is_ascii_digit() => |c| c.is_ascii_digit(),
-            _ if c.is_whitespace() => char::is_whitespace,
-            _ => {
-                line = line.strip_prefix(c)?;
-                prefix = &prefix[c.len_utf8()..];
-                continue;
-            }
-        };
-        let rest = line.trim_start_matches(is_same_class);
-        if rest.len() == line.len() && !c.is_whitespace() {
-            return None;
+/// If `line` ends with the first line of an output, such as `{` or `epoch 3`, returns the text before that.
+fn text_before_output(line: &str) -> Option<&str> {
+    for marker in OUTPUT_START_MARKERS {
+        if let Some(before) = line.trim_end().strip_suffix(marker.trim_end()) {
+            return Some(before);
         }
-        (line, prefix) = (rest, prefix.trim_start_matches(is_same_class));
+        if marker != "{"
+            && let Some((before, epoch)) = line.split_once(marker)
+            && epoch.trim().bytes().all(|byte| byte.is_ascii_digit())
+        {
+            return Some(before);
+        }
+    }
+    None
+}
+
+/// Strips `prefix` from `line`, allowing numbers and whitespace to differ: `09:14 x` matches `10:00  x`.
+fn strip_similar_prefix<'a>(mut line: &'a str, mut prefix: &str) -> Option<&'a str> {
+    let is_digit = |c: char| c.is_ascii_digit();
+    while let Some(c) = prefix.chars().next() {
+        if is_digit(c) {
+            line = line.strip_prefix(is_digit)?.trim_start_matches(is_digit);
+            prefix = prefix.trim_start_matches(is_digit);
+        } else if c.is_whitespace() {
+            line = line.trim_start();
+            prefix = prefix.trim_start();
+        } else {
+            line = line.strip_prefix(c)?;
+            prefix = &prefix[c.len_utf8()..];
+        }
     }
     Some(line)
 }

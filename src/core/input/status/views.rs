@@ -23,20 +23,31 @@ pub struct View {
 
 /// Returns the latest status of each monitor, with its release from any output.
 pub(super) fn latest_views<'a>(outputs: impl Iterator<Item = &'a ParsedOutput>) -> Vec<View> {
-    const MAX_VIEWS: usize = 64;
     let mut views: Vec<View> = Vec::new();
-    for (view, listing) in outputs.flat_map(|parsed| parsed.views.iter().map(|view| (view, &parsed.listing))) {
-        let mut view = view.clone();
-        if let Some(mut listing) = listing.as_ref().filter(|_| !view.state.is_empty()).cloned() {
-            listing.assign_placeholders();
-            view.members = listing.mons.into_iter().map(|mon| (mon.name, mon.addr)).collect();
-        }
-        match views.iter().position(|existing| existing.mon == view.mon) {
-            Some(index) if view.state.is_empty() => views[index].release = view.release,
-            Some(index) => views[index] = View { release: views[index].release.take(), ..view },
-            None if views.len() < MAX_VIEWS => views.push(view),
-            None => {}
+    for output in outputs {
+        for mut view in output.views.iter().cloned() {
+            if !view.state.is_empty()
+                && let Some(mut listing) = output.listing.clone()
+            {
+                listing.assign_placeholders();
+                view.members = listing.mons.into_iter().map(|mon| (mon.name, mon.addr)).collect();
+            }
+            add_or_update(&mut views, view);
         }
     }
     views
+}
+
+/// A view without a state updates only the monitor's release. Any other view updates everything except the release.
+fn add_or_update(views: &mut Vec<View>, view: View) {
+    const MAX_VIEWS: usize = 64;
+    if let Some(existing) = views.iter_mut().find(|existing| existing.mon == view.mon) {
+        if view.state.is_empty() {
+            existing.release = view.release;
+        } else {
+            *existing = View { release: existing.release.take(), ..view };
+        }
+    } else if views.len() < MAX_VIEWS {
+        views.push(view);
+    }
 }

@@ -40,25 +40,30 @@ fn parse_element<'a>(rest: &mut &'a str, depth: usize) -> Option<(&'a str, Value
     if depth > MAX_DEPTH || name.starts_with('/') {
         return None;
     }
+
     let mut children = Vec::new();
     loop {
-        let (text, _) = content.split_once('<')?;
-        let next_tag = &content[text.len()..];
-        if let Some(after_element) =
-            next_tag.strip_prefix("</").and_then(|closing_tag| closing_tag.strip_prefix(name)?.strip_prefix('>'))
-        {
+        let (text, next_tag) = content.split_at(content.find('<')?);
+        if let Some(after_element) = strip_closing_tag(next_tag, name) {
             *rest = after_element;
-            let data = match text.trim() {
-                _ if LIST_ELEMENTS.contains(&name) => {
-                    Data::List(children.into_iter().map(|(_, value)| value).collect())
-                }
-                text if children.is_empty() => return Some((name, parse(text).unwrap_or_else(|_| text.into()))),
-                _ => Data::Object(children.into_iter().map(|(name, value)| Field::new(name, value)).collect()),
-            };
-            return Some((name, data.into()));
+            return Some((name, element_value(name, text.trim(), children)));
         }
         content = next_tag;
         children.push(parse_element(&mut content, depth + 1)?);
+    }
+}
+
+fn strip_closing_tag<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+    text.strip_prefix("</")?.strip_prefix(name)?.strip_prefix('>')
+}
+
+fn element_value(name: &str, text: &str, children: Vec<(&str, Value)>) -> Value {
+    if LIST_ELEMENTS.contains(&name) {
+        Data::List(children.into_iter().map(|(_, value)| value).collect()).into()
+    } else if children.is_empty() {
+        parse(text).unwrap_or_else(|_| text.into())
+    } else {
+        Data::Object(children.into_iter().map(|(name, value)| Field::new(name, value)).collect()).into()
     }
 }
 

@@ -18,6 +18,53 @@ struct Token<'a> {
     line: u32,
 }
 
+impl Token<'_> {
+    fn is_item_marker(&self) -> bool {
+        self.text.is_empty()
+    }
+
+    fn position(&self) -> Place {
+        Place { line: self.line, column: self.indent as u32 + 1 }
+    }
+
+    /// Whether `next` begins this token's value. List items may have the same indentation as their key.
+    fn is_parent_of(&self, next: &Self) -> bool {
+        next.indent > self.indent || (next.indent == self.indent && next.is_item_marker() && !self.is_item_marker())
+    }
+
+    /// Whether `token` is outside the block that this token begins.
+    fn block_ends_at(&self, token: &Self) -> bool {
+        token.indent < self.indent || (token.indent == self.indent && token.is_item_marker() != self.is_item_marker())
+    }
+}
+
+/// Consecutive YAML-like lines.
+#[derive(Default)]
+struct Group<'a> {
+    /// The tokens of the current document.
+    tokens: Vec<Token<'a>>,
+    documents: Vec<Value>,
+    has_marker: bool,
+}
+
+impl Group<'_> {
+    fn end_document(&mut self) {
+        let mut rest = self.tokens.as_slice();
+        while !rest.is_empty() {
+            self.documents.push(parse_block(&mut rest, 0));
+        }
+        self.tokens.clear();
+    }
+
+    fn into_value(mut self) -> Option<Value> {
+        if !self.has_marker {
+            return None;
+        }
+        self.end_document();
+        if self.documents.len() == 1 { self.documents.pop() } else { Some(self.documents.into()) }
+    }
+}
+
 /// Parses each group of consecutive YAML-like lines that contains one of `MARKER_KEYS`. A group with several documents
 /// becomes a list.
 pub(super) fn find_values(text: &str) -> Vec<Value> {
@@ -25,52 +72,49 @@ pub(super) fn find_values(text: &str) -> Vec<Value> {
     if !MARKER_KEYS.iter().any(|key| text.contains(key)) {
         return values;
     }
-    let (mut tokens, mut documents, mut has_marker) = (Vec::new(), Vec::new(), false);
-    // Append a line that is not YAML, so that the loop also parses the last group.
-    const SENTINEL_LINE: &str = "the end";
-    for (index, line) in text.lines().chain([SENTINEL_LINE]).enumerate() {
+
+    let mut group = Group::default();
+    for (index, line) in text.lines().enumerate() {
         let trimmed = line.trim();
         if trimmed.is_empty() {
             continue;
         }
         if trimmed == "---" {
-            parse_blocks(&tokens, &mut documents);
-            tokens.clear();
-            continue;
+            group.end_document();
+        } else if looks_like_yaml(trimmed) {
+            group.has_marker |= MARKER_KEYS.iter().any(|key| trimmed.trim_start_matches("- ").starts_with(key));
+            tokenize_line(&mut group.tokens, line, index as u32 + 1);
+        } else {
+            values.extend(group.into_value());
+            group = Group::default();
         }
-        if looks_like_yaml(trimmed) {
-            has_marker |= MARKER_KEYS.iter().any(|key| trimmed.trim_start_matches("- ").starts_with(key));
-            tokenize_line(&mut tokens, line, index as u32 + 1);
-            continue;
-        }
-        if has_marker {
-            parse_blocks(&tokens, &mut documents);
-            values.push(if documents.len() == 1 {
-                documents.swap_remove(0)
-            } else {
-                std::mem::take(&mut documents).into()
-            });
-        }
-        (tokens, documents, has_marker) = (Vec::new(), Vec::new(), false);
     }
+    values.extend(group.into_value());
     values
 }
 
-fn parse_blocks(mut rest: &[Token<'_>], values: &mut Vec<Value>) {
-    while let Some(first_token) = rest.first() {
-        values.push(parse_block(&mut rest, first_token.indent, 0));
+fn looks_like_yaml(line: &str) -> bool {
+    let line = strip_comment(line).trim_start_matches("- ");
+    match split_key(line) {
+        Some((key, _)) => !key.contains([' ', '{', '[', '$']),
+        None => !line.contains(' '),
     }
 }
 
-fn looks_like_yaml(line: &str) -> bool {
-    let line = line.split(" #").next().unwrap_or_default().trim_start_matches("- ");
-    let key = line.split_once(": ").map_or_else(|| line.strip_suffix(':'), |(key, _)| Some(key));
-    key.map_or(!line.contains(' '), |key| !key.contains([' ', '{', '[', '$']))
+fn strip_comment(text: &str) -> &str {
+    text.split_once(" #").map_or(text, |(before, _)| before)
+}
+
+/// Splits `key: value` or `key:` into the key and the value.
+fn split_key(text: &str) -> Option<(&str, &str)> {
+    text.split_once(": ").or_else(|| text.strip_suffix(':').map(|key| (key, "")))
 }
 
 fn tokenize_line<'a>(tokens: &mut Vec<Token<'a>>, line: &'a str, line_number: u32) {
     let mut text = line.trim_start();
-    while let Some(rest) = text.strip_prefix('-').filter(|rest| rest.is_empty() || rest.starts_with(' ')) {
+    while let Some(rest) = text.strip_prefix('-')
+        && (rest.is_empty() || rest.starts_with(' '))
+    {
         tokens.push(Token { indent: line.len() - text.len(), text: "", line: line_number });
         text = rest.trim_start();
     }
@@ -79,49 +123,48 @@ fn tokenize_line<'a>(tokens: &mut Vec<Token<'a>>, line: &'a str, line_number: u3
     }
 }
 
-/// Parses the block at `indent`, and advances `rest` past it by at least one token.
-fn parse_block(rest: &mut &[Token<'_>], indent: usize, depth: usize) -> Value {
+/// Parses the block that begins with the first token, and advances `rest` past it by at least one token.
+fn parse_block(rest: &mut &[Token<'_>], depth: usize) -> Value {
     let Some(first_token) = rest.first().copied() else { return Data::Null.into() };
-    let position = Place { line: first_token.line, column: first_token.indent as u32 + 1 };
-    let (mut items, mut fields) = (Vec::new(), Vec::new());
+    let mut items = Vec::new();
+    let mut fields = Vec::new();
     while let Some((token, later_tokens)) = rest.split_first() {
-        if token.indent < indent || token.indent == indent && token.text.is_empty() != first_token.text.is_empty() {
+        if first_token.block_ends_at(token) {
             break;
         }
         *rest = later_tokens;
         // Skip a token that is indented too deeply to have a parent.
-        if token.indent > indent {
+        if token.indent > first_token.indent {
             continue;
         }
-        // List items may have the same indentation as their key.
-        let child_token = later_tokens.first().filter(|child_token| {
-            child_token.indent > indent
-                || child_token.indent == indent && child_token.text.is_empty() && !token.text.is_empty()
-        });
-        let child_indent = child_token.map(|child| child.indent).filter(|_| depth < MAX_DEPTH);
-        let (name, value_text) =
-            token.text.split_once(": ").or_else(|| Some((token.text.strip_suffix(':')?, ""))).unzip();
-        let value = match child_indent {
-            Some(child_indent) => parse_block(rest, child_indent, depth + 1),
-            None => parse_scalar(value_text.unwrap_or(token.text).trim()),
+
+        let (name, value_text) = match split_key(token.text) {
+            Some((name, value_text)) => (Some(name), value_text),
+            None => (None, token.text),
         };
-        let value = Value::new(Place { line: token.line, column: token.indent as u32 + 1 }, value.data);
+        let has_block = depth < MAX_DEPTH && later_tokens.first().is_some_and(|next| token.is_parent_of(next));
+        let value = if has_block { parse_block(rest, depth + 1) } else { parse_scalar(value_text.trim()) };
+        let value = Value::new(token.position(), value.data);
         match name {
             Some(name) => fields.push(Field { name: name.trim_matches(['"', '\'']).to_owned(), at: value.at, value }),
-            None if token.text.is_empty() => items.push(value),
+            None if token.is_item_marker() => items.push(value),
             None if fields.is_empty() => return value,
             // Ignore a stray word or closing code fence after the mapping.
             None => {}
         }
     }
-    Value::new(position, if first_token.text.is_empty() { Data::List(items) } else { Data::Object(fields) })
+
+    let data = if first_token.is_item_marker() { Data::List(items) } else { Data::Object(fields) };
+    Value::new(first_token.position(), data)
 }
 
 fn parse_scalar(text: &str) -> Value {
+    if let Some(unquoted) = text.strip_prefix('\'').and_then(|text| text.strip_suffix('\'')) {
+        return unquoted.into();
+    }
     let is_quoted = text.starts_with(['"', '\'']);
-    let text = if is_quoted { text } else { text.split(" #").next().unwrap_or_default().trim_end() };
-    let unquoted = text.strip_prefix('\'').and_then(|text| text.strip_suffix('\''));
-    unquoted.map(Value::from).or_else(|| parse(text).ok()).unwrap_or_else(|| text.into())
+    let text = if is_quoted { text } else { strip_comment(text).trim_end() };
+    parse(text).unwrap_or_else(|_| text.into())
 }
 
 #[cfg(test)]

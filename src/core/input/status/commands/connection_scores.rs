@@ -8,13 +8,14 @@ use crate::scenario::syntax::{Node, Value};
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let own_rank = integer_field(node, "rank");
     let mut observations = Vec::new();
-    for report in child_values(node.get("reports")?.value) {
-        let report = Node::root(report);
-        let (Some(rank), Some(peers)) = (integer_field(&report, "rank"), report.get("peer_scores")) else { continue };
+    for report in child_values(node.get("reports")?.value).map(Node::root) {
+        let Some(rank) = integer_field(&report, "rank") else { continue };
+        let Some(peers) = report.get("peer_scores") else { continue };
         for peer in child_values(peers.value).map(Node::root) {
             let is_alive = peer.get("peer_alive")?.bool().ok()?;
+            let peer_rank = integer_field(&peer, "peer_rank")?;
             let fact = Fact::Ping { is_alive, is_firsthand: own_rank == Some(rank) };
-            let ping = new_observation(fact, vec![rank_placeholder(integer_field(&peer, "peer_rank")?)]);
+            let ping = new_observation(fact, vec![rank_placeholder(peer_rank)]);
             observations.push(Observation { reporter: Some(rank_placeholder(rank)), ..ping });
         }
     }

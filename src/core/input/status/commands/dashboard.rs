@@ -3,8 +3,7 @@
 
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult};
-use crate::input::status::import::Member;
-use crate::scenario::addr_key;
+use crate::input::status::import::is_printed_addr;
 
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 400;
@@ -12,6 +11,7 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     if !is_heading(lines.current_line()) {
         return None;
     }
+
     let mut summary = Summary { command: "ceph dashboard", ..Summary::default() };
     let mut is_in_quorum = true;
     let mut previous_words = ["", ""];
@@ -23,13 +23,13 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
             is_in_quorum = false;
         }
         for word in line.split_whitespace() {
+            // A row is a name, a rank and an address.
             let [name, rank] = previous_words;
             if let Ok(rank) = rank.parse()
-                && addr_key(&Member::new("", word).addr).1 != u128::MAX
+                && is_printed_addr(word)
             {
-                summary
-                    .mons
-                    .push(ListedMon { rank: Some(rank), ..ListedMon::new(name, Some(is_in_quorum)).with_addr(word) });
+                let mon = ListedMon::new(name, Some(is_in_quorum)).with_addr(word);
+                summary.mons.push(ListedMon { rank: Some(rank), ..mon });
             }
             previous_words = [previous_words[1], word];
         }

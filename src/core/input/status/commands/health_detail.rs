@@ -15,39 +15,51 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     if lines.lines_above(1).any(|line| parse_down_line(line).is_some()) {
         return None;
     }
-    let mut summary = Summary { command: "ceph health detail", ..Summary::default() };
-    let quorum_line_parts = lines
-        .lines_above(MAX_LINES)
-        .chain(lines.lines_ahead(1).iter().copied())
-        .find_map(|line| line.split_once("down, quorum "));
-    let words: Vec<&str> = quorum_line_parts?.1.split_whitespace().collect();
-    // Releases before Luminous print the ranks before the names.
-    let ranks: Vec<Option<usize>> = words.first()?.split(',').map(|rank| rank.parse().ok()).collect();
-    let names =
-        words.get(1).filter(|names| ranks.iter().all(Option::is_some) && names.split(',').count() == ranks.len());
-    for (index, name) in names.or(words.first())?.split(',').enumerate().filter(|(_, name)| !name.is_empty()) {
-        let rank = ranks.get(index).copied().flatten().filter(|_| names.is_some());
-        summary.mons.push(ListedMon { rank, ..ListedMon::new(name, Some(true)) });
-    }
-    summary.mons.extend(lines.lines_ahead(MAX_LINES).iter().map_while(|line| parse_down_line(line)));
-    let mon_count =
-        quorum_line_parts?.0.strip_suffix(" mons ").and_then(|count| count.rsplit_once('/')?.1.parse::<usize>().ok());
-    if mon_count.is_some_and(|mon_count| mon_count > summary.mons.len()) {
+
+    let line = lines.current_line();
+    let (before_quorum, quorum) =
+        lines.lines_above(MAX_LINES).chain([line]).find_map(|line| line.split_once("down, quorum "))?;
+    let mut mons = parse_quorum(quorum)?;
+    mons.extend(lines.lines_ahead(MAX_LINES).iter().map_while(|line| parse_down_line(line)));
+    if parse_mon_count(before_quorum).is_some_and(|mon_count| mon_count > mons.len()) {
         return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
     }
-    summary.is_modern = lines.current_line().contains("v2:") || lines.current_line().contains("v1:");
+
     // If these lines come from a log, mark the quorum as assumed, because it may be out of date.
-    summary.is_quorum_assumed =
-        ["cluster [WRN]", "log [WRN]"].iter().any(|prefix| lines.current_line().contains(prefix))
-            || lines.lines_above(MAX_LINES).any(|line| line.contains("Health detail: "));
-    summary.finish()
+    let is_from_log = line.contains("cluster [WRN]")
+        || line.contains("log [WRN]")
+        || lines.lines_above(MAX_LINES).any(|line| line.contains("Health detail: "));
+    let is_modern = line.contains("v2:") || line.contains("v1:");
+    Summary { command: "ceph health detail", mons, is_modern, is_quorum_assumed: is_from_log, ..Summary::default() }
+        .finish()
+}
+
+/// Parses `a,b` or `0,1 a,b`. Releases before Luminous print the ranks before the names.
+fn parse_quorum(text: &str) -> Option<Vec<ListedMon>> {
+    let mut words = text.split_whitespace();
+    let first_list = words.next()?;
+    let ranks: Option<Vec<usize>> = first_list.split(',').map(|rank| rank.parse().ok()).collect();
+    let (names, ranks) = match (words.next(), ranks) {
+        (Some(names), Some(ranks)) if names.split(',').count() == ranks.len() => (names, ranks),
+        _ => (first_list, Vec::new()),
+    };
+
+    let members = names.split(',').enumerate().filter(|(_, name)| !name.is_empty());
+    let to_mon = |(index, name)| ListedMon { rank: ranks.get(index).copied(), ..ListedMon::new(name, Some(true)) };
+    Some(members.map(to_mon).collect())
+}
+
+/// Parses the total number of monitors from text that ends with `1/3 mons `.
+fn parse_mon_count(text: &str) -> Option<usize> {
+    let (_, total) = text.strip_suffix(" mons ")?.rsplit_once('/')?;
+    total.parse().ok()
 }
 
 fn parse_down_line(line: &str) -> Option<ListedMon> {
     let (before, rest) = line.split_once(" (rank ")?;
     let (rank, rest) = rest.split_once(") addr ")?;
     let (addr, _) = rest.split_once(" is down")?;
-    let name = before.rsplit_once("mon.").map(|(_, name)| name)?;
+    let (_, name) = before.rsplit_once("mon.")?;
     Some(ListedMon { rank: rank.parse().ok(), ..ListedMon::new(name, Some(false)).with_addr(addr) })
 }
 
@@ -57,11 +69,15 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let Some(mon_down_check) = checks.get("MON_DOWN") else {
         return Some(Ok(quorum_with_unknown_members(node)));
     };
+
     let mut messages = Vec::new();
-    messages.extend(mon_down_check.get("summary").and_then(|summary| text_field(&summary, "message")));
-    let detail = mon_down_check.get("detail");
-    let detail_items = detail.iter().flat_map(|node| node.items_or_self());
-    messages.extend(detail_items.filter_map(|item| text_field(&item, "message")));
+    if let Some(summary) = mon_down_check.get("summary") {
+        messages.extend(text_field(&summary, "message"));
+    }
+    if let Some(detail) = mon_down_check.get("detail") {
+        messages.extend(detail.items_or_self().filter_map(|item| text_field(&item, "message")));
+    }
+
     let messages: Vec<&str> = messages.iter().map(String::as_str).collect();
     let result = (1..messages.len()).find_map(|index| parse_text(&LineCursor { lines: &messages, index }));
     Some(result.unwrap_or_else(|| Ok(quorum_with_unknown_members(node))))

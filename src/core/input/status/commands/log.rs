@@ -6,51 +6,75 @@ use super::{LineCursor, ParseResult, ParsedOutput};
 use crate::input::observation::Fact;
 use crate::text::Phrase;
 
+#[derive(Clone, Copy)]
+struct RankedName<'a> {
+    rank: usize,
+    name: &'a str,
+}
+
+impl RankedName<'_> {
+    fn to_listed_mon(self, is_up: bool) -> ListedMon {
+        ListedMon { rank: Some(self.rank), ..ListedMon::new(self.name, Some(is_up)) }
+    }
+}
+
 /// Parses `mon.a is new leader, mons a,c in quorum (ranks 0,2)`.
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES_BEFORE: usize = 400;
-    const MAX_LINES_AFTER: usize = 20;
     let members = parse_quorum(lines.current_line())?;
-    let to_mon =
-        |(rank, name): &(usize, &str), is_up| ListedMon { rank: Some(*rank), ..ListedMon::new(name, Some(is_up)) };
-    let mut summary = Summary { command: "ceph log last", is_quorum_assumed: true, ..Summary::default() };
-    summary.mons = members.iter().map(|member| to_mon(member, true)).collect();
+    let mut mons: Vec<ListedMon> = members.iter().map(|member| member.to_listed_mon(true)).collect();
+
     // Add the monitors that are out of quorum. This line omits their names, so look them up in earlier quorums.
-    let mon_count =
-        lines.lines_ahead(MAX_LINES_AFTER).iter().find_map(|line| parse_mon_count(line)).unwrap_or_default();
-    let rank_limit = members.iter().map(|(rank, _)| *rank).max()?.max(mon_count).min(64);
-    let missing_ranks: Vec<usize> =
-        (0..rank_limit).filter(|rank| members.iter().all(|(member_rank, _)| member_rank != rank)).collect();
-    let earlier_members: Vec<(usize, &str)> = match missing_ranks[..] {
-        [] => Vec::new(),
-        _ => lines.lines_above(MAX_LINES_BEFORE).filter_map(parse_quorum).flatten().collect(),
-    };
+    let missing_ranks = missing_ranks(lines, &members)?;
+    let mut former_members = Vec::new();
+    if !missing_ranks.is_empty() {
+        let earlier_members = lines.lines_above(MAX_LINES_BEFORE).filter_map(parse_quorum).flatten();
+        former_members.extend(earlier_members);
+    }
+    let is_absent = |name: &str| members.iter().all(|member| member.name != name);
     let mut has_unnamed_mon = false;
     for rank in missing_ranks {
-        let earlier_member = earlier_members.iter().find(|(earlier_rank, name)| {
-            *earlier_rank == rank && members.iter().all(|(_, member_name)| member_name != name)
-        });
-        let placeholder = format!("rank-{rank}");
-        has_unnamed_mon |= earlier_member.is_none();
-        summary.mons.push(to_mon(earlier_member.unwrap_or(&(rank, &placeholder)), false));
+        if let Some(former) = former_members.iter().find(|former| former.rank == rank && is_absent(former.name)) {
+            mons.push(former.to_listed_mon(false));
+        } else {
+            mons.push(RankedName { rank, name: &format!("rank-{rank}") }.to_listed_mon(false));
+            has_unnamed_mon = true;
+        }
     }
-    let mut result = summary.finish()?;
+
+    let mut result =
+        Summary { command: "ceph log last", mons, is_quorum_assumed: true, ..Summary::default() }.finish()?;
     if let Ok(ParsedOutput { listing: Some(listing), observations, .. }) = &mut result {
-        let names = members.iter().map(|(_, name)| (*name).to_owned()).collect();
+        let names = members.iter().map(|member| member.name.to_owned()).collect();
         observations.push(new_observation(Fact::UndatedVictory, names));
         listing.remarks.push(Phrase::GivenPastQuorum.into());
-        listing.remarks.extend(has_unnamed_mon.then(|| Phrase::GivenUnnamed.into()));
+        if has_unnamed_mon {
+            listing.remarks.push(Phrase::GivenUnnamed.into());
+        }
     }
     Some(result)
 }
 
-/// Parses the total number of monitors from `1/3 mons down`.
-fn parse_mon_count(line: &str) -> Option<usize> {
-    line.split_once(" mons down")?.0.rsplit_once('/')?.1.parse().ok()
+/// Returns the ranks that are not in the quorum. The highest rank, or a later health check, shows how many there are.
+fn missing_ranks(lines: &LineCursor<'_>, members: &[RankedName<'_>]) -> Option<Vec<usize>> {
+    const MAX_LINES_AFTER: usize = 20;
+    let highest_rank = members.iter().map(|member| member.rank).max()?;
+    let mon_count = lines.lines_ahead(MAX_LINES_AFTER).iter().find_map(|line| parse_mon_count(line)).unwrap_or(0);
+    let rank_limit = highest_rank.max(mon_count).min(64);
+    Some((0..rank_limit).filter(|rank| members.iter().all(|member| member.rank != *rank)).collect())
 }
 
-fn parse_quorum(line: &str) -> Option<Vec<(usize, &str)>> {
-    let (names, rest) = line.split_once(", mons ")?.1.split_once(" in quorum (ranks ")?;
-    let ranks: Option<Vec<usize>> = rest.split(')').next()?.split(',').map(|rank| rank.parse().ok()).collect();
-    Some(ranks?.into_iter().zip(names.split(',')).collect())
+/// Parses the total number of monitors from `1/3 mons down`.
+fn parse_mon_count(line: &str) -> Option<usize> {
+    let (before, _) = line.split_once(" mons down")?;
+    let (_, total) = before.rsplit_once('/')?;
+    total.parse().ok()
+}
+
+fn parse_quorum(line: &str) -> Option<Vec<RankedName<'_>>> {
+    let (_, rest) = line.split_once(", mons ")?;
+    let (names, rest) = rest.split_once(" in quorum (ranks ")?;
+    let rank_list = rest.split(')').next()?;
+    let ranks: Vec<usize> = rank_list.split(',').map(|rank| rank.parse().ok()).collect::<Option<_>>()?;
+    Some(ranks.into_iter().zip(names.split(',')).map(|(rank, name)| RankedName { rank, name }).collect())
 }

@@ -6,15 +6,15 @@ use super::{LineCursor, ParseResult};
 /// Parses pairs of lines such as `- node-a (10.0.0.1)` and `Services: mds, mgr, mon, osd`.
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 200;
-    let mut summary = Summary { command: "microceph status", is_modern: true, ..Summary::default() };
-    for line_pair in lines.lines_ahead(MAX_LINES).windows(2) {
-        let services = line_pair[1].trim().strip_prefix("Services:").unwrap_or_default();
-        let host = line_pair[0].trim().strip_prefix("- ").and_then(|host| host.strip_suffix(')')?.split_once(" ("));
-        if let Some((name, addr)) = host
-            && services.split(',').any(|service| service.trim() == "mon")
-        {
-            summary.mons.push(ListedMon::new(name, None).with_addr(addr));
-        }
-    }
-    summary.finish()
+    let line_pairs = lines.lines_ahead(MAX_LINES).windows(2);
+    let mons = line_pairs.filter_map(|pair| parse_mon_host(pair[0], pair[1])).collect();
+    Summary { command: "microceph status", mons, is_modern: true, ..Summary::default() }.finish()
+}
+
+/// Returns the host's monitor, if it runs one.
+fn parse_mon_host(host_line: &str, services_line: &str) -> Option<ListedMon> {
+    let (name, addr) = host_line.trim().strip_prefix("- ")?.strip_suffix(')')?.split_once(" (")?;
+    let services = services_line.trim().strip_prefix("Services:")?;
+    let has_mon = services.split(',').any(|service| service.trim() == "mon");
+    has_mon.then(|| ListedMon::new(name, None).with_addr(addr))
 }

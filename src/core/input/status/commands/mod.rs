@@ -135,15 +135,17 @@ impl<'a> LineCursor<'a> {
     /// Parses consecutive table rows. Returns `None` unless the current line is the first row.
     pub(super) fn parse_rows(&self, parse_row: impl Fn(&str) -> Option<ListedMon>) -> Option<Vec<ListedMon>> {
         const MAX_ROWS: usize = 64;
-        let is_first_row = !self.lines_above(1).any(|line| parse_row(line).is_some());
-        let parse_with_source = |(row_index, text): (u64, &&str)| {
-            parse_row(text).map(|mon| ListedMon {
-                row: Source { line: row_index, text: excerpt(text), ..Source::default() },
-                ..mon
-            })
-        };
-        let rows: Vec<ListedMon> = (0..).zip(self.lines_ahead(MAX_ROWS)).map_while(parse_with_source).collect();
-        (is_first_row && !rows.is_empty()).then_some(rows)
+        if self.lines_above(1).any(|line| parse_row(line).is_some()) {
+            return None;
+        }
+
+        let mut mons = Vec::new();
+        for (row_index, line) in (0..).zip(self.lines_ahead(MAX_ROWS)) {
+            let Some(mon) = parse_row(line) else { break };
+            let row = Source { line: row_index, text: excerpt(line), ..Source::default() };
+            mons.push(ListedMon { row, ..mon });
+        }
+        if mons.is_empty() { None } else { Some(mons) }
     }
 
     pub(super) fn position(&self) -> Place {
@@ -153,16 +155,16 @@ impl<'a> LineCursor<'a> {
 
 /// Parses a JSON output that contains a complete monmap.
 fn parse_monmap(node: &Node<'_>) -> ParseResult {
-    if let Some(mons) = node.get("monmap").as_ref().unwrap_or(node).get("mons") {
+    let nested_monmap = node.get("monmap");
+    let monmap = nested_monmap.as_ref().unwrap_or(node);
+    if let Some(mons) = monmap.get("mons") {
         let max_rank = mons.items_or_self().filter_map(|mon| integer_field(&mon, "rank")).max();
         if max_rank.is_some_and(|max_rank| max_rank >= mons.items_or_self().count() as u64) {
             return Err(mons.error(Phrase::PrintedCutOff));
         }
     }
-    let monmap = node.get("monmap");
-    ParsedOutput::from_listing(import::read_listing(node)?, |error| {
-        monmap.as_ref().unwrap_or(node).attach_location(error)
-    })
+
+    ParsedOutput::from_listing(import::read_listing(node)?, |error| monmap.attach_location(error))
 }
 
 pub(super) fn text_field(node: &Node<'_>, name: &str) -> Option<String> {

@@ -12,8 +12,9 @@ const MAX_DUMP_LINES: usize = 80;
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     // Require one of these fields, because health output also has a `mons` list, which is not a monmap.
     const MEMBER_FIELDS: [&str; 4] = ["rank", "addr", "public_addr", "public_addrs"];
-    let is_member = |mon: Node<'_>| MEMBER_FIELDS.iter().any(|name| mon.get(name).is_some());
-    if !node.get("mons")?.items_or_self().next().is_none_or(is_member) {
+    if let Some(first_mon) = node.get("mons")?.items_or_self().next()
+        && !MEMBER_FIELDS.iter().any(|name| first_mon.get(name).is_some())
+    {
         return None;
     }
     Some(parse_monmap(node))
@@ -21,7 +22,10 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
 
 /// Parses a bare list of monitors, as printed by `jq .monmap.mons`.
 pub(super) fn parse_list(node: &Node<'_>) -> Option<ParseResult> {
-    let monmap = Data::Object(vec![Field::new("mons", node.is_list().then(|| node.value.clone())?)]).into();
+    if !node.is_list() {
+        return None;
+    }
+    let monmap = Data::Object(vec![Field::new("mons", node.value.clone())]).into();
     Some(parse_monmap(&Node::root(&monmap)))
 }
 
@@ -45,24 +49,31 @@ pub(super) fn parse_monmaptool(lines: &LineCursor<'_>) -> Option<ParseResult> {
 
 /// Parses a dump that was pasted without its header, starting at the line for rank 0.
 pub(super) fn parse_headerless(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    (is_rank_zero_line(lines.current_line()) && !lines.lines_above(MAX_DUMP_LINES).any(is_epoch_line))
-        .then(|| parse_dump_at(lines, 0))
-        .flatten()
+    if !is_rank_zero_line(lines.current_line()) || lines.lines_above(MAX_DUMP_LINES).any(is_epoch_line) {
+        return None;
+    }
+    parse_dump_at(lines, 0)
 }
 
 /// Parses a dump on a single line, because some web pages remove line breaks.
 pub(super) fn parse_single_line(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    let mut multiline_text = String::new();
-    let mut words = lines.current_line().split_whitespace().peekable();
-    while let Some(word) = words.next() {
-        let is_addr = |next: &&str| next.contains(':');
-        let starts_line = is_rank_label(word) && words.peek().is_some_and(is_addr) || HEADER_KEYS.contains(&word);
-        multiline_text.push(if starts_line && !multiline_text.ends_with("monmap") { '\n' } else { ' ' });
-        multiline_text.push_str(word);
-    }
-    let split_lines: Vec<&str> = multiline_text.lines().collect();
+    let text = restore_line_breaks(lines.current_line());
+    let split_lines: Vec<&str> = text.lines().collect();
     let index = split_lines.iter().position(|line| is_epoch_line(line))?;
-    Some(parse_dump_at(&LineCursor { lines: &split_lines, index }, 0)?.map_err(|error| error.at(lines.position())))
+    let result = parse_dump_at(&LineCursor { lines: &split_lines, index }, 0)?;
+    Some(result.map_err(|error| error.at(lines.position())))
+}
+
+fn restore_line_breaks(line: &str) -> String {
+    let mut text = String::new();
+    let mut words = line.split_whitespace().peekable();
+    while let Some(word) = words.next() {
+        let starts_member = is_rank_label(word) && words.peek().is_some_and(|addr| addr.contains(':'));
+        let starts_line = (starts_member || HEADER_KEYS.contains(&word)) && !text.ends_with("monmap");
+        text.push(if starts_line { '\n' } else { ' ' });
+        text.push_str(word);
+    }
+    text
 }
 
 fn is_rank_zero_line(line: &str) -> bool {
@@ -78,43 +89,59 @@ fn is_epoch_line(line: &str) -> bool {
 /// Parses the monmap that begins `offset` lines after the current one.
 fn parse_dump_at(lines: &LineCursor<'_>, offset: usize) -> Option<ParseResult> {
     let remaining_lines = &lines.lines_ahead(offset + MAX_DUMP_LINES)[offset..];
-    let is_headerless = is_rank_zero_line(remaining_lines[0]);
-    let end = remaining_lines
-        .iter()
-        .skip(1)
-        .position(|line| is_epoch_line(line) || is_headerless && is_rank_zero_line(line))
-        .map_or(remaining_lines.len(), |end| end + 1);
-    let mut cleaned_lines: Vec<String> = Vec::new();
-    for line in &remaining_lines[..end] {
-        let words: Vec<&str> = line.split_whitespace().collect();
-        // Rejoin a `mon.NAME` that wrapped to the next line after a long address.
-        let is_continuation = words.first().is_some_and(|word| word.starts_with("mon."));
-        match cleaned_lines.iter_mut().rfind(|line| !line.is_empty()) {
-            Some(previous_line)
-                if is_continuation && !previous_line.contains(" mon.") && previous_line.contains(": ") =>
-            {
-                previous_line.extend([" ", &words.join(" ")]);
-                cleaned_lines.push(String::new());
-            }
-            _ => cleaned_lines.push(words[content_start_index(&words)..].join(" ")),
-        }
-    }
-    let first_member_index = cleaned_lines.iter().position(|line| parse_rank(line).is_some())?;
+    let mut dump_lines = clean_lines(until_next_dump(remaining_lines));
+    let first_member_index = dump_lines.iter().position(|line| parse_rank(line).is_some())?;
     let position = Place { line: (lines.index + offset + first_member_index) as u32 + 1, column: 1 };
+
     // Restore rank order and remove duplicates, because pasted lines may be sorted by name or repeated.
-    cleaned_lines.sort_by_key(|line| parse_rank(line));
-    cleaned_lines.dedup();
-    let ranks = cleaned_lines.iter().filter_map(|line| parse_rank(line));
+    dump_lines.sort_by_key(|line| parse_rank(line));
+    dump_lines.dedup();
+    let ranks = dump_lines.iter().filter_map(|line| parse_rank(line));
     if ranks.enumerate().any(|(index, rank)| index != rank) {
         return Some(Err(DocError::new(position, Phrase::PrintedCutOff)));
     }
-    let listing = parse_dump(&cleaned_lines.join("\n"))?.map_err(|message| DocError::new(position, message));
-    Some(listing.and_then(|listing| ParsedOutput::from_listing(listing, |error| error.at(position))))
+
+    Some(match parse_dump(&dump_lines.join("\n"))? {
+        Ok(listing) => ParsedOutput::from_listing(listing, |error| error.at(position)),
+        Err(message) => Err(DocError::new(position, message)),
+    })
+}
+
+/// Returns the part of `lines` that belongs to the dump that begins on the first line.
+fn until_next_dump<'a>(lines: &'a [&'a str]) -> &'a [&'a str] {
+    let is_headerless = is_rank_zero_line(lines[0]);
+    let starts_dump = |line: &str| is_epoch_line(line) || (is_headerless && is_rank_zero_line(line));
+    let following_count = lines[1..].iter().take_while(|line| !starts_dump(line)).count();
+    &lines[..=following_count]
+}
+
+/// Removes prefixes and extra spaces, and undoes line wrapping. Keeps the number of lines.
+fn clean_lines(lines: &[&str]) -> Vec<String> {
+    let mut cleaned_lines: Vec<String> = Vec::new();
+    for line in lines {
+        let words: Vec<&str> = line.split_whitespace().collect();
+        // Rejoin a `mon.NAME` that wrapped to the next line after a long address.
+        if words.first().is_some_and(|word| word.starts_with("mon."))
+            && let Some(previous_line) = cleaned_lines.iter_mut().rfind(|line| !line.is_empty())
+            && previous_line.contains(": ")
+            && !previous_line.contains(" mon.")
+        {
+            previous_line.push(' ');
+            previous_line.push_str(&words.join(" "));
+            cleaned_lines.push(String::new());
+        } else {
+            cleaned_lines.push(words[content_start_index(&words)..].join(" "));
+        }
+    }
+    cleaned_lines
 }
 
 fn parse_rank(line: &str) -> Option<usize> {
     let (rank, rest) = line.split_once(": ")?;
-    rank.parse().ok().filter(|_| rest.contains(" mon."))
+    if !rest.contains(" mon.") {
+        return None;
+    }
+    rank.parse().ok()
 }
 
 /// The keys that begin the header lines of a dump.
@@ -138,6 +165,8 @@ fn is_rank_label(word: &str) -> bool {
 fn content_start_index(words: &[&str]) -> usize {
     let is_addr =
         |word: &str| word.starts_with(|c: char| c == '[' || c == 'v' || c.is_ascii_digit()) && word.contains(':');
-    let rank_index = words.windows(2).position(|pair| is_rank_label(pair[0]) && is_addr(pair[1]));
-    rank_index.or_else(|| words.iter().position(|word| HEADER_KEYS.contains(word))).unwrap_or_default()
+    if let Some(rank_index) = words.windows(2).position(|pair| is_rank_label(pair[0]) && is_addr(pair[1])) {
+        return rank_index;
+    }
+    words.iter().position(|word| HEADER_KEYS.contains(word)).unwrap_or(0)
 }

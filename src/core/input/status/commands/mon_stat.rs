@@ -7,25 +7,26 @@ use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
 pub(super) fn parse_ceph_status_line(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    parse_text(lines).filter(
-        |result| matches!(result, Ok(ParsedOutput { listing: Some(listing), .. }) if listing.command == "ceph status"),
-    )
+    let output = parse_text(lines)?.ok()?;
+    let is_ceph_status = output.listing.as_ref()?.command == "ceph status";
+    is_ceph_status.then_some(Ok(output))
 }
 
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
+    let mut listing = match parse_mon_stat(lines.lines, lines.index)? {
+        Ok(listing) => listing,
+        Err(message) => return Some(Err(DocError::new(lines.position(), message))),
+    };
+    listing.fsid = find_fsid(lines);
+    Some(ParsedOutput::from_listing(listing, |error| error.at(lines.position())))
+}
+
+/// Returns the fsid that `ceph status` prints on a `cluster` line before the monmap.
+fn find_fsid(lines: &LineCursor<'_>) -> Option<String> {
     const MAX_HEADER_LINES: usize = 32;
     const UUID_LENGTH: usize = 36;
-    Some(
-        parse_mon_stat(lines.lines, lines.index)?.map_err(|message| DocError::new(lines.position(), message)).and_then(
-            |mut listing| {
-                // `ceph status` prints the fsid on a `cluster` line before the monmap.
-                let fsid =
-                    lines.lines_above(MAX_HEADER_LINES).find_map(|line| line.trim_start().strip_prefix("cluster "));
-                listing.fsid = fsid.map(|fsid| fsid.trim().to_owned()).filter(|fsid| fsid.len() == UUID_LENGTH);
-                ParsedOutput::from_listing(listing, |error| error.at(lines.position()))
-            },
-        ),
-    )
+    let fsid = lines.lines_above(MAX_HEADER_LINES).find_map(|line| line.trim_start().strip_prefix("cluster "))?.trim();
+    (fsid.len() == UUID_LENGTH).then(|| fsid.to_owned())
 }
 
 /// Parses the JSON format, which names only the quorum members.
@@ -37,6 +38,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     }
     summary.monmap_epoch = integer_field(node, "epoch");
     summary.leader = text_field(node, "leader").unwrap_or_default();
+
     let monmap_size = integer_field(node, "num_mons")? as usize;
     if monmap_size != summary.mons.len() {
         let error = node.error(hint::with_advice(Phrase::PrintedMonStat.into()));

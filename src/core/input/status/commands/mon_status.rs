@@ -1,49 +1,57 @@
 //! Parses `mon_status`, one monitor's view of its cluster, from `ceph daemon`, `ceph tell` or `ceph-deploy`.
 
 use super::super::facts::new_observation;
-use super::super::import::Listing;
 use super::super::views::View;
 use super::{ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
-use crate::input::observation::{self, Fact, Monmap};
+use crate::input::observation::{Answer, Fact, Monmap};
 use crate::mon::State;
 use crate::scenario::syntax::Node;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
-    let monmap_node = node.get("monmap")?;
-    let mons = monmap_node.get("mons")?;
-    let outside_quorum = node.get("outside_quorum");
-    let outside_quorum = outside_quorum.iter().flat_map(|node| node.items_or_self());
-    let view = View {
+    let monmap = node.get("monmap")?;
+    let mons = monmap.get("mons")?;
+    let view = read_view(node, &monmap)?;
+
+    // An empty monmap cannot be simulated, but is kept as evidence because it may be the monitor's problem.
+    let has_members = mons.items_or_self().any(|mon| mon.get("name").is_some());
+    let result = if has_members { parse_monmap(node) } else { Ok(ParsedOutput::default()) };
+    Some(result.map(|output| add_view(output, view)))
+}
+
+fn read_view(node: &Node<'_>, monmap: &Node<'_>) -> Option<View> {
+    let outside_quorum = match node.get("outside_quorum") {
+        Some(names) => names.items_or_self().filter_map(|name| name.as_text().map(str::to_owned)).collect(),
+        None => Vec::new(),
+    };
+    Some(View {
         mon: text_field(node, "name")?,
         // A monitor that is not in the monmap prints rank -1, which becomes `None`.
         rank: integer_field(node, "rank").and_then(|rank| u8::try_from(rank).ok()),
         state: text_field(node, "state").unwrap_or_default(),
-        fsid: text_field(&monmap_node, "fsid"),
-        monmap_epoch: integer_field(&monmap_node, "epoch"),
+        fsid: text_field(monmap, "fsid"),
+        monmap_epoch: integer_field(monmap, "epoch"),
         election_epoch: integer_field(node, "election_epoch"),
-        outside_quorum: outside_quorum.filter_map(|name| name.as_text().map(str::to_owned)).collect(),
+        outside_quorum,
         ..View::default()
-    };
-    // An empty monmap cannot be simulated, but is kept as evidence because it may be the monitor's problem.
-    let result = if mons.items_or_self().any(|mon| mon.get("name").is_some()) {
-        parse_monmap(node)
-    } else {
-        Ok(ParsedOutput::default())
-    };
-    Some(result.map(|mut output| {
-        if let Some(state) = State::ALL.into_iter().find(|state| state.name() == view.state && *state != State::Down) {
-            let empty_monmap = || Monmap { epoch: view.monmap_epoch, fsid: view.fsid.clone(), ..Monmap::default() };
-            let monmap = output.listing.as_ref().map_or_else(empty_monmap, Listing::monmap);
-            let answer = observation::Answer {
-                state,
-                epoch: view.election_epoch,
-                reached_mons: view.outside_quorum.clone(),
-                monmap,
-            };
-            output.observations.retain(|observation| state.in_quorum() || observation.fact == Fact::StretchMode);
-            output.observations.push(new_observation(Fact::Answer(answer), vec![view.mon.clone()]));
+    })
+}
+
+/// Adds the monitor's own status to `output`, and attributes all observations to that monitor.
+fn add_view(mut output: ParsedOutput, view: View) -> ParsedOutput {
+    if let Some(state) = State::ALL.into_iter().find(|state| state.name() == view.state && *state != State::Down) {
+        if !state.in_quorum() {
+            output.observations.retain(|observation| observation.fact == Fact::StretchMode);
         }
-        output.observations.iter_mut().for_each(|observation| observation.reporter = Some(view.mon.clone()));
-        ParsedOutput { views: vec![view], ..output }
-    }))
+        let monmap = match &output.listing {
+            Some(listing) => listing.monmap(),
+            None => Monmap { epoch: view.monmap_epoch, fsid: view.fsid.clone(), ..Monmap::default() },
+        };
+        let answer = Answer { state, epoch: view.election_epoch, reached_mons: view.outside_quorum.clone(), monmap };
+        output.observations.push(new_observation(Fact::Answer(answer), vec![view.mon.clone()]));
+    }
+
+    for observation in &mut output.observations {
+        observation.reporter = Some(view.mon.clone());
+    }
+    ParsedOutput { views: vec![view], ..output }
 }

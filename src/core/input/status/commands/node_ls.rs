@@ -8,9 +8,9 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut summary = Summary { command: "ceph node ls", ..Summary::default() };
     for host in node.get("mon")?.fields().ok()? {
         // Accept only lists of names, because `ceph versions` has the same keys with counts as values.
-        let host_mons: Option<Vec<ListedMon>> =
-            host.value.items().iter().map(|name| parse_mon(&Node::root(name))).collect();
-        summary.mons.extend(host_mons?);
+        for name in host.value.items() {
+            summary.mons.push(parse_mon(&Node::root(name))?);
+        }
     }
     summary.finish()
 }

@@ -8,16 +8,22 @@ use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
 const PS_COMMAND: &str = "ceph orch ps";
+/// Minimum number of hosts for a placement to be read as the list of monitors.
+const MIN_PLACEMENT_HOSTS: usize = 2;
 
 /// Parses rows such as `mon.host1  host1  running (5d)  3m ago  5d  500M  2048M  17.2.5  cc65afd6173a`.
 pub(super) fn parse_ps_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    let mons = lines.parse_rows(parse_ps_row)?;
+    summarize(lines.parse_rows(parse_ps_row)?)
+}
+
+fn summarize(mons: Vec<ListedMon>) -> Option<ParseResult> {
     Summary { command: PS_COMMAND, mons, is_modern: true, is_quorum_assumed: true, ..Summary::default() }.finish()
 }
 
 fn parse_ps_row(line: &str) -> Option<ListedMon> {
     let mut words = line.trim_start().strip_prefix("mon.")?.split_whitespace();
-    let (name, _host) = (words.next()?, words.next()?);
+    let name = words.next()?;
+    let _host = words.next()?;
     // Skip the ports column, which some releases print before the status.
     let status = words.find(|word| !word.starts_with(['*', ':']) && !word.contains(':'))?;
     let is_up = match status {
@@ -25,8 +31,10 @@ fn parse_ps_row(line: &str) -> Option<ListedMon> {
         "stopped" | "error" | "unknown" | "host" => false,
         _ => return None,
     };
-    line.contains("ago")
-        .then(|| ListedMon { is_running: parse_is_running(status), ..ListedMon::new(name, Some(is_up)) })
+    if !line.contains("ago") {
+        return None;
+    }
+    Some(ListedMon { is_running: parse_is_running(status), ..ListedMon::new(name, Some(is_up)) })
 }
 
 fn parse_is_running(status: &str) -> Option<bool> {
@@ -40,17 +48,17 @@ fn parse_is_running(status: &str) -> Option<bool> {
 pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut mons = Vec::new();
     for daemon in node.items_or_self().filter(|daemon| text_field(daemon, "daemon_type").as_deref() == Some("mon")) {
-        let state = text_field(&daemon, "status_desc");
-        let is_running = state.as_deref().and_then(parse_is_running);
-        mons.push(ListedMon {
-            is_running,
-            ..ListedMon::new(&text_field(&daemon, "daemon_id")?, state.map(|state| state == "running"))
-        });
+        let name = text_field(&daemon, "daemon_id")?;
+        let status = text_field(&daemon, "status_desc");
+        let is_running = status.as_deref().and_then(parse_is_running);
+        let is_up = status.map(|status| status == "running");
+        mons.push(ListedMon { is_running, ..ListedMon::new(&name, is_up) });
     }
+
     if mons.is_empty() {
         return Some(Err(node.error(with_next_step(Phrase::GivenNoMons.with("command", PS_COMMAND)))));
     }
-    Summary { command: PS_COMMAND, mons, is_modern: true, is_quorum_assumed: true, ..Summary::default() }.finish()
+    summarize(mons)
 }
 
 /// Parses a row such as `mon    3/5  2m ago  4w  host1;host2;host3`.
@@ -62,29 +70,27 @@ pub(super) fn parse_ls_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     if words.first() != Some(&"mon") || !words.get(1).is_some_and(is_running_ratio) {
         return None;
     }
-    let hosts: Vec<&str> = words.last()?.split(';').filter(|host| !host.contains(':')).collect();
-    Some(
-        mons_from_hosts(&hosts)
-            .unwrap_or_else(|| Err(DocError::new(lines.position(), with_next_step(Phrase::GivenCounted)))),
-    )
+
+    let hosts = words.last()?.split(';').filter(|host| !host.contains(':'));
+    let mons: Vec<ListedMon> = hosts.map(|host| ListedMon::new(host, None)).collect();
+    if mons.len() < MIN_PLACEMENT_HOSTS {
+        return Some(Err(DocError::new(lines.position(), with_next_step(Phrase::GivenCounted))));
+    }
+    summarize(mons)
 }
 
 pub(super) fn parse_ls_json(node: &Node<'_>) -> Option<ParseResult> {
     let is_mon = |service: &Node<'_>| text_field(service, "service_type").as_deref() == Some("mon");
     let service = node.items_or_self().find(is_mon)?;
-    let hosts = service.get("placement").and_then(|placement| {
-        let hosts = placement.get("hosts")?;
-        Some(hosts.items_or_self().filter_map(|host| host.as_text().map(str::to_owned)).collect::<Vec<String>>())
-    });
-    let hosts = hosts.unwrap_or_default();
-    let hosts: Vec<&str> = hosts.iter().map(String::as_str).collect();
-    Some(mons_from_hosts(&hosts).unwrap_or_else(|| Err(node.error(with_next_step(Phrase::GivenCounted)))))
+    let mons = placed_mons(&service).unwrap_or_default();
+    if mons.len() < MIN_PLACEMENT_HOSTS {
+        return Some(Err(node.error(with_next_step(Phrase::GivenCounted))));
+    }
+    summarize(mons)
 }
 
-fn mons_from_hosts(hosts: &[&str]) -> Option<ParseResult> {
-    if hosts.len() < 2 {
-        return None;
-    }
-    let mons = hosts.iter().map(|host| ListedMon::new(host, None)).collect();
-    Summary { command: PS_COMMAND, mons, is_modern: true, is_quorum_assumed: true, ..Summary::default() }.finish()
+fn placed_mons(service: &Node<'_>) -> Option<Vec<ListedMon>> {
+    let placement = service.get("placement")?;
+    let hosts = placement.get("hosts")?;
+    Some(hosts.items_or_self().filter_map(|host| host.as_text()).map(|host| ListedMon::new(host, None)).collect())
 }

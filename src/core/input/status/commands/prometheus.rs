@@ -12,19 +12,22 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     if lines.lines_above(MAX_LINES).any(|line| line.contains(METADATA_METRIC)) {
         return None;
     }
+
     let mut summary = Summary { command: "ceph_mon_metadata", is_modern: true, ..Summary::default() };
     let quorum_statuses: Vec<(String, bool)> = lines.lines_around(MAX_LINES).filter_map(parse_quorum_status).collect();
     for line in lines.lines_ahead(MAX_LINES).iter().filter(|line| line.contains(METADATA_METRIC)) {
         let name = parse_mon_name(line)?;
         let is_up = quorum_statuses.iter().find(|(other_name, _)| *other_name == name).map(|(_, is_up)| *is_up);
-        let mon = ListedMon::new(&name, is_up).with_addr(label_value(line, "public_addr").unwrap_or_default());
-        summary.mons.push(ListedMon { rank: label_value(line, "rank").and_then(|rank| rank.parse().ok()), ..mon });
+        let addr = label_value(line, "public_addr").unwrap_or_default();
+        let rank = label_value(line, "rank").and_then(|rank| rank.parse().ok());
+        summary.mons.push(ListedMon { rank, ..ListedMon::new(&name, is_up).with_addr(addr) });
     }
     summary.finish()
 }
 
 fn parse_quorum_status(line: &str) -> Option<(String, bool)> {
-    let (_, value) = line.split_once("ceph_mon_quorum_status{")?.1.rsplit_once('}')?;
+    let (_, labels_and_value) = line.split_once("ceph_mon_quorum_status{")?;
+    let (_, value) = labels_and_value.rsplit_once('}')?;
     Some((parse_mon_name(line)?, value.trim().starts_with('1')))
 }
 
@@ -33,5 +36,6 @@ fn parse_mon_name(line: &str) -> Option<String> {
 }
 
 fn label_value<'a>(line: &'a str, name: &str) -> Option<&'a str> {
-    line.split_once(&[name, "=\""].concat())?.1.split('"').next()
+    let (_, rest) = line.split_once(&[name, "=\""].concat())?;
+    rest.split('"').next()
 }

@@ -2,8 +2,7 @@
 
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, integer_field, text_field};
-use crate::input::status::import::Member;
-use crate::scenario::addr_key;
+use crate::input::status::import::is_printed_addr;
 use crate::scenario::syntax::Node;
 
 const COMMAND: &str = "pvesh get ceph/mon";
@@ -17,7 +16,7 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
 fn parse_row(line: &str) -> Option<ListedMon> {
     let mut words = line.trim_start().strip_prefix("mon.")?.split_whitespace();
     let name = words.next()?;
-    let addr = words.clone().find(|word| addr_key(&Member::new("", word).addr).1 != u128::MAX)?;
+    let addr = words.clone().find(|word| is_printed_addr(word))?;
     let is_up = match words.next_back()? {
         "Yes" => true,
         "No" => false,
@@ -29,26 +28,43 @@ fn parse_row(line: &str) -> Option<ListedMon> {
 /// Parses the table of `pvesh get`. Cells can be empty, so columns are located by their offsets in the header.
 pub(super) fn parse_table(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 80;
-    let header = lines.current_line();
-    let mut columns: Vec<(usize, &str)> = Vec::new();
-    for name in header.split_whitespace() {
-        let search_start = columns.last().map_or(0, |(offset, previous)| offset + previous.len());
-        columns.push((search_start + header[search_start..].find(name)?, name));
+    let columns = parse_header(lines.current_line())?;
+    let rows = lines.lines_ahead(MAX_LINES)[1..].iter().filter(|line| !line.contains(['─', '═']));
+    let mons = rows.map_while(|row| parse_table_row(row, &columns)).collect();
+    Summary { command: COMMAND, mons, is_modern: true, ..Summary::default() }.finish()
+}
+
+struct Column<'a> {
+    heading: &'a str,
+    offset: usize,
+}
+
+fn parse_header(header: &str) -> Option<Vec<Column<'_>>> {
+    let mut columns = Vec::new();
+    let mut search_start = 0;
+    for heading in header.split_whitespace() {
+        let offset = search_start + header[search_start..].find(heading)?;
+        columns.push(Column { heading, offset });
+        search_start = offset + heading.len();
     }
-    let read_cell = |line: &str, name: &str| {
-        let index = columns.iter().position(|(_, heading)| *heading == name)?;
-        let end = columns.get(index + 1).map_or(usize::MAX, |(offset, _)| *offset);
-        let text: String = line.chars().take(end).skip(columns[index].0).collect();
-        Some(text.trim().to_owned()).filter(|text| !text.is_empty())
-    };
-    let mut summary = Summary { command: COMMAND, is_modern: true, ..Summary::default() };
-    for line in lines.lines_ahead(MAX_LINES)[1..].iter().filter(|line| !line.contains('─') && !line.contains('═')) {
-        let (Some(name), Some(addr)) = (read_cell(line, "name"), read_cell(line, "addr")) else { break };
-        let rank = read_cell(line, "rank").and_then(|rank| rank.parse().ok());
-        let is_up = read_cell(line, "quorum").as_deref() == Some("1");
-        summary.mons.push(ListedMon { rank, ..ListedMon::new(&name, Some(is_up)).with_addr(&addr) });
-    }
-    summary.finish()
+    Some(columns)
+}
+
+fn parse_table_row(row: &str, columns: &[Column<'_>]) -> Option<ListedMon> {
+    let name = read_cell(row, columns, "name")?;
+    let addr = read_cell(row, columns, "addr")?;
+    let rank = read_cell(row, columns, "rank").and_then(|rank| rank.parse().ok());
+    let is_up = read_cell(row, columns, "quorum").as_deref() == Some("1");
+    Some(ListedMon { rank, ..ListedMon::new(&name, Some(is_up)).with_addr(&addr) })
+}
+
+/// Returns the text of a cell, or `None` if it is empty or the table has no such column.
+fn read_cell(row: &str, columns: &[Column<'_>], heading: &str) -> Option<String> {
+    let index = columns.iter().position(|column| column.heading == heading)?;
+    let end = columns.get(index + 1).map_or(usize::MAX, |next| next.offset);
+    let cell: String = row.chars().take(end).skip(columns[index].offset).collect();
+    let text = cell.trim();
+    (!text.is_empty()).then(|| text.to_owned())
 }
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
@@ -56,10 +72,9 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     for mon in node.items_or_self() {
         let rank = integer_field(&mon, "rank").map(|rank| rank as usize);
         let is_up = integer_field(&mon, "quorum") == Some(1);
+        let name = text_field(&mon, "name")?;
         let addr = text_field(&mon, "addr").unwrap_or_default();
-        summary
-            .mons
-            .push(ListedMon { rank, ..ListedMon::new(&text_field(&mon, "name")?, Some(is_up)).with_addr(&addr) });
+        summary.mons.push(ListedMon { rank, ..ListedMon::new(&name, Some(is_up)).with_addr(&addr) });
     }
     summary.finish()
 }

@@ -4,6 +4,6 @@ use super::{ParseResult, parse_monmap};
 use crate::scenario::syntax::Node;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
-    node.get("monmap")?.get("mons")?;
-    Some(parse_monmap(node))
+    let has_mons_field = node.get("monmap")?.get("mons").is_some();
+    has_mons_field.then(|| parse_monmap(node))
 }

@@ -11,18 +11,20 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     for field in node.get("time_skew_status")?.fields().ok()? {
         let monitor = Node::root(&field.value);
         members.push(field.name.clone());
-        // `details` looks like `clock skew 0.2s > max 0.05s`.
-        let details = text_field(&monitor, "details").unwrap_or_default();
         if text_field(&monitor, "health").is_some_and(|health| health != "HEALTH_OK") {
-            let skew_secs = details.strip_prefix("clock skew ").and_then(|rest| rest.split('s').next());
-            let skew_secs = skew_secs.filter(|skew_secs| skew_secs.parse::<f64>().is_ok_and(f64::is_finite));
-            observations.push(new_observation(
-                Fact::Message(Message::ClockSkew, skew_secs.map(str::to_owned)),
-                vec![field.name.clone()],
-            ));
+            let fact = Fact::Message(Message::ClockSkew, read_skew_secs(&monitor));
+            observations.push(new_observation(fact, vec![field.name.clone()]));
         }
     }
+
     // Record the listed monitors as the quorum, because the leader measures every member, including itself.
     observations.push(new_observation(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), members));
     Some(Ok(ParsedOutput { observations, ..ParsedOutput::default() }))
+}
+
+/// Returns the number in a `details` field such as `clock skew 0.2s > max 0.05s`.
+fn read_skew_secs(monitor: &Node<'_>) -> Option<String> {
+    let details = text_field(monitor, "details")?;
+    let skew_secs = details.strip_prefix("clock skew ")?.split('s').next()?;
+    skew_secs.parse::<f64>().is_ok_and(f64::is_finite).then(|| skew_secs.to_owned())
 }

@@ -31,9 +31,11 @@ pub(crate) fn for_json(doc: &Node<'_>) -> Said {
 /// Returns whether `text` is monitor JSON that is cut off, or has parts replaced by an ellipsis.
 pub(crate) fn is_truncated(text: &str) -> bool {
     let has_monitor_field = ["\"monmap\"", "\"election_epoch\"", "\"mons\""].iter().any(|field| text.contains(field));
-    let count_char = |c: char| text.matches(c).count();
-    has_monitor_field
-        && (count_char('{') > count_char('}') || text.lines().any(|line| matches!(line.trim(), "..." | "…" | "[...]")))
+    if !has_monitor_field {
+        return false;
+    }
+    let has_unclosed_brace = text.matches('{').count() > text.matches('}').count();
+    has_unclosed_brace || text.lines().any(|line| matches!(line.trim(), "..." | "…" | "[...]"))
 }
 
 /// Returns a hint for text output without usable monitors, or `None` if it does not look like Ceph output.
@@ -42,11 +44,12 @@ pub(crate) fn for_text(text: &str) -> Option<Said> {
     if contains("\"monmap\"") || contains("\"mons\"") {
         return Some(Phrase::PrintedBetween.into());
     }
-    let description = if contains("cluster:") && contains("health:") || contains("services:") && contains("mon:") {
+
+    let description = if (contains("cluster:") && contains("health:")) || (contains("services:") && contains("mon:")) {
         Phrase::PrintedStatus.into()
     } else if contains("HEALTH_OK") || contains("HEALTH_WARN") || contains("HEALTH_ERR") {
         quoted("ceph health")
-    } else if contains("WEIGHT") && contains("TYPE NAME") || contains("osdmap e") || contains("osds: ") {
+    } else if (contains("WEIGHT") && contains("TYPE NAME")) || contains("osdmap e") || contains("osds: ") {
         Phrase::PrintedOsds.into()
     } else if contains("ceph version ") {
         quoted("ceph version")

@@ -49,42 +49,59 @@ fn read_monmap(doc: &Node<'_>, monmap: &Node<'_>, command: &'static str) -> Resu
     let mut listing = Listing { command, ..Listing::default() };
     listing.monmap_epoch = listing.read_integer(monmap, "epoch");
     listing.election_epoch = listing.read_integer(doc, "election_epoch");
+    read_settings(monmap, &mut listing)?;
+    listing.fsid = listing.read_text(monmap, "fsid");
+    if let Some(as_now) = doc.get("as_now") {
+        listing.as_now = Some(as_now.bool()?);
+    }
+    listing.mons = read_members(&monmap.require_field("mons")?, &mut listing)?;
+    read_quorum(doc, &mut listing)?;
+    Ok(listing)
+}
+
+fn read_settings(monmap: &Node<'_>, listing: &mut Listing) -> Result<(), DocError> {
     if let Some(node) = monmap.get("election_strategy") {
         listing.edition = Edition::Modern;
         let strategy_number = node.read_integer(Phrase::PrintedStrategy, 0, u64::from(u32::MAX))?;
         listing.strategy = strategy_from_number(strategy_number).map_err(|message| node.error(message))?;
     }
+
     // Some releases print this key with a trailing colon and space.
     let disallowed = listing.read_names(monmap, "disallowed_leaders: ");
     listing.disallowed_leaders = disallowed + &listing.read_names(monmap, "disallowed_leaders");
     listing.tiebreaker = listing.read_names(monmap, "tiebreaker_mon");
     listing.marked_down_mons = listing.read_names(monmap, "stretch_marked_down_mons");
     listing.min_release = listing.read_integer(monmap, "min_mon_release").unwrap_or_default();
-    listing.is_stretch_mode = match monmap.get("stretch_mode").map(|node| node.bool()) {
-        Some(Err(_)) => {
-            listing.warn_unparsed("stretch_mode");
-            false
-        }
-        flag => flag.is_some_and(|flag| flag.is_ok_and(|is_enabled| is_enabled)),
-    };
-    listing.fsid = listing.read_text(monmap, "fsid");
-    listing.as_now = doc.get("as_now").map(|as_now| as_now.bool()).transpose()?;
-    listing.mons = read_members(&monmap.require_field("mons")?, &mut listing)?;
-    if let Some(quorum) = doc.get("quorum") {
-        listing.quorum = Some(read_ranks(&quorum, listing.mons.len())?);
+    if let Some(node) = monmap.get("stretch_mode") {
+        listing.is_stretch_mode = listing.warn_if_none("stretch_mode", node.bool().ok()).unwrap_or(false);
     }
-    listing.has_no_quorum = listing.quorum.is_some_and(RankSet::is_empty);
-    let is_leader = listing.read_text(doc, "state").as_deref() == Some("leader");
-    let leader =
-        listing.read_text(doc, "quorum_leader_name").or_else(|| listing.read_text(doc, "name").filter(|_| is_leader));
-    listing.leader = leader.unwrap_or_default();
+    Ok(())
+}
+
+fn read_quorum(doc: &Node<'_>, listing: &mut Listing) -> Result<(), DocError> {
+    if let Some(quorum) = doc.get("quorum") {
+        let ranks = read_ranks(&quorum, listing.mons.len())?;
+        listing.quorum = Some(ranks);
+        listing.has_no_quorum = ranks.is_empty();
+    }
+    listing.leader = read_leader(doc, listing).unwrap_or_default();
+
     // A probing monitor has no quorum, so treat the peers that it has reached as running and the rest as down.
     let is_probing = listing.read_text(doc, "state").as_deref() == Some("probing") && listing.monmap_epoch != Some(0);
     if listing.as_now.unwrap_or(is_probing) && listing.quorum.is_none_or(RankSet::is_empty) {
-        listing.quorum = Some(reached_ranks(doc, &mut listing));
+        listing.quorum = Some(reached_ranks(doc, listing));
     }
     listing.quorum_age_secs = doc.get("quorum_age").and_then(|age| age.as_number()?.as_whole());
-    Ok(listing)
+    Ok(())
+}
+
+fn read_leader(doc: &Node<'_>, listing: &mut Listing) -> Option<String> {
+    let is_leader = listing.read_text(doc, "state").as_deref() == Some("leader");
+    if let Some(leader) = listing.read_text(doc, "quorum_leader_name") {
+        return Some(leader);
+    }
+    let own_name = listing.read_text(doc, "name")?;
+    is_leader.then_some(own_name)
 }
 
 impl Listing {
@@ -120,6 +137,7 @@ fn read_members(mons: &Node<'_>, listing: &mut Listing) -> Result<Vec<Member>, D
     let Data::List(list) = &mons.value.data else {
         return Err(mons.mismatch_error(Phrase::PrintedMons));
     };
+
     let mut members: Vec<Option<Member>> = vec![None; list.len()];
     for (index, mon) in mons.items()?.enumerate() {
         let rank = match mon.get("rank") {
@@ -129,33 +147,26 @@ fn read_members(mons: &Node<'_>, listing: &mut Listing) -> Result<Vec<Member>, D
         if members[rank].is_some() {
             return Err(mon.error(Phrase::DocTwoRanked.with("rank", rank as u64)));
         }
-        let location = mon.get("crush_location");
-        members[rank] = Some(Member {
-            location: location.map_or_else(CrushLocation::default, |node| CrushLocation::from_json(&node)),
-            priority: listing.read_integer(&mon, "priority").unwrap_or_default(),
-            weight: listing.read_integer(&mon, "weight").unwrap_or_default(),
-            has_versioned_addr: mon.get("public_addrs").is_some(),
-            ..Member::new(mon.require_field("name")?.text()?, &read_address(&mon)?)
-        });
+        members[rank] = Some(read_member(&mon, listing)?);
     }
     Ok(members.into_iter().flatten().collect())
 }
 
+fn read_member(mon: &Node<'_>, listing: &mut Listing) -> Result<Member, DocError> {
+    let name = mon.require_field("name")?.text()?;
+    let addr = read_address(mon)?;
+    Ok(Member {
+        location: mon.get("crush_location").map(|node| CrushLocation::from_json(&node)).unwrap_or_default(),
+        priority: listing.read_integer(mon, "priority").unwrap_or_default(),
+        weight: listing.read_integer(mon, "weight").unwrap_or_default(),
+        has_versioned_addr: mon.get("public_addrs").is_some(),
+        ..Member::new(name, &addr)
+    })
+}
+
 fn read_address(mon: &Node<'_>) -> Result<String, DocError> {
-    if let Some(addrs) = mon.get("public_addrs")
-        && let Some(addrvec) = addrs.get("addrvec")
-    {
-        let text_field =
-            |entry: &Node<'_>, name: &str| entry.get(name).and_then(|field| field.as_text().map(str::to_owned));
-        let mut preferred_addr = None;
-        for entry in addrvec.items()? {
-            if preferred_addr.is_none() || text_field(&entry, "type").as_deref() == Some("v1") {
-                preferred_addr = text_field(&entry, "addr").or(preferred_addr);
-            }
-        }
-        if let Some(addr) = preferred_addr {
-            return Ok(addr);
-        }
+    if let Some(addr) = read_preferred_address(mon)? {
+        return Ok(addr);
     }
     match mon.get("addr").or_else(|| mon.get("public_addr")) {
         Some(addr) => Ok(addr.text()?.to_owned()),
@@ -163,10 +174,28 @@ fn read_address(mon: &Node<'_>) -> Result<String, DocError> {
     }
 }
 
+/// Returns the last v1 address in `public_addrs`, or else the first address.
+fn read_preferred_address(mon: &Node<'_>) -> Result<Option<String>, DocError> {
+    let Some(addrs) = mon.get("public_addrs") else { return Ok(None) };
+    let Some(addrvec) = addrs.get("addrvec") else { return Ok(None) };
+
+    let mut preferred_addr = None;
+    for entry in addrvec.items()? {
+        let Some(addr) = entry.get("addr").and_then(|addr| addr.as_text()) else { continue };
+        let is_v1 = entry.get("type").is_some_and(|kind| kind.as_text() == Some("v1"));
+        if is_v1 || preferred_addr.is_none() {
+            preferred_addr = Some(addr.to_owned());
+        }
+    }
+    Ok(preferred_addr)
+}
+
 fn read_ranks(quorum: &Node<'_>, mon_count: usize) -> Result<RankSet, DocError> {
+    let max_rank = (mon_count as u64).saturating_sub(1);
     let mut ranks = RankSet::EMPTY;
-    for rank in quorum.items()? {
-        ranks.insert(Rank(rank.read_integer(Phrase::DocRank, 0, (mon_count as u64).saturating_sub(1))? as u8));
+    for item in quorum.items()? {
+        let rank = item.read_integer(Phrase::DocRank, 0, max_rank)?;
+        ranks.insert(Rank(rank as u8));
     }
     Ok(ranks)
 }

@@ -26,28 +26,32 @@ impl CrushLocation {
         if let Some(text) = node.as_text() {
             return Self::from_text(text);
         }
+
         let text_field = |item: &Node<'_>, name: &str| Some(item.get(name)?.as_text()?.to_owned());
         let parse_pair = |item: Node<'_>| text_field(&item, "key").zip(text_field(&item, "val"));
         let buckets: Option<Vec<_>> = node.items().ok().and_then(|items| items.map(parse_pair).collect());
-        Self { is_malformed: buckets.is_none(), buckets: buckets.unwrap_or_default() }
+        match buckets {
+            Some(buckets) => Self { buckets, is_malformed: false },
+            None => Self { buckets: Vec::new(), is_malformed: true },
+        }
     }
 
     /// Returns the name of the monitor's site. Prefers the `datacenter` bucket, by which stretch clusters are usually
     /// divided, and falls back to the first bucket.
     pub(crate) fn site(&self) -> Option<String> {
-        let mut buckets = self.buckets.iter();
-        let datacenter = buckets.find(|(bucket_type, _)| bucket_type == "datacenter");
+        let datacenter = self.buckets.iter().find(|(bucket_type, _)| bucket_type == "datacenter");
         let (bucket_type, name) = datacenter.or_else(|| self.buckets.first())?;
         if name.is_empty() {
             return None;
         }
+
         let site = if check_location(name).is_ok() { name.clone() } else { [bucket_type, "-", name].concat() };
         check_location(&site).is_ok().then_some(site)
     }
 
     /// Returns whether a location is present but no site can be derived from it.
     pub(crate) fn is_unusable(&self) -> bool {
-        self.is_malformed || !self.buckets.is_empty() && self.site().is_none()
+        self.is_malformed || (!self.buckets.is_empty() && self.site().is_none())
     }
 }
 

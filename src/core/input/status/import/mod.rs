@@ -14,7 +14,7 @@ pub(crate) use text::parse_dump;
 
 use crate::mon::{Rank, RankSet, Release};
 use crate::scenario::format::read::check_name;
-use crate::scenario::{Edition, Strategy, limits};
+use crate::scenario::{Edition, Strategy, addr_key, limits};
 use crate::text::{Phrase, Said};
 
 /// The monitors and settings from one command's output. Fields that the output omits are `None` or empty.
@@ -56,9 +56,9 @@ pub(crate) struct Listing {
 impl Listing {
     /// Returns the names of the monitors that a simulation should start, judging only by this output.
     pub fn running_names(&self) -> Vec<&str> {
-        let ranks = self.quorum.filter(|ranks| !ranks.is_empty() && self.as_now != Some(false));
-        let running_mons =
-            (0..).zip(&self.mons).filter(|(rank, _)| ranks.is_none_or(|ranks| ranks.contains(Rank(*rank))));
+        let quorum = self.quorum.unwrap_or_default();
+        let starts_all = quorum.is_empty() || self.as_now == Some(false);
+        let running_mons = (0..).zip(&self.mons).filter(|(rank, _)| starts_all || quorum.contains(Rank(*rank)));
         running_mons.map(|(_, mon)| mon.name.as_str()).collect()
     }
 
@@ -67,9 +67,12 @@ impl Listing {
         if !(1..=limits::MONS_MAX).contains(&mon_count) {
             return Err(Phrase::PrintedCount.with("count", mon_count).with("most", limits::MONS_MAX));
         }
-        if let Some(epoch) = self.monmap_epoch.max(self.election_epoch).filter(|epoch| *epoch > limits::EPOCH_MAX) {
+        if let Some(epoch) = self.monmap_epoch.max(self.election_epoch)
+            && epoch > limits::EPOCH_MAX
+        {
             return Err(Phrase::PrintedEpoch.with("epoch", epoch));
         }
+
         for (index, mon) in self.mons.iter().enumerate() {
             check_name(&mon.name)?;
             if self.mons[..index].iter().any(|other| other.name == mon.name) {
@@ -127,6 +130,17 @@ impl Member {
 fn strategy_from_number(number: u64) -> Result<Strategy, Said> {
     let matching_strategy = Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == number);
     matching_strategy.ok_or_else(|| Phrase::PrintedNoStrategy.with("number", number))
+}
+
+/// Whether `addr` is a valid IP address with a port.
+fn is_valid_addr(addr: &str) -> bool {
+    let (_, ip, ..) = addr_key(addr);
+    ip != u128::MAX
+}
+
+/// Whether `text` is a valid IP address with a port, in any of the forms that [`plain_addr`] accepts.
+pub(super) fn is_printed_addr(text: &str) -> bool {
+    is_valid_addr(&plain_addr(text))
 }
 
 /// Reduces a printed address to `host:port`, preferring the v1 address and dropping the nonce.

@@ -5,7 +5,7 @@
 
 use super::hint::with_advice;
 use super::{Listing, Member};
-use crate::mon::{Rank, RankSet};
+use crate::mon::Rank;
 use crate::scenario::{Edition, addr_key, limits};
 use crate::text::{Phrase, Said};
 
@@ -15,6 +15,21 @@ const MAX_HEADER_CHARS: usize = 32;
 const MAX_JOINED_BYTES: usize = 16 << 10;
 /// Maximum total length of the labels and numbers that follow the monmap.
 const MAX_TRAILER_BYTES: usize = 160;
+
+/// The text before `mons at`.
+struct Header {
+    command: &'static str,
+    epoch: u64,
+    mon_count: usize,
+}
+
+/// A monitor that the output lists with its rank.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct RankedMember {
+    rank: usize,
+    /// The index among the members, in their printed order.
+    index: usize,
+}
 
 /// Text with its whitespace removed, and the offsets at which its words ended.
 #[derive(Default)]
@@ -27,16 +42,16 @@ impl JoinedText {
     /// Joins `lines`, which start at the monmap's first member. Stops once the text is long enough to include the
     /// quorum.
     fn new<'a>(lines: impl Iterator<Item = &'a str>) -> Self {
-        let (mut joined, mut byte_limit) = (Self::default(), MAX_JOINED_BYTES);
+        let mut joined = Self::default();
+        let mut byte_limit = MAX_JOINED_BYTES;
         for word in lines.take(MAX_JOINED_BYTES).flat_map(|line| strip_quote_markers(line).split_whitespace()) {
             joined.text.push_str(word);
             joined.word_ends.push(joined.text.len());
             if word.contains('}') {
                 byte_limit = byte_limit.min(3 * joined.text.len() + MAX_TRAILER_BYTES);
             }
-            if joined.text.len() > byte_limit
-                || ["monsat", "osdmap"].iter().any(|end_marker| joined.text.ends_with(end_marker))
-            {
+            let is_next_output = joined.text.ends_with("monsat") || joined.text.ends_with("osdmap");
+            if is_next_output || joined.text.len() > byte_limit {
                 break;
             }
         }
@@ -52,30 +67,46 @@ impl JoinedText {
     fn parse_names(&self, mut rest: &str, count: usize, members: &[Member]) -> Option<Vec<usize>> {
         let mut indices = Vec::new();
         while indices.len() < count {
-            let remaining_names = if indices.is_empty() { rest } else { rest.strip_prefix(',')? };
-            let matches = members
+            if !indices.is_empty() {
+                rest = rest.strip_prefix(',')?;
+            }
+            // Take the longest matching name that is not in the list yet.
+            let (index, after) = members
                 .iter()
                 .enumerate()
-                .filter_map(|(i, member)| Some((i, remaining_names.strip_prefix(&member.name)?)));
-            let matches = matches.filter(|(index, after)| self.is_word_boundary(after) && !indices.contains(index));
-            let (index, after) = matches.min_by_key(|(_, after)| after.len())?;
+                .filter_map(|(index, member)| Some((index, rest.strip_prefix(&member.name)?)))
+                .filter(|(index, after)| self.is_word_boundary(after) && !indices.contains(index))
+                .min_by_key(|(_, after)| after.len())?;
             indices.push(index);
             rest = after;
         }
         Some(indices)
     }
 
-    /// Parses `0,2 a,c` into pairs of a rank and an index of `members`. `None` if it is truncated.
-    fn parse_ranked_names(&self, rest: &str, members: &[Member]) -> Option<Vec<(usize, usize)>> {
+    /// Parses `0,2 a,c`. Returns `None` if it is truncated.
+    fn parse_ranked_names(&self, rest: &str, members: &[Member]) -> Option<Vec<RankedMember>> {
         // A name can begin with digits, so try each possible end of the rank list.
         let max_ranks_length = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b',').count();
-        (1..=max_ranks_length).filter(|end| self.is_word_boundary(&rest[*end..])).find_map(|end| {
-            let parse_rank = |text: &str| text.parse().ok().filter(|rank| *rank < members.len());
-            let ranks: Vec<usize> = rest[..end].split(',').map(parse_rank).collect::<Option<_>>()?;
-            let indices = self.parse_names(&rest[end..], ranks.len(), members)?;
-            ranks.is_sorted_by(|previous, next| previous < next).then(|| ranks.into_iter().zip(indices).collect())
-        })
+        for end in 1..=max_ranks_length {
+            let (ranks, names) = rest.split_at(end);
+            if self.is_word_boundary(names)
+                && let Some(ranks) = parse_ranks(ranks, members.len())
+                && let Some(indices) = self.parse_names(names, ranks.len(), members)
+            {
+                return Some(
+                    ranks.into_iter().zip(indices).map(|(rank, index)| RankedMember { rank, index }).collect(),
+                );
+            }
+        }
+        None
     }
+}
+
+/// Parses a list of ascending ranks, such as `0,2`.
+fn parse_ranks(list: &str, member_count: usize) -> Option<Vec<usize>> {
+    let parse_rank = |text: &str| text.parse().ok().filter(|rank| *rank < member_count);
+    let ranks: Vec<usize> = list.split(',').map(parse_rank).collect::<Option<_>>()?;
+    ranks.is_sorted_by(|previous, next| previous < next).then_some(ranks)
 }
 
 fn strip_quote_markers(line: &str) -> &str {
@@ -85,23 +116,21 @@ fn strip_quote_markers(line: &str) -> &str {
 /// Parses the output whose opening brace is in `lines[index]`.
 pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<Listing, Said>> {
     let line = lines[index];
-    let brace_offset = line.find("mons at {").map(|start| start + "mons at ".len()).or_else(|| line.find('{'))?;
-    let preceding_lines =
-        lines[index.saturating_sub(MAX_HEADER_CHARS)..index].iter().copied().chain([&line[..brace_offset]]);
-    let preceding_chars =
-        preceding_lines.flat_map(|line| strip_quote_markers(line).chars()).filter(|c| !c.is_whitespace());
-    let reversed_header: String = preceding_chars.rev().take(MAX_HEADER_CHARS).collect();
-    let header: String = reversed_header.chars().rev().collect();
-    let header = parse_header(header.strip_suffix("monsat")?);
+    let brace_offset = match line.find("mons at {") {
+        Some(start) => start + "mons at ".len(),
+        None => line.find('{')?,
+    };
+    let before_brace = join_preceding_text(&lines[..index], &line[..brace_offset]);
+    let header = parse_header(before_brace.strip_suffix("monsat")?);
 
     let joined = JoinedText::new([&line[brace_offset + 1..]].into_iter().chain(lines[index + 1..].iter().copied()));
     let Some((entries, fields)) = joined.text.split_once('}') else { return Some(Err(Phrase::PrintedCutOff.into())) };
-    let mut listing = Listing {
-        command: header.map_or("ceph mon stat", |(command, ..)| command),
-        monmap_epoch: header.map(|(_, epoch, _)| epoch),
-        is_summary: true,
-        ..Listing::default()
-    };
+
+    let mut listing = Listing { command: "ceph mon stat", is_summary: true, ..Listing::default() };
+    if let Some(header) = &header {
+        listing.command = header.command;
+        listing.monmap_epoch = Some(header.epoch);
+    }
     for entry in split_outside_brackets(entries) {
         let Some((name, addr)) = entry.split_once('=') else {
             let found = Phrase::DocWord.with("word", entry);
@@ -109,42 +138,56 @@ pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<List
         };
         listing.mons.push(Member::new(name, addr));
     }
-    if header.is_some_and(|(.., count)| count > listing.mons.len()) {
+    if header.is_some_and(|header| header.mon_count > listing.mons.len()) {
         return Some(Err(Phrase::PrintedCutOff.into()));
     }
+
     if listing.mons.len() as u64 <= limits::MONS_MAX {
         parse_trailing_fields(&mut listing, &joined, fields);
     }
     Some(Ok(listing))
 }
 
-/// Parses the text before `mons at` into `(command, epoch, monitor count)`. Whitespace is already removed:
-/// `monmap e1: 3` arrives as `monmape1:3`.
-fn parse_header(header: &str) -> Option<(&'static str, u64, usize)> {
+/// Returns the last `MAX_HEADER_CHARS` characters of `lines_above` and `line_start`, ignoring whitespace.
+fn join_preceding_text(lines_above: &[&str], line_start: &str) -> String {
+    let nearest_lines = &lines_above[lines_above.len().saturating_sub(MAX_HEADER_CHARS)..];
+    let lines = nearest_lines.iter().copied().chain([line_start]);
+    let chars = lines.flat_map(|line| strip_quote_markers(line).chars()).filter(|c| !c.is_whitespace());
+    let reversed: String = chars.rev().take(MAX_HEADER_CHARS).collect();
+    reversed.chars().rev().collect()
+}
+
+/// Parses the text before `mons at`. Whitespace is already removed: `monmap e1: 3` arrives as `monmape1:3`.
+fn parse_header(header: &str) -> Option<Header> {
     let (before, epoch_and_count) = header.rsplit_once('e')?;
     let (epoch, count) = epoch_and_count.split_once(':')?;
     let command = if before.ends_with("monmap") { "ceph status" } else { "ceph mon stat" };
-    Some((command, epoch.parse().ok()?, count.parse().ok()?))
+    Some(Header { command, epoch: epoch.parse().ok()?, mon_count: count.parse().ok()? })
 }
 
 /// Parses the quorum, leader and other fields that follow the monmap into `listing`.
 fn parse_trailing_fields(listing: &mut Listing, joined: &JoinedText, fields: &str) {
     let text_after = |label: &str| fields.split_once(label).map(|(_, rest)| rest);
     let parse_ranked_field = |label: &str| joined.parse_ranked_names(text_after(label)?, &listing.mons);
-    let (quorum, leader) =
-        (parse_ranked_field(",quorum"), parse_ranked_field(",leader").and_then(|pairs| pairs.first().copied()));
+    let quorum = parse_ranked_field(",quorum");
+    let leader = parse_ranked_field(",leader").and_then(|members| members.first().copied());
+
     listing.election_epoch = text_after("electionepoch").and_then(|rest| rest.split(',').next()?.parse().ok());
-    listing.disallowed_leaders =
-        text_after("disallowed_leaders:{").and_then(|rest| rest.split('}').next()).unwrap_or_default().into();
-    listing.leader = leader.map(|(_, index)| listing.mons[index].name.clone()).unwrap_or_default();
-    listing.quorum = quorum.as_ref().map(|pairs| pairs.iter().map(|(rank, _)| Rank(*rank as u8)).collect::<RankSet>());
+    if let Some(names) = text_after("disallowed_leaders:{").and_then(|rest| rest.split('}').next()) {
+        listing.disallowed_leaders = names.to_owned();
+    }
+    if let Some(leader) = leader {
+        listing.leader = listing.mons[leader.index].name.clone();
+    }
+    listing.quorum = quorum.as_ref().map(|members| members.iter().map(|member| Rank(member.rank as u8)).collect());
     let quorum = quorum.unwrap_or_default();
     sort_by_rank(&mut listing.mons, &quorum);
-    if !listing.disallowed_leaders.is_empty()
-        || leader.zip(quorum.first()).is_some_and(|(leader, first)| leader != *first)
-    {
+
+    let is_lowest_rank_passed_over = leader.zip(quorum.first()).is_some_and(|(leader, first)| leader != *first);
+    if is_lowest_rank_passed_over || !listing.disallowed_leaders.is_empty() {
         listing.import_error = Some(with_advice(Phrase::PrintedNotClassic.into()));
     }
+
     if fields.starts_with("removed_ranks") {
         listing.edition = Edition::Modern;
     }
@@ -156,18 +199,24 @@ fn parse_trailing_fields(listing: &mut Listing, joined: &JoinedText, fields: &st
 
 /// Reorders the members from Ceph's printed order (by name) to rank order. Members that are out of quorum get the
 /// remaining ranks by address, as in Luminous.
-fn sort_by_rank(members: &mut Vec<Member>, quorum: &[(usize, usize)]) {
+fn sort_by_rank(members: &mut Vec<Member>, quorum: &[RankedMember]) {
     let mut indices_by_rank: Vec<usize> =
-        (0..members.len()).filter(|i| quorum.iter().all(|(_, index)| index != i)).collect();
+        (0..members.len()).filter(|index| quorum.iter().all(|member| member.index != *index)).collect();
     indices_by_rank.sort_by_cached_key(|index| addr_key(&members[*index].addr));
-    quorum.iter().for_each(|(rank, index)| indices_by_rank.insert(*rank, *index));
+    for member in quorum {
+        indices_by_rank.insert(member.rank, member.index);
+    }
     *members = indices_by_rank.into_iter().map(|index| members[index].clone()).collect();
 }
 
 fn split_outside_brackets(text: &str) -> impl Iterator<Item = &str> {
     let mut depth = 0;
     text.split(move |c| {
-        depth += i32::from(c == '[') - i32::from(c == ']');
+        match c {
+            '[' => depth += 1,
+            ']' => depth -= 1,
+            _ => {}
+        }
         c == ',' && depth == 0
     })
 }

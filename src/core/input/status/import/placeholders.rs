@@ -1,6 +1,6 @@
 //! Assigns placeholder addresses to monitors that have no usable address in the output.
 
-use super::Listing;
+use super::{Listing, is_valid_addr};
 use crate::scenario::{addr_key, default_addr};
 use crate::text::Phrase;
 
@@ -10,21 +10,38 @@ const UNASSIGNED_ADDRS: [&str; 2] = ["0.0.0.0:0", "[::]:0"];
 impl Listing {
     /// Gives every monitor a valid and distinct address, and adds a remark if that changes any.
     pub fn assign_placeholders(&mut self) {
-        let addressless_indices = self.indices_where_addr(str::is_empty);
-        if let Some(command) = self.command_without_addrs.filter(|_| !addressless_indices.is_empty()) {
-            self.remarks.insert(0, Phrase::PrintedNoAddresses.with("command", command));
-            addressless_indices.into_iter().for_each(|index| self.assign_default_addr(index, 0));
+        self.fill_missing_addrs();
+        self.replace_unusable_addrs();
+    }
+
+    fn fill_missing_addrs(&mut self) {
+        let Some(command) = self.command_without_addrs else { return };
+        let indices = self.indices_where_addr(str::is_empty);
+        if indices.is_empty() {
+            return;
         }
-        // Replace invalid and duplicate addresses too, because users often redact them: `x.x.x.11:6789/0`, `<ip>`, or
-        // the same address for every monitor.
+
+        self.remarks.insert(0, Phrase::PrintedNoAddresses.with("command", command));
+        for index in indices {
+            self.assign_default_addr(index, 0);
+        }
+    }
+
+    /// Replaces invalid and duplicate addresses, because users often redact them: `x.x.x.11:6789/0`, `<ip>`, or the
+    /// same address for every monitor.
+    fn replace_unusable_addrs(&mut self) {
+        let is_unassigned = |addr: &str| UNASSIGNED_ADDRS.contains(&addr);
         let is_repeated = |addr: &str| self.indices_where_addr(|other| addr_key(other) == addr_key(addr)).len() > 1;
-        let unusable_indices = self.indices_where_addr(|addr| {
-            UNASSIGNED_ADDRS.contains(&addr) || addr_key(addr).1 == u128::MAX || is_repeated(addr)
-        });
-        if !unusable_indices.is_empty() {
-            let is_new_cluster = unusable_indices == self.indices_where_addr(|addr| UNASSIGNED_ADDRS.contains(&addr));
-            self.remarks.push(if is_new_cluster { Phrase::GivenUnplaced } else { Phrase::GivenHidden }.into());
-            unusable_indices.into_iter().for_each(|index| self.assign_default_addr(index, index));
+        let indices = self.indices_where_addr(|addr| is_unassigned(addr) || !is_valid_addr(addr) || is_repeated(addr));
+        if indices.is_empty() {
+            return;
+        }
+
+        let is_new_cluster = indices == self.indices_where_addr(is_unassigned);
+        let remark = if is_new_cluster { Phrase::GivenUnplaced } else { Phrase::GivenHidden };
+        self.remarks.push(remark.into());
+        for index in indices {
+            self.assign_default_addr(index, index);
         }
     }
 

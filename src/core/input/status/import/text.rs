@@ -20,14 +20,16 @@ pub(crate) fn parse_dump(text: &str) -> DumpResult {
                 return Some(Err(message.with("found", rank as u64)));
             }
             listing.mons.push(member);
-        } else if let Some(word) = value_after("epoch ").filter(|_| listing.monmap_epoch.is_none()) {
+        } else if listing.monmap_epoch.is_none()
+            && let Some(word) = value_after("epoch ")
+        {
             // Keep only the first epoch and fsid, because later ones belong to the output of another command.
             listing.monmap_epoch = listing.parse_number("epoch", word);
         } else if let Some(word) = value_after("election_strategy") {
             listing.edition = Edition::Modern;
             match listing.parse_number("election_strategy", word).map(strategy_from_number) {
                 Some(Ok(strategy)) => listing.strategy = strategy,
-                Some(Err(message)) => strategy_error = Some(Err(message)),
+                Some(Err(message)) => strategy_error = Some(message),
                 None => {}
             }
         } else if let Some(names) = line.strip_prefix("disallowed_leaders ") {
@@ -44,7 +46,14 @@ pub(crate) fn parse_dump(text: &str) -> DumpResult {
             listing.fsid.get_or_insert_with(|| fsid.to_owned());
         }
     }
-    strategy_error.or((!listing.mons.is_empty()).then_some(Ok(listing)))
+
+    if let Some(message) = strategy_error {
+        return Some(Err(message));
+    }
+    if listing.mons.is_empty() {
+        return None;
+    }
+    Some(Ok(listing))
 }
 
 /// Parses a line such as `0: 10.0.0.1:6789/0 mon.a` into a rank and a member. Adds any warnings to `listing`.
@@ -53,6 +62,7 @@ fn parse_member_line(line: &str, listing: &mut Listing) -> Option<(usize, Member
     let rank = rank.parse().ok()?;
     let (addr, rest) = rest.split_once(" mon.")?;
     let name = rest.split([';', ' ']).next()?;
+
     let mut member = Member::new(name, addr.trim());
     for attribute in rest.split(';').skip(1) {
         let mut parse_attribute = |name, word| listing.parse_number(name, word).unwrap_or_default();
