@@ -38,45 +38,34 @@ impl<'a> Cluster<'a> {
     pub fn new(evidence: &'a Evidence) -> Self {
         let observations = &evidence.observations[..];
         let monmap = choose_monmap(observations);
-        let mut names: Vec<&str> = Vec::new();
-        let member_names = monmap.iter().flat_map(|monmap| &monmap.members).map(|member| &member.name);
-        let (foreign_observations, related_observations): (Vec<_>, Vec<_>) =
-            observations.iter().partition(|observation| is_unrelated(observation, monmap));
-        let related_names: BTreeSet<&String> =
-            related_observations.iter().flat_map(|observation| &observation.monitors).collect();
-        let foreign_names: BTreeSet<&String> =
-            foreign_observations.iter().flat_map(|observation| &observation.monitors).collect();
-        let unrelated_monitors =
-            foreign_names.difference(&related_names).take(MAX_MONITORS).map(|name| (*name).clone()).collect();
-        for name in member_names.chain(related_names) {
-            if !names.contains(&name.as_str()) && names.len() < MAX_MONITORS {
-                names.push(name);
-            }
-        }
-        let mut monitors: Vec<Monitor<'a>> = names.into_iter().map(|name| Monitor::new(name, observations)).collect();
         let logs_end = observations
             .iter()
             .filter(|observation| !observation.is_message(Message::ClientTimeout))
             .filter_map(Observation::at)
             .max();
+
+        let (names, unrelated_monitors) = find_monitor_names(observations, monmap);
+        let mut monitors: Vec<Monitor<'a>> = names.into_iter().map(|name| Monitor::new(name, observations)).collect();
         for monitor in &mut monitors {
             monitor.failures = failure::find(monitor, observations, logs_end);
         }
-        let monitor_conflicts = monitors.iter().filter_map(conflict::find_for_monitor);
-        let conflicts: Vec<Conflict<'a>> =
-            find_cluster_conflict(observations, monmap).into_iter().chain(monitor_conflicts).collect();
+
+        let mut conflicts = Vec::from_iter(find_cluster_conflict(observations, monmap));
+        conflicts.extend(monitors.iter().filter_map(conflict::find_for_monitor));
         conflict::discard_disputed_replies(&conflicts, &mut monitors);
-        let names = monitors.iter().map(|monitor| monitor.name);
-        let standalone_monitors =
-            names.filter(|name| !quorum::own_cluster_evidence(name, observations).is_empty()).collect();
-        let verdict = quorum::determine_verdict(
-            &VerdictInputs { observations, monitors: &monitors, monmap, logs_end, standalone_monitors },
-            conflicts,
-        );
+
+        let standalone_monitors = monitors
+            .iter()
+            .map(|monitor| monitor.name)
+            .filter(|name| !quorum::own_cluster_evidence(name, observations).is_empty())
+            .collect();
+        let inputs = VerdictInputs { observations, monitors: &monitors, monmap, logs_end, standalone_monitors };
+        let verdict = quorum::determine_verdict(&inputs, conflicts);
         conflict::discard_disputed_replies(&verdict.conflicts, &mut monitors);
-        let quorum = verdict.last_quorum.as_ref().filter(|quorum| verdict.is_current && !quorum.members.is_empty());
+
+        let quorum = verdict.current_quorum();
         let ambiguous_monitors =
-            quorum.map_or_else(Vec::new, |quorum| find_ambiguous(evidence, quorum, &monitors, monmap));
+            quorum.map(|quorum| find_ambiguous(evidence, quorum, &monitors, monmap)).unwrap_or_default();
         for monitor in &mut monitors {
             monitor.in_quorum = match quorum {
                 Some(_) if ambiguous_monitors.contains(&monitor.name) => None,
@@ -84,36 +73,55 @@ impl<'a> Cluster<'a> {
                 _ => in_quorum_by_own_evidence(monitor, observations),
             };
         }
+
         Self { observations, monmap, monitors, ambiguous_monitors, unrelated_monitors, verdict, logs_end }
     }
 
     /// Returns the current quorum, if its members are known.
     pub fn quorum(&self) -> Option<&QuorumClaim<'a>> {
-        self.verdict.last_quorum.as_ref().filter(|claim| self.verdict.is_current && !claim.members.is_empty())
+        self.verdict.current_quorum()
+    }
+
+    /// Like [`Self::quorum`], but only if the verdict is that there is a quorum.
+    pub(super) fn shown_quorum(&self) -> Option<&QuorumClaim<'a>> {
+        if self.has_quorum() { self.quorum() } else { None }
     }
 
     /// Returns the monitors to list. An ambiguous entry or a former member is listed only if a fault concerns it.
     pub fn listed_monitors(&self, findings: &[Finding]) -> Vec<&Monitor<'a>> {
-        let has_names = self.monitors.iter().any(|monitor| !is_rank(monitor.name) && !monitor.name.is_empty());
-        let faults = || findings.iter().filter(|finding| finding.severity < Severity::Note);
-        let is_listed = |monitor: &&Monitor<'a>| {
-            let has_fault = || faults().any(|fault| fault.monitors.iter().any(|name| name == monitor.name));
-            match monitor.name {
-                "" => false,
-                name if is_rank(name) => !has_names || monitor.in_quorum.is_some(),
-                name => !self.ambiguous_monitors.contains(&name) && !self.is_former_member(monitor) || has_fault(),
-            }
-        };
-        self.monitors.iter().filter(is_listed).collect()
+        self.monitors.iter().filter(|monitor| self.is_listed(monitor, findings)).collect()
+    }
+
+    fn is_listed(&self, monitor: &Monitor<'_>, findings: &[Finding]) -> bool {
+        if monitor.name.is_empty() {
+            return false;
+        }
+        if is_rank(monitor.name) {
+            let has_names = self.monitors.iter().any(|other| !is_rank(other.name) && !other.name.is_empty());
+            return !has_names || monitor.in_quorum.is_some();
+        }
+        if self.ambiguous_monitors.contains(&monitor.name) || self.is_former_member(monitor) {
+            let mut faults = findings.iter().filter(|finding| finding.severity < Severity::Note);
+            return faults.any(|fault| fault.monitors.iter().any(|name| name == monitor.name));
+        }
+        true
     }
 
     /// Whether the current quorum's monmap lacks the monitor, and nothing suggests that it has been added since.
     fn is_former_member(&self, monitor: &Monitor<'_>) -> bool {
-        let Some(quorum) = self.quorum().filter(|quorum| !quorum.contains(monitor.name)) else { return false };
+        let Some(quorum) = self.quorum() else { return false };
+        if quorum.contains(monitor.name) || self.is_member(monitor.name) != Some(false) {
+            return false;
+        }
+
         let mut lines = monitor.messages(&[Message::OutOfQuorum]);
         lines.retain(|check| !is_check_cleared(self.observations, check, "MON_DOWN"));
-        lines.extend(monitor.state().filter(|_| quorum.is_from_log()).map(|(line, _)| line));
-        self.is_member(monitor.name) == Some(false) && lines.iter().all(|line| quorum.observation.is_after(line))
+        if quorum.is_from_log()
+            && let Some((state_evidence, _)) = monitor.state()
+        {
+            lines.push(state_evidence);
+        }
+        lines.iter().all(|line| quorum.observation.is_after(line))
     }
 
     pub fn has_quorum(&self) -> bool {
@@ -126,51 +134,54 @@ impl<'a> Cluster<'a> {
 
     /// Whether a monitor is in the monmap. `None` if the monmap or the monitor's name is unknown.
     pub fn is_member(&self, name: &str) -> Option<bool> {
-        self.monmap
-            .filter(|_| !name.is_empty() && parse_rank_placeholder(name).is_none())
-            .map(|monmap| monmap.member(name).is_some())
+        if name.is_empty() || is_rank(name) {
+            return None;
+        }
+        Some(self.monmap?.member(name).is_some())
     }
 
     /// Returns whether the monmap can be assumed current. Returns `false` if only out-of-quorum monitors reported the
     /// monmap, because they may have missed a change.
     pub fn is_monmap_current(&self) -> bool {
-        let epoch = self.monmap.map(|monmap| monmap.epoch);
-        let mut sources = self
-            .observations
-            .iter()
-            .filter(|observation| observation.monmap().is_some_and(|monmap| Some(monmap.epoch) == epoch));
-        sources.any(|observation| !matches!(&observation.fact, Fact::Answer(answer) if !answer.state.in_quorum()))
+        let Some(chosen_map) = self.monmap else { return false };
+        self.observations.iter().any(|observation| {
+            let has_same_epoch = observation.monmap().is_some_and(|monmap| monmap.epoch == chosen_map.epoch);
+            let is_from_outsider = matches!(&observation.fact, Fact::Answer(answer) if !answer.state.in_quorum());
+            has_same_epoch && !is_from_outsider
+        })
     }
 
     pub fn address(&self, name: &str) -> Option<&'a str> {
-        let is_current = |monmap: &&Monmap| {
-            self.monmap.is_some_and(|chosen_map| chosen_map.epoch.is_none() || chosen_map.epoch == monmap.epoch)
-        };
-        let mut monmaps =
-            self.monmap.into_iter().chain(self.observations.iter().filter_map(Observation::monmap).filter(is_current));
-        monmaps.find_map(|monmap| monmap.member(name)?.address.as_deref())
+        let chosen_map = self.monmap?;
+        let current_maps = self
+            .observations
+            .iter()
+            .filter_map(Observation::monmap)
+            .filter(|monmap| chosen_map.epoch.is_none() || chosen_map.epoch == monmap.epoch);
+        [chosen_map].into_iter().chain(current_maps).find_map(|monmap| monmap.member(name)?.address.as_deref())
     }
 
     /// Returns the disallowed leaders and the output that lists them. Only output with the current monmap is
     /// considered.
     pub fn disallowed_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
-        let current_monmap = self.monmap?;
-        let read_disallowed = |observation: &'a Observation| {
-            let monmap = observation.monmap()?;
-            let is_current = (current_monmap.epoch.is_none() || monmap.epoch == current_monmap.epoch)
-                && monmap.members.iter().all(|member| current_monmap.member(&member.name).is_some());
-            Some((monmap.epoch, (observation, monmap.barred_leaders.as_deref().filter(|_| is_current)?)))
+        let chosen_map = self.monmap?;
+        let is_current = |monmap: &Monmap| {
+            (chosen_map.epoch.is_none() || monmap.epoch == chosen_map.epoch)
+                && monmap.members.iter().all(|member| chosen_map.member(&member.name).is_some())
         };
-        self.observations
+
+        let (observation, monmap) = self
+            .observations
             .iter()
-            .filter_map(read_disallowed)
-            .max_by_key(|(epoch, _)| *epoch)
-            .map(|(_, disallowed)| disallowed)
+            .filter_map(|observation| Some((observation, observation.monmap()?)))
+            .filter(|(_, monmap)| monmap.barred_leaders.is_some() && is_current(monmap))
+            .max_by_key(|(_, monmap)| monmap.epoch)?;
+        Some((observation, monmap.barred_leaders.as_deref()?))
     }
 
     /// Returns the quorum members that are not known to be disallowed leaders, in rank order.
     pub fn eligible_leaders(&self, quorum: &QuorumClaim<'a>) -> Vec<&'a str> {
-        let disallowed = self.disallowed_leaders().map_or(&[][..], |(_, disallowed)| disallowed);
+        let disallowed = self.disallowed_leaders().map(|(_, disallowed)| disallowed).unwrap_or_default();
         quorum.members.iter().filter(|member| !disallowed.contains(member)).map(String::as_str).collect()
     }
 
@@ -182,9 +193,10 @@ impl<'a> Cluster<'a> {
     }
 
     pub fn fsid(&self) -> Option<&'a str> {
-        let logged_fsid =
-            || latest(self.observations.iter().filter(|observation| observation.is_message(Message::Fsid)))?.value();
-        self.monmap.and_then(|monmap| monmap.fsid.as_deref()).or_else(logged_fsid)
+        if let Some(fsid) = self.monmap.and_then(|monmap| monmap.fsid.as_deref()) {
+            return Some(fsid);
+        }
+        latest(self.observations.iter().filter(|observation| observation.is_message(Message::Fsid)))?.value()
     }
 
     /// The lines of status output that give the overall health, such as `HEALTH_WARN`.
@@ -202,9 +214,8 @@ impl<'a> Cluster<'a> {
     }
 
     pub fn has_outdated_log(&self, monitor: &Monitor<'_>) -> bool {
-        let is_outdated =
-            |log_end| self.monitors.iter().filter_map(Monitor::log_end).any(|end| end.since(log_end) > MAX_LOG_AGE_US);
-        monitor.log_end().is_some_and(is_outdated)
+        let Some(log_end) = monitor.log_end() else { return false };
+        self.monitors.iter().filter_map(Monitor::log_end).any(|other_end| other_end.since(log_end) > MAX_LOG_AGE_US)
     }
 
     /// Returns whether `observation` was logged within `within_us` of the end of the logs, or has no timestamp.
@@ -217,6 +228,31 @@ fn is_rank(name: &str) -> bool {
     parse_rank_placeholder(name).is_some()
 }
 
+/// Returns the names of the cluster's monitors, with the members of the monmap first, and the names that occur only in
+/// the output of an unrelated cluster.
+fn find_monitor_names<'a>(observations: &'a [Observation], monmap: Option<&'a Monmap>) -> (Vec<&'a str>, Vec<String>) {
+    let mut related_names = BTreeSet::new();
+    let mut foreign_names = BTreeSet::new();
+    for observation in observations {
+        if is_unrelated(observation, monmap) {
+            foreign_names.extend(&observation.monitors);
+        } else {
+            related_names.extend(&observation.monitors);
+        }
+    }
+    let unrelated_names =
+        foreign_names.difference(&related_names).take(MAX_MONITORS).map(|name| String::clone(name)).collect();
+
+    let mut names: Vec<&str> = Vec::new();
+    let member_names = monmap.iter().flat_map(|monmap| &monmap.members).map(|member| &member.name);
+    for name in member_names.chain(related_names) {
+        if !names.contains(&name.as_str()) && names.len() < MAX_MONITORS {
+            names.push(name);
+        }
+    }
+    (names, unrelated_names)
+}
+
 /// Returns the monitors that `quorum` does not list, but that may not be missing from it.
 fn find_ambiguous<'a>(
     evidence: &Evidence,
@@ -226,6 +262,7 @@ fn find_ambiguous<'a>(
 ) -> Vec<&'a str> {
     let unranked = &evidence.unranked_monitors;
     let outsiders = monitors.iter().map(|monitor| monitor.name).filter(|name| !quorum.contains(name));
+
     // A health summary does not say which of the other monitors are down and which were removed.
     if is_summary_after_removal(quorum, monmap) {
         return outsiders.collect();
@@ -233,9 +270,15 @@ fn find_ambiguous<'a>(
     if quorum.members.iter().any(|name| is_rank(name)) {
         return outsiders.filter(|name| unranked.iter().any(|other| other == name)).collect();
     }
+
     // Each monitor without a rank accounts for one unresolved rank. If it is in the quorum, any rank may be too.
-    let may_be_member = !quorum.is_from_log() && monmap.is_some() || unranked.iter().any(|name| quorum.contains(name));
-    outsiders.filter(|name| is_rank(name)).take(if may_be_member { usize::MAX } else { unranked.len() }).collect()
+    let ranks = outsiders.filter(|name| is_rank(name));
+    let is_status_with_monmap = !quorum.is_from_log() && monmap.is_some();
+    if is_status_with_monmap || unranked.iter().any(|name| quorum.contains(name)) {
+        ranks.collect()
+    } else {
+        ranks.take(unranked.len()).collect()
+    }
 }
 
 /// Whether `quorum` comes from a health summary that counts fewer monitors than `monmap` lists.
@@ -250,22 +293,22 @@ fn find_cluster_conflict<'a>(
     observations: &'a [Observation],
     chosen_monmap: Option<&'a Monmap>,
 ) -> Option<Conflict<'a>> {
-    let monmap_source = observations.iter().find(|observation| {
-        observation.monmap().zip(chosen_monmap).is_some_and(|(other, chosen)| std::ptr::eq(other, chosen))
-    })?;
-    let is_foreign_quorum = |observation: &Observation| {
-        let fsids = observation
-            .monmap()
-            .and_then(|monmap| monmap.fsid.as_ref())
-            .zip(chosen_monmap.and_then(|monmap| monmap.fsid.as_ref()));
-        matches!(observation.fact, Fact::Quorum(_))
-            && observation.monitors.len() > 1
-            && fsids.is_some_and(|(other, chosen)| other != chosen)
-    };
-    let mut foreign_observations = observations
+    let chosen = chosen_monmap?;
+    let monmap_source = observations
         .iter()
-        .filter(|observation| is_unrelated(observation, chosen_monmap) || is_foreign_quorum(observation));
-    foreign_observations.find_map(|other| Conflict::between_clusters(monmap_source, other))
+        .find(|observation| observation.monmap().is_some_and(|monmap| std::ptr::eq(monmap, chosen)))?;
+
+    observations
+        .iter()
+        .filter(|observation| is_unrelated(observation, chosen_monmap) || is_foreign_quorum(observation, chosen))
+        .find_map(|other| Conflict::between_clusters(monmap_source, other))
+}
+
+/// Whether `observation` is a quorum of several monitors whose fsid differs from that of `monmap`.
+fn is_foreign_quorum(observation: &Observation, monmap: &Monmap) -> bool {
+    let fsid = observation.monmap().and_then(|other| other.fsid.as_ref());
+    let has_other_fsid = fsid.zip(monmap.fsid.as_ref()).is_some_and(|(actual, expected)| actual != expected);
+    matches!(observation.fact, Fact::Quorum(_)) && observation.monitors.len() > 1 && has_other_fsid
 }
 
 /// Returns whether a monitor is in quorum, judging only by observations of that monitor. This is the fallback when the
@@ -274,29 +317,24 @@ fn in_quorum_by_own_evidence(monitor: &Monitor<'_>, observations: &[Observation]
     if monitor.is_stopped() || monitor.out_of_quorum_state().is_some() {
         return Some(false);
     }
-    let health_notice = latest(monitor.messages(&[Message::OutOfQuorum, Message::BackInQuorum]).into_iter());
-    let is_superseded = |health_notice: &Observation| {
-        is_check_cleared(observations, health_notice, "MON_DOWN")
-            || monitor.last_joined_election.is_some_and(|election| election.is_after(health_notice))
-    };
-    // Ignore a state that precedes a stop or loss, because the log of a killed monitor ends while it is still in
-    // quorum.
-    let departures = monitor
-        .observations
-        .iter()
-        .filter(|observation| matches!(observation.fact, Fact::Incident(Kind::Stop | Kind::Lost)));
-    match monitor
-        .state()
-        .filter(|(state_evidence, _)| !departures.clone().any(|departure| departure.is_after(state_evidence)))
+
+    let health_notice = monitor.last_message(&[Message::OutOfQuorum, Message::BackInQuorum]);
+    if let Some((state_evidence, state)) = monitor.state()
+        && state.in_quorum()
     {
-        Some((state_evidence, state))
-            if state.in_quorum()
-                && health_notice.is_none_or(|health_notice| !health_notice.is_after(state_evidence)) =>
-        {
-            Some(true)
+        // Ignore a state that precedes a stop or loss, because the log of a killed monitor ends while it is still in
+        // quorum.
+        let has_departed = monitor.observations.iter().any(|observation| {
+            matches!(observation.fact, Fact::Incident(Kind::Stop | Kind::Lost)) && observation.is_after(state_evidence)
+        });
+        let has_later_notice = health_notice.is_some_and(|notice| notice.is_after(state_evidence));
+        if !has_departed && !has_later_notice {
+            return Some(true);
         }
-        _ => health_notice
-            .filter(|health_notice| !is_superseded(health_notice))
-            .map(|health_notice| health_notice.is_message(Message::BackInQuorum)),
     }
+
+    let health_notice = health_notice?;
+    let is_superseded = is_check_cleared(observations, health_notice, "MON_DOWN")
+        || monitor.last_joined_election.is_some_and(|election| election.is_after(health_notice));
+    if is_superseded { None } else { Some(health_notice.is_message(Message::BackInQuorum)) }
 }

@@ -22,13 +22,18 @@ pub(super) struct Conflict<'a> {
 }
 
 impl<'a> Conflict<'a> {
+    /// Returns `None` if both sides are in the same file.
     fn new(phrase: Phrase, monitor_name: &'a str, sides: [&'a Observation; 2]) -> Option<Self> {
-        (sides[0].source.file != sides[1].source.file).then_some(Self {
-            disputed_monitor: None,
-            monitor_name,
-            phrase,
-            sides,
-        })
+        let [healthy, other] = sides;
+        if healthy.source.file == other.source.file {
+            return None;
+        }
+        Some(Self { disputed_monitor: None, monitor_name, phrase, sides })
+    }
+
+    /// Marks the state of the conflict's monitor as in doubt.
+    fn disputed(self) -> Self {
+        Self { disputed_monitor: Some(self.monitor_name), ..self }
     }
 
     /// Creates a conflict between status output from two different clusters.
@@ -39,7 +44,8 @@ impl<'a> Conflict<'a> {
     /// Returns whether the failure is a missing admin socket, which may only mean that the command ran on the wrong
     /// host or outside the container.
     pub fn is_missing_socket(&self) -> bool {
-        self.sides[1].is_message(Message::SocketMissing)
+        let [_, failure] = self.sides;
+        failure.is_message(Message::SocketMissing)
     }
 
     /// Whether a named member of a quorum appears to have stopped.
@@ -61,12 +67,11 @@ impl<'a> Conflict<'a> {
 
 /// Removes the replies of each monitor whose state is disputed, so that no finding is based on contradictory evidence.
 pub(super) fn discard_disputed_replies(conflicts: &[Conflict<'_>], monitors: &mut [Monitor<'_>]) {
-    for monitor in monitors
-        .iter_mut()
-        .filter(|monitor| conflicts.iter().any(|conflict| conflict.disputed_monitor == Some(monitor.name)))
-    {
-        monitor.observations.retain(|observation| !is_reply(observation));
-        monitor.failures.retain(|failure| !is_reply(failure.evidence));
+    for monitor in monitors {
+        if conflicts.iter().any(|conflict| conflict.disputed_monitor == Some(monitor.name)) {
+            monitor.observations.retain(|observation| !is_reply(observation));
+            monitor.failures.retain(|failure| !is_reply(failure.evidence));
+        }
     }
 }
 
@@ -80,7 +85,9 @@ fn last_replies<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
     let answers = monitor.observations.iter().copied().filter(|observation| status_answer(observation).is_some());
     let failed_queries = monitor.failures.iter().filter(|failure| failure.kind == FailureKind::Query);
     let replies = answers.chain(failed_queries.map(|failure| failure.evidence));
-    replies.clone().filter(|reply| !replies.clone().any(|other| is_later_in_file(other, reply))).collect()
+
+    let is_last = |reply: &Observation| !replies.clone().any(|other| is_later_in_file(other, reply));
+    replies.clone().filter(|reply| is_last(reply)).collect()
 }
 
 fn is_later_in_file(later: &Observation, earlier: &Observation) -> bool {
@@ -95,22 +102,21 @@ fn status_answer(observation: &Observation) -> Option<&Answer> {
 /// epoch.
 pub(super) fn find_for_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>> {
     let replies = last_replies(monitor);
-    let find_conflict = |first: &'a Observation, second: &'a Observation| {
-        let first_answer = status_answer(first)?;
-        let phrase = match status_answer(second) {
-            None => Phrase::ConflictFailed,
-            Some(second_answer)
-                if first_answer.state.in_quorum()
-                    && !second_answer.state.in_quorum()
-                    && first_answer.epoch == second_answer.epoch =>
-            {
-                Phrase::ConflictLeft
-            }
-            Some(_) => return None,
-        };
-        Some(Conflict { disputed_monitor: Some(monitor.name), ..Conflict::new(phrase, monitor.name, [first, second])? })
+    replies.iter().find_map(|first| replies.iter().find_map(|second| find_between_replies(monitor.name, first, second)))
+}
+
+fn find_between_replies<'a>(name: &'a str, first: &'a Observation, second: &'a Observation) -> Option<Conflict<'a>> {
+    let first_answer = status_answer(first)?;
+    let has_left = |second_answer: &Answer| {
+        first_answer.state.in_quorum() && !second_answer.state.in_quorum() && first_answer.epoch == second_answer.epoch
     };
-    replies.iter().find_map(|first| replies.iter().find_map(|second| find_conflict(first, second)))
+
+    let phrase = match status_answer(second) {
+        None => Phrase::ConflictFailed,
+        Some(second_answer) if has_left(second_answer) => Phrase::ConflictLeft,
+        Some(_) => return None,
+    };
+    Conflict::new(phrase, name, [first, second]).map(Conflict::disputed)
 }
 
 /// Finds evidence that contradicts `quorum`. `claims` holds every quorum reported in status output, and `quorum` is the
@@ -121,59 +127,97 @@ pub(super) fn find_for_quorum<'a>(
     monitors: &[Monitor<'a>],
     observations: &'a [Observation],
 ) -> Vec<Conflict<'a>> {
-    let quorum_observation = quorum.observation;
-    let is_last_in_file =
-        |observation: &Observation| !claims.iter().any(|claim| is_later_in_file(claim.observation, observation));
-    let is_order_unknown = |epoch: Option<u64>| epoch.zip(quorum.epoch).is_none();
-    let failed_monitor_count =
-        monitors.iter().filter(|monitor| last_replies(monitor).into_iter().any(is_failed_or_out_of_quorum)).count();
-    let is_member = |monitor: &&Monitor<'a>| match quorum.size {
-        // Output without a member list is assumed to include every monitor if it is healthy, or if at least half of the
-        // monitors have failed.
-        _ if quorum.members.is_empty() => {
-            is_healthy(quorum, observations) || 2 * failed_monitor_count >= monitors.len()
+    let members = assumed_members(quorum, monitors, observations);
+
+    let mut conflicts: Vec<_> = members.iter().filter_map(|member| find_in_replies(quorum, member, claims)).collect();
+    conflicts.extend(find_in_claims(quorum, claims));
+    conflicts.extend(find_in_timeouts(quorum, claims, observations));
+    conflicts.extend(find_in_logs(quorum, &members, observations));
+    conflicts
+}
+
+fn assumed_members<'a, 'b>(
+    quorum: &QuorumClaim<'_>,
+    monitors: &'b [Monitor<'a>],
+    observations: &[Observation],
+) -> Vec<&'b Monitor<'a>> {
+    // Output without a member list is assumed to include every monitor if it is healthy, or if at least half of the
+    // monitors have failed.
+    if quorum.members.is_empty() {
+        let failed_count =
+            monitors.iter().filter(|monitor| last_replies(monitor).into_iter().any(is_failed_or_out_of_quorum)).count();
+        let includes_all = is_healthy(quorum, observations) || 2 * failed_count >= monitors.len();
+        return if includes_all { monitors.iter().collect() } else { Vec::new() };
+    }
+
+    let is_complete = quorum.size == Some(quorum.members.len());
+    let is_member = |name: &str| if name.is_empty() { is_complete } else { quorum.contains(name) };
+    monitors.iter().filter(|monitor| is_member(monitor.name)).collect()
+}
+
+/// Whether none of the `claims` follows `observation` in its file.
+fn is_last_in_file(observation: &Observation, claims: &[QuorumClaim<'_>]) -> bool {
+    !claims.iter().any(|claim| is_later_in_file(claim.observation, observation))
+}
+
+fn is_order_unknown(epoch: Option<u64>, other_epoch: Option<u64>) -> bool {
+    epoch.is_none() || other_epoch.is_none()
+}
+
+/// Returns a conflict if a member of `quorum` failed to answer, or answered that it is out of quorum.
+fn find_in_replies<'a>(
+    quorum: &QuorumClaim<'a>,
+    member: &Monitor<'a>,
+    claims: &[QuorumClaim<'_>],
+) -> Option<Conflict<'a>> {
+    last_replies(member).into_iter().filter(|reply| is_last_in_file(reply, claims)).find_map(|reply| {
+        let sides = [quorum.observation, reply];
+        match status_answer(reply) {
+            None => Conflict::new(Phrase::ConflictMemberFailed, member.name, sides).map(Conflict::disputed),
+            Some(answer) if !answer.state.in_quorum() && is_order_unknown(answer.epoch, quorum.epoch) => {
+                Conflict::new(Phrase::ConflictLeft, member.name, sides)
+            }
+            Some(_) => None,
         }
-        size if monitor.name.is_empty() => size == Some(quorum.members.len()),
-        _ => quorum.contains(monitor.name),
+    })
+}
+
+/// Returns a conflict if another output shows a different quorum, and the epochs do not say which is newer.
+fn find_in_claims<'a>(quorum: &QuorumClaim<'a>, claims: &[QuorumClaim<'a>]) -> Option<Conflict<'a>> {
+    let is_conflicting = |other: &&QuorumClaim<'_>| {
+        let has_other_leader = known_leader(other).zip(known_leader(quorum)).is_some_and(|(a, b)| a != b);
+        let is_different = !other.has_same_members(quorum) || has_other_leader;
+        let may_be_current = is_order_unknown(other.epoch, quorum.epoch) || other.epoch == quorum.epoch;
+        !other.members.is_empty() && is_different && may_be_current && is_last_in_file(other.observation, claims)
     };
-    let members: Vec<&Monitor<'a>> = monitors.iter().filter(is_member).collect();
-    let member_conflicts = members.iter().filter_map(|monitor| {
-        last_replies(monitor).into_iter().filter(|reply| is_last_in_file(reply)).find_map(|reply| {
-            let phrase = match status_answer(reply) {
-                None => Phrase::ConflictMemberFailed,
-                Some(status) if !status.state.in_quorum() && is_order_unknown(status.epoch) => Phrase::ConflictLeft,
-                Some(_) => return None,
-            };
-            let disputed_monitor = status_answer(reply).is_none().then_some(monitor.name);
-            Some(Conflict { disputed_monitor, ..Conflict::new(phrase, monitor.name, [quorum_observation, reply])? })
-        })
-    });
-    let mut conflicting_claims = claims.iter().filter(|other| {
-        !other.members.is_empty()
-            && (!other.has_same_members(quorum)
-                || known_leader(other).zip(known_leader(quorum)).is_some_and(|(a, b)| a != b))
-            && (is_order_unknown(other.epoch) || other.epoch == quorum.epoch)
-            && is_last_in_file(other.observation)
-    });
-    let quorum_conflict = conflicting_claims
-        .find_map(|other| Conflict::new(Phrase::ConflictQuorums, "", [quorum_observation, other.observation]));
-    // Ignore timestamped timeouts, which are past log entries. The exception is the `ceph` command's own "timed out"
-    // error, which also has a timestamp.
-    let is_timeout = |observation: &&Observation| {
-        let is_command_timeout = observation.is_message(Message::ClientTimeout)
-            && (observation.period.is_none() || observation.source.summary == "timed out");
-        (is_command_timeout || observation.fact == Fact::NoAnswer && observation.monitors.is_empty())
-            && is_last_in_file(observation)
-    };
-    let timeout_conflict = observations
+    claims
         .iter()
-        .filter(is_timeout)
-        .find_map(|timeout| Conflict::new(Phrase::ConflictTimeout, "", [quorum_observation, timeout]));
-    member_conflicts
-        .chain(quorum_conflict)
-        .chain(timeout_conflict)
-        .chain(find_in_logs(quorum, &members, observations))
-        .collect()
+        .filter(is_conflicting)
+        .find_map(|other| Conflict::new(Phrase::ConflictQuorums, "", [quorum.observation, other.observation]))
+}
+
+fn find_in_timeouts<'a>(
+    quorum: &QuorumClaim<'a>,
+    claims: &[QuorumClaim<'_>],
+    observations: &'a [Observation],
+) -> Option<Conflict<'a>> {
+    observations
+        .iter()
+        .filter(|observation| is_command_timeout(observation) && is_last_in_file(observation, claims))
+        .find_map(|timeout| Conflict::new(Phrase::ConflictTimeout, "", [quorum.observation, timeout]))
+}
+
+/// Whether a command that queried the whole cluster got no answer.
+fn is_command_timeout(observation: &Observation) -> bool {
+    match observation.fact {
+        // Ignore timestamped timeouts, which are past log entries. The exception is the `ceph` command's own
+        // "timed out" error, which also has a timestamp.
+        Fact::Message(Message::ClientTimeout, _) => {
+            observation.period.is_none() || observation.source.summary == "timed out"
+        }
+        Fact::NoAnswer => observation.monitors.is_empty(),
+        _ => false,
+    }
 }
 
 /// Returns a different quorum that is not known to be older than `quorum`. Either way the cluster has a quorum, but it
@@ -190,6 +234,7 @@ pub(super) fn find_rival_quorum<'a>(
     };
     let (agreeing, differing): (Vec<_>, Vec<_>) =
         claims.iter().filter(|claim| !claim.members.is_empty()).partition(may_agree);
+
     let is_complete = quorum.size.is_none_or(|size| size <= quorum.members.len());
     let is_rival = |claim: &&QuorumClaim<'_>| {
         let is_smaller = claim.members.len() < quorum.members.len();
@@ -207,10 +252,15 @@ pub(super) fn find_backdated_quorum<'a>(
     observations: &'a [Observation],
 ) -> Option<QuorumClaim<'a>> {
     let lines = observations.iter().filter(|line| line.source.file == quorum.observation.source.file);
-    lines.clone().find(|status| status.watch_start.is_some())?;
-    let claims = lines.filter_map(QuorumClaim::from_observation);
-    let claims = claims.filter(|claim| !claim.members.is_empty() && !claim.is_from_health());
-    let last = claims.max_by_key(|claim| claim.observation.source.line)?;
+    let is_watch_output = lines.clone().any(|line| line.watch_start.is_some());
+    if !is_watch_output {
+        return None;
+    }
+
+    let last = lines
+        .filter_map(QuorumClaim::from_observation)
+        .filter(|claim| !claim.members.is_empty() && !claim.is_from_health())
+        .max_by_key(|claim| claim.observation.source.line)?;
     (last.is_from_log() && last.members.len() < quorum.members.len()).then_some(last)
 }
 
@@ -227,7 +277,10 @@ fn is_healthy(quorum: &QuorumClaim<'_>, observations: &[Observation]) -> bool {
 
 fn known_leader<'a>(claim: &QuorumClaim<'a>) -> Option<&'a str> {
     let uses_classic_strategy = claim.observation.monmap().is_some_and(|monmap| monmap.is_classic);
-    claim.leader.or(claim.members.first().filter(|_| uses_classic_strategy).map(String::as_str))
+    match claim.leader {
+        None if uses_classic_strategy => claim.members.first().map(String::as_str),
+        leader => leader,
+    }
 }
 
 /// Returns a conflict if the logs show that the quorum in status output ended, or if they end without a quorum. In all
@@ -237,29 +290,46 @@ fn find_in_logs<'a>(
     members: &[&Monitor<'a>],
     observations: &'a [Observation],
 ) -> Option<Conflict<'a>> {
-    let mut logged_quorums = observations
+    let last_election = observations
         .iter()
         .filter(|observation| observation.period.is_some())
-        .filter_map(QuorumClaim::from_observation);
-    let last_election = logged_quorums.rfind(|claim| matches!(claim.observation.fact, Fact::Election(_)));
+        .filter_map(QuorumClaim::from_observation)
+        .rfind(|claim| matches!(claim.observation.fact, Fact::Election(_)));
     let epochs = quorum.epoch.zip(last_election.as_ref().and_then(|election| election.epoch));
     if epochs.is_some_and(|(status_epoch, logged_epoch)| status_epoch > logged_epoch) {
         return None;
     }
+
+    let departures: Vec<_> =
+        members.iter().filter_map(|member| find_departure(member, last_election.as_ref())).collect();
+    let member_count = quorum.members.len().max(members.len()).max(2);
+    let lacks_majority = 2 * departures.len() >= member_count;
+    let departure = if epochs.is_some() || lacks_majority {
+        departures.first()?
+    } else {
+        departures.iter().find(|departure| departure.is_stuck)?
+    };
+    Conflict::new(Phrase::ConflictLog, departure.monitor_name, [quorum.observation, departure.evidence])
+}
+
+/// A member's exit or long absence from the quorum, according to its log.
+struct Departure<'a> {
+    monitor_name: &'a str,
+    evidence: &'a Observation,
+    is_stuck: bool,
+}
+
+/// Returns the monitor's departure since `last_election`. An exit is preferred as the evidence.
+fn find_departure<'a>(monitor: &Monitor<'a>, last_election: Option<&QuorumClaim<'_>>) -> Option<Departure<'a>> {
     let is_logged_departure = |failure: &&Failure<'a>| {
         matches!(failure.kind, FailureKind::Exit | FailureKind::UnloggedRestart | FailureKind::Stuck)
             && failure.evidence.period.is_some()
-            && last_election.as_ref().is_none_or(|election| failure.evidence.is_after(election.observation))
+            && last_election.is_none_or(|election| failure.evidence.is_after(election.observation))
     };
-    let find_departure = |monitor: &&Monitor<'a>| {
-        let departures = monitor.failures.iter().filter(is_logged_departure);
-        let evidence = departures.clone().min_by_key(|failure| failure.kind == FailureKind::Stuck)?.evidence;
-        let is_stuck = departures.clone().any(|failure| failure.kind == FailureKind::Stuck);
-        Some((monitor.name, evidence, is_stuck))
-    };
-    let departed_members: Vec<_> = members.iter().filter_map(find_departure).collect();
-    let lacks_majority = 2 * departed_members.len() >= quorum.members.len().max(members.len()).max(2);
-    let (name, evidence, _) =
-        departed_members.iter().find(|(.., is_stuck)| epochs.is_some() || lacks_majority || *is_stuck)?;
-    Conflict::new(Phrase::ConflictLog, name, [quorum.observation, evidence])
+    let failures = || monitor.failures.iter().filter(is_logged_departure);
+    let exit = failures().find(|failure| failure.kind != FailureKind::Stuck);
+    let stuck = failures().find(|failure| failure.kind == FailureKind::Stuck);
+
+    let failure = exit.or(stuck)?;
+    Some(Departure { monitor_name: monitor.name, evidence: failure.evidence, is_stuck: stuck.is_some() })
 }

@@ -127,20 +127,22 @@ impl History<'_, '_> {
 
     /// Whether status output is known to be newer than `line`, by its position or by its election epoch.
     fn has_later_status(&self, line: &Observation) -> bool {
-        let has_later_answer = self.has_later(line, |fact| matches!(fact, Fact::Answer(_)));
+        if self.has_later(line, |fact| matches!(fact, Fact::Answer(_))) {
+            return true;
+        }
+
         // `ceph health` names no members, but it confirms an earlier status that does.
         let has_later_ok = self
             .observations
             .iter()
             .any(|health| health.is_overall_health() && health.has_health("HEALTH_OK") && is_newer(health, line));
         let later_claims = self.claims.iter().filter(|claim| is_newer(claim.observation, line));
-        let later_epoch = later_claims.filter_map(|claim| claim.epoch).min();
-        let is_later = |status: &QuorumClaim<'_>| {
-            has_later_ok
-                || status.observation.is_after(line)
-                || later_epoch.is_some_and(|epoch| status.epoch > Some(epoch))
-        };
-        has_later_answer || self.statuses().any(is_later)
+        let first_later_epoch = later_claims.filter_map(|claim| claim.epoch).min();
+
+        self.statuses().any(|status| {
+            let has_later_epoch = first_later_epoch.is_some_and(|epoch| status.epoch > Some(epoch));
+            has_later_ok || status.observation.is_after(line) || has_later_epoch
+        })
     }
 
     fn has_later(&self, line: &Observation, predicate: impl Fn(&Fact) -> bool) -> bool {
@@ -153,9 +155,10 @@ impl History<'_, '_> {
 
     /// Whether the logs show the monitor in a quorum after `line`.
     fn has_logged_return(&self, line: &Observation) -> bool {
-        let role = self.log.logged_state().filter(|(_, state)| state.in_quorum());
-        let has_role = role.is_some_and(|(role, _)| is_newer(role, line)) && self.log.is_superseded(line);
-        has_role
+        let has_later_role =
+            self.log.logged_state().is_some_and(|(evidence, state)| state.in_quorum() && is_newer(evidence, line));
+
+        (has_later_role && self.log.is_superseded(line))
             || self.monitor.last_joined_election.is_some_and(|election| is_newer(election, line))
             || self.has_later(line, |fact| matches!(fact, Fact::Message(Message::BackInQuorum, _)))
     }

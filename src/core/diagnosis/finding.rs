@@ -8,7 +8,7 @@ use super::Cause;
 use super::cluster::Cluster;
 use super::monitor::Monitor;
 use super::report::Options;
-use super::rules::{Confidence, Detection, FindingRole, RuleMatch, Severity, Step, StepCondition, StepScope};
+use super::rules::{Confidence, Detection, FindingRole, Rule, RuleMatch, Severity, Step, StepCondition, StepScope};
 use super::wording::{format_duration, names};
 use crate::input::Evidence;
 use crate::input::detail::Detail;
@@ -49,7 +49,9 @@ impl Finding {
     /// The title as a sentence.
     pub(crate) fn title_sentence(&self) -> Said {
         let mut title = self.title.clone();
-        if let Some(first_letter) = title.get_mut(..1).filter(|_| !self.title.starts_with("mon.")) {
+        if !title.starts_with("mon.")
+            && let Some(first_letter) = title.get_mut(..1)
+        {
             first_letter.make_ascii_uppercase();
         }
         Phrase::ReportSentence.with("text", title)
@@ -111,7 +113,10 @@ pub struct Quote {
 impl Quote {
     /// Returns the file and line, such as `ceph-mon.c.log:212`.
     pub fn location(&self) -> String {
-        self.line.map_or_else(|| self.file.clone(), |line| format!("{}:{line}", self.file))
+        match self.line {
+            Some(line) => format!("{}:{line}", self.file),
+            None => self.file.clone(),
+        }
     }
 
     pub fn repetitions(&self, lang: Lang) -> Option<String> {
@@ -137,34 +142,21 @@ pub(super) struct FindingWriter<'a> {
 
 impl FindingWriter<'_> {
     pub fn render_finding(&self, (rule, detection): &RuleMatch<'_>) -> Finding {
-        let plural_title = rule.plural_title.filter(|_| detection.monitors.len() > 1);
-        let render = |phrase: Phrase| {
-            let time = detection.last_seen.map(|at| at.in_zone(self.options.zone)).unwrap_or_default();
-            let text = phrase.with("mons", names(&detection.monitors)).with("time", time);
-            detection
-                .template_args
-                .iter()
-                .fold(text, |text, (name, value)| text.with(name, value.clone()))
-                .text(self.options.lang)
+        let default_title = match rule.plural_title {
+            Some(plural_title) if detection.monitors.len() > 1 => plural_title,
+            _ => rule.title,
         };
-        let lang = self.options.lang;
-        let likely = detection.likely_cause.or(rule.likely_cause).map(render);
-        let sentences = detection.remarks.iter().map(|remark| remark.text(lang)).chain(likely);
+        let named_monitors = detection.monitors.iter().copied().filter(|name| !name.is_empty());
+
         Finding {
             cause: rule.cause.id(),
             kind: rule.cause,
             explains: rule.explained_incidents,
             severity: detection.severity(rule),
             confidence: detection.confidence,
-            monitors: detection
-                .monitors
-                .iter()
-                .filter(|name| !name.is_empty())
-                .map(|name| (*name).to_owned())
-                .collect(),
-            title: render(detection.title.or(plural_title).unwrap_or(rule.title)),
-            likely: sentences
-                .reduce(|first, second| Phrase::ReportSentences.with("first", first).with("second", second).text(lang)),
+            monitors: named_monitors.map(str::to_owned).collect(),
+            title: self.fill_phrase(detection.title.unwrap_or(default_title), detection),
+            likely: self.likely_text(rule, detection),
             when: self.occurrence(detection),
             evidence: self.quotes(&detection.evidence),
             next: self.render_steps(detection.steps.unwrap_or(rule.steps), &detection.monitors, &detection.peers),
@@ -173,23 +165,37 @@ impl FindingWriter<'_> {
         }
     }
 
+    /// Translates `phrase`, and fills its placeholders from `detection`.
+    fn fill_phrase(&self, phrase: Phrase, detection: &Detection<'_>) -> String {
+        let time = detection.last_seen.map(|at| at.in_zone(self.options.zone)).unwrap_or_default();
+        let mut text = phrase.with("mons", names(&detection.monitors)).with("time", time);
+        for (name, value) in &detection.template_args {
+            text = text.with(name, value.clone());
+        }
+        text.text(self.options.lang)
+    }
+
+    /// Joins the remarks and the likely cause into one paragraph.
+    fn likely_text(&self, rule: &Rule, detection: &Detection<'_>) -> Option<String> {
+        let lang = self.options.lang;
+        let mut sentences: Vec<String> = detection.remarks.iter().map(|remark| remark.text(lang)).collect();
+        if let Some(likely_cause) = detection.likely_cause.or(rule.likely_cause) {
+            sentences.push(self.fill_phrase(likely_cause, detection));
+        }
+        sentences
+            .into_iter()
+            .reduce(|first, second| Phrase::ReportSentences.with("first", first).with("second", second).text(lang))
+    }
+
     fn quotes(&self, evidence: &[&Observation]) -> Vec<Quote> {
         let mut quotes: Vec<Quote> = Vec::new();
         for observation in evidence {
             let quote = self.quote(observation);
-            // Skip duplicate quotes, which arise because the cluster log repeats lines of the leader's log.
-            let is_duplicate = |existing: &Quote| {
-                existing.text == quote.text
-                    && observation.period.is_some()
-                    && matches!(observation.fact, Fact::Message(..))
-                    || (&existing.file, existing.line) == (&quote.file, quote.line)
-                        && (quote.line.is_some() && !observation.is_message(Message::ClusterCheck)
-                            || existing.text == quote.text)
-            };
-            if !quotes.iter().any(is_duplicate) {
+            if !quotes.iter().any(|existing| is_duplicate(&quote, observation, existing)) {
                 quotes.push(quote);
             }
         }
+
         // Group the quotes by file, keeping the file with the strongest evidence first, and sort each group by line.
         let files: Vec<String> = quotes.iter().map(|quote| quote.file.clone()).collect();
         quotes.sort_by_key(|quote| (files.iter().position(|file| *file == quote.file), quote.line));
@@ -214,74 +220,94 @@ impl FindingWriter<'_> {
     /// Returns when and how often a finding occurred, based on its strongest timestamped evidence and all other
     /// evidence of the same kind.
     fn occurrence(&self, detection: &Detection<'_>) -> Option<Occurrence> {
-        let strongest_evidence = detection.evidence.iter().find(|observation| observation.period.is_some())?;
-        let is_same_kind = |other: &&&Observation| match (&strongest_evidence.fact, &other.fact) {
-            (Fact::Message(a, _), Fact::Message(b, _)) => a == b,
-            (a, b) => discriminant(a) == discriminant(b),
-        };
-        let similar_evidence = || detection.evidence.iter().filter(is_same_kind);
-        let period = similar_evidence().filter_map(|observation| observation.period).reduce(Period::union)?;
+        let strongest = detection.evidence.iter().find(|observation| observation.period.is_some())?;
+        let similar_evidence = || detection.evidence.iter().filter(|other| is_same_kind(&strongest.fact, &other.fact));
+
+        let mut period = similar_evidence().filter_map(|observation| observation.period).reduce(Period::union)?;
         // For a single election, report only the time at which it ended.
-        let is_one_election = matches!(strongest_evidence.fact, Fact::Election(_)) && similar_evidence().count() == 1;
-        let period = if is_one_election { Period::at(period.last) } else { period };
+        if matches!(strongest.fact, Fact::Election(_)) && similar_evidence().count() == 1 {
+            period = Period::at(period.last);
+        }
+
         let counts = similar_evidence().map(|observation| observation.count);
-        let count = if matches!(strongest_evidence.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
-        let mean_interval_us =
-            (count > 2).then(|| period.duration_us() / i64::from(count - 1)).filter(|mean_us| *mean_us >= 1_000_000);
-        let [from, to] = [period.first, period.last].map(|at| at.in_zone(self.options.zone));
-        let text: Said = match mean_interval_us {
-            _ if from == to => Phrase::verbatim("{from}").into(),
-            Some(mean_us) => Phrase::ReportRepeated
-                .with("count", u64::from(count))
-                .with("span", format_duration(mean_us as f64 / 1e6)),
-            None => Phrase::ReportPeriod.into(),
+        let count = if matches!(strongest.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
+        Some(self.describe_occurrence(period, count))
+    }
+
+    fn describe_occurrence(&self, period: Period, count: u32) -> Occurrence {
+        let from = period.first.in_zone(self.options.zone);
+        let to = period.last.in_zone(self.options.zone);
+        let interval_us = mean_interval_us(period, count);
+        let text: Said = if from == to {
+            Phrase::verbatim("{from}").into()
+        } else if let Some(interval_us) = interval_us {
+            let span = format_duration(interval_us as f64 / 1e6);
+            Phrase::ReportRepeated.with("count", u64::from(count)).with("span", span)
+        } else {
+            Phrase::ReportPeriod.into()
         };
-        Some(Occurrence {
+
+        Occurrence {
             first: period.first.to_string(),
             last: period.last.to_string(),
             count,
-            period_ms: mean_interval_us.map(|mean_us| mean_us.unsigned_abs() / 1_000),
+            period_ms: interval_us.map(|interval_us| interval_us.unsigned_abs() / 1_000),
             text: text.with("from", from).with("to", to).text(self.options.lang),
             span: When { from: period.first, to: period.last },
-        })
+        }
     }
 
     pub fn render_steps(&self, steps: &[Step], monitors: &[&str], peers: &[&str]) -> Vec<NextStep> {
-        // Trust only a quorum from status output with no stopped member. Any other quorum may have ended since.
+        let has_quorum = self.has_trusted_quorum();
+        steps
+            .iter()
+            .filter_map(|step| match step.condition {
+                StepCondition::Always => Some(self.render(step, monitors, peers)),
+                StepCondition::WithQuorum => has_quorum.then(|| self.render(step, monitors, peers)),
+                StepCondition::WithoutQuorum => (!has_quorum).then(|| self.render(step, monitors, peers)),
+                StepCondition::UnlessOutputKnown => self.render_unless_output_known(step, monitors, peers),
+                StepCondition::ShortenedIfOutputKnown(text) => {
+                    let is_known = !monitors.is_empty() && monitors.iter().all(|name| self.has_step_output(step, name));
+                    let step = if is_known { Step { text, commands: &[], ..*step } } else { *step };
+                    Some(self.render(&step, monitors, peers))
+                }
+            })
+            .collect()
+    }
+
+    /// Trusts only a quorum from status output with no stopped member. Any other quorum may have ended since.
+    fn has_trusted_quorum(&self) -> bool {
         let is_stopped_member = |monitor: &Monitor<'_>| {
             monitor.in_quorum == Some(true) && (monitor.is_stopped() || !monitor.unresolved_stops().is_empty())
         };
-        let has_quorum = self.cluster.has_quorum()
-            && self.cluster.quorum().is_some_and(|quorum| !quorum.is_from_log())
-            && !self.cluster.monitors.iter().any(is_stopped_member);
+        self.cluster.shown_quorum().is_some_and(|quorum| !quorum.is_from_log())
+            && !self.cluster.monitors.iter().any(is_stopped_member)
+    }
+
+    /// Renders `step` for the targets whose output is not in the input. Returns `None` if there are none.
+    fn render_unless_output_known(&self, step: &Step, monitors: &[&str], peers: &[&str]) -> Option<NextStep> {
+        let targets_peers = monitors.is_empty() || step.scope == StepScope::Peers;
+        let targets = if targets_peers { peers } else { monitors };
+        let remaining: Vec<&str> = targets.iter().copied().filter(|name| !self.has_step_output(step, name)).collect();
+
+        let is_cluster_wide = targets.is_empty();
+        let is_known = if is_cluster_wide { self.has_step_output(step, "") } else { remaining.is_empty() };
+        if is_known {
+            None
+        } else if targets_peers {
+            Some(self.render(step, monitors, &remaining))
+        } else {
+            Some(self.render(step, &remaining, peers))
+        }
+    }
+
+    fn render(&self, step: &Step, monitors: &[&str], peers: &[&str]) -> NextStep {
         let address_of = |name: &str| self.cluster.address(name);
-        let render = |step: &Step| {
-            let mut step = *step;
-            let [mut monitors, mut peers] = [monitors, peers].map(<[&str]>::to_vec);
-            let step_applies = match step.condition {
-                StepCondition::Always => true,
-                StepCondition::WithQuorum => has_quorum,
-                StepCondition::WithoutQuorum => !has_quorum,
-                StepCondition::ShortenedIfOutputKnown(short_text) => {
-                    let has_all_output =
-                        |name: &&str| step.commands.iter().all(|command| self.has_command_output(*command, name));
-                    if !monitors.is_empty() && monitors.iter().all(has_all_output) {
-                        (step.text, step.commands) = (short_text, &[]);
-                    }
-                    true
-                }
-                StepCondition::UnlessOutputKnown => {
-                    let targets =
-                        if monitors.is_empty() || step.scope == StepScope::Peers { &mut peers } else { &mut monitors };
-                    let is_cluster_wide = targets.is_empty();
-                    targets.retain(|name| !step.commands.iter().all(|command| self.has_command_output(*command, name)));
-                    !targets.is_empty()
-                        || is_cluster_wide && !step.commands.iter().all(|command| self.has_command_output(*command, ""))
-                }
-            };
-            step_applies.then(|| render_step(&step, &monitors, &peers, self.cluster.fsid(), &address_of, self.options))
-        };
-        steps.iter().filter_map(render).collect()
+        render_step(step, monitors, peers, self.cluster.fsid(), &address_of, self.options)
+    }
+
+    fn has_step_output(&self, step: &Step, name: &str) -> bool {
+        step.commands.iter().all(|command| self.has_command_output(*command, name))
     }
 
     /// Whether the input already has the output of a command for this monitor.
@@ -297,12 +323,8 @@ impl FindingWriter<'_> {
             (Command::DiskSpace, Fact::StepResult(StepResult::DiskSpace)) => observation.is_about(name),
             (Command::PlacementGroups, Fact::StepResult(StepResult::CleanPlacementGroups)) => true,
             // Require log lines after the command, which may have been pasted without its output.
-            (Command::Journal, Fact::StepResult(StepResult::Journal)) if observation.is_about(name) => {
-                let log_lines =
-                    self.cluster.observations.iter().filter(|line| line.is_about(name) && line.period.is_some());
-                log_lines
-                    .map(|line| &line.source)
-                    .any(|source| source.file == observation.source.file && source.line > observation.source.line)
+            (Command::Journal, Fact::StepResult(StepResult::Journal)) => {
+                observation.is_about(name) && self.has_log_lines_below(observation, name)
             }
             (Command::ConnectionScores, Fact::Ping { .. }) => true,
             (Command::HealthDetail, Fact::Message(Message::OtherCheck, _)) => {
@@ -311,6 +333,42 @@ impl FindingWriter<'_> {
             _ => false,
         })
     }
+
+    fn has_log_lines_below(&self, command: &Observation, name: &str) -> bool {
+        self.cluster
+            .observations
+            .iter()
+            .filter(|line| line.is_about(name) && line.period.is_some())
+            .any(|line| line.source.file == command.source.file && line.source.line > command.source.line)
+    }
+}
+
+/// Whether `quote`, which shows `observation`, adds nothing to `existing`.
+fn is_duplicate(quote: &Quote, observation: &Observation, existing: &Quote) -> bool {
+    let has_same_location = existing.file == quote.file && existing.line == quote.line;
+    if existing.text == quote.text {
+        // The cluster log repeats lines of the leader's log.
+        let is_logged_message = observation.period.is_some() && matches!(observation.fact, Fact::Message(..));
+        has_same_location || is_logged_message
+    } else {
+        has_same_location && quote.line.is_some() && !observation.is_message(Message::ClusterCheck)
+    }
+}
+
+fn is_same_kind(a: &Fact, b: &Fact) -> bool {
+    match (a, b) {
+        (Fact::Message(a, _), Fact::Message(b, _)) => a == b,
+        _ => discriminant(a) == discriminant(b),
+    }
+}
+
+/// The mean time between `count` occurrences, if there are at least three and the mean is at least a second.
+fn mean_interval_us(period: Period, count: u32) -> Option<i64> {
+    if count <= 2 {
+        return None;
+    }
+    let mean_us = period.duration_us() / i64::from(count - 1);
+    (mean_us >= 1_000_000).then_some(mean_us)
 }
 
 pub(super) fn render_step<'a>(
@@ -329,6 +387,7 @@ pub(super) fn render_step<'a>(
         StepScope::Peers => peers,
     };
     let targets = if targets.is_empty() { &[""] } else { targets };
+
     let mut commands: Vec<String> = Vec::new();
     for name in targets {
         let target = CommandTarget::new(&options.install, name, fsid, address_of(name));
@@ -338,12 +397,14 @@ pub(super) fn render_step<'a>(
             }
         }
     }
+
     let host: Said = match targets {
         [""] if monitors == [""] && step.scope != StepScope::Peers => Phrase::StepOwnHost.into(),
         [""] | [_, _, ..] => Phrase::ReportEachHost.into(),
         _ => Phrase::ReportHost.with("mon", names(targets)),
     };
-    let text = step.describe(options.install.method, host, names(targets), names(&subjects[..subjects.len().min(1)]));
+    let first_subject = names(&subjects[..subjects.len().min(1)]);
+    let text = step.describe(options.install.method, host, names(targets), first_subject);
     let changes_cluster = step.commands.iter().any(|command| command.changes_cluster());
     NextStep { text: text.text(options.lang), commands, changes_cluster }
 }

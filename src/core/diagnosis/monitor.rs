@@ -72,6 +72,7 @@ impl<'a> Monitor<'a> {
         let joined_elections = all_observations
             .iter()
             .filter(|observation| matches!(observation.fact, Fact::Election(_)) && observation.is_about(name));
+
         Self {
             name,
             observations: all_observations.iter().filter(is_about_monitor).collect(),
@@ -101,39 +102,55 @@ impl<'a> Monitor<'a> {
             .collect()
     }
 
+    /// Returns the newest message of the given kinds, even if it is superseded.
+    pub(super) fn last_message(&self, kinds: &[Message]) -> Option<&'a Observation> {
+        latest(self.messages(kinds).into_iter())
+    }
+
     /// Returns the monitor's newest `mon_status` output.
     pub fn status_answer(&self) -> Option<(&'a Observation, &'a Answer)> {
         let answers = self.observations.iter().filter_map(|observation| match &observation.fact {
             Fact::Answer(answer) => Some((*observation, answer)),
             _ => None,
         });
-        answers.reduce(|newest, candidate| {
+        answers.reduce(|(newest, newest_answer), (other, other_answer)| {
+            // The epochs decide only if the order of the outputs is unknown.
             let is_newer =
-                candidate.0.is_after(newest.0) || !newest.0.is_after(candidate.0) && candidate.1.epoch > newest.1.epoch;
-            if is_newer { candidate } else { newest }
+                other.is_after(newest) || (!newest.is_after(other) && other_answer.epoch > newest_answer.epoch);
+            if is_newer { (other, other_answer) } else { (newest, newest_answer) }
         })
     }
 
     /// Returns the last state that the monitor logged since it started.
     pub fn logged_state(&self) -> Option<(&'a Observation, State)> {
-        let last_start = self.find_latest(|fact| matches!(fact, Fact::Message(Message::Started, _)));
-        let observation = self.find_latest(|fact| matches!(fact, Fact::State(_)));
-        let observation = observation
-            .filter(|state_evidence| last_start.is_none_or(|last_start| !last_start.is_after(state_evidence)))?;
+        let observation = self.find_latest(|fact| matches!(fact, Fact::State(_)))?;
         let Fact::State(state) = observation.fact else { return None };
+
+        let last_start = self.find_latest(|fact| matches!(fact, Fact::Message(Message::Started, _)));
+        if last_start.is_some_and(|start| start.is_after(observation)) {
+            return None;
+        }
         Some((observation, state))
     }
 
     /// Returns the state from `mon_status`, or else the last logged state.
     pub fn state(&self) -> Option<(&'a Observation, State)> {
-        self.status_answer().map(|(observation, answer)| (observation, answer.state)).or_else(|| self.logged_state())
+        match self.status_answer() {
+            Some((observation, answer)) => Some((observation, answer.state)),
+            None => self.logged_state(),
+        }
     }
 
     /// Returns the reply in which a peer reported a quorum, if the monitor is still probing and receiving replies.
     pub fn quorum_reply(&self) -> Option<&'a Observation> {
-        let is_probing = self.state()?.1 == State::Probing && !self.is_stopped();
+        let (_, state) = self.state()?;
+        if state != State::Probing || self.is_stopped() {
+            return None;
+        }
+
         let reply = latest(self.current_messages(&[Message::QuorumReached]).into_iter())?;
-        (is_probing && reply.at().map(|at| at.plus(MIN_STUCK_DURATION_US)) >= self.log_end()).then_some(reply)
+        let is_recent = reply.at().map(|at| at.plus(MIN_STUCK_DURATION_US)) >= self.log_end();
+        is_recent.then_some(reply)
     }
 
     pub fn log_end(&self) -> Option<Instant> {
@@ -142,18 +159,30 @@ impl<'a> Monitor<'a> {
 
     /// Returns the last logged state, if it is an out-of-quorum state that has lasted longer than an election takes.
     pub fn stuck_state(&self) -> Option<(&'a Observation, State)> {
-        let (observation, state) = self.logged_state().filter(|(_, state)| !state.in_quorum())?;
+        let (observation, state) = self.logged_state()?;
         let period = observation.period?;
+        let has_rejoined = self.last_joined_election.is_some_and(|election| election.at() >= Some(period.last));
+        if state.in_quorum() || has_rejoined {
+            return None;
+        }
+
         // Assume that the state lasts to the end of the log, unless it is `Electing`: a monitor can become a peon
         // without logging the change.
         let end = if state == State::Electing { period.last } else { self.log_end().unwrap_or(period.last) };
+        if end.since(period.first) >= MIN_STUCK_DURATION_US {
+            return Some((observation, state));
+        }
+
+        let is_short_election =
+            state == State::Electing && period.duration_us() < MIN_STUCK_DURATION_US / 2 - SECOND_US;
+        if is_short_election {
+            return None;
+        }
+
         // A slow-ops warning also shows that the monitor is stuck, because Ceph reports operations as slow only after
         // 30 s.
-        let has_slow_ops = (state != State::Electing || period.duration_us() >= MIN_STUCK_DURATION_US / 2 - SECOND_US)
-            && self.messages(&[Message::SlowOps]).iter().any(|warning| warning.at() >= Some(period.first));
-        let has_rejoined = self.last_joined_election.is_some_and(|election| election.at() >= Some(period.last));
-        ((end.since(period.first) >= MIN_STUCK_DURATION_US || has_slow_ops) && !has_rejoined)
-            .then_some((observation, state))
+        let has_slow_ops = self.messages(&[Message::SlowOps]).iter().any(|warning| warning.at() >= Some(period.first));
+        has_slow_ops.then_some((observation, state))
     }
 
     /// Returns the occurrences of these messages that newer evidence has not superseded.
@@ -172,49 +201,58 @@ impl<'a> Monitor<'a> {
 
     /// Returns whether newer evidence, such as a restart or an election, makes `message` obsolete.
     pub fn is_superseded(&self, message: &Observation) -> bool {
-        let is_after_message = |other: &Observation, margin_us: i64| match other.at().zip(message.at()) {
-            Some((other_at, logged_at)) => other_at.since(logged_at) > margin_us,
-            None => other.is_after(message),
-        };
-        if self.last_joined_election.is_some_and(|election| is_after_message(election, 0)) {
+        if self.last_joined_election.is_some_and(|election| is_later_by(election, message, 0)) {
             return true;
         }
-        let last_start = latest(self.messages(&[Message::Started, Message::Loopback]).into_iter());
-        let state = self.logged_state();
-        if !FATAL_MESSAGES.iter().any(|kind| message.is_message(*kind)) {
-            return last_start.is_some_and(|last_start| is_after_message(last_start, MAX_STARTUP_DURATION_US))
-                || state
-                    .is_some_and(|(state_evidence, state)| state.in_quorum() && is_after_message(state_evidence, 0));
+        if FATAL_MESSAGES.iter().any(|kind| message.is_message(*kind)) {
+            return self.has_run_since(message);
         }
-        // A monitor leaves the quorum as soon as it handles the signal, so a later role also shows a restart.
-        let has_later_role = state.is_some_and(|(line, state)| {
-            let has_role = state.in_quorum() || line.has_detail(&Detail::AfterTimeout);
-            has_role && line.at().is_some() && is_after_message(line, MAX_SIGNAL_DELAY_US)
-        });
-        if message.is_message(Message::Terminated)
-            && (has_later_role || last_start.is_some_and(|last_start| last_start.is_after(message)))
-        {
+
+        let has_restarted = self.last_start().is_some_and(|start| is_later_by(start, message, MAX_STARTUP_DURATION_US));
+        has_restarted
+            || self.logged_state().is_some_and(|(line, state)| state.in_quorum() && is_later_by(line, message, 0))
+    }
+
+    fn last_start(&self) -> Option<&'a Observation> {
+        self.last_message(&[Message::Started, Message::Loopback])
+    }
+
+    /// Whether the monitor has been running again since the fatal message `exit`.
+    fn has_run_since(&self, exit: &Observation) -> bool {
+        let later_start = self.last_start().filter(|start| start.is_after(exit));
+        if exit.is_message(Message::Terminated) && (later_start.is_some() || self.has_role_after_signal(exit)) {
             return true;
         }
+
         // Status output has no timestamp. Treat it as newer than the message, unless its position in the same file
         // shows otherwise.
         let answer = self.find_latest(|fact| matches!(fact, Fact::Answer(_)));
-        let has_restarted = last_start.filter(|last_start| last_start.is_after(message)).is_some_and(|last_start| {
-            state.is_some_and(|(state_evidence, _)| state_evidence.is_after(last_start))
-                || self.messages(FATAL_MESSAGES).iter().any(|error| error.is_after(last_start))
+        if answer.is_some_and(|answer| !exit.is_after(answer) || exit.at().is_some()) {
+            return true;
+        }
+
+        let state_evidence = self.logged_state().map(|(line, _)| line);
+        let has_restarted = later_start.is_some_and(|start| {
+            state_evidence.is_some_and(|line| line.is_after(start))
+                || self.messages(FATAL_MESSAGES).iter().any(|error| error.is_after(start))
         });
-        answer.is_some_and(|answer| !message.is_after(answer) || message.at().is_some())
-            || has_restarted
-            || self.has_service_recovered(message)
-            || state.is_some_and(|(state_evidence, _)| {
-                state_evidence.at().is_some() && is_after_message(state_evidence, MAX_EXIT_DELAY_US)
-            })
+        let has_much_later_state =
+            state_evidence.is_some_and(|line| line.at().is_some() && is_later_by(line, exit, MAX_EXIT_DELAY_US));
+        has_restarted || has_much_later_state || self.has_service_recovered(exit)
+    }
+
+    /// A monitor leaves the quorum as soon as it handles a signal to stop, so a later role shows a restart.
+    fn has_role_after_signal(&self, signal: &Observation) -> bool {
+        let Some((line, state)) = self.logged_state() else { return false };
+        let has_role = state.in_quorum() || line.has_detail(&Detail::AfterTimeout);
+        has_role && line.at().is_some() && is_later_by(line, signal, MAX_SIGNAL_DELAY_US)
     }
 
     /// Returns whether the service restarted after `failure` and kept running. The systemd journal records every exit,
     /// so a start with no later exit is considered successful.
     fn has_service_recovered(&self, failure: &Observation) -> bool {
-        let Some(last_start) = latest(self.messages(&[Message::ServiceStarted]).into_iter()) else { return false };
+        let Some(last_start) = self.last_message(&[Message::ServiceStarted]) else { return false };
+
         // Compare line numbers, because the journal's timestamps and Ceph's may be in different time zones.
         let precedes_start = |observation: &Observation| {
             observation.source.file == last_start.source.file && observation.source.line < last_start.source.line
@@ -226,22 +264,28 @@ impl<'a> Monitor<'a> {
 
     /// Returns the evidence that the process is not running. Empty if it may be running.
     pub fn stop_evidence(&self) -> Vec<&'a Observation> {
-        let answer = self.status_answer().map(|(observation, _)| observation);
         let process_status = self.find_latest(|fact| matches!(fact, Fact::Process { .. }));
+        let is_reported_running = process_status.is_some_and(|line| line.fact == Fact::Process { is_running: true });
+
         let mut evidence = self.messages(&[Message::SocketRefused]);
-        evidence.extend(process_status.filter(|observation| observation.fact == Fact::Process { is_running: false }));
-        evidence.retain(|observation| answer.is_none_or(|answer| observation.is_after(answer)));
-        if process_status.is_none_or(|observation| observation.fact != Fact::Process { is_running: true }) {
+        if !is_reported_running {
+            evidence.extend(process_status);
+        }
+        if let Some((answer, _)) = self.status_answer() {
+            evidence.retain(|observation| observation.is_after(answer));
+        }
+        if is_reported_running {
+            return evidence;
+        }
+
+        for message in self.messages(FATAL_MESSAGES) {
             // Ignore a locked store or a port in use. These errors come from a duplicate process, while the original
             // keeps running.
-            let is_from_duplicate_process = |observation: &&Observation| {
-                observation.is_message(Message::StoreLocked) || observation.is_message(Message::AddressInUse)
-            };
-            let fatal_messages = self
-                .messages(FATAL_MESSAGES)
-                .into_iter()
-                .filter(|message| !is_from_duplicate_process(message) && !self.is_superseded(message));
-            evidence.extend(fatal_messages);
+            let is_from_duplicate_process =
+                message.is_message(Message::StoreLocked) || message.is_message(Message::AddressInUse);
+            if !is_from_duplicate_process && !self.is_superseded(message) {
+                evidence.push(message);
+            }
         }
         evidence
     }
@@ -263,11 +307,22 @@ impl<'a> Monitor<'a> {
     /// Returns the state of a monitor that is running but out of quorum. A state from the logs is used only if the
     /// monitor is stuck in it.
     pub fn out_of_quorum_state(&self) -> Option<(&'a Observation, State)> {
-        let state = match self.status_answer() {
-            Some((observation, answer)) => Some((observation, answer.state)),
-            None => self.stuck_state(),
+        let (observation, state) = match self.status_answer() {
+            Some((observation, answer)) => (observation, answer.state),
+            None => self.stuck_state()?,
         };
-        state.filter(|(_, state)| !state.in_quorum() && self.in_quorum != Some(true) && !self.is_stopped())
+        if state.in_quorum() || self.in_quorum == Some(true) || self.is_stopped() {
+            return None;
+        }
+        Some((observation, state))
+    }
+}
+
+/// Whether `line` follows `earlier` by more than `margin_us`. Without timestamps, the order in the file decides.
+fn is_later_by(line: &Observation, earlier: &Observation, margin_us: i64) -> bool {
+    match (line.at(), earlier.at()) {
+        (Some(at), Some(earlier_at)) => at.since(earlier_at) > margin_us,
+        _ => line.is_after(earlier),
     }
 }
 
@@ -277,7 +332,7 @@ pub(super) fn latest<'a>(observations: impl Iterator<Item = &'a Observation>) ->
 
 /// Whether a later log line says that the health check `code` has cleared.
 pub(super) fn is_check_cleared(observations: &[Observation], check: &Observation, code: &str) -> bool {
-    observations.iter().any(|line| {
-        line.clears_check(code) && if check.watch_start.is_some() { line.updates(check) } else { line.is_after(check) }
-    })
+    let is_later =
+        |line: &Observation| if check.watch_start.is_some() { line.updates(check) } else { line.is_after(check) };
+    observations.iter().any(|line| line.clears_check(code) && is_later(line))
 }

@@ -6,6 +6,7 @@ use super::monitor::Monitor;
 use super::wording::name;
 use super::{Cause, Confidence, MonitorStatus};
 use crate::input::Evidence;
+use crate::input::cluster::QuorumClaim;
 use crate::input::observation::{Fact, Observation};
 use crate::mon::State;
 use crate::text::{Phrase, Said};
@@ -51,15 +52,16 @@ fn is_disputed(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> bool {
 /// The last logged state, unless newer evidence may have superseded it.
 fn current_logged_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> Option<State> {
     let (state_evidence, state) = monitor.logged_state()?;
-    let lag_us =
-        cluster.logs_end.zip(monitor.log_end().or(state_evidence.at())).map_or(0, |(end, log_end)| end.since(log_end));
-    let is_current = lag_us <= MAX_LOG_LAG_US
-        && !cluster
-            .observations
-            .iter()
-            .any(|observation| observation.is_status() || observation.fact == Fact::NoAnswer)
-        && monitor.in_quorum.is_none_or(|is_in_quorum| is_in_quorum == state.in_quorum());
-    (is_current || monitor.out_of_quorum_state().is_some() && !cluster.has_outdated_log(monitor)).then_some(state)
+    if monitor.out_of_quorum_state().is_some() && !cluster.has_outdated_log(monitor) {
+        return Some(state);
+    }
+
+    let log_end = monitor.log_end().or(state_evidence.at());
+    let lag_us = cluster.logs_end.zip(log_end).map_or(0, |(end, log_end)| end.since(log_end));
+    let has_query = cluster.observations.iter().any(|line| line.is_status() || line.fact == Fact::NoAnswer);
+    let is_consistent = monitor.in_quorum.is_none_or(|is_in_quorum| is_in_quorum == state.in_quorum());
+    let is_current = lag_us <= MAX_LOG_LAG_US && !has_query && is_consistent;
+    is_current.then_some(state)
 }
 
 /// Whether the finding's text says that its monitors are running.
@@ -69,49 +71,83 @@ fn implies_running(finding: &Finding) -> bool {
         && matches!(finding.kind, BrokenLink | NotInMonmap | OwnCluster | QuorumExit | WrongKey)
 }
 
+/// The best guess at a monitor's state and election epoch.
+#[derive(Default)]
+struct StateEstimate {
+    state: Option<State>,
+    is_inferred: bool,
+    epoch: Option<u64>,
+}
+
+fn estimate_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> StateEstimate {
+    if let Some(quorum) = cluster.quorum()
+        && quorum.contains(monitor.name)
+        && (cluster.has_quorum() || cluster.verdict.epoch_rise.is_some())
+    {
+        return estimate_role(monitor, quorum, cluster);
+    }
+    if monitor.is_stopped() {
+        return StateEstimate { state: Some(State::Down), is_inferred: false, epoch: None };
+    }
+
+    match monitor.status_answer() {
+        Some((_, answer)) => StateEstimate { state: Some(answer.state), is_inferred: false, epoch: answer.epoch },
+        None => StateEstimate { state: current_logged_state(monitor, cluster), is_inferred: true, epoch: None },
+    }
+}
+
+/// Estimates whether a member of `quorum` is its leader or a peon.
+fn estimate_role(monitor: &Monitor<'_>, quorum: &QuorumClaim<'_>, cluster: &Cluster<'_>) -> StateEstimate {
+    let answered_state = monitor.status_answer().map(|(_, answer)| answer.state);
+    // Don't guess the leader in stretch mode, where it may not be the monitor with the lowest rank.
+    if quorum.leader.is_none() && cluster.is_stretch_mode() {
+        let state = answered_state.filter(|state| state.in_quorum());
+        return StateEstimate { state, is_inferred: false, epoch: quorum.epoch };
+    }
+
+    // If the input does not name the leader, assume that it is the member with the lowest rank.
+    let is_leader = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
+    let state = if is_leader { State::Leader } else { State::Peon };
+
+    let is_role_listed = quorum.leader.is_some() && (is_leader || !quorum.is_from_log());
+    let self_reported_state =
+        if quorum.is_from_log() { monitor.state().map(|(_, state)| state) } else { answered_state };
+    let is_reported = is_role_listed || self_reported_state == Some(state);
+    StateEstimate { state: Some(state), is_inferred: !is_reported, epoch: quorum.epoch }
+}
+
 fn derive_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -> ObservedMonitor {
-    let is_latest = cluster.has_quorum() || cluster.verdict.epoch_rise.is_some();
-    let quorum = cluster.quorum().filter(|quorum| is_latest && quorum.contains(monitor.name));
-    let answer = monitor.status_answer().map(|(_, answer)| answer);
     let is_disputed = is_disputed(monitor, cluster);
-    let (state, is_state_inferred, epoch) = match (quorum, answer) {
-        _ if is_disputed => (None, false, None),
-        // Don't guess the leader in stretch mode, where it may not be the monitor with the lowest rank.
-        (Some(quorum), _) if quorum.leader.is_none() && cluster.is_stretch_mode() => {
-            (answer.map(|answer| answer.state).filter(|state| state.in_quorum()), false, quorum.epoch)
-        }
-        (Some(quorum), _) => {
-            // If the input does not name the leader, assume that it is the member with the lowest rank.
-            let is_leader = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
-            let state = if is_leader { State::Leader } else { State::Peon };
-            let is_role_listed = quorum.leader.is_some() && (is_leader || !quorum.is_from_log());
-            let self_reported_state = if quorum.is_from_log() {
-                monitor.state().map(|entry| entry.1)
-            } else {
-                answer.map(|status| status.state)
-            };
-            let is_reported = is_role_listed || self_reported_state == Some(state);
-            (Some(state), !is_reported, quorum.epoch)
-        }
-        _ if monitor.is_stopped() => (Some(State::Down), false, None),
-        (_, Some(answer)) => (Some(answer.state), false, answer.epoch),
-        _ => (current_logged_state(monitor, cluster), true, None),
-    };
+    let StateEstimate { state, is_inferred, epoch } =
+        if is_disputed { StateEstimate::default() } else { estimate_state(monitor, cluster) };
+
     let includes_monitor = |names: &[String]| names.iter().any(|name| name == monitor.name);
-    let mut answers = cluster.monitors.iter().filter_map(Monitor::status_answer);
-    let has_answered_probe =
-        answers.any(|(_, answer)| answer.state == State::Probing && includes_monitor(&answer.reached_mons));
+    let has_answered_probe = cluster
+        .monitors
+        .iter()
+        .filter_map(Monitor::status_answer)
+        .any(|(_, answer)| answer.state == State::Probing && includes_monitor(&answer.reached_mons));
+
     // If the only evidence is an outdated state in the monitor's own log, don't report the monitor as in quorum.
     let is_outdated = state.is_none() && cluster.quorum().is_none() && monitor.logged_state().is_some();
-    let in_quorum = monitor
-        .in_quorum
-        .filter(|is_in_quorum| !(*is_in_quorum && is_outdated))
-        .or(has_answered_probe.then_some(false));
+    let in_quorum = if monitor.in_quorum == Some(true) && !is_outdated {
+        Some(true)
+    } else if monitor.in_quorum == Some(false) || has_answered_probe {
+        Some(false)
+    } else {
+        None
+    };
     let is_running = has_answered_probe
         || in_quorum == Some(true)
         || monitor.find_latest(|fact| *fact == Fact::Process { is_running: true }).is_some()
         || findings.iter().any(|finding| implies_running(finding) && includes_monitor(&finding.monitors));
-    let probing_answer = answer.filter(|_| state == Some(State::Probing));
+
+    let answer = monitor.status_answer();
+    let reached_monitors = match (state, answer) {
+        (Some(State::Probing), Some((_, answer))) => answer.reached_mons.clone(),
+        _ => Vec::new(),
+    };
+
     ObservedMonitor {
         name: monitor.name.to_owned(),
         is_member: cluster.is_member(monitor.name) != Some(false),
@@ -119,19 +155,20 @@ fn derive_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Findin
             .monmap
             .is_some_and(|monmap| monmap.is_in_rank_order && monmap.member(monitor.name).is_some()),
         state,
-        is_state_inferred,
+        is_state_inferred: is_inferred,
         is_running: is_running && !is_disputed,
-        in_quorum: in_quorum.filter(|_| !is_disputed),
+        in_quorum: if is_disputed { None } else { in_quorum },
         epoch,
         has_answered: answer.is_some(),
-        reached_monitors: probing_answer.map(|answer| answer.reached_mons.clone()).unwrap_or_default(),
+        reached_monitors,
     }
 }
 
 /// Builds the monitor's row in the report's monitor list.
 pub(super) fn monitor_status(monitor: &Monitor<'_>, writer: &FindingWriter<'_>, findings: &[Finding]) -> MonitorStatus {
     let lang = writer.options.lang;
-    let (text, source) = describe_state(&derive_state(monitor, writer.cluster, findings), monitor, writer);
+    let observed = derive_state(monitor, writer.cluster, findings);
+    let (text, source) = describe_state(&observed, monitor, writer);
     MonitorStatus {
         name: monitor.name.to_owned(),
         label: name(monitor.name).text(lang),
@@ -143,24 +180,26 @@ pub(super) fn monitor_status(monitor: &Monitor<'_>, writer: &FindingWriter<'_>, 
 
 /// Describes a monitor's state, and returns the observation that shows it.
 fn describe_state<'a>(
-    observed_monitor: &ObservedMonitor,
+    observed: &ObservedMonitor,
     monitor: &Monitor<'a>,
     writer: &FindingWriter<'a>,
 ) -> (Said, Option<&'a Observation>) {
-    let (quorum, zone) = (writer.cluster.quorum(), writer.options.zone);
     if is_disputed(monitor, writer.cluster) {
         return (Phrase::StatusConflict.into(), None);
     }
-    if observed_monitor.state == Some(State::Down) {
+    if observed.state == Some(State::Down) {
         return (Phrase::StatusStopped.into(), monitor.stop_evidence().first().copied());
     }
-    let is_in_reported_quorum =
-        observed_monitor.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_from_log());
-    let self_reported_state = monitor.state().filter(|_| observed_monitor.has_answered || !is_in_reported_quorum);
-    if let Some((state_evidence, state)) =
-        self_reported_state.filter(|(_, state)| observed_monitor.state == Some(*state))
+
+    let quorum = writer.cluster.quorum();
+    let zone = writer.options.zone;
+    let is_in_reported_quorum = observed.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_from_log());
+    let self_reported_state = if observed.has_answered || !is_in_reported_quorum { monitor.state() } else { None };
+    if let Some((state_evidence, state)) = self_reported_state
+        && observed.state == Some(state)
     {
-        let text = match state_evidence.period.filter(|_| !observed_monitor.has_answered) {
+        let period = if observed.has_answered { None } else { state_evidence.period };
+        let text = match period {
             Some(period) if monitor.stuck_state().is_some() => {
                 Phrase::StatusSince.with("time", period.first.in_zone(zone))
             }
@@ -169,24 +208,35 @@ fn describe_state<'a>(
         };
         return (text.with("state", state.name()), Some(state_evidence));
     }
-    if let Some(no_answer) =
-        monitor.find_latest(|fact| *fact == Fact::NoAnswer).filter(|_| observed_monitor.state.is_none())
-    {
-        return (Phrase::StatusSilent.into(), Some(no_answer));
+
+    let membership = describe_membership(observed);
+    if observed.state.is_none() {
+        if let Some(no_answer) = monitor.find_latest(|fact| *fact == Fact::NoAnswer) {
+            return (Phrase::StatusSilent.into(), Some(no_answer));
+        }
+        if let Some((state_evidence, state)) = self_reported_state
+            && let Some(at) = state_evidence.at()
+        {
+            let text = Phrase::StatusWas.with("status", membership).with("state", state.name());
+            return (text.with("time", at.in_zone(zone)), Some(state_evidence));
+        }
     }
-    let phrase = match observed_monitor.in_quorum {
-        _ if !observed_monitor.is_member => Phrase::StatusNoMember,
+
+    let source = match quorum {
+        Some(quorum) => Some(quorum.observation),
+        None => monitor.find_latest(|fact| *fact == Fact::Process { is_running: true }),
+    };
+    (membership.into(), source)
+}
+
+fn describe_membership(observed: &ObservedMonitor) -> Phrase {
+    if !observed.is_member {
+        return Phrase::StatusNoMember;
+    }
+    match observed.in_quorum {
         Some(true) => Phrase::StatusInQuorum,
         Some(false) => Phrase::StatusOutOfQuorum,
-        None if observed_monitor.is_running => Phrase::StatusRunning,
+        None if observed.is_running => Phrase::StatusRunning,
         None => Phrase::StatusUnknown,
-    };
-    if let Some((state_evidence, state)) = self_reported_state.filter(|_| observed_monitor.state.is_none())
-        && let Some(at) = state_evidence.at()
-    {
-        let text = Phrase::StatusWas.with("status", phrase).with("state", state.name());
-        return (text.with("time", at.in_zone(zone)), Some(state_evidence));
     }
-    let running_evidence = monitor.find_latest(|fact| *fact == Fact::Process { is_running: true });
-    (phrase.into(), quorum.map(|quorum| quorum.observation).or(running_evidence))
 }

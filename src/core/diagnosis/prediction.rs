@@ -39,7 +39,8 @@ pub(crate) struct Outage {
 
 impl Outage {
     pub fn describe_range(&self) -> Said {
-        Phrase::ReportRange.with("from", self.range_ms[0] / 1_000).with("to", self.range_ms[1] / 1_000)
+        let [from_ms, to_ms] = self.range_ms;
+        Phrase::ReportRange.with("from", from_ms / 1_000).with("to", to_ms / 1_000)
     }
 }
 
@@ -78,23 +79,31 @@ impl<'a> Simulator<'a> {
 
     /// Simulates the outage that `actions` cause. Returns `None` if the cluster ends without a quorum.
     pub fn simulate_outage(&self, actions: &[(Span, Action)]) -> Option<Outage> {
-        let simulate_phase = |phase: &Span| {
-            let delayed_actions: TimedActions =
-                actions.iter().map(|(offset, action)| (*offset + *phase, action.clone())).collect();
-            let Recovery { leads, outage, .. } = self.baseline.simulate(&delayed_actions);
-            // If the cluster starts without a quorum, the measured outage includes the added delay, so subtract it.
-            let delay_us = if self.baseline.leader().is_some() { 0 } else { phase.0 };
-            Some((leads?, outage.0.saturating_sub(delay_us) / 1_000))
-        };
-        let phases = if self.scenario.monitors.len() <= MAX_MONITORS_FOR_ALL_PHASES {
-            &LEASE_PHASES[..]
-        } else {
-            &LEASE_PHASES[..1]
-        };
-        let outcomes: Vec<(MonId, u64)> = phases.iter().map(simulate_phase).collect::<Option<_>>()?;
-        let durations_ms = || outcomes.iter().map(|(_, ms)| *ms);
-        let range_ms = [durations_ms().min()? / 1_000 * 1_000, (durations_ms().max()? / 1_000 + 1) * 1_000];
-        Some(Outage { leader: outcomes[0].0, duration_ms: outcomes[0].1, range_ms })
+        let is_small = self.scenario.monitors.len() <= MAX_MONITORS_FOR_ALL_PHASES;
+        let phases = if is_small { &LEASE_PHASES[..] } else { &LEASE_PHASES[..1] };
+
+        let (leader, duration_ms) = self.simulate_phase(actions, phases[0])?;
+        let mut shortest_ms = duration_ms;
+        let mut longest_ms = duration_ms;
+        for phase in &phases[1..] {
+            let (_, delayed_duration_ms) = self.simulate_phase(actions, *phase)?;
+            shortest_ms = shortest_ms.min(delayed_duration_ms);
+            longest_ms = longest_ms.max(delayed_duration_ms);
+        }
+
+        let range_ms = [shortest_ms / 1_000 * 1_000, (longest_ms / 1_000 + 1) * 1_000];
+        Some(Outage { leader, duration_ms, range_ms })
+    }
+
+    /// Delays `actions` by `phase`, and returns the resulting leader and the outage in milliseconds.
+    fn simulate_phase(&self, actions: &[(Span, Action)], phase: Span) -> Option<(MonId, u64)> {
+        let delayed_actions: TimedActions =
+            actions.iter().map(|(offset, action)| (*offset + phase, action.clone())).collect();
+        let Recovery { leads, outage, .. } = self.baseline.simulate(&delayed_actions);
+
+        // If the cluster starts without a quorum, the measured outage includes the added delay, so subtract it.
+        let outage = if self.baseline.leader().is_some() { outage } else { outage - phase };
+        Some((leads?, outage.as_micros() / 1_000))
     }
 
     pub fn describe_start(&self, monitors: &[MonId], outage: Option<&Outage>) -> Said {
@@ -112,60 +121,87 @@ impl<'a> Simulator<'a> {
 /// Predicts the recovery of a lost quorum, or the outages that the restart plan causes.
 pub(super) fn for_report(report: &Report, scenario: &Scenario, lang: Lang) -> Vec<Prediction> {
     let Origin::Ceph { down, .. } = &scenario.origin else { return Vec::new() };
-    let stopped_names = || {
-        report.findings.iter().filter(|finding| finding.kind == Cause::Stopped).flat_map(|finding| &finding.monitors)
-    };
-    let is_recoverable = report.quorum.state == QuorumState::Lost && stopped_names().next().is_some();
-    if !is_recoverable && report.restart_plan.is_none() || scenario.monitors.len() > MAX_MONITORS_FOR_ALL_PHASES {
+    if scenario.monitors.len() > MAX_MONITORS_FOR_ALL_PHASES {
         return Vec::new();
     }
+
+    match &report.restart_plan {
+        Some(plan) => {
+            let simulator = Simulator::new(scenario);
+            let first_and_last = [plan.order.first(), plan.order.last()];
+            first_and_last.into_iter().filter_map(|monitor| predict_restart(&simulator, monitor?, lang)).collect()
+        }
+        None => Vec::from_iter(predict_recovery(report, scenario, down, lang)),
+    }
+}
+
+fn predict_restart(simulator: &Simulator<'_>, monitor_name: &str, lang: Lang) -> Option<Prediction> {
+    let mon = simulator.find_mon(monitor_name)?;
+    let outage = simulator.simulate_outage(&restart_actions(mon))?;
+    let text = Phrase::PredictedRestart.with("mon", name(monitor_name)).with("range", outage.describe_range());
+    Some(Prediction { text: text.text(lang), range_ms: outage.range_ms })
+}
+
+/// Predicts how soon a lost quorum returns if just enough of the stopped monitors are started.
+fn predict_recovery(report: &Report, scenario: &Scenario, down: &[MonId], lang: Lang) -> Option<Prediction> {
+    let stopped_findings = report.findings.iter().filter(|finding| finding.kind == Cause::Stopped);
+    let stopped_names: Vec<&String> = stopped_findings.flat_map(|finding| &finding.monitors).collect();
+    if report.quorum.state != QuorumState::Lost || stopped_names.is_empty() {
+        return None;
+    }
+
     let simulator = Simulator::new(scenario);
-    let to_prediction = |text: Said, outage: Outage| Prediction { text: text.text(lang), range_ms: outage.range_ms };
-    let Some(plan) = &report.restart_plan else {
-        let missing_for_majority =
-            (scenario.seats() / 2 + 1).saturating_sub(scenario.seats().saturating_sub(down.len()));
-        let mons_to_start: Vec<MonId> = stopped_names()
-            .filter_map(|name| simulator.find_mon(name))
-            .filter(|mon| down.contains(mon))
-            .take(missing_for_majority)
-            .collect();
-        let outage = simulator.simulate_outage(&start_actions(&mons_to_start)).filter(|_| !mons_to_start.is_empty());
-        return outage
-            .map(|outage| to_prediction(simulator.describe_start(&mons_to_start, Some(&outage)), outage))
-            .into_iter()
-            .collect();
-    };
-    let predict_restart = |monitor_name: &String| {
-        let outage = simulator.simulate_outage(&restart_actions(simulator.find_mon(monitor_name)?))?;
-        Some(to_prediction(
-            Phrase::PredictedRestart.with("mon", name(monitor_name)).with("range", outage.describe_range()),
-            outage,
-        ))
-    };
-    plan.order.first().into_iter().chain(plan.order.last()).filter_map(predict_restart).collect()
+    let majority = scenario.seats() / 2 + 1;
+    let running_count = scenario.seats().saturating_sub(down.len());
+    let mons_to_start: Vec<MonId> = stopped_names
+        .into_iter()
+        .filter_map(|name| simulator.find_mon(name))
+        .filter(|mon| down.contains(mon))
+        .take(majority.saturating_sub(running_count))
+        .collect();
+    if mons_to_start.is_empty() {
+        return None;
+    }
+
+    let outage = simulator.simulate_outage(&start_actions(&mons_to_start))?;
+    let text = simulator.describe_start(&mons_to_start, Some(&outage));
+    Some(Prediction { text: text.text(lang), range_ms: outage.range_ms })
 }
 
 /// Returns a warning for each host or site that has several of the `members`, and whose failure would end the quorum.
 pub(crate) fn shared_location_warnings(scenario: &Scenario, members: &[String]) -> Vec<Said> {
-    let tolerated_failures = members.len().saturating_sub(scenario.seats() / 2 + 1);
-    let quorum_monitors = || scenario.monitors.iter().filter(|monitor| members.contains(&monitor.name));
-    let hosts = quorum_monitors()
-        .filter_map(|monitor| Some((Phrase::DiagnosisOneHost, monitor.addr.rsplit_once(':')?.0, &monitor.name)));
-    let sites = quorum_monitors()
-        .filter_map(|monitor| Some((Phrase::DiagnosisOneSite, monitor.location.as_deref()?, &monitor.name)));
-    let mut groups: Vec<(Phrase, &str, Vec<&String>)> = Vec::new();
-    for (phrase, location, monitor) in hosts.chain(sites) {
-        match groups
-            .iter_mut()
-            .find(|(group_phrase, group_location, _)| (*group_phrase, *group_location) == (phrase, location))
-        {
-            Some((.., monitors)) => monitors.push(monitor),
-            None => groups.push((phrase, location, vec![monitor])),
+    let mut hosts = Vec::new();
+    let mut sites = Vec::new();
+    for monitor in scenario.monitors.iter().filter(|monitor| members.contains(&monitor.name)) {
+        if let Some((host, _port)) = monitor.addr.rsplit_once(':') {
+            add_to_location(&mut hosts, host, &monitor.name);
+        }
+        if let Some(site) = &monitor.location {
+            add_to_location(&mut sites, site, &monitor.name);
         }
     }
-    groups.retain(|(.., monitors)| monitors.len() > tolerated_failures.max(1));
-    groups
-        .into_iter()
-        .map(|(phrase, location, monitors)| phrase.with("mons", names(&monitors)).with("place", location))
-        .collect()
+
+    let tolerated_failures = members.len().saturating_sub(scenario.seats() / 2 + 1);
+    let mut warnings = Vec::new();
+    for (phrase, locations) in [(Phrase::DiagnosisOneHost, hosts), (Phrase::DiagnosisOneSite, sites)] {
+        for Location { place, monitors } in locations {
+            if monitors.len() > tolerated_failures.max(1) {
+                warnings.push(phrase.with("mons", names(&monitors)).with("place", place));
+            }
+        }
+    }
+    warnings
+}
+
+/// A host or a site, and the monitors in it.
+struct Location<'a> {
+    place: &'a str,
+    monitors: Vec<&'a str>,
+}
+
+fn add_to_location<'a>(locations: &mut Vec<Location<'a>>, place: &'a str, monitor: &'a str) {
+    match locations.iter_mut().find(|location| location.place == place) {
+        Some(location) => location.monitors.push(monitor),
+        None => locations.push(Location { place, monitors: vec![monitor] }),
+    }
 }

@@ -15,7 +15,7 @@ use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
 use crate::input::Evidence;
-use crate::input::cluster::is_monmap_outdated;
+use crate::input::cluster::{QuorumClaim, is_monmap_outdated};
 use crate::input::detail::HealthTopic;
 use crate::input::logs::Run;
 use crate::input::observation::{Fact, Observation};
@@ -130,9 +130,11 @@ fn build_reports<const N: usize>(
     let writer = FindingWriter { cluster: &cluster, evidence, options };
     let mut report = assemble_report(&matches, &writer);
     add_details(&mut report);
+
     methods.map(|method| {
-        let (mut report, mut options) = (report.clone(), options.clone());
+        let mut report = report.clone();
         if method != report.install {
+            let mut options = options.clone();
             options.install.method = method;
             rewrite_steps(&mut report, &matches, &FindingWriter { options: &options, ..writer });
         }
@@ -143,21 +145,16 @@ fn build_reports<const N: usize>(
 
 fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Report {
     let FindingWriter { cluster, evidence, options } = *writer;
-    let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
     let findings: Vec<Finding> = matches.iter().map(|rule_match| writer.render_finding(rule_match)).collect();
     let monitors = cluster.listed_monitors(&findings);
+
     // Finding no fault means little unless the input accounts for every monitor.
-    let is_complete = quorum.is_some_and(|quorum| quorum.size == Some(quorum.members.len()))
+    let is_complete = cluster.shown_quorum().is_some_and(|quorum| quorum.size == Some(quorum.members.len()))
         && monitors.iter().all(|monitor| monitor.in_quorum != Some(false))
         && evidence.gap.is_none();
-    let tolerance = quorum.and_then(|quorum| Tolerance::compute(cluster, quorum, matches));
-    let tolerance =
-        tolerance.map(|known| evidence.gap.filter(|_| known.allows_restart()).map_or(known, Tolerance::NoEvidence));
+    let tolerance = find_tolerance(cluster, evidence, matches);
     let can_restart = is_complete && tolerance.as_ref().is_some_and(Tolerance::allows_restart);
-    let assumed_leader = quorum
-        .filter(|claim| claim.leader.is_none() && !cluster.is_stretch_mode())
-        .map(|claim| name(&claim.members[0]));
-    let leader_guess = assumed_leader.map(|leader| Phrase::NoteLeaderAssumed.with("mon", leader));
+
     let mut report = Report {
         quorum: verdict::summarize(writer, tolerance),
         install: options.install.method,
@@ -174,17 +171,43 @@ fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Rep
         lacks_evidence: evidence.gap.is_some(),
         is_complete,
     };
+
     let has_diagnosis = report.has_faults() || report.is_fault_outside_monitors();
     let is_inconclusive = !is_complete && (!has_diagnosis || report.quorum.has_conflict);
     if is_inconclusive {
         report.next = status_query_steps(writer);
+    } else if !has_diagnosis {
+        report.checks = Some(summarize_checks(cluster, options.lang));
     }
-    report.restart_plan = restart_plan(writer).filter(|_| can_restart && !report.has_faults());
-    report.checks = (!is_inconclusive && !has_diagnosis).then(|| summarize_checks(cluster, options.lang));
-    let notes = collect_notes(cluster, evidence, is_inconclusive, options);
-    report.leader_guess_index = leader_guess.is_some().then_some(notes.len());
-    report.notes = notes.iter().chain(&leader_guess).map(|note| note.text(options.lang)).collect();
+    if can_restart && !report.has_faults() {
+        report.restart_plan = restart_plan(writer);
+    }
+
+    let mut notes = collect_notes(cluster, evidence, is_inconclusive, options);
+    if let Some(leader) = assumed_leader(cluster) {
+        report.leader_guess_index = Some(notes.len());
+        notes.push(Phrase::NoteLeaderAssumed.with("mon", name(leader)));
+    }
+    report.notes = notes.iter().map(|note| note.text(options.lang)).collect();
     report
+}
+
+/// Computes the quorum's tolerance, but never one that allows a restart if part of the evidence is missing.
+fn find_tolerance(cluster: &Cluster<'_>, evidence: &Evidence, matches: &[RuleMatch<'_>]) -> Option<Tolerance> {
+    let tolerance = Tolerance::compute(cluster, cluster.shown_quorum()?, matches)?;
+    match evidence.gap {
+        Some(reason) if tolerance.allows_restart() => Some(Tolerance::NoEvidence(reason)),
+        _ => Some(tolerance),
+    }
+}
+
+/// Returns the member with the lowest rank, if the input names no leader and does not show stretch mode.
+fn assumed_leader<'a>(cluster: &Cluster<'a>) -> Option<&'a str> {
+    let quorum = cluster.shown_quorum()?;
+    if quorum.leader.is_some() || cluster.is_stretch_mode() {
+        return None;
+    }
+    Some(&quorum.members[0])
 }
 
 /// Regenerates the report's next steps for the installation method in `writer`.
@@ -203,13 +226,14 @@ fn rewrite_steps(report: &mut Report, matches: &[RuleMatch<'_>], writer: &Findin
 
 /// Returns the steps that collect `mon_status` from each monitor whose output is not in the input.
 fn status_query_steps(writer: &FindingWriter<'_>) -> Vec<NextStep> {
-    let monitors_without_status =
-        writer.cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty() && monitor.status_answer().is_none());
-    writer.render_steps(
-        &COLLECTION_STEPS[..1],
-        &monitors_without_status.map(|monitor| monitor.name).collect::<Vec<_>>(),
-        &[],
-    )
+    let monitors_without_status: Vec<&str> = writer
+        .cluster
+        .monitors
+        .iter()
+        .filter(|monitor| !monitor.name.is_empty() && monitor.status_answer().is_none())
+        .map(|monitor| monitor.name)
+        .collect();
+    writer.render_steps(&COLLECTION_STEPS[..1], &monitors_without_status, &[])
 }
 
 fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
@@ -221,12 +245,19 @@ fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
         (Phrase::CheckedPast, cluster.monitors.iter().any(|monitor| monitor.log_end().is_some())),
         (Phrase::CheckedStores, false),
     ];
-    let list_topics = |is_checked: bool| {
-        let texts: Vec<&str> =
-            topics.iter().filter(|topic| topic.1 == is_checked).map(|topic| lang.say(topic.0)).collect();
-        texts.join(lang.say(Phrase::ListComma))
-    };
-    Phrase::ReportChecked.with("checked", list_topics(true)).with("unchecked", list_topics(false)).text(lang)
+
+    let mut checked = Vec::new();
+    let mut unchecked = Vec::new();
+    for (topic, is_checked) in topics {
+        if is_checked {
+            checked.push(lang.say(topic));
+        } else {
+            unchecked.push(lang.say(topic));
+        }
+    }
+
+    let comma = lang.say(Phrase::ListComma);
+    Phrase::ReportChecked.with("checked", checked.join(comma)).with("unchecked", unchecked.join(comma)).text(lang)
 }
 
 impl Report {
@@ -240,10 +271,13 @@ impl Report {
         lang: Lang,
     ) {
         let may_show_names = !evidence.is_anonymized;
-        scenario.into_iter().filter(|_| may_show_names).for_each(|scenario| self.predict(scenario, lang));
-        let assumptions = log_run.assumptions().filter(|note| may_show_names || note.value("mons").is_none());
+        if may_show_names && let Some(scenario) = scenario {
+            self.predict(scenario, lang);
+        }
+
         // Lines that are not events, such as systemd's, also give a finding its time.
         if !log_run.is_empty() || evidence.observations.iter().any(|observation| observation.period.is_some()) {
+            let assumptions = log_run.assumptions().filter(|note| may_show_names || note.value("mons").is_none());
             self.notes.extend(assumptions.map(|note| note.text(lang)));
         }
     }
@@ -275,11 +309,8 @@ impl Report {
     pub fn predict(&mut self, scenario: &Scenario, lang: Lang) {
         self.predictions = prediction::for_report(self, scenario, lang);
         if self.quorum.state == QuorumState::Shown {
-            self.notes.extend(
-                prediction::shared_location_warnings(scenario, &self.quorum.members)
-                    .iter()
-                    .map(|warning| warning.text(lang)),
-            );
+            let warnings = prediction::shared_location_warnings(scenario, &self.quorum.members);
+            self.notes.extend(warnings.iter().map(|warning| warning.text(lang)));
         }
     }
 }
@@ -296,16 +327,11 @@ pub fn causes() -> impl Iterator<Item = &'static str> {
 
 fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
     const MIN_MONITORS: usize = 3;
-    let quorum = writer.cluster.quorum().filter(|quorum| writer.cluster.has_quorum() && !quorum.is_from_log())?;
-    let has_error = writer.cluster.health_lines().any(|line| line.has_health("HEALTH_ERR"));
-    // A check such as `1 daemons have recently crashed` may be about a monitor.
-    let checks = rules::failing_checks(writer.cluster);
-    let has_vague_check = checks.iter().any(|(_, check)| check.topic == HealthTopic::Unknown && check.code.is_none());
-    // The overall health is unknown once a check has failed during `ceph -w`.
-    let has_new_check = checks.iter().any(|(line, _)| line.updates(quorum.observation));
-    if has_error || has_vague_check || has_new_check || quorum.members.len() < MIN_MONITORS {
+    let quorum = writer.cluster.shown_quorum()?;
+    if quorum.is_from_log() || quorum.members.len() < MIN_MONITORS || is_health_in_doubt(writer.cluster, quorum) {
         return None;
     }
+
     let leader = quorum.leader.unwrap_or(&quorum.members[0]);
     let peons = quorum.members.iter().map(String::as_str).filter(|member| *member != leader);
     let order: Vec<&str> = peons.chain([leader]).collect();
@@ -316,51 +342,85 @@ fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
     })
 }
 
+fn is_health_in_doubt(cluster: &Cluster<'_>, quorum: &QuorumClaim<'_>) -> bool {
+    let has_error = cluster.health_lines().any(|line| line.has_health("HEALTH_ERR"));
+    let checks = rules::failing_checks(cluster);
+    // A check such as `1 daemons have recently crashed` may be about a monitor.
+    let has_vague_check = checks.iter().any(|(_, check)| check.topic == HealthTopic::Unknown && check.code.is_none());
+    // The overall health is unknown once a check has failed during `ceph -w`.
+    let has_new_check = checks.iter().any(|(line, _)| line.updates(quorum.observation));
+    has_error || has_vague_check || has_new_check
+}
+
 fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, options: &Options) -> Vec<Said> {
+    let verdict = &cluster.verdict;
     let mut notes = Vec::new();
+
     // Also check for placeholder names, because evidence from a shared link does not set `is_anonymized`.
     if evidence.is_anonymized || cluster.monitors.iter().any(|monitor| is_placeholder_name(monitor.name)) {
         notes.push(Phrase::NoteAnonymized.into());
     }
-    if let [_, other_conflicts @ ..] = &cluster.verdict.conflicts[..] {
+
+    // The quorum summary describes the first conflict.
+    if let [_, other_conflicts @ ..] = &verdict.conflicts[..] {
         notes.extend(other_conflicts.iter().map(|conflict| conflict.describe(&evidence.files)));
         notes.push(Phrase::NoteConflict.into());
-        if cluster.verdict.conflicts.iter().any(Conflict::is_missing_socket) {
+        if verdict.conflicts.iter().any(Conflict::is_missing_socket) {
             notes.push(Phrase::NoteMissingSocket.into());
         }
     }
-    if is_inconclusive && cluster.has_quorum() && cluster.quorum().is_some_and(|quorum| quorum.size.is_none()) {
+
+    if is_inconclusive && cluster.shown_quorum().is_some_and(|quorum| quorum.size.is_none()) {
         notes.push(Phrase::NoteSizeUnknown.into());
     }
-    if cluster.verdict.last_quorum.as_ref().is_some_and(|it| is_monmap_outdated(it.observation, cluster.observations)) {
+    if verdict.last_quorum.as_ref().is_some_and(|quorum| is_monmap_outdated(quorum.observation, cluster.observations)) {
         notes.push(Phrase::NoteOtherMonmap.into());
     }
     if evidence.is_outside_window {
         notes.push(Phrase::NoteOutsideWindow.into());
     }
-    let is_foreign_quorum = |observation: &&Observation| {
-        let fsid = observation.monmap().and_then(|monmap| monmap.fsid.as_deref());
-        matches!(observation.fact, Fact::Quorum(_))
-            && fsid.zip(cluster.fsid()).is_some_and(|(actual, expected)| actual != expected)
-    };
-    if let Some(foreign_quorum) = cluster.observations.iter().find(is_foreign_quorum) {
-        notes.push(Phrase::NoteOtherCluster.with("mons", names(&foreign_quorum.monitors)));
-    } else if !cluster.unrelated_monitors.is_empty() {
-        notes.push(Phrase::NoteUnrelated.with("mons", names(&cluster.unrelated_monitors)));
-    }
-    let statuses = || cluster.observations.iter().filter(|observation| observation.is_status());
-    if let Some(end) = cluster.logs_end.filter(|_| cluster.verdict.conflicts.is_empty()) {
-        let phrase = match statuses().next() {
-            None => Phrase::NoteLogsEnd,
-            Some(_) if statuses().all(|status| status.watch_start.is_some()) => Phrase::NoteWatch,
-            Some(_) if cluster.verdict.is_status_outdated => Phrase::NoteLogsEnd,
-            Some(_) => Phrase::NoteStatusIsNewer,
-        };
-        notes.push(phrase.with("time", end.in_zone(options.zone)));
-    }
+    notes.extend(other_cluster_note(cluster));
+    notes.extend(logs_end_note(cluster, options.zone));
+
     // In a package installation, monitors send only errors to the journal, so the log files are needed too.
     if is_inconclusive && evidence.has_journal && matches!(options.install.method, Method::Packages | Method::Proxmox) {
         notes.push(Phrase::NoteJournal.into());
     }
     notes
+}
+
+fn other_cluster_note(cluster: &Cluster<'_>) -> Option<Said> {
+    let expected_fsid = cluster.fsid();
+    let is_foreign_quorum = |observation: &&Observation| {
+        let fsid = observation.monmap().and_then(|monmap| monmap.fsid.as_deref());
+        matches!(observation.fact, Fact::Quorum(_))
+            && fsid.zip(expected_fsid).is_some_and(|(actual, expected)| actual != expected)
+    };
+    if let Some(foreign_quorum) = cluster.observations.iter().find(is_foreign_quorum) {
+        return Some(Phrase::NoteOtherCluster.with("mons", names(&foreign_quorum.monitors)));
+    }
+    if !cluster.unrelated_monitors.is_empty() {
+        return Some(Phrase::NoteUnrelated.with("mons", names(&cluster.unrelated_monitors)));
+    }
+    None
+}
+
+/// Says when the logs end, and how any status output relates to them.
+fn logs_end_note(cluster: &Cluster<'_>, zone: i64) -> Option<Said> {
+    let logs_end = cluster.logs_end?;
+    if !cluster.verdict.conflicts.is_empty() {
+        return None;
+    }
+
+    let statuses: Vec<_> = cluster.observations.iter().filter(|observation| observation.is_status()).collect();
+    let phrase = if statuses.is_empty() {
+        Phrase::NoteLogsEnd
+    } else if statuses.iter().all(|status| status.watch_start.is_some()) {
+        Phrase::NoteWatch
+    } else if cluster.verdict.is_status_outdated {
+        Phrase::NoteLogsEnd
+    } else {
+        Phrase::NoteStatusIsNewer
+    };
+    Some(phrase.with("time", logs_end.in_zone(zone)))
 }

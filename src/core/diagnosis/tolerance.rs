@@ -38,52 +38,47 @@ impl Tolerance {
     /// Computes a quorum's tolerance. Returns `None` if its members or the monmap's size are in doubt, if a member
     /// appears to have failed already, or if unexplained trouble may lower it.
     pub(super) fn compute(cluster: &Cluster<'_>, quorum: &QuorumClaim<'_>, matches: &[RuleMatch<'_>]) -> Option<Self> {
-        let size = quorum.size.filter(|_| cluster.verdict.rival_quorum.is_none())?;
-        let is_unexplained =
-            matches.iter().any(|(rule, _)| matches!(rule.cause, Cause::Unrecognized | Cause::RepeatedElections));
-        let failures = matches.iter().filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung));
-        if failures.flat_map(|(_, detection)| &detection.monitors).any(|name| quorum.contains(name)) {
+        let size = quorum.size?;
+        if cluster.verdict.rival_quorum.is_some() || has_failed_member(quorum, matches) {
             return None;
         }
-        // Unless all absent monitors are known to be stopped, assume that one may still join. For example, a monitor
-        // that is cut off only from the leader rejoins when that leader stops.
-        let absent_monitors = cluster.monitors.iter().filter(|monitor| !quorum.contains(monitor.name));
-        let stopped_count = absent_monitors
-            .filter(|monitor| monitor.is_stopped() && cluster.is_member(monitor.name) == Some(true))
-            .count();
-        let quorum_may_grow = quorum.members.len() + stopped_count < size;
+
         let majority = size / 2 + 1;
         let spare_count = quorum.members.len().saturating_sub(majority);
-        let eligible_leaders = cluster.eligible_leaders(quorum);
-        let is_netsplit = |(rule, detection): &&RuleMatch<'_>| {
-            rule.cause == Cause::BrokenLink || detection.evidence.iter().any(|evidence| evidence.is_netsplit())
-        };
-        let netsplit_monitors = || matches.iter().filter(is_netsplit).map(|(_, detection)| &detection.monitors[..]);
-        let failed_pings =
-            cluster.observations.iter().filter(|line| matches!(line.fact, Fact::Ping { is_alive: false, .. }));
-        let failed_pings =
-            failed_pings.filter_map(|ping| Some([ping.reporter.as_deref()?, ping.monitors.first()?.as_str()]));
-        let broken_links = netsplit_monitors().filter_map(|ends| <[&str; 2]>::try_from(ends).ok()).chain(failed_pings);
-        let broken_links: Vec<[&str; 2]> =
-            broken_links.filter(|ends| ends.iter().all(|end| quorum.contains(end))).collect();
+        let quorum_may_grow = may_grow(cluster, quorum, size);
+        if spare_count == 0 {
+            return Some(if quorum_may_grow { Self::NoSpareInQuorum } else { Self::AnyMembers(0) });
+        }
 
-        Some(match eligible_leaders[..] {
-            _ if spare_count == 0 && quorum_may_grow => Self::NoSpareInQuorum,
-            _ if spare_count == 0 => Self::AnyMembers(0),
-            [leader] if quorum_may_grow => Self::OneLeaderInQuorum(leader.to_owned()),
-            [leader] => Self::OneLeader(leader.to_owned()),
-            _ if netsplit_monitors().next().is_some() || !broken_links.is_empty() => {
-                Self::find_critical_members(quorum.members, &eligible_leaders, &broken_links, majority)
-                    .filter(|_| !quorum_may_grow)
-                    .unwrap_or(Self::UncertainWithBrokenLink)
+        let eligible_leaders = cluster.eligible_leaders(quorum);
+        if let [leader] = eligible_leaders[..] {
+            let leader = leader.to_owned();
+            return Some(if quorum_may_grow { Self::OneLeaderInQuorum(leader) } else { Self::OneLeader(leader) });
+        }
+
+        let broken_links = broken_links_within(quorum, cluster, matches);
+        if matches.iter().any(is_netsplit) || !broken_links.is_empty() {
+            if quorum_may_grow {
+                return Some(Self::UncertainWithBrokenLink);
             }
-            _ if is_unexplained => return None,
-            _ if cluster.disallowed_leaders().is_some() => {
-                Self::AnyMembers(spare_count.min(eligible_leaders.len().saturating_sub(1)))
-            }
-            _ if quorum.leader.is_some_and(|leader| leader != quorum.members[0]) => Self::UnknownElectionRules,
-            _ => Self::SpareMembers(spare_count),
-        })
+            let critical = Self::find_critical_members(quorum.members, &eligible_leaders, &broken_links, majority);
+            return Some(critical.unwrap_or(Self::UncertainWithBrokenLink));
+        }
+
+        let has_unexplained_trouble =
+            matches.iter().any(|(rule, _)| matches!(rule.cause, Cause::Unrecognized | Cause::RepeatedElections));
+        if has_unexplained_trouble {
+            return None;
+        }
+
+        if cluster.disallowed_leaders().is_some() {
+            let spare_leader_count = eligible_leaders.len().saturating_sub(1);
+            return Some(Self::AnyMembers(spare_count.min(spare_leader_count)));
+        }
+        if quorum.leader.is_some_and(|leader| leader != quorum.members[0]) {
+            return Some(Self::UnknownElectionRules);
+        }
+        Some(Self::SpareMembers(spare_count))
     }
 
     /// Finds the members whose loss would leave no eligible leader that can reach a majority.
@@ -99,6 +94,7 @@ impl Tolerance {
                 |leader: &str| members.iter().filter(|peer| peer != lost_member && !is_cut(leader, peer)).count();
             eligible_leaders.iter().all(|leader| leader == lost_member || reachable_count(leader) < majority)
         };
+
         let critical: Vec<String> = members.iter().filter(is_critical).cloned().collect();
         let first_critical = critical.first()?.as_str();
         let link = broken_links.iter().find(|ends| !ends.contains(&first_critical))?;
@@ -134,4 +130,53 @@ impl Tolerance {
             Self::NoEvidence(reason) => (*reason).into(),
         }
     }
+}
+
+fn has_failed_member(quorum: &QuorumClaim<'_>, matches: &[RuleMatch<'_>]) -> bool {
+    matches
+        .iter()
+        .filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung))
+        .flat_map(|(_, detection)| &detection.monitors)
+        .any(|name| quorum.contains(name))
+}
+
+/// Unless all absent monitors are known to be stopped, assumes that one may still join. For example, a monitor that is
+/// cut off only from the leader rejoins when that leader stops.
+fn may_grow(cluster: &Cluster<'_>, quorum: &QuorumClaim<'_>, monmap_size: usize) -> bool {
+    let stopped_count = cluster
+        .monitors
+        .iter()
+        .filter(|monitor| !quorum.contains(monitor.name))
+        .filter(|monitor| monitor.is_stopped() && cluster.is_member(monitor.name) == Some(true))
+        .count();
+    quorum.members.len() + stopped_count < monmap_size
+}
+
+fn is_netsplit((rule, detection): &RuleMatch<'_>) -> bool {
+    rule.cause == Cause::BrokenLink || detection.evidence.iter().any(|evidence| evidence.is_netsplit())
+}
+
+/// Returns the links between members of `quorum` that a finding or a failed ping shows to be broken.
+fn broken_links_within<'a>(
+    quorum: &QuorumClaim<'_>,
+    cluster: &Cluster<'a>,
+    matches: &[RuleMatch<'a>],
+) -> Vec<[&'a str; 2]> {
+    let mut links = Vec::new();
+    for (_, detection) in matches.iter().filter(|rule_match| is_netsplit(rule_match)) {
+        if let [a, b] = detection.monitors[..] {
+            links.push([a, b]);
+        }
+    }
+    for line in cluster.observations {
+        if matches!(line.fact, Fact::Ping { is_alive: false, .. })
+            && let Some(reporter) = &line.reporter
+            && let Some(peer) = line.monitors.first()
+        {
+            links.push([reporter, peer]);
+        }
+    }
+
+    links.retain(|ends| ends.iter().all(|end| quorum.contains(end)));
+    links
 }

@@ -1,5 +1,6 @@
 //! Caveats about the suggested commands. `tests/ceph` runs only the commands for a package installation.
 
+use super::finding::NextStep;
 use super::report::Report;
 use crate::shell::Method;
 use crate::text::{Lang, Phrase};
@@ -21,9 +22,10 @@ impl Report {
     }
 
     fn shows_commands(&self) -> bool {
-        let plan = self.shown_restart_plan().into_iter().flat_map(|plan| &plan.steps);
-        let mut steps = self.findings.iter().flat_map(|finding| &finding.next).chain(&self.next).chain(plan);
-        steps.any(|step| !step.commands.is_empty())
+        let has_commands = |steps: &[NextStep]| steps.iter().any(|step| !step.commands.is_empty());
+        self.findings.iter().any(|finding| has_commands(&finding.next))
+            || has_commands(&self.next)
+            || self.shown_restart_plan().is_some_and(|plan| has_commands(&plan.steps))
     }
 }
 

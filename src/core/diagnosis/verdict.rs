@@ -39,28 +39,20 @@ pub struct QuorumSummary {
 
 pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>) -> QuorumSummary {
     let FindingWriter { cluster, evidence, options } = *writer;
-    let conflict = cluster.verdict.conflicts.first();
+    let verdict = &cluster.verdict;
+    let conflict = verdict.conflicts.first();
     let (headline, detail) = match conflict {
         Some(conflict) => (Phrase::SummaryConflict.into(), Some(conflict.describe(&evidence.files))),
-        None => headline_and_detail(cluster, tolerance.as_ref().map(Tolerance::describe), options.zone),
+        None => headline_and_detail(cluster, tolerance.as_ref(), options.zone),
     };
-    let text = join_sentences(headline.clone(), detail.clone());
-    let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
+
+    let quorum = cluster.shown_quorum();
     // A health summary does not name every monitor, so an import would start from the status above it.
-    let is_health_summary = quorum.is_some_and(|quorum| {
-        let is_earlier_status = |status: &Observation| {
-            status.is_status()
-                && status.monmap().is_some()
-                && quorum.observation.is_after(status)
-                && !status.is_health_output()
-        };
-        quorum.observation.is_health_output()
-            && quorum.observation.monmap().is_none()
-            && cluster.observations.iter().any(is_earlier_status)
-    });
+    let is_health_summary = quorum.is_some_and(|quorum| is_summary_below_status(quorum.observation, cluster));
+
     QuorumSummary {
-        state: cluster.verdict.state,
-        text: text.text(options.lang),
+        state: verdict.state,
+        text: join_sentences(headline.clone(), detail.clone()).text(options.lang),
         members: quorum.map(|quorum| quorum.members.to_vec()).unwrap_or_default(),
         leader: quorum.and_then(|quorum| quorum.leader).map(str::to_owned),
         monitors: cluster.monmap_size(),
@@ -68,93 +60,130 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>
         detail: detail.map(|detail| detail.text(options.lang)),
         tolerance,
         has_conflict: conflict.is_some(),
-        is_status_in_doubt: cluster.verdict.is_status_outdated
-            || cluster.verdict.rival_quorum.is_some()
-            || is_health_summary,
+        is_status_in_doubt: verdict.is_status_outdated || verdict.rival_quorum.is_some() || is_health_summary,
     }
 }
 
-fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<Said>, utc_offset: i64) -> (Said, Option<Said>) {
-    let verdict = &cluster.verdict;
-    let format_time = |observation: &Observation| observation.at().map(|at| at.in_zone(utc_offset)).unwrap_or_default();
-    let last_quorum = verdict.last_quorum.as_ref().filter(|claim| !claim.members.is_empty());
-    let describe_logged_quorum = |phrase: Phrase, claim: &QuorumClaim<'_>| {
-        phrase.with("quorum", describe_quorum(claim)).with("time", format_time(claim.observation))
-    };
-    let outage_sentence = verdict.outage.as_ref().zip(cluster.logs_end).map(|((monitors, outage_start), end)| {
-        let duration_text = format_duration(end.since(*outage_start) as f64 / 1e6);
-        Phrase::SummaryOutage
-            .with("mons", names(monitors))
-            .with("span", duration_text)
-            .with("time", outage_start.in_zone(utc_offset))
-    });
-    let role_sentence = verdict.in_quorum_evidence.map(|(observation, state)| {
-        let phrase = if state == State::Leader { Phrase::SummaryWasLeader } else { Phrase::SummaryWasPeon };
-        phrase.with("mon", names(&observation.monitors)).with("time", format_time(observation))
-    });
-    match (verdict.state, last_quorum) {
-        (QuorumState::Shown, Some(claim)) if claim.is_from_log() => {
-            (describe_logged_quorum(Phrase::SummaryLogged, claim), tolerance)
-        }
-        (QuorumState::Shown, Some(claim)) => (Phrase::SummaryQuorum.with("quorum", describe_quorum(claim)), tolerance),
-        (QuorumState::Shown, None) if verdict.last_quorum.is_some() => (Phrase::SummaryUnlisted.into(), None),
-        (QuorumState::Shown, None) => (Phrase::SummaryLoggedUnlisted.into(), role_sentence),
-        (QuorumState::Unstable, Some(claim)) if verdict.storm_elections.is_empty() => {
-            (Phrase::SummaryMayBeUnstable.into(), Some(Phrase::SummaryLast.with("quorum", describe_quorum(claim))))
-        }
-        (QuorumState::Unstable, _) => {
-            let start = verdict.storm_elections.first().and_then(|election| election.period).map(|period| period.first);
-            let storm_duration_us = cluster.logs_end.zip(start).map_or(0, |(end, start)| end.since(start));
-            let headline = Phrase::SummaryUnstable
-                .with("count", verdict.storm_elections.len() as u64)
-                .with("span", format_duration(storm_duration_us as f64 / 1e6));
-            (headline, last_quorum.map(|claim| Phrase::SummaryLast.with("quorum", describe_quorum(claim))))
-        }
-        (QuorumState::Lost, _) => {
-            let size = cluster.monmap_size().unwrap_or_default();
-            let down_count = cluster
-                .monitors
-                .iter()
-                .filter(|monitor| verdict.lost_monitors.contains(&monitor.name) && monitor.is_stopped())
-                .count();
-            let counts_sentence = Phrase::SummaryTally
-                .with("down", down_count as u64)
-                .with("outside", (verdict.lost_monitors.len() - down_count) as u64);
-            let (headline, detail) = match cluster.quorum() {
-                Some(claim) => (
-                    Phrase::SummaryMinority.with("count", claim.members.len() as u64),
-                    suggest_monitors_to_start(cluster, claim),
-                ),
-                None if verdict
-                    .outage
-                    .as_ref()
-                    .is_some_and(|(outage_monitors, _)| *outage_monitors == verdict.lost_monitors) =>
-                {
-                    (Phrase::SummaryLost.into(), outage_sentence)
-                }
-                None => (Phrase::SummaryLost.into(), Some(join_sentences(counts_sentence, outage_sentence))),
-            };
-            (headline.with("size", size as u64).with("needed", size as u64 / 2 + 1), detail)
-        }
-        (QuorumState::Unknown, Some(claim)) if claim.is_from_log() && verdict.is_current => {
-            (describe_logged_quorum(Phrase::SummaryClusterLog, claim), Some(Phrase::SummaryMayHaveEnded.into()))
-        }
-        (QuorumState::Unknown, last_quorum) => {
-            let last_quorum = last_quorum.map(|claim| Phrase::SummaryEnded.with("quorum", describe_quorum(claim)));
-            match (
-                cluster.monitors.iter().find_map(|monitor| monitor.quorum_reply()?.reporter.as_ref()),
-                outage_sentence,
-            ) {
-                (Some(peer), _) => {
-                    (Phrase::SummaryReply.with("mon", name(peer)), Some(Phrase::SummaryMayHaveEnded.into()))
-                }
-                (_, Some(outage_sentence)) => {
-                    (outage_sentence, Some(join_sentences(Phrase::SummaryOthersUnknown.into(), last_quorum)))
-                }
-                _ => (Phrase::DiagnosisUnsaid.into(), last_quorum.or(role_sentence)),
-            }
-        }
+/// Whether `output` is a health summary without a monmap, and follows other status output that has one.
+fn is_summary_below_status(output: &Observation, cluster: &Cluster<'_>) -> bool {
+    if !output.is_health_output() || output.monmap().is_some() {
+        return false;
     }
+    cluster.observations.iter().any(|status| {
+        status.is_status() && !status.is_health_output() && status.monmap().is_some() && output.is_after(status)
+    })
+}
+
+fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<&Tolerance>, zone: i64) -> (Said, Option<Said>) {
+    match cluster.verdict.state {
+        QuorumState::Shown => describe_shown(cluster, tolerance, zone),
+        QuorumState::Unstable => describe_unstable(cluster),
+        QuorumState::Lost => describe_lost(cluster, zone),
+        QuorumState::Unknown => describe_unknown(cluster, zone),
+    }
+}
+
+fn describe_shown(cluster: &Cluster<'_>, tolerance: Option<&Tolerance>, zone: i64) -> (Said, Option<Said>) {
+    let Some(claim) = &cluster.verdict.last_quorum else {
+        return (Phrase::SummaryLoggedUnlisted.into(), describe_logged_role(cluster, zone));
+    };
+    if claim.members.is_empty() {
+        return (Phrase::SummaryUnlisted.into(), None);
+    }
+
+    let headline = if claim.is_from_log() {
+        describe_logged_quorum(Phrase::SummaryLogged, claim, zone)
+    } else {
+        Phrase::SummaryQuorum.with("quorum", describe_quorum(claim))
+    };
+    (headline, tolerance.map(Tolerance::describe))
+}
+
+fn describe_unstable(cluster: &Cluster<'_>) -> (Said, Option<Said>) {
+    let storm_elections = &cluster.verdict.storm_elections;
+    let detail = last_listed_quorum(cluster).map(|claim| Phrase::SummaryLast.with("quorum", describe_quorum(claim)));
+    if storm_elections.is_empty() && detail.is_some() {
+        return (Phrase::SummaryMayBeUnstable.into(), detail);
+    }
+
+    let start = storm_elections.first().and_then(|election| election.period).map(|period| period.first);
+    let storm_duration_us = cluster.logs_end.zip(start).map_or(0, |(end, start)| end.since(start));
+    let headline = Phrase::SummaryUnstable
+        .with("count", storm_elections.len() as u64)
+        .with("span", format_duration(storm_duration_us as f64 / 1e6));
+    (headline, detail)
+}
+
+fn describe_lost(cluster: &Cluster<'_>, zone: i64) -> (Said, Option<Said>) {
+    let (headline, detail) = match cluster.quorum() {
+        Some(minority) => (
+            Phrase::SummaryMinority.with("count", minority.members.len() as u64),
+            suggest_monitors_to_start(cluster, minority),
+        ),
+        None => (Phrase::SummaryLost.into(), describe_lost_monitors(cluster, zone)),
+    };
+    let size = cluster.monmap_size().unwrap_or_default() as u64;
+    (headline.with("size", size).with("needed", size / 2 + 1), detail)
+}
+
+fn describe_lost_monitors(cluster: &Cluster<'_>, zone: i64) -> Option<Said> {
+    let lost_monitors = &cluster.verdict.lost_monitors;
+    let outage_sentence = describe_outage(cluster, zone);
+    if let Some((outage_monitors, _)) = &cluster.verdict.outage
+        && outage_monitors == lost_monitors
+    {
+        return outage_sentence;
+    }
+
+    let down_count =
+        cluster.monitors.iter().filter(|monitor| lost_monitors.contains(&monitor.name) && monitor.is_stopped()).count();
+    let outside_count = lost_monitors.len() - down_count;
+    let counts_sentence = Phrase::SummaryTally.with("down", down_count as u64).with("outside", outside_count as u64);
+    Some(join_sentences(counts_sentence, outage_sentence))
+}
+
+fn describe_unknown(cluster: &Cluster<'_>, zone: i64) -> (Said, Option<Said>) {
+    if let Some(claim) = cluster.quorum()
+        && claim.is_from_log()
+    {
+        let headline = describe_logged_quorum(Phrase::SummaryClusterLog, claim, zone);
+        return (headline, Some(Phrase::SummaryMayHaveEnded.into()));
+    }
+    if let Some(peer) = cluster.monitors.iter().find_map(|monitor| monitor.quorum_reply()?.reporter.as_ref()) {
+        return (Phrase::SummaryReply.with("mon", name(peer)), Some(Phrase::SummaryMayHaveEnded.into()));
+    }
+
+    let ended_sentence =
+        last_listed_quorum(cluster).map(|claim| Phrase::SummaryEnded.with("quorum", describe_quorum(claim)));
+    if let Some(outage_sentence) = describe_outage(cluster, zone) {
+        return (outage_sentence, Some(join_sentences(Phrase::SummaryOthersUnknown.into(), ended_sentence)));
+    }
+    (Phrase::DiagnosisUnsaid.into(), ended_sentence.or_else(|| describe_logged_role(cluster, zone)))
+}
+
+/// Returns the newest quorum, if its members are known. It may have ended.
+fn last_listed_quorum<'a, 'b>(cluster: &'b Cluster<'a>) -> Option<&'b QuorumClaim<'a>> {
+    cluster.verdict.last_quorum.as_ref().filter(|claim| !claim.members.is_empty())
+}
+
+fn describe_outage(cluster: &Cluster<'_>, zone: i64) -> Option<Said> {
+    let (monitors, start) = cluster.verdict.outage.as_ref()?;
+    let duration = format_duration(cluster.logs_end?.since(*start) as f64 / 1e6);
+    Some(Phrase::SummaryOutage.with("mons", names(monitors)).with("span", duration).with("time", start.in_zone(zone)))
+}
+
+fn describe_logged_role(cluster: &Cluster<'_>, zone: i64) -> Option<Said> {
+    let (observation, state) = cluster.verdict.in_quorum_evidence?;
+    let phrase = if state == State::Leader { Phrase::SummaryWasLeader } else { Phrase::SummaryWasPeon };
+    Some(phrase.with("mon", names(&observation.monitors)).with("time", format_time(observation, zone)))
+}
+
+fn describe_logged_quorum(phrase: Phrase, claim: &QuorumClaim<'_>, zone: i64) -> Said {
+    phrase.with("quorum", describe_quorum(claim)).with("time", format_time(claim.observation, zone))
+}
+
+fn format_time(observation: &Observation, zone: i64) -> String {
+    observation.at().map(|at| at.in_zone(zone)).unwrap_or_default()
 }
 
 fn join_sentences(first: Said, second: Option<Said>) -> Said {
@@ -172,6 +201,7 @@ fn describe_quorum(claim: &QuorumClaim<'_>) -> Said {
         Some(leader) => Phrase::SummaryLeads.with("leader", name(leader)).with("peons", names(&peons)),
         None => names(claim.members),
     };
+
     match claim.size {
         Some(size) => Phrase::SummaryCount
             .with("count", claim.members.len() as u64)
@@ -185,7 +215,9 @@ fn describe_quorum(claim: &QuorumClaim<'_>) -> Said {
 fn suggest_monitors_to_start(cluster: &Cluster<'_>, minority: &QuorumClaim<'_>) -> Option<Said> {
     let members = cluster.monmap?.members.iter().map(|member| member.name.as_str());
     let missing_monitors: Vec<&str> = members.filter(|name| !minority.contains(name)).collect();
-    match (minority.size? / 2 + 1).saturating_sub(minority.members.len()) {
+
+    let majority = minority.size? / 2 + 1;
+    match majority.saturating_sub(minority.members.len()) {
         count if count >= missing_monitors.len() => None,
         1 => Some(Phrase::SummaryStartAny.with("mons", join_names(&missing_monitors, Phrase::ListOr))),
         count => Some(Phrase::SummaryStartSome.with("count", count as u64).with("mons", names(&missing_monitors))),

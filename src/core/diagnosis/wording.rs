@@ -29,6 +29,10 @@ pub(crate) fn format_duration(seconds: f64) -> Said {
         seconds if seconds < 172_800.0 => (Phrase::ReportHours, seconds / 3_600.0),
         seconds => (Phrase::ReportDays, seconds / 86_400.0),
     };
-    let decimals = if amount < 0.995 { 2 } else { usize::from(amount < 9.95) };
+    let decimals = match amount {
+        ..0.995 => 2,
+        ..9.95 => 1,
+        _ => 0,
+    };
     phrase.with("n", format!("{amount:.decimals$}"))
 }
