@@ -57,63 +57,82 @@ impl Event {
     }
 
     pub fn steps(&self, log_run: &Run, options: &Options) -> Vec<NextStep> {
+        let Some(step) = step_for_incident(self.episode.kind) else { return Vec::new() };
         let address_of = |name: &str| log_run.monitors.iter().find(|monitor| monitor.name == name)?.address.as_deref();
-        let render = |step| render_step(&step, &self.monitors(log_run), &[], None, &address_of, options);
-        step_for_incident(self.episode.kind).map(render).into_iter().collect()
+        vec![render_step(&step, &self.monitors(log_run), &[], None, &address_of, options)]
     }
 }
 
 impl Report {
     pub(crate) fn add_events(&mut self, log_run: &Run, lang: Lang) {
-        let to_event = |episode: Episode| {
-            let text = match episode.kind {
-                // Don't say whether the elections were normal. Leave that to the findings, which use more evidence.
-                Kind::Elections if self.has_faults() || episode.count == 0 => summarize_elections(log_run),
-                _ => describe(log_run, &episode),
-            };
-            let explained_by = explaining_findings(&episode, &self.findings, log_run);
-            Event { text: text.text(lang).trim_end().to_owned(), explained_by, episode }
-        };
-        self.events = log_run.grouped_episodes().into_iter().map(to_event).collect();
+        let episodes = log_run.grouped_episodes().into_iter();
+        self.events = episodes.map(|episode| self.build_event(episode, log_run, lang)).collect();
         self.has_logs = !log_run.is_empty();
+
         // Date each finding that has no timestamp by when the logs show its monitors leaving the quorum.
-        for (index, finding) in self.findings.iter_mut().enumerate().filter(|(_, finding)| finding.when.is_none()) {
-            let explained_episodes =
-                self.events.iter().filter(|event| event.explained_by.contains(&index)).map(|event| &event.episode);
-            let departure_times = explained_episodes
-                .filter(|episode| DEPARTURE_KINDS.contains(&episode.kind))
-                .map(|episode| episode.last_occurrence);
-            let span = departure_times.reduce(|a, b| When { from: a.from.min(b.from), to: a.to.max(b.to) });
-            finding.when = span.map(|span| Occurrence {
-                first: span.from.to_string(),
-                last: span.to.to_string(),
-                count: 1,
-                period_ms: None,
-                text: sentences::format_time_range(span, log_run.zone).text(lang),
-                span,
-            });
+        for (index, finding) in self.findings.iter_mut().enumerate() {
+            if finding.when.is_none() {
+                finding.when = departure_time(index, &self.events, log_run.zone, lang);
+            }
         }
+    }
+
+    fn build_event(&self, episode: Episode, log_run: &Run, lang: Lang) -> Event {
+        let text = match episode.kind {
+            // Don't say whether the elections were normal. Leave that to the findings, which use more evidence.
+            Kind::Elections if self.has_faults() || episode.count == 0 => summarize_elections(log_run),
+            _ => describe(log_run, &episode),
+        };
+        let explained_by = explaining_findings(&episode, &self.findings, log_run);
+        Event { text: text.text(lang).trim_end().to_owned(), explained_by, episode }
     }
 
     /// Adds only the election summary to an anonymized report. The other events would reveal real monitor names.
     pub(super) fn add_anonymous_events(&mut self, log_run: &Run, lang: Lang) {
-        let mut episodes = log_run.grouped_episodes().into_iter();
-        let text = summarize_elections(log_run).text(lang).trim_end().to_owned();
-        self.events.extend(episodes.next().map(|episode| Event { episode, text, explained_by: Vec::new() }));
-        self.notes.extend(episodes.next().map(|_| lang.owned(Phrase::EventsWithheld)));
+        let episodes = log_run.grouped_episodes();
+        if episodes.len() > 1 {
+            self.notes.push(lang.owned(Phrase::EventsWithheld));
+        }
+        if let Some(episode) = episodes.into_iter().next() {
+            let text = summarize_elections(log_run).text(lang).trim_end().to_owned();
+            self.events.push(Event { episode, text, explained_by: Vec::new() });
+        }
         self.has_logs = !log_run.is_empty();
     }
 
     /// Returns the events to list, or `None` if the input has no logs.
     pub(crate) fn event_list(&self, lang: Lang) -> Option<EventList<'_>> {
-        let (election_summary, incidents) = self.events.split_first().filter(|_| self.has_logs)?;
-        let mut unexplained_events = incidents.iter().filter(|event| event.explained_by.is_empty());
-        let mut events: Vec<&Event> = unexplained_events.by_ref().take(MAX_LISTED_EVENTS).collect();
+        if !self.has_logs {
+            return None;
+        }
+        let (election_summary, incidents) = self.events.split_first()?;
+
+        let mut events: Vec<&Event> = incidents.iter().filter(|event| event.explained_by.is_empty()).collect();
+        let omitted_count = events.len().saturating_sub(MAX_LISTED_EVENTS) as u64;
+        events.truncate(MAX_LISTED_EVENTS);
         events.sort_by_key(|event| (event.start(), event.episode.lines.first()));
-        let omitted_count = unexplained_events.count() as u64;
+
         let omitted_note = (omitted_count > 0).then(|| Phrase::EventsOmitted.with("count", omitted_count).text(lang));
         Some(EventList { election_summary: &election_summary.text, events, omitted_note })
     }
+}
+
+/// Returns the period that covers the departures which a finding explains.
+fn departure_time(finding_index: usize, events: &[Event], zone: i64, lang: Lang) -> Option<Occurrence> {
+    let span = events
+        .iter()
+        .filter(|event| event.explained_by.contains(&finding_index) && DEPARTURE_KINDS.contains(&event.episode.kind))
+        .map(|event| event.episode.last_occurrence)
+        .reduce(|a, b| When { from: a.from.min(b.from), to: a.to.max(b.to) })?;
+
+    Some(Occurrence {
+        first: span.from.to_string(),
+        last: span.to.to_string(),
+        count: 1,
+        period_ms: None,
+        text: sentences::format_time_range(span, zone).text(lang),
+        span,
+    })
 }
 
 fn summarize_elections(log_run: &Run) -> Said {
@@ -129,8 +148,9 @@ pub(crate) fn first_step(
     monitor: &str,
     first_monitor: &str,
 ) -> Option<(Said, &'static [Command])> {
+    let step = step_for_incident(kind)?;
     let host = Phrase::ReportHost.with("mon", name(monitor));
-    step_for_incident(kind).map(|step| (step.describe(method, host, name(monitor), name(first_monitor)), step.commands))
+    Some((step.describe(method, host, name(monitor), name(first_monitor)), step.commands))
 }
 
 /// Returns a finding's monitor names in the timeline's format, in which an unnamed monitor is `2` rather than `rank 2`.
@@ -140,26 +160,37 @@ pub(super) fn timeline_monitor_names(finding: &Finding) -> impl Iterator<Item = 
 
 /// Returns the indices of the findings that explain an episode. Empty unless they account for all its monitors.
 fn explaining_findings(episode: &Episode, findings: &[Finding], log_run: &Run) -> Vec<usize> {
-    let covers_all_monitors = |finding: &Finding| finding.monitors.is_empty() || MISMATCH_KINDS.contains(&episode.kind);
-    let covers_monitor = |finding: &Finding, monitor_index: &usize| {
-        // Skip a finding about why the monitor is out of quorum now if the monitor rejoined after this episode.
-        let has_absence_ended =
-            || DEPARTURE_KINDS.contains(&episode.kind) && has_rejoined(log_run, *monitor_index, episode.when.to);
-        timeline_monitor_names(finding).any(|name| name == log_run.name(*monitor_index))
-            && !(finding.is_explanation && has_absence_ended())
-    };
-    let related_findings = findings.iter().enumerate().filter(|(_, finding)| {
+    let is_related = |finding: &Finding| {
         finding.explains.contains(&episode.kind)
-            && (covers_all_monitors(finding) || episode.monitors.iter().any(|mon| covers_monitor(finding, mon)))
-    });
-    let is_covered = |monitor| {
-        related_findings.clone().any(|(_, finding)| covers_all_monitors(finding) || covers_monitor(finding, monitor))
+            && (covers_all_monitors(finding, episode)
+                || episode.monitors.iter().any(|monitor| covers_monitor(finding, episode, *monitor, log_run)))
     };
-    if episode.monitors.iter().all(is_covered) {
-        related_findings.map(|(index, _)| index).collect()
-    } else {
-        Vec::new()
+    let indices: Vec<usize> = (0..findings.len()).filter(|index| is_related(&findings[*index])).collect();
+
+    let are_all_covered = episode
+        .monitors
+        .iter()
+        .all(|monitor| indices.iter().any(|index| covers_monitor(&findings[*index], episode, *monitor, log_run)));
+    if are_all_covered { indices } else { Vec::new() }
+}
+
+fn covers_all_monitors(finding: &Finding, episode: &Episode) -> bool {
+    finding.monitors.is_empty() || MISMATCH_KINDS.contains(&episode.kind)
+}
+
+fn covers_monitor(finding: &Finding, episode: &Episode, monitor_index: usize, log_run: &Run) -> bool {
+    if covers_all_monitors(finding, episode) {
+        return true;
     }
+    if !timeline_monitor_names(finding).any(|name| name == log_run.name(monitor_index)) {
+        return false;
+    }
+
+    // Skip a finding about why the monitor is out of quorum now if the monitor rejoined after this episode.
+    let is_about_later_absence = finding.is_explanation
+        && DEPARTURE_KINDS.contains(&episode.kind)
+        && has_rejoined(log_run, monitor_index, episode.when.to);
+    !is_about_later_absence
 }
 
 fn has_rejoined(log_run: &Run, monitor_index: usize, after: Instant) -> bool {

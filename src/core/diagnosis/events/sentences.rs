@@ -1,49 +1,58 @@
 //! Builds the sentences that describe past elections and incidents in the logs. Only the report's verdict says whether
 //! there is a quorum now.
 
-use crate::input::logs::{
-    Election, ElectionAssessment, Episode, EpisodeDetail, Instant, Kind, Reason, Run, State, Sure, When,
-};
+use crate::input::logs::{Election, ElectionAssessment, Episode, EpisodeDetail, Kind, Reason, Run, State, Sure, When};
 use crate::text::{Phrase, Said};
 
 const SECOND_US: i64 = 1_000_000;
 
 pub(crate) fn describe(log_run: &Run, episode: &Episode) -> Said {
-    let time_text = format_time_range(episode.last_occurrence, log_run.zone);
-    let fill_phrase = |phrase: Phrase| {
-        let text = phrase.with("mons", log_run.names(&episode.monitors)).with("when", time_text.clone());
-        text.with("count", u64::from(episode.count))
-    };
-    let latest_text = match episode.detail {
-        None if episode.kind == Kind::Elections => {
-            describe_elections(log_run).with("verdict", describe_assessment(log_run))
-        }
-        None if episode.kind == Kind::Stop && may_be_hung(log_run, episode) => fill_phrase(Phrase::LogsStopOrHang),
-        None => fill_phrase(episode_phrase(episode)),
-        Some(EpisodeDetail::Added) => fill_phrase(Phrase::LogsJoined),
-        Some(EpisodeDetail::Removed) => fill_phrase(Phrase::LogsRemoved),
-        Some(EpisodeDetail::StartedAfterRemoval) => fill_phrase(Phrase::LogsNotInMap),
-        Some(EpisodeDetail::Command(command)) => fill_phrase(episode_phrase(episode)).with("command", command),
-        Some(EpisodeDetail::Skew { ahead_us, has_direction, reference_mon, is_reported_by_ceph }) => {
-            let phrase = match ahead_us {
-                _ if !has_direction => Phrase::LogsClockDiffers,
-                1.. => Phrase::LogsClockAhead,
-                _ => Phrase::LogsClockBehind,
-            };
-            let reference_name =
-                reference_mon.map_or(Phrase::LogsOtherMonitors.into(), |monitor| log_run.names(&[monitor]));
-            let skew_text =
-                fill_phrase(phrase).with("span", format_duration_us(ahead_us.abs())).with("other", reference_name);
-            if is_reported_by_ceph { fill_phrase(Phrase::LogsMeasured).with("skew", skew_text) } else { skew_text }
-        }
-    };
+    let latest_text = describe_last_occurrence(log_run, episode);
+    if episode.occurrences == 1 {
+        return latest_text;
+    }
+
     let repetition_text = match episode.interval_us {
-        _ if episode.occurrences == 1 => return latest_text,
         Some(interval_us) => Phrase::LogsRepeatedEvery.with("period", format_duration_us(interval_us)),
         None => Phrase::LogsRepeated.into(),
     };
     let first_time = episode.when.from.in_zone(log_run.zone);
     repetition_text.with("latest", latest_text).with("count", u64::from(episode.occurrences)).with("first", first_time)
+}
+
+fn describe_last_occurrence(log_run: &Run, episode: &Episode) -> Said {
+    let fill_phrase = |phrase: Phrase| {
+        phrase
+            .with("mons", log_run.names(&episode.monitors))
+            .with("when", format_time_range(episode.last_occurrence, log_run.zone))
+            .with("count", u64::from(episode.count))
+    };
+
+    match episode.detail {
+        None => match episode.kind {
+            Kind::Elections => describe_elections(log_run).with("verdict", describe_assessment(log_run)),
+            Kind::Stop if may_be_hung(log_run, episode) => fill_phrase(Phrase::LogsStopOrHang),
+            _ => fill_phrase(episode_phrase(episode)),
+        },
+        Some(EpisodeDetail::Added) => fill_phrase(Phrase::LogsJoined),
+        Some(EpisodeDetail::Removed) => fill_phrase(Phrase::LogsRemoved),
+        Some(EpisodeDetail::StartedAfterRemoval) => fill_phrase(Phrase::LogsNotInMap),
+        Some(EpisodeDetail::Command(command)) => fill_phrase(episode_phrase(episode)).with("command", command),
+        Some(EpisodeDetail::Skew { ahead_us, has_direction, reference_mon, is_reported_by_ceph }) => {
+            let phrase = match (has_direction, ahead_us) {
+                (false, _) => Phrase::LogsClockDiffers,
+                (true, 1..) => Phrase::LogsClockAhead,
+                (true, _) => Phrase::LogsClockBehind,
+            };
+            let reference_name = match reference_mon {
+                Some(monitor) => log_run.names(&[monitor]),
+                None => Phrase::LogsOtherMonitors.into(),
+            };
+            let skew_text =
+                fill_phrase(phrase).with("span", format_duration_us(ahead_us.abs())).with("other", reference_name);
+            if is_reported_by_ceph { fill_phrase(Phrase::LogsMeasured).with("skew", skew_text) } else { skew_text }
+        }
+    }
 }
 
 /// Returns whether a monitor that stopped logging may be hung rather than dead, because it has not restarted since.
@@ -89,15 +98,28 @@ fn episode_phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
 pub(super) fn describe_elections(log_run: &Run) -> Said {
     let ongoing_outage_text =
         log_run.quorum_lost_at().map(|at| Phrase::LogsOpenOutage.with("at", at.in_zone(log_run.zone)));
+    if log_run.elections.is_empty() {
+        return match ongoing_outage_text {
+            Some(outage_text) => Phrase::LogsNoneLost.with("outage", outage_text),
+            None => Phrase::LogsNone.into(),
+        };
+    }
+
+    let text = match describe_election_interval(log_run) {
+        Some(interval) => Phrase::LogsRhythm.with("pause", interval),
+        None => Phrase::LogsElections.into(),
+    };
     let count_text = match log_run.elections.len() {
-        0 => {
-            return ongoing_outage_text
-                .map_or(Phrase::LogsNone.into(), |text| Phrase::LogsNoneLost.with("outage", text));
-        }
         1 => Phrase::LogsOneElection.into(),
         count => Phrase::LogsSomeElections.with("count", count as u64),
     };
-    let outage_text = ongoing_outage_text.unwrap_or_else(|| match log_run.outage_ms() {
+    let When { from, to } = log_run.period();
+    let outage_text = ongoing_outage_text.unwrap_or_else(|| describe_past_outages(log_run));
+    text.with("count", count_text).with("span", format_duration_us(to.since(from))).with("outage", outage_text)
+}
+
+fn describe_past_outages(log_run: &Run) -> Said {
+    match log_run.outage_ms() {
         0 if log_run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
         0 if !log_run.outages.is_empty() => Phrase::LogsOutage.with("span", Phrase::LogsUnderOneSecond),
         0 => Phrase::LogsNoOutage.into(),
@@ -105,11 +127,7 @@ pub(super) fn describe_elections(log_run: &Run) -> Said {
             Phrase::LogsOutageAtLeast.with("span", format_duration_us(ms as i64 * 1_000))
         }
         ms => describe_outage(log_run, ms as i64 * 1_000),
-    });
-    let text = describe_election_interval(log_run)
-        .map_or(Phrase::LogsElections.into(), |interval| Phrase::LogsRhythm.with("pause", interval));
-    let When { from, to } = log_run.period();
-    text.with("count", count_text).with("span", format_duration_us(to.since(from))).with("outage", outage_text)
+    }
 }
 
 /// Returns whether the total outage time may be underestimated. The cluster log does not record timeouts, so without a
@@ -150,17 +168,19 @@ fn describe_outage(log_run: &Run, total_us: i64) -> Said {
 
 /// Describes the interval between elections. Returns `None` if they are not regularly spaced.
 fn describe_election_interval(log_run: &Run) -> Option<Said> {
-    let start_times: Vec<Instant> = log_run.elections.iter().map(|election| election.at).collect();
-    let intervals_us: Vec<i64> = start_times.windows(2).map(|pair| pair[1].since(pair[0])).collect();
-    let (shortest_us, longest_us) = (*intervals_us.iter().min()?, *intervals_us.iter().max()?);
+    let intervals_us: Vec<i64> = log_run.elections.windows(2).map(|pair| pair[1].at.since(pair[0].at)).collect();
+    let shortest_us = *intervals_us.iter().min()?;
+    let longest_us = *intervals_us.iter().max()?;
     if intervals_us.len() < 3 || shortest_us < SECOND_US || longest_us > shortest_us * 3 / 2 {
         return None;
     }
-    let (shortest, longest) = (format_duration_us(shortest_us), format_duration_us(longest_us));
-    Some(
-        if shortest == longest { Phrase::verbatim("{to}").into() } else { Phrase::LogsTo.with("from", shortest) }
-            .with("to", longest),
-    )
+
+    let shortest = format_duration_us(shortest_us);
+    let longest = format_duration_us(longest_us);
+    if shortest == longest {
+        return Some(Phrase::verbatim("{to}").with("to", longest));
+    }
+    Some(Phrase::LogsTo.with("from", shortest).with("to", longest))
 }
 
 /// Formats a duration: `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h` or `2 days`.
@@ -168,6 +188,7 @@ fn format_duration_us(micros: i64) -> Said {
     // Rounded, so that a skew of 7.999 s is not printed as 7.9 s.
     let micros = if (100_000..10 * SECOND_US).contains(&micros) { micros + 50_000 } else { micros };
     let seconds = if micros < 10 * SECOND_US { micros / SECOND_US } else { (micros + SECOND_US / 2) / SECOND_US };
+
     let (unit, amount) = match seconds {
         0 if micros < 100_000 => (Phrase::Millis, (micros / 1_000).to_string()),
         0..=9 => (Phrase::Seconds, format!("{}.{}", seconds, micros % SECOND_US / 100_000)),
@@ -181,11 +202,20 @@ fn format_duration_us(micros: i64) -> Said {
 
 /// Formats a time or an interval: `between 2026-11-23 03:24:42 and 03:24:47 UTC`.
 pub(super) fn format_time_range(time_range: When, zone: i64) -> Said {
-    let (from, to) = (time_range.from.in_zone(zone), time_range.to.in_zone(zone));
+    let from = time_range.from.in_zone(zone);
+    let to = time_range.to.in_zone(zone);
     if from == to {
         return Phrase::LogsAt.with("at", from);
     }
-    let from = from.rsplit_once(' ').map_or(&*from, |(time, _zone)| time);
-    let to = to.split_once(' ').filter(|(date, _)| from.starts_with(date)).map_or(&*to, |(_, time)| time);
+
+    // Print the zone only once, and likewise the date if it is the same.
+    let from = match from.rsplit_once(' ') {
+        Some((date_and_time, _zone)) => date_and_time,
+        None => &from,
+    };
+    let to = match to.split_once(' ') {
+        Some((date, time_and_zone)) if from.starts_with(date) => time_and_zone,
+        _ => &to,
+    };
     Phrase::LogsBetween.with("from", from).with("to", to)
 }
