@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::diagnosis::events::{Event, timeline_monitor_names};
 use crate::diagnosis::{Cause, Confidence, Finding, NextStep, Options, Report};
 use crate::input::logs::{Election, Instant, Kind, Outage, Run};
-use crate::text::Phrase;
+use crate::text::{Lang, Phrase};
 
 /// The causes that are never merged into an event's line, because existing scripts select them by their own `kind`.
 const UNMERGED_CAUSES: [Cause; 6] =
@@ -63,43 +63,62 @@ impl Report {
 /// Returns the election summary, then the causes, then the incidents. A finding is merged into the line of the event
 /// that it explains, because scripts select lines by event kind.
 pub(crate) fn log_findings(report: &Report, log_run: &Run, options: &Options) -> Vec<LogFinding> {
-    let join_sentences = |first: &str, second: &str| {
-        Phrase::ReportSentences.with("first", first).with("second", second).text(options.lang)
-    };
     let is_replaced_by_finding =
         |event: &Event| event.explained_by.iter().any(|index| kind_override(&report.findings[*index]).is_some());
     let events: Vec<&Event> = report.events.iter().filter(|event| !is_replaced_by_finding(event)).collect();
     let mut event_lines: Vec<LogFinding> = events.iter().map(|event| event_line(event, log_run, options)).collect();
+
     let mut cause_lines = Vec::new();
     for (index, finding) in report.findings.iter().enumerate() {
-        let matching_lines = event_lines.iter_mut().zip(&events).filter(|(line, event)| {
-            event.explained_by.contains(&index)
+        let mut matching_lines = Vec::new();
+        for (line, event) in event_lines.iter_mut().zip(&events) {
+            if event.explained_by.contains(&index)
                 && can_represent(event.episode.kind, finding)
                 && line.cause.is_none_or(|cause| cause == finding.cause)
-        });
-        let mut matching_lines: Vec<&mut LogFinding> = matching_lines.map(|(line, _)| line).collect();
-        let names_all_monitors = |line: &LogFinding| {
-            timeline_monitor_names(finding).all(|name| line.monitors.iter().any(|monitor| monitor == name))
-        };
-        let should_merge =
-            !UNMERGED_CAUSES.contains(&finding.kind) && matching_lines.iter().any(|line| names_all_monitors(line));
-        let has_earlier_finding = matching_lines.last().is_some_and(|line| line.cause.is_some());
-        matching_lines.iter_mut().for_each(|line| line.cause = Some(finding.cause));
-        match matching_lines.last_mut().filter(|_| should_merge) {
-            Some(line) => {
-                line.text = join_sentences(&line.text, &finding.sentences(options.lang));
-                if !has_earlier_finding {
-                    line.next.clear();
-                }
-                line.next.extend_from_slice(&finding.next);
+            {
+                matching_lines.push(line);
             }
-            None => cause_lines.push(cause_line(finding, log_run, options)),
+        }
+
+        let should_merge = !UNMERGED_CAUSES.contains(&finding.kind)
+            && matching_lines.iter().any(|line| names_all_monitors(line, finding));
+        match matching_lines.last_mut() {
+            Some(line) if should_merge => merge_finding(line, finding, options.lang),
+            _ => cause_lines.push(cause_line(finding, log_run, options)),
+        }
+        for line in matching_lines {
+            line.cause = Some(finding.cause);
         }
     }
+
     let mut event_lines = event_lines.into_iter();
-    let summary =
-        event_lines.next().map(|line| LogFinding { text: join_sentences(&line.text, &report.quorum.text), ..line });
-    summary.into_iter().chain(cause_lines).chain(event_lines).collect()
+    let mut lines = Vec::new();
+    if let Some(mut summary) = event_lines.next() {
+        summary.text = join_sentences(&summary.text, &report.quorum.text, options.lang);
+        lines.push(summary);
+    }
+    lines.extend(cause_lines);
+    lines.extend(event_lines);
+    lines
+}
+
+fn names_all_monitors(line: &LogFinding, finding: &Finding) -> bool {
+    timeline_monitor_names(finding).all(|name| line.monitors.iter().any(|monitor| monitor == name))
+}
+
+/// Appends a finding's text and steps to an event's line. The first finding's steps replace those of the event.
+fn merge_finding(line: &mut LogFinding, finding: &Finding, lang: Lang) {
+    line.text = join_sentences(&line.text, &finding.sentences(lang), lang);
+
+    let has_earlier_finding = line.cause.is_some();
+    if !has_earlier_finding {
+        line.next.clear();
+    }
+    line.next.extend_from_slice(&finding.next);
+}
+
+fn join_sentences(first: &str, second: &str, lang: Lang) -> String {
+    Phrase::ReportSentences.with("first", first).with("second", second).text(lang)
 }
 
 /// Returns whether `finding` may be merged into the line of an event of `kind`. Events that are only symptoms of a
@@ -150,7 +169,8 @@ fn cause_line(finding: &Finding, log_run: &Run, options: &Options) -> LogFinding
 }
 
 fn format_timestamp(log_run: &Run, at: Instant) -> Option<String> {
-    log_run.from.map(|_| at.to_string())
+    let has_timestamps = log_run.from.is_some();
+    has_timestamps.then(|| at.to_string())
 }
 
 /// Returns JSON lines for the elections and outages, then `findings` (serialized by [`finding`]), then the summary.
@@ -173,9 +193,10 @@ fn monitor_names<'a>(log_run: &'a Run, indices: &[usize]) -> Vec<&'a str> {
 }
 
 fn election_line<'a>(log_run: &'a Run, election: &Election) -> JsonLine<'a> {
+    let callers = monitor_names(log_run, &election.called_by);
     JsonLine::Election {
         at: election.at.to_string(),
-        called_by: Some(monitor_names(log_run, &election.called_by)).filter(|callers| !callers.is_empty()),
+        called_by: if callers.is_empty() { None } else { Some(callers) },
         reason: election.reason.name(),
         won_by: election.won_by.map(|winner| log_run.name(winner)),
         quorum: election.quorum.as_deref().map(|quorum| monitor_names(log_run, quorum)),

@@ -11,46 +11,78 @@ impl Report {
 }
 
 fn render(report: &Report, lang: Lang) -> String {
-    let format_heading = |text: &str| format!("### {}", escape_prose(text));
-    let format_title = |finding: &Finding| format!("{}: {}", finding.severity.label(lang), finding.title);
-    let mut blocks = vec![format!("**{}**", escape_prose(&report.quorum.text))];
-    blocks.extend(report.checks.as_deref().map(escape_prose));
-    let title_index = if report.findings_come_first() { 0 } else { blocks.len() };
-    match &report.findings[..] {
-        [] => {}
-        [finding] => blocks.insert(title_index, format_heading(&format_title(finding))),
-        findings => blocks.insert(title_index, bullet_list(findings.iter().map(format_title))),
-    }
+    let mut blocks = summary_blocks(report, lang);
     for finding in &report.findings {
-        blocks.extend((report.findings.len() > 1).then(|| format_heading(&format_title(finding))));
+        // The summary has the heading of a single finding.
+        if report.findings.len() > 1 {
+            blocks.push(heading(&format_title(finding, lang)));
+        }
         blocks.push(bullet_list(labeled_facts(finding, lang).map(|(label, text)| format!("{label}: {text}"))));
         blocks.push(code_block("text", finding.evidence.iter().map(|quote| format_quote(quote, lang))));
         blocks.extend(step_blocks(&finding.next));
     }
     blocks.extend(step_blocks(&report.next));
-    if let monitors @ [_, ..] = report.shown_monitors() {
-        let items = monitors.iter().map(|monitor| format!("{}: {}", monitor.label, monitor.text));
-        blocks.extend([format_heading(lang.say(Phrase::ReportMonitors)), bullet_list(items)]);
+
+    let monitors = report.shown_monitors();
+    if !monitors.is_empty() {
+        blocks.push(heading(lang.say(Phrase::ReportMonitors)));
+        blocks.push(bullet_list(monitors.iter().map(|monitor| format!("{}: {}", monitor.label, monitor.text))));
     }
+
     if let Some(event_list) = report.shown_events(lang) {
-        let events = event_list.events.iter().map(|event| event.text.clone());
-        let items = [event_list.election_summary.to_owned()].into_iter().chain(events).chain(event_list.omitted_note);
-        blocks.extend([format_heading(lang.say(Phrase::CaseEvents)), bullet_list(items)]);
+        let mut items = vec![event_list.election_summary.to_owned()];
+        items.extend(event_list.events.iter().map(|event| event.text.clone()));
+        items.extend(event_list.omitted_note);
+        blocks.push(heading(lang.say(Phrase::CaseEvents)));
+        blocks.push(bullet_list(items.into_iter()));
     }
+
     if let Some(plan) = report.shown_restart_plan() {
-        blocks.extend([format_heading(lang.say(Phrase::ReportRestartPlan)), escape_prose(&plan.text)]);
+        blocks.push(heading(lang.say(Phrase::ReportRestartPlan)));
+        blocks.push(escape_prose(&plan.text));
         blocks.extend(step_blocks(&plan.steps));
         blocks.extend(report.predictions.iter().map(|prediction| escape_prose(&prediction.text)));
     }
+
     blocks.extend(report.shown_notes().map(|note| format!("> {}", escape_prose(note))));
     blocks.join("\n\n") + "\n"
 }
 
-fn step_blocks(steps: &[NextStep]) -> impl Iterator<Item = String> {
-    steps.iter().flat_map(|step| {
-        let commands = (!step.commands.is_empty()).then(|| code_block("sh", step.commands.iter().cloned()));
-        [escape_prose(&step.text)].into_iter().chain(commands)
-    })
+/// Returns the quorum verdict and the titles of the findings.
+fn summary_blocks(report: &Report, lang: Lang) -> Vec<String> {
+    let mut blocks = vec![format!("**{}**", escape_prose(&report.quorum.text))];
+    blocks.extend(report.checks.as_deref().map(escape_prose));
+
+    let titles = match &report.findings[..] {
+        [] => return blocks,
+        [finding] => heading(&format_title(finding, lang)),
+        findings => bullet_list(findings.iter().map(|finding| format_title(finding, lang))),
+    };
+    if report.findings_come_first() {
+        blocks.insert(0, titles);
+    } else {
+        blocks.push(titles);
+    }
+    blocks
+}
+
+fn format_title(finding: &Finding, lang: Lang) -> String {
+    format!("{}: {}", finding.severity.label(lang), finding.title)
+}
+
+fn heading(text: &str) -> String {
+    format!("### {}", escape_prose(text))
+}
+
+fn step_blocks(steps: &[NextStep]) -> Vec<String> {
+    let mut blocks = Vec::new();
+    for step in steps {
+        blocks.push(escape_prose(&step.text));
+        if !step.commands.is_empty() {
+            blocks.push(code_block("sh", step.commands.iter().cloned()));
+        }
+    }
+    blocks
 }
 
 fn bullet_list(items: impl Iterator<Item = String>) -> String {
@@ -68,6 +100,7 @@ fn code_block(language: &str, lines: impl Iterator<Item = String>) -> String {
 fn escape_prose(text: &str) -> String {
     let text = escape_control_chars(text);
     let has_paired_backticks = text.matches('`').count().is_multiple_of(2);
+
     let mut in_code_span = false;
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {

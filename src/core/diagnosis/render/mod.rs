@@ -11,13 +11,13 @@ use crate::text::{Lang, Phrase};
 impl Report {
     /// Returns whether findings should precede the quorum verdict, because the verdict is uninformative.
     pub(crate) fn findings_come_first(&self) -> bool {
-        self.quorum.state == QuorumState::Unknown && !self.findings.is_empty()
-            || self.is_fault_outside_monitors() && self.quorum.members.is_empty()
+        (self.quorum.state == QuorumState::Unknown && !self.findings.is_empty())
+            || (self.is_fault_outside_monitors() && self.quorum.members.is_empty())
     }
 
     /// Returns the restart plan, unless the problem is outside the monitors, where a restart would not help.
     pub(crate) fn shown_restart_plan(&self) -> Option<&RestartPlan> {
-        self.restart_plan.as_ref().filter(|_| !self.is_fault_outside_monitors())
+        if self.is_fault_outside_monitors() { None } else { self.restart_plan.as_ref() }
     }
 
     fn shown_monitors(&self) -> &[MonitorStatus] {
@@ -26,12 +26,14 @@ impl Report {
 
     /// Returns the events to show, or `None` if there are no elections or unexplained incidents.
     fn shown_events(&self, lang: Lang) -> Option<EventList<'_>> {
-        self.event_list(lang).filter(|list| !list.events.is_empty() || self.events[0].episode.count > 0)
+        let list = self.event_list(lang)?;
+        let election_count = self.events[0].episode.count;
+        if election_count == 0 && list.events.is_empty() { None } else { Some(list) }
     }
 
     /// Returns the notes to show. The note that names the assumed leader is omitted unless a restart plan is shown.
     fn shown_notes(&self) -> impl Iterator<Item = &String> {
-        let hidden_index = self.leader_guess_index.filter(|_| self.shown_restart_plan().is_none());
+        let hidden_index = if self.shown_restart_plan().is_some() { None } else { self.leader_guess_index };
         self.notes.iter().enumerate().filter(move |(index, _)| Some(*index) != hidden_index).map(|(_, note)| note)
     }
 }

@@ -1,7 +1,7 @@
 //! A report as lines of text. The CLI adds colors, and wraps the lines to the terminal.
 
 use super::{format_quote, labeled_facts};
-use crate::diagnosis::{Finding, NextStep, Quote, Report, Severity};
+use crate::diagnosis::{Finding, MonitorStatus, NextStep, Quote, Report, Severity};
 use crate::text::{Lang, Phrase};
 
 const INDENT: usize = 2;
@@ -32,32 +32,44 @@ pub enum LineRole {
 
 impl Report {
     pub fn text_lines(&self, lang: Lang) -> Vec<ReportLine> {
-        let mut verdict_lines = vec![report_line(0, LineRole::Heading, &self.quorum.text)];
-        verdict_lines.extend(self.checks.iter().map(|checks| report_line(0, LineRole::Prose, checks)));
-        let titles: Vec<_> = self.findings.iter().map(|finding| title_line(finding, lang)).collect();
-        let render_section = |finding| [vec![title_line(finding, lang)], detail_lines(finding, lang)].concat();
-        let mut sections = match (&self.findings[..], self.findings_come_first()) {
-            ([finding], false) => vec![verdict_lines, render_section(finding)],
-            ([finding], true) => vec![[titles, verdict_lines].concat(), detail_lines(finding, lang)],
-            (findings, false) => {
-                [verdict_lines, titles].into_iter().chain(findings.iter().map(render_section)).collect()
-            }
-            (findings, true) => {
-                [[titles, verdict_lines].concat()].into_iter().chain(findings.iter().map(render_section)).collect()
-            }
-        };
-        let render_note =
-            |text| ReportLine { label: severity_label(Severity::Note, lang), ..report_line(0, LineRole::Note, text) };
+        let mut sections = verdict_and_finding_sections(self, lang);
         sections.extend([
             with_label(lang.say(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &self.next)),
             with_heading(lang.say(Phrase::ReportMonitors), monitor_lines(self)),
             with_heading(lang.say(Phrase::CaseEvents), event_lines(self, lang)),
             with_heading(lang.say(Phrase::ReportRestartPlan), restart_plan_lines(self)),
-            self.shown_notes().map(render_note).collect(),
+            self.shown_notes().map(|note| note_line(note, lang)).collect(),
         ]);
+
         sections.retain(|section| !section.is_empty());
         sections.join(&ReportLine::default())
     }
+}
+
+fn verdict_and_finding_sections(report: &Report, lang: Lang) -> Vec<Vec<ReportLine>> {
+    let mut verdict_lines = vec![report_line(0, LineRole::Heading, &report.quorum.text)];
+    if let Some(checks) = &report.checks {
+        verdict_lines.push(report_line(0, LineRole::Prose, checks));
+    }
+
+    let titles: Vec<_> = report.findings.iter().map(|finding| title_line(finding, lang)).collect();
+    let mut sections = match (&report.findings[..], report.findings_come_first()) {
+        // The title of a single finding is printed only once.
+        ([finding], true) => return vec![[titles, verdict_lines].concat(), detail_lines(finding, lang)],
+        ([_], false) => vec![verdict_lines],
+        (_, true) => vec![[titles, verdict_lines].concat()],
+        (_, false) => vec![verdict_lines, titles],
+    };
+    for finding in &report.findings {
+        let mut lines = vec![title_line(finding, lang)];
+        lines.extend(detail_lines(finding, lang));
+        sections.push(lines);
+    }
+    sections
+}
+
+fn note_line(note: &str, lang: Lang) -> ReportLine {
+    ReportLine { label: severity_label(Severity::Note, lang), ..report_line(0, LineRole::Note, note) }
 }
 
 fn title_line(finding: &Finding, lang: Lang) -> ReportLine {
@@ -70,38 +82,36 @@ fn severity_label(severity: Severity, lang: Lang) -> String {
 }
 
 fn detail_lines(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
-    let render_row = |label, text: &str| with_label(label, [report_line(DETAIL_MARGIN, LineRole::Prose, text)]);
     let quotes =
         finding.evidence.iter().map(|quote| report_line(DETAIL_MARGIN, LineRole::Quote, format_quote(quote, lang)));
+
     let mut lines = with_label(lang.say(Phrase::ReportEvidence), quotes);
-    lines.extend(labeled_facts(finding, lang).flat_map(|(label, text)| render_row(label, text)));
+    for (label, text) in labeled_facts(finding, lang) {
+        lines.push(labeled_line(label, DETAIL_MARGIN, text));
+    }
     lines.extend(with_label(lang.say(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &finding.next)));
-    lines.extend(
-        finding
-            .learn_more
-            .iter()
-            .flat_map(|learn_more| render_row(lang.say(Phrase::ReportSeeAlso), &learn_more.text(lang))),
-    );
+    if let Some(learn_more) = &finding.learn_more {
+        lines.push(labeled_line(lang.say(Phrase::ReportSeeAlso), DETAIL_MARGIN, learn_more.text(lang)));
+    }
     lines
 }
 
 fn monitor_lines(report: &Report) -> Vec<ReportLine> {
     let monitors = report.shown_monitors();
-    let margin = monitors.iter().map(|monitor| monitor.label.chars().count()).max().unwrap_or_default() + 2 * INDENT;
-    let rows = monitors.iter().flat_map(|monitor| {
-        let source = monitor.source.as_ref().map(Quote::location).filter(|source| !source.is_empty());
-        let source_suffix = source.map(|source| format!("  ({source})")).unwrap_or_default();
-        with_label(&monitor.label, [report_line(margin, LineRole::Prose, format!("{}{source_suffix}", monitor.text))])
-    });
-    rows.collect()
+    let label_width = monitors.iter().map(|monitor| monitor.label.chars().count()).max().unwrap_or_default();
+    let margin = label_width + 2 * INDENT;
+    monitors.iter().map(|monitor| labeled_line(&monitor.label, margin, format_status(monitor))).collect()
+}
+
+fn format_status(monitor: &MonitorStatus) -> String {
+    let location = monitor.source.as_ref().map(Quote::location).unwrap_or_default();
+    if location.is_empty() { monitor.text.clone() } else { format!("{}  ({location})", monitor.text) }
 }
 
 fn event_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
     let Some(event_list) = report.shown_events(lang) else { return Vec::new() };
     let mut lines = vec![report_line(INDENT, LineRole::Prose, event_list.election_summary)];
-    lines.extend(
-        event_list.events.iter().flat_map(|event| with_label("-", [report_line(INDENT, LineRole::Prose, &event.text)])),
-    );
+    lines.extend(event_list.events.iter().map(|event| labeled_line("-", INDENT, &event.text)));
     lines.extend(event_list.omitted_note.map(|note| report_line(INDENT, LineRole::Prose, note)));
     lines
 }
@@ -114,23 +124,32 @@ fn restart_plan_lines(report: &Report) -> Vec<ReportLine> {
     lines
 }
 
-fn step_lines(margin: usize, steps: &[NextStep]) -> impl Iterator<Item = ReportLine> {
-    steps.iter().flat_map(move |step| {
-        let commands =
-            step.commands.iter().map(move |command| report_line(margin + INDENT, LineRole::Command, command));
-        [report_line(margin, LineRole::Prose, &step.text)].into_iter().chain(commands)
-    })
+fn step_lines(margin: usize, steps: &[NextStep]) -> Vec<ReportLine> {
+    let mut lines = Vec::new();
+    for step in steps {
+        lines.push(report_line(margin, LineRole::Prose, &step.text));
+        lines.extend(step.commands.iter().map(|command| report_line(margin + INDENT, LineRole::Command, command)));
+    }
+    lines
 }
 
 fn report_line(margin: usize, role: LineRole, text: impl Into<String>) -> ReportLine {
     ReportLine { label: String::new(), margin, text: text.into(), role }
 }
 
+fn labeled_line(label: &str, margin: usize, text: impl Into<String>) -> ReportLine {
+    ReportLine { label: format_label(label), ..report_line(margin, LineRole::Prose, text) }
+}
+
+fn format_label(label: &str) -> String {
+    format!("{:INDENT$}{label} ", "")
+}
+
 /// Puts the label in the margin of the first line.
 fn with_label(label: &str, lines: impl IntoIterator<Item = ReportLine>) -> Vec<ReportLine> {
     let mut lines = Vec::from_iter(lines);
     if let Some(first) = lines.first_mut() {
-        first.label = format!("{:INDENT$}{label} ", "");
+        first.label = format_label(label);
     }
     lines
 }
