@@ -2,7 +2,7 @@
 
 use super::Confidence::Observed;
 use super::steps::{Step, step};
-use super::{Context, Detection, Detector, FindingRole, Rule, Severity};
+use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::quorum::has_client_recovered;
 use crate::input::detail::CrashKind;
@@ -54,29 +54,35 @@ fn detect_unresolved_errors<'a>(
         |error: &Observation| cluster.quorum().is_some() && has_client_recovered(cluster.observations, error);
     let evidence: Vec<_> =
         cluster.observations.iter().filter(|error| predicate(error) && !is_resolved(error)).collect();
+    if evidence.is_empty() {
+        return None;
+    }
+
     let peers = cluster.monitors.iter().map(|monitor| monitor.name).collect();
-    (!evidence.is_empty()).then(|| Detection { peers, ..Detection::new(Vec::new(), Observed, evidence) })
+    Some(Detection::new(Vec::new(), Observed, evidence).with_peers(peers))
 }
 
 fn detect_setup_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let missing_config = detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoConfig))
-        .map(|detection| detection.with_title(Phrase::ClientNoConfig));
-    missing_config
-        .into_iter()
-        .chain(detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoKeyring)))
-        .collect()
+    let mut detections = Vec::new();
+    if let Some(detection) = detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoConfig)) {
+        detections.push(detection.with_title(Phrase::ClientNoConfig));
+    }
+    detections.extend(detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoKeyring)));
+    detections
 }
 
 fn detect_timeout<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_timeout = |observation: &Observation| {
         observation.is_message(Message::ClientTimeout)
-            || observation.fact == Fact::NoAnswer && observation.monitors.is_empty()
+            || (observation.fact == Fact::NoAnswer && observation.monitors.is_empty())
     };
     let Some(detection) = detect_unresolved_errors(context, is_timeout) else { return Vec::new() };
+
     // Downgrade the timeout to a note if there is no quorum and another finding explains why.
-    let is_symptom =
-        !context.cluster.has_quorum() && context.matches.iter().any(|(rule, _)| rule.role == FindingRole::Explanation);
-    vec![if is_symptom { Detection { severity: Some(Severity::Note), ..detection }.with_steps(&[]) } else { detection }]
+    if !context.cluster.has_quorum() && context.has_explanation() {
+        return vec![detection.with_severity(Severity::Note).with_steps(&[])];
+    }
+    vec![detection]
 }
 
 fn detect_access_denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
@@ -85,18 +91,16 @@ fn detect_access_denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
 /// Detects other client errors, unless they may follow from a setup, timeout or authentication error.
 fn detect_other_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let is_explained = context.has_found(&[Cause::ClientSetup, Cause::ClientTimeout, Cause::ClientDenied]);
-    let Some(detection) =
-        detect_unresolved_errors(context, |error| error.is_message(Message::ClientError) && !is_explained)
-    else {
+    if context.has_found(&[Cause::ClientSetup, Cause::ClientTimeout, Cause::ClientDenied]) {
+        return Vec::new();
+    }
+    let Some(detection) = detect_unresolved_errors(context, |error| error.is_message(Message::ClientError)) else {
         return Vec::new();
     };
+
     // A client builds its monmap with the same code as a monitor, so it can fail the same duplicate-address assertion.
-    let has_duplicate_address =
-        detection.evidence.iter().any(|line| line.crash_kind() == Some(CrashKind::DuplicateAddress));
-    vec![if has_duplicate_address {
-        detection.with_likely_cause(Phrase::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])
-    } else {
-        detection
-    }]
+    if detection.evidence.iter().any(|line| line.crash_kind() == Some(CrashKind::DuplicateAddress)) {
+        return vec![detection.with_likely_cause(Phrase::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])];
+    }
+    vec![detection]
 }

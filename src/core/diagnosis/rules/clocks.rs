@@ -5,13 +5,13 @@ use super::FindingRole::HealthCheck;
 use super::Severity::Warning;
 use super::health::is_check_failing;
 use super::steps::{CHECK_CLOCK, CHECK_LOAD};
-use super::{Context, Detection, Detector, Rule};
+use super::{Confidence, Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::wording::{format_duration, name};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation, parse_rank_placeholder};
-use crate::text::Phrase;
+use crate::text::{Phrase, Said};
 
 /// The maximum relative difference between two skews that are attributed to the same cause.
 const SKEW_TOLERANCE_RATIO: f64 = 0.25;
@@ -70,6 +70,7 @@ fn find_skewed_monitors<'a>(cluster: &Cluster<'a>) -> Vec<SkewedMonitor<'a>> {
             skewed_monitors.push(SkewedMonitor { name: monitor.name, skew_secs: None, evidence });
         }
     }
+
     // Ceph identifies a monitor by rank in skew measurements, but by name in health summaries. Without a monmap, merge
     // the two only if there is exactly one rank and one name.
     let (unnamed_monitors, mut named_monitors): (Vec<_>, Vec<_>) =
@@ -79,6 +80,7 @@ fn find_skewed_monitors<'a>(cluster: &Cluster<'a>) -> Vec<SkewedMonitor<'a>> {
         ([by_name], [by_rank]) => by_name.evidence.extend(&by_rank.evidence),
         _ => {}
     }
+
     for monitor in &mut named_monitors {
         monitor.evidence.sort_by_key(|check| (check.value().is_none(), check.period.is_some()));
         monitor.skew_secs = monitor.evidence.iter().find_map(|check| parse_skew_secs(check));
@@ -99,18 +101,24 @@ fn current_warnings<'a>(cluster: &Cluster<'a>, kind: Message) -> impl Iterator<I
     })
 }
 
+/// The monitor that received a message from the future, or an expired lease.
+fn receiver(warning: &Observation) -> &str {
+    &warning.monitors[0]
+}
+
+fn sender(warning: &Observation) -> &str {
+    &warning.monitors[1]
+}
+
 /// Returns `Some(true)` if the monitor's clock is ahead of a peer's, `Some(false)` if it is behind, and `None` if the
 /// logs show both or neither.
 fn is_clock_ahead(cluster: &Cluster<'_>, monitor_name: &str) -> Option<bool> {
-    let future_timestamps = || current_warnings(cluster, Message::FutureStamp);
-    let (is_ahead, is_behind) = (
-        future_timestamps().any(|warning| warning.monitors[1] == monitor_name),
-        future_timestamps().any(|warning| warning.monitors[0] == monitor_name),
-    );
+    let is_ahead = current_warnings(cluster, Message::FutureStamp).any(|warning| sender(warning) == monitor_name);
+    let is_behind = current_warnings(cluster, Message::FutureStamp).any(|warning| receiver(warning) == monitor_name);
     (is_ahead != is_behind).then_some(is_ahead)
 }
 
-fn describe_offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text::Said {
+fn describe_offset(seconds: Option<f64>, is_ahead: Option<bool>) -> Said {
     let Some(seconds) = seconds else { return Phrase::SkewUnknown.into() };
     let phrase = match is_ahead {
         Some(true) => Phrase::SkewAhead,
@@ -125,32 +133,43 @@ fn describe_offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text:
 fn detect_leader_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let skewed_monitors = find_skewed_monitors(cluster);
-    let skews_secs: Vec<f64> = skewed_monitors.iter().filter_map(|monitor| monitor.skew_secs).collect();
-    let max_skew_secs = skews_secs.iter().copied().reduce(f64::max);
-    let are_skews_similar = skews_secs
-        .iter()
-        .all(|skew| max_skew_secs.is_some_and(|max_skew| max_skew - skew <= max_skew * SKEW_TOLERANCE_RATIO));
+    let skews_secs = || skewed_monitors.iter().filter_map(|monitor| monitor.skew_secs);
+    let max_skew_secs = skews_secs().reduce(f64::max);
+    let are_skews_similar = max_skew_secs
+        .is_none_or(|max_skew| skews_secs().all(|skew| max_skew - skew <= max_skew * SKEW_TOLERANCE_RATIO));
     if skewed_monitors.len() < 2 || !are_skews_similar {
         return Vec::new();
     }
-    let are_all_skews_measured = skews_secs.len() == skewed_monitors.len();
-    let evidence: Vec<&Observation> = skewed_monitors.iter().map(|monitor| monitor.evidence[0]).collect();
-    let is_skewed = |name: &str| {
+
+    let Some((leader, confidence)) = blame_leader(cluster, &skewed_monitors) else { return Vec::new() };
+    let evidence = skewed_monitors.iter().map(|monitor| monitor.evidence[0]).collect();
+    let is_ahead = leader.and_then(|leader| is_clock_ahead(cluster, leader));
+    let detection = Detection::new(Vec::from_iter(leader), confidence, evidence)
+        .with("offset", describe_offset(max_skew_secs, is_ahead));
+    vec![if leader.is_some() { detection } else { detection.with_title(Phrase::LeaderSkewUnnamed) }]
+}
+
+/// If the skewed monitors may be all of the peons, returns the leader's name, if known, and how sure it is that the
+/// leader's clock is wrong.
+fn blame_leader<'a>(
+    cluster: &Cluster<'a>,
+    skewed_monitors: &[SkewedMonitor<'a>],
+) -> Option<(Option<&'a str>, Confidence)> {
+    let are_all_skews_measured = skewed_monitors.iter().all(|monitor| monitor.skew_secs.is_some());
+    let Some(quorum) = cluster.quorum() else {
+        let reporter = skewed_monitors.first()?.evidence[0].reporter.as_deref();
+        return are_all_skews_measured.then_some((reporter, Possible));
+    };
+    if quorum.members.len() != skewed_monitors.len() + 1 {
+        return None;
+    }
+
+    let may_be_skewed = |name: &str| {
         skewed_monitors.iter().any(|monitor| monitor.name == name || parse_rank_placeholder(monitor.name).is_some())
     };
-    let (leader, confidence) = match cluster.quorum() {
-        Some(quorum) if quorum.members.len() != skewed_monitors.len() + 1 => return Vec::new(),
-        Some(quorum) => {
-            let leader =
-                quorum.leader.or_else(|| quorum.members.iter().map(String::as_str).find(|name| !is_skewed(name)));
-            (leader, if are_all_skews_measured { Inferred } else { Possible })
-        }
-        None if are_all_skews_measured => (evidence[0].reporter.as_deref(), Possible),
-        None => return Vec::new(),
-    };
-    let detection = Detection::new(leader.into_iter().collect(), confidence, evidence)
-        .with("offset", describe_offset(max_skew_secs, leader.and_then(|leader| is_clock_ahead(cluster, leader))));
-    vec![if leader.is_some() { detection } else { detection.with_title(Phrase::LeaderSkewUnnamed) }]
+    let leader = quorum.leader.or_else(|| quorum.members.iter().map(String::as_str).find(|name| !may_be_skewed(name)));
+    let confidence = if are_all_skews_measured { Inferred } else { Possible };
+    Some((leader, confidence))
 }
 
 fn detect_peon_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
@@ -158,29 +177,35 @@ fn detect_peon_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     if context.has_found(CAUSES) {
         return Vec::new();
     }
-    let to_detection = |monitor: SkewedMonitor<'a>| {
-        Detection::new(vec![monitor.name], Observed, monitor.evidence)
-            .with("offset", describe_offset(monitor.skew_secs, is_clock_ahead(cluster, monitor.name)))
-    };
-    let health_detections: Vec<_> = find_skewed_monitors(cluster).into_iter().map(to_detection).collect();
-    if !health_detections.is_empty() {
-        return health_detections;
-    }
+
+    let skewed_monitors = find_skewed_monitors(cluster);
     // Fall back to future-timestamp warnings, because the health check can take five minutes to appear.
-    let timestamp_detections = current_warnings(cluster, Message::FutureStamp).map(|warning| {
-        Detection::new(vec![&warning.monitors[1]], Observed, vec![warning])
-            .with_title(Phrase::SkewBetween)
-            .with_likely_cause(Phrase::SkewBetweenLikely)
-            .with("peer", name(&warning.monitors[0]))
-            .with("span", format_duration(parse_skew_secs(warning).unwrap_or_default()))
-    });
-    timestamp_detections.collect()
+    if skewed_monitors.is_empty() {
+        return current_warnings(cluster, Message::FutureStamp).map(describe_future_timestamp).collect();
+    }
+    skewed_monitors.into_iter().map(|monitor| describe_skew(cluster, monitor)).collect()
+}
+
+fn describe_skew<'a>(cluster: &Cluster<'a>, monitor: SkewedMonitor<'a>) -> Detection<'a> {
+    let offset = describe_offset(monitor.skew_secs, is_clock_ahead(cluster, monitor.name));
+    Detection::new(vec![monitor.name], Observed, monitor.evidence).with("offset", offset)
+}
+
+fn describe_future_timestamp(warning: &Observation) -> Detection<'_> {
+    Detection::new(vec![sender(warning)], Observed, vec![warning])
+        .with_title(Phrase::SkewBetween)
+        .with_likely_cause(Phrase::SkewBetweenLikely)
+        .with("peer", name(receiver(warning)))
+        .with("span", format_duration(parse_skew_secs(warning).unwrap_or_default()))
 }
 
 fn detect_expired_leases<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let warnings = current_warnings(context.cluster, Message::LeaseExpired).filter(|_| !context.has_found(CAUSES));
+    if context.has_found(CAUSES) {
+        return Vec::new();
+    }
+
     let to_detection = |warning: &'a Observation| {
-        Detection::new(vec![&warning.monitors[0]], Possible, vec![warning]).with("peer", name(&warning.monitors[1]))
+        Detection::new(vec![receiver(warning)], Possible, vec![warning]).with("peer", name(sender(warning)))
     };
-    warnings.map(to_detection).collect()
+    current_warnings(context.cluster, Message::LeaseExpired).map(to_detection).collect()
 }

@@ -10,6 +10,7 @@ use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, is_check_cleared};
 use crate::diagnosis::quorum::QuorumState;
 use crate::diagnosis::wording::format_duration;
+use crate::input::detail::SlowOps;
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{InFlightOps, Restart};
@@ -40,7 +41,7 @@ fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     let cluster = context.cluster;
     // Don't report slowness that another fault explains: operations also wait when there is no quorum, or when leases
     // arrive already expired.
-    let has_other_cause = matches!(cluster.verdict.state, QuorumState::Lost)
+    let has_other_cause = cluster.verdict.state == QuorumState::Lost
         || context.has_found(clocks::CAUSES)
         || context.has_found(&[Cause::BrokenLink])
         || context.is_explained(monitor.name)
@@ -48,31 +49,28 @@ fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     if has_other_cause {
         return None;
     }
-    let parse_stall_secs = |observation: &Observation| {
-        observation.value()?.parse::<f64>().ok().filter(|stall_secs| *stall_secs >= MIN_STALL_SECS)
-    };
-    let stall = monitor
-        .messages(&[Message::Stalled])
-        .into_iter()
-        .find_map(|message| Some((message, parse_stall_secs(message)?)));
+
     let mut slow_ops = monitor.messages(&[Message::SlowOps]);
     slow_ops.retain(|line| is_ongoing(cluster, monitor, line) && is_check_failing(cluster, line, "SLOW_OPS"));
-    let slow_commits = incidents(monitor, &[Kind::SlowStore]);
-    match stall {
-        Some((stall, seconds)) => {
-            let title = if slow_ops.is_empty() { Phrase::Stalled } else { Phrase::StalledAndSlow };
-            Some(
-                Detection::for_monitor(monitor, Observed, vec![stall])?
-                    .with_evidence(slow_ops)
-                    .with_title(title)
-                    .with("span", format_duration(seconds)),
-            )
-        }
-        None if slow_ops.is_empty() => {
-            Some(Detection::for_monitor(monitor, Inferred, slow_commits)?.with_title(Phrase::SlowCommit))
-        }
-        None => Some(describe_slow_ops(cluster, monitor, Detection::for_monitor(monitor, Observed, slow_ops)?)),
+
+    if let Some((stall, seconds)) = find_stall(monitor) {
+        let title = if slow_ops.is_empty() { Phrase::Stalled } else { Phrase::StalledAndSlow };
+        let detection = Detection::for_monitor(monitor, Observed, vec![stall])?.with_evidence(slow_ops);
+        return Some(detection.with_title(title).with("span", format_duration(seconds)));
     }
+    if let Some(detection) = Detection::for_monitor(monitor, Observed, slow_ops) {
+        return Some(describe_slow_ops(cluster, monitor, detection));
+    }
+    let slow_commits = incidents(monitor, &[Kind::SlowStore]);
+    Some(Detection::for_monitor(monitor, Inferred, slow_commits)?.with_title(Phrase::SlowCommit))
+}
+
+/// Returns the first message that reports a stall, and the stall's length in seconds.
+fn find_stall<'a>(monitor: &Monitor<'a>) -> Option<(&'a Observation, f64)> {
+    monitor.messages(&[Message::Stalled]).into_iter().find_map(|message| {
+        let seconds: f64 = message.value()?.parse().ok()?;
+        (seconds >= MIN_STALL_SECS).then_some((message, seconds))
+    })
 }
 
 pub(super) fn is_ongoing(cluster: &Cluster<'_>, monitor: &Monitor<'_>, slow_ops: &Observation) -> bool {
@@ -84,7 +82,11 @@ pub(super) fn is_ongoing(cluster: &Cluster<'_>, monitor: &Monitor<'_>, slow_ops:
 /// How long the oldest slow operation has been waiting, in seconds.
 pub(super) fn oldest_op_age_secs(line: &Observation) -> Option<u64> {
     let ops = line.slow_ops()?;
-    ops.age_secs.or_else(|| u64::try_from(line.at()?.since(ops.oldest_created_at?) / 1_000_000).ok())
+    if let Some(age_secs) = ops.age_secs {
+        return Some(age_secs);
+    }
+    let age_us = line.at()?.since(ops.oldest_created_at?);
+    u64::try_from(age_us / 1_000_000).ok()
 }
 
 /// Formats an operation's age. Long ages are rounded down to whole hours or days, because the age is a lower bound.
@@ -95,39 +97,49 @@ pub(super) fn describe_age(seconds: u64) -> Said {
 
 /// Adds the count, age and type of the slow operations to a detection, and chooses its next steps accordingly.
 fn describe_slow_ops<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detection: Detection<'a>) -> Detection<'a> {
-    let ops_with_ages =
-        || detection.evidence.iter().filter_map(|line| Some((line.slow_ops()?, oldest_op_age_secs(line))));
-    let Some((ops, age_secs)) = ops_with_ages().max_by_key(|(ops, age_secs)| (!ops.includes_other_daemons, *age_secs))
-    else {
-        return detection;
-    };
-    let operation = ops_with_ages().find_map(|(ops, _)| ops.oldest_op_type.as_deref());
-    detection.remarks.extend(operation.map(|name| Phrase::SlowOpsType.with("type", name)));
-    let age_text = describe_age(age_secs.unwrap_or_default());
+    // Prefer a line that counts only this monitor's operations, and then the one with the oldest operation.
+    let ops_with_ages = detection.evidence.iter().filter_map(|line| Some((line.slow_ops()?, oldest_op_age_secs(line))));
+    let chosen = ops_with_ages.max_by_key(|(ops, age_secs)| (!ops.includes_other_daemons, *age_secs));
+    let Some((ops, age_secs)) = chosen else { return detection };
+
+    let op_type = detection.evidence.iter().find_map(|line| line.slow_ops()?.oldest_op_type.as_deref());
+    if let Some(op_type) = op_type {
+        detection.remarks.push(Phrase::SlowOpsType.with("type", op_type));
+    }
     if ops.includes_other_daemons {
+        let age_text = describe_age(age_secs.unwrap_or_default());
         detection.remarks.push(Phrase::SlowOpsShared.with("count", ops.count).with("span", age_text));
         return detection;
     }
+
+    let detection = with_slow_ops_title(detection, ops, age_secs);
     let is_stuck = age_secs >= Some(MIN_STUCK_OP_AGE_SECS)
         && ops.count <= MAX_STUCK_OPERATIONS
         && cluster.has_quorum()
         && monitor.in_quorum != Some(false);
-    let count_text: Said =
-        if ops.count == 1 { Phrase::SlowOpsOne.into() } else { Phrase::SlowOpsMany.with("count", ops.count) };
+    if is_stuck {
+        return detection.with_likely_cause(Phrase::StuckLikely).with_steps(steps_for_stuck_ops(cluster));
+    }
+    if op_type == Some("osd_failure") {
+        return detection.with_likely_cause(Phrase::SlowFailureReports).with_steps(&[LIST_OPERATIONS]);
+    }
+    detection
+}
+
+fn with_slow_ops_title<'a>(detection: Detection<'a>, ops: &SlowOps, age_secs: Option<u64>) -> Detection<'a> {
     let title = match age_secs {
         None => Phrase::SlowOpsCount,
         Some(_) if ops.count == 1 => Phrase::SlowOpsOneAge,
         Some(_) => Phrase::SlowOpsAge,
     };
-    let detection = detection.with_title(title).with("operations", count_text).with("span", age_text);
+    let count_text: Said =
+        if ops.count == 1 { Phrase::SlowOpsOne.into() } else { Phrase::SlowOpsMany.with("count", ops.count) };
+    let age_text = describe_age(age_secs.unwrap_or_default());
+    detection.with_title(title).with("operations", count_text).with("span", age_text)
+}
+
+fn steps_for_stuck_ops(cluster: &Cluster<'_>) -> &'static [Step] {
     let is_quorum_full =
         cluster.quorum().is_some_and(|quorum| quorum.members.len() > 2 && quorum.size == Some(quorum.members.len()));
-    match operation {
-        _ if is_stuck && is_quorum_full => {
-            detection.with_likely_cause(Phrase::StuckLikely).with_steps(&[LIST_OPERATIONS, OK_TO_STOP, RESTART])
-        }
-        _ if is_stuck => detection.with_likely_cause(Phrase::StuckLikely).with_steps(&[LIST_OPERATIONS, RESTART_LATER]),
-        Some("osd_failure") => detection.with_likely_cause(Phrase::SlowFailureReports).with_steps(&[LIST_OPERATIONS]),
-        _ => detection,
-    }
+    if is_quorum_full { &[LIST_OPERATIONS, OK_TO_STOP, RESTART] } else { &[LIST_OPERATIONS, RESTART_LATER] }
 }

@@ -63,13 +63,20 @@ pub(super) fn is_check_failing(cluster: &Cluster<'_>, check: &Observation, code:
         let is_cleared = check.watch_start.is_some() && is_check_cleared(cluster.observations, check, code);
         return !is_cleared && !cluster.health_lines().any(|line| line.has_health("HEALTH_OK") && line.is_after(check));
     }
+
     // Health output lists every failing check, so ignore a logged check that it omits.
-    let mut status_outputs = cluster.observations.iter().filter(|observation| observation.period.is_none());
-    let is_in_status_output = status_outputs
-        .any(|output| matches!((&output.fact, &check.fact), (Fact::Message(a, _), Fact::Message(b, _)) if a == b));
-    (is_in_status_output || !cluster.has_health_since(check))
-        && (cluster.is_recent(check, MAX_CHECK_AGE_US) || cluster.health_lines().any(|health| check.updates(health)))
-        && !is_check_cleared(cluster.observations, check, code)
+    if !is_in_status_output(cluster, check) && cluster.has_health_since(check) {
+        return false;
+    }
+
+    let is_current =
+        cluster.is_recent(check, MAX_CHECK_AGE_US) || cluster.health_lines().any(|health| check.updates(health));
+    is_current && !is_check_cleared(cluster.observations, check, code)
+}
+
+fn is_in_status_output(cluster: &Cluster<'_>, check: &Observation) -> bool {
+    let Fact::Message(kind, _) = check.fact else { return false };
+    cluster.observations.iter().any(|output| output.period.is_none() && output.is_message(kind))
 }
 
 fn detect_check<'a>(
@@ -102,14 +109,16 @@ fn detect_disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
 fn detect_disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let is_critical_or_full = context.has_found_for(monitor.name, &[Cause::DiskCritical])
         || !monitor.current_messages(&[Message::DiskFull]).is_empty();
-    let detection =
-        detect_check(context, monitor, Message::DiskLow, "MON_DISK_LOW").filter(|_| !is_critical_or_full)?;
+    if is_critical_or_full {
+        return None;
+    }
+
+    let detection = detect_check(context, monitor, Message::DiskLow, "MON_DISK_LOW")?;
     let free_percent = detection.evidence[0].value().and_then(|text| text.parse::<u32>().ok());
-    Some(if free_percent > Some(DEFAULT_DISK_WARNING_PERCENT) {
-        detection.with_likely_cause(Phrase::DiskLowThreshold)
-    } else {
-        detection
-    })
+    if free_percent > Some(DEFAULT_DISK_WARNING_PERCENT) {
+        return Some(detection.with_likely_cause(Phrase::DiskLowThreshold));
+    }
+    Some(detection)
 }
 
 fn failing_checks<'a>(cluster: &Cluster<'a>, kind: Message, code_of: fn(&Observation) -> &str) -> Vec<&'a Observation> {
@@ -118,38 +127,43 @@ fn failing_checks<'a>(cluster: &Cluster<'a>, kind: Message, code_of: fn(&Observa
         .iter()
         .filter(|check| check.is_message(kind) && is_check_failing(cluster, check, code_of(check)))
         .collect();
-    checks
-        .sort_by_key(|check| (&check.monitors, check.value(), check.detail.as_ref().map(|detail| detail.dedup_key())));
-    checks
-        .dedup_by_key(|check| (&check.monitors, check.value(), check.detail.as_ref().map(|detail| detail.dedup_key())));
+
+    let key = |check: &'a Observation| (&check.monitors, check.value(), check.detail.as_deref().map(Detail::dedup_key));
+    checks.sort_by_key(|check| key(check));
+    checks.dedup_by_key(|check| key(check));
     checks
 }
 
 fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let to_detection = |check: &'a Observation| {
-        // Require both ends of the link, because a truncated line names only one.
-        let link_ends = check.monitors.iter().map(String::as_str).filter(|_| check.monitors.len() == 2);
-        let detection = Detection::new(link_ends.collect(), Observed, vec![check]);
-        const TEST_SITES: &[Step] = &[step(Phrase::StepSiteLink, &[])];
+    failing_checks(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(describe_netsplit).collect()
+}
+
+fn describe_netsplit(check: &Observation) -> Detection<'_> {
+    const TEST_SITES: &[Step] = &[step(Phrase::StepSiteLink, &[])];
+
+    // Require both ends of the link, because a truncated line names only one.
+    if let [a, b] = &check.monitors[..] {
+        return Detection::new(vec![a, b], Observed, vec![check]);
+    }
+
+    let detection = Detection::new(Vec::new(), Observed, vec![check]);
+    match check.detail.as_deref() {
         // If whole sites are disconnected, Ceph names the sites instead of monitors.
-        match check.detail.as_deref() {
-            _ if !detection.monitors.is_empty() => detection,
-            Some(Detail::PartitionedSites([first, second])) => detection
-                .with_title(Phrase::SiteSplit)
-                .with("first", first)
-                .with("second", second)
-                .with_steps(TEST_SITES),
-            _ => detection.with_title(Phrase::OtherCheck).with("code", "MON_NETSPLIT").with_steps(&[HEALTH_DETAIL]),
+        Some(Detail::PartitionedSites([first, second])) => {
+            detection.with_title(Phrase::SiteSplit).with("first", first).with("second", second).with_steps(TEST_SITES)
         }
-    };
-    failing_checks(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(to_detection).collect()
+        _ => detection.with_title(Phrase::OtherCheck).with("code", "MON_NETSPLIT").with_steps(&[HEALTH_DETAIL]),
+    }
 }
 
 fn detect_other_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let checks = failing_checks(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
-    let is_unreported =
-        |check: &&Observation| check.value() != Some("MON_NETSPLIT") || !context.has_found(&[Cause::Netsplit]);
-    let to_detection =
-        |check| Detection::new(Vec::new(), Observed, vec![check]).with("code", check.value().unwrap_or_default());
-    checks.into_iter().filter(is_unreported).map(to_detection).collect()
+    let mut checks = failing_checks(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
+    if context.has_found(&[Cause::Netsplit]) {
+        checks.retain(|check| check.value() != Some("MON_NETSPLIT"));
+    }
+
+    checks
+        .into_iter()
+        .map(|check| Detection::new(Vec::new(), Observed, vec![check]).with("code", check.value().unwrap_or_default()))
+        .collect()
 }

@@ -48,22 +48,25 @@ pub(super) fn incidents<'a>(monitor: &Monitor<'a>, kinds: &[Kind]) -> Vec<&'a Ob
 }
 
 fn detect_earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let to_detection = |outage: &'a Observation| {
-        let (title, likely_cause) = match outage.fact {
-            Fact::Change(ClusterChange::PastOutage) if outage.monitors.is_empty() => {
-                (Phrase::EarlierOutage, Phrase::EarlierOutageLikely)
-            }
-            Fact::Change(ClusterChange::PastOutage) => (Phrase::EarlierOutageRestarted, Phrase::EarlierOutageDown),
-            Fact::Change(ClusterChange::PastIsolation) => (Phrase::EarlierIsolation, Phrase::EarlierIsolationLikely),
-            _ => return None,
-        };
-        let duration_text = if outage.count > 1 { Phrase::OutageLengthRepeated } else { Phrase::OutageLength };
-        let span = format_duration(outage.period?.duration_us() as f64 / 1e6);
-        let duration_text = duration_text.with("span", span).with("count", u64::from(outage.count));
-        let detection = Detection::new(outage.monitors.iter().map(String::as_str).collect(), Inferred, vec![outage]);
-        Some(detection.with_title(title).with_likely_cause(likely_cause).with("length", duration_text))
+    context.cluster.observations.iter().filter_map(detect_earlier_outage).collect()
+}
+
+fn detect_earlier_outage(outage: &Observation) -> Option<Detection<'_>> {
+    let (title, likely_cause) = match outage.fact {
+        Fact::Change(ClusterChange::PastOutage) if outage.monitors.is_empty() => {
+            (Phrase::EarlierOutage, Phrase::EarlierOutageLikely)
+        }
+        Fact::Change(ClusterChange::PastOutage) => (Phrase::EarlierOutageRestarted, Phrase::EarlierOutageDown),
+        Fact::Change(ClusterChange::PastIsolation) => (Phrase::EarlierIsolation, Phrase::EarlierIsolationLikely),
+        _ => return None,
     };
-    context.cluster.observations.iter().filter_map(to_detection).collect()
+
+    let length_phrase = if outage.count > 1 { Phrase::OutageLengthRepeated } else { Phrase::OutageLength };
+    let span = format_duration(outage.period?.duration_us() as f64 / 1e6);
+    let length = length_phrase.with("span", span).with("count", u64::from(outage.count));
+
+    let detection = Detection::new(outage.monitors.iter().map(String::as_str).collect(), Inferred, vec![outage]);
+    Some(detection.with_title(title).with_likely_cause(likely_cause).with("length", length))
 }
 
 /// How often the monitor left the quorum unintentionally, and the evidence.
@@ -76,59 +79,56 @@ fn find_departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32
     {
         return (0, Vec::new());
     }
+
     let mut evidence = incidents(monitor, &[Kind::Lost, Kind::Stop, Kind::CutOff, Kind::Freeze]);
     if evidence.is_empty() {
         // Fall back to the Rook operator's out-of-quorum messages, which it logs once per departure.
-        evidence = monitor
-            .messages(&[Message::OutOfQuorum])
-            .into_iter()
-            .filter(|departure| departure.value().is_some())
-            .collect();
+        evidence = monitor.messages(&[Message::OutOfQuorum]);
+        evidence.retain(|departure| departure.value().is_some());
     }
-    (evidence.iter().map(|departure| departure.count).sum(), evidence)
+    let count = evidence.iter().map(|departure| departure.count).sum();
+    (count, evidence)
 }
 
 /// Returns whether a monitor is back in quorum. Its own logged state is trusted only if it is newer than `departures`,
 /// because a killed monitor's log also ends with it in quorum.
 fn has_rejoined(context: &Context<'_, '_>, monitor: &Monitor<'_>, departures: &[&Observation]) -> bool {
-    let is_state_stale = monitor.state().is_some_and(|(state_evidence, _)| {
-        state_evidence.period.is_some()
-            && departures
-                .iter()
-                .any(|departure| matches!(departure.fact, Fact::Incident(_)) && !state_evidence.is_after(departure))
-    });
-    let may_be_absent = context.cluster.verdict.rival_quorum.as_ref().is_some_and(|it| !it.contains(monitor.name));
-    monitor.is_healthy_member() && !may_be_absent && (context.cluster.quorum().is_some() || !is_state_stale)
+    let cluster = context.cluster;
+    let may_be_absent = cluster.verdict.rival_quorum.as_ref().is_some_and(|rival| !rival.contains(monitor.name));
+    if !monitor.is_healthy_member() || may_be_absent {
+        return false;
+    }
+    if cluster.quorum().is_some() {
+        return true;
+    }
+
+    match monitor.state() {
+        Some((state_evidence, _)) if state_evidence.period.is_some() => departures
+            .iter()
+            .filter(|departure| matches!(departure.fact, Fact::Incident(_)))
+            .all(|departure| state_evidence.is_after(departure)),
+        _ => true,
+    }
 }
 
 fn detect_flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (departure_count, evidence) = find_departures(context, monitor);
+    if departure_count <= 1 {
+        return None;
+    }
+
     let title = if has_rejoined(context, monitor, &evidence) { Phrase::FlappingRejoined } else { Phrase::Flapping };
-    Some(
-        Detection::for_monitor(monitor, Inferred, evidence)
-            .filter(|_| departure_count > 1)?
-            .with_title(title)
-            .with("count", u64::from(departure_count)),
-    )
+    let detection = Detection::for_monitor(monitor, Inferred, evidence)?;
+    Some(detection.with_title(title).with("count", u64::from(departure_count)))
 }
 
 fn detect_interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (departure_count, evidence) = find_departures(context, monitor);
     let departure = evidence.first()?;
-    let is_concurrent_outage = |observation: &&Observation| {
-        let period = observation.period.filter(|_| {
-            matches!(observation.fact, Fact::Change(ClusterChange::PastOutage | ClusterChange::PastIsolation))
-        });
-        period
-            .zip(departure.at())
-            .is_some_and(|(outage, at)| outage.first.since(at) <= MAX_DETECTION_DELAY_US && at <= outage.last)
-    };
-    if departure_count != 1
-        || !has_rejoined(context, monitor, &evidence)
-        || monitor.observations.iter().any(is_concurrent_outage)
-    {
+    if departure_count != 1 || !has_rejoined(context, monitor, &evidence) || is_part_of_outage(monitor, departure) {
         return None;
     }
+
     let likely = match departure.fact {
         Fact::Incident(Kind::Stop) => Phrase::InterruptionKilled,
         Fact::Incident(Kind::Freeze) => Phrase::InterruptionHung,
@@ -138,14 +138,26 @@ fn detect_interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     Some(Detection::for_monitor(monitor, Inferred, evidence)?.with_likely_cause(likely))
 }
 
+/// Whether `departure` took place during or just before one of the monitor's past outages.
+fn is_part_of_outage(monitor: &Monitor<'_>, departure: &Observation) -> bool {
+    let Some(at) = departure.at() else { return false };
+    monitor
+        .observations
+        .iter()
+        .filter(|line| matches!(line.fact, Fact::Change(ClusterChange::PastOutage | ClusterChange::PastIsolation)))
+        .filter_map(|outage| outage.period)
+        .any(|outage| outage.first.since(at) <= MAX_DETECTION_DELAY_US && at <= outage.last)
+}
+
 fn detect_earlier_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let incidents =
-        context.cluster.observations.iter().filter(|observation| observation.fact == Fact::Incident(Kind::BrokenLink));
-    let is_link_repaired = |incident: &&Observation| {
-        !incident.monitors.iter().any(|name| context.has_found_for(name, &[Cause::BrokenLink, Cause::Netsplit]))
-    };
-    let to_detection = |incident: &'a Observation| {
-        Detection::new(incident.monitors.iter().map(String::as_str).collect(), Inferred, vec![incident])
-    };
-    incidents.filter(is_link_repaired).map(to_detection).collect()
+    let mut detections = Vec::new();
+    for incident in context.cluster.observations.iter().filter(|line| line.fact == Fact::Incident(Kind::BrokenLink)) {
+        let ends: Vec<&str> = incident.monitors.iter().map(String::as_str).collect();
+        let is_still_broken =
+            ends.iter().any(|name| context.has_found_for(name, &[Cause::BrokenLink, Cause::Netsplit]));
+        if !is_still_broken {
+            detections.push(Detection::new(ends, Inferred, vec![incident]));
+        }
+    }
+    detections
 }

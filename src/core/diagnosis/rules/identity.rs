@@ -1,6 +1,6 @@
 //! Rules for monitors that are running but are not accepted as members by the others.
 
-use std::net::SocketAddr;
+use std::net::{IpAddr, SocketAddr};
 
 use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
@@ -120,10 +120,11 @@ pub(super) const RULES: &[Rule] = &[
 
 /// Returns the `mon_status` output and the local monmap of a monitor that is not known to be in quorum.
 fn own_monmap<'a>(monitor: &Monitor<'a>) -> Option<(&'a Observation, &'a Monmap)> {
-    monitor
-        .status_answer()
-        .filter(|_| monitor.in_quorum != Some(true))
-        .map(|(observation, answer)| (observation, &answer.monmap))
+    if monitor.in_quorum == Some(true) {
+        return None;
+    }
+    let (observation, answer) = monitor.status_answer()?;
+    Some((observation, &answer.monmap))
 }
 
 fn status_observation<'a>(monitor: &Monitor<'a>) -> Option<&'a Observation> {
@@ -162,14 +163,20 @@ impl MismatchDetector {
     /// Detects this mismatch among `candidates`. Both sides log a rejection, so one monitor is blamed only if the rest
     /// had a quorum without it.
     fn detect<'a>(&self, cluster: &Cluster<'a>, candidates: &[&Monitor<'a>]) -> Vec<Detection<'a>> {
-        let own_log_detections = candidates.iter().filter_map(|monitor| self.detect_in_own_log(cluster, monitor));
-        let (mut detections, ambiguous_detections): (Vec<_>, Vec<_>) =
-            own_log_detections.partition(|detection| had_quorum_without(cluster, detection));
-        if detections.is_empty() {
-            detections.extend(self.merge_ambiguous(cluster, ambiguous_detections));
+        let mut blamed = Vec::new();
+        let mut ambiguous = Vec::new();
+        let mut suspected = Vec::new();
+        for monitor in candidates {
+            match self.detect_in_own_log(cluster, monitor) {
+                Some(detection) if had_quorum_without(cluster, &detection) => blamed.push(detection),
+                Some(detection) => ambiguous.push(detection),
+                None => suspected.extend(self.detect_in_quorum_logs(cluster, monitor)),
+            }
         }
-        let other_candidates = candidates.iter().filter(|monitor| self.detect_in_own_log(cluster, monitor).is_none());
-        detections.extend(other_candidates.filter_map(|monitor| self.detect_in_quorum_logs(cluster, monitor)));
+
+        let mut detections =
+            if blamed.is_empty() { Vec::from_iter(self.merge_ambiguous(cluster, ambiguous)) } else { blamed };
+        detections.extend(suspected);
         detections
     }
 
@@ -183,17 +190,21 @@ impl MismatchDetector {
     /// Detects rejections in the quorum members' logs. The messages do not name the rejected peer, so `monitor` is
     /// reported as a possible cause if it is out of quorum and its log is missing.
     fn detect_in_quorum_logs<'a>(&self, cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-        let members = cluster.monitors.iter().filter(|member| member.in_quorum == Some(true));
-        let evidence = members.flat_map(|member| member.messages(&[self.message]));
-        let evidence = evidence.filter(|rejection| cluster.is_recent(rejection, MAX_RETRY_INTERVAL_US)).collect();
         let is_suspect = monitor.in_quorum == Some(false)
             && monitor.log_end().is_none()
             && cluster.is_member(monitor.name) != Some(false);
-        Some(
-            Detection::for_monitor(monitor, Possible, evidence)
-                .filter(|_| is_suspect)?
-                .with_title(self.suspected_title),
-        )
+        if !is_suspect {
+            return None;
+        }
+
+        let evidence = cluster
+            .monitors
+            .iter()
+            .filter(|member| member.in_quorum == Some(true))
+            .flat_map(|member| member.messages(&[self.message]))
+            .filter(|rejection| cluster.is_recent(rejection, MAX_RETRY_INTERVAL_US))
+            .collect();
+        Some(Detection::for_monitor(monitor, Possible, evidence)?.with_title(self.suspected_title))
     }
 
     /// Combines the detections for which it is unclear which monitor is wrong.
@@ -202,6 +213,7 @@ impl MismatchDetector {
         if detections.len() > 1 {
             detections.retain(|detection| detection.monitors != [""]);
         }
+
         // With at most three monitors, two that log rejections must disagree with each other, or they would form a
         // quorum. In a larger cluster, both may be rejecting a third.
         let (confidence, title) = match detections.len() {
@@ -209,225 +221,269 @@ impl MismatchDetector {
             2 if cluster.monmap_size().is_some_and(|size| size <= 3) => (Inferred, self.pair_title),
             _ => (Possible, self.unknown_peer_title),
         };
+
         let (names, primary_evidence) =
             detections.iter().map(|detection| (detection.monitors[0], detection.evidence[0])).unzip();
         let other_evidence = detections.into_iter().flat_map(|detection| detection.evidence.into_iter().skip(1));
-        Some(
-            Detection::new(names, confidence, primary_evidence)
-                .with_evidence(other_evidence)
-                .with_title(title)
-                .with_likely_cause(self.likely_cause),
-        )
+        let merged = Detection::new(names, confidence, primary_evidence).with_evidence(other_evidence);
+        Some(merged.with_title(title).with_likely_cause(self.likely_cause))
     }
 }
 
 /// Whether the other monitors had a quorum while this one was being rejected.
 fn had_quorum_without(cluster: &Cluster<'_>, rejection: &Detection<'_>) -> bool {
-    let rejected_since = rejection.evidence.iter().filter_map(|observation| Some(observation.period?.first)).min();
-    let last_quorum = cluster
-        .verdict
-        .last_quorum
-        .as_ref()
-        .filter(|quorum| !quorum.members.is_empty() && !quorum.contains(rejection.monitors[0]));
-    cluster.has_quorum()
-        || last_quorum.is_some_and(|quorum| cluster.verdict.is_current || quorum.observation.at() >= rejected_since)
-}
+    if cluster.has_quorum() {
+        return true;
+    }
+    let Some(quorum) = &cluster.verdict.last_quorum else { return false };
+    if quorum.members.is_empty() || quorum.contains(rejection.monitors[0]) {
+        return false;
+    }
 
-fn unexplained_monitors<'a, 'b>(context: &Context<'a, 'b>) -> Vec<&'b Monitor<'a>> {
-    context.cluster.monitors.iter().filter(|monitor| !context.is_explained(monitor.name)).collect()
+    let rejected_since = rejection.evidence.iter().filter_map(|observation| Some(observation.period?.first)).min();
+    cluster.verdict.is_current || quorum.observation.at() >= rejected_since
 }
 
 /// Detects a join that was refused for lack of a location. The leader logs each attempt, so the monitor's network, fsid
 /// and key are known to work.
 fn detect_no_location<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
+    if cluster.is_member(monitor.name) == Some(true) {
+        return None;
+    }
+
     let mut evidence = monitor.current_messages(&[Message::NoLocation]);
-    evidence.retain(|message| {
-        cluster.is_recent(message, MAX_RETRY_INTERVAL_US) && cluster.is_member(monitor.name) != Some(true)
-    });
+    evidence.retain(|message| cluster.is_recent(message, MAX_RETRY_INTERVAL_US));
     Detection::for_monitor(monitor, Observed, evidence)
 }
 
 fn detect_wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let has_same_fsid =
-        |monitor: &Monitor<'a>| Some(own_monmap(monitor)?.1.fsid.as_ref()? == cluster.monmap?.fsid.as_ref()?);
     let (foreign_monitors, mut other_monitors): (Vec<_>, Vec<_>) =
-        unexplained_monitors(context).into_iter().partition(|monitor| has_same_fsid(monitor) == Some(false));
+        context.unexplained_monitors().partition(|monitor| has_cluster_fsid(cluster, monitor) == Some(false));
     let same_fsid_monitors: Vec<_> =
-        other_monitors.iter().copied().filter(|monitor| has_same_fsid(monitor) == Some(true)).collect();
-    // Don't count monitors with monmap epoch 0. They have never joined a quorum, so their fsid may not be the
-    // cluster's.
-    let count_ever_joined = |monitors: &[&Monitor<'a>]| {
-        monitors
-            .iter()
-            .filter_map(|monitor| own_monmap(monitor))
-            .filter(|(_, local_monmap)| local_monmap.epoch != Some(0))
-            .count()
-    };
+        other_monitors.iter().copied().filter(|monitor| has_cluster_fsid(cluster, monitor) == Some(true)).collect();
+
     let has_fsid_split = !foreign_monitors.is_empty() && !same_fsid_monitors.is_empty();
     if has_fsid_split
         && cluster.quorum().is_none()
         && count_ever_joined(&same_fsid_monitors) <= count_ever_joined(&foreign_monitors)
     {
-        let (names, evidence) = same_fsid_monitors
-            .iter()
-            .chain(&foreign_monitors)
-            .filter_map(|monitor| Some((monitor.name, status_observation(monitor)?)))
-            .unzip();
-        return vec![
-            Detection::new(names, Observed, evidence)
-                .with_title(FSID_MISMATCH.pair_title)
-                .with_likely_cause(FSID_MISMATCH.likely_cause),
-        ];
+        return vec![describe_fsid_split(&[same_fsid_monitors, foreign_monitors].concat())];
     }
+
+    let mut detections = Vec::new();
+    for monitor in foreign_monitors {
+        let rejections = monitor.current_messages(&[FSID_MISMATCH.message]);
+        let detection = Detection::new(vec![monitor.name], Observed, rejections);
+        detections.push(detection.with_evidence(status_observation(monitor)));
+    }
+
     if has_fsid_split || cluster.quorum().is_some() {
-        other_monitors.retain(|monitor| has_same_fsid(monitor).is_none());
+        other_monitors.retain(|monitor| has_cluster_fsid(cluster, monitor).is_none());
     }
-    let to_detection = |monitor: &Monitor<'a>| {
-        Detection::new(vec![monitor.name], Observed, monitor.current_messages(&[FSID_MISMATCH.message]))
-            .with_evidence(status_observation(monitor))
-    };
-    foreign_monitors.into_iter().map(to_detection).chain(FSID_MISMATCH.detect(cluster, &other_monitors)).collect()
+    detections.extend(FSID_MISMATCH.detect(cluster, &other_monitors));
+    detections
+}
+
+/// Whether the monitor's own monmap has the cluster's fsid. `None` if the monitor is in quorum, or an fsid is unknown.
+fn has_cluster_fsid(cluster: &Cluster<'_>, monitor: &Monitor<'_>) -> Option<bool> {
+    let (_, local_monmap) = own_monmap(monitor)?;
+    let own_fsid = local_monmap.fsid.as_ref()?;
+    let cluster_fsid = cluster.monmap?.fsid.as_ref()?;
+    Some(own_fsid == cluster_fsid)
+}
+
+/// Skips monitors with monmap epoch 0. They have never joined a quorum, so their fsid may not be the cluster's.
+fn count_ever_joined(monitors: &[&Monitor<'_>]) -> usize {
+    monitors
+        .iter()
+        .filter_map(|monitor| own_monmap(monitor))
+        .filter(|(_, local_monmap)| local_monmap.epoch != Some(0))
+        .count()
+}
+
+/// Reports that `monitors` disagree on the fsid, without blaming either side.
+fn describe_fsid_split<'a>(monitors: &[&Monitor<'a>]) -> Detection<'a> {
+    let (names, evidence) =
+        monitors.iter().filter_map(|monitor| Some((monitor.name, status_observation(monitor)?))).unzip();
+    Detection::new(names, Observed, evidence)
+        .with_title(FSID_MISMATCH.pair_title)
+        .with_likely_cause(FSID_MISMATCH.likely_cause)
 }
 
 fn detect_own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
-    let is_in_quorum = cluster.quorum().is_some_and(|quorum| quorum.contains(monitor.name));
-    let detection = Detection::for_monitor(monitor, Inferred, own_cluster_evidence(monitor.name, cluster.observations))
-        .filter(|_| !is_in_quorum)?;
+    if cluster.quorum().is_some_and(|quorum| quorum.contains(monitor.name)) {
+        return None;
+    }
+
     let quorum = cluster.quorum().map(|quorum| quorum.observation);
+    let evidence = own_cluster_evidence(monitor.name, cluster.observations);
+    let mut detection = Detection::for_monitor(monitor, Inferred, evidence)?.with_evidence(quorum);
+
     // Lower the confidence if the one-member status was pasted before the quorum's status, because it may date from
     // before the cluster grew.
-    let may_be_outdated =
-        quorum.is_some_and(|status| status.period.is_none() && status.is_after(detection.evidence[0]));
-    let detection = detection.with_evidence(quorum);
-    Some(if may_be_outdated {
-        Detection { confidence: Possible, ..detection }.with_title(Phrase::OwnClusterSuspected)
-    } else {
-        detection
-    })
+    if quorum.is_some_and(|status| status.period.is_none() && status.is_after(detection.evidence[0])) {
+        detection.confidence = Possible;
+        detection.title = Some(Phrase::OwnClusterSuspected);
+    }
+    Some(detection)
 }
 
 fn detect_wrong_key<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    // A client with an old ticket also causes `verify_authorizer` errors, so those alone do not prove a wrong monitor
-    // key.
-    let may_be_from_client = |observation: &&Observation| {
-        !observation.is_message(KEY_MISMATCH.message) || observation.source.summary.starts_with("verify_authorizer")
-    };
-    let mut detections = KEY_MISMATCH.detect(context.cluster, &unexplained_monitors(context));
-    for detection in detections.iter_mut().filter(|detection| detection.evidence.iter().all(may_be_from_client)) {
-        detection.confidence = Possible;
-        detection.title =
-            Some(if detection.monitors.len() == 1 { KEY_MISMATCH.suspected_title } else { Phrase::KeysMayDiffer });
+    let candidates: Vec<_> = context.unexplained_monitors().collect();
+    let mut detections = KEY_MISMATCH.detect(context.cluster, &candidates);
+
+    for detection in &mut detections {
+        // A client with an old ticket also causes `verify_authorizer` errors, so those alone do not prove a wrong
+        // monitor key.
+        let mut rejections = detection.evidence.iter().filter(|line| line.is_message(KEY_MISMATCH.message));
+        if rejections.all(|line| line.source.summary.starts_with("verify_authorizer")) {
+            let title =
+                if detection.monitors.len() == 1 { KEY_MISMATCH.suspected_title } else { Phrase::KeysMayDiffer };
+            detection.confidence = Possible;
+            detection.title = Some(title);
+        }
     }
     detections
 }
 
-fn member_ip(monmap: &Monmap, name: &str) -> Option<std::net::IpAddr> {
-    Some(monmap.member(name)?.address.as_ref()?.parse::<SocketAddr>().ok()?.ip())
+fn member_ip(monmap: &Monmap, name: &str) -> Option<IpAddr> {
+    let address = monmap.member(name)?.address.as_ref()?;
+    address.parse::<SocketAddr>().ok().map(|address| address.ip())
+}
+
+fn member_ips(monmap: &Monmap) -> impl Iterator<Item = IpAddr> {
+    monmap.members.iter().filter_map(|member| member_ip(monmap, &member.name))
 }
 
 fn detect_loopback<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let cluster = context.cluster;
-    let has_address = |monmap: &Monmap, is_loopback: bool| {
-        monmap
-            .members
-            .iter()
-            .any(|member| member_ip(monmap, &member.name).is_some_and(|ip| ip.is_loopback() == is_loopback))
-    };
+    let monmap = context.cluster.monmap;
+    let has_other_address = monmap.is_some_and(|monmap| member_ips(monmap).any(|ip| !ip.is_loopback()));
+
     // Don't report a cluster in which every monitor uses a loopback address, as test clusters do.
-    if cluster
-        .monmap
-        .is_some_and(|monmap| monmap.members.len() > 1 && has_address(monmap, true) && !has_address(monmap, false))
-    {
+    let is_test_cluster = !has_other_address
+        && monmap.is_some_and(|monmap| monmap.members.len() > 1 && member_ips(monmap).any(|ip| ip.is_loopback()));
+    if is_test_cluster {
         return None;
     }
-    let has_unexpected_loopback = |(_, local_monmap): &(&Observation, &Monmap)| {
-        member_ip(local_monmap, monitor.name).is_some_and(|ip| ip.is_loopback())
-            && cluster.monmap.is_some_and(|monmap| has_address(monmap, false))
-    };
-    let loopback_status = own_monmap(monitor).filter(has_unexpected_loopback).map(|(observation, _)| observation);
-    Detection::for_monitor(
-        monitor,
-        Observed,
-        monitor.current_messages(&[Message::Loopback]).into_iter().chain(loopback_status).collect(),
-    )
+
+    let mut evidence = monitor.current_messages(&[Message::Loopback]);
+    if has_other_address
+        && let Some((status, local_monmap)) = own_monmap(monitor)
+        && member_ip(local_monmap, monitor.name).is_some_and(|ip| ip.is_loopback())
+    {
+        evidence.push(status);
+    }
+    Detection::for_monitor(monitor, Observed, evidence)
 }
 
 fn detect_address_change<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let local_ip = member_ip(own_monmap(monitor)?.1, monitor.name)?;
-    let expected_ip = member_ip(context.cluster.monmap?, monitor.name).filter(|ip| *ip != local_ip)?;
-    let detection = Detection::for_monitor(monitor, Observed, status_observation(monitor).into_iter().collect())?;
+    let (status, local_monmap) = own_monmap(monitor)?;
+    let local_ip = member_ip(local_monmap, monitor.name)?;
+    let expected_ip = member_ip(context.cluster.monmap?, monitor.name)?;
+    if local_ip == expected_ip {
+        return None;
+    }
+
+    let detection = Detection::for_monitor(monitor, Observed, vec![status])?;
     Some(detection.with("own", local_ip.to_string()).with("expected", expected_ip.to_string()))
 }
 
 /// Detects a former member: its own monmap lists it, but the cluster's does not.
 fn detect_not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let (observation, local_monmap) = own_monmap(monitor)?;
+    let (status, local_monmap) = own_monmap(monitor)?;
     let was_member = local_monmap.member(monitor.name).is_some() && local_monmap.epoch != Some(0);
-    let detection = Detection::for_monitor(monitor, Inferred, vec![observation])
-        .filter(|_| was_member && context.cluster.is_member(monitor.name) == Some(false))?;
+    if !was_member || context.cluster.is_member(monitor.name) != Some(false) {
+        return None;
+    }
+
     // Lower the confidence if the monmap's epoch is unknown, as in `ceph status`: the output may date from before the
     // monitor was added.
-    Some(if context.cluster.monmap?.epoch.is_some() {
-        detection
-    } else {
-        Detection { confidence: Possible, ..detection }
-            .with_title(Phrase::RemovedOrAdded)
-            .with_likely_cause(Phrase::RemovedOrAddedLikely)
-    })
+    if context.cluster.monmap?.epoch.is_none() {
+        let detection = Detection::for_monitor(monitor, Possible, vec![status])?;
+        return Some(detection.with_title(Phrase::RemovedOrAdded).with_likely_cause(Phrase::RemovedOrAddedLikely));
+    }
+    Detection::for_monitor(monitor, Inferred, vec![status])
 }
 
 fn detect_joining<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     if let Some(reply) = monitor.quorum_reply() {
-        const STEPS: &[Step] = &[step(Phrase::StepMonmap, &[MonDump]), step(Phrase::StepLeaderLog, &[])];
-        let title = if reply.value() == Some("-1") && cluster.is_member(monitor.name) != Some(true) {
-            Phrase::NotJoinedNoMember
-        } else {
-            Phrase::NotJoined
-        };
-        let detection = Detection::for_monitor(monitor, Observed, vec![reply])?.with_title(title).with_steps(STEPS);
-        return Some(detection.with_likely_cause(Phrase::NotJoinedLikely).with("peer", name(reply.reporter.as_ref()?)));
+        return describe_quorum_reply(cluster, monitor, reply);
     }
-    let is_new_monitor = |(_, local_monmap): &(&Observation, &Monmap)| {
-        local_monmap.member(monitor.name).is_none() || cluster.is_member(monitor.name) == Some(false)
+
+    let is_non_member = cluster.is_member(monitor.name) == Some(false);
+    let evidence = if monitor.status_answer().is_some() {
+        let (status, local_monmap) = own_monmap(monitor)?;
+        let is_new_monitor = is_non_member || local_monmap.member(monitor.name).is_none();
+        if is_new_monitor { vec![status] } else { Vec::new() }
+    } else {
+        monitor.current_messages(&[Message::Joining])
     };
-    let answer = own_monmap(monitor).filter(is_new_monitor).map(|(observation, _)| observation);
-    let log_evidence =
-        monitor.current_messages(&[Message::Joining]).into_iter().filter(|_| monitor.status_answer().is_none());
-    let mut detection = Detection::for_monitor(monitor, Observed, answer.into_iter().chain(log_evidence).collect())?;
+    let mut detection = Detection::for_monitor(monitor, Observed, evidence)?;
+
     let peer_names = cluster.monitors.iter().map(|peer| peer.name).filter(|name| *name != monitor.name);
     detection.peers = peer_names.filter(|name| cluster.is_member(name) == Some(true)).collect();
+
     // Only the quorum can confirm that the monitor is not yet a member, because the monitor's own monmap may be
     // outdated.
-    let is_confirmed = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
+    let is_confirmed = cluster.has_quorum() && is_non_member;
     Some(if is_confirmed { detection } else { detection.with_title(Phrase::JoiningByOwnMonmap) })
 }
 
+/// Reports a monitor that is still probing, although a peer has replied that there is a quorum.
+fn describe_quorum_reply<'a>(
+    cluster: &Cluster<'a>,
+    monitor: &Monitor<'a>,
+    reply: &'a Observation,
+) -> Option<Detection<'a>> {
+    const STEPS: &[Step] = &[step(Phrase::StepMonmap, &[MonDump]), step(Phrase::StepLeaderLog, &[])];
+    let has_no_rank = reply.value() == Some("-1") && cluster.is_member(monitor.name) != Some(true);
+    let title = if has_no_rank { Phrase::NotJoinedNoMember } else { Phrase::NotJoined };
+
+    let detection = Detection::for_monitor(monitor, Observed, vec![reply])?
+        .with_title(title)
+        .with_steps(STEPS)
+        .with_likely_cause(Phrase::NotJoinedLikely)
+        .with("peer", name(reply.reporter.as_ref()?));
+    Some(detection)
+}
+
 fn detect_synchronizing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let (observation, _) = monitor.state().filter(|(_, state)| *state == State::Synchronizing)?;
-    Detection::for_monitor(monitor, Observed, vec![observation]).filter(|_| monitor.in_quorum != Some(true))
+    let (observation, state) = monitor.state()?;
+    if state != State::Synchronizing || monitor.in_quorum == Some(true) {
+        return None;
+    }
+    Detection::for_monitor(monitor, Observed, vec![observation])
 }
 
 fn detect_endless_sync<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let sync_evidence = monitor.find_latest(|fact| *fact == Fact::State(State::Synchronizing))?;
-    let period = sync_evidence.period.filter(|_| context.cluster.is_recent(sync_evidence, MAX_RETRY_INTERVAL_US))?;
-    let has_finished_sync =
-        monitor.state().is_some_and(|(_, state)| !matches!(state, State::Synchronizing | State::Probing));
-    // Use the oldest slow operation to date a sync that began before the log excerpt. Accept only ISO 8601 timestamps
-    // (with a `T`), because they include a time zone.
+    let period = sync_evidence.period?;
+    let has_finished_sync = monitor.in_quorum == Some(true)
+        || monitor.state().is_some_and(|(_, state)| !matches!(state, State::Synchronizing | State::Probing));
+    if has_finished_sync || !context.cluster.is_recent(sync_evidence, MAX_RETRY_INTERVAL_US) {
+        return None;
+    }
+
+    // Use the oldest slow operation to date a sync that began before the log excerpt.
     let slow_ops = monitor.current_messages(&[Message::SlowOps]);
-    let oldest_op_at = slow_ops
-        .iter()
-        .filter_map(|warning| Instant::parse(warning.value().filter(|time| time.contains('T'))?, 0))
-        .min();
-    let sync_duration_us =
-        period.last.since(oldest_op_at.map_or(period.first, |oldest_op_at| oldest_op_at.min(period.first)));
-    let is_endless = sync_duration_us >= MAX_SYNC_DURATION_US && !has_finished_sync && monitor.in_quorum != Some(true);
-    let detection = Detection::for_monitor(monitor, Inferred, vec![sync_evidence]).filter(|_| is_endless)?;
+    let sync_start = slow_ops.iter().filter_map(|warning| oldest_op_time(warning)).fold(period.first, Instant::min);
+    let sync_duration_us = period.last.since(sync_start);
+    if sync_duration_us < MAX_SYNC_DURATION_US {
+        return None;
+    }
+
+    let detection = Detection::for_monitor(monitor, Inferred, vec![sync_evidence])?;
     Some(detection.with_evidence(slow_ops).with("span", format_duration(sync_duration_us as f64 / 1e6)))
+}
+
+/// Accepts only ISO 8601 timestamps (with a `T`), because they include a time zone.
+fn oldest_op_time(warning: &Observation) -> Option<Instant> {
+    let time = warning.value()?;
+    if time.contains('T') { Instant::parse(time, 0) } else { None }
 }
 
 fn detect_quorum_exit<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

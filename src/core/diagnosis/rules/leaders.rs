@@ -4,6 +4,7 @@ use super::Confidence::Observed;
 use super::steps::{QUERY_PEERS, READ_LOG, START_IF_DOWN, StepScope, step};
 use super::{Context, Detection, Detector, FindingRole, Rule, Severity};
 use crate::diagnosis::Cause;
+use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::wording::join_names;
 use crate::input::logs::Kind;
 use crate::mon::State;
@@ -22,7 +23,7 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::OneEligibleLeader,
         Phrase::OneLeader,
-        Detector::Cluster(detect_one_eligible_leader),
+        Detector::Cluster(|context| Vec::from_iter(detect_one_eligible_leader(context.cluster))),
         &[step(Phrase::StepOneLeader, &[MonDump])],
     )
     .with_likely_cause(Phrase::OneLeaderLikely)
@@ -37,35 +38,45 @@ fn detect_no_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     let members = cluster.monitors.iter().filter(|monitor| cluster.is_member(monitor.name) == Some(true));
     let (barred, eligible): (Vec<_>, Vec<_>) =
         members.partition(|monitor| disallowed.iter().any(|name| name == monitor.name));
-    let running = barred.iter().filter_map(|monitor| Some((monitor.name, monitor.out_of_quorum_state()?.0)));
-    let (voters, evidence): (Vec<_>, Vec<_>) = running.unzip();
+
+    let mut voters = Vec::new();
+    let mut evidence = Vec::new();
+    for monitor in &barred {
+        if let Some((state_evidence, _)) = monitor.out_of_quorum_state() {
+            voters.push(monitor.name);
+            evidence.push(state_evidence);
+        }
+    }
+    let is_majority = 2 * voters.len() > barred.len() + eligible.len();
     let has_candidate =
         eligible.iter().any(|monitor| matches!(monitor.out_of_quorum_state(), Some((_, State::Electing))));
-    if has_candidate || cluster.has_quorum() || 2 * voters.len() <= barred.len() + eligible.len() {
+    if !is_majority || has_candidate || cluster.has_quorum() {
         return Vec::new();
     }
-    let allowed = join_names(&eligible.iter().map(|monitor| monitor.name).collect::<Vec<_>>(), Phrase::ListOr);
+
     // A monitor that is known to be running or faulty needs other steps than a start.
-    let unknown = eligible
+    let peers: Vec<&str> = eligible
         .iter()
-        .filter(|monitor| !context.is_explained(monitor.name) && monitor.out_of_quorum_state().is_none());
-    let peers: Vec<&str> = unknown.map(|monitor| monitor.name).collect();
-    let detection = Detection::new(voters, Observed, evidence).with_evidence([setting]).with("allowed", allowed);
-    vec![Detection { steps: peers.is_empty().then_some(&[READ_LOG]), peers, ..detection }]
+        .filter(|monitor| !context.is_explained(monitor.name) && monitor.out_of_quorum_state().is_none())
+        .map(|monitor| monitor.name)
+        .collect();
+    let eligible_names: Vec<&str> = eligible.iter().map(|monitor| monitor.name).collect();
+    let detection = Detection::new(voters, Observed, evidence)
+        .with_evidence([setting])
+        .with("allowed", join_names(&eligible_names, Phrase::ListOr));
+    vec![if peers.is_empty() { detection.with_steps(&[READ_LOG]) } else { detection.with_peers(peers) }]
 }
 
-fn detect_one_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let cluster = context.cluster;
-    let quorum = cluster.quorum().filter(|quorum| cluster.has_quorum() && quorum.members.len() > 1);
-    let detect = |quorum| {
-        let eligible_leaders = cluster.eligible_leaders(quorum);
-        let tolerates_one_failure = 2 * (quorum.members.len() - 1) > quorum.size?;
-        let (setting_evidence, disallowed_leaders) = cluster.disallowed_leaders()?;
-        let allowed_count =
-            cluster.monmap?.members.iter().filter(|member| !disallowed_leaders.contains(&member.name)).count();
-        let title = if allowed_count > 1 { Phrase::OneLeaderInQuorum } else { Phrase::OneLeader };
-        (eligible_leaders.len() == 1 && tolerates_one_failure)
-            .then(|| Detection::new(eligible_leaders, Observed, vec![setting_evidence]).with_title(title))
-    };
-    quorum.and_then(detect).into_iter().collect()
+fn detect_one_eligible_leader<'a>(cluster: &Cluster<'a>) -> Option<Detection<'a>> {
+    let quorum = cluster.shown_quorum()?;
+    let (setting, disallowed) = cluster.disallowed_leaders()?;
+    let eligible_leaders = cluster.eligible_leaders(quorum);
+    let tolerates_one_failure = 2 * quorum.members.len().saturating_sub(1) > quorum.size?;
+    if eligible_leaders.len() != 1 || !tolerates_one_failure {
+        return None;
+    }
+
+    let allowed_count = cluster.monmap?.members.iter().filter(|member| !disallowed.contains(&member.name)).count();
+    let title = if allowed_count > 1 { Phrase::OneLeaderInQuorum } else { Phrase::OneLeader };
+    Some(Detection::new(eligible_leaders, Observed, vec![setting]).with_title(title))
 }

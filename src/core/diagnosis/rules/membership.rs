@@ -45,30 +45,31 @@ fn detect_addition<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Det
 }
 
 fn detect_removal<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    if context.has_found_for(monitor.name, &[Cause::Removed]) {
+        return None;
+    }
     let removal = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::Removed))?;
     Detection::for_monitor(monitor, Observed, vec![removal])
-        .filter(|_| !context.has_found_for(monitor.name, &[Cause::Removed]))
 }
 
 fn detect_setting_changes<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let detect = |change: &'a Observation| {
-        let Fact::Change(ClusterChange::Setting(setting)) = change.fact else { return None };
-        let title = match setting {
-            SettingChange::Strategy => Phrase::SettingStrategy,
-            SettingChange::LeaderDisallowed => Phrase::SettingLeaderDisallowed,
-            SettingChange::LeaderAllowed => Phrase::SettingLeaderAllowed,
-            SettingChange::StretchEnabled => Phrase::SettingStretchEnabled,
-            SettingChange::StretchDisabled => Phrase::SettingStretchDisabled,
-            SettingChange::Tiebreaker => Phrase::SettingTiebreaker,
-            SettingChange::Location => Phrase::SettingLocation,
-        };
-        Some(
-            Detection::new(change.monitors.iter().map(String::as_str).collect(), Observed, vec![change])
-                .with_title(title),
-        )
-    };
-    let mut detections: Vec<Detection<'a>> = context.cluster.observations.iter().filter_map(detect).collect();
+    let mut detections: Vec<_> = context.cluster.observations.iter().filter_map(detect_setting_change).collect();
     // List the changes chronologically, because a later one may undo an earlier one.
     detections.sort_by_key(|detection| detection.evidence[0].at());
     detections
+}
+
+fn detect_setting_change(change: &Observation) -> Option<Detection<'_>> {
+    let Fact::Change(ClusterChange::Setting(setting)) = change.fact else { return None };
+    let title = match setting {
+        SettingChange::Strategy => Phrase::SettingStrategy,
+        SettingChange::LeaderDisallowed => Phrase::SettingLeaderDisallowed,
+        SettingChange::LeaderAllowed => Phrase::SettingLeaderAllowed,
+        SettingChange::StretchEnabled => Phrase::SettingStretchEnabled,
+        SettingChange::StretchDisabled => Phrase::SettingStretchDisabled,
+        SettingChange::Tiebreaker => Phrase::SettingTiebreaker,
+        SettingChange::Location => Phrase::SettingLocation,
+    };
+    let monitors = change.monitors.iter().map(String::as_str).collect();
+    Some(Detection::new(monitors, Observed, vec![change]).with_title(title))
 }

@@ -186,6 +186,28 @@ impl Rule {
     const fn role(self, role: FindingRole) -> Self {
         Self { role, ..self }
     }
+
+    fn detect<'a>(&self, context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+        let skips_explained = self.role == FindingRole::Explanation && !self.is_independent;
+        let monitors =
+            context.cluster.monitors.iter().filter(|monitor| !skips_explained || !context.is_explained(monitor.name));
+        let mut detections: Vec<Detection<'a>> = match self.detector {
+            Detector::Messages(kinds) => monitors
+                .filter_map(|monitor| {
+                    Detection::for_monitor(monitor, Confidence::Observed, monitor.current_messages(kinds))
+                })
+                .collect(),
+            Detector::Monitor(detect) => monitors.filter_map(|monitor| detect(context, monitor)).collect(),
+            Detector::Cluster(detect) => detect(context),
+        };
+
+        // If a named monitor also matched, drop the unnamed match as a duplicate: stderr repeats a monitor's log lines
+        // without its name.
+        if detections.len() > 1 {
+            detections.retain(|detection| detection.monitors != [""]);
+        }
+        if self.plural_title.is_some() { merge_identical(detections) } else { detections }
+    }
 }
 
 /// One match of a rule, with its evidence.
@@ -259,6 +281,47 @@ impl<'a> Detection<'a> {
     fn with_likely_cause(self, likely_cause: Phrase) -> Self {
         Self { likely_cause: Some(likely_cause), ..self }
     }
+
+    fn with_severity(self, severity: Severity) -> Self {
+        Self { severity: Some(severity), ..self }
+    }
+
+    fn with_peers(self, peers: Vec<&'a str>) -> Self {
+        Self { peers, ..self }
+    }
+
+    /// Whether both detections have their rule's title, and the same text apart from the monitors' names.
+    fn can_merge(&self, other: &Self) -> bool {
+        self.title.is_none()
+            && other.title.is_none()
+            && self.remarks == other.remarks
+            && self.confidence == other.confidence
+            && self.likely_cause == other.likely_cause
+            && self.last_seen == other.last_seen
+            && self.template_args == other.template_args
+    }
+
+    fn merge(&mut self, other: Self) {
+        // Keep each monitor's strongest evidence at the front.
+        let mut evidence = other.evidence.into_iter();
+        if let Some(strongest) = evidence.next() {
+            let index = self.monitors.len().min(self.evidence.len());
+            self.evidence.insert(index, strongest);
+        }
+        self.evidence.extend(evidence);
+        self.monitors.extend(other.monitors);
+    }
+}
+
+fn merge_identical(detections: Vec<Detection<'_>>) -> Vec<Detection<'_>> {
+    let mut merged: Vec<Detection<'_>> = Vec::new();
+    for detection in detections {
+        match merged.iter_mut().find(|existing| existing.can_merge(&detection)) {
+            Some(existing) => existing.merge(detection),
+            None => merged.push(detection),
+        }
+    }
+    merged
 }
 
 pub(super) type RuleMatch<'a> = (&'static Rule, Detection<'a>);
@@ -271,7 +334,16 @@ struct Context<'a, 'b> {
     lacks_evidence: bool,
 }
 
-impl Context<'_, '_> {
+impl<'a, 'b> Context<'a, 'b> {
+    fn unexplained_monitors(&self) -> impl Iterator<Item = &'b Monitor<'a>> {
+        self.cluster.monitors.iter().filter(|monitor| !self.is_explained(monitor.name))
+    }
+
+    /// Whether an earlier rule has found why any monitor is out of quorum.
+    fn has_explanation(&self) -> bool {
+        self.matches.iter().any(|(rule, _)| rule.role == FindingRole::Explanation)
+    }
+
     /// Whether an earlier rule has found why the named monitor is out of quorum.
     fn is_explained(&self, name: &str) -> bool {
         self.matches
@@ -309,48 +381,10 @@ pub(super) fn all() -> impl Iterator<Item = &'static Rule> {
 pub(super) fn apply<'a>(cluster: &Cluster<'a>, lacks_evidence: bool) -> Vec<RuleMatch<'a>> {
     let mut matches: Vec<RuleMatch<'a>> = Vec::new();
     for rule in all() {
-        let context = Context { cluster, matches: &matches, lacks_evidence };
-        let rule_applies_to = |monitor: &&Monitor<'_>| {
-            rule.role != FindingRole::Explanation || rule.is_independent || !context.is_explained(monitor.name)
-        };
-        let monitors = cluster.monitors.iter().filter(rule_applies_to);
-        let mut detections: Vec<Detection<'a>> = match rule.detector {
-            Detector::Messages(kinds) => monitors
-                .filter_map(|monitor| {
-                    Detection::for_monitor(monitor, Confidence::Observed, monitor.current_messages(kinds))
-                })
-                .collect(),
-            Detector::Monitor(detect) => monitors.filter_map(|monitor| detect(&context, monitor)).collect(),
-            Detector::Cluster(detect) => detect(&context),
-        };
-        // If a named monitor also matched, drop the unnamed match as a duplicate: stderr repeats a monitor's log lines
-        // without its name.
-        if detections.len() > 1 {
-            detections.retain(|detection| detection.monitors != [""]);
-        }
-        let mut merged_detections: Vec<Detection<'a>> = Vec::new();
-        for detection in detections {
-            let can_merge = |existing: &&mut Detection<'_>| {
-                existing.title.or(detection.title).is_none()
-                    && existing.remarks == detection.remarks
-                    && (existing.confidence, existing.likely_cause, existing.last_seen)
-                        == (detection.confidence, detection.likely_cause, detection.last_seen)
-                    && existing.template_args == detection.template_args
-            };
-            match merged_detections.iter_mut().find(can_merge).filter(|_| rule.plural_title.is_some()) {
-                Some(existing) => {
-                    // Keep each monitor's strongest evidence at the front.
-                    let mut evidence = detection.evidence.into_iter();
-                    let insert_index = existing.monitors.len().min(existing.evidence.len());
-                    existing.evidence.splice(insert_index..insert_index, evidence.next());
-                    existing.evidence.extend(evidence);
-                    existing.monitors.extend(detection.monitors);
-                }
-                None => merged_detections.push(detection),
-            }
-        }
-        matches.extend(merged_detections.into_iter().map(|detection| (rule, detection)));
+        let detections = rule.detect(&Context { cluster, matches: &matches, lacks_evidence });
+        matches.extend(detections.into_iter().map(|detection| (rule, detection)));
     }
+
     remaining::cite_symptoms(cluster, &mut matches);
     matches.sort_by_key(|(rule, detection)| (detection.severity(rule), rule.role != FindingRole::HealthCheck));
     matches

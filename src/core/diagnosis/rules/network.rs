@@ -7,7 +7,7 @@ use super::steps::{
 use super::{Confidence, Context, Detection, Detector, FindingRole, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
-use crate::diagnosis::monitor::{Monitor, latest};
+use crate::diagnosis::monitor::Monitor;
 use crate::diagnosis::quorum::QuorumState;
 use crate::input::detail::Detail;
 use crate::input::logs::Kind;
@@ -83,26 +83,30 @@ pub(super) const RULES: &[Rule] = &[
 
 fn detect_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let mut detections: Vec<Detection<'a>> = Vec::new();
-    let is_unexplained = |name: &&str| !context.is_explained(name) && !context.has_found_for(name, &[Cause::Netsplit]);
-    for candidates in [
+    let candidate_groups = [
         links_from_pings(cluster),
         links_from_timeline(context),
         links_from_probes(cluster),
-        links_from_storm(cluster),
-        links_from_status(cluster),
-    ] {
-        let has_earlier_detection = !detections.is_empty();
-        for detection in
-            candidates.into_iter().filter(|candidate| candidate.confidence != Possible || !has_earlier_detection)
-        {
-            let is_duplicate = detections
-                .iter()
-                .any(|existing| existing.monitors.iter().all(|name| detection.monitors.contains(name)));
-            if detection.monitors.iter().all(is_unexplained) && !is_duplicate {
-                let likely_cause = cluster.verdict.storm_elections.is_empty().then_some(Phrase::LinkFaultLikely);
-                detections.push(Detection { likely_cause, ..detection });
+        Vec::from_iter(link_from_storm(cluster)),
+        Vec::from_iter(link_from_status(cluster)),
+    ];
+    let is_explained = |name: &str| context.is_explained(name) || context.has_found_for(name, &[Cause::Netsplit]);
+
+    let mut detections: Vec<Detection<'a>> = Vec::new();
+    for mut candidates in candidate_groups {
+        if !detections.is_empty() {
+            candidates.retain(|candidate| candidate.confidence != Possible);
+        }
+        for mut candidate in candidates {
+            let ends = &candidate.monitors;
+            let is_duplicate = detections.iter().any(|known| known.monitors.iter().all(|name| ends.contains(name)));
+            if is_duplicate || ends.iter().any(|name| is_explained(name)) {
+                continue;
             }
+            if cluster.verdict.storm_elections.is_empty() {
+                candidate.likely_cause = Some(Phrase::LinkFaultLikely);
+            }
+            detections.push(candidate);
         }
     }
     detections
@@ -115,49 +119,76 @@ fn link_detection<'a>(ends: [&'a str; 2], confidence: Confidence, evidence: Vec<
 
 /// Finds pairs of monitors that report each other as dead, although pings show that both are running.
 fn links_from_pings<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
-    let pings = || cluster.observations.iter().filter(|line| matches!(line.fact, Fact::Ping { .. }));
-    let dead_peer_pings = || pings().filter(|line| matches!(line.fact, Fact::Ping { is_alive: false, .. }));
-    let is_running = |name: &str| {
-        pings().any(|ping| match ping.fact {
-            Fact::Ping { is_alive, is_firsthand: true } => {
-                ping.reporter.as_deref() == Some(name) || is_alive && ping.is_about(name)
-            }
-            _ => false,
-        })
-    };
-    let detect = |ping: &'a Observation| {
-        let (from, to) = (ping.reporter.as_deref()?, ping.monitors[0].as_str());
-        let is_mutual = dead_peer_pings()
-            .any(|reverse_ping| reverse_ping.reporter.as_deref() == Some(to) && reverse_ping.is_about(from));
-        (from < to && is_mutual && is_running(from) && is_running(to))
-            .then(|| link_detection([from, to], Observed, vec![ping]))
-    };
-    dead_peer_pings().filter_map(detect).collect()
+    let failed_pings =
+        || cluster.observations.iter().filter(|line| matches!(line.fact, Fact::Ping { is_alive: false, .. }));
+
+    let mut detections = Vec::new();
+    for ping in failed_pings() {
+        let Some(from) = ping.reporter.as_deref() else { continue };
+        let to = ping.monitors[0].as_str();
+        let is_mutual = failed_pings().any(|reverse| reverse.reporter.as_deref() == Some(to) && reverse.is_about(from));
+        // `from < to` reports each pair only once.
+        if from < to && is_mutual && pings_show_running(cluster, from) && pings_show_running(cluster, to) {
+            detections.push(link_detection([from, to], Observed, vec![ping]));
+        }
+    }
+    detections
+}
+
+/// Whether the monitor has itself reported the result of a ping, or has answered one.
+fn pings_show_running(cluster: &Cluster<'_>, name: &str) -> bool {
+    cluster.observations.iter().any(|ping| {
+        let Fact::Ping { is_alive, is_firsthand: true } = ping.fact else { return false };
+        ping.reporter.as_deref() == Some(name) || (is_alive && ping.is_about(name))
+    })
+}
+
+/// A running monitor that is out of quorum, and its `mon_status` output.
+struct Outsider<'a> {
+    name: &'a str,
+    observation: &'a Observation,
+    answer: &'a Answer,
+}
+
+impl<'a> Outsider<'a> {
+    fn from_monitor(monitor: &Monitor<'a>) -> Option<Self> {
+        let (observation, answer) = monitor.status_answer()?;
+        monitor.out_of_quorum_state().is_some().then_some(Self { name: monitor.name, observation, answer })
+    }
+
+    fn has_reached(&self, name: &str) -> bool {
+        self.answer.reached_mons.iter().any(|peer| peer == name)
+    }
+
+    /// Whether `peer` is another member of this monitor's monmap, and neither has reached the other.
+    fn is_cut_off_from(&self, peer: &Self) -> bool {
+        peer.name != self.name
+            && self.answer.monmap.member(peer.name).is_some()
+            && !self.has_reached(peer.name)
+            && !peer.has_reached(self.name)
+    }
+
+    fn is_electing_with(&self, other: &Self) -> bool {
+        self.answer.state == State::Electing
+            && other.answer.state == State::Electing
+            && self.answer.epoch.is_some()
+            && self.answer.epoch == other.answer.epoch
+    }
 }
 
 /// Finds probing monitors that get no reply from a running peer, although both are in contact with a third monitor.
 fn links_from_probes<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
-    let out_of_quorum = || cluster.monitors.iter().filter(|monitor| monitor.out_of_quorum_state().is_some());
-    let mon_statuses = || out_of_quorum().filter_map(|monitor| Some((monitor.name, monitor.status_answer()?)));
-    let has_reached = |answer: &Answer, name: &str| answer.reached_mons.iter().any(|peer| peer == name);
-    let electing_epoch = |answer: &Answer| answer.epoch.filter(|_| answer.state == State::Electing);
+    let outsiders: Vec<_> = cluster.monitors.iter().filter_map(Outsider::from_monitor).collect();
+
     let mut detections = Vec::new();
-    for (name, (observation, status)) in mon_statuses().filter(|(_, (_, status))| status.state == State::Probing) {
-        let is_unreached =
-            |peer: &str| peer != name && status.monmap.member(peer).is_some() && !has_reached(status, peer);
-        for (peer, (peer_observation, peer_status)) in mon_statuses().filter(|(peer, _)| is_unreached(peer)) {
-            let shares_election = mon_statuses().any(|(third_monitor, (_, third_status))| {
-                has_reached(status, third_monitor)
-                    && electing_epoch(third_status).is_some()
-                    && electing_epoch(third_status) == electing_epoch(peer_status)
-            });
-            let shares_peer = status.reached_mons.iter().any(|third_monitor| has_reached(peer_status, third_monitor));
-            if (shares_election || shares_peer) && !has_reached(peer_status, name) {
-                detections.push(link_detection(
-                    [name.min(peer), name.max(peer)],
-                    Possible,
-                    vec![observation, peer_observation],
-                ));
+    for prober in outsiders.iter().filter(|outsider| outsider.answer.state == State::Probing) {
+        for peer in outsiders.iter().filter(|peer| prober.is_cut_off_from(peer)) {
+            let shares_election =
+                outsiders.iter().any(|third| prober.has_reached(third.name) && third.is_electing_with(peer));
+            let shares_peer = prober.answer.reached_mons.iter().any(|third| peer.has_reached(third));
+            if shares_election || shares_peer {
+                let ends = [prober.name.min(peer.name), prober.name.max(peer.name)];
+                detections.push(link_detection(ends, Possible, vec![prober.observation, peer.observation]));
             }
         }
     }
@@ -167,34 +198,35 @@ fn links_from_probes<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
 /// Finds broken links among the incidents that were inferred from the logs.
 fn links_from_timeline<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
+
     // If Ceph reports a netsplit without naming the monitors, keep even links that look repaired: under the
     // connectivity strategy, both ends of a broken link can be in the quorum.
     let mut cited_evidence = context.matches.iter().flat_map(|(_, detection)| &detection.evidence);
     let has_unlocated_netsplit =
         cited_evidence.any(|line| line.is_netsplit()) && !context.has_found(&[Cause::Netsplit]);
-    let detect = |incident: &'a Observation| {
-        let [a, b] = &incident.monitors[..] else { return None };
-        let includes_both_ends = |observation: &Observation| observation.is_about(a) && observation.is_about(b);
-        let mut later_elections = cluster
-            .observations
-            .iter()
-            .filter(|line| matches!(line.fact, Fact::Election(_)) && line.is_after(incident));
-        let is_repaired = later_elections.next_back().is_some_and(includes_both_ends)
-            || cluster.quorum().is_some_and(|quorum| includes_both_ends(quorum.observation));
-        // Lower the confidence if the repeated elections have ended, because one of the two monitors may have been
-        // stopped since.
-        let confidence = if cluster.verdict.storm_elections.is_empty() { Possible } else { Inferred };
-        (has_unlocated_netsplit || !is_repaired).then(|| {
-            link_detection([a, b], confidence, vec![incident])
-                .with_evidence(cluster.verdict.storm_elections.last().copied())
-        })
-    };
-    cluster
-        .observations
-        .iter()
-        .filter(|line| line.fact == Fact::Incident(Kind::BrokenLink))
-        .filter_map(detect)
-        .collect()
+
+    // Lower the confidence if the repeated elections have ended, because one of the two monitors may have been stopped
+    // since.
+    let storm_election = cluster.verdict.storm_elections.last().copied();
+    let confidence = if storm_election.is_some() { Inferred } else { Possible };
+
+    let mut detections = Vec::new();
+    for incident in cluster.observations.iter().filter(|line| line.fact == Fact::Incident(Kind::BrokenLink)) {
+        let [a, b] = &incident.monitors[..] else { continue };
+        if has_unlocated_netsplit || !looks_repaired(cluster, incident) {
+            detections.push(link_detection([a, b], confidence, vec![incident]).with_evidence(storm_election));
+        }
+    }
+    detections
+}
+
+/// Whether the current quorum, or the last election since `incident`, includes both ends of the broken link.
+fn looks_repaired(cluster: &Cluster<'_>, incident: &Observation) -> bool {
+    let includes_both_ends = |quorum: &Observation| incident.monitors.iter().all(|end| quorum.is_about(end));
+    let last_election =
+        cluster.observations.iter().rfind(|line| matches!(line.fact, Fact::Election(_)) && line.is_after(incident));
+    last_election.is_some_and(includes_both_ends)
+        || cluster.quorum().is_some_and(|quorum| includes_both_ends(quorum.observation))
 }
 
 fn election_winner(election: &Observation) -> Option<&str> {
@@ -206,28 +238,24 @@ fn election_winner(election: &Observation) -> Option<&str> {
 
 /// Infers a broken link from an election storm. A monitor that is left out but keeps causing elections reaches some
 /// members, but probably not the leader.
-fn links_from_storm<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
-    let victories: Vec<&Observation> =
-        cluster.verdict.storm_elections.iter().copied().filter(|election| !election.monitors.is_empty()).collect();
-    let Some((last_victory, leader)) =
-        victories.last().and_then(|last_victory| Some((*last_victory, election_winner(last_victory)?)))
-    else {
-        return Vec::new();
-    };
+fn link_from_storm<'a>(cluster: &Cluster<'a>) -> Option<Detection<'a>> {
+    let storm_elections = &cluster.verdict.storm_elections;
+    let last_victory = *storm_elections.iter().rfind(|election| !election.monitors.is_empty())?;
+    let leader = election_winner(last_victory)?;
+
     let is_left_out = |monitor: &&Monitor<'a>| {
         !monitor.name.is_empty()
             && cluster.is_member(monitor.name) != Some(false)
             && !monitor.is_stopped()
-            && victories.iter().all(|victory| !victory.is_about(monitor.name))
+            && storm_elections.iter().all(|election| !election.is_about(monitor.name))
     };
     let excluded_monitors: Vec<&Monitor<'a>> = cluster.monitors.iter().filter(is_left_out).collect();
-    let [monitor] = excluded_monitors[..] else { return Vec::new() };
-    let lease_timeout = latest(monitor.messages(&[Message::LeaseTimeout]).into_iter());
-    vec![
-        link_detection([leader, monitor.name], Possible, vec![last_victory])
-            .with_evidence(lease_timeout)
-            .with_evidence(monitor.state().map(|(state_evidence, _)| state_evidence)),
-    ]
+    let [monitor] = excluded_monitors[..] else { return None };
+
+    let detection = link_detection([leader, monitor.name], Possible, vec![last_victory])
+        .with_evidence(monitor.last_message(&[Message::LeaseTimeout]))
+        .with_evidence(monitor.state().map(|(state_evidence, _)| state_evidence));
+    Some(detection)
 }
 
 /// Whether an election took place while the status output was being collected. If so, the reported quorum has already
@@ -239,87 +267,90 @@ fn spans_election(cluster: &Cluster<'_>) -> bool {
 }
 
 /// Infers a broken link from status output, in which a short-lived quorum excludes one monitor that is electing.
-fn links_from_status<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
-    let is_short = |age_secs: u64| age_secs <= MAX_SHORT_QUORUM_SECS;
-    let short_lived_quorum = cluster
-        .verdict
-        .last_quorum
-        .as_ref()
-        .filter(|quorum| spans_election(cluster) && quorum.age_secs.is_some_and(is_short));
-    let detect = |quorum: &crate::input::cluster::QuorumClaim<'a>| {
-        let mut excluded_monitors =
-            cluster.monitors.iter().filter(|monitor| !quorum.contains(monitor.name) && !monitor.is_stopped());
-        let monitor = excluded_monitors.next().filter(|_| excluded_monitors.next().is_none())?;
-        let (state_evidence, _) = monitor.out_of_quorum_state().filter(|(_, state)| *state == State::Electing)?;
-        // Require a recent epoch: a monitor that triggers the elections lags the quorum's epoch by at most 1.
-        let epochs = monitor.status_answer().and_then(|(_, status)| status.epoch).zip(quorum.epoch);
-        let has_recent_epoch =
-            epochs.is_none_or(|(own_epoch, quorum_epoch)| quorum_epoch.saturating_sub(own_epoch) <= 1);
-        has_recent_epoch.then_some(link_detection(
-            [quorum.leader?, monitor.name],
-            Possible,
-            vec![quorum.observation, state_evidence],
-        ))
-    };
-    short_lived_quorum.and_then(detect).into_iter().collect()
+fn link_from_status<'a>(cluster: &Cluster<'a>) -> Option<Detection<'a>> {
+    let quorum = cluster.verdict.last_quorum.as_ref()?;
+    if quorum.age_secs? > MAX_SHORT_QUORUM_SECS || !spans_election(cluster) {
+        return None;
+    }
+
+    let excluded_monitors: Vec<_> =
+        cluster.monitors.iter().filter(|monitor| !quorum.contains(monitor.name) && !monitor.is_stopped()).collect();
+    let [monitor] = excluded_monitors[..] else { return None };
+    let (state_evidence, State::Electing) = monitor.out_of_quorum_state()? else { return None };
+
+    // Require a recent epoch: a monitor that triggers the elections lags the quorum's epoch by at most 1.
+    let own_epoch = monitor.status_answer().and_then(|(_, answer)| answer.epoch);
+    if let (Some(own_epoch), Some(quorum_epoch)) = (own_epoch, quorum.epoch)
+        && quorum_epoch.saturating_sub(own_epoch) > 1
+    {
+        return None;
+    }
+    Some(link_detection([quorum.leader?, monitor.name], Possible, vec![quorum.observation, state_evidence]))
 }
 
 /// Detects a possible MTU mismatch: small probes get through, but the larger election messages do not.
 fn detect_mtu<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let (electing_line, _) = monitor.stuck_state().filter(|(_, state)| *state == State::Electing)?;
-    let start_line = latest(monitor.messages(&[Message::Started]).into_iter())?;
-    let is_first_election =
-        (0..=MAX_FIRST_ELECTION_DELAY_US).contains(&electing_line.period?.first.since(start_line.at()?));
-    let lacks_peers =
-        context.cluster.verdict.state == QuorumState::Lost && context.cluster.monitors.iter().any(Monitor::is_stopped);
-    let detection = Detection::for_monitor(monitor, Possible, vec![electing_line, start_line])?;
-    (is_first_election && !lacks_peers && monitor.out_of_quorum_state().is_some()).then_some(detection)
+    let cluster = context.cluster;
+    let (electing_line, State::Electing) = monitor.stuck_state()? else { return None };
+    let start_line = monitor.last_message(&[Message::Started])?;
+
+    let election_delay_us = electing_line.period?.first.since(start_line.at()?);
+    let is_first_election = (0..=MAX_FIRST_ELECTION_DELAY_US).contains(&election_delay_us);
+    let lacks_peers = cluster.verdict.state == QuorumState::Lost && cluster.monitors.iter().any(Monitor::is_stopped);
+    if !is_first_election || lacks_peers || monitor.out_of_quorum_state().is_none() {
+        return None;
+    }
+    Detection::for_monitor(monitor, Possible, vec![electing_line, start_line])
 }
 
 /// Detects a monitor that has stopped taking part in elections, as after `quorum exit`. Its state is `electing`, but
 /// its epoch lags the quorum's; a participant would raise its epoch every few seconds.
 fn detect_left_election<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let quorum = context.cluster.quorum().filter(|_| context.cluster.has_quorum())?;
-    let (observation, answer) = monitor.status_answer().filter(|_| monitor.in_quorum == Some(false))?;
-    let has_older_epoch =
-        answer.epoch.zip(quorum.epoch).is_some_and(|(own_epoch, quorum_epoch)| own_epoch < quorum_epoch);
-    let detection = Detection::for_monitor(monitor, Possible, vec![observation, quorum.observation])?;
-    (answer.state == State::Electing
-        && has_older_epoch
-        && monitor.stuck_state().is_none_or(|(line, _)| !line.has_detail(&Detail::RepeatedRound)))
-    .then_some(detection)
+    let quorum = context.cluster.shown_quorum()?;
+    let (observation, answer) = monitor.status_answer()?;
+    if monitor.in_quorum != Some(false) || answer.state != State::Electing {
+        return None;
+    }
+
+    let has_older_epoch = answer.epoch? < quorum.epoch?;
+    let is_repeating_rounds = monitor.stuck_state().is_some_and(|(line, _)| line.has_detail(&Detail::RepeatedRound));
+    if !has_older_epoch || is_repeating_rounds {
+        return None;
+    }
+    Detection::for_monitor(monitor, Possible, vec![observation, quorum.observation])
 }
 
 /// Detects an outdated monmap. Epoch 0 is ignored, because it is the initial monmap of a new store.
 fn detect_stale_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let (observation, answer) = monitor.status_answer().filter(|_| monitor.out_of_quorum_state().is_some())?;
-    let (own_epoch, newest_epoch) = answer
-        .monmap
-        .epoch
-        .zip(context.cluster.monmap?.epoch)
-        .filter(|(own_epoch, newest_epoch)| (1..*newest_epoch).contains(own_epoch))?;
-    Some(
-        Detection::for_monitor(monitor, Observed, vec![observation])?
-            .with("own", own_epoch)
-            .with("newest", newest_epoch),
-    )
+    let (observation, answer) = monitor.status_answer()?;
+    let own_epoch = answer.monmap.epoch?;
+    let newest_epoch = context.cluster.monmap?.epoch?;
+    if own_epoch == 0 || own_epoch >= newest_epoch || monitor.out_of_quorum_state().is_none() {
+        return None;
+    }
+
+    let detection = Detection::for_monitor(monitor, Observed, vec![observation])?;
+    Some(detection.with("own", own_epoch).with("newest", newest_epoch))
 }
 
 /// Detects a monitor that is in `state` and out of quorum, while other monitors report a quorum.
 fn detect_cut_off<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, state: State) -> Option<Detection<'a>> {
     let cluster = context.cluster;
-    let (observation, _) = monitor.out_of_quorum_state().filter(|(_, actual_state)| *actual_state == state)?;
-    let detection = Detection::for_monitor(monitor, Possible, vec![observation])
-        .filter(|_| cluster.has_quorum() || cluster.quorum().is_some())?;
-    Some(
-        detection
-            .with_evidence(monitor.current_messages(&[Message::LeaseTimeout]))
-            .with_evidence(cluster.quorum().map(|quorum| quorum.observation)),
-    )
+    let (observation, actual_state) = monitor.out_of_quorum_state()?;
+    let is_quorum_reported = cluster.has_quorum() || cluster.quorum().is_some();
+    if actual_state != state || !is_quorum_reported {
+        return None;
+    }
+
+    let detection = Detection::for_monitor(monitor, Possible, vec![observation])?
+        .with_evidence(monitor.current_messages(&[Message::LeaseTimeout]))
+        .with_evidence(cluster.quorum().map(|quorum| quorum.observation));
+    Some(detection)
 }
 
 fn detect_partition<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = detect_cut_off(context, monitor, State::Electing)?;
+
     // `quorum exit` looks like a partition. Mention both, unless the input has the monitor's log or the quorum's epoch
     // to tell them apart.
     let may_have_exited_quorum =
@@ -329,18 +360,17 @@ fn detect_partition<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opt
 
 fn detect_unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = detect_cut_off(context, monitor, State::Probing)?;
+
     // If the monitor was only seen probing right after startup, report just that it has not joined. It may be
     // synchronizing, which is not logged.
-    let started_at = latest(monitor.messages(&[Message::Started]).into_iter()).and_then(Observation::at);
-    if detection.evidence[0]
-        .at()
-        .zip(started_at)
-        .is_some_and(|(seen_at, started_at)| seen_at.since(started_at) <= MAX_FIRST_PROBE_DELAY_US)
+    if let Some(started_at) = monitor.last_message(&[Message::Started]).and_then(Observation::at)
+        && let Some(seen_at) = detection.evidence[0].at()
+        && seen_at.since(started_at) <= MAX_FIRST_PROBE_DELAY_US
     {
-        return Some(
-            detection.with_title(Phrase::NotJoinedSinceStart).with_likely_cause(Phrase::NotJoinedSinceStartLikely),
-        );
+        let detection = detection.with_title(Phrase::NotJoinedSinceStart);
+        return Some(detection.with_likely_cause(Phrase::NotJoinedSinceStartLikely));
     }
+
     // Suggest a wrong key as a cause only if the monitor's log is missing, because the log would show that error.
     let (causes, likely_cause) = match monitor.log_end() {
         Some(_) => (Phrase::UnreachableCauses, Phrase::UnreachableLikely),
@@ -353,35 +383,48 @@ fn detect_unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
 /// whether there is a quorum.
 fn detect_no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let unexplained_monitors = cluster.monitors.iter().filter(|monitor| !context.is_explained(monitor.name));
-    let running_monitors: Vec<_> =
-        unexplained_monitors.filter_map(|monitor| Some((monitor.name, monitor.out_of_quorum_state()?))).collect();
-    let is_majority =
-        cluster.monmap_size().is_some_and(|size| running_monitors.len() > size / 2 && running_monitors.len() > 1);
     let has_conflicting_input = !cluster.verdict.conflicts.is_empty();
     let lacks_quorum = has_conflicting_input || cluster.verdict.state == QuorumState::Lost;
-    if !is_majority || !lacks_quorum || context.has_found(&[Cause::Mtu, Cause::BrokenLink]) {
+    if !lacks_quorum || context.has_found(&[Cause::Mtu, Cause::BrokenLink]) {
         return Vec::new();
     }
-    let are_all_probing = running_monitors.iter().all(|(_, (_, state))| *state == State::Probing);
-    let (names, evidence) = running_monitors.into_iter().map(|(name, (observation, _))| (name, observation)).unzip();
-    let detection = Detection::new(names, Possible, evidence);
-    let detection = Detection { title: are_all_probing.then_some(Phrase::NotFoundEachOther), ..detection };
-    vec![if has_conflicting_input { detection.with_title(Phrase::NoLeaderDisputed) } else { detection }]
+
+    let mut names = Vec::new();
+    let mut evidence = Vec::new();
+    let mut are_all_probing = true;
+    for monitor in context.unexplained_monitors() {
+        let Some((state_evidence, state)) = monitor.out_of_quorum_state() else { continue };
+        names.push(monitor.name);
+        evidence.push(state_evidence);
+        are_all_probing &= state == State::Probing;
+    }
+    let is_majority = names.len() > 1 && cluster.monmap_size().is_some_and(|size| names.len() > size / 2);
+    if !is_majority {
+        return Vec::new();
+    }
+
+    let mut detection = Detection::new(names, Possible, evidence);
+    if has_conflicting_input {
+        detection.title = Some(Phrase::NoLeaderDisputed);
+    } else if are_all_probing {
+        detection.title = Some(Phrase::NotFoundEachOther);
+    }
+    vec![detection]
 }
 
 fn detect_epoch_rise<'a>(cluster: &Cluster<'a>) -> Option<Detection<'a>> {
     const STEPS: &[Step] = &[step(Phrase::StepWatchEpoch, QUERY_STATUS.commands), READ_LOG];
     let [(from, earlier), (to, later)] = cluster.verdict.epoch_rise?;
-    let detection = Detection::new(Vec::new(), Observed, vec![earlier, later]).with_title(Phrase::EpochRose);
-    let detection = Detection { severity: Some(Severity::Warning), peers: vec![later.monitors.first()?], ..detection };
-    Some(
-        detection
-            .with_likely_cause(Phrase::EpochRoseLikely)
-            .with_steps(STEPS)
-            .with("from", from.to_string())
-            .with("to", to.to_string()),
-    )
+
+    let detection = Detection::new(Vec::new(), Observed, vec![earlier, later])
+        .with_title(Phrase::EpochRose)
+        .with_severity(Severity::Warning)
+        .with_peers(vec![later.monitors.first()?])
+        .with_likely_cause(Phrase::EpochRoseLikely)
+        .with_steps(STEPS)
+        .with("from", from.to_string())
+        .with("to", to.to_string());
+    Some(detection)
 }
 
 fn detect_repeated_elections<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
@@ -392,8 +435,9 @@ fn detect_repeated_elections<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     if context.has_found(&[Cause::BrokenLink, Cause::Netsplit, Cause::CrashLoop]) {
         return Vec::new();
     }
+
     let members = context.cluster.monitors.iter().map(|monitor| monitor.name).filter(|name| !name.is_empty());
     let detection = Detection::new(Vec::new(), Observed, vec![*last_election, *first_election])
         .with("count", storm_elections.len() as u64);
-    vec![Detection { peers: members.collect(), ..detection }]
+    vec![detection.with_peers(members.collect())]
 }

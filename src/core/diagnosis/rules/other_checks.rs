@@ -42,12 +42,18 @@ pub(in crate::diagnosis) fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'
         if line.period.is_some() && cluster.has_health_since(line) {
             continue;
         }
+
         let is_duplicate = checks.iter().any(|(known_line, known_check)| {
             known_line.source.text == line.source.text
-                && (known_check.topic, &known_check.host) == (check.topic, &check.host)
+                && known_check.topic == check.topic
+                && known_check.host == check.host
         });
-        let code = check.code.as_deref().or(check.is_mon_down.then_some("MON_DOWN"));
-        if !is_duplicate && is_check_failing(cluster, line, code.unwrap_or_default()) {
+        let code = match check.code.as_deref() {
+            Some(code) => code,
+            None if check.is_mon_down => "MON_DOWN",
+            None => "",
+        };
+        if !is_duplicate && is_check_failing(cluster, line, code) {
             checks.push((line, check));
         }
     }
@@ -56,131 +62,157 @@ pub(in crate::diagnosis) fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'
 
 /// Returns the monitors that are out of quorum for no known reason, and whose own status is not in the input.
 fn missing_monitors<'a>(context: &Context<'a, '_>) -> Vec<&'a str> {
-    let monitors = context
-        .cluster
-        .monitors
-        .iter()
-        .filter(|monitor| !context.is_explained(monitor.name) && monitor.status_answer().is_none());
-    monitors.filter(|monitor| detect_absent(context, monitor).is_some()).map(|monitor| monitor.name).collect()
+    context
+        .unexplained_monitors()
+        .filter(|monitor| monitor.status_answer().is_none() && detect_absent(context, monitor).is_some())
+        .map(|monitor| monitor.name)
+        .collect()
+}
+
+fn check_lines<'a>(checks: &[(&'a Observation, &FailedCheck)]) -> Vec<&'a Observation> {
+    checks.iter().map(|(line, _)| *line).collect()
+}
+
+/// Returns the highest number of failed hosts that any of the `checks` gives.
+fn reported_host_count(checks: &[(&Observation, &FailedCheck)]) -> Option<u64> {
+    checks.iter().filter(|(_, check)| check.topic == HealthTopic::HostDown).filter_map(|(_, check)| check.count).max()
 }
 
 fn detect_site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut checks = failing_checks(context.cluster);
     checks.retain(|(_, check)| check.topic <= HealthTopic::HostDown);
-    let site = checks
-        .iter()
-        .find_map(|(_, check)| if let HealthTopic::SiteDown(site) = check.topic { Some(site) } else { None });
+    let site = checks.iter().find_map(|(_, check)| match check.topic {
+        HealthTopic::SiteDown(site) => Some(site),
+        _ => None,
+    });
+
     let is_stretch_degraded = checks.iter().any(|(_, check)| check.topic == HealthTopic::DegradedStretch);
     // Do not treat one failed host as a site failure: Ceph also reports a rack or zone as down if its only host is.
-    let is_single_host_down = checks
-        .iter()
-        .filter(|(_, check)| check.topic == HealthTopic::HostDown)
-        .filter_map(|(_, check)| check.count)
-        .max()
-        == Some(1);
-    let monitors = missing_monitors(context);
-    if !is_stretch_degraded && (site.is_none() || is_single_host_down)
-        || monitors.is_empty() && count_unnamed_absences(context.cluster) == 0
-    {
+    let is_site_down = site.is_some() && reported_host_count(&checks) != Some(1);
+    if !is_stretch_degraded && !is_site_down {
         return Vec::new();
     }
-    let site_label: Said = match site {
-        Some("datacenter") => Phrase::SiteDataCenter.into(),
-        Some(bucket_type) => Phrase::verbatim(bucket_type).into(),
-        None => Phrase::SiteUnknown.into(),
+
+    let monitors = missing_monitors(context);
+    if monitors.is_empty() && count_unnamed_absences(context.cluster) == 0 {
+        return Vec::new();
+    }
+
+    let site_label = match site {
+        Some("datacenter") => Phrase::SiteDataCenter,
+        Some(bucket_type) => Phrase::verbatim(bucket_type),
+        None => Phrase::SiteUnknown,
     };
     let (failure_phrase, confidence) =
         if is_stretch_degraded { (Phrase::SiteFailureStretched, Inferred) } else { (Phrase::SiteFailure, Possible) };
     let title = if monitors.is_empty() { Phrase::verbatim("{failure}") } else { Phrase::SiteDown };
-    let detection = Detection::new(monitors, confidence, checks.into_iter().map(|(line, _)| line).collect());
-    let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
-    vec![detection.with_title(title).with("failure", failure_phrase.with("site", site_label)).with_evidence(quorum)]
+    let detection = Detection::new(monitors, confidence, check_lines(&checks))
+        .with_title(title)
+        .with("failure", failure_phrase.with("site", Said::from(site_label)))
+        .with_evidence(context.cluster.quorum().map(|quorum| quorum.observation));
+    vec![detection]
 }
 
 fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut checks = failing_checks(context.cluster);
     checks.retain(|(_, check)| check.topic == HealthTopic::HostDown);
+    let monitors = missing_monitors(context);
     let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
-    let host_count_lines = checks.iter().filter(|(_, check)| check.host.is_none()).map(|(line, _)| *line);
-    let (mut detections, mut unmatched_monitors) = (Vec::new(), Vec::new());
-    for name in missing_monitors(context) {
+
+    let mut detections = Vec::new();
+    for &name in &monitors {
         // Match hosts to monitors by name, because most deployment tools name a monitor after its host.
-        match checks.iter().find(|(_, check)| check.host.as_deref() == Some(name)) {
-            Some((line, _)) => detections.push(
-                Detection::new(vec![name], Inferred, vec![*line])
-                    .with_evidence(host_count_lines.clone())
-                    .with_evidence(quorum),
-            ),
-            None => unmatched_monitors.push(name),
-        }
+        let Some((line, _)) = checks.iter().find(|(_, check)| check.host.as_deref() == Some(name)) else { continue };
+        let host_count_lines = checks.iter().filter(|(_, check)| check.host.is_none()).map(|(line, _)| *line);
+        let detection = Detection::new(vec![name], Inferred, vec![line]);
+        detections.push(detection.with_evidence(host_count_lines).with_evidence(quorum));
     }
-    let named_host_count = checks.iter().filter(|(_, check)| check.host.is_some()).count();
-    let down_host_count = checks.iter().filter_map(|(_, check)| check.count).max().unwrap_or(named_host_count as u64);
-    let unnamed_monitor_count =
-        if context.has_found(&[Cause::SiteDown]) { 0 } else { count_unnamed_absences(context.cluster) };
-    if detections.is_empty()
-        && (1..=down_host_count).contains(&((unmatched_monitors.len() + unnamed_monitor_count) as u64))
-    {
-        let title = match unmatched_monitors.len() {
-            0 => Phrase::HostDownUnnamed,
-            1 => Phrase::HostDownSuspected,
-            _ => Phrase::HostDownSuspectedPlural,
-        };
-        let detection =
-            Detection::new(unmatched_monitors, Possible, checks.into_iter().map(|(line, _)| line).collect());
-        detections.push(
-            detection
-                .with_title(title)
-                .with_likely_cause(Phrase::HostDownLikely)
-                .with_evidence(quorum)
-                .with_steps(FIND_HOST_STEPS),
-        );
+    if detections.is_empty() {
+        detections.extend(suspect_failed_hosts(context, monitors, &checks));
     }
     detections
 }
 
-fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let cluster = context.cluster;
-    let mut checks = failing_checks(cluster);
-    let is_monitor_crash = |check: &FailedCheck| {
-        check.code.as_deref() == Some("RECENT_CRASH")
-            && check.count == Some(1)
-            && context.cites_message(Message::RecentCrash)
+/// Attributes the missing `monitors` to failed hosts with other names, if enough hosts are down.
+fn suspect_failed_hosts<'a>(
+    context: &Context<'a, '_>,
+    monitors: Vec<&'a str>,
+    checks: &[(&'a Observation, &FailedCheck)],
+) -> Option<Detection<'a>> {
+    let named_host_count = checks.iter().filter(|(_, check)| check.host.is_some()).count();
+    let down_host_count = reported_host_count(checks).unwrap_or(named_host_count as u64);
+    let unnamed_count = if context.has_found(&[Cause::SiteDown]) { 0 } else { count_unnamed_absences(context.cluster) };
+    let missing_count = (monitors.len() + unnamed_count) as u64;
+    if missing_count == 0 || missing_count > down_host_count {
+        return None;
+    }
+
+    let title = match monitors.len() {
+        0 => Phrase::HostDownUnnamed,
+        1 => Phrase::HostDownSuspected,
+        _ => Phrase::HostDownSuspectedPlural,
     };
+    let detection = Detection::new(monitors, Possible, check_lines(checks))
+        .with_title(title)
+        .with_likely_cause(Phrase::HostDownLikely)
+        .with_evidence(context.cluster.quorum().map(|quorum| quorum.observation))
+        .with_steps(FIND_HOST_STEPS);
+    Some(detection)
+}
+
+fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let mut checks = failing_checks(context.cluster);
     checks.retain(|(line, check)| {
-        check.topic != HealthTopic::Monitors && !context.cites_line(line) && !is_monitor_crash(check)
+        check.topic != HealthTopic::Monitors && !context.cites_line(line) && !is_monitor_crash(context, check)
     });
+    if checks.is_empty() {
+        return Vec::new();
+    }
+
+    // The topics that sort before `HostDown` are failures of sites, which are listed as hosts.
     let mut topics: Vec<HealthTopic> = checks.iter().map(|(_, check)| check.topic.max(HealthTopic::HostDown)).collect();
     topics.sort();
     topics.dedup();
-    let Some(topic_list) = format_topics(&topics) else { return Vec::new() };
-    let has_unknown_topic = topics.contains(&HealthTopic::Unknown);
-    let lacks_details =
-        has_unknown_topic && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
+
+    let mut detection = Detection::new(Vec::new(), Observed, check_lines(&checks));
+    if let Some(osds) = checks.iter().map(|(_, check)| &check.slow_osds).rfind(|osds| !osds.is_empty()) {
+        let osds: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
+        detection = detection.with_likely_cause(Phrase::SlowOsds).with("osds", osds.join(", "));
+    }
+
+    let lacks_details = topics.contains(&HealthTopic::Unknown)
+        && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
+    let steps: &[Step] = if lacks_details { &[HEALTH_DETAIL] } else { &[] };
+    let title = non_monitor_title(context, &topics);
+    vec![detection.with_title(title).with("topics", format_topics(&topics)).with_steps(steps)]
+}
+
+/// Whether `check` counts only a monitor's crash that a finding already reports.
+fn is_monitor_crash(context: &Context<'_, '_>, check: &FailedCheck) -> bool {
+    check.code.as_deref() == Some("RECENT_CRASH")
+        && check.count == Some(1)
+        && context.cites_message(Message::RecentCrash)
+}
+
+fn non_monitor_title(context: &Context<'_, '_>, topics: &[HealthTopic]) -> Phrase {
+    let cluster = context.cluster;
     let are_monitors_healthy = cluster.has_quorum()
         && cluster.health_lines().next().is_some()
         && !context.has_faults()
         && !context.lacks_evidence
-        && !has_unknown_topic;
-    let title = match cluster.quorum() {
-        Some(quorum) if are_monitors_healthy && quorum.size == Some(quorum.members.len()) => Phrase::OtherChecksHealthy,
-        None if are_monitors_healthy && !topics.contains(&HealthTopic::Authentication) => Phrase::OtherChecksOnly,
-        _ => Phrase::OtherChecks,
-    };
-    let osds = checks.iter().map(|(_, check)| &check.slow_osds).rfind(|osds| !osds.is_empty());
-    let mut detection = Detection::new(Vec::new(), Observed, checks.iter().map(|(line, _)| *line).collect());
-    if let Some(osds) = osds {
-        let osds: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
-        detection = detection.with_likely_cause(Phrase::SlowOsds).with("osds", osds.join(", "));
+        && !topics.contains(&HealthTopic::Unknown);
+    if !are_monitors_healthy {
+        return Phrase::OtherChecks;
     }
-    vec![detection.with_title(title).with("topics", topic_list).with_steps(if lacks_details {
-        &[HEALTH_DETAIL]
-    } else {
-        &[]
-    })]
+
+    match cluster.quorum() {
+        Some(quorum) if quorum.size == Some(quorum.members.len()) => Phrase::OtherChecksHealthy,
+        None if !topics.contains(&HealthTopic::Authentication) => Phrase::OtherChecksOnly,
+        _ => Phrase::OtherChecks,
+    }
 }
 
-fn format_topics(topics: &[HealthTopic]) -> Option<Said> {
+fn format_topics(topics: &[HealthTopic]) -> Said {
     let topic_label = |topic: &HealthTopic| match topic {
         HealthTopic::SiteDown(_) | HealthTopic::DegradedStretch | HealthTopic::HostDown => Phrase::TopicHosts,
         HealthTopic::Osds => Phrase::TopicOsds,
@@ -190,5 +222,5 @@ fn format_topics(topics: &[HealthTopic]) -> Option<Said> {
         HealthTopic::Authentication => Phrase::TopicAuthentication,
         HealthTopic::Monitors | HealthTopic::Unknown => Phrase::TopicUnknown,
     };
-    (!topics.is_empty()).then(|| Said::list(topics.iter().map(|topic| topic_label(topic).into()), Phrase::ListAnd))
+    Said::list(topics.iter().map(|topic| topic_label(topic).into()), Phrase::ListAnd)
 }

@@ -83,13 +83,16 @@ pub(super) const RULES: &[Rule] = &[
 /// was fixed: `scrub ok` covers only one batch of keys, and there is no health check to clear.
 fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let has_mismatch = |monitor: &&Monitor<'a>| !monitor.messages(&[Message::ScrubMismatch]).is_empty();
-    let monitors: Vec<&str> = cluster.monitors.iter().filter(has_mismatch).map(|monitor| monitor.name).collect();
     let mut evidence: Vec<_> =
         cluster.observations.iter().filter(|line| line.is_message(Message::ScrubMismatch)).collect();
+    if evidence.is_empty() {
+        return Vec::new();
+    }
     evidence.sort_by_key(|line| (line.source.file, !line.monitors.is_empty(), line.source.line));
+
+    let has_mismatch = |monitor: &&Monitor<'a>| !monitor.messages(&[Message::ScrubMismatch]).is_empty();
+    let monitors: Vec<&str> = cluster.monitors.iter().filter(has_mismatch).map(|monitor| monitor.name).collect();
     let title = match monitors.len() {
-        _ if evidence.is_empty() => return Vec::new(),
         0 => Phrase::StoreMismatchUnnamed,
         1 => Phrase::StoreMismatchOne,
         _ => Phrase::StoreMismatch,
@@ -109,33 +112,59 @@ fn detect_other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     let kinds: Vec<Message> =
         FATAL_MESSAGES.iter().chain(FAULT_MESSAGES).copied().filter(|kind| !is_reported(kind)).collect();
     let mut evidence = monitor.messages(&kinds);
-    evidence.retain(|line| !(line.is_message(Message::ForeignFsid) && context.has_found(&[Cause::WrongFsid])));
+    if context.has_found(&[Cause::WrongFsid]) {
+        evidence.retain(|line| !line.is_message(Message::ForeignFsid));
+    }
+
     let is_ongoing =
         |kind| evidence.iter().any(|line| line.is_message(kind) && context.cluster.is_recent(line, MAX_ONGOING_AGE_US));
-    let title = [(Message::ForeignFsid, Phrase::OtherFsid), (Message::AuthFailed, Phrase::OtherKey)]
-        .into_iter()
-        .find_map(|(kind, title)| is_ongoing(kind).then_some(title));
-    let title = title
-        .or((!monitor.current_messages(&kinds).is_empty() && monitor.is_stopped()).then_some(Phrase::FurtherErrors));
+    let title = if is_ongoing(Message::ForeignFsid) {
+        Some(Phrase::OtherFsid)
+    } else if is_ongoing(Message::AuthFailed) {
+        Some(Phrase::OtherKey)
+    } else if !monitor.current_messages(&kinds).is_empty() && monitor.is_stopped() {
+        Some(Phrase::FurtherErrors)
+    } else {
+        None
+    };
     Some(Detection { title, ..Detection::for_monitor(monitor, Observed, evidence)? })
 }
 
 fn detect_unrecognized<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let cite_newest = |monitors, mut evidence: Vec<&'a Observation>| {
-        evidence.retain(|line| !context.cites_line(line));
-        evidence.sort_by_key(|line| std::cmp::Reverse(line.at()));
-        let omitted_count = evidence.drain(evidence.len().min(MAX_UNRECOGNIZED_LINES)..).count() as u64;
-        let remarks = Vec::from_iter((omitted_count > 0).then(|| Phrase::OmittedErrors.with("count", omitted_count)));
-        (!evidence.is_empty()).then(|| Detection { remarks, ..Detection::new(monitors, Observed, evidence) })
-    };
-    let monitors = context.cluster.monitors.iter();
-    let errors: Vec<_> = monitors
-        .filter_map(|monitor| cite_newest(vec![monitor.name], monitor.messages(&[Message::Unrecognized])))
+    let errors: Vec<_> = context
+        .cluster
+        .monitors
+        .iter()
+        .filter_map(|monitor| cite_newest(context, vec![monitor.name], monitor.messages(&[Message::Unrecognized])))
         .collect();
-    match cite_newest(Vec::new(), unexplained::find(context)).filter(|_| errors.is_empty()) {
-        Some(detection) => vec![detection.with_title(Phrase::Unexplained).with_steps(COLLECTION_STEPS)],
-        None => errors,
+    if !errors.is_empty() {
+        return errors;
     }
+
+    let Some(detection) = cite_newest(context, Vec::new(), unexplained::find(context)) else { return Vec::new() };
+    vec![detection.with_title(Phrase::Unexplained).with_steps(COLLECTION_STEPS)]
+}
+
+/// Creates a detection from the newest `lines` that no finding cites yet.
+fn cite_newest<'a>(
+    context: &Context<'a, '_>,
+    monitors: Vec<&'a str>,
+    mut lines: Vec<&'a Observation>,
+) -> Option<Detection<'a>> {
+    lines.retain(|line| !context.cites_line(line));
+    if lines.is_empty() {
+        return None;
+    }
+
+    lines.sort_by_key(|line| std::cmp::Reverse(line.at()));
+    let omitted_count = lines.len().saturating_sub(MAX_UNRECOGNIZED_LINES);
+    lines.truncate(MAX_UNRECOGNIZED_LINES);
+
+    let mut detection = Detection::new(monitors, Observed, lines);
+    if omitted_count > 0 {
+        detection.remarks.push(Phrase::OmittedErrors.with("count", omitted_count as u64));
+    }
+    Some(detection)
 }
 
 fn detect_recent_messages<'a>(
@@ -149,70 +178,82 @@ fn detect_recent_messages<'a>(
 }
 
 fn detect_ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let old_peer_detection = detect_recent_messages(context, monitor, &[Message::PeerTooOld]);
-    let old_peer_detection = old_peer_detection.map(|detection| {
-        detection.with_title(Phrase::PeerTooOld).with_likely_cause(Phrase::TooOldLikely).with_steps(&[CHECK_VERSIONS])
-    });
-    let detection = old_peer_detection.or_else(|| detect_recent_messages(context, monitor, &[Message::PeerUnknown]))?;
+    let detection = match detect_recent_messages(context, monitor, &[Message::PeerTooOld]) {
+        Some(too_old) => {
+            too_old.with_title(Phrase::PeerTooOld).with_likely_cause(Phrase::TooOldLikely).with_steps(&[CHECK_VERSIONS])
+        }
+        None => detect_recent_messages(context, monitor, &[Message::PeerUnknown])?,
+    };
     let address = detection.evidence[0].value().unwrap_or("ADDRESS");
     Some(detection.with("address", address))
 }
 
 /// Detects a monitor that is catching up, unless it has since joined the quorum.
 fn detect_catching_up<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let has_joined = monitor.in_quorum == Some(true) && context.cluster.has_quorum();
-    detect_recent_messages(context, monitor, &[Message::CatchingUp]).filter(|_| !has_joined)
+    if monitor.in_quorum == Some(true) && context.cluster.has_quorum() {
+        return None;
+    }
+    detect_recent_messages(context, monitor, &[Message::CatchingUp])
 }
 
 /// Adds each monitor's `SYMPTOM_MESSAGES` to the evidence of the finding that explains them, unless they are already
 /// cited. Also adds remarks on details such as wait times and exit statuses.
 pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [RuleMatch<'a>]) {
     for monitor in &cluster.monitors {
+        let Some(index) = find_symptom_cause(monitor, matches) else { continue };
+
         let mut symptoms = monitor.current_messages(SYMPTOM_MESSAGES);
         let remarks = describe_symptoms(monitor, &symptoms);
         // Include the slow operations of quorum members, because clock skew and repeated elections delay them too.
-        let slow_ops = monitor.messages(&[Message::SlowOps]).into_iter().filter(|_| monitor.in_quorum == Some(true));
-        symptoms.extend(slow_ops.filter(|line| is_ongoing(cluster, monitor, line)));
-        let is_cited = |line: &Observation| {
-            matches
-                .iter()
-                .flat_map(|(_, detection)| &detection.evidence)
-                .any(|cited| (&cited.fact, &cited.monitors) == (&line.fact, &line.monitors))
-        };
-        symptoms.retain(|line| !is_cited(line));
-        let explanation_index = matches
-            .iter()
-            .position(|(rule, detection)| rule.role == Explanation && detection.monitors.contains(&monitor.name));
-        let delays_all_monitors = |cause| clocks::CAUSES.contains(&cause) || cause == Cause::BrokenLink;
-        let Some(match_index) =
-            explanation_index.or_else(|| matches.iter().position(|(rule, _)| delays_all_monitors(rule.cause)))
-        else {
-            continue;
-        };
-        matches[match_index].1.evidence.extend(symptoms);
-        matches[match_index].1.remarks.extend(remarks);
+        if monitor.in_quorum == Some(true) {
+            let slow_ops = monitor.messages(&[Message::SlowOps]);
+            symptoms.extend(slow_ops.into_iter().filter(|line| is_ongoing(cluster, monitor, line)));
+        }
+        symptoms.retain(|line| !is_fact_cited(line, matches));
+
+        let (_, detection) = &mut matches[index];
+        detection.evidence.extend(symptoms);
+        detection.remarks.extend(remarks);
     }
 }
 
+/// Returns the index of the match that explains the monitor's absence, or else of one that delays all monitors.
+fn find_symptom_cause(monitor: &Monitor<'_>, matches: &[RuleMatch<'_>]) -> Option<usize> {
+    let explains_absence =
+        |(rule, detection): &RuleMatch<'_>| rule.role == Explanation && detection.monitors.contains(&monitor.name);
+    let delays_all_monitors =
+        |(rule, _): &RuleMatch<'_>| clocks::CAUSES.contains(&rule.cause) || rule.cause == Cause::BrokenLink;
+    matches.iter().position(explains_absence).or_else(|| matches.iter().position(delays_all_monitors))
+}
+
+fn is_fact_cited(line: &Observation, matches: &[RuleMatch<'_>]) -> bool {
+    matches
+        .iter()
+        .flat_map(|(_, detection)| &detection.evidence)
+        .any(|cited| cited.fact == line.fact && cited.monitors == line.monitors)
+}
+
 fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Said> {
-    let own_slow_op_lines = || {
-        symptoms
-            .iter()
-            .filter(|line| line.slow_ops().is_some_and(|ops| !ops.includes_other_daemons) && !monitor.is_stopped())
-    };
-    let wait_remark = own_slow_op_lines()
-        .filter_map(|line| oldest_op_age_secs(line))
-        .max()
-        .map(|age_secs| Phrase::HasWaited.with("span", describe_age(age_secs)));
-    let has_initial_monmap = own_slow_op_lines().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap);
-    let status = symptoms.iter().find_map(|line| match line.detail.as_deref()? {
-        Detail::Exit(status) => status.filter(|status| SYSTEMD_EXIT_STATUSES.contains(status)),
+    let mut remarks = Vec::new();
+
+    let own_slow_op_lines: Vec<_> =
+        symptoms.iter().filter(|line| line.slow_ops().is_some_and(|ops| !ops.includes_other_daemons)).collect();
+    if !own_slow_op_lines.is_empty() && !monitor.is_stopped() {
+        if let Some(age_secs) = own_slow_op_lines.iter().filter_map(|line| oldest_op_age_secs(line)).max() {
+            remarks.push(Phrase::HasWaited.with("span", describe_age(age_secs)));
+        }
+        if own_slow_op_lines.iter().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap) {
+            remarks.push(Phrase::HasInitialMonmap.into());
+        }
+    }
+
+    let systemd_status = symptoms.iter().find_map(|line| match line.detail.as_deref()? {
+        Detail::Exit(Some(status)) if SYSTEMD_EXIT_STATUSES.contains(status) => Some(*status),
         _ => None,
     });
-    let remarks = [
-        wait_remark,
-        has_initial_monmap.then(|| Phrase::HasInitialMonmap.into()),
-        status.map(|status| Phrase::SystemdFailed.with("status", u64::from(status))),
-    ];
-    remarks.into_iter().flatten().map(|remark| remark.with("mon", name(monitor.name))).collect()
+    if let Some(status) = systemd_status {
+        remarks.push(Phrase::SystemdFailed.with("status", u64::from(status)));
+    }
+
+    remarks.into_iter().map(|remark| remark.with("mon", name(monitor.name))).collect()
 }

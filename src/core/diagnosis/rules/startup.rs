@@ -12,7 +12,7 @@ use crate::diagnosis::monitor::Monitor;
 use crate::input::detail::{Detail, ErrorClass, PathKind};
 use crate::input::logs::Kind;
 use crate::input::observation::Message::*;
-use crate::input::observation::{Fact, Message, Observation};
+use crate::input::observation::{Fact, Message};
 use crate::shell::Command::{
     DescribeContainer, DiskSpace, HostAddresses, ListStore, ListeningPorts, MonDump, ProcessState, RestoreOwner, Start,
 };
@@ -148,6 +148,7 @@ pub(super) const RULES: &[Rule] = &[
 /// Detects a store error, and reports the failed operation, its path and the errno.
 fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>> {
     let detection = Detection::for_monitor(monitor, Observed, monitor.current_messages(&[kind]))?;
+
     let lines = monitor.current_messages(&[kind, SystemError]).into_iter();
     let errors = lines.filter_map(|line| match line.detail.as_deref()? {
         Detail::System(error) if line.is_message(kind) || error.path_kind == Some(PathKind::Store) => {
@@ -159,6 +160,7 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
     let Some((line, error)) = errors.min_by_key(|(_, error)| error.class == ErrorClass::Other) else {
         return Some(detection);
     };
+
     let detection = detection.with_title(Phrase::StoreError).with("error", describe_error(error)).with_evidence([line]);
     Some(match error.class {
         ErrorClass::OpenFileLimit => {
@@ -176,27 +178,41 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
 /// Detects a stopped monitor that is not in the monmap. Such a leftover or misnamed service needs no repair.
 fn detect_non_member<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
+    if !cluster.has_quorum() || cluster.is_member(monitor.name) != Some(false) {
+        return None;
+    }
+
     let evidence = monitor.stop_evidence();
-    let is_ordinary_exit = |line: &&Observation| {
+    let is_ordinary_exit = evidence.iter().all(|line| {
         matches!(line.fact, Fact::Process { .. } | Fact::Message(StoreMissing | Exited | RestartLoop | Terminated, _))
-    };
-    let is_non_member = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
-    let detection = Detection::for_monitor(monitor, Observed, evidence)
-        .filter(|detection| is_non_member && detection.evidence.iter().all(is_ordinary_exit));
-    Some(detection?.with_evidence(cluster.quorum().map(|quorum| quorum.observation)))
+    });
+    if !is_ordinary_exit {
+        return None;
+    }
+
+    let detection = Detection::for_monitor(monitor, Observed, evidence)?;
+    Some(detection.with_evidence(cluster.quorum().map(|quorum| quorum.observation)))
 }
 
 fn detect_address_missing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let evidence = monitor.current_messages(&[AddressMissing]);
     let address = evidence.first()?.value().and_then(|address| address.parse::<std::net::SocketAddr>().ok());
-    let host = address.map_or_else(|| "ADDRESS".to_owned(), |address| address.ip().to_string());
+    let host = match address {
+        Some(address) => address.ip().to_string(),
+        None => "ADDRESS".to_owned(),
+    };
     Some(Detection::for_monitor(monitor, Observed, evidence)?.with("address", host))
 }
 
 fn detect_too_old<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    if monitor.in_quorum == Some(true) {
+        return None;
+    }
+
     let min_release = context.cluster.monmap.and_then(|monmap| monmap.min_release);
-    let release = monitor.find_latest(|fact| matches!(fact, Fact::Release(release) if Some(*release) < min_release));
+    let old_release =
+        monitor.find_latest(|fact| matches!(fact, Fact::Release(release) if Some(*release) < min_release));
     let mut evidence = monitor.current_messages(&[TooOld]);
-    evidence.extend(release.filter(|_| monitor.in_quorum != Some(true)));
+    evidence.extend(old_release);
     Detection::for_monitor(monitor, Observed, evidence)
 }

@@ -65,22 +65,25 @@ impl Step {
             Method::Rook if replaces_monitor => Phrase::StepKubectlHost.into(),
             _ => host,
         };
-        let text = match (self.commands, method) {
+        let phrase = match (self.commands, method) {
             ([TestMtu], Method::Rook) => Phrase::StepMtuRook,
             ([JoinWithLocation], Method::Cephadm) => Phrase::StepLocationCephadm,
             ([JoinWithLocation], Method::Rook | Method::MicroCeph) => Phrase::StepLocationOtherTool,
             _ => self.text,
         };
-        let text = text.with("host", host).with("mon", mon).with("first", first_monitor);
-        let prerequisites = self.prerequisites(method).into_iter().rev();
-        prerequisites
-            .fold(text, |text, prerequisite| Phrase::ReportSentences.with("first", prerequisite).with("second", text))
+
+        let mut text = phrase.with("host", host).with("mon", mon).with("first", first_monitor);
+        for prerequisite in self.prerequisites(method).into_iter().rev() {
+            text = Phrase::ReportSentences.with("first", prerequisite).with("second", text);
+        }
+        text
     }
 
     fn prerequisites(&self, method: Method) -> Vec<Phrase> {
         let has_any_command = |candidates: &[Command]| self.commands.iter().any(|command| candidates.contains(command));
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
         let needs_admin_key = self.commands.iter().any(|command| command.needs_admin_key(method));
+
         let prerequisites: &[(bool, Phrase)] = match method {
             Method::Packages => &[
                 (has_any_command(&[Rebuild, RestoreKey, QuorumKeyChecksum]), Phrase::StepNeedsKeyring),
