@@ -173,6 +173,7 @@ impl World {
         seed_monmap.epoch = 0;
 
         monitor.store = Store { monmap: Arc::new(seed_monmap), ..Store::default() };
+        // Rebuild the in-memory state from the new store.
         monitor.end();
         self.checker.disk_wiped(mon);
     }
@@ -255,6 +256,7 @@ impl World {
         let timers_first = self.wire.session() == Session::Messenger;
         deferred_tasks.sort_by_cached_key(|(due_at, task)| {
             let goes_last = timers_first && matches!(task, Due::Arrival { .. });
+            // Equivalent to the key `(goes_last, due_at)`.
             u64::from(goes_last) << 63 | due_at.as_micros()
         });
 

@@ -65,10 +65,13 @@ named! {
         EndDied => "end_died",
         /// A monitor closed its sessions because its rank changed.
         SessionDropped => "session_dropped",
+        /// Random loss in a lossy session.
         Network => "network",
+        /// The link is cut, and either has no session to hold the message or has too many held messages.
         Cut => "cut",
         /// The message was sent in a session with a process that has since restarted.
         StaleSession => "stale_session",
+        /// An action dropped the message deliberately: either this single message, or its kind with a filter.
         ByHand => "by_hand",
     }
 }
@@ -187,6 +190,7 @@ impl Event {
     /// Folds the event into a rolling hash that identifies the run's history.
     pub fn fold(&self, hash: u64) -> u64 {
         let hash = self.hash_words().into_iter().fold(hash, mix_word);
+        // Skip an empty second word, so that the hashes of runs with only short paths do not depend on `PATH_MAX`.
         match pack_branches(&self.path[BRANCHES_PER_WORD..]) {
             0 => hash,
             extra_branches => mix_word(hash, extra_branches),
@@ -248,6 +252,7 @@ impl Trace {
         }
         self.events.push(event);
 
+        // A replayed event is not new, so it must not be added to the key events again.
         if id > self.last_id {
             self.last_id = id;
             if event.is_kept() {

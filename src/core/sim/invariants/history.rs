@@ -15,6 +15,7 @@ struct StoreState {
     last_committed: u64,
     /// The latest event that changed `last_committed` or `accepted`.
     changed_by: Option<EventId>,
+    /// The last value that the monitor accepted, even if its store has since cleared it.
     accepted: Option<Accepted>,
 }
 
@@ -120,6 +121,8 @@ impl HistoryChecker {
         }
     }
 
+    /// Checks a commit against the earlier ones. A recent version must keep its value, a version too old to be
+    /// remembered must not have a new value, and any other version must be the newest.
     fn check_version_unchanged(
         &mut self,
         version_number: u64,
@@ -219,6 +222,7 @@ pub(super) fn check_proposal_numbers(
     reporter.ensure(is_valid || is_syncing, Property::ProposalNumbers, previous.last_pn_changed_by);
 }
 
+/// Returns whether a peer accepted `value` as `version`. A peer that has already committed that version counts too.
 fn has_accepted(peer_store: &StoreState, version: u64, value: &Value) -> bool {
     let accepted = peer_store.accepted.as_ref();
     peer_store.last_committed >= version

@@ -183,6 +183,7 @@ fn has_valid_leader(monitor: &Monitor) -> bool {
     match monitor.state {
         State::Leader => is_leader_allowed && leader == own_rank,
         State::Peon if strategy == Strategy::Connectivity => is_leader_allowed && leader != own_rank,
+        // The lowest rank wins, so a peon can have a lower rank than its leader only if it may not lead.
         State::Peon => is_leader_allowed && (leader < own_rank || disallowed.contains(own_rank)),
         _ => true,
     }

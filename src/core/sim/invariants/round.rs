@@ -119,6 +119,7 @@ fn check_acks(
     };
 
     for (epoch, quorum) in observation.victories() {
+        // A victory starts a new epoch, so its votes are from the previous one.
         check_voters(quorum, epoch.wrapping_sub(1));
     }
 
@@ -129,6 +130,8 @@ fn check_acks(
     }
 }
 
+/// Checks SAFE-5: a candidate has acked no other monitor, a monitor becomes a candidate only by starting an election,
+/// and a vote moves within an epoch only to a better candidate.
 fn check_vote(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut ViolationReporter<'_>) {
     let elector = &observation.monitor.elector;
     let is_candidate = elector.electing_me();

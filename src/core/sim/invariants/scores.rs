@@ -12,7 +12,7 @@ type ReportVersion = (u32, u64);
 #[derive(Clone, Debug, Default)]
 pub(super) struct ScoreChecker {
     tracker_version: ReportVersion,
-    /// The last version seen of each peer's report, indexed by rank.
+    /// The last version seen of each peer's report, indexed by rank. Empty until the first check.
     versions_by_rank: Vec<Option<ReportVersion>>,
     /// The event of the previous check, or `None` after a boot or a change of ranks.
     last_check_event: Option<EventId>,
@@ -63,7 +63,6 @@ impl ScoreChecker {
 
     fn check_tracker(&mut self, tracker: &ConnectionTracker, event: EventId, reporter: &mut ViolationReporter<'_>) {
         let tracker_version = (tracker.epoch, tracker.version);
-        let has_previous_check = self.last_check_event.is_some();
         let mut is_valid = true;
         for (rank, report) in tracker.peer_reports.iter() {
             if self.versions_by_rank.len() <= rank.index() {
@@ -72,12 +71,12 @@ impl ScoreChecker {
             let previous_version = self.versions_by_rank[rank.index()];
             let version = (report.epoch, report.version);
 
-            if has_previous_check && let Some(previous_version) = previous_version {
+            if let Some(previous_version) = previous_version {
                 // A monitor's own report may only change together with its tracker's version.
                 let must_not_change = tracker.rank == Some(rank) && tracker_version == self.tracker_version;
                 is_valid &= if must_not_change { version == previous_version } else { version >= previous_version };
             }
-            if !has_previous_check || previous_version != Some(version) {
+            if previous_version != Some(version) {
                 is_valid &= has_valid_scores(report);
                 self.versions_by_rank[rank.index()] = Some(version);
             }

@@ -39,8 +39,12 @@ impl Wire {
         if endpoint.connect_attempt.is_some() {
             return;
         }
+
+        // A half-open endpoint does not know that its peer has ended, so it retransmits on the old connection. Each
+        // retransmission counts as an attempt.
         if endpoint.is_half_open && endpoint.retry_schedule.is_none() {
-            self.begin_retransmission(now, from, to, false);
+            let is_only_ack_lost = false;
+            self.begin_retransmission(now, from, to, is_only_ack_lost);
         }
 
         let endpoint = self.endpoint_mut(from, to);
@@ -123,17 +127,23 @@ impl Wire {
 
         let acceptor_endpoint = self.endpoint(to, from);
         let has_earlier_session = acceptor_endpoint.peer_incarnation > 0;
+        // Two processes that already know each other resume their session, whatever the sequence number.
         let is_reconnect = self.endpoint(from, to).peer_incarnation == acceptor.incarnation
             && acceptor_endpoint.peer_incarnation == initiator.incarnation;
-        if has_earlier_session && !is_reconnect && seq < acceptor_endpoint.peer_seq {
+        let is_seq_stale = has_earlier_session && !is_reconnect && seq < acceptor_endpoint.peer_seq;
+        if is_seq_stale {
             return ConnectOutcome::Refused;
         }
-        if !has_earlier_session && acceptor_endpoint.connect_attempt.is_some() && to < from {
+
+        let are_both_connecting = !has_earlier_session && acceptor_endpoint.connect_attempt.is_some();
+        if are_both_connecting && to < from {
             return ConnectOutcome::WaitForPeer;
         }
         ConnectOutcome::Accepted
     }
 
+    /// Schedules the next attempt after a failed one: at the next retransmission if the endpoint is half-open, and
+    /// otherwise after a longer backoff.
     fn retry_connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         let endpoint = self.endpoint_mut(from, to);
         let attempt_at = match &mut endpoint.retry_schedule {

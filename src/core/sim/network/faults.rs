@@ -21,13 +21,14 @@ impl Wire {
         if link.cut_by.is_some() && link.how == cut_mode {
             return Vec::new();
         }
+        // If only the mode changes, the first cut remains the cause.
         link.cut_by.get_or_insert(cause);
         link.how = cut_mode;
 
         match self.session {
             Session::Lossless => self.hold_matching_messages(now, from, to, &|_| true),
             Session::Messenger => self.cut_sessions(now, from, to, queue),
-            Session::Lossy => return self.take_in_flight(now, from, to),
+            Session::Lossy => return self.take_traveling_messages(now, from, to),
         }
         Vec::new()
     }
@@ -48,7 +49,7 @@ impl Wire {
             };
             match flight.due {
                 // Hold only messages that are still traveling. An overdue one has arrived, and is waiting for a paused
-                // receiver.
+                // receiver. Once one message is held, hold the later ones too, so that they cannot overtake it.
                 Some(arrives_at) if arrives_at > now && (predicate(flight) || !held_slots.is_empty()) => {
                     flight.from_way = flight.progress(now);
                     flight.due = None;
@@ -127,8 +128,10 @@ impl Wire {
         }
     }
 
-    /// Ends a monitor's sessions and returns the lost messages, oldest first. Outgoing messages that are waiting for a
-    /// paused receiver have already arrived, and are kept.
+    /// Ends a monitor's sessions and returns the lost messages, oldest first.
+    ///
+    /// All incoming messages are lost. After a clean close, outgoing messages that have departed still arrive.
+    /// Otherwise, only those that have arrived and are waiting for a paused receiver are kept.
     pub fn end_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) -> Vec<Flight> {
         if self.session == Session::Lossy {
             // Without sessions, only incoming messages are lost.

@@ -41,7 +41,7 @@ impl Wire {
     }
 
     /// Removes and returns the messages that are still traveling on a link.
-    pub(super) fn take_in_flight(&mut self, now: Time, from: MonId, to: MonId) -> Vec<Flight> {
+    pub(super) fn take_traveling_messages(&mut self, now: Time, from: MonId, to: MonId) -> Vec<Flight> {
         self.take_matching_messages(&|flight| flight.is_on_link(from, to) && flight.is_due_after(now))
     }
 }

@@ -181,6 +181,8 @@ impl Wire {
             (true, false) => peer_endpoint.is_half_open = true,
             (false, _) => {}
         }
+
+        // The process keeps running, but both sides forget the session, so their next connection counts as the first.
         if disconnect_kind == End::Dropped {
             peer_endpoint.clear_pending();
             peer_endpoint.peer_incarnation = 0;
@@ -241,6 +243,7 @@ impl Wire {
             return Some(resumes_at);
         }
 
+        // If only acknowledgments are lost, messages keep arriving until the first retransmission timeout.
         let has_yet_to_stall = endpoint.stalls_at.is_some_and(|stalls_at| now < stalls_at);
         let is_delivering = has_yet_to_stall && !self.is_cut(self.link_index(from, to));
         is_delivering.then_some(now)
@@ -277,6 +280,7 @@ impl Wire {
     fn stall_session(&mut self, now: Time, from: MonId, to: MonId) {
         for (sender, receiver, is_cut) in [(from, to, true), (to, from, false)] {
             let first_departure = self.earliest_departure(now, sender, receiver);
+            // The reverse direction only loses acknowledgments, so its messages that have departed still arrive.
             self.hold_matching_messages(now, sender, receiver, &|flight| is_cut || flight.left > now);
             self.endpoint_mut(sender, receiver).resumes_at = None;
 
@@ -294,10 +298,12 @@ impl Wire {
     pub(super) fn heal_sessions(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) -> Time {
         self.clear_finished_retries(now, from, to);
         if self.session_state(from, to) != SessionState::Open {
+            // A broken session resumes with the next connection attempt from either side.
             let attempts = [self.endpoint(from, to).connect_attempt, self.endpoint(to, from).connect_attempt];
             return attempts.into_iter().flatten().map(|attempt| attempt.due_at).min().unwrap_or(now);
         }
         if self.is_cut(self.link_index(from, to)) || self.is_cut(self.link_index(to, from)) {
+            // The session stays stalled until both directions work. Healing the last one resumes it.
             return now;
         }
 
@@ -339,6 +345,7 @@ impl Wire {
         }
     }
 
+    /// Returns the departure time of the oldest message that is traveling on a link, if any.
     fn earliest_departure(&self, now: Time, from: MonId, to: MonId) -> Option<Time> {
         self.flights()
             .filter(|flight| flight.is_on_link(from, to) && flight.left <= now && flight.is_due_after(now))
@@ -346,6 +353,7 @@ impl Wire {
             .min()
     }
 
+    /// Starts the retry schedule of a packet that was sent at `sent_at` and will not be acknowledged.
     pub(super) fn begin_retransmission(&mut self, sent_at: Time, from: MonId, to: MonId, is_only_ack_lost: bool) {
         let link_index = self.link_index(from, to);
         let timeout = sample_retransmit_timeout(self.latency_of(from, to), &mut self.messenger.link_rngs[link_index]);
@@ -388,6 +396,7 @@ impl Wire {
         self.messenger.session_states[index] = state;
     }
 
+    /// Returns the state of a link's session. Under other models, a link always passes, even if it is cut.
     pub fn state_of(&self, now: Time, from: MonId, to: MonId) -> LinkState {
         if self.session != Session::Messenger {
             return LinkState::Passes;

@@ -4,6 +4,10 @@
 //! releases them in order. When a process dies, its messages in flight are lost; after a clean close, those that it has
 //! already sent still arrive.
 //!
+//! A message is *in flight* from when it is sent until it is handled or lost. During that time, it is either
+//! *scheduled*, with an arrival time, or *held* until its link recovers. [`Wire::flights`] returns both kinds,
+//! [`Wire::flying`] only the scheduled ones, and [`Wire::held`] only the held ones.
+//!
 //! * `faults`: cuts, filters, changes of latency and loss, and the end of sessions.
 //! * `messenger`: adds the timing of real sessions: retransmission, backoff and stale sessions.
 //! * `connect`: connection setup for messenger sessions; `retries`: their retry schedules.
@@ -34,20 +38,21 @@ pub use messenger::LinkState;
 pub use settings::{How, Network, Session, Share};
 pub use tamper::Order;
 
-/// The full length of a link in the units of [`Flight::progress`], which reaches this value on arrival.
+/// The full length of a link. [`Flight::progress`] counts thousandths of it, and reaches this value on arrival.
 pub const WAY: u16 = 1_000;
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
+    /// The send event.
     pub sent_by: EventId,
     pub to: MonId,
     /// The 1-based position among messages of this kind on this link. Scenarios use it to identify the message.
     pub ordinal: u32,
     pub message: Message,
     pub sent: Time,
-    /// The time at which the message leaves the sender, or moves again after a cut link held it. Can be in the future
-    /// while a retransmission is pending.
+    /// The departure time: when the message leaves the sender, or moves again after a cut link held it. Can be in the
+    /// future while a retransmission is pending.
     pub left: Time,
     /// The distance already traveled at departure, in thousandths of the link. Zero unless a cut held the message.
     pub from_way: u16,
@@ -145,6 +150,7 @@ pub struct Link {
 }
 
 impl Link {
+    /// Returns whether the link's filter drops messages of this kind.
     pub fn loses(&self, kind: Kind) -> bool {
         self.filter.is_some_and(|(kind_mask, _)| kind_mask & kind_bit(kind) != 0)
     }
@@ -231,6 +237,7 @@ impl Wire {
         all_links(self.monitor_count).zip(&self.links).filter(|(_, link)| link.cut_by.is_some()).map(|(ends, _)| ends)
     }
 
+    /// Returns the number of messages in flight, whether scheduled or held.
     pub fn in_flight(&self) -> usize {
         self.flights.len() - self.free_slots.len()
     }
@@ -243,12 +250,12 @@ impl Wire {
         link_bytes + flight_bytes + endpoint_bytes
     }
 
-    /// Returns all messages in flight, including held ones, in arbitrary order.
+    /// Returns all messages in flight, whether scheduled or held, in arbitrary order.
     pub fn flights(&self) -> impl Iterator<Item = &Flight> {
         self.flights.iter().flatten()
     }
 
-    /// Returns the messages that have an arrival time, and so are not waiting on a cut link.
+    /// Returns only the scheduled messages: those that have an arrival time, and so are not held on a link.
     pub fn flying(&self) -> impl Iterator<Item = &Flight> {
         self.scheduled_slots.iter().filter_map(|slot| self.flights[*slot as usize].as_ref())
     }
@@ -258,6 +265,7 @@ impl Wire {
         self.link(from, to).held_slots.iter().map(|slot| self.flights[*slot as usize].as_ref())
     }
 
+    /// Returns the number of messages in flight, indexed by [`Kind`].
     pub const fn counts(&self) -> &[u32; Kind::COUNT] {
         &self.flight_counts_by_kind
     }
@@ -292,6 +300,7 @@ impl Wire {
 
         let link = &self.links[link_index];
         let immediate_loss = if link.loses(kind) {
+            // A filter is set by an action, so its losses count as deliberate drops.
             let filtered_by = link.filter.map(|(_, cause)| cause);
             Some((Loss::ByHand, filtered_by))
         } else {
@@ -303,13 +312,15 @@ impl Wire {
         };
         if immediate_loss.is_some() {
             self.take(slot);
+            // Discard the requests for this message, or they would apply to the next one that is sent.
+            self.take_ready_tamper_requests();
+            return immediate_loss;
         }
 
         if self.pending_tamper_requests.is_empty() {
-            immediate_loss
-        } else {
-            self.apply_pending_tamper_requests(now, slot, immediate_loss, queue)
+            return None;
         }
+        self.apply_ready_tamper_requests(now, slot, queue)
     }
 
     fn send_lossless(&mut self, now: Time, link_index: usize, slot: u32, queue: &mut Queue) -> LostAtOnce {
@@ -365,6 +376,7 @@ impl Wire {
             // Add at least 1 µs, so that simulated time advances even with zero latency.
             arrives_at = arrives_at.max(departs_at.just_after());
         } else {
+            // Sessions are ordered, so a message cannot overtake the previous one.
             arrives_at = arrives_at.max(link.last_arrival_time.just_after());
             link.last_arrival_time = arrives_at;
         }
@@ -403,6 +415,7 @@ impl Wire {
         is_current.then_some(flight.to)
     }
 
+    /// Removes and returns the message in `slot`, and frees the slot.
     pub fn take(&mut self, slot: u32) -> Option<Flight> {
         let flight = self.flights.get_mut(slot as usize)?.take();
         if let Some(flight) = &flight {

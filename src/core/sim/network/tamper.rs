@@ -37,15 +37,8 @@ impl Wire {
         message.ordinal <= sent_count
     }
 
-    /// Applies the saved tamper requests for the message that was just sent, unless `loss_reason` shows it is already
-    /// lost. Returns the reason for the loss, if any.
-    pub(super) fn apply_pending_tamper_requests(
-        &mut self,
-        now: Time,
-        slot: u32,
-        loss_reason: LostAtOnce,
-        queue: &mut Queue,
-    ) -> LostAtOnce {
+    /// Removes and returns the saved requests for the message that was just sent.
+    pub(super) fn take_ready_tamper_requests(&mut self) -> Vec<Order> {
         let mut ready_requests = Vec::new();
         for request in std::mem::take(&mut self.pending_tamper_requests) {
             if self.was_sent(request.message) {
@@ -54,11 +47,13 @@ impl Wire {
                 self.pending_tamper_requests.push(request);
             }
         }
-        if loss_reason.is_some() {
-            return loss_reason;
-        }
+        ready_requests
+    }
 
-        for request in ready_requests {
+    /// Applies the saved requests for the message that was just sent, which is in `slot`. Returns the loss if one of
+    /// them drops it.
+    pub(super) fn apply_ready_tamper_requests(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
+        for request in self.take_ready_tamper_requests() {
             let dropped_message = self.tamper_with_message(now, slot, request.deed, queue);
             if dropped_message.is_some() {
                 return Some((Loss::ByHand, Some(request.by)));
@@ -166,6 +161,7 @@ impl Wire {
                 continue;
             };
             if !flight.has_arrived(now) {
+                // A message that is awaiting a retransmission has a departure time in the future.
                 flight.left = flight.left.min(now);
                 self.remove_from_held(slot);
                 self.schedule_arrival(slot, now, queue);

@@ -114,7 +114,11 @@ impl World {
         self.serving_leader = leader;
         self.map_update_outages.update(leader.is_none(), self.now);
 
-        if self.startup.is_none_or(|startup| !startup.is_final && has_started_or_stopped) {
+        let may_affect_startup = match self.startup {
+            None => true,
+            Some(startup) => !startup.is_final && has_started_or_stopped,
+        };
+        if may_affect_startup {
             self.track_startup();
         }
     }
@@ -130,7 +134,8 @@ impl World {
     fn record_end_of_startup_quorum(&mut self) {
         let Some(startup) = &mut self.startup else { return };
         let (_, max_latency) = self.wire.latency;
-        let race_window = ELECTION_RACE_WINDOW + max_latency.times_milli(2_000);
+        let max_round_trip = max_latency.times_milli(2_000);
+        let race_window = ELECTION_RACE_WINDOW + max_round_trip;
         startup.was_quorum_brief = self.now.since(startup.ended_at) < race_window;
     }
 
@@ -140,7 +145,8 @@ impl World {
         let is_reelection = quorum == previous_stats.quorum
             && previous_stats.was_quorum_brief
             && previous_stats.reelection_count < MAX_STARTUP_REELECTIONS;
-        if quorum.len() <= previous_stats.quorum.len() && !is_reelection {
+        let extends_startup = quorum.len() > previous_stats.quorum.len() || is_reelection;
+        if !extends_startup {
             self.finish_startup();
             return;
         }

@@ -154,18 +154,17 @@ impl World {
     fn run_timecheck(
         &mut self,
         mon: MonId,
-        rounds_with_skew: u32,
+        previous_rounds_with_skew: u32,
         cause: Option<EventId>,
         trace: &mut Trace,
     ) -> EventId {
         self.clock_skews = self.measure_skews(mon);
+        let has_skew = !self.clock_skews.is_empty();
+        let rounds_with_skew = if has_skew { previous_rounds_with_skew + 1 } else { 0 };
 
         // When skew first disappears, schedule one more early check to confirm that it is gone.
-        let (backoff_steps, rounds_with_skew) = if self.clock_skews.is_empty() {
-            (rounds_with_skew.min(1), 0)
-        } else {
-            (rounds_with_skew + 1, rounds_with_skew + 1)
-        };
+        let has_skew_just_ended = !has_skew && previous_rounds_with_skew > 0;
+        let backoff_steps = if has_skew_just_ended { 1 } else { rounds_with_skew };
         let delay = timecheck_delay(&self.monitor(mon).options, backoff_steps);
         self.schedule_timecheck(mon, self.now + delay, rounds_with_skew);
 
@@ -183,7 +182,8 @@ impl World {
     }
 }
 
-/// Returns the delay until the next time check, as in Ceph's `timecheck_reset_event`.
+/// Returns the delay until the next time check, as in Ceph's `timecheck_reset_event`. Without skew, it is the regular
+/// interval. With skew, it starts shorter, and grows with each round up to that interval.
 fn timecheck_delay(options: &Options, rounds_with_skew: u32) -> Span {
     let backoff = options.mon_timecheck_skew_interval * u64::from(rounds_with_skew);
     let interval = options.mon_timecheck_interval.max(Span::MICROSECOND);

@@ -82,6 +82,7 @@ impl World {
             Event { cause: Some(cause), ..self.draft_message_event(&message.body, EventKind::Send, mon, receiver) };
         let send_id = self.record(draft_event, trace);
 
+        // With messenger sessions, the network decides even if the peer is down: it may hold the message for later.
         let immediate_loss = if self.process(receiver).up || self.wire.session() == Session::Messenger {
             self.wire.send(self.now, send_id, receiver, message, &mut self.queue)
         } else {
@@ -89,11 +90,13 @@ impl World {
         };
 
         if let Some((loss_reason, mut loss_cause)) = immediate_loss {
+            // The network does not know which event ended the receiver's process.
             if loss_cause.is_none() && matches!(loss_reason, Loss::PeerDown | Loss::StaleSession) {
                 loss_cause = self.process(receiver).ended_by;
             }
             self.record_loss(&draft_event, send_id, loss_reason, loss_cause, trace);
         } else if let Some(flight) = self.wire.crowded_out(mon, receiver) {
+            // A link can hold messages without being cut. The new message is then the cause, as it displaced this one.
             let loss_cause = self.wire.link(mon, receiver).cut_by.unwrap_or(send_id);
             self.record_lost_message(&flight, Loss::Cut, loss_cause, trace);
         }
@@ -119,6 +122,7 @@ impl World {
         let event = self.record(draft_event, trace);
         self.checker.disturbed(event);
 
+        // Skip pings, because no timer waits for one, so their loss cannot explain a timeout.
         if let (Some(from), Some(to), Some(kind)) = (send_event.mon, send_event.peer, send_event.message)
             && kind != Kind::Ping
         {

@@ -46,8 +46,10 @@ pub struct Process {
     /// The latest clock jump that moved this process's timers.
     pub jump: Option<Jump>,
     pub starts: Starts,
-    /// Whether the monitor starts as a monmap member. A `boot` without arguments skips non-members.
+    /// Whether the monitor starts as a monmap member, or has a stored monmap with its own epoch. A `boot` without
+    /// arguments skips other monitors.
     pub seat: bool,
+    /// Whether the monitor's session has the execute capability, which election messages require.
     pub capable: bool,
     /// The timers, messages and other tasks that came due while the process was paused. They run when it resumes.
     pub(super) deferred_tasks: Vec<(Time, Due)>,
@@ -288,6 +290,7 @@ impl World {
         if self.last_outcome.path.choices().any(discards_message) {
             self.record_discarded_message(event, flight);
         }
+        // A late or rejected election message can excuse two victories in one round (SAFE-6c).
         if is_election_message
             && (self.is_late(flight) || self.last_outcome.path.choices().any(rejects_election_message))
         {
@@ -306,6 +309,7 @@ impl World {
         };
         let event = self.handle_input(mon, Input::Timer(timer), draft_event, trace);
 
+        // The probe and ping timers fire routinely during probing, so they do not show that the monitor gave up.
         let is_timeout = !matches!(timer, Timer::Probe | Timer::Ping);
         if is_timeout && self.monitors[mon.index()].state == State::Probing {
             self.processes[mon.index()].gave_up_by = Some(event);

@@ -132,7 +132,8 @@ impl World {
         self.checker.conflicting_commit()
     }
 
-    /// Returns [`Self::overwritten_commit`] if the majority rule is off. With it, the cause is a wiped store.
+    /// Returns [`Self::overwritten_commit`], but only if the majority rule is off. While that rule is on, such a commit
+    /// is due to a wiped store instead.
     pub(crate) fn conflicting_commit(&self) -> Option<(u64, EventId)> {
         if self.rules_off().contains(ElectionRule::Majority) { self.overwritten_commit() } else { None }
     }
@@ -151,6 +152,7 @@ impl World {
         self.serving_leader
     }
 
+    /// Returns the time since which map updates have been blocked, or `None` if they are not.
     pub const fn unwritable_since(&self) -> Option<Time> {
         self.map_update_outages.ongoing_since
     }
@@ -222,6 +224,7 @@ impl World {
         self.now.since(flight.sent) * 2 >= self.monitor(flight.to).options.mon_election_timeout
     }
 
+    /// Returns whether `mon`, or any monitor if it is `None`, has ever taken a decision branch.
     pub fn has_taken(&self, branch: Branch, mon: Option<MonId>) -> bool {
         match mon {
             Some(mon) => self.processes.get(mon.index()).is_some_and(|process| process.has_taken(branch)),

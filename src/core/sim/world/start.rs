@@ -152,6 +152,8 @@ impl<'a> MonitorBuilder<'a> {
             None if joined => &self.initial_map,
             None => &self.seed_map,
         };
+        // The monmap in the Paxos store. Unless the monitor is apart, its own monmap has epoch 0 and was never
+        // committed.
         let committed_map = match &own_map {
             Some(map) if spec.is_apart() => map,
             _ => &self.initial_map,
@@ -184,6 +186,7 @@ impl<'a> MonitorBuilder<'a> {
             let first_mon_index = self.cluster.monitors.iter().position(|other| other.fsid == spec.fsid);
             map.fsid += 1 + first_mon_index.unwrap_or_default() as u32;
         }
+        // Unlike its peers' monmaps, the monitor's own has the address on which it really listens.
         for member in &mut map.members {
             if member.name == Name(id.0) {
                 member.addr = self.listen_addr(id);
@@ -215,7 +218,8 @@ impl<'a> MonitorBuilder<'a> {
     }
 }
 
-/// Returns the oldest Paxos version that remains after trimming.
+/// Returns the oldest Paxos version that remains after trimming. A leader keeps `paxos_min` old versions, and trims
+/// only once it can remove more than `paxos_trim_min`.
 fn first_committed_after_trim(last_committed: u64, options: &Options) -> u64 {
     if last_committed.saturating_sub(1) > options.paxos_min.saturating_add(options.paxos_trim_min) {
         (last_committed - options.paxos_min).max(1)
@@ -229,7 +233,8 @@ fn addr_of(cluster: &Cluster, id: MonId) -> Addr {
     Addr(position.unwrap_or(id.index()) as u8)
 }
 
-/// Returns a monitor's site, which is the index of the first monitor with the same location.
+/// Returns a monitor's site, which is the index of the first monitor with the same location. The Luminous edition has
+/// no sites.
 fn site_of(cluster: &Cluster, id: MonId) -> Option<Site> {
     let location = cluster.monitors.get(id.index())?.location.as_deref()?;
     let first_mon_index = cluster.monitors.iter().position(|spec| spec.location.as_deref() == Some(location))?;
