@@ -55,6 +55,7 @@ impl EventRange {
         Ok(range)
     }
 
+    /// Returns whether `event` precedes the range, by time or by id.
     fn starts_after(self, event: &Event) -> bool {
         event.at < self.from || event.id.get() <= self.after
     }
@@ -224,8 +225,9 @@ impl Player {
     /// are no longer in memory.
     pub(in crate::player) fn events_in_range(&self, range: EventRange) -> (Vec<Event>, bool) {
         let retained_events = self.events();
+        let has_evicted_events = self.trace.window_offset > 0;
         let is_range_retained =
-            self.trace.window_offset == 0 || retained_events.first().is_some_and(|event| range.starts_after(event));
+            !has_evicted_events || retained_events.first().is_some_and(|oldest| range.starts_after(oldest));
         if !is_range_retained {
             return self.replay_events_in_range(range);
         }

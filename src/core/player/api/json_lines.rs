@@ -21,6 +21,7 @@ impl Player {
     /// Returns all events up to the current position, one per line, in chunks to limit memory use.
     pub fn lines(&self) -> Lines {
         let first_keyframe = self.history.latest_matching(|keyframe| keyframe.world.last_event() == 0);
+        // A replay has an empty scenario, but describing an action needs the real one.
         let replay = Self { scenario: self.scenario.clone(), ..self.replay_from(first_keyframe, Trace::default()) };
         Lines { replay, final_event_id: self.world.last_event() }
     }

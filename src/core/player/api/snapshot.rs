@@ -146,7 +146,7 @@ impl ViolationView {
     /// Replaces the English `text` with its translation.
     pub fn translate(&mut self, lang: Lang) {
         if let Some(property) = Property::ALL.into_iter().find(|property| property.id() == self.property) {
-            self.text = lang.broken(property);
+            self.text = describe_violation(property, lang);
         }
     }
 }
@@ -169,9 +169,10 @@ pub struct EventView {
     pub message_epoch: Option<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub timer: Option<&'static str>,
+    /// Why the message was lost, such as `cut`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<&'static str>,
-    /// The name of the action, such as `kill`.
+    /// The name of the action, such as `kill`. Its JSON name is `do`, which is a keyword in Rust.
     #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
     pub deed: Option<&'static str>,
     /// The full action in scenario syntax, such as `partition 0 1 | 2 3 4`.
@@ -190,6 +191,7 @@ pub struct EventView {
     /// The monitors in the `MON_CLOCK_SKEW` warning after this event. Set only for time checks.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub skewed: Option<Box<[u8]>>,
+    /// The last entry of `path`.
     pub branch: Option<&'static str>,
     /// The ids of the decision branches that the monitor took, in order.
     pub path: Vec<&'static str>,
@@ -197,6 +199,10 @@ pub struct EventView {
     /// For a timeout or a lost message, the id of the earlier event that explains it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub missing: Option<u32>,
+}
+
+fn describe_violation(property: Property, lang: Lang) -> &'static str {
+    lang.broken(property)
 }
 
 fn to_millis(at: Time) -> f64 {
@@ -264,7 +270,7 @@ impl Player {
         ViolationView {
             property: property.id(),
             event: id.get(),
-            text: Lang::En.broken(property),
+            text: describe_violation(property, Lang::En),
             mon: event.and_then(|event| event.mon).map(|mon| self.api_id(mon)),
             events: related_event_ids.into_iter().flatten().map(EventId::get).collect(),
         }
@@ -284,7 +290,7 @@ impl Player {
 
         MonitorView {
             mon: self.api_id(mon),
-            // A monitor that is down has no rank of its own, so use the newest monmap's.
+            // A monitor that is down has no rank of its own, so use its rank in the newest monmap.
             rank: rank_number(if process.up { monitor.rank } else { self.world().seat_of(mon) }),
             name: monitor_specs[mon.index()].name.clone(),
             state: monitor.state.name(),
@@ -315,7 +321,9 @@ impl Player {
         let link = world.wire().link(from, to);
         let state = world.wire().state_of(self.now(), from, to);
         let is_cut = link.cut_by.is_some();
-        let is_stalled = state != LinkState::Passes && from != to && world.process(from).up && world.process(to).up;
+        // A monitor has no session with itself or with a stopped peer, which is not a fault of the link.
+        let joins_two_processes = from != to && world.process(from).up && world.process(to).up;
+        let is_stalled = joins_two_processes && state != LinkState::Passes;
         if !is_cut && !is_stalled {
             return None;
         }

@@ -120,6 +120,7 @@ pub(crate) fn screen_time_us(phases: &[Phase], index: usize) -> Option<u64> {
     let screen_us = if is_shortened { default_screen_us / 2 } else { default_screen_us };
 
     if matches!(phase.kind, PhaseKind::Detect | PhaseKind::Wait) {
+        // Nothing moves in these phases, so slow one down only as far as is needed to make it visible.
         return Some(screen_us.min(duration_us.max(MIN_WAIT_SCREEN_US)));
     }
     // Play a long message phase in real time. Shortening it would make its messages too fast to follow.
@@ -183,6 +184,7 @@ impl Player {
     #[doc(hidden)]
     pub fn seek_phase(&mut self, first_event: u32, start: Time) {
         let Some(event_id) = NonZeroU32::new(first_event).map(EventId) else {
+            // Only the phase at the start of the run begins before any event.
             self.restart();
             return;
         };
@@ -190,6 +192,7 @@ impl Player {
         // Seek by event, because seeking by time would skip over phases that start at the same instant.
         let has_reached_event = self.go_to_event(event_id);
         if !has_reached_event {
+            // Only the lookahead has simulated the event so far.
             while self.world.last_event() < first_event {
                 if self.go_on().is_none() {
                     break;
@@ -319,11 +322,13 @@ impl PhaseClock {
             if *remaining_us >= needed_us {
                 *remaining_us -= needed_us;
                 self.unused_screen_us = 0;
+                // With a second run, the pace can end before this run's next phase starts.
                 let next_phase = phases.all().get(index + 1).copied().filter(|next| next.start == end);
                 return play_to(player, end, next_phase, step_budget);
             }
         }
 
+        // Simulated time advances in whole microseconds, which is coarse in slow motion, so carry the remainder over.
         let simulated_us = mul_div(*remaining_us, pace.rate.simulated_us, pace.rate.screen_us);
         let spent_us = mul_div(simulated_us, pace.rate.screen_us, pace.rate.simulated_us);
         self.unused_screen_us = *remaining_us - spent_us;
@@ -340,7 +345,10 @@ impl PhaseClock {
             (Some(end), Some(screen_us)) => {
                 PlaybackRate { simulated_us: end.since(phase.start).as_micros(), screen_us }
             }
-            _ => PlaybackRate { simulated_us: if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 }, screen_us: 1 },
+            _ => {
+                let real_time_factor = if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 };
+                PlaybackRate { simulated_us: real_time_factor, screen_us: 1 }
+            }
         };
         Pace { rate, end: phase.end }
     }
@@ -365,6 +373,8 @@ fn play_to(player: &mut Player, until: Time, next_phase: Option<Phase>, step_bud
         }
         if next_event_at.is_none() {
             player.advance_to(until);
+            // If the goal is `next_phase`, only its first event counts as reaching it. A question can stop the clock
+            // before `until`.
             return next_phase.is_none() && player.now() == until;
         }
 

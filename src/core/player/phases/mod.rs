@@ -153,7 +153,11 @@ impl Phases {
             keyframe.world.last_event().saturating_add(MIN_HISTORY_EVENTS) <= current_event_id
         });
         let lookahead = player.replay_from(keyframe, Trace::default());
+
+        // The classifier knows nothing about the events before the keyframe, so the phases just after it are
+        // unreliable, unless it is the start of the run.
         let keyframe_event_id = lookahead.world.last_event();
+        let first_valid_event = if keyframe_event_id == 0 { 0 } else { keyframe_event_id + MIN_HISTORY_EVENTS / 2 };
 
         let mut phases = Self {
             episodes,
@@ -161,7 +165,7 @@ impl Phases {
             lookahead,
             lookahead_events,
             phases: Vec::new(),
-            first_valid_event: if keyframe_event_id == 0 { 0 } else { keyframe_event_id + MIN_HISTORY_EVENTS / 2 },
+            first_valid_event,
             followed_mon,
         };
         phases.advance_lookahead(player);
@@ -181,8 +185,9 @@ impl Phases {
             self.lookahead_events = LOOKAHEAD_SLICE_EVENTS;
         }
 
-        let last_valid_event = self.lookahead.world.last_event().saturating_add(MIN_HISTORY_EVENTS);
-        let mut can_continue = (self.first_valid_event..=last_valid_event).contains(&player.world.last_event());
+        // If the player has passed the lookahead, catch up only if that replays no more events than rebuilding would.
+        let catch_up_limit = self.lookahead.world.last_event().saturating_add(MIN_HISTORY_EVENTS);
+        let mut can_continue = (self.first_valid_event..=catch_up_limit).contains(&player.world.last_event());
         if can_continue && !is_same_run {
             can_continue = self.rewind_to_change(player);
         }
@@ -210,20 +215,23 @@ impl Phases {
     /// Moves the lookahead back to a working quorum shortly before the script changed. Returns whether there is one.
     fn rewind_to_change(&mut self, player: &Player) -> bool {
         let changed_at = self.script_change_time(player);
-        let quorum_index = |world: &World| {
+        let rewind_target = |world: &World| {
             let is_recent = world.last_event().saturating_add(MIN_HISTORY_EVENTS) > player.world.last_event();
-            if !is_recent || world.now() >= changed_at {
-                return None;
-            }
-            let index = self.phases.iter().rposition(|phase| phase.first_event <= world.last_event())?;
-            (self.phases[index].kind == PhaseKind::Quorum).then_some(index)
+            if is_recent && world.now() < changed_at { self.quorum_phase_index(world.last_event()) } else { None }
         };
-        let keyframe = player.history.latest_matching(|keyframe| quorum_index(&keyframe.world).is_some());
-        let Some(index) = quorum_index(&keyframe.world) else { return false };
+        let keyframe = player.history.latest_matching(|keyframe| rewind_target(&keyframe.world).is_some());
+        // Check again, because `latest_matching` returns the first keyframe if none matches.
+        let Some(index) = rewind_target(&keyframe.world) else { return false };
 
         self.classifier.rewind_to(index);
         self.lookahead = player.replay_from(keyframe, Trace::default());
         true
+    }
+
+    /// Returns the index of the phase that contains an event, if that is a Quorum phase.
+    fn quorum_phase_index(&self, event_id: u32) -> Option<usize> {
+        let index = self.phases.iter().rposition(|phase| phase.first_event <= event_id)?;
+        (self.phases[index].kind == PhaseKind::Quorum).then_some(index)
     }
 
     /// Returns the time of the first action in which the scripts of `player` and the lookahead differ, or the position
@@ -244,6 +252,7 @@ impl Phases {
 
     /// Does a bounded amount of the outstanding work on the lookahead and the episodes. Returns whether none remains.
     pub fn work_slice(&mut self, player: &Player) -> bool {
+        // Raise the event limit one slice at a time while it is what stops the lookahead, and otherwise all at once.
         if self.lookahead_events < MAX_LOOKAHEAD_EVENTS {
             let is_at_limit =
                 self.lookahead.world.last_event() >= player.world.last_event().saturating_add(self.lookahead_events);
@@ -260,6 +269,7 @@ impl Phases {
     pub fn follow_side_of(&mut self, monitor: Option<MonId>) {
         if self.followed_mon != monitor {
             self.followed_mon = monitor;
+            // Invalidate all phases, so that the next update rebuilds them.
             self.first_valid_event = u32::MAX;
         }
     }
@@ -330,7 +340,7 @@ impl Phases {
         let side = self.followed_side(&player.world).to_vec();
         let mut focus = Focus { phase: Some(kind), candidate, epoch, side, ..Focus::default() };
 
-        // Monitors that have yet to start are not faulty.
+        // Show no faults before the first episode, because monitors that have yet to start are not faulty.
         let Some(episode) = self.episodes.current(player) else { return focus };
         focus.outcome = episode.outcome();
         focus.faults = player.world.faults();

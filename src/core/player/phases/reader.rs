@@ -37,9 +37,9 @@ impl<'a> PartitionSide<'a> {
     fn messages_in_flight(self) -> impl Iterator<Item = &'a Flight> {
         let is_relevant =
             move |flight: &&Flight| is_non_periodic(flight.message.body.kind()) && self.contains(flight.message.from);
-        let is_moving =
-            move |flight: &&Flight| flight.due.is_some() && self.world.process(flight.to).paused_by.is_none();
-        self.world.wire().flying().filter(is_moving).filter(is_relevant)
+        let is_deliverable = move |flight: &&Flight| self.world.process(flight.to).paused_by.is_none();
+        let scheduled_messages = self.world.wire().flying();
+        scheduled_messages.filter(is_deliverable).filter(is_relevant)
     }
 
     /// Returns whether messages other than leases and pings are in flight, or the leader is writing an update to disk.
@@ -198,6 +198,7 @@ impl PhaseClassifier {
     fn process_event(&mut self, event: &Event, step: Step, world: &World) {
         let is_election_event = event.kind == EventKind::Victory || starts_round(event);
         let has_victory = self.burst.as_ref().is_some_and(|burst| burst.victory.is_some());
+        // A burst describes at most one victory, so the next election gets its own.
         if is_election_event && has_victory {
             self.close_burst();
         }
@@ -216,6 +217,7 @@ impl PhaseClassifier {
             (EventKind::Send, Some(Kind::Ack), Some(candidate)) => {
                 burst.record_candidate(candidate, rank_of(candidate), event.message_epoch, Some(mon), step);
             }
+            // Messages that follow the victory belong to its Victory and Recover phases, and start no other.
             (EventKind::Send, Some(kind), _) if burst.victory.is_none() => {
                 burst.record_message(kind, step);
                 if kind == Kind::Propose {
@@ -227,10 +229,7 @@ impl PhaseClassifier {
     }
 
     fn open_burst(&mut self, trigger: &Event, step: Step, side: PartitionSide<'_>) {
-        if let (EventKind::Timer, Some(monitor), Some(timer)) = (trigger.kind, trigger.mon, trigger.timer)
-            && matches!(timer, Timer::LeaseTimeout | Timer::LeaseAck | Timer::Collect | Timer::Accept | Timer::Ping)
-            && trigger.state != trigger.state_before
-        {
+        if let Some((monitor, timer)) = detecting_timeout(trigger) {
             self.add_detect_phase(monitor, timer, step);
         }
         self.last_action_step = None;
@@ -284,10 +283,12 @@ impl PhaseClassifier {
         let is_election_in_progress = matches!(last_phase.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
         let has_waiting_monitor = side.has_waiting_monitor();
 
-        // While a quorum is serving, a monitor that was left out or is only probing does not start a Wait phase.
         let phase = if has_waiting_monitor && is_election_in_progress {
+            // The election is waiting for a timer, and keeps its candidate.
             Phase { candidate: last_phase.candidate, epoch: last_phase.epoch, ..step.to_phase(PhaseKind::Wait) }
         } else if has_waiting_monitor && !side.has_serving_leader() && !last_phase.kind.is_steady() {
+            // A burst has ended without a quorum, and a monitor will try again. If a quorum is serving, a monitor that
+            // was left out or is only probing does not start a Wait phase.
             step.to_phase(PhaseKind::Wait)
         } else {
             step.to_phase(side.steady_phase_kind())
@@ -297,6 +298,17 @@ impl PhaseClassifier {
             append_phase(&mut self.phases, phase);
         }
     }
+}
+
+/// Returns the monitor and the timer if the event is a timeout that detects a fault: the timer is one that watches for
+/// silent peers, and it changed the monitor's state.
+fn detecting_timeout(event: &Event) -> Option<(MonId, Timer)> {
+    let (EventKind::Timer, Some(monitor), Some(timer)) = (event.kind, event.mon, event.timer) else {
+        return None;
+    };
+    let watches_peers =
+        matches!(timer, Timer::LeaseTimeout | Timer::LeaseAck | Timer::Collect | Timer::Accept | Timer::Ping);
+    (watches_peers && event.state != event.state_before).then_some((monitor, timer))
 }
 
 /// Whether the event sends a message that belongs to the start of an election.
@@ -319,8 +331,9 @@ fn append_phase(phases: &mut Vec<Phase>, mut phase: Phase) {
 
     if let Some(last) = phases.last_mut() {
         let is_standalone = |kind: PhaseKind| kind.is_steady() || kind == PhaseKind::Commit;
-        let starts_round = phase.kind <= last.kind || is_standalone(phase.kind) || is_standalone(last.kind);
-        phase.round = last.round + u32::from(starts_round);
+        // The phases of a round occur in the order of `PhaseKind`, so going back means that another one has begun.
+        let is_new_round = phase.kind <= last.kind || is_standalone(phase.kind) || is_standalone(last.kind);
+        phase.round = last.round + u32::from(is_new_round);
         last.end = Some(phase.start);
     }
     phases.push(phase);

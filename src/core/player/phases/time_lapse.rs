@@ -99,21 +99,23 @@ fn shorten(periods: &mut [Period], limit_us: u64) {
         period.screen_us = period.screen_us.min(MAX_IDLE_US);
     }
 
-    let first = periods.iter().find_map(|period| period.round);
-    let deciding = deciding_round(periods);
-    let is_deciding = |period: &Period| !period.is_idle() && period.round == deciding;
-    let is_first = |period: &Period| period.round == first && first != deciding;
+    // Each period is in exactly one of three groups. Idle time is in the last.
+    let first_round = periods.iter().find_map(|period| period.round);
+    let deciding_round = find_deciding_round(periods);
+    let is_deciding = |period: &Period| !period.is_idle() && period.round == deciding_round;
+    let is_first = |period: &Period| period.round == first_round && first_round != deciding_round;
     let is_other = |period: &Period| !is_deciding(period) && !is_first(period);
 
     let deciding_us = fit(periods, &is_deciding, MAX_ROUND_US);
     let remainder_us = limit_us.saturating_sub(deciding_us).max(MIN_REMAINDER_US);
+    // Keep up to half of the remainder for the other periods, so that the first round cannot use it all.
     let reserved_us = total_us(periods, &is_other).min(remainder_us / 2);
     let first_us = fit(periods, &is_first, remainder_us - reserved_us);
     fit(periods, &is_other, remainder_us - first_us);
 }
 
 /// Returns the last round with a vote and a victory, or else the last one that comes closest.
-fn deciding_round(periods: &[Period]) -> Option<u32> {
+fn find_deciding_round(periods: &[Period]) -> Option<u32> {
     let has_phase = |round, kind| periods.iter().any(|period| period.round == Some(round) && period.kind == kind);
     let rounds = periods.iter().filter_map(|period| period.round);
     rounds.max_by_key(|round| (has_phase(*round, PhaseKind::Victory), has_phase(*round, PhaseKind::Vote)))
@@ -177,6 +179,7 @@ fn append_period(periods: &mut Vec<Period>, period: Period) {
     }
 }
 
+/// Returns the period from the position of `player` to the end of its phase, or to `stop` if that is earlier.
 fn current_period(phases: &Phases, player: &Player, stop: Time) -> Period {
     let phase = phases.current_phase(player);
     let phase_end = phases.known_end(player);
@@ -185,13 +188,15 @@ fn current_period(phases: &Phases, player: &Player, stop: Time) -> Period {
 
     let phase_us = phases.screen_time_us(player);
     let screen_us = match phase_us {
+        // A phase of zero duration takes its whole screen time. Any other takes the share that lies in the period.
         Some(phase_us) if phase_end == phase.start => phase_us,
         Some(phase_us) => mul_div(phase_us, end.since(start).as_micros(), phase_end.since(phase.start).as_micros()),
+        // Idle time is fast-forwarded, except for a lead-in that plays in real time.
         None => {
-            let slow_from = phases.fast_forward_end(player, stop).max(start).min(end);
-            let fast_us = slow_from.since(start).as_micros() / FAST_FORWARD_FACTOR;
-            let slow_us = end.since(slow_from).as_micros();
-            fast_us + slow_us
+            let lead_in_start = phases.fast_forward_end(player, stop).max(start).min(end);
+            let fast_forward_us = lead_in_start.since(start).as_micros() / FAST_FORWARD_FACTOR;
+            let lead_in_us = end.since(lead_in_start).as_micros();
+            fast_forward_us + lead_in_us
         }
     };
 
