@@ -52,6 +52,7 @@ impl Breakpoint {
         let parsed_text = upper_bound_text.as_deref().or(any_branch_text.as_deref()).unwrap_or(text);
 
         let (is_negated, conditions) = read_conditions(parsed_text, scenario)?;
+        // A duration that was not flipped was written as an upper bound, which would hold from the start.
         if upper_bound_text.is_none()
             && let Some(keyword) = conditions.iter().find_map(duration_keyword)
         {
@@ -67,12 +68,15 @@ impl Breakpoint {
         })
     }
 
+    /// Returns whether the breakpoint is met after a step. Branches and violations count only if they are in `events`,
+    /// the events of that step.
     fn is_met(&self, events: &[Event], world: &World, trace: &Trace) -> bool {
         let condition_holds = |condition: &Condition| match condition {
             Condition::BranchTaken(branch, mon) => events.iter().any(|event| self.matches_branch(event, *branch, *mon)),
             Condition::Violation(Some(id)) => violations(events).any(|property| property.id() == id),
             // `violation none` holds if this step has no violation.
             Condition::Violation(None) => violations(events).next().is_none(),
+            // In a breakpoint, the duration is a lower bound on the current outage.
             Condition::Outage(_) | Condition::Unwritable(_) => {
                 outage_trigger_time(condition, world).is_some_and(|at| at <= world.now())
             }

@@ -233,7 +233,8 @@ impl Clock {
         let players = std::iter::once(player).chain(second_player);
         let latency_us = players.filter_map(shortest_latency_us).min();
         let now = player.now();
-        if now < self.last_flight_at || now.since(self.last_flight_at) >= QUIET_PERIOD {
+        let has_rewound = now < self.last_flight_at;
+        if has_rewound || now.since(self.last_flight_at) >= QUIET_PERIOD {
             self.slow_motion_elapsed_us = 0;
         }
         if let Some(latency_us) = latency_us {
@@ -242,10 +243,12 @@ impl Clock {
             self.peak_slowdown = (FLIGHT_DISPLAY_US / latency_us.max(MIN_LATENCY_US)).max(1);
         }
 
+        // Ease out: the slowdown falls with the square of the remaining fraction of the transition.
         let ease_remaining_us = EASE_DURATION_US - self.ease_elapsed_us;
         let slowdown =
             1 + (self.peak_slowdown - 1) * ease_remaining_us / EASE_DURATION_US * ease_remaining_us / EASE_DURATION_US;
 
+        // Fade out slow motion that has lasted too long, as it would during repeated elections.
         let halvings = self.slow_motion_elapsed_us.saturating_sub(MAX_SLOW_MOTION_US) / SLOWDOWN_HALF_LIFE_US;
         (slowdown >> halvings.min(63)).max(1)
     }

@@ -75,9 +75,10 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
         Condition::BranchTaken(branch, mon) => world.has_taken(*branch, *mon),
         Condition::TwoLeaders => {
             let epoch_of = |mon| world.monitor(mon).elector.epoch();
-            leaders(world).any(|mon| leaders(world).any(|other| other != mon && epoch_of(other) == epoch_of(mon)))
+            let has_rival = |mon| claimed_leaders(world).any(|other| other != mon && epoch_of(other) == epoch_of(mon));
+            claimed_leaders(world).any(has_rival)
         }
-        Condition::Leaders(min_count) => leaders(world).count() >= *min_count as usize,
+        Condition::Leaders(min_count) => claimed_leaders(world).count() >= *min_count as usize,
         Condition::Outage(max_duration) => world.longest_outage_by(at) <= *max_duration,
         Condition::Unwritable(max_duration) => world.longest_unwritable_by(at) <= *max_duration,
         Condition::Serving => world.serving().is_some(),
@@ -121,7 +122,8 @@ fn count_events(condition: &Condition, world: &World, trace: &Trace) -> u32 {
     trace.between(0, world.last_event()).iter().filter(|event| filter.has(event)).count() as u32
 }
 
-fn leaders(world: &World) -> impl Iterator<Item = MonId> + '_ {
+/// Returns the monitors in the leader state. Unlike [`World::leaders`], their quorums need not be following them.
+fn claimed_leaders(world: &World) -> impl Iterator<Item = MonId> + '_ {
     world.monitors().iter().filter(|monitor| monitor.state == State::Leader).map(|monitor| monitor.id)
 }
 

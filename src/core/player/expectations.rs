@@ -147,7 +147,10 @@ impl Score {
             if can_resolve && all_conditions_hold(&expect.what, now, world, trace) {
                 *status = if expect.never { Met::No } else { Met::Yes };
                 self.undecided_count -= 1;
-                if !expect.never && now < self.first_fault_at && self.first_fault_at < deadline {
+
+                // A later fault can make the conditions false again. See `Player::expectation_warning`.
+                let is_fault_pending = now < self.first_fault_at && self.first_fault_at < deadline;
+                if !expect.never && is_fault_pending {
                     self.rows_to_recheck.push(index);
                 }
             }

@@ -30,6 +30,7 @@ impl Player {
             return;
         }
 
+        // The seek has played all events at this instant, so go back to the requested one.
         match NonZeroU32::new(event_count) {
             Some(event_id) => {
                 self.go_to_event(EventId(event_id));

@@ -128,6 +128,7 @@ impl Player {
         }
 
         let now = self.now();
+        // Forking discards the user's later actions, so save them for `undo`.
         let replaced = self.timeline.has_pending_user_actions().then(|| Arc::new(self.timeline.clone()));
         self.fork_run();
         if replaced.is_some() {
@@ -397,6 +398,7 @@ impl Player {
         self.go_to_just_before_action(action_index);
 
         // The run is now just before the action, so discarding everything after this position removes the action.
+        // The saved timeline may belong to an earlier action, which is not being undone.
         let replaced = self.timeline.replaced.clone().filter(|replaced| replaced.applied_count == action_index);
         self.fork_run();
         if let Some(replaced) = replaced {

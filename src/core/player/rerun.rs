@@ -37,6 +37,7 @@ impl Player {
     /// Returns this run's scenario, with or without the user's actions.
     pub fn begun_anew(&self, keep_user_actions: bool) -> Scenario {
         if keep_user_actions && self.takeover_time().is_some() {
+            // Unlike the original scenario, the document omits the suspended actions.
             return self.document();
         }
         let is_user_boot = |entry: &Scripted| entry.by == By::User && matches!(entry.action, Action::Boot(_));
@@ -60,7 +61,8 @@ fn is_user_action(entry: &&Scripted) -> bool {
     entry.by == By::User
 }
 
-/// Returns whether none of the story's expectations fails. Expectations voided by user actions are ignored.
+/// Returns whether none of the story's expectations fails. Expectations voided by user actions are ignored. A run that
+/// is too long to check counts as a failure.
 fn is_story_valid(scenario: &Scenario) -> bool {
     if scenario.notes.is_empty() && scenario.asks.is_empty() {
         return true;

@@ -73,9 +73,11 @@ impl Timeline {
         let pending_entries = self.entries.split_off(applied_count);
         self.entries.extend(pending_entries.into_iter().filter(|entry| entry.by == By::Author));
 
+        // If the action that took over the story has been removed, the story resumes.
         if let Some(takeover) = self.takeover.take_if(|takeover| takeover.index >= applied_count) {
             self.entries.extend(takeover.suspended);
         }
+        // Drop the timelines that were saved to undo the removed actions. Each links to the one saved before it.
         while let Some(replaced) = self.replaced.take_if(|replaced| replaced.applied_count >= applied_count) {
             self.replaced.clone_from(&replaced.replaced);
         }

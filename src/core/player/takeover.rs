@@ -19,14 +19,8 @@ impl Player {
         // An export cannot name a monitor that only a suspended action would have added.
         let played_count = self.script().partition_point(|entry| entry.at <= self.now());
         let monitor_count = self.scenario.monitor_count_for(&self.script()[..played_count]);
-        let is_present = |mon: &MonId| mon.index() < monitor_count;
-        if let Action::Partition { groups, .. } = &mut action
-            && groups.iter().filter(|group| group.iter().any(is_present)).count() > 1
-        {
-            for group in groups.iter_mut() {
-                group.retain(is_present);
-            }
-            groups.retain(|group| !group.is_empty());
+        if let Action::Partition { groups, .. } = &mut action {
+            remove_absent_monitors(groups, monitor_count);
         }
         action.check(monitor_count, self.scenario.network.session)?;
 
@@ -60,6 +54,7 @@ impl Player {
 
     /// Restores a saved takeover on a new player of the [`Self::held_story`]. `run` is the saved [`Self::document`].
     pub fn resume_takeover(&mut self, run: &Scenario) {
+        // The saved run omits the suspended actions, so the takeover is assumed to follow the author's last one.
         let index = run.script.iter().rposition(|entry| entry.by == By::Author).map_or(0, |index| index + 1);
         let mut suspended = self.replace_script(run);
         if let Some(first_action) = run.script.get(index) {
@@ -73,6 +68,21 @@ impl Player {
         self.timeline.revision += 1;
         std::mem::replace(&mut self.timeline.entries, run.script.clone())
     }
+}
+
+/// Limits a partition to the first `monitor_count` monitors, because the page's partitions also list those that the
+/// story has yet to add. Changes nothing if fewer than two groups would remain.
+fn remove_absent_monitors(groups: &mut Vec<Vec<MonId>>, monitor_count: usize) {
+    let is_present = |mon: &MonId| mon.index() < monitor_count;
+    let remaining_group_count = groups.iter().filter(|group| group.iter().any(is_present)).count();
+    if remaining_group_count < 2 {
+        return;
+    }
+
+    for group in groups.iter_mut() {
+        group.retain(is_present);
+    }
+    groups.retain(|group| !group.is_empty());
 }
 
 impl Scenario {
@@ -90,6 +100,7 @@ impl Scenario {
     fn changes_until(&self, end: Time) -> Vec<Change> {
         let mut changes = self.compare.clone();
         changes.retain(|change| change.action().is_none_or(|(at, _)| at <= end));
+        // An end time alone does not make the runs differ.
         if let [Change::Until(_)] = changes[..] { Vec::new() } else { changes }
     }
 

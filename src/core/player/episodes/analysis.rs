@@ -210,8 +210,8 @@ impl AnalysisJob {
         schedule_captions(&mut steps, &phases, (self.first_event, self.start), (conclusion.event, conclusion.at));
 
         // The conclusion replaces a phase that begins with it.
-        let last_step_event = self.run.trace.events().first().map_or(u32::MAX, |event| event.id.get());
-        phases.retain(|phase| phase.first_event.max(self.first_event) < last_step_event);
+        let concluding_event = self.run.trace.events().first().map_or(u32::MAX, |event| event.id.get());
+        phases.retain(|phase| phase.first_event.max(self.first_event) < concluding_event);
         Some(Analysis { steps, phases, conclusion })
     }
 
@@ -221,7 +221,7 @@ impl AnalysisJob {
         let limiting_faults = cause_finder.limiting_faults(&result);
         let is_provisional = is_provisional(forecast, outcome);
         let blame = self.revise_blame(blame, &result, is_provisional);
-        let is_complete = matches!(&result, EndState::Quorum(quorum) if quorum.absent.is_empty());
+        let has_full_quorum = matches!(&result, EndState::Quorum(quorum) if quorum.absent.is_empty());
 
         let world = &self.run.world;
         let (conflicting_version, earlier_conflicting_version) = match world.conflicting_commit() {
@@ -259,7 +259,7 @@ impl AnalysisJob {
             prior_victories: before.victories,
             had_election: after.victories > before.victories || !before.has_leader,
             is_provisional,
-            stalled_link: if is_complete { None } else { stalled_link(&forecast.run.world) },
+            stalled_link: if has_full_quorum { None } else { stalled_link(&forecast.run.world) },
             switching_monitors: forecast.switching_monitors(),
             persistent_faults: forecast.has_recurring_faults().then(|| persistent_faults(&self.run)),
             has_uncommitted_request,
@@ -295,6 +295,7 @@ fn needs_blame_search(forecast: &Forecast, outcome: Outcome, rule_blame: Option<
     CauseFinder::new(forecast, &[]).needs_blame(outcome)
 }
 
+/// Returns the ends of a link that no longer loses packets, but still holds a message until its next retransmission.
 fn stalled_link(world: &World) -> Option<MonSet> {
     let mut waiting = world.wire().flying().filter(|flight| flight.left > world.now());
     let flight = waiting.find(|flight| world.wire().link(flight.message.from, flight.to).loss == Share::NONE)?;

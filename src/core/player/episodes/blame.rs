@@ -55,6 +55,7 @@ impl BlameSearch {
             return None;
         }
 
+        // The search has found the decisive faults. Keep each of the others only if its removal alone gives a quorum.
         let decisive = &self.search.faults;
         let fault = match self.faults.get(self.confirmed_count) {
             Some(fault) if !decisive.is_empty() => fault,

@@ -50,10 +50,10 @@ impl Episodes {
         let script = player.script();
         let common_count = self.script.iter().zip(script).take_while(|(old, new)| old == new).count();
         let is_valid = |entry: &Entry| {
-            let follows_change = script.get(common_count).is_some_and(|changed| changed.at <= entry.start);
-            entry.actions.end <= common_count
-                && entry.first_event <= player.trace.last_id
-                && !(entry.actions.is_empty() && follows_change)
+            // An episode without actions has no place in the script, so only its time shows whether it is affected.
+            let follows_change =
+                entry.actions.is_empty() && script.get(common_count).is_some_and(|changed| changed.at <= entry.start);
+            entry.actions.end <= common_count && entry.first_event <= player.trace.last_id && !follows_change
         };
         let valid_count = self.entries.iter().take_while(|entry| is_valid(entry)).count();
 
@@ -81,6 +81,7 @@ impl Episodes {
 
         let Some(entry) = self.entries.last_mut() else { return };
         entry.actions.end = index + 1;
+        // The analysis of a periodic episode already includes its later repetitions. Any other is now outdated.
         if !is_periodic {
             entry.analysis = None;
             self.repair = None;
@@ -112,6 +113,7 @@ impl Episodes {
                 let leader_change = player.leader_change_after(conclusion.event);
                 [first_victory, leader_change].into_iter().flatten().min()
             }
+            // The elections have ended if a quiet period follows the last victory.
             Outcome::RepeatedElections => {
                 let last_victory = victories.next_back();
                 last_victory.filter(|(at, _)| end.since(*at) > quiet_period(&player.world))
@@ -133,6 +135,7 @@ impl Episodes {
 
         let current = self.current_entry(player);
         let mut start = current.map_or(0, |entry| entry.actions.end);
+        // The remaining repetitions of the current episode are not a separate group.
         let continues_current = current.is_some_and(|entry| entry.is_periodic && is_folded(script, start));
 
         let groups = std::iter::from_fn(move || {

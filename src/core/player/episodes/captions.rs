@@ -63,7 +63,8 @@ struct Caption<'a> {
 }
 
 impl Caption<'_> {
-    /// Returns whether the caption is dropped if the next one comes at `next_us`.
+    /// Returns whether the caption is dropped if the next one comes at `next_us`. That happens to a state that is too
+    /// brief to read, and to a Paxos recovery of any length.
     fn is_replaced_at(&self, next_us: u64) -> bool {
         let is_brief = self.position_us + MIN_SCREEN_US > next_us;
         self.step.kind.is_state() && (self.step.kind == StepKind::Recovering || is_brief)
@@ -83,6 +84,7 @@ pub(super) fn schedule_captions(
     let end_us = clock.position_us(end_event, end);
     let mut captions = collect_captions(steps, &clock, end_us);
 
+    // The screen time from which the caption on screen may be replaced.
     let mut free_us = start_us + MIN_SCREEN_US;
     let mut previous: Option<StepKind> = None;
     for index in 0..captions.len() {
@@ -93,21 +95,23 @@ pub(super) fn schedule_captions(
 
         let later = &captions[index + 1..];
         let next_us = later.first().map_or(end_us, |next| next.position_us);
-        let deadline_us = if kind.is_state() {
-            next_us
-        } else {
-            let victory = later.iter().find(|caption| caption.step.kind.is_victory());
-            victory.map_or(end_us, |victory| victory.position_us)
-        };
+        let deadline_us = if kind.is_state() { next_us } else { first_victory_us(later).unwrap_or(end_us) };
+        let has_time_to_read = from_us + MIN_SCREEN_US <= deadline_us;
 
         let is_repetition = (kind.is_probe() || kind.is_proposal()) && previous.is_some_and(|it| it.resembles(kind));
+        // Skip a caption that the next would follow almost at once, unless it replaces a state that has ended.
         let is_overtaken = next_us < from_us + MIN_SCREEN_US / 2 && !previous.is_some_and(StepKind::is_state);
-        if from_us + MIN_SCREEN_US <= deadline_us && !is_repetition && !is_overtaken {
+        if has_time_to_read && !is_repetition && !is_overtaken {
             captions[index].step.playback_start = Some(clock.time(from_us));
             free_us = from_us + MIN_SCREEN_US;
             previous = Some(kind);
         }
     }
+}
+
+fn first_victory_us(captions: &[Caption]) -> Option<u64> {
+    let victory = captions.iter().find(|caption| caption.step.kind.is_victory())?;
+    Some(victory.position_us)
 }
 
 /// Returns the captions of `steps`, without those that the next one replaces.

@@ -65,6 +65,7 @@ fn likewise_remark(steps: &[Step], step: &Step) -> Option<Remark> {
         .iter()
         .filter(|other| other.kind == step.kind && other.mon != step.mon && is_simultaneous(other))
         .rev()
+        // Stop at an earlier listed step, because its own remark names the monitors before it.
         .take_while(|other| !other.is_listed || other.event > step.event)
         .map(|other| other.mon)
         .collect();
@@ -82,6 +83,7 @@ fn proposal_remark(steps: &[Step], index: usize, highest_epoch: Option<u32>) -> 
     {
         return cause.peer.map(|peer| Remark::OutrankedEarlier(cause.mon, peer));
     }
+    // The sentence of this step already explains its epoch.
     if step.kind == StepKind::Proposed(ProposalReason::Outsider) {
         return None;
     }
@@ -90,6 +92,7 @@ fn proposal_remark(steps: &[Step], index: usize, highest_epoch: Option<u32>) -> 
     if step.epoch < highest_epoch {
         Some(Remark::MissedEpoch(highest_epoch))
     } else if step.epoch > highest_epoch + 2 {
+        // Each round raises the epoch by two, so the list has skipped a round.
         explain_epoch(&steps[..=index], highest_epoch)
     } else {
         None
@@ -122,6 +125,7 @@ fn follows_score_disagreement(steps: &[Step], last: &Step) -> bool {
     for step in std::iter::successors(Some(last), |step| omitted_cause(steps, step)) {
         match step.kind {
             StepKind::Won { .. } => return false,
+            // The last step gives its own reason.
             StepKind::Proposed(ProposalReason::ChangedScores) if step.event == last.event => {}
             StepKind::Proposed(ProposalReason::ChangedScores) => return true,
             StepKind::Proposed(ProposalReason::Outranks(Advantage::Score | Advantage::RankAtEqualScore)) => {
@@ -140,7 +144,8 @@ fn follows_score_disagreement(steps: &[Step], last: &Step) -> bool {
 fn explain_epoch(steps: &[Step], listed_epoch: u32) -> Option<Remark> {
     let skipped = listed_epoch + 1..steps.last()?.epoch;
     let proposals = steps.iter().filter(|step| step.kind.is_proposal()).map(|step| (step.mon, step.epoch));
-    // A round that began before the episode has no step for its proposal.
+    // A round that began before the episode has no step for its proposal. Infer it from a report on the round, or from
+    // a stronger candidate's answer, which is two epochs later.
     let rounds = steps.iter().filter_map(|step| match step.kind {
         StepKind::Proposed(ProposalReason::Outranks(_)) => step.peer.zip(step.epoch.checked_sub(2)),
         _ => step.round.as_ref().map(|round| (round.candidate, round.epoch)),
@@ -182,6 +187,7 @@ impl Reported {
     fn omit_repeated_acks(&mut self, step: &mut Step) {
         let StepKind::Acked { voters, blocked, is_ignored, .. } = &mut step.kind else { return };
         if *is_ignored {
+            // The sentence of this step says that the candidate has exited, so no later remark needs to.
             self.remarks.push(Remark::Peer(step.mon, PeerStatus::Exited));
         }
 
@@ -189,6 +195,7 @@ impl Reported {
         for earlier in self.acks.iter().filter(|acks| acks.candidate == step.mon && acks.epoch == step.epoch) {
             new_voters = new_voters.difference(earlier.voters);
         }
+        // A step must name a voter, so it keeps them all if none is new.
         if !new_voters.is_empty() {
             *voters = new_voters;
             *blocked = blocked.intersection(new_voters);

@@ -47,7 +47,10 @@ impl Fault {
 
     /// Removes this fault, and leaves those on other links in force.
     pub(super) fn remove_from(&self, world: &mut World) {
-        if !matches!(self, Self::Partition(_) | Self::Loss { .. } | Self::Latency { link: None, .. }) {
+        // The remedies for these faults act on every link, so they are replaced by one action for each affected link.
+        let has_global_remedy =
+            matches!(self, Self::Partition(_) | Self::Loss { .. } | Self::Latency { link: None, .. });
+        if !has_global_remedy {
             let _always_valid = world.act(&self.remedy(), 0, &mut Trace::off());
             return;
         }

@@ -74,7 +74,8 @@ pub(super) fn persistent_faults(run: &Player) -> Vec<Fault> {
     faults
 }
 
-/// Returns whether a backward clock jump has made a running monitor's timer longer than `timeout`.
+/// Returns whether a backward clock jump has made a running monitor's timer longer than `timeout`. The sync and
+/// recovery timers do not count, because they can be that long without a jump.
 fn has_delayed_timer(world: &World, timeout: Span) -> bool {
     world.by_addr().filter(|mon| world.process(*mon).jump.is_some() && world.is_running(*mon)).any(|mon| {
         let timers = Timer::ALL.into_iter().filter(|timer| !matches!(timer, Timer::Sync | Timer::Recovery));
@@ -82,14 +83,21 @@ fn has_delayed_timer(world: &World, timeout: Span) -> bool {
     })
 }
 
+/// Returns whether the quorum of `leader` has every monitor that is running and taking part in elections.
 fn has_full_quorum(world: &World, leader: MonId) -> bool {
     let is_voter = |mon: &MonId| world.is_running(*mon) && world.monitor(*mon).elector.participating();
     world.by_addr().filter(is_voter).count() == world.monitor(leader).quorum.len()
 }
 
+/// Returns whether there is no leader, and no running monitor still considers itself in quorum.
+fn is_quorum_loss_detected(world: &World) -> bool {
+    let is_unaware = |monitor: &Monitor| monitor.state.in_quorum() && world.is_running(monitor.id);
+    world.leader().is_none() && !world.monitors().iter().any(is_unaware)
+}
+
 /// The parts of a cluster's state that a conclusion describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Condition {
+struct ClusterState {
     victories: u32,
     leaders: Leaders,
     membership: Membership,
@@ -111,7 +119,7 @@ struct Membership {
     monmap_epoch: u32,
 }
 
-impl Condition {
+impl ClusterState {
     fn new(run: &Player) -> Self {
         let world = &run.world;
         // Periodic updates are part of a steady state.
@@ -168,17 +176,20 @@ pub(crate) struct Forecast {
     start: Time,
     start_event: u32,
     catch_up_deadline: Time,
+    /// The script index of the last action that is not an update.
     last_fault_index: Option<usize>,
     timeout: Span,
     quiet_period: Span,
-    condition: Condition,
+    state: ClusterState,
+    /// The last change of `state`, from which it must last. A pending reaction or a recurring fault also resets it.
     changed_at: Time,
     changed_event: u32,
+    /// The last event that changed the [`Membership`].
     membership_event: u32,
     /// The time of the last victory, or the last change of the working leader.
     leader_changed_at: Time,
     leader_changed_event: u32,
-    /// The first expiry of a probe or election timer since the last change.
+    /// The first expiry of a probe or election timer since the last change, once no running monitor is in quorum.
     failed_round_event: Option<u32>,
     second_victory_event: Option<u32>,
     last_victory: Option<(MonId, MonSet)>,
@@ -202,7 +213,7 @@ impl Forecast {
             last_fault_index: run.script().iter().rposition(|entry| !matches!(entry.action, Action::Commit { .. })),
             timeout: longest_timeout(world),
             quiet_period: quiet_period(world),
-            condition: Condition::new(&run),
+            state: ClusterState::new(&run),
             changed_at: world.now(),
             changed_event: world.last_event(),
             membership_event: 0,
@@ -237,13 +248,13 @@ impl Forecast {
             // The reaction has yet to start.
             self.postpone_start(next_at);
         } else if self.run.next_at().is_none_or(|at| self.has_lasted_until(at)) {
-            return Some(self.condition.outcome());
+            return Some(self.state.outcome());
         }
 
-        let victories_before = self.condition.victories;
+        let victories_before = self.state.victories;
         self.advance();
 
-        let has_new_victory = self.condition.victories > victories_before;
+        let has_new_victory = self.state.victories > victories_before;
         if has_new_victory && self.run.now() > self.deadline() {
             return Some(Outcome::RepeatedElections);
         }
@@ -251,6 +262,7 @@ impl Forecast {
     }
 
     fn outcome_under_recurring_faults(&self) -> Option<Outcome> {
+        // Elections are repeating if there were two victories, and at least one came after the first reactions.
         if self.second_victory_event.is_some() && !self.evidence.winners.is_empty() {
             return Some(Outcome::RepeatedElections);
         }
@@ -259,7 +271,7 @@ impl Forecast {
         }
 
         let is_steady = self.run.now().since(self.leader_changed_at) > self.quiet_period;
-        Some(if is_steady { self.condition.outcome() } else { Outcome::Undecided })
+        Some(if is_steady { self.state.outcome() } else { Outcome::Undecided })
     }
 
     const fn postpone_start(&mut self, at: Time) {
@@ -277,19 +289,19 @@ impl Forecast {
             self.record(&event);
         }
 
-        let previous = self.condition;
-        self.condition = Condition::new(&self.run);
+        let previous = self.state;
+        self.state = ClusterState::new(&self.run);
         let world = &self.run.world;
-        if previous != self.condition || had_recurring_faults {
+        if previous != self.state || had_recurring_faults {
             self.changed_at = world.now();
             self.changed_event = world.last_event();
             self.failed_round_event = None;
         }
-        if previous.victories != self.condition.victories || previous.leaders != self.condition.leaders {
+        if previous.victories != self.state.victories || previous.leaders != self.state.leaders {
             self.leader_changed_at = world.now();
             self.leader_changed_event = world.last_event();
         }
-        if previous.membership != self.condition.membership {
+        if previous.membership != self.state.membership {
             self.membership_event = world.last_event();
             self.quiet_period = quiet_period(world);
         }
@@ -319,7 +331,7 @@ impl Forecast {
         self.last_fault_index.is_some_and(|index| index >= self.run.applied_action_count())
     }
 
-    /// Returns whether the current condition counts as lasting if nothing changes it before `at`.
+    /// Returns whether the current state counts as lasting if nothing changes it before `at`.
     fn has_lasted_until(&self, at: Time) -> bool {
         let duration = at.since(self.changed_at);
         if duration > self.quiet_period {
@@ -327,6 +339,8 @@ impl Forecast {
         }
 
         let world = &self.run.world;
+        // A shorter time is enough for a quorum that no monitor is left to disturb. It is also enough under random
+        // faults, because no wait would prove that the quorum lasts.
         duration > self.timeout * FULL_QUORUM_TIMEOUTS
             && world.serving().is_some_and(|leader| self.is_random || has_full_quorum(world, leader))
     }
@@ -343,11 +357,8 @@ impl Forecast {
             self.last_victory = Some((mon, quorum));
         }
 
-        if matches!(event.timer, Some(Timer::Probe | Timer::Election)) && world.leader().is_none() {
-            let is_unaware = |monitor: &Monitor| monitor.state.in_quorum() && world.is_running(monitor.id);
-            if !world.monitors().iter().any(is_unaware) {
-                self.failed_round_event.get_or_insert(event.id.get());
-            }
+        if matches!(event.timer, Some(Timer::Probe | Timer::Election)) && is_quorum_loss_detected(world) {
+            self.failed_round_event.get_or_insert(event.id.get());
         }
 
         if event.message == Some(Kind::ProbeReply) && event.branches().any(|branch| branch == Branch::Reply2) {

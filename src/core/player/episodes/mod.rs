@@ -178,10 +178,13 @@ impl Episodes {
         }
     }
 
+    /// Returns the first event of the current episode, if it has concluded in a state that needs a repair.
     fn stuck_episode(&self, player: &Player) -> Option<u32> {
         let episode = self.current(player)?;
         let conclusion = episode.conclusion?;
-        let is_repairable = conclusion.outcome().is_stuck() && conclusion.persistent_faults.is_none();
+        // Periodic actions would bring their faults back after any repair.
+        let has_recurring_faults = conclusion.persistent_faults.is_some();
+        let is_repairable = conclusion.outcome().is_stuck() && !has_recurring_faults;
         is_repairable.then_some(episode.first_event)
     }
 

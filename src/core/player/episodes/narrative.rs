@@ -33,6 +33,13 @@ enum Importance {
     Outcome,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RoundRole {
+    /// The round that shows the outcome of the episode.
+    Deciding,
+    Background,
+}
+
 struct Narrative<'a> {
     steps: &'a mut [Step],
     /// The index and importance of each step that has been chosen.
@@ -64,22 +71,23 @@ fn choose_steps(steps: &mut [Step]) -> Vec<usize> {
 
     let outcome = narrative.choose_rounds();
     narrative.choose_other_steps();
-    if let [only] = narrative.untold_rounds(outcome)[..]
+    // If the only round left to count is a victory, list it instead.
+    if let [only] = narrative.unlisted_round_ends(outcome)[..]
         && narrative.steps[only].kind.is_victory()
     {
-        narrative.choose_round(only, false);
+        narrative.choose_round(only, RoundRole::Background);
     }
     if let Some(first_victory) = narrative.first(0, &|step| step.kind.is_victory()) {
         narrative.choose(first_victory, Importance::TurningPoint);
-        narrative.choose_disruption(first_victory, first_victory == outcome);
+        narrative.choose_disruption(first_victory);
     }
 
     narrative.shorten(MAX_LISTED_STEPS);
     // Leave room for the step that counts the other rounds.
-    if !narrative.untold_rounds(outcome).is_empty() {
+    if !narrative.unlisted_round_ends(outcome).is_empty() {
         narrative.shorten(MAX_LISTED_STEPS - 1);
     }
-    narrative.untold_rounds(outcome)
+    narrative.unlisted_round_ends(outcome)
 }
 
 impl Narrative<'_> {
@@ -128,32 +136,35 @@ impl Narrative<'_> {
     fn choose_rounds(&mut self) -> usize {
         let is_result = |step: &Step| step.kind.is_victory() || step.ends_round() || is_strongest_wait(step);
         let Some(first) = self.first(0, &is_result) else { return 0 };
-        self.choose_round(first, false);
+        self.choose_round(first, RoundRole::Background);
 
         if let Some(victory) = self.last(&|step| step.kind.is_victory()) {
-            self.choose_round(victory, true);
+            self.choose_round(victory, RoundRole::Deciding);
             self.choose(victory, Importance::Outcome);
-            self.choose_disruption(victory, true);
+            self.choose_disruption(victory);
             return victory;
         }
 
+        // Without a victory, the last round whose votes differ from those of the first shows the outcome.
         let repeats_first = |step: &Step| match (&step.round, &self.steps[first].round) {
             (Some(round), Some(first_round)) => round.has_same_results(first_round),
             _ => false,
         };
         let last = self.last(&|step| is_strongest_wait(step) && !repeats_first(step)).unwrap_or(first);
-        self.choose_round(last, true);
+        self.choose_round(last, RoundRole::Deciding);
         last
     }
 
     /// Chooses the step that disrupted the victory at `index`. The last quorum may be ignoring outsiders, so only its
     /// members count.
-    fn choose_disruption(&mut self, index: usize, is_last: bool) {
+    fn choose_disruption(&mut self, index: usize) {
         let StepKind::Won { quorum, .. } = self.steps[index].kind else { return };
+        let is_last = self.last(&|step| step.kind.is_victory()) == Some(index);
         let counts = |step: &Step| is_disruption(step) && (!is_last || quorum.contains(step.mon));
         let Some(disruption) = self.first(index, &counts) else { return };
         let Step { event, at, .. } = self.steps[disruption];
 
+        // One disruption between two victories is enough, unless the chosen one came noticeably later.
         let victory_event = self.steps[index].event;
         let next_victory = self.steps[disruption..].iter().find(|step| step.kind.is_victory());
         let is_explained = self.has_chosen(&|step| {
@@ -172,7 +183,8 @@ impl Narrative<'_> {
     }
 
     /// Chooses the steps of the round that the step at `index` reports on, or else begins.
-    fn choose_round(&mut self, index: usize, is_deciding: bool) {
+    fn choose_round(&mut self, index: usize, role: RoundRole) {
+        let is_deciding = role == RoundRole::Deciding;
         let step = &self.steps[index];
         let RoundSteps { proposal, acks, wait, end } = self.round_steps(round_id(step).unwrap_or(step.event));
 
@@ -269,6 +281,7 @@ impl Narrative<'_> {
                     return;
                 }
                 StepKind::Proposed(Outsider) if cause.is_some() => self.choose(index, Importance::TurningPoint),
+                // An earlier victory belongs to another round.
                 StepKind::Won { .. } if index != last => return,
                 _ => {
                     if cause.is_none() || explains_itself(kind) {
@@ -294,7 +307,8 @@ impl Narrative<'_> {
             step.kind.is_probe() && !matches!(step.kind, StepKind::Probed(ProbeReason::Retry | ProbeReason::NewMonmap))
         });
         let has_commit = self.steps.iter().any(is_monmap_commit);
-        let mut restarted = MonSet::EMPTY;
+        // The monitors that began probing without a timeout. Only the first proposal among them can add a round.
+        let mut probing = MonSet::EMPTY;
         for index in 0..self.steps.len() {
             let Step { kind, at, mon, .. } = self.steps[index];
             if Some(index) == first_probe || kind == StepKind::Probed(ProbeReason::Started) {
@@ -302,7 +316,7 @@ impl Narrative<'_> {
                     self.choose(index, Importance::Essential);
                 }
                 if !kind.is_timeout() {
-                    restarted.insert(mon);
+                    probing.insert(mon);
                 }
                 continue;
             }
@@ -313,12 +327,12 @@ impl Narrative<'_> {
                     self.choose_answer_to_outsider(index);
                 }
                 StepKind::Proposed(ProposalReason::NewMonmap) => {}
-                StepKind::Proposed(Enter | Exit) => self.choose_round(index, false),
-                StepKind::Proposed(_) if Some(index) == first_proposal || restarted.contains(mon) => {
+                StepKind::Proposed(Enter | Exit) => self.choose_round(index, RoundRole::Background),
+                StepKind::Proposed(_) if Some(index) == first_proposal || probing.contains(mon) => {
                     if !self.has_chosen_proposal_near(at) && !self.steps[index].ends_round() {
-                        self.choose_round(index, false);
+                        self.choose_round(index, RoundRole::Background);
                     }
-                    restarted = MonSet::EMPTY;
+                    probing = MonSet::EMPTY;
                 }
                 // The monmap was committed before this episode, so no other step implies the probes.
                 StepKind::Probed(ProbeReason::NewMonmap) if !has_commit && self.is_new(kind) => {
@@ -425,6 +439,7 @@ impl Narrative<'_> {
         self.steps[..index].iter().any(is_monmap_commit)
     }
 
+    /// Returns whether a site was marked down or up before `index`, with no victory or monmap commit since.
     fn follows_site_change(&self, index: usize) -> bool {
         let decision = self.steps[..index]
             .iter()
@@ -435,12 +450,12 @@ impl Narrative<'_> {
     }
 
     /// Returns the steps before `outcome` that end a round which no chosen step reports on.
-    fn untold_rounds(&self, outcome: usize) -> Vec<usize> {
+    fn unlisted_round_ends(&self, outcome: usize) -> Vec<usize> {
         // A count of votes implies a failure, but every victory must be listed or counted.
         let is_implied =
             |end: &Step| !end.kind.is_victory() && self.has_chosen(&|step| round_id(step) == round_id(end));
-        let is_untold = |end: &Step| end.ends_round() && !end.is_listed && !is_implied(end);
-        (0..outcome).filter(|index| is_untold(&self.steps[*index])).collect()
+        let is_unlisted = |end: &Step| end.ends_round() && !end.is_listed && !is_implied(end);
+        (0..outcome).filter(|index| is_unlisted(&self.steps[*index])).collect()
     }
 
     fn shorten(&mut self, max_count: usize) {
@@ -507,6 +522,7 @@ fn fold_rounds(steps: &mut Vec<Step>, ends: &[usize]) {
         }
 
         let rounds = earlier_count + 1;
+        // Count the interval from the end, so that the last round always gets an update.
         let later_count = ends.len() - rounds;
         if later_count.is_multiple_of(rounds_per_update) {
             let fold = Step {

@@ -96,14 +96,15 @@ impl Observer {
         }
 
         let last_new_step = self.steps[first_new_index..].last();
-        let last = Event { id: last_new_step.map_or(first.id, |step| step.event), ..*first };
-        let has_news = last_new_step.is_some() || self.is_main_side_traffic(first, world);
+        // Steps are sorted by event, so a step about the resulting state shares the event of the last new step.
+        let state_event = Event { id: last_new_step.map_or(first.id, |step| step.event), ..*first };
+        let has_activity = last_new_step.is_some() || self.is_main_side_traffic(first, world);
         if let Some(leader) = world.leader()
             && old_leader != Some(leader)
         {
-            self.add_state(&last, world.monitor(leader), StepKind::Recovering, None);
-        } else if self.may_start_wait(has_news, was_in_burst) && self.is_quiet(world) {
-            self.add_waits(&last, run);
+            self.add_state(&state_event, world.monitor(leader), StepKind::Recovering, None);
+        } else if self.may_start_wait(has_activity, was_in_burst) && self.is_quiet(world) {
+            self.add_waits(&state_event, run);
         }
     }
 
@@ -162,10 +163,13 @@ impl Observer {
         event.message.is_some_and(is_non_periodic) && event.mon.is_some_and(|mon| self.is_on_main_side(world, mon))
     }
 
-    fn may_start_wait(&self, has_news: bool, was_in_burst: bool) -> bool {
+    /// Returns whether the latest simulation step can have left the monitors in a new wait. `has_activity` means that
+    /// it added a step or involved a message that is not periodic.
+    fn may_start_wait(&self, has_activity: bool, was_in_burst: bool) -> bool {
         match self.classifier.idle_kind() {
-            None => has_news,
-            Some(PhaseKind::Wait) => has_news || was_in_burst,
+            // Messages are in flight, but they may be too slow to matter.
+            None => has_activity,
+            Some(PhaseKind::Wait) => has_activity || was_in_burst,
             Some(_) => false,
         }
     }
@@ -188,6 +192,8 @@ impl Observer {
         let has_proposed = input.sent(Kind::Propose).is_some() || current_proposal(world, mon) == Some(event.id);
         let ack = input.sent(Kind::Ack);
 
+        // A proposal from before the episode has no step that could be the cause of a reaction, so it gets its own. A
+        // later one that was slow only gets a remark.
         let mut slow_remark = None;
         if let (Some(Kind::Propose), Some(sender)) = (event.message, event.peer) {
             let predates_episode = event.cause.is_some_and(|cause| cause.get() < self.first_event);
@@ -199,15 +205,7 @@ impl Observer {
         }
 
         let decision = input.decision();
-        if let Some(decision) = decision {
-            steps.push(input.step(StepKind::Decided(decision)));
-        } else if input.sent(Kind::Begin).is_some() {
-            steps.push(input.step(StepKind::Committing));
-        }
-        let has_committed_monmap = decision == Some(Decision::CommitMonmap);
-        if has_committed_monmap && event.branches().any(|branch| branch == Branch::Boot5a) {
-            steps.push(input.step(StepKind::Decided(Decision::ExitAfterRemoval)));
-        }
+        input.add_decision_steps(decision, &mut steps);
 
         if event.state == State::Probing && input.sent(Kind::Probe).is_some() {
             steps.push(input.step(trigger.probe_step(event, monitor)));
@@ -228,7 +226,7 @@ impl Observer {
             let kind = victory_step(victory, event, monitor, world);
             let round = if event.message == Some(Kind::Ack) { self.rounds.round(mon, world) } else { None };
             // Only a new monmap can cause a victory. Other decisions follow from it.
-            let index = if has_committed_monmap { steps.len() } else { 0 };
+            let index = if decision == Some(Decision::CommitMonmap) { steps.len() } else { 0 };
             steps.insert(index, Step { epoch: victory.epoch, round, ..input.step(kind) });
         }
         steps
@@ -237,8 +235,9 @@ impl Observer {
     fn delayed_proposal_step(&self, input: &Input, sender: MonId) -> Step {
         let epoch = input.world.monitor(sender).elector.epoch();
         // Without the majority rule, the sender may have won the rounds that raised its epoch.
-        let has_failed = !input.world.rules_off().contains(ElectionRule::Majority);
-        let quorum_epoch = self.initial_quorum_epoch.filter(|quorum_epoch| has_failed && quorum_epoch + 1 < epoch);
+        let needs_majority = !input.world.rules_off().contains(ElectionRule::Majority);
+        // The first round after a quorum has the next epoch, so only a later epoch shows that a round has failed.
+        let quorum_epoch = self.initial_quorum_epoch.filter(|quorum_epoch| needs_majority && quorum_epoch + 1 < epoch);
         Step { epoch, ..input.step(StepKind::DelayedProposal { quorum_epoch }) }
     }
 
@@ -282,6 +281,7 @@ impl Observer {
                 self.deposed_leader = None;
                 self.initial_quorum_epoch = None;
             }
+            // The remark announces probes and an election, but a single monitor has no peers to ask.
             StepKind::Decided(Decision::CommitMonmap | Decision::MarkSiteDown(_) | Decision::MarkSiteUp)
                 if world.monitor(mon).monmap.len() > 1 =>
             {
@@ -291,11 +291,13 @@ impl Observer {
             // The rounds on the smaller side of a partition would interleave with those that can succeed.
             _ if !self.is_on_main_side(world, mon) => {
                 let has_stepped_down = was_leader && event.state != State::Leader;
-                if !has_stepped_down && !matches!(event.kind, EventKind::Boot | EventKind::Command) {
+                let is_caused_by_action = matches!(event.kind, EventKind::Boot | EventKind::Command);
+                if !has_stepped_down && !is_caused_by_action {
                     return None;
                 }
                 step.remarks.push(Remark::InMinority);
             }
+            // One step covers all the delayed proposals of a sender.
             StepKind::DelayedProposal { .. } => {
                 let is_same = |other: &Step| other.kind == step.kind && other.peer == step.peer;
                 if let Some(index) = self.steps.iter().position(is_same) {
@@ -303,6 +305,7 @@ impl Observer {
                 }
             }
             StepKind::Proposed(_) | StepKind::Acked { .. } | StepKind::AckedLate => {
+                // A reply without a cause among the steps answers a probe from before the episode.
                 if event.message == Some(Kind::ProbeReply) && step.cause.is_none() {
                     step.remarks.insert(0, Remark::EarlierProbe);
                 }
@@ -419,12 +422,10 @@ impl Observer {
             return true;
         }
 
-        let is_cut_off = |mon, group: MonSet| {
-            !group.is_empty() && group.iter().all(|peer| world.wire().link(mon, peer).cut_by.is_some())
-        };
+        // If the initial quorum is cut off from all other running monitors, it is the main side.
         let quorum = self.initial_quorum;
         let mut outsiders = world.by_addr().filter(|other| !quorum.contains(*other) && world.is_running(*other));
-        if is_cut_off(mon, quorum) && outsiders.all(|outsider| is_cut_off(outsider, quorum)) {
+        if is_cut_off(mon, quorum, world) && outsiders.all(|outsider| is_cut_off(outsider, quorum, world)) {
             return false;
         }
 
@@ -433,7 +434,12 @@ impl Observer {
         if running_count >= world.monitor(mon).monmap.majority() {
             return side.contains(&mon);
         }
-        side.is_empty() || !quorum.is_empty() || !is_cut_off(mon, self.targets)
+
+        // No side has a majority. The actions decide only if there is a partition, and there was no quorum.
+        if side.is_empty() || !quorum.is_empty() {
+            return true;
+        }
+        !is_cut_off(mon, self.targets, world)
     }
 }
 
@@ -467,6 +473,20 @@ impl Input<'_> {
         }
     }
 
+    /// Adds the steps for `decision`. Without one, adds a step for the start of an update, if there is one.
+    fn add_decision_steps(&self, decision: Option<Decision>, steps: &mut Vec<Step>) {
+        if let Some(decision) = decision {
+            steps.push(self.step(StepKind::Decided(decision)));
+        } else if self.sent(Kind::Begin).is_some() {
+            steps.push(self.step(StepKind::Committing));
+        }
+
+        // A monitor that commits its own removal exits in the same event.
+        if decision == Some(Decision::CommitMonmap) && self.event.branches().any(|branch| branch == Branch::Boot5a) {
+            steps.push(self.step(StepKind::Decided(Decision::ExitAfterRemoval)));
+        }
+    }
+
     fn step(&self, kind: StepKind) -> Step {
         let remarks = self.trigger.remarks(kind, self.event, self.world);
         Step { remarks, ..Step::new(self.event, self.mon, kind) }
@@ -485,6 +505,11 @@ impl Input<'_> {
         }
         Some(Step { epoch, ..self.step(StepKind::AckedLate) })
     }
+}
+
+/// Returns whether the links from `mon` to all of `group` are cut. No monitor is cut off from an empty group.
+fn is_cut_off(mon: MonId, group: MonSet, world: &World) -> bool {
+    !group.is_empty() && group.iter().all(|peer| world.wire().link(mon, peer).cut_by.is_some())
 }
 
 fn is_send(event: &Event, kind: Kind) -> bool {

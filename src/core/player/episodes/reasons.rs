@@ -159,6 +159,7 @@ impl Trigger {
         match kind {
             StepKind::DelayedProposal { quorum_epoch: None } => {
                 let epoch = world.monitor(peer).elector.epoch();
+                // Each round raises the epoch by two, so the sender is more than one round past this proposal.
                 (epoch > event.message_epoch + 2).then_some(Remark::LaterRounds(peer, epoch))
             }
             StepKind::Probed(ProbeReason::NewMonmap) => {
@@ -210,7 +211,8 @@ impl Trigger {
             }
         }
 
-        // A lease that stops after a kill, a pause or a cut needs no explanation.
+        // Outside an election, the silence of a peer that is down or paused needs no explanation, unless the peer had
+        // already left for an election.
         let needs_remark = |peer: &MonId| {
             timer == Timer::Election || world.is_running(*peer) || world.monitor(*peer).state == State::Electing
         };
@@ -261,11 +263,13 @@ impl Silence<'_> {
             let was_left_out = self.candidate_status == Some(PeerStatus::WonWithout);
             return Some(if was_left_out { PeerStatus::WonWithout } else { PeerStatus::Down });
         }
+        // If a paused peer had already chosen a monitor to follow, that choice explains its silence better.
         if !world.is_running(peer.id) && followed_by(peer, world).is_none() {
             return Some(PeerStatus::Paused);
         }
 
         let obstruction = self.obstruction_with(peer.id);
+        // Outside an election, silence after a cut needs no explanation.
         if obstruction == Some(Obstruction::Cut) && self.expected != Kind::Victory {
             return None;
         }
@@ -290,6 +294,7 @@ impl Silence<'_> {
         if expected == Kind::Victory && victories_in_flight(peer.id, mon, world).any(is_on_time) {
             return Some(PeerStatus::VictoryInFlight);
         }
+        // `peer_status` has already reported `WonWithout` if the peer is still leading that quorum.
         if candidate_status.is_some_and(|status| status != PeerStatus::WonWithout) {
             return candidate_status;
         }

@@ -22,6 +22,7 @@ impl RepairSearch {
     /// Starts a search for a repair that removes at least the `required` faults.
     pub fn new(player: &Player, episode: u32, mut required: Vec<Fault>) -> Self {
         let mut origin = Player::without_history(Scenario::of(0), player.world.clone(), player.timeline.clone());
+        // Start where the user would apply the repair: after the events that are due now, and with no later actions.
         origin.timeline.entries = Vec::new();
         origin.advance_to(player.now());
 
@@ -29,6 +30,7 @@ impl RepairSearch {
         // One action stops the loss on every link.
         let is_loss = |fault: &Fault| matches!(fault, Fault::Loss { .. });
         faults.dedup_by(|a, b| is_loss(a) && is_loss(b));
+        // The one loss that remains in the list stands for any that is required.
         if required.iter().any(is_loss) {
             required.extend(faults.iter().find(|fault| is_loss(fault)).cloned());
         }
@@ -59,6 +61,7 @@ impl RepairSearch {
     fn finish(&mut self) {
         self.search.trial = None;
         for action in self.search.faults.iter().map(Fault::remedy) {
+            // `Heal(None)` heals every link.
             let is_healed = matches!(action, Action::Heal(_)) && self.actions.contains(&Action::Heal(None));
             if !is_healed && !self.actions.contains(&action) {
                 self.actions.push(action);

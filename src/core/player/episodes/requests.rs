@@ -39,6 +39,7 @@ impl RequestLog {
         let Some(mon) = event.mon else { return };
         let monitor = world.monitor(mon);
         let is_refusal = |branch| refusal(branch, monitor, world).is_some();
+        // A joining monitor asks each peer that it probes, so a refused join can be a mere duplicate.
         let is_refused = event.message != Some(Kind::Join) && event.branches().any(is_refusal);
         match (event.kind, index) {
             (EventKind::Command, Some(index)) if is_refused => self.refused.push(index),
@@ -67,6 +68,9 @@ impl RequestLog {
 
     /// Returns the failed requests that can be identified, given that at least one has failed.
     pub fn failures(&self, world: &World) -> FailedRequests {
+        // A late refusal does not identify its request, so it is attributed only if there was no other.
+        let is_only_request = self.received.len() + self.refused.len() == 1;
+
         let mut failures = FailedRequests { refused: self.refused.clone(), queued: Vec::new() };
         for &(index, mon, request) in &self.received {
             let monitor = world.monitor(mon);
@@ -75,7 +79,7 @@ impl RequestLog {
                 || monitor.under_way.iter().any(|entry| entry.request == request);
             if is_held && world.process(mon).up {
                 failures.queued.push(index);
-            } else if self.has_late_refusal && self.received.len() + self.refused.len() == 1 {
+            } else if self.has_late_refusal && is_only_request {
                 failures.refused.push(index);
             }
         }

@@ -33,7 +33,8 @@ pub(super) struct FaultSearch {
 
 impl FaultSearch {
     pub fn new(origin: Player, goal: Goal, mut faults: Vec<Fault>, required: Vec<Fault>) -> Self {
-        // Repair the network first, so that the first messages of a restarted monitor arrive.
+        // Repair the network first, so that the first messages of a restarted monitor arrive. `World::faults` lists the
+        // process faults first, so the rotation moves them to the end.
         let process_fault_count =
             faults.iter().filter(|it| matches!(it, Fault::Down(_) | Fault::Paused(_) | Fault::Exited(_))).count();
         faults.rotate_left(process_fault_count);
@@ -77,9 +78,11 @@ impl FaultSearch {
 
     /// Starts a trial that leaves the next untested fault in force, if there is one.
     fn start_next_trial(&mut self) {
+        // Leaving the only fault in force would repeat the run that is known to be stuck.
         if self.faults.len() <= 1 {
             return;
         }
+        // The faults are tested from last to first.
         let untested = &self.faults[..self.kept];
         let Some(index) = untested.iter().rposition(|fault| !self.required.contains(fault)) else { return };
 

@@ -24,7 +24,9 @@ impl VoterTracker {
     pub fn record(&mut self, event: &Event) {
         if event.kind == EventKind::Victory {
             for ack in &mut self.acks {
+                // A victory raises the epoch of its round by one.
                 let is_for_winner = Some(ack.candidate) == event.mon && ack.epoch + 1 == event.epoch;
+                // Assume that the winner left the voter out, until it sends the voter a victory message.
                 if is_for_winner && ack.victory.is_none() {
                     ack.victory = Some(PeerStatus::WonWithout);
                 }

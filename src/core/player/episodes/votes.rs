@@ -142,6 +142,7 @@ impl RoundTracker {
 
         let Some(kind @ (Kind::Propose | Kind::Ack)) = event.message else { return };
         let Some(peer) = event.peer else { return };
+        // `mon` is the receiver of a delivered message, and otherwise the sender.
         let is_delivery = event.kind == EventKind::Deliver;
         let is_at_candidate = if kind == Kind::Ack { is_delivery } else { !is_delivery };
         let (candidate, voter) = if is_at_candidate { (mon, peer) } else { (peer, mon) };
@@ -235,6 +236,7 @@ pub(super) fn delay_on(world: &World, from: MonId, to: MonId) -> Obstruction {
     }
 
     let link = wire.link(from, to);
+    // Retransmissions can outlast the loss, so past loss counts too, unless the link has a latency of its own.
     let suggests_loss = link.loss > Share::NONE || (link.loss_by.is_some() && link.latency.is_none());
     if wire.session() == Session::Messenger && suggests_loss {
         Obstruction::Retransmitting

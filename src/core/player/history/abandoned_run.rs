@@ -32,6 +32,7 @@ impl Player {
             self.trace.truncate(last_event);
             self.fork_count += 1;
         }
+        // Nothing after the current position is known any more, so `known_until` falls back to the current time.
         self.furthest_time = Time::ZERO;
         self.leader_history.truncate(last_event);
         self.history.truncate(last_event);

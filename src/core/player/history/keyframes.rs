@@ -82,6 +82,7 @@ impl History {
         if current_event_id < previous_event.saturating_add(MIN_EVENTS_BETWEEN_KEYFRAMES) {
             return;
         }
+        // A large world needs a longer interval, so that cloning it costs no more than simulating the events between.
         let world_bytes = world.total_weight();
         if current_event_id < previous_event.saturating_add((world_bytes / CLONED_BYTES_PER_EVENT) as u32) {
             return;
