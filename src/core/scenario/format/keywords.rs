@@ -111,6 +111,11 @@ pub fn escape_mon_prefix(name: &str) -> String {
     [prefix, name].concat()
 }
 
+/// Spells a monitor's name so that the text format parses it back to the same name.
+pub(super) fn spell_mon_name(name: &str) -> String {
+    prefix_if_ambiguous(&escape_mon_prefix(name))
+}
+
 pub fn strip_mon_prefix(name: &str) -> &str {
     name.strip_prefix("mon.").unwrap_or(name)
 }

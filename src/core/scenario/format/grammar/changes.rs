@@ -52,6 +52,7 @@ pub fn format(fields: &[Field]) -> Option<String> {
 }
 
 pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError> {
+    // Check for `without_ms` first, because both kinds of script change have a `do` field.
     if node.get("without_ms").is_some() {
         let at = read::read_time(node, "without_ms")?;
         return Ok(Change::Without(at, actions::read(node, mons, &["without_ms"])?));
@@ -104,7 +105,8 @@ fn read_option_change(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change,
 
 /// Checks that `change` is valid for `scenario`. `scenario.compare` must hold only the changes that precede it.
 pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<(), DocError> {
-    // Do not advise `edition modern`, which the rule would then refuse.
+    // A strategy requires `edition modern`, but a rule can be off only in Luminous. Report the rule, so that the error
+    // does not advise an edition that would be refused next.
     let stays_off = |rule: &ElectionRule| !scenario.compare.contains(&Change::RuleOff(*rule, false));
     if matches!(change, Change::Strategy(_))
         && let Some(rule) = scenario.rules_off.iter().find(stays_off)
@@ -112,12 +114,12 @@ pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<()
         return Err(node.error(Phrase::RuleNeedsLuminous.with("rule", rule.name())));
     }
 
-    let changes = || scenario.compare.iter().chain([change]).filter(|change| !matches!(change, Change::Until(_)));
-    if changes().count() > 1 && changes().any(|change| matches!(change, Change::Real(_))) {
+    if combines_recording_with_changes(&scenario.compare, change) {
         return Err(node.error(Phrase::RealCombined));
     }
 
     match change {
+        // An earlier `compare edition modern` satisfies the requirement too.
         Change::Strategy(_) if !scenario.compare.contains(&Change::Edition(Edition::Modern)) => {
             read::require_modern(node, scenario.edition)
         }
@@ -132,6 +134,13 @@ pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<()
         }
         _ => Ok(()),
     }
+}
+
+/// Whether `compare real` occurs together with anything but `compare until`. A recording replaces the second run, so
+/// there is nothing for other changes to apply to.
+fn combines_recording_with_changes(earlier_changes: &[Change], new_change: &Change) -> bool {
+    let changes = || earlier_changes.iter().chain([new_change]).filter(|change| !matches!(change, Change::Until(_)));
+    changes().count() > 1 && changes().any(|change| matches!(change, Change::Real(_)))
 }
 
 pub fn to_fields(change: &Change, names: &Names<'_>) -> Vec<Field> {

@@ -127,6 +127,7 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condition>, D
     let mut conditions = Vec::new();
     for row in ROWS {
         let Some(value) = node.get_including_null(row.field_name()) else { continue };
+        // Null means that the condition is absent, unless it stands for `none`, as in `"leader": null`.
         let is_nullable = row.syntax.terms.iter().any(|(_, form)| form.is_nullable());
         if value.value.data == Data::Null && !is_nullable {
             continue;
@@ -145,6 +146,7 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condition>, D
                 return Err(value.error(Phrase::ExpectNever.with("name", row.name)));
             }
         }
+        // Pass the whole object, because the condition's field is also its argument: see `Row::field_name`.
         conditions.push((row.read)(node, mons)?);
     }
     Ok(conditions)
@@ -187,6 +189,7 @@ fn parse_condition(line: &mut Line<'_>, fields: &mut Vec<Field>) -> Result<(), D
     let mut arguments = row.syntax.parse(line)?;
     match row.shape {
         Shape::Once => {
+            // Such a condition has at most one argument. Without one, its value is `true`.
             let value = match arguments.pop() {
                 Some(argument) => argument.value,
                 None => Value::new(position, Data::Bool(true)),
@@ -243,6 +246,7 @@ fn format_condition(row: &Row<Condition>, value: &Value) -> String {
         Data::List(items) if row.shape != Shape::Once => &items[..],
         _ => std::slice::from_ref(value),
     };
+    // An item that is not an object is the value of the first argument.
     let first_field_name = row.syntax.field_names().first().copied().unwrap_or_default();
     let parts = items.iter().map(|item| match &item.data {
         Data::Object(fields) => row.syntax.format(keyword(row.name), fields),

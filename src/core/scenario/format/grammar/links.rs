@@ -126,6 +126,7 @@ fn format_message(fields: &[Field]) -> Option<String> {
 
 fn read_message(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Address, DocError> {
     let kind = KIND.field(node, "message", mons)?;
+    // A link spans several fields of `node`, so it needs no field name.
     let HealLink { from, to, .. } = LINK.field(node, "", mons)?;
     let ordinal = node.require_field("ordinal")?.read_integer(Phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
     Ok(Address { kind, from, to, ordinal })

@@ -45,8 +45,9 @@ impl<T> Term<T> {
         if let Some(default_value) = self.default_value {
             return Ok(default_value());
         }
-        // `parent` is not an object, so treat it as the argument itself.
-        if parent.fields().is_err() {
+        // A plain value is the argument itself, as `"SAFE-1"` is in `"violation": ["SAFE-1"]`.
+        let is_object = parent.fields().is_ok();
+        if !is_object {
             return (self.read)(parent, mons);
         }
         (self.read)(&parent.require_field(name)?, mons)

@@ -3,7 +3,7 @@
 mod value;
 
 use super::grammar::{actions, changes, conditions};
-use super::keywords::{escape_mon_prefix, prefix_if_ambiguous};
+use super::keywords::{escape_mon_prefix, spell_mon_name};
 use super::text;
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{MonId, Options, Rank, RankSet, Time};
@@ -23,18 +23,13 @@ impl Scenario {
         text::print(value::encode_scenario(&Names::by_name(self)).fields(), self)
     }
 
-    /// Like [`Self::action_line`], but refers to monitors by name.
-    pub(crate) fn action_line_with_names(&self, at: Time, action: &Action) -> String {
-        text::format_statement("at", &actions::to_timed_fields("at_ms", at, action, &Names::by_name(self)))
-    }
-
     /// Formats an expectation as a line of the text format.
     #[doc(hidden)]
     pub fn expect_line(&self, expect: &Expect) -> String {
         text::format_statement("expect", &Names::new(self).expectation_fields(expect))
     }
 
-    /// Like [`Self::expect_line`], but with names in place of ranks.
+    /// Like [`Self::expect_line`], but refers to monitors by name.
     pub(crate) fn named_expect_line(&self, expect: &Expect) -> String {
         text::format_statement("expect", &Names::by_name(self).expectation_fields(expect))
     }
@@ -45,10 +40,21 @@ impl Scenario {
         actions::format(&actions::to_fields(action, &Names::new(self))).unwrap_or_default()
     }
 
+    /// Like [`Self::action_words`], but refers to monitors by name.
+    #[doc(hidden)]
+    pub fn named_action_text(&self, action: &Action) -> String {
+        actions::format(&actions::to_fields(action, &Names::by_name(self))).unwrap_or_default()
+    }
+
     /// Formats an action as a line of the text format, such as `at 12s kill 0`.
     #[doc(hidden)]
     pub fn action_line(&self, at: Time, action: &Action) -> String {
         format!("at {} {}", format_duration(at.as_micros()), self.action_words(action))
+    }
+
+    /// Like [`Self::action_line`], but refers to monitors by name.
+    pub(crate) fn action_line_with_names(&self, at: Time, action: &Action) -> String {
+        text::format_statement("at", &actions::to_timed_fields("at_ms", at, action, &Names::by_name(self)))
     }
 
     /// Formats the arguments of a `compare` line, such as `option mon_lease 2s`.
@@ -66,12 +72,6 @@ impl Scenario {
     pub fn to_json(&self) -> String {
         json::print_document(&self.to_value())
     }
-
-    /// Like [`Scenario::action_words`], but refers to monitors by name.
-    #[doc(hidden)]
-    pub fn named_action_text(&self, action: &Action) -> String {
-        actions::format(&actions::to_fields(action, &Names::by_name(self))).unwrap_or_default()
-    }
 }
 
 /// Decides how a printed scenario refers to monitors. Uses initial ranks if all monmap members have default names, and
@@ -80,6 +80,7 @@ pub struct Names<'a> {
     scenario: &'a Scenario,
     mons_by_rank: Vec<MonId>,
     prefers_ranks: bool,
+    /// Whether the values will be printed as text instead of JSON. This affects only the `marked_down` list.
     is_text_format: bool,
 }
 
@@ -150,17 +151,38 @@ impl<'a> Names<'a> {
         {
             return location.as_str().into();
         }
+        if self.is_text_format { self.marked_monitor_in_text(id) } else { self.marked_monitor_in_json(id) }
+    }
 
-        // The reader takes a word for a location before it tries the monitors' names.
-        let is_also_location = self.scenario.monitors.iter().any(|other| other.location.as_ref() == Some(&mon.name));
-        let uses_name = self.is_text_format || !self.is_printed_as_rank(id);
-        if uses_name && is_also_location {
-            return ["mon.", &mon.name].concat().into();
+    fn marked_monitor_in_text(&self, id: MonId) -> Value {
+        // A rank would also be unambiguous here, but the output of `to_text` must not change.
+        if let Some(prefixed_name) = self.prefix_if_also_location(id) {
+            return prefixed_name;
         }
-        if self.is_text_format && !self.is_printed_as_rank(id) {
-            return prefix_if_ambiguous(&escape_mon_prefix(&mon.name)).into();
+        if self.is_printed_as_rank(id) {
+            return self.mon_value(id);
         }
+        // The text printer adds no prefix in this list, because an item may be a location. Without one, a monitor
+        // named `7` would be read as rank 7.
+        spell_mon_name(self.name(id)).into()
+    }
+
+    fn marked_monitor_in_json(&self, id: MonId) -> Value {
+        if !self.is_printed_as_rank(id)
+            && let Some(prefixed_name) = self.prefix_if_also_location(id)
+        {
+            return prefixed_name;
+        }
+        // JSON distinguishes the name `"7"` from the rank `7`, so a number needs no prefix.
         self.mon_value(id)
+    }
+
+    /// Returns the monitor's name with the `mon.` prefix, if a location has the same name. The reader tries locations
+    /// first, so `marked_down east` would select the monitors at the location `east`, and not `mon.east`.
+    fn prefix_if_also_location(&self, id: MonId) -> Option<Value> {
+        let name = self.name(id);
+        let is_also_location = self.scenario.monitors.iter().any(|mon| mon.location.as_deref() == Some(name));
+        is_also_location.then(|| ["mon.", name].concat().into())
     }
 
     fn is_whole_location_marked(&self, location: &str) -> bool {
@@ -185,7 +207,7 @@ impl<'a> Names<'a> {
             Unit::Flag => (raw_value != 0).into(),
             Unit::Names => {
                 let ids = RankSet(raw_value).iter().map(|bit| MonId(bit.0));
-                let names: Vec<String> = ids.map(|id| prefix_if_ambiguous(&escape_mon_prefix(self.name(id)))).collect();
+                let names: Vec<String> = ids.map(|id| spell_mon_name(self.name(id))).collect();
                 names.join(",").into()
             }
         };
@@ -200,19 +222,21 @@ impl<'a> Names<'a> {
 
         for condition in &expectation.what {
             let field = conditions::to_field(condition, self);
-            // Collect repeated conditions into a list.
             match fields.iter_mut().find(|other| other.name == field.name) {
                 None => fields.push(field),
-                Some(existing_field) => {
-                    let mut items = match existing_field.value.items() {
-                        [] => vec![existing_field.value.clone()],
-                        items => items.to_vec(),
-                    };
-                    items.push(field.value);
-                    existing_field.value = items.into();
-                }
+                Some(existing_field) => append_occurrence(&mut existing_field.value, field.value),
             }
         }
         fields
     }
+}
+
+/// Adds another occurrence of a condition to its field. A single occurrence is a plain value, and several are a list.
+fn append_occurrence(field_value: &mut Value, occurrence: Value) {
+    let mut occurrences = match field_value.items() {
+        [] => vec![field_value.clone()],
+        items => items.to_vec(),
+    };
+    occurrences.push(occurrence);
+    *field_value = occurrences.into();
 }

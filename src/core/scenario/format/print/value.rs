@@ -72,6 +72,7 @@ fn push_cluster(names: &Names<'_>, doc: &mut ObjectBuilder) {
     if scenario.is_new() {
         doc.push("cluster", "new");
     }
+    // `cluster new` implies epoch 0, and otherwise the default is 1.
     if scenario.monmap_epoch > 1 {
         doc.push("monmap_epoch", scenario.monmap_epoch);
     }
@@ -190,6 +191,7 @@ fn encode_origin(names: &Names<'_>) -> Option<ObjectBuilder> {
 
     let mut import_fields = ObjectBuilder::default();
     import_fields.push("command", *command);
+    // Write `quorum`, which says whether the output showed a quorum, only if the reader would assume the opposite.
     let is_quorum_implied = command_shows_quorum(command, !out_of_quorum.is_empty());
     match reported_leader {
         Led::Unsaid if is_quorum_implied => import_fields.push("quorum", false),
@@ -264,6 +266,7 @@ fn encode_monitor(names: &Names<'_>, mon: &MonSpec, index: usize, name_field: Fi
 }
 
 fn encode_features(features: Features) -> Value {
+    // An empty list would leave the features unspecified.
     if features == Features::NONE { Value::from_iter([NO_FEATURES]) } else { features.names().collect() }
 }
 

@@ -56,6 +56,7 @@ pub(super) fn read_translations(
     let Some(translations_node) = node.get(&format!("{field}_in")) else {
         return Ok(text_by_language);
     };
+    // A translation requires the original text.
     node.require_field(field)?;
 
     for entry in translations_node.fields()? {
@@ -191,7 +192,11 @@ impl QuestionReader<'_> {
             }
             return Ok(());
         }
+        self.check_task_goal(node, ask, spec)
+    }
 
+    /// Checks that a task's only answer is marked as correct, has no script, and consists of valid conditions.
+    fn check_task_goal(&self, node: &Node<'_>, ask: &Ask, spec: &QuestionSpec) -> Result<(), DocError> {
         let answers = node.require_field("answers")?;
         let goal = match &ask.answers[..] {
             [goal] if goal.right => goal,

@@ -182,6 +182,7 @@ fn check_script_length(doc: &Node<'_>, scenario: &Scenario) -> Result<(), DocErr
     }
 
     let Some(node) = doc.get("every").or_else(|| doc.get("script")) else { return Ok(()) };
+    // Report the error at the `every` line that adds the most actions, if there is one.
     let largest_every_line = node.items_or_self().zip(&scenario.every).max_by_key(|(_, every)| every.count());
     let position = largest_every_line.map_or(node.value.at, |(item, _)| item.value.at);
     let message = Phrase::DocLongScript.with("count", total_count).with("most", limits::SCRIPT_MAX as u64);
@@ -200,6 +201,7 @@ fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocEr
         scenario.compare.push(change);
     }
 
+    // Build the second run only to check that the changes can be applied together.
     scenario.second_run().map_err(|reason| list.error(reason))?;
     Ok(())
 }
@@ -236,14 +238,15 @@ pub fn read_strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
     Ok(Strategy::ALL[node.choice_index(Phrase::DocStrategy, &Strategy::NAMES)?])
 }
 
-/// Reads a rule, and whether it is off. A name alone means that it is.
-pub fn read_rule(node: &Node<'_>, keyword: &str) -> Result<(ElectionRule, bool), DocError> {
+/// Reads an election rule, and whether it is off. A name alone means that it is. Errors mention `statement_keyword`.
+pub fn read_rule(node: &Node<'_>, statement_keyword: &str) -> Result<(ElectionRule, bool), DocError> {
     let read_name = |name: &Node<'_>| Ok(ElectionRule::ALL[name.choice_index(Phrase::DocRule, &ElectionRule::NAMES)?]);
-    if node.fields().is_err() {
+    let is_object = node.fields().is_ok();
+    if !is_object {
         return Ok((read_name(node)?, true));
     }
 
-    node.check_fields_of(keyword, &["rule", "state"])?;
+    node.check_fields_of(statement_keyword, &["rule", "state"])?;
     let is_off = node.require_field("state")?.choice_index(Phrase::DocRuleState, &["on", "off"])? == 1;
     let rule = read_name(&node.require_field("rule")?)?;
     Ok((rule, is_off))
@@ -271,6 +274,7 @@ pub fn require_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError>
     if edition == Edition::Modern { Ok(()) } else { Err(node.error(Phrase::DocNeedsModern)) }
 }
 
+/// Visits every action in the document: in the script, in `every` lines and in questions.
 fn for_each_action(doc: &Node<'_>, visit: &mut dyn FnMut(&Node<'_>) -> Result<(), DocError>) -> Result<(), DocError> {
     for list_name in ["script", "every"] {
         for entry in doc.get(list_name).iter().flat_map(Node::items_or_self) {
@@ -357,6 +361,7 @@ fn get_non_empty<'a>(node: &'a Node<'_>, name: &str) -> Option<Node<'a>> {
 
 fn is_empty_value(node: &Node<'_>) -> bool {
     match &node.value.data {
+        // Ceph prints an unset field, such as `crush_location`, as the string `"{}"`.
         Data::Text(text) => text.is_empty() || text == "{}",
         Data::List(items) => items.is_empty(),
         Data::Object(fields) => fields.is_empty(),
@@ -423,6 +428,7 @@ pub(super) fn read_options(node: &Node<'_>, mons: &MonResolver<'_>, options: &mu
         };
         option.set(options, raw_value);
     }
+    // All names are known by now, so this only rejects an option that is set twice.
     node.check_fields(Phrase::DocOption, &names)
 }
 
@@ -449,7 +455,9 @@ fn read_option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocErr
 }
 
 fn read_script(doc: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Scripted>, DocError> {
-    let max_time_us = if doc.get("engine").is_some() { crate::scenario::MAX_SAVED_TIME_US } else { limits::TIME_MAX };
+    // A saved run may have been played past the time limit that applies to scenarios.
+    let is_saved_run = doc.get("engine").is_some();
+    let max_time_us = if is_saved_run { crate::scenario::MAX_SAVED_TIME_US } else { limits::TIME_MAX };
     read_list(doc, "script", |node| {
         let actor = match node.get("by") {
             Some(by) => By::ALL[by.choice_index(Phrase::DocActor, &By::NAMES)?],

@@ -1,11 +1,11 @@
 //! Reads the monitors of a document, and resolves references to them.
 
-use super::{for_each_action, get_non_empty, is_empty_value, read_text, require_modern};
+use super::{for_each_action, get_non_empty, is_empty_value, read_text};
 use crate::mon::release::feature::{FEATURES, RELEASES};
 use crate::mon::{Features, MonId, Rank, Release, State};
 use crate::scenario::format::keywords::{MON_FIELDS, MON_INTRODUCING_ACTIONS, NO_FEATURES, strip_mon_prefix};
 use crate::scenario::syntax::{DocError, Node, Number, Value, shorten};
-use crate::scenario::{Edition, MonSpec, RankOrder, Starts, addr_key, limits, rank_order};
+use crate::scenario::{MonSpec, RankOrder, Starts, addr_key, limits, rank_order};
 use crate::text::{Phrase, Said};
 
 /// Resolves monitor names and initial ranks to ids.
@@ -152,7 +152,7 @@ pub fn reject_release_fields(doc: &Node<'_>) -> Result<(), DocError> {
     for list in ["monitors", "mon"].into_iter().filter_map(|list| doc.get(list)) {
         for item in list.items_or_self() {
             if let Some(release) = item.get("release") {
-                return require_modern(&release, Edition::Luminous);
+                return Err(release.error(Phrase::DocNeedsModern));
             }
         }
     }
@@ -205,9 +205,11 @@ pub fn extend_monitors(value: &Value, specs: &[MonSpec]) -> Result<Vec<MonSpec>,
     Ok(specs)
 }
 
+/// Checks that no two monitors have the same address. Reports the error at `node`.
 fn check_addresses(node: &Node<'_>, specs: &[MonSpec]) -> Result<(), DocError> {
     let mut addresses: Vec<_> = specs.iter().map(|mon| (addr_key(&mon.addr), mon.name.as_str())).collect();
-    // Sort by address, then by name. An entry's key is the number of entries that precede it in that order.
+    // Sort by address, then by name. An entry's key is the number of entries that precede it in that order, because all
+    // sorts with a `u64` key share one routine in the wasm.
     let unsorted_addresses = addresses.clone();
     addresses.sort_by_cached_key(|entry| unsorted_addresses.iter().filter(|other| *other < entry).count() as u64);
 
@@ -243,6 +245,7 @@ fn add_non_members(doc: &Node<'_>, specs: &mut Vec<MonSpec>) -> Result<(), DocEr
     Ok(())
 }
 
+/// Adds each monitor that `mons` names and `specs` lacks. Skips ranks, which can only refer to known monitors.
 fn add_unknown_monitors(mons: Option<Node<'_>>, specs: &mut Vec<MonSpec>) -> Result<(), DocError> {
     for mon in mons.iter().flat_map(Node::items_or_self).filter(|mon| mon.as_text().is_some()) {
         let name = read_name(&mon)?;
@@ -337,7 +340,7 @@ fn read_monitor_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), Doc
 
 fn read_address(node: &Node<'_>) -> Result<String, DocError> {
     let text = node.text()?;
-    // `addr_key` gives an invalid address the highest IP.
+    // `addr_key` gives an invalid address the highest IP. It ignores a nonce such as `/0`, which is not allowed here.
     let (_, ip, ..) = addr_key(text);
     if ip == u128::MAX || text.contains('/') {
         return Err(node.mismatch_error(Phrase::DocAddress));
@@ -406,23 +409,26 @@ fn read_per_monitor_monmaps(doc: &Node<'_>, specs: &mut [MonSpec], order: RankOr
 /// Applies the per-monitor fields of `mon` lines. Entries with an address are applied first, because addresses
 /// determine the ranks that the other entries refer to.
 fn apply_overrides(overrides: &Node<'_>, specs: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
+    // The ranks are not known yet, so a number means a position in the list of monitors.
     let mons_in_list_order: Vec<MonId> = (0..specs.len()).map(|index| MonId(index as u8)).collect();
-    for is_address_pass in [true, false] {
-        let mons_by_rank = if is_address_pass { mons_in_list_order.clone() } else { rank_order(specs, order) };
-        for item in overrides.items()? {
-            item.check_fields(Phrase::DocMonField, &allowed_fields("mon"))?;
-            if item.get("addr").is_some() == is_address_pass {
-                let id = MonResolver::new(specs, &mons_by_rank).resolve(&item.require_field("mon")?)?;
-                read_monitor_fields(&item, &mut specs[id.index()])?;
-            }
+    for entry in overrides.items()? {
+        entry.check_fields(Phrase::DocMonField, &allowed_fields("mon"))?;
+        if entry.get("addr").is_some() {
+            apply_override(&entry, specs, &mons_in_list_order)?;
+        }
+    }
+
+    let mons_by_rank = rank_order(specs, order);
+    for entry in overrides.items()? {
+        if entry.get("addr").is_none() {
+            apply_override(&entry, specs, &mons_by_rank)?;
         }
     }
 
     // Reject an entry that identifies a monitor by rank if the new addresses give that monitor another rank.
-    let mons_by_rank = rank_order(specs, order);
-    for item in overrides.items()? {
-        let mon_node = item.require_field("mon")?;
-        if item.get("addr").is_some() && mon_node.as_number().is_some() {
+    for entry in overrides.items()? {
+        let mon_node = entry.require_field("mon")?;
+        if entry.get("addr").is_some() && mon_node.as_number().is_some() {
             let id = MonResolver::new(specs, &mons_in_list_order).resolve(&mon_node)?;
             if mons_by_rank[id.index()] != id {
                 let name = specs[id.index()].name.as_str();
@@ -431,4 +437,9 @@ fn apply_overrides(overrides: &Node<'_>, specs: &mut [MonSpec], order: RankOrder
         }
     }
     Ok(())
+}
+
+fn apply_override(entry: &Node<'_>, specs: &mut [MonSpec], mons_by_rank: &[MonId]) -> Result<(), DocError> {
+    let id = MonResolver::new(specs, mons_by_rank).resolve(&entry.require_field("mon")?)?;
+    read_monitor_fields(entry, &mut specs[id.index()])
 }

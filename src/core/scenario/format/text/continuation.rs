@@ -145,6 +145,7 @@ fn items_mut<'a>(fields: &'a mut [Field], name: &str) -> Option<&'a mut Vec<Valu
 pub(super) fn format_answer(text: &Value) -> String {
     let text = Form::Words.format(text);
     let is_plain_word = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'.');
+    // The parser reads a final period as punctuation if it is alone or follows a monitor, as in `c.`.
     let could_lose_period = text.ends_with('.') && text.starts_with(|c: char| c == '.' || c.is_ascii_lowercase());
     if is_plain_word && !could_lose_period { text } else { quote(&text) }
 }

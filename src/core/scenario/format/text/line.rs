@@ -88,6 +88,7 @@ impl<'a> Line<'a> {
         token
     }
 
+    /// Moves to the next token. A period that is not part of a word also counts as a separator.
     pub(super) fn skip_separators(&mut self) {
         self.cursor.take_while(is_separator);
         self.next = self.read_token();
@@ -203,6 +204,7 @@ impl<'a> Line<'a> {
 
     /// Returns an error saying that `label` was expected at the current position.
     pub fn expected_error(&self, label: impl Into<Said>) -> DocError {
+        // If an invalid quoted text is still ahead, report that instead.
         if let Some(error) = &self.quote_error
             && error.column >= self.cursor.position.column
         {

@@ -143,6 +143,7 @@ pub fn top_level_field_names() -> Vec<&'static str> {
     let fields = STATEMENTS.iter().map(|statement| match statement.target {
         Target::Document => statement.syntax.first_term_name(),
         Target::Object(name) | Target::List(name) => name,
+        // These statements follow `ask` in the table, so `dedup` merges them with it.
         Target::Above => "ask",
     });
     let mut fields: Vec<&str> = fields.collect();
@@ -156,7 +157,8 @@ pub fn is_continuation(keyword: &str) -> bool {
     STATEMENTS.iter().any(|statement| statement.keyword == keyword && matches!(statement.target, Target::Above))
 }
 
-/// Returns whether `keyword` begins a statement that configures the cluster, the network or the display.
+/// Returns whether `keyword` begins a statement that configures the cluster, the network or the display. `title` and
+/// `engine` describe the document itself, so they are not settings.
 pub fn is_setting(keyword: &str) -> bool {
     let is_setting_target =
         |target| matches!(target, Target::Document | Target::Object(_) | Target::List("mon" | "rules_off"));
@@ -219,6 +221,7 @@ pub fn parse(text: &str) -> Result<Value, DocError> {
 
 /// Parses one statement that refers to the monitors of `scenario`.
 pub fn parse_for(statement: &str, scenario: &Scenario) -> Result<Value, DocError> {
+    // With the prefix, a keyword such as `serving` ends a list even if a monitor has that name: see `Line::parse_list`.
     let names = scenario.monitors.iter().map(|mon| ["mon.", &mon.name].concat()).collect();
     let mut parser = Parser { names, ..Parser::default() };
     parser.add_line(1, statement)?;
@@ -234,13 +237,17 @@ pub fn parse_skipping_errors(
 ) -> (Value, Vec<DocError>) {
     let mut parser = Parser { names: declared_names(text), ..Parser::default() };
     let mut errors = Vec::new();
-    let mut is_last_text_skipped = false;
+    // An `in` line translates the statement before it. All other continuation lines extend the last question.
+    let mut is_last_statement_skipped = false;
     let mut is_last_question_skipped = false;
     for (line_number, line) in (1..).zip(split_lines(text)) {
         let Some(first_word) = statement_keyword(line) else { continue };
         let is_translation = first_word == "in";
-        let extends_skipped_line =
-            if is_translation { is_last_text_skipped } else { is_last_question_skipped && is_continuation(first_word) };
+        let extends_skipped_line = if is_translation {
+            is_last_statement_skipped
+        } else {
+            is_last_question_skipped && is_continuation(first_word)
+        };
 
         let mut is_skipped = extends_skipped_line || skipped_lines.contains(&line_number);
         if !is_skipped && let Err(error) = parser.add_line(line_number, line) {
@@ -252,8 +259,9 @@ pub fn parse_skipping_errors(
             skipped_lines.insert(line_number);
         }
         if !is_translation {
-            is_last_text_skipped = is_skipped;
+            is_last_statement_skipped = is_skipped;
         }
+        // A misspelled `ask` counts too, or its continuation lines would attach to the previous question.
         if first_word == "ask" || (is_skipped && intended_keyword(line) == Some("ask")) {
             is_last_question_skipped = is_skipped;
         }

@@ -14,6 +14,7 @@ pub(super) fn declared_names(document: &str) -> Vec<String> {
     let monitors_line = split_lines(document).find(|line| statement_keyword(line) == Some("monitors"));
     let mut names = monitors_line.map(listed_names).unwrap_or_default();
     for name in split_lines(document).filter_map(introduced_name) {
+        // A monitor can appear twice: as it is listed, and with the prefix.
         if names.len() < 2 * MAX_NAMES && !names.contains(&name) {
             names.push(name);
         }
@@ -38,6 +39,7 @@ fn listed_names(text: &str) -> Vec<String> {
     let keeps_period = others.iter().any(|token| token.source.ends_with('.'));
     names.push(if keeps_period { typed_name(last) } else { last.text.clone() });
 
+    // A number is a count, as in `monitors 5`.
     names.retain(|name| !is_number(name));
     names
 }

@@ -12,7 +12,7 @@ use crate::mon::release::options::OPTIONS;
 use crate::mon::{ElectionRule, Kind as MessageKind, LeaseState};
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::grammar::{actions, changes};
-use crate::scenario::format::keywords::{MON_FIELDS, escape_mon_prefix, prefix_if_ambiguous};
+use crate::scenario::format::keywords::{MON_FIELDS, spell_mon_name};
 use crate::scenario::lesson_spec::QuestionKind;
 use crate::scenario::{Edition, Overlay, RankOrder, Scenario, Session, Starts, StateName, Strategy};
 use crate::text::Phrase;
@@ -95,7 +95,7 @@ fn candidates(expected: ExpectedToken, previous_word: &str, scenario: &Scenario)
     match expected {
         ExpectedToken::Literal(word) => vec![word.to_owned()],
         ExpectedToken::Word(Phrase::DocMonSuch) => {
-            scenario.monitors.iter().map(|mon| prefix_if_ambiguous(&escape_mon_prefix(&mon.name))).collect()
+            scenario.monitors.iter().map(|mon| spell_mon_name(&mon.name)).collect()
         }
         ExpectedToken::Word(Phrase::DocActionSuch) => actions::names().into_iter().map(actions::text_name).collect(),
         ExpectedToken::Word(category) => {

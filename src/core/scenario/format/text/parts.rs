@@ -39,7 +39,8 @@ pub const MONITORS: Form = Form::Fields { names: &["monitors"], parse: parse_mon
 fn parse_monitors(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let first = line.parse_mon_expecting(Phrase::DocMonsOrNames)?;
     let position = first.at;
-    // A number that is followed by another one may be meant as a name, which gets its own error later.
+    // Reject `monitors 3 nodes` here. In `monitors 1 2 3`, the numbers may be meant as names, for which the reader has
+    // a more helpful error.
     let is_count = matches!(first.data, Data::Number(_));
     if is_count && line.peek().is_some_and(|token| !token.text.starts_with(char::is_numeric)) {
         return Err(line.expected_error(Phrase::DocLineEnd));
@@ -65,6 +66,7 @@ fn format_monitors(fields: &[Field]) -> Option<String> {
     let monitors = find_field(fields, "monitors")?;
     let names: Vec<String> =
         monitors.items().iter().filter_map(|mon| Form::Mon.format_field("name", mon.fields())).collect();
+    // The value is a count, not a list.
     if names.is_empty() {
         return Some(Form::Mon.format(monitors));
     }
@@ -202,7 +204,10 @@ fn format_follow_ups(fields: &[Field]) -> Option<String> {
 /// The answer that a `because`, `on` or `label` line refers to.
 pub const ANSWER: Form = Form::Fields {
     names: &["text"],
-    parse: |line| Ok(vec![Field::new("text", line.parse_answer(false)?)]),
+    parse: |line| {
+        let ends_at_comma = false;
+        Ok(vec![Field::new("text", line.parse_answer(ends_at_comma)?)])
+    },
     format: |fields| find_field(fields, "text").map(format_answer),
 };
 
@@ -211,7 +216,7 @@ pub const ANSWERS: Form = Form::Fields { names: &["answers"], parse: parse_answe
 
 fn parse_answers(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let position = line.position();
-    // `a,b,c*` is three answers, but `a,b* b,c` is two.
+    // Commas separate the answers only if no spaces do: `a,b,c*` is three answers, but `a,b* b,c` is two.
     let second_word = line.cursor.rest.split_whitespace().nth(1);
     let ends_at_comma = second_word.is_none_or(|word| word.starts_with('#'));
 
@@ -247,7 +252,8 @@ fn format_answers(fields: &[Field]) -> Option<String> {
     Some(words.join(" "))
 }
 
-/// Whether an unquoted answer would join the number before it, as in `10 s`.
+/// Whether an unquoted answer would join the number before it, as in `10 s`. The parser does not join `d`, `h` and
+/// `m`, which are also default names of monitors.
 fn would_parse_as_unit(previous: &str, answer: &str) -> bool {
     answer.chars().all(char::is_alphabetic)
         && !matches!(answer, "d" | "h" | "m")

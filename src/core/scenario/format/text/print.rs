@@ -58,6 +58,7 @@ fn for_each_occurrence(
                 }
             }
         }
+        // The document lists only the names of the rules, but the statement also needs their state.
         Target::List("rules_off") => {
             for rule in scenario.rules_off.iter() {
                 visit(&[Field::new("rule", rule.name()), Field::new("state", "off")]);
@@ -82,6 +83,7 @@ fn sort_key(statement: &Statement, fields: &[Field]) -> u64 {
 
     let time = find_field(fields, "at_ms").or_else(|| find_field(fields, "by_ms"));
     match (statement.target, time.map(|time| &time.data)) {
+        // `compare at 12s …` has a time, but is printed with the settings.
         (Target::List("compare"), _) => SETTINGS,
         (_, Some(Data::Number(millis))) => TIMED | millis.scaled(1_000).unwrap_or_default(),
         (Target::List("every" | "loop"), _) => REPEATED,
@@ -96,8 +98,10 @@ pub fn format_statement(keyword: &str, fields: &[Field]) -> String {
 
 fn has_default_value(keyword: &str, scenario: &Scenario) -> bool {
     match keyword {
+        // Only one format version exists.
         "monscope" => true,
         "edition" => scenario.edition == Edition::default(),
+        // A new, modern cluster takes its default strategy from an option.
         "strategy" if scenario.is_new() && scenario.edition == Edition::Modern => {
             scenario.strategy as u64 == scenario.options.mon_election_default_strategy
         }

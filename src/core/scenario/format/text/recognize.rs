@@ -116,6 +116,45 @@ impl LineFeatures {
     }
 }
 
+/// A line's capitalization and punctuation, apart from any comment.
+struct Typography {
+    is_capitalized: bool,
+    has_label_colon: bool,
+    /// Whether the line ends with a colon or a question mark.
+    is_intro_or_question: bool,
+    has_final_punctuation: bool,
+    has_capital_i: bool,
+}
+
+impl Typography {
+    /// Returns `None` if the line has no words.
+    fn of(raw: &str) -> Option<Self> {
+        let text = raw.split(" #").next().unwrap_or(raw).trim_end();
+        let first_word = text.split_whitespace().next()?;
+        let is_intro_or_question = text.ends_with([':', '?', '：', '？']);
+        Some(Self {
+            is_capitalized: first_word.starts_with(char::is_uppercase) && text.contains(char::is_lowercase),
+            has_label_colon: first_word.contains([':', '：']),
+            is_intro_or_question,
+            has_final_punctuation: is_intro_or_question || text.ends_with(['.', '!', ',', '。', '！', '，']),
+            has_capital_i: text.contains("I "),
+        })
+    }
+
+    const fn has_sentence_form(&self) -> bool {
+        self.is_capitalized && self.has_final_punctuation
+    }
+
+    /// Whether `a` is an article, as in "Expect a delay.", if a word of `next_class` follows it.
+    fn is_article_before(&self, next_class: WordClass) -> bool {
+        match next_class {
+            WordClass::Value => false,
+            WordClass::Unrecognized => self.is_capitalized || self.has_final_punctuation,
+            WordClass::GrammarWord | WordClass::Prose => self.has_sentence_form(),
+        }
+    }
+}
+
 fn count_unknown(classes: &[WordClass]) -> usize {
     classes.iter().filter(|class| matches!(class, WordClass::Prose | WordClass::Unrecognized)).count()
 }
@@ -164,16 +203,25 @@ impl LineClassifier {
         let other_statements =
             lines.iter().filter(|line| line.first_word() != "monitors" && line.has_valid_syntax && line.has_number());
         let used_words: BTreeSet<&String> = other_statements.flat_map(|line| &line.words).collect();
-        let is_used_name = |word: &String| used_words.contains(word) && !self.grammar_words.contains(&word.as_str());
-        let is_plausible = |line: &LineFeatures| {
-            let is_list = line.looks_like_code() || line.has_label_colon || line.words.iter().any(is_used_name);
-            !line.is_sentence || (is_list && !used_words.is_empty())
-        };
 
+        // Prefer a line that is not a sentence, and then one that does not begin like a sentence.
         lines
             .iter()
-            .filter(|line| line.first_word() == "monitors" && is_plausible(line))
+            .filter(|line| line.first_word() == "monitors" && self.could_list_monitors(line, &used_words))
             .min_by_key(|line| (line.is_sentence, line.is_capitalized && line.unknown_word_count() > 0))
+    }
+
+    /// Whether a line that begins with `monitors` could be that statement. `used_words` are the words of the others.
+    fn could_list_monitors(&self, line: &LineFeatures, used_words: &BTreeSet<&String>) -> bool {
+        if !line.is_sentence {
+            return true;
+        }
+        // Without other statements, "monitors are down, here is the log" is a request for help, not a scenario.
+        if used_words.is_empty() {
+            return false;
+        }
+        let is_used_name = |word: &String| used_words.contains(word) && !self.grammar_words.contains(&word.as_str());
+        line.looks_like_code() || line.has_label_colon || line.words.iter().any(is_used_name)
     }
 
     pub fn classify(&self, raw: &str) -> LineKind {
@@ -208,6 +256,7 @@ impl LineClassifier {
         if starts_with_keyword {
             return self.has_plausible_arguments(line);
         }
+        // One word can precede an action, as in `Then kill 0`.
         if !line.has_final_punctuation && ends_with_action(line, 1) {
             return true;
         }
@@ -233,47 +282,44 @@ impl LineClassifier {
     }
 
     fn extract_features(&self, raw: &str) -> Option<LineFeatures> {
-        let text = raw.split(" #").next().unwrap_or(raw).trim_end();
-        let first_word = text.split_whitespace().next()?;
-        let is_capitalized = first_word.starts_with(char::is_uppercase) && text.contains(char::is_lowercase);
-        let has_label_colon = first_word.contains([':', '：']);
-        let is_intro_or_question = text.ends_with([':', '?', '：', '？']);
-        let has_final_punctuation = is_intro_or_question || text.ends_with(['.', '!', ',', '。', '！', '，']);
-        let has_sentence_form = is_capitalized && has_final_punctuation;
-
+        let typography = Typography::of(raw)?;
         let words = split_words(raw);
+        // Do not take `Monitors: alpha, beta, gamma.` for a sentence, because its unknown words are monitor names.
+        let is_monitor_list = words.first()? == "monitors" && typography.has_label_colon;
+
+        let mut classes = self.classify_words(&words, &typography);
+        let has_prose_word = classes.contains(&WordClass::Prose);
+        let first_word_class = classes.remove(0);
+        let argument_classes = classes;
+
+        let has_several_unknown_words = count_unknown(&argument_classes) >= 2 && !is_monitor_list;
+        let is_sentence = has_prose_word
+            || typography.is_intro_or_question
+            || (typography.has_sentence_form() && has_several_unknown_words);
+        Some(LineFeatures {
+            words,
+            argument_classes,
+            first_word_class,
+            is_capitalized: typography.is_capitalized,
+            has_label_colon: typography.has_label_colon,
+            has_final_punctuation: typography.has_final_punctuation,
+            is_sentence,
+            has_valid_syntax: has_valid_syntax(raw),
+        })
+    }
+
+    fn classify_words(&self, words: &[String], typography: &Typography) -> Vec<WordClass> {
         let mut classes: Vec<WordClass> = words.iter().map(|word| self.classify_word(word)).collect();
         // `i` and `a` are default names of monitors, but can also be English words before another word.
         for (index, word) in words.iter().enumerate() {
             let Some(&next_class) = classes.get(index + 1) else { break };
-            let is_pronoun = word == "i" && text.contains("I ");
-            // Treat `a` before a noun as an article, as in "Expect a delay."
-            let precedes_noun =
-                next_class == WordClass::Unrecognized || (has_sentence_form && next_class != WordClass::Value);
-            let is_article = word == "a" && precedes_noun && (is_capitalized || has_final_punctuation);
+            let is_pronoun = word == "i" && typography.has_capital_i;
+            let is_article = word == "a" && typography.is_article_before(next_class);
             if is_pronoun || is_article {
                 classes[index] = WordClass::Prose;
             }
         }
-        let (&first_word_class, argument_classes) = classes.split_first()?;
-
-        // Do not take `Monitors: alpha, beta, gamma.` for a sentence, because its unknown words are monitor names.
-        let is_monitor_list = has_label_colon && words[0] == "monitors";
-        let has_several_unknown_words = count_unknown(argument_classes) >= 2 && !is_monitor_list;
-        let has_prose_word = classes.contains(&WordClass::Prose);
-        let is_sentence = has_prose_word || is_intro_or_question || (has_sentence_form && has_several_unknown_words);
-
-        classes.remove(0);
-        Some(LineFeatures {
-            words,
-            argument_classes: classes,
-            first_word_class,
-            is_capitalized,
-            has_label_colon,
-            has_final_punctuation,
-            is_sentence,
-            has_valid_syntax: has_valid_syntax(raw),
-        })
+        classes
     }
 
     fn classify_word(&self, word: &str) -> WordClass {
@@ -314,8 +360,10 @@ impl LineClassifier {
         }
 
         let is_complete_statement = match statement {
+            // Any words parse as monitor names, so "Monitors keep flapping" is valid too.
             Some(_) if first_word == "monitors" && line.is_capitalized => false,
             Some(_) => line.has_valid_syntax && (line.has_label_colon || !line.has_final_punctuation),
+            // An action that needs no arguments, such as `heal`.
             None => line.argument_classes.is_empty(),
         };
         is_complete_statement
@@ -383,21 +431,23 @@ fn could_be_attempt(line: &LineFeatures) -> bool {
     let first_word = line.first_word();
     // A time can be attached to the keyword, as in `at12s`.
     let keyword = first_word.split(char::is_numeric).next().unwrap_or_default();
+    let has_attached_number = keyword != first_word;
     if keyword == "at" && first_argument_is_number(line) && has_early_action(line) {
         return true;
     }
+    // Rule out remarks such as "Expect delays, I am on holiday." and headers such as "at 10:32, Bob wrote:".
     if !line.looks_like_code() && line.has_argument_among(&["i", "why", "wrote"]) {
         return false;
     }
 
     match keyword {
-        "at" | "expect" if keyword != first_word => true,
+        "at" | "expect" if has_attached_number => true,
         "at" => could_be_at_statement(line),
         "expect" => {
             line.looks_like_code() || !line.is_sentence || line.has_value() || line.has_argument_among(CONDITIONS)
         }
         "rule" | "rules" | "rules_off" => could_be_rule(line),
-        "compare" if keyword != first_word || line.has_argument_among(&["rule"]) => could_be_rule(line),
+        "compare" if has_attached_number || line.has_argument_among(&["rule"]) => could_be_rule(line),
         "never" => !line.is_sentence && line.has_argument_among(CONDITIONS),
         _ => is_option_with_spaces(line),
     }
@@ -427,6 +477,7 @@ fn has_early_action(line: &LineFeatures) -> bool {
     line.arguments().iter().take(3).any(|word| !is_prose_word(word) && intended_action_name(word).is_some())
 }
 
+/// Whether the line resembles `rule majority off`: it has that form with any name, or is short and names a rule.
 fn could_be_rule(line: &LineFeatures) -> bool {
     let arguments = line.arguments();
     let ends_with_state = arguments.last().is_some_and(|word| word == "on" || word == "off");
@@ -453,10 +504,12 @@ fn has_timed_action(line: &LineFeatures) -> bool {
     // `argument_classes` starts at the second word, so this is the word after the action's name.
     let is_followed_by_value = line.argument_classes.get(time_index + 1) == Some(&WordClass::Value);
     if is_followed_by_value {
-        starts_with_action_name(action_words) || intended_action_name(&action_words[0]).is_some()
-    } else {
-        starts_with_action_name(action_words) && (!line.is_sentence || time_index == 0 || line.first_word() == "at")
+        // The value is evidence enough to accept a misspelled name.
+        return starts_with_action_name(action_words) || intended_action_name(&action_words[0]).is_some();
     }
+
+    let begins_like_statement = time_index == 0 || line.first_word() == "at";
+    starts_with_action_name(action_words) && (!line.is_sentence || begins_like_statement)
 }
 
 /// Whether the line looks like a statement without its keyword: `Step 2: kill 0`, `leader 1`, `mon_lease 2s`, `stop 0`,
@@ -481,6 +534,7 @@ fn is_statement_without_keyword(line: &LineFeatures) -> bool {
 
 /// Whether the words from `start` on are an action and its arguments.
 fn ends_with_action(line: &LineFeatures, start: usize) -> bool {
+    // `argument_classes` starts at the second word, so these are the words after `words[start]`.
     let arguments = line.argument_classes.get(start..).unwrap_or_default();
     arguments.first() == Some(&WordClass::Value)
         && starts_with_action_name(&line.words[start..])

@@ -90,6 +90,7 @@ pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
 /// Returns the error for a line whose first token is not a keyword.
 pub(super) fn unknown_statement_error(mut line: Line<'_>) -> DocError {
     let source = line.cursor.rest.split(" #").next().unwrap_or_default().trim_end();
+    // `-->` is an arrow before a statement, not the comment marker `--`.
     if !source.starts_with("-->")
         && let Some(marker) = COMMENT_MARKERS.iter().find(|marker| source.starts_with(*marker))
     {
@@ -121,6 +122,7 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
     let line = words.join(" ");
     let suggest = |statement: String| Some((Phrase::DocUnknownNear, statement));
 
+    // `12s kill 0` and `12s "text"` lack their keywords.
     if let Some(time) = extract_time(first_word)
         && !has_delay(words, 1)
     {
@@ -138,7 +140,8 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
         return suggest(format!("option {line}"));
     }
     if has_valid_syntax(&format!("expect {line}")) {
-        // The startup can satisfy `by`, unless it is negated.
+        // Suggest `at`, because `expect by` would pass as soon as the conditions hold during startup. That does not
+        // apply to `never`.
         return match line.strip_prefix("by ") {
             Some(rest) if !rest.contains(" never ") => suggest(format!("expect at {rest}")),
             _ => suggest(format!("expect {line}")),
@@ -150,6 +153,7 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
         return suggest(keyword.to_owned());
     }
 
+    // Drop the words before an action, as in `then kill 0`.
     let action_index = words.iter().take_while(|word| is_lead_in(word)).count();
     if starts_with_action_name(&words[action_index..]) {
         return suggest(format_at_statement(words, action_index)?);

@@ -129,6 +129,8 @@ pub(super) fn closing_quotes(opening: char) -> Option<&'static str> {
     QUOTES.iter().find(|(openings, _)| openings.contains(opening)).map(|(_, closings)| *closings)
 }
 
+/// Consumes a quoted text from after its `opening` quote. Text in `"` is strict about escapes. Text in any other quotes
+/// can contain stray backslashes, apostrophes and inner quotations.
 fn take_quoted_text(cursor: &mut Cursor<'_>, opening: char, closings: &str, start: Place) -> Result<String, DocError> {
     let mut text = String::new();
     let mut is_in_inner_quote = false;

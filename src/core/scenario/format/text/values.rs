@@ -55,6 +55,7 @@ impl<'a> Line<'a> {
         let source = cursor.since(&start);
 
         cursor.eat_plain(".");
+        // A colon ends the time even without a space after it, as in `at 12s:kill 0`.
         let has_colon = cursor.eat_plain(":");
         if !has_colon && !is_word_end(&cursor) {
             return None;
@@ -147,6 +148,7 @@ impl<'a> Line<'a> {
 
     /// Parses a link's first monitor and its operator. Also returns whether the link has both directions.
     pub fn parse_link_start(&mut self) -> Result<(Value, Value), DocError> {
+        // Split a link that is one word, such as `a-b`. Before an operator, as in `a-b -> c`, the whole word is a name.
         if let Some((offset, hyphen)) = self.link_hyphen()
             && !self.is_before_operator()
         {
@@ -168,6 +170,7 @@ impl<'a> Line<'a> {
         Ok((from, Value::new(position, Data::Bool(is_two_way))))
     }
 
+    /// Whether an operator follows the next token.
     fn is_before_operator(&self) -> bool {
         let mut ahead = self.fork();
         ahead.advance();
@@ -192,7 +195,7 @@ impl<'a> Line<'a> {
         if is_ambiguous { None } else { Some(first_split) }
     }
 
-    /// Whether the text on one side of a hyphen can be a monitor.
+    /// Whether the text on one side of a hyphen can be a monitor. If it has a hyphen itself, it must be a known name.
     fn can_be_link_end(&self, side: &str) -> bool {
         let side: String = plain_chars(side).collect();
         let is_simple_word = side.starts_with(|c| c != '.') && !side.contains('-');
@@ -204,6 +207,7 @@ impl<'a> Line<'a> {
         let Some(first) = self.peek().filter(|token| token.kind != TokenKind::Quoted) else {
             return Ok(self.next_word(Phrase::DocAnswer)?.text_value());
         };
+        // `→` and full-width characters are ordinary text in an answer.
         if first.kind == TokenKind::Operator && first.source.is_ascii() {
             return Err(first.expected_error(Phrase::DocAnswer));
         }
@@ -236,12 +240,14 @@ impl<'a> Line<'a> {
         Some(token.positioned_value(Data::Text(format_duration(micros))))
     }
 
+    /// Drops the period that ends a sentence after a monitor, as in `a b* c.`. Other answers keep their periods.
     fn strip_period_after_monitor(&self, answer: &'a str) -> &'a str {
         let Some(word) = answer.strip_suffix(['.', '。']) else { return answer };
         let is_monitor = word.starts_with(|c: char| c.is_ascii_lowercase()) && (word.len() == 1 || self.is_name(word));
         if is_monitor { word } else { answer }
     }
 
+    /// Whether the rest of the line is a single quoted text, apart from any comment.
     pub(super) fn is_at_last_quoted_text(&self) -> bool {
         let mut ahead = self.fork();
         let Some(token) = ahead.advance() else { return false };
@@ -260,6 +266,7 @@ impl<'a> Line<'a> {
 
         let is_quoted = match start.peek() {
             Some('"') => true,
+            // Other quotes must enclose the whole title, so that `title “Split brain” explained` keeps them.
             Some(c) => closing_quotes(c).is_some() && self.is_at_last_quoted_text(),
             None => false,
         };
@@ -267,6 +274,7 @@ impl<'a> Line<'a> {
             return Ok(self.next_word(Phrase::DocTitle)?.text_value());
         }
 
+        // Treat the title as one quoted token, so that the editor highlights it as text.
         let source = strip_title_comment(start.rest).trim_end();
         let token = Token { position: start.position, kind: TokenKind::Quoted, text: source.to_owned(), source };
         self.cursor = start;
