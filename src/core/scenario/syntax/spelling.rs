@@ -16,16 +16,26 @@ const SYNONYMS: [(&str, &str); 10] = [
 
 /// Returns the entry of `valid_words` that `word` is a synonym or a misspelling of.
 pub(crate) fn intended_word<'a>(word: &str, valid_words: &[&'a str]) -> Option<&'a str> {
-    let entries = || SYNONYMS.iter().filter(|(meaning, _)| valid_words.contains(meaning));
-    let synonyms = entries().flat_map(|(_, synonyms)| synonyms.split(' '));
     let mut candidates = valid_words.to_vec();
-    candidates.extend(synonyms.filter(|synonym| is_close_to_synonym(word, synonym)));
+    for (synonym, _) in synonyms_of(valid_words) {
+        if is_close_to_synonym(word, synonym) {
+            candidates.push(synonym);
+        }
+    }
     let closest = closest_match(word, &candidates)?;
 
-    match entries().find(|(_, synonyms)| synonyms.split(' ').any(|synonym| synonym == closest)) {
-        Some((meaning, _)) => Some(meaning),
+    match synonyms_of(valid_words).find(|(synonym, _)| *synonym == closest) {
+        Some((_, valid_word)) => Some(valid_word),
         None => Some(closest),
     }
+}
+
+/// Returns each synonym of any of `valid_words`, with the word that it stands for.
+fn synonyms_of(valid_words: &[&str]) -> impl Iterator<Item = (&'static str, &'static str)> {
+    SYNONYMS
+        .iter()
+        .filter(|(valid_word, _)| valid_words.contains(valid_word))
+        .flat_map(|(valid_word, synonyms)| synonyms.split(' ').map(|synonym| (synonym, *valid_word)))
 }
 
 /// A synonym must be nearly exact, or `step` would lead to `kill`.
@@ -52,6 +62,7 @@ pub(crate) fn closest_match<'a>(word: &str, valid_words: &[&'a str]) -> Option<&
         return Some(candidate);
     }
 
+    // Fall back on a common beginning, as in `healing` for `heal` or `part` for `partition`.
     candidates().find(|candidate| {
         let extends_candidate = candidate.len() > 2 && lowercase.starts_with(candidate);
         let abbreviates_candidate = word.len() > 2 && candidate.starts_with(word);

@@ -53,6 +53,7 @@ pub(crate) fn take_time(cursor: &mut Cursor<'_>) -> Option<u64> {
 pub(crate) fn take_range_start<'a>(cursor: &mut Cursor<'a>) -> Option<(u64, &'a str)> {
     let start = cursor.clone();
     let time = take_time(cursor);
+    // The first time may lack its unit, so go back and read only a number.
     if time.is_none() {
         *cursor = start.clone();
         take_number_text(cursor);
