@@ -22,7 +22,9 @@ pub fn snippet(host: Host, assets_url: &str, page_url: &str, options: &PageOptio
         let page_url = escape_markup(page_url);
         return format!("<iframe src=\"{page_url}\" title=\"monscope\" width=\"100%\" height=\"440\"></iframe>\n");
     }
-    Snippet { element: &MON_SCOPE, attributes: options.told(), options }.render(host, assets_url, true)
+
+    let has_previews = true;
+    Snippet { element: &MON_SCOPE, attributes: options.told(), options }.render(host, assets_url, has_previews)
 }
 
 #[cfg(test)]

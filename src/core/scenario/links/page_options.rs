@@ -17,6 +17,7 @@ use crate::text::Phrase;
 /// The minimum and maximum playback speed, in thousandths of normal speed.
 const SPEED_RANGE_MILLI: (u64, u64) = (10, 100_000);
 
+/// The names that the error for an unknown option can suggest.
 const OPTION_NAMES: &[&str] = &[
     "scenario", "s", "seed", "t", "events", "autoplay", "speed", "show", "panel", "mon", "event", "theme", "lang",
     "embed", "notes", "present", "src", "mode", "practice",
@@ -173,9 +174,13 @@ impl PageOptions {
 
         let is_corrupt = decode_result.is_err();
         let text = decode_result.unwrap_or_else(|partial_text| partial_text);
-        let message = if text.is_empty() { Phrase::LinkNothingRead } else { Phrase::LinkPartRead };
         self.text = (!text.is_empty()).then_some(text);
-        if is_corrupt { Err(option_error("s", message)) } else { Ok(()) }
+        if !is_corrupt {
+            return Ok(());
+        }
+
+        let message = if self.text.is_some() { Phrase::LinkPartRead } else { Phrase::LinkNothingRead };
+        Err(option_error("s", message))
     }
 
     fn set_time(&mut self, value: &str, max_time_us: u64) -> Result<(), DocError> {
@@ -221,6 +226,7 @@ impl PageOptions {
     fn set_visible_panels(&mut self, value: &str) -> Result<(), DocError> {
         // Exclude the editor, the last entry of `PANELS`, because it is available only in the full page.
         let selectable_panels = &PANELS[..PANELS.len() - 1];
+        // Mark the panels by index, so that the result has no duplicates and is in the order of `PANELS`.
         let mut is_selected_by_index = [false; PANELS.len()];
         let mut result = Ok(());
         for panel_name in value.split(',').map(str::trim).filter(|panel_name| !panel_name.is_empty()) {
@@ -293,6 +299,7 @@ pub(crate) fn parse_flag(name: &str, value: &str) -> Result<bool, DocError> {
     match value {
         "" | "1" | "true" => Ok(true),
         "0" | "false" => Ok(false),
+        // HTML allows a boolean attribute to repeat its name, as in `autoplay="autoplay"`.
         _ if value == name => Ok(true),
         _ => Err(invalid_value_error(name, value, Phrase::DocFlag)),
     }

@@ -65,6 +65,7 @@ impl Snippet<'_> {
         match host {
             Host::Html | Host::Frame => self.render_html(&escape_markup(folder), has_previews),
             Host::Sphinx => self.render_sphinx_directive(),
+            // A code block would be empty, so write the element itself, which Markdown passes through as HTML.
             Host::MdBook if self.scenario_text().is_empty() && !self.element.has_option_lines => {
                 self.render_element("")
             }
@@ -145,6 +146,7 @@ impl Snippet<'_> {
     }
 
     fn render_fenced_block(&self) -> String {
+        // The fence must be longer than any run of backticks in the scenario.
         let mut fence = String::from("```");
         while self.scenario_text().contains(&fence) {
             fence.push('`');

@@ -31,7 +31,8 @@ impl<'a> UrlPair<'a> {
     }
 
     pub fn value(self) -> Result<String, DocError> {
-        // The scripts fetch `src`, and `URLSearchParams` reads `+` as a space in the fragment too.
+        // `+` means a space only in the query. `src` is an exception, to agree with the scripts that fetch it: they use
+        // `URLSearchParams`, which reads `+` as a space in the fragment too.
         let plus_is_space = !self.is_in_fragment || self.name == "src";
         percent_decode(self.encoded_value, plus_is_space).map_err(|_| option_error(self.name, Phrase::LinkDamaged))
     }
