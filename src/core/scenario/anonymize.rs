@@ -30,10 +30,14 @@ impl Scenario {
     /// Returns a copy that runs identically, with placeholder names, addresses and sites. It has no fsid, title, notes,
     /// questions or lab recording. The actions of each question's correct answer become part of the script.
     pub fn without_names(&self) -> Self {
-        // Use the timeline for the answers' actions, to preserve the order of simultaneous actions.
+        // Use the timeline for the answers' actions, to preserve the order of simultaneous actions. The timeline
+        // already contains the repetitions of the `every` lines, so keeping those lines would run them twice.
         let has_answer_actions = self.correct_answer_actions().next().is_some();
         let script = if has_answer_actions { self.timeline() } else { self.script.clone() };
         let every: &[Every] = if has_answer_actions { &[] } else { &self.every };
+
+        // A lab recording is dropped. Its `until` line, the only other change allowed with it, must be dropped too,
+        // or it would define a comparison with a second simulation.
         let compare: &[Change] = if self.has_real_run() { &[] } else { &self.compare };
 
         let sites = &mut Placeholders::new("site");
@@ -95,10 +99,14 @@ fn anonymize_monitors(scenario: &Scenario, sites: &mut Placeholders) -> Vec<MonS
     let mut anonymized = Vec::with_capacity(monitors.len());
     for (index, mon) in monitors.iter().enumerate() {
         let rank = by_rank.iter().position(|id| id.index() == index).unwrap_or(index);
+        // The report on an imported cluster contains commands, and a default name such as `a` could belong to another
+        // of its real monitors.
         let name = if *origin == Origin::Written { default_name(rank) } else { placeholder_name(rank, &real_names) };
 
-        // The parser would reject any setting of a monitor that only a dropped answer added.
-        if !mon.seat && !is_introduced(scenario, MonId(index as u8)) {
+        // A monitor may have been added only by an answer whose actions are dropped. The result then never introduces
+        // it, so reset its settings, which the parser would reject.
+        let is_initial_member = mon.seat;
+        if !is_initial_member && !is_introduced(scenario, MonId(index as u8)) {
             anonymized.push(MonSpec { name, seat: false, ..MonSpec::nth(index) });
             continue;
         }
@@ -116,8 +124,8 @@ fn anonymize_monitors(scenario: &Scenario, sites: &mut Placeholders) -> Vec<MonS
     anonymized
 }
 
-/// Returns the names that placeholders must avoid, because an imported cluster's report contains commands. If the
-/// scenario is already anonymized, the list is empty so that its names do not change again.
+/// Returns the names that placeholders must avoid. If the scenario is already anonymized, the list is empty so that its
+/// names do not change again.
 fn real_names(monitors: &[MonSpec]) -> Vec<String> {
     if monitors.iter().all(|mon| is_placeholder_name(&mon.name)) {
         return Vec::new();

@@ -71,7 +71,8 @@ pub struct TaskRules {
 }
 
 impl QuestionKind {
-    /// Infers the kind of a question. It is a task if its only answer is correct and looks like a condition.
+    /// Infers the kind of a question. It is a task if its only answer is correct and looks like a condition: it has a
+    /// space, as in `leader a`, or an underscore, as in `two_leaders`.
     pub(super) fn infer(ask: &Ask) -> Self {
         match &ask.answers[..] {
             [answer] if answer.right && answer.text.contains([' ', '_']) => Self::Task,
@@ -193,7 +194,7 @@ impl Scenario {
         (0..self.asks.len()).flat_map(|question_index| self.answer_script(question_index, None))
     }
 
-    /// Whether the scenario is a story or a lesson.
+    /// Whether the scenario is a story, which has at least two notes, or a lesson, which has a question.
     pub const fn has_steps(&self) -> bool {
         self.notes.len() > 1 || !self.asks.is_empty()
     }

@@ -54,6 +54,7 @@ fn ordered_mon_ids(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     let mut ids: Vec<MonId> = (0..monitors.len()).map(|i| MonId(i as u8)).collect();
     if order == RankOrder::ByAddress {
         let sort_keys: Vec<_> = monitors.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
+        // Reduce each key to a `u64`, because all sorts with such keys share their code in the wasm module.
         ids.sort_by_cached_key(|id| {
             let own_key = &sort_keys[id.index()];
             let predecessor_count = sort_keys.iter().filter(|key| *key < own_key).count();

@@ -76,6 +76,9 @@ impl PartialParse {
                     split_lines(text).any(|line| format::text::intended_keyword(line) == Some("monitors"));
                 return if has_monitors_line { Ok(()) } else { Err(DocError::new(Place::NOWHERE, error.said.clone())) };
             }
+
+            // Skipping a line cannot fix an error about the whole script, such as its length, or an error that remains
+            // after its line was skipped.
             if error.path == "script" || !self.skipped_lines.insert(error.line) {
                 return Err(DocError::new(Place::NOWHERE, error.said.clone()));
             }

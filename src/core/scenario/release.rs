@@ -58,6 +58,7 @@ impl Scenario {
 
     /// Returns what [`Self::release_name`] would be after a change to `edition`.
     pub fn release_name_in(&self, edition: Edition) -> String {
+        // Only a scenario that is modern, and stays modern, can have releases other than that of its edition.
         if edition == Edition::Luminous || edition != self.edition {
             return edition.release().title();
         }

@@ -12,24 +12,26 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Said> {
     let timeline = scenario.timeline();
     let end = first_divergence(scenario);
     let mut state = ScriptState::new(scenario);
+    // Each action, with the reason if it has no effect.
     let mut results = Vec::new();
     for entry in timeline.iter().take_while(|entry| end.is_none_or(|end| entry.at < end)) {
         let reason = state.apply(&entry.action);
         results.push((entry, reason));
     }
 
-    let mut seen = Vec::new();
+    let mut checked_actions = Vec::new();
     let mut warnings = Vec::new();
     for (entry, reason) in &results {
         let Some(reason) = reason else { continue };
-        if entry.by != By::Author || seen.len() >= MAX_WARNINGS || seen.contains(&&entry.action) {
+        if entry.by != By::Author || checked_actions.len() >= MAX_WARNINGS || checked_actions.contains(&&entry.action) {
             continue;
         }
-        seen.push(&entry.action);
+        checked_actions.push(&entry.action);
 
-        // An `every` line is useful if any repetition is.
+        // An `every` line is useful if any repetition is, but an action with its own line must have an effect itself.
+        let has_own_line = scenario.script.contains(entry);
         let is_ever_useful = results.iter().any(|(other, reason)| other.action == entry.action && reason.is_none());
-        if scenario.script.contains(entry) || !is_ever_useful {
+        if has_own_line || !is_ever_useful {
             let line = scenario.action_line_with_names(entry.at, &entry.action);
             warnings.push(Phrase::MistakeNoEffect.with("action", line).with("reason", reason.clone()));
         }
@@ -49,7 +51,7 @@ enum Process {
     Down,
     Running,
     Paused,
-    /// The monitor may have exited by itself.
+    /// The monitor was terminated while paused, so it exits when it resumes. Any action is assumed to affect it.
     Unknown,
 }
 
@@ -123,13 +125,15 @@ impl<'a> ScriptState<'a> {
     }
 
     fn boot(&mut self, mons: &[MonId]) -> Option<Said> {
+        // If monitors can exit by themselves, one that seems to be running may need another `boot`.
         let ignored_in: &[_] = if self.can_exit { &[] } else { &[Process::Running, Process::Paused] };
         let reason = self.change(mons, ignored_in, |old| if old == Process::Down { Process::Running } else { old });
         let has_no_effect = reason.is_some();
         has_no_effect.then(|| Phrase::MistakeStarted.with("name", &self.scenario.monitors[mons[0].index()].name))
     }
 
-    /// Changes the state of `mons`. Returns the reason if the action is ignored in the state of each.
+    /// Applies `next` to the state of each of `mons`, unless the action is ignored in that state. Returns the reason if
+    /// all of them ignore it.
     fn change(&mut self, mons: &[MonId], ignored_in: &[Process], next: fn(Process) -> Process) -> Option<Said> {
         let mut has_effect = false;
         for mon in mons {

@@ -11,6 +11,8 @@ const NUMBER_WORDS: &str = "one two three four five six seven eight nine ten ele
 const CONNECTIVES: &str = "and und etc or to through with plus the are is at in not down again now \
     mon mons monitor monitors nodes hosts + .. ...";
 const GROUP_WORDS: &str = "all both everyone everything rest others leader cluster";
+/// Keywords that are also plausible names for a monitor.
+const NAME_LIKE_KEYWORDS: &str = "tiebreaker leader new";
 
 /// The JSON fields whose values refer to monitors.
 const MONITOR_FIELDS: &str =
@@ -22,7 +24,7 @@ fn is_listed(word: &str, list: &str) -> bool {
 
 /// Whether a word belongs to a sentence or to another statement, as in `monitors a b c; edition modern`.
 fn is_connective(word: &str) -> bool {
-    is_listed(word, CONNECTIVES) || (all_keywords().contains(&word) && !is_listed(word, "tiebreaker leader new"))
+    is_listed(word, CONNECTIVES) || (all_keywords().contains(&word) && !is_listed(word, NAME_LIKE_KEYWORDS))
 }
 
 /// Checks the `monitors` line.
@@ -56,14 +58,17 @@ fn is_count(word: &str) -> bool {
 
 /// Whether a word looks like `a-e`, `mon1-3` or `mon1-mon3`.
 fn is_range(word: &str) -> bool {
+    // A stem is a part without its trailing digits, so both stems of `mon1-mon3` are `mon`.
     let mut stems = word.split('-').map(|part| part.trim_end_matches(char::is_numeric));
     let Some(from) = stems.next() else { return false };
     let Some(to) = stems.next() else { return false };
 
+    // The second part is only a number. That makes `mon1-3` a range, but not `mon-3`.
     if to.is_empty() {
         return word[from.len()..].starts_with(char::is_numeric);
     }
-    from == to || [from, to].iter().all(|stem| strip_mon_prefix(stem).len() == 1)
+    let is_letter_range = [from, to].iter().all(|stem| strip_mon_prefix(stem).len() == 1);
+    from == to || is_letter_range
 }
 
 /// Checks the monitors that the other lines refer to.
@@ -117,6 +122,7 @@ fn check_new_name(scenario: &Scenario, word: &str) -> Option<Said> {
         return Some(Phrase::MistakeSimilarName.with("word", word).with("name", member));
     }
 
+    // A word such as `a-c` is not suspect if the members have similar names.
     let is_member_range = (is_range(word) || word.contains("..")) && !members().any(is_range);
     let is_suspect = is_listed(word, GROUP_WORDS) || is_connective(word) || is_member_range;
     is_suspect.then(|| Phrase::MistakeNewName.with("word", word))
@@ -126,6 +132,7 @@ fn is_misspelling(name: &str, member: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let member = member.to_ascii_lowercase();
 
+    // `node1` matches `node01`, but not `node10`.
     let differs_in_zero_padding =
         name.replace('0', "") == member.replace('0', "") && name.ends_with('0') == member.ends_with('0');
     let lacks_prefix = member.rsplit('-').next() == Some(&name);

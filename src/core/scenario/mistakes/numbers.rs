@@ -14,15 +14,18 @@ pub(crate) fn ambiguous_numbers(value: &Value) -> Vec<(Place, Said)> {
     value.items().iter().chain(field_values).flat_map(ambiguous_numbers).collect()
 }
 
+/// Whether the period in a number such as `12.000ms` is more likely a thousands separator than a decimal point.
 fn may_separate_thousands(text: &str) -> bool {
     let text = text.trim_start_matches(['+', '-']);
     let unit_start = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let (number, unit) = text.split_at(unit_start);
 
-    // Three decimal places are usual for seconds, as in `19.378s`, and possible for a factor.
-    let is_unusual = match parse_time(&["1", unit].concat()) {
+    // Three decimal places are usual for seconds, as in `19.378s`, but not for milliseconds or smaller units. They are
+    // also plausible for a factor, unless they are all zero.
+    let has_unusual_decimals = match parse_time(&["1", unit].concat()) {
         Some(unit_us) => unit_us <= 1_000,
         None => number.ends_with(".000"),
     };
-    is_unusual && has_ambiguous_comma(&number.replace('.', ","))
+    let is_grouped_like_thousands = has_ambiguous_comma(&number.replace('.', ","));
+    has_unusual_decimals && is_grouped_like_thousands
 }

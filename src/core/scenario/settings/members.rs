@@ -19,6 +19,9 @@ impl MonitorRemapping {
     /// - An existing name keeps its monitor.
     /// - A new name at the index of a removed name renames that monitor.
     /// - Any other name adds a monitor, which copies the stored state of the last original member.
+    ///
+    /// The remaining monitors outside the initial monmap follow them. If all addresses were the defaults, each monitor
+    /// gets the default address for its new index.
     pub(super) fn new(original: &Scenario, names: &[&str]) -> Self {
         let old_monitors = original.monitors.as_slice();
         let member_count = original.seats();

@@ -75,10 +75,12 @@ impl Setting {
         GENERAL_SETTINGS.into_iter().chain(options).chain(ElectionRule::ALL.map(Self::Rule))
     }
 
+    /// Returns the setting at this index in [`Self::all`].
     pub fn at(index: usize) -> Option<Self> {
         Self::all().nth(index)
     }
 
+    /// Returns the setting for the Ceph option with this name.
     pub fn named(name: &str) -> Option<Self> {
         let index = OPTIONS.iter().position(|option| option.name == name)?;
         Some(Self::Option(index as u8))
@@ -237,10 +239,12 @@ impl Settings {
         }
     }
 
+    /// Returns the text that the form shows for `setting`. Other settings can override the text that was set.
     pub fn text(&self, setting: Setting) -> &str {
         match setting {
             // Override the selected edition, because strategies other than classic require the modern one.
             Setting::Edition if self.text(Setting::Strategy) != Strategy::Classic.name() => Edition::Modern.name(),
+            // Only Luminous can turn a rule off.
             Setting::Rule(_) if self.text(Setting::Edition) == Edition::Modern.name() => "true",
             _ => self.field_texts.get(setting.place()).map_or("", String::as_str),
         }

@@ -14,9 +14,12 @@ const MODELED_RELEASES: [Release; 6] =
 pub(super) struct ReleaseChoice {
     /// The release for all monitors, or `None` to keep the scenario's own releases.
     selected: Option<Release>,
+    /// The name of the scenario's own releases, such as `Reef + Squid`.
     own_name: String,
+    /// The oldest of the scenario's own releases.
     own_oldest: Release,
-    /// Whether the scenario's own releases are too old for a change of strategy.
+    /// Whether the scenario's own releases are too old for a change of strategy. False if it already has a strategy
+    /// other than classic, so that it keeps its releases.
     own_lacks_strategies: bool,
     /// The strategy that selecting an older release has reset. Selecting a newer release restores it.
     pub(super) suspended_strategy: Option<String>,
@@ -89,6 +92,7 @@ impl Settings {
 
     /// Returns whether the selected release or strategy turns an election rule back on.
     pub fn restores_rules(&self) -> bool {
+        // `field_texts` has the value that was set, and `text` the value that applies.
         Group::Rules.settings().into_iter().any(|rule| self.text(rule) != self.field_texts[rule.place()])
     }
 
@@ -98,6 +102,8 @@ impl Settings {
             return Some(selected);
         }
 
+        // A strategy other than classic upgrades a release that lacks it. Read the edition from `field_texts`, because
+        // `text` already reports the modern edition for such a strategy.
         let is_classic = self.text(Setting::Strategy) == Strategy::Classic.name();
         let is_luminous = self.field_texts[Setting::Edition.place()] == Edition::Luminous.name();
         let needs_upgrade = !is_classic && (is_luminous || self.release.own_lacks_strategies);
