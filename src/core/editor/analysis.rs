@@ -57,6 +57,7 @@ impl Analysis {
 
     /// Returns the index of the latest action, note or question line that the player has reached.
     pub fn current_line(&self, player: &Player) -> Option<usize> {
+        // The player can be at the time of an action without having applied it yet.
         let next_action_at = player.script().get(player.applied_action_count()).map(|entry| entry.at);
         let is_reached = |at: Time| at <= player.now() && Some(at) != next_action_at;
         let reached_count = self.lines_by_time.partition_point(|(at, _)| is_reached(*at));

@@ -35,6 +35,7 @@ pub(super) fn insert(text: &str, at: Time, new_line: &str) -> TextEdit {
     let last_due_index = statements.iter().rposition(|(_, line)| statement_time(line).is_some_and(|time| time <= at));
     let mut insert_index = match last_due_index {
         Some(index) => index + 1,
+        // All timed lines are later, so insert before the first of them, or else at the end.
         None => statements.iter().position(|(_, line)| statement_time(line).is_some()).unwrap_or(statements.len()),
     };
 

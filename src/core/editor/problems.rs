@@ -36,6 +36,7 @@ pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: O
     let mut problems = Vec::new();
     for error in &partial_parse.errors {
         let mut problem = problem_from_error(error, text, &lines);
+        // An error that is identical in the redacted text cannot contain a key.
         let may_quote_secret = redacted_errors.as_ref().is_some_and(|errors| !errors.contains(error));
         if may_quote_secret {
             problem.message = Phrase::EditorSecret.into();
@@ -141,6 +142,7 @@ fn add_setting(text: &str, new_line: &str) -> TextEdit {
         return TextEdit::new(offset + statement_range.start..offset + statement_range.end, new_line.to_owned());
     }
 
+    // An `in` line translates the title, and must stay directly below it.
     let is_body_line = |line| statement_keyword(line).is_some_and(|first_word| !["title", "in"].contains(&first_word));
     let first_body_line = with_offsets(text).find(|(_, line)| is_body_line(*line));
     let insert_offset = first_body_line.map_or(text.len(), |(offset, _)| offset);

@@ -111,7 +111,8 @@ impl SavedDraft {
         storage.set(area, key, &self.to_json())
     }
 
-    /// Whether another tab has stored a different text under this draft's id.
+    /// Whether the storage has a different text under this draft's id: that of another tab or, if the last write
+    /// failed, an older version.
     fn is_overwritten(&self, storage: &impl DraftStorage) -> bool {
         let Some(stored_json) = storage.get(self.content.area(), &self.key()) else { return false };
         Self::parse(&stored_json).is_none_or(|stored| stored.content.text != self.content.text)
@@ -276,6 +277,7 @@ impl<S: DraftStorage> DraftStore<S> {
 
         let has_tab_copy = draft.write_copy(&self.storage, StorageArea::Session, TAB_KEY);
         if !has_tab_copy {
+            // Otherwise a reload would open the outdated copy.
             self.storage.remove(StorageArea::Session, TAB_KEY);
         }
     }
