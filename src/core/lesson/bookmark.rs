@@ -40,7 +40,11 @@ impl Lesson {
     /// Like [`Self::resume`], for a player of a [`Player::held_story`]. `run` is the saved [`Player::document`].
     #[doc(hidden)]
     pub fn resume_run(&mut self, bookmark: &str, run: &Scenario, player: &mut Player) {
-        self.restore_fields(bookmark, true, player);
+        // The player gets the learner's actions below.
+        let has_actions = true;
+        self.restore_fields(bookmark, has_actions, player);
+
+        // The learner's actions put the story on hold, except in a task.
         if self.task_attempt.is_some() {
             player.replace_script(run);
         } else {

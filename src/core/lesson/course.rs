@@ -18,6 +18,7 @@ impl LessonPath {
         let name_start = folder.rfind('/').map_or(0, |slash_offset| slash_offset + 1);
         let (course, name) = folder.split_at(name_start);
 
+        // The folder must have a name of its own, unlike in `./lesson.en.txt` or `https://host/lesson.en.txt`.
         let is_lesson = !name.is_empty() && !name.starts_with('.') && !course.ends_with("//");
         is_lesson.then(|| Self { course: course.to_owned(), name: name.to_owned(), language: language.to_owned() })
     }

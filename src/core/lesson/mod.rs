@@ -179,7 +179,8 @@ impl Lesson {
         self.answers.get(&ask_index).copied().flatten()
     }
 
-    /// The questions whose verdict is shown at the current step.
+    /// The questions whose verdict is shown at the current step. A note shows the verdicts of those that were asked
+    /// since the previous note, excluding the question of its own step.
     pub fn due_questions(&self, player: &Player) -> Vec<usize> {
         let Some(index) = self.step_index(player) else { return Vec::new() };
         let has_note = |step: &Step| step.note.is_some();
@@ -266,12 +267,14 @@ impl Lesson {
         }
 
         if follows_script {
+            // A seek may have passed unanswered questions.
             self.skip_to(player, now);
         } else {
             self.pause_at_unanswered_question(player);
         }
     }
 
+    /// Makes the player stop at the first unanswered question, unless the learner has left the script.
     fn pause_at_unanswered_question(&self, player: &mut Player) {
         let question_time = match self.first_unanswered_step() {
             Some(index) if self.follows_script(player) => self.steps[index].at,
@@ -346,6 +349,7 @@ impl Lesson {
         let next_index = self.step_index(player).map_or(0, |index| index + 1);
         let next_step = self.steps.get(next_index)?;
         Some(match self.looping_step {
+            // A loop can end at the next step, and can begin before its own step.
             Some(_) if player.now() >= next_step.at => Plan::pause_at(next_step.at),
             Some(index) => Plan::play_from(player.now().max(self.steps[index].at)),
             None if is_playing => Plan::pause_at(next_step.at),

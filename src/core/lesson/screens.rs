@@ -120,6 +120,7 @@ impl Lesson {
     fn go_to_screen(&mut self, index: usize, player: &mut Player) -> Option<Plan> {
         let Screen { step, question, .. } = *self.screens.get(index)?;
         let plan = self.handle(Command::GoTo(step), player, false)?;
+        // A step shows its first screen only if it is the entered step. Its question is on its last screen.
         self.entered_step = question.is_none().then_some(step);
         Some(plan)
     }

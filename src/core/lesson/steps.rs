@@ -34,6 +34,7 @@ pub(super) fn build_steps(scenario: &Scenario) -> Vec<Step> {
     }
     steps.sort_by_cached_key(|step| step.at.as_micros());
 
+    // Open on the title if there are only tasks, or if the first step is a question after 0 s without a note.
     let lacks_intro = steps.first().is_none_or(|first| first.at > Time::ZERO && first.note.is_none());
     if lacks_intro && !scenario.asks.is_empty() {
         steps.insert(0, Step::default());
