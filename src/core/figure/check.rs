@@ -150,25 +150,27 @@ fn check_call_is_shown(
         return None;
     }
 
+    // A released version did not check figures with `steps`, so they get only a warning.
     let kind = if spec.has_steps { FindingKind::Warning } else { FindingKind::ProbableMistake };
     Some(Finding::about_figure(kind, attribute_error("function", Phrase::FigureNoCall)))
 }
 
 /// Warns about the first note that no link shows, in a figure whose events all come from its links.
-fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], player: &Player) -> Option<Finding> {
-    let has_own_actions = player.script().iter().any(|entry| entry.at >= spec.from && entry.at > Time::ZERO);
+fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> Option<Finding> {
+    // Actions at 0 s count as part of the cluster's setup.
+    let has_own_actions = start.script().iter().any(|entry| entry.at >= spec.from && entry.at > Time::ZERO);
     let has_link_actions = links.iter().any(|link| link.actions.is_some());
     if spec.is_built_in() || has_own_actions || !has_link_actions {
         return None;
     }
 
-    let mut hidden_times: Vec<Time> = player.steps().filter(|at| *at > spec.from).collect();
+    let mut hidden_times: Vec<Time> = start.steps().filter(|at| *at > spec.from).collect();
     if hidden_times.is_empty() {
         return None;
     }
-    for (start, Subject { player, clip }) in link_ends(spec, links) {
+    for (link_start, Subject { player, clip }) in link_ends(spec, links) {
         let note_times = clip.note_times(&player);
-        let is_shown = |at: &Time| note_times.contains(at) && (start..=player.now()).contains(at);
+        let is_shown = |at: &Time| note_times.contains(at) && (link_start..=player.now()).contains(at);
         hidden_times.retain(|at| !is_shown(at));
     }
 

@@ -22,11 +22,13 @@ impl Claim {
     /// Evaluates the claim at the position of `player`.
     pub fn check(&self, player: &Player) -> Result<(), Said> {
         let all_hold = player.satisfies_all(&self.conditions);
-        if all_hold == self.is_negated { Err(self.refutation(player)) } else { Ok(()) }
+        let is_true = if self.is_negated { !all_hold } else { all_hold };
+        if is_true { Ok(()) } else { Err(self.refutation(player)) }
     }
 
     /// Says what the cluster is doing instead.
     pub fn refutation(&self, player: &Player) -> Said {
+        // Describe the first condition that fails or, in a negated claim, the first that holds.
         let culprit = self.conditions.iter().find(|condition| player.satisfies(condition) == self.is_negated);
         let description = culprit.and_then(|condition| describe(condition, player));
         let actual = description.unwrap_or_else(|| describe_quorum(player));

@@ -78,6 +78,7 @@ impl Clip {
         // Monitors outside a quorum keep probing and proposing, but the scrubber should end on the outcome.
         let mut segments = Self::from_range(player, start, concluded_at).segments;
         if let Some(last) = segments.pop() {
+            // The steady segment replaces the last one if that is of the same kind, or is empty.
             let steady_start = if last.kind == Some(kind) { last.start } else { concluded_at };
             if last.start < steady_start {
                 segments.push(last);
@@ -90,6 +91,8 @@ impl Clip {
     /// Like [`Self::new`], but extended to include `at`.
     pub(super) fn including(spec: &FigureSpec, player: &Player, at: Time) -> Self {
         let (start, ending) = bounds(spec, player);
+        // If `at` is not after the usual start, such as the reader's last action, go back to the figure's start, or
+        // to `at` if that is earlier.
         let start = if at > start { start } else { spec.from.min(at) };
         Self::from_range(player, start, ending.at.max(at))
     }

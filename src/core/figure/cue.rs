@@ -63,23 +63,31 @@ pub(super) fn starting_player(
         earlier_link.play = None;
     }
     if let Some(first_action) = link.actions.first() {
+        // Start over if the action would have no effect, as on a second click.
         let is_redundant = current.world().is_redundant(first_action);
         return is_redundant.then(|| replay(spec, &earlier_links));
     }
 
+    // Start over if the reader has applied other actions or the run lacks the phase, provided that this helps.
     let target = link.play?;
-    let has_target = |player: &Player| match target {
-        PlayTarget::Phase(kind) => Clip::with_phase(spec, player, kind, Time::ZERO).is_some(),
-        PlayTarget::Time(_) => true,
-    };
-    let reader_followed_links =
-        user_actions(current).all(|action| earlier_links.iter().any(|link| link.actions.contains(action)));
-    if reader_followed_links && has_target(current) {
+    if has_only_actions_of(&earlier_links, current) && has_target(spec, current, target) {
         return None;
     }
 
     let replayed = replay(spec, &earlier_links);
-    has_target(&replayed).then_some(replayed)
+    has_target(spec, &replayed, target).then_some(replayed)
+}
+
+/// Whether every action that the reader has applied belongs to one of `links`.
+fn has_only_actions_of(links: &[ProseLink], player: &Player) -> bool {
+    user_actions(player).all(|action| links.iter().any(|link| link.actions.contains(action)))
+}
+
+fn has_target(spec: &FigureSpec, player: &Player, target: PlayTarget) -> bool {
+    match target {
+        PlayTarget::Phase(kind) => Clip::with_phase(spec, player, kind, Time::ZERO).is_some(),
+        PlayTarget::Time(_) => true,
+    }
 }
 
 fn user_actions(player: &Player) -> impl Iterator<Item = &Action> {
@@ -108,6 +116,7 @@ pub(super) fn play(spec: &FigureSpec, link: &ProseLink, run: &mut Player) -> Res
         Some(PlayTarget::Time(at)) => Playback::until(spec, &player, at, has_actions)?,
         Some(PlayTarget::Phase(kind)) => Playback::of_phase(spec, &player, kind)?,
     };
+    // Count the applied actions up to the first one that differs from those that the notes describe.
     clip.step_action_count =
         user_actions(&player).zip(&spec.narrated_actions).take_while(|(applied, narrated)| applied == narrated).count();
 
@@ -136,6 +145,7 @@ impl Playback {
         Self { clip, start, stop, phase: None }
     }
 
+    /// Plays up to `stop`, and starts over if that time has passed.
     fn until(spec: &FigureSpec, player: &Player, stop: Time, has_actions: bool) -> Result<Self, DocError> {
         let now = player.now();
         if stop < now && spec.has_steps && has_actions {
@@ -145,6 +155,7 @@ impl Playback {
         check_reachable("data-play", stop, &mut player.clone())?;
 
         let clip = Clip::including(spec, player, stop);
+        // At `stop`, a link without actions would play nothing, so it starts over too.
         let continues = now < stop || (now == stop && has_actions);
         let start = if continues { now } else { clip.start() };
         Ok(Self { clip, start, stop, phase: None })
@@ -152,6 +163,7 @@ impl Playback {
 
     fn of_phase(spec: &FigureSpec, player: &Player, kind: PhaseKind) -> Result<Self, DocError> {
         let mut found = Clip::with_phase(spec, player, kind, Time::ZERO);
+        // Another link may play past the figure's end, so also search up to its time.
         if found.is_none()
             && let Some(last_link_time) = spec.last_link_time
         {

@@ -35,8 +35,11 @@ impl Ending {
         let outcome = seek_conclusion(&mut player);
         let concluded_at = player.now();
 
+        // Stop before the next scripted action.
         let latest_end = next_action_at(&player).unwrap_or(Time::MAX).just_before();
         let after = |duration| (concluded_at + duration).min(latest_end);
+
+        // If the clip opens on the conclusion, play on for a while so that there is something to see.
         let mut at = if concluded_at == start {
             match outcome {
                 Outcome::RepeatedElections => after(REPETITION_DURATION),
@@ -91,6 +94,7 @@ fn working_moment(player: &mut Player, limit: Time) -> Option<Time> {
     while player.now() + TAIL_DURATION <= limit {
         player.seek(player.now() + TAIL_DURATION);
         let period = player.reigns().iter().rfind(|period| period.at <= player.now())?;
+        // A quorum counts as working once it has lasted for `TAIL_DURATION` of the search.
         let moment = period.at.max(search_start) + TAIL_DURATION;
         if period.leader.is_some() && moment <= player.now() {
             return Some(moment);

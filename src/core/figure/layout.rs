@@ -7,10 +7,9 @@ use crate::view::{Layout, Rect, Room, Scene};
 /// small cluster is drawn as an ellipse instead of a circle, to leave more room for messages.
 pub fn figure_layout(viewport: &Room, scene: &Scene, lang: Lang) -> Layout {
     let top_corner_rect = |left, right| Rect { left, right, top: 0.0, bottom: 22.0 };
-    let room = Room {
-        clear: vec![top_corner_rect(0.0, 96.0), top_corner_rect(viewport.width - 28.0, viewport.width)],
-        ..*viewport
-    };
+    let clock_rect = top_corner_rect(0.0, 96.0);
+    let link_rect = top_corner_rect(viewport.width - 28.0, viewport.width);
+    let room = Room { clear: vec![clock_rect, link_rect], ..*viewport };
 
     let is_wide = room.width > 1.9 * room.height;
     let aspect = if is_wide && scene.monitors.len() <= 7 { 1.4 } else { 1.0 };

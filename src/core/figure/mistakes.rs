@@ -23,21 +23,22 @@ pub(super) fn check_controls(spec: &FigureSpec, buttons: &str, links: &[LinkAttr
     }
 
     for (index, link) in parsed.iter().enumerate() {
-        let may_follow_change = if spec.has_steps {
+        // With `steps`, a link runs after exactly the links since the last reset. Otherwise, any order is possible.
+        let may_follow_strategy_change = if spec.has_steps {
             let last_reset = parsed[..=index].iter().rposition(|link| link.resets).unwrap_or(0);
             has_strategy_change(&parsed[last_reset..index])
         } else {
             offers_strategy
         };
 
-        let mut messages = check_words(links[index].actions.as_deref().unwrap_or_default(), scenario);
-        if is_classic && !may_follow_change {
+        let mut messages = check_names_and_numbers(links[index].actions.as_deref().unwrap_or_default(), scenario);
+        if is_classic && !may_follow_strategy_change {
             messages.extend(check_disallow(&link.actions, scenario));
         }
         add_new_warnings(findings, Some(index), "data-do", messages);
     }
 
-    let mut messages = check_words(buttons, scenario);
+    let mut messages = check_names_and_numbers(buttons, scenario);
     if is_classic && !offers_strategy {
         messages.extend(check_disallow(&spec.actions, scenario));
     }
@@ -61,6 +62,7 @@ pub(super) fn check_script(scenario: &Scenario) -> Option<Said> {
         return None;
     }
 
+    // Treat the initial list of disallowed leaders as an action, unless a later change of strategy gives it an effect.
     let mut actions = Vec::new();
     if let Some(mon) = scenario.disallowed.first()
         && stays_classic(scenario)
@@ -71,7 +73,8 @@ pub(super) fn check_script(scenario: &Scenario) -> Option<Said> {
     check_disallow(&actions, scenario)
 }
 
-fn check_words(list: &str, scenario: &Scenario) -> Vec<Said> {
+/// Warns about monitor names and numbers in a list of actions that were probably meant otherwise.
+fn check_names_and_numbers(list: &str, scenario: &Scenario) -> Vec<Said> {
     let mut messages = Vec::new();
     for tree in split_list(list).filter_map(|action| text::parse_for(&statement(&action), scenario).ok()) {
         messages.extend(check_references(scenario, &tree));
@@ -80,7 +83,8 @@ fn check_words(list: &str, scenario: &Scenario) -> Vec<Said> {
     messages
 }
 
-/// Checks actions that start under the classic strategy.
+/// Warns about the first `disallow` that precedes any change of strategy. `actions` must start under the classic
+/// strategy, which never commits that command.
 fn check_disallow(actions: &[Action], scenario: &Scenario) -> Option<Said> {
     actions.iter().take_while(|action| !leaves_classic(action)).find_map(|action| {
         let Action::Disallow(mon) = action else { return None };

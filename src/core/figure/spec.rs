@@ -215,7 +215,7 @@ fn last_link_time(links: &[LinkAttributes]) -> Option<Time> {
     targets.filter_map(|target| parse_time("", target.trim()).ok()).max()
 }
 
-/// Returns the actions of the steps before the first alternative.
+/// Returns the actions of the steps before the first alternative, which is a `data-reset` link that follows an action.
 fn main_actions(links: &[LinkAttributes], scenario: &Scenario) -> Vec<Action> {
     let mut actions = Vec::new();
     for link in links.iter().filter_map(|link| link.parse(scenario).ok()) {
@@ -280,11 +280,14 @@ pub(super) fn last_scripted_time(player: &Player) -> Time {
 }
 
 /// Returns a start time that skips the election at startup, or `None` if the scenario is about that election.
+/// `starts_with_action` says whether the figure has `steps`, and the first one applies an action.
 fn default_start(scenario: &Scenario, starts_with_action: bool) -> Option<Time> {
     let player = Player::new(scenario.clone());
     let first_action_at = player.script().iter().map(|entry| entry.at).find(|at| *at > Time::ZERO);
     if starts_with_action && first_action_at.is_none() {
-        let startup_end = Ending::new(&player, Time::ZERO, Time::ZERO, false).at;
+        // The first link's action needs a cluster that has settled.
+        let offers_commands = false;
+        let startup_end = Ending::new(&player, Time::ZERO, Time::ZERO, offers_commands).at;
         // A whole second is easier to read on the clock.
         return Some(startup_end.round_up(Span::SECOND));
     }

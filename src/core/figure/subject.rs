@@ -1,6 +1,7 @@
 //! Chooses the moment that represents a figure on paper. Most figures open before anything has happened.
 
 use super::clip::Clip;
+use super::code::CodeSpec;
 use super::cue::play;
 use super::links::LinkAttributes;
 use super::spec::FigureSpec;
@@ -17,42 +18,71 @@ pub struct Subject {
     pub clip: Clip,
 }
 
+/// What a figure is about, and so what its printed moment should show.
+#[derive(Clone, Copy)]
+enum Topic<'a> {
+    /// A call of the function that a code view names.
+    Call(&'a CodeSpec, &'a Listings),
+    UnhealthyCluster,
+}
+
+impl<'a> Topic<'a> {
+    fn new(spec: &'a FigureSpec, listings: Option<&'a Listings>) -> Self {
+        match (spec.code(), listings) {
+            (Some(code), Some(listings)) if code.function.is_some() => Self::Call(code, listings),
+            _ => Self::UnhealthyCluster,
+        }
+    }
+
+    fn is_shown_at_start(self, start: &Player) -> bool {
+        match self {
+            Self::Call(code, listings) => code.latest_call(listings, start).is_some(),
+            Self::UnhealthyCluster => !is_healthy(start),
+        }
+    }
+
+    /// Whether `player`, a later position than `start`, shows the topic. A call counts only if it is new.
+    fn is_shown_later(self, start: &Player, player: &Player) -> bool {
+        match self {
+            Self::Call(code, listings) => code.is_called_since(listings, start, player),
+            Self::UnhealthyCluster => !is_healthy(player),
+        }
+    }
+}
+
 impl Subject {
-    /// Finds the first link that ends on the named function or, without one, on a note or an unhealthy cluster. Without
-    /// links, it searches the scenario. Returns `None` if the figure's start will do.
+    /// Finds the first link that ends on the named function or, without one, on a note or an unhealthy cluster. Falls
+    /// back to the end of the first link or, without links, searches the scenario. Returns `None` if the figure's start
+    /// will do.
     pub fn find(spec: &FigureSpec, links: &[LinkAttributes], listings: Option<&Listings>) -> Option<Self> {
         let start = spec.new_player();
-        let code = spec.code().filter(|code| code.function.is_some()).zip(listings);
-        let opens_on_subject = match code {
-            Some((code, listings)) => code.latest_call(listings, &start).is_some(),
-            None => !is_healthy(&start),
-        };
-        if opens_on_subject && (!spec.has_steps || links.is_empty()) {
+        let topic = Topic::new(spec, listings);
+
+        // If the start already shows the topic, only the end of a step can be a better choice.
+        let opens_on_topic = topic.is_shown_at_start(&start);
+        let has_step_links = spec.has_steps && !links.is_empty();
+        if opens_on_topic && !has_step_links {
             return None;
         }
 
         let ends = || link_ends(spec, links).map(|(_, end)| end);
         // A note is the author's own choice of an important moment.
-        let seeks_note = code.is_none() && start.steps().any(|at| at > spec.from);
+        let seeks_note = matches!(topic, Topic::UnhealthyCluster) && start.steps().any(|at| at > spec.from);
         if seeks_note && let Some(end) = ends().find(|end| end.shows_note_after(&start)) {
             return Some(end);
         }
 
-        let shows_subject = |player: &Player| match code {
-            Some((code, listings)) => code.is_called_since(listings, &start, player),
-            None => !is_healthy(player),
-        };
-        if let Some(end) = ends().find(|end| shows_subject(&end.player)) {
+        if let Some(end) = ends().find(|end| topic.is_shown_later(&start, &end.player)) {
             return Some(end);
         }
 
-        if opens_on_subject {
+        if opens_on_topic {
             return None;
         }
         if let Some(first_end) = ends().next() {
             return Some(first_end);
         }
-        Self::search_scenario(spec, &start, shows_subject)
+        Self::search_scenario(spec, &start, topic)
     }
 
     fn shows_note_after(&self, start: &Player) -> bool {
@@ -61,7 +91,7 @@ impl Subject {
 
     /// Tries the end of the clip, and then the states that lasted, latest first, because a scenario may end by
     /// repairing its fault.
-    fn search_scenario(spec: &FigureSpec, start: &Player, shows_subject: impl Fn(&Player) -> bool) -> Option<Self> {
+    fn search_scenario(spec: &FigureSpec, start: &Player, topic: Topic<'_>) -> Option<Self> {
         let clip = Clip::new(spec, start);
         let steady_segments = clip.segments().iter().filter(|segment| segment.kind.is_some_and(PhaseKind::is_steady));
         let mut times: Vec<Time> = steady_segments.map(|segment| segment.start.midpoint(segment.end)).collect();
@@ -70,7 +100,7 @@ impl Subject {
         let mut player = start.clone();
         for at in times.into_iter().rev() {
             player.seek(at);
-            if shows_subject(&player) {
+            if topic.is_shown_later(start, &player) {
                 return Some(Self { player, clip });
             }
         }
