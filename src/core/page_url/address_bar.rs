@@ -39,6 +39,7 @@ impl ExportedPage {
         url
     }
 
+    /// Adds the text of the file's scenario to `url`, if its `src` refers to that scenario.
     fn with_own_text(&self, mut url: PageUrl) -> PageUrl {
         if url.src.is_some() && url.src == self.parse_start().src {
             url.options.text = Some(self.scenario_text.clone());
@@ -127,7 +128,7 @@ impl AddressBar<'_> {
             }
         }
 
-        // A compressed scenario stays compressed.
+        // A compressed scenario stays compressed. If it is in the fragment, it is the last pair.
         let is_wanted_document = |pair: &UrlPair<'_>| pair.name == "s" && has_wanted_value(*pair, &wanted_pairs);
         if let Some(document) = UrlPair::in_fragment(self.fragment).find(is_wanted_document)
             && let Some(("s", value)) = fragment_pairs.last_mut()
@@ -143,11 +144,12 @@ impl AddressBar<'_> {
 
 /// Whether `pair` means the same as its namesake in `wanted_pairs`, however it is spelled.
 fn has_wanted_value(pair: UrlPair<'_>, wanted_pairs: &[(&str, String)]) -> bool {
-    let mut alone = PageUrl::default();
-    if alone.set(pair).is_err() {
+    // Parse the pair and print it again, to get its standard spelling.
+    let mut url = PageUrl::default();
+    if url.set(pair).is_err() {
         return false;
     }
-    value_of(pair.name, &alone.encoded_pairs(None)) == value_of(pair.name, wanted_pairs)
+    value_of(pair.name, &url.encoded_pairs(None)) == value_of(pair.name, wanted_pairs)
 }
 
 fn value_of<'a>(name: &str, pairs: &'a [(&str, String)]) -> Option<&'a String> {

@@ -70,6 +70,7 @@ impl PageUrl {
             }
         }
 
+        // Keep only one source of the scenario: its text, or else `src`, or else the name of a built-in one.
         let has_text = url.options.text.is_some();
         if has_text && url.src.is_some() {
             url.src = None;
@@ -92,6 +93,7 @@ impl PageUrl {
             }
             "practice" => self.opens_practice = parse_flag(pair.name, &pair.value()?)?,
             "open" => self.open_token = Some(pair.value()?),
+            // An empty value selects no language, but an unsupported language selects English.
             "lang" if pair.encoded_value.is_empty() => self.lang = None,
             "lang" => self.lang = Some(Lang::from_tag(&pair.value()?).unwrap_or(Lang::En)),
             _ => self.options.set_pair(pair)?,
@@ -144,6 +146,7 @@ impl PageUrl {
     /// Returns the parameters that are kept when the user opens another run or mode.
     pub fn presentation_only(self) -> Self {
         let PageOptions { theme, show, embed, presents, speed_milli, autoplay, .. } = self.options;
+        // `autoplay=0` also applies to the runs that are opened later, but `autoplay=1` only to the first.
         let autoplay = if autoplay == Some(false) { autoplay } else { None };
         let options = PageOptions { theme, show, embed, presents, speed_milli, autoplay, ..PageOptions::default() };
         Self { options, lang: self.lang, ..Self::default() }

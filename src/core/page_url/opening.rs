@@ -54,7 +54,8 @@ impl PageUrl {
     /// story, the Learn list or Troubleshoot.
     pub fn should_autoplay(&self, is_standalone: bool) -> bool {
         let shows_run = matches!(self.requested_mode(), None | Some(Mode::Sandbox));
-        let plays_by_default = is_standalone && shows_run && self.story_start(true) != Some(StoryStart::Paused);
+        let plays_by_default =
+            is_standalone && shows_run && self.story_start(is_standalone) != Some(StoryStart::Paused);
         self.options.autoplay.unwrap_or(plays_by_default)
     }
 
