@@ -64,6 +64,7 @@ impl Shared {
         }
 
         let is_skipped = |at: Time| !opens_at_first_step && (opening == Opening::Replay || at < player.now());
+        // After the user's actions, no answers are needed: the copy has no questions, or is a draft at its start.
         if !has_actions && let Some(answered) = apply_answers(player, lesson, is_skipped) {
             shared.omissions.push(Phrase::ShareOmitsAnswered.into());
             shared.text = without_secrets(answered.to_text());
@@ -85,10 +86,11 @@ impl Shared {
 
     /// Shares `scenario` as it is, at the player's moment.
     fn from_run(player: &Player, scenario: Scenario) -> Self {
-        let has_started = player.world().last_event() > 0 || scenario.has_steps();
+        // A story needs a moment even at 0 s, because it would otherwise open at its first step.
+        let needs_moment = player.world().last_event() > 0 || scenario.has_steps();
         Self {
             text: without_secrets(scenario.to_text()),
-            moment: has_started.then(|| player.moment()),
+            moment: needs_moment.then(|| player.moment()),
             omissions: Vec::new(),
             built_in: None,
             scenario,
@@ -97,6 +99,7 @@ impl Shared {
 
     fn from_unchanged_run(player: &Player) -> Self {
         let scenario = Scenario { engine: Some(ENGINE), ..player.begun_anew(false) };
+        // A link that names a built-in scenario can change its seed, but not its overlays.
         let built_in = player.built_in().filter(|entry| entry.scenario().overlays == scenario.overlays);
         Self { built_in, ..Self::from_run(player, scenario) }
     }
@@ -159,6 +162,7 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
     let original = player.scenario();
     let mut run = player.single_run_document();
 
+    // Go backward, because removing a question shifts the indexes of the later ones.
     for (index, ask) in original.asks.iter().enumerate().rev() {
         let actions = original.answer_script(index, lesson.chosen(index));
         if is_skipped(ask.at) && actions != original.answer_script(index, None) {
@@ -168,7 +172,8 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
             continue;
         }
 
-        // The question's `on` lines provide these actions.
+        // The question stays, and its `on` lines provide these actions. Remove them from the script, or they would
+        // run twice.
         for action in actions {
             if let Some(position) = run.script.iter().rposition(|entry| entry == action) {
                 run.script.remove(position);
