@@ -2,11 +2,44 @@
 //!
 //! Each output follows a `$ COMMAND` heading, and a failure adds `[exit status N]`. Status 124 means that a query to
 //! Ceph timed out. Status 137 means that a tool hung before reaching Ceph and was killed.
+//!
+//! The script lists the monitors, queries each one, and then queries the cluster. It uses these shell variables:
+//!
+//! | Variable | Value |
+//! |---|---|
+//! | `$limit` | a command prefix that kills a hung tool |
+//! | `$monitors` | the monitors to query: `FSID@mon.NAME` under cephadm, and otherwise `NAME` |
+//! | `$unit` | under cephadm, the current entry of `$monitors` |
+//! | `$name`, `$fsid` | the current monitor's name and, under cephadm, its fsid |
+//! | `$enter` | under cephadm and Rook, a command prefix that runs a command in the monitor's container |
+//! | `$depth` | the number of lines to read from a log |
+//!
+//! `collect.sh` defines `$depth` and these functions:
+//!
+//! | Function | Effect |
+//! |---|---|
+//! | `run COMMAND` | prints the heading, runs the command under `$limit`, and fails if the command does |
+//! | `log COMMAND` | like `run`, but keeps only the last lines of a log, without entries that can contain secrets |
+//! | `log_file PATH` | applies `log` to a file and, if it is short, to its rotated files |
+//! | `mask` | masks the secrets in its input |
+//! | `keep_previous FILE` | renames the file if it exists |
 
-use super::{Command, CommandTarget, Install, Method};
+use super::{Command, CommandTarget, Install, MICROCEPH_MON_DIR, Method, PACKAGES_MON_DIR};
 
 const FUNCTIONS: &str = include_str!("collect.sh");
 const TIMEOUT_COMMAND: &str = "timeout -s KILL 45";
+
+/// Sets `$monitors` to the `NAME` of each unit `ceph-mon@NAME.service`.
+const LIST_PACKAGE_UNITS: &str = r"monitors=$($limit systemctl list-units --all --plain 'ceph-mon@*' |
+  sed -En 's/^[* ]*ceph-mon@(.*)\.service +(loaded|masked).*/\1/p')";
+
+/// Sets `$monitors` to the `FSID@mon.NAME` of each unit `ceph-FSID@mon.NAME.service`.
+const LIST_CEPHADM_UNITS: &str = r"monitors=$($limit systemctl list-units --all --plain 'ceph-*@mon.*' |
+  sed -En 's/^[* ]*ceph-(.*)\.service +(loaded|masked).*/\1/p')";
+
+/// Sets `$monitors` to `FSID@mon.NAME` for each directory `/var/lib/ceph/FSID/mon.NAME`.
+const LIST_CEPHADM_DATA_DIRS: &str =
+    r"monitors=$(ls -d /var/lib/ceph/*/mon.* 2>/dev/null | sed -En 's,.*/([0-9a-f-]{36})/,\1@,p')";
 
 impl Install {
     /// Returns a POSIX script that collects evidence in `./monscope-HOST.txt`, without changing the cluster. An
@@ -15,6 +48,7 @@ impl Install {
     /// The script is a here-document, so it neither depends on nor changes the shell into which it is pasted. Display
     /// it without indentation, or the shell will not recognize the closing `EOF`.
     pub fn collection_script(&self) -> String {
+        // Set the name and fsid directly, because `new` would replace a shell variable with a placeholder.
         let target = CommandTarget { name: "$name", fsid: "$fsid", ..CommandTarget::new(self, "", None, None) };
         let timeout_prefix = match target.method {
             // Use `timeout` only if it exists, because `kubectl` may run on macOS, which lacks it.
@@ -48,90 +82,100 @@ EOF"#
     }
 }
 
-/// Returns shell code that lists the host's monitors (under Rook, the cluster's) in `$monitors`. It prefers systemd
-/// units to data directories, because a directory may be missing or may only be a backup.
+/// Returns shell code that lists the host's monitors (under Rook, the cluster's) in `$monitors`. Each entry is a name,
+/// or `FSID@mon.NAME` under cephadm.
 fn build_discovery_code(target: &CommandTarget<'_>) -> String {
-    // systemd does not list a unit that is both stopped and disabled, as in cephadm's maintenance mode.
-    let list_units_or = |pattern: &str, prefix: &str, fallback: &str| {
-        format!(
-            r#"monitors=$($limit systemctl list-units --all --plain '{pattern}' |
-  sed -En 's/^[* ]*{prefix}(.*)\.service +(loaded|masked).*/\1/p')
-[ -n "$monitors" ] || {fallback}"#
-        )
-    };
-    let list_data_dirs =
-        format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.data_dir("").trim_end_matches("/ceph-"));
-
+    // Prefer systemd units, because a data directory may be missing or may only be a backup. The directories are still
+    // needed: systemd does not list a unit that is both stopped and disabled, as in cephadm's maintenance mode.
     match target.method {
-        Method::Packages | Method::Proxmox => list_units_or("ceph-mon@*", "ceph-mon@", &list_data_dirs),
-        Method::Cephadm => list_units_or(
-            "ceph-*@mon.*",
-            "ceph-",
-            r"monitors=$(ls -d /var/lib/ceph/*/mon.* 2>/dev/null | sed -En 's,.*/([0-9a-f-]{36})/,\1@,p')",
-        ),
-        Method::MicroCeph => list_data_dirs,
-        Method::Rook => {
-            let list_command =
-                target.kubectl("get deploy -l 'app in (rook-ceph-mon,rook-ceph-floating-mon),!mon_canary'");
-            format!(
-                "monitors=$($limit {list_command} \\\n  -o 'jsonpath={{.items[*].metadata.labels.mon}}' </dev/null)"
-            )
-        }
+        Method::Packages | Method::Proxmox => with_fallback(LIST_PACKAGE_UNITS, &list_data_dirs(PACKAGES_MON_DIR)),
+        Method::Cephadm => with_fallback(LIST_CEPHADM_UNITS, LIST_CEPHADM_DATA_DIRS),
+        Method::MicroCeph => list_data_dirs(MICROCEPH_MON_DIR),
+        Method::Rook => list_rook_deployments(target),
     }
+}
+
+/// Returns shell code that runs `preferred`, and then `fallback` if `$monitors` is empty.
+fn with_fallback(preferred: &str, fallback: &str) -> String {
+    format!("{preferred}\n[ -n \"$monitors\" ] || {fallback}")
+}
+
+/// Returns shell code that sets `$monitors` to the `NAME` of each directory `ceph-NAME` in `parent_dir`.
+fn list_data_dirs(parent_dir: &str) -> String {
+    format!("monitors=$(ls {parent_dir} | sed -n 's/^ceph-//p')")
+}
+
+/// Returns shell code that sets `$monitors` to the `mon` label of each monitor's deployment.
+fn list_rook_deployments(target: &CommandTarget<'_>) -> String {
+    let list_command = target.kubectl("get deploy -l 'app in (rook-ceph-mon,rook-ceph-floating-mon),!mon_canary'");
+    let output_option = "-o 'jsonpath={.items[*].metadata.labels.mon}'";
+    format!("monitors=$($limit {list_command} \\\n  {output_option} </dev/null)")
 }
 
 /// Returns the commands that query one monitor. The log is read last, so that it includes the moment of the status
 /// query.
 fn build_monitor_queries(target: &CommandTarget<'_>) -> Vec<String> {
-    let unit = if target.method == Method::MicroCeph { "snap.microceph.mon".into() } else { target.systemd_unit() };
-    let build_socket_query = |query: &str| match target.method {
-        // Run `timeout` inside the container. Killing the outer command would leave the query running.
-        Method::Cephadm | Method::Rook => format!("$enter timeout 10 ceph daemon mon.$name {query}"),
-        _ => target.daemon_command(query),
-    };
-    let status_queries = format!(
-        "run {} &&\n      run {}",
-        build_socket_query("mon_status"),
-        build_socket_query("connection scores dump")
-    );
-
-    let build_host_commands = |log_dir: &str| {
-        vec![
-            status_queries.clone(),
-            // Include the journal, because a monitor that fails to start may exit before flushing its log.
-            format!("log systemctl status {unit} -n 30 -o short-iso"),
-            format_run_line(Command::DiskSpace, target),
-            format!("log_file {log_dir}/ceph-mon.$name.log"),
-        ]
-    };
-
     match target.method {
-        Method::Packages | Method::Proxmox => build_host_commands("/var/log/ceph"),
-        Method::MicroCeph => build_host_commands("/var/snap/microceph/common/logs"),
-        Method::Cephadm => vec![
-            "fsid=${unit%%@*} name=${unit#*@mon.}".into(),
-            r#"enter="cephadm enter --fsid $fsid --name mon.$name --""#.into(),
-            status_queries,
-            format!("run systemctl status {unit} -n 0"),
-            format_run_line(Command::DiskSpace, target),
-            // This file exists if `log_to_file` is set. Logging to the journal is then often disabled.
-            "current=/var/log/ceph/$fsid/ceph-mon.$name.log".into(),
-            "$limit ls $current* >/dev/null 2>&1 && log_file $current".into(),
-            format!("log journalctl -u {unit} -n $depth -o short-iso-precise"),
-        ],
-        Method::Rook => {
-            let container_args = format!("{} -c mon --pod-running-timeout=5s", target.deployment());
-            vec![
-                format!(r#"enter="{}""#, target.kubectl(&format!("exec {container_args} --"))),
-                status_queries,
-                format_run_line(Command::ServiceStatus, target),
-                "run $enter df -h /var/lib/ceph/mon/ceph-$name".into(),
-                format!("log {}", target.kubectl(&format!("logs {container_args} --tail=$depth"))),
-            ]
-        }
+        Method::Packages | Method::Proxmox => build_host_queries(target, &target.systemd_unit(), "/var/log/ceph"),
+        Method::MicroCeph => build_host_queries(target, "snap.microceph.mon", "/var/snap/microceph/common/logs"),
+        Method::Cephadm => build_cephadm_queries(target),
+        Method::Rook => build_rook_queries(target),
     }
 }
 
+/// Returns the queries for a monitor that runs directly on its host, as the systemd unit `service`.
+fn build_host_queries(target: &CommandTarget<'_>, service: &str, log_dir: &str) -> Vec<String> {
+    vec![
+        build_status_queries(|query| target.daemon_command(query)),
+        // Include the journal, because a monitor that fails to start may exit before flushing its log.
+        format!("log systemctl status {service} -n 30 -o short-iso"),
+        format_run_line(Command::DiskSpace, target),
+        format!("log_file {log_dir}/ceph-mon.$name.log"),
+    ]
+}
+
+fn build_cephadm_queries(target: &CommandTarget<'_>) -> Vec<String> {
+    let service = target.systemd_unit();
+    vec![
+        // Split `FSID@mon.NAME`.
+        "fsid=${unit%%@*} name=${unit#*@mon.}".into(),
+        r#"enter="cephadm enter --fsid $fsid --name mon.$name --""#.into(),
+        build_status_queries(container_daemon_command),
+        format!("run systemctl status {service} -n 0"),
+        format_run_line(Command::DiskSpace, target),
+        // This file exists if `log_to_file` is set. Logging to the journal is then often disabled.
+        "current=/var/log/ceph/$fsid/ceph-mon.$name.log".into(),
+        "$limit ls $current* >/dev/null 2>&1 && log_file $current".into(),
+        format!("log journalctl -u {service} -n $depth -o short-iso-precise"),
+    ]
+}
+
+fn build_rook_queries(target: &CommandTarget<'_>) -> Vec<String> {
+    let container_args = format!("{} -c mon --pod-running-timeout=5s", target.deployment());
+    let exec_command = target.kubectl(&format!("exec {container_args} --"));
+    let logs_command = target.kubectl(&format!("logs {container_args} --tail=$depth"));
+    vec![
+        format!(r#"enter="{exec_command}""#),
+        build_status_queries(container_daemon_command),
+        format_run_line(Command::ServiceStatus, target),
+        "run $enter df -h /var/lib/ceph/mon/ceph-$name".into(),
+        format!("log {logs_command}"),
+    ]
+}
+
+/// Returns shell code that asks a monitor for its status and, if it answers, for its connection scores.
+/// `daemon_command` builds the command that sends a query to the admin socket.
+fn build_status_queries(daemon_command: impl Fn(&str) -> String) -> String {
+    format!("run {} &&\n      run {}", daemon_command("mon_status"), daemon_command("connection scores dump"))
+}
+
+/// Builds an admin socket command for a monitor in a container. The script must set `$enter` first.
+fn container_daemon_command(query: &str) -> String {
+    // Run `timeout` inside the container. Killing the outer command would leave the query running.
+    format!("$enter timeout 10 ceph daemon mon.$name {query}")
+}
+
+/// Returns shell code that queries the cluster, and stops at the first command that fails.
 fn build_cluster_queries(target: &CommandTarget<'_>) -> String {
     let precondition = match target.method {
         // Run the cluster queries only if there is an admin keyring. Only hosts with the `_admin` label have one.

@@ -11,6 +11,9 @@ use serde::{Deserialize, Serialize};
 
 const MSGR1_PORT: u16 = 6789;
 const MSGR2_PORT: u16 = 3300;
+/// The directories that contain a data directory `ceph-NAME` for each monitor.
+const PACKAGES_MON_DIR: &str = "/var/lib/ceph/mon";
+const MICROCEPH_MON_DIR: &str = "/var/snap/microceph/common/data/mon";
 /// The label that pauses Rook's operator. While any monitor's deployment has it, no monitor is restarted or replaced.
 const ROOK_PAUSE_LABEL: &str = "ceph.rook.io/do-not-reconcile";
 /// A command that extracts the key line from a keyring. Only that line is compared, because the rest may differ between
@@ -147,10 +150,10 @@ impl<'a> CommandTarget<'a> {
     /// Returns the path of the data directory of the monitor `name` on its host.
     fn data_dir(&self, name: &str) -> String {
         match self.method {
-            Method::Packages | Method::Proxmox => format!("/var/lib/ceph/mon/ceph-{name}"),
+            Method::Packages | Method::Proxmox => format!("{PACKAGES_MON_DIR}/ceph-{name}"),
             Method::Cephadm => format!("/var/lib/ceph/{}/mon.{name}", self.fsid),
             Method::Rook => format!("/var/lib/rook/mon-{name}/data"),
-            Method::MicroCeph => format!("/var/snap/microceph/common/data/mon/ceph-{name}"),
+            Method::MicroCeph => format!("{MICROCEPH_MON_DIR}/ceph-{name}"),
         }
     }
 
@@ -179,10 +182,16 @@ impl<'a> CommandTarget<'a> {
 
     /// Builds a cluster query with a timeout, because without a quorum it would wait for five minutes.
     fn cluster_query(&self, command: &str) -> String {
-        self.client_command("timeout 20 ", command)
+        self.prefixed_client_command("timeout 20 ", command)
     }
 
-    fn client_command(&self, prefix: &str, command: &str) -> String {
+    /// Builds a `ceph` command that connects to the cluster, without a timeout.
+    fn client_command(&self, command: &str) -> String {
+        self.prefixed_client_command("", command)
+    }
+
+    /// Puts `prefix` directly before `ceph`, so that it runs in the same container.
+    fn prefixed_client_command(&self, prefix: &str, command: &str) -> String {
         match self.method {
             Method::Packages | Method::Proxmox => format!("{prefix}ceph {command}"),
             Method::MicroCeph => format!("{prefix}microceph.ceph {command}"),
@@ -300,8 +309,8 @@ impl Command {
             (Self::Scrub, _) => target.cluster_query("mon scrub"),
             (Self::ClusterErrors, _) => target.cluster_query("log last 100 error"),
             // Pass the bare name. Ceph's manual shows `mon.NAME`, but the command rejects that form.
-            (Self::SetTiebreaker, _) => target.client_command("", &format!("mon set_new_tiebreaker {name}")),
-            (Self::Compact, _) => target.client_command("", &format!("tell mon.{name} compact")),
+            (Self::SetTiebreaker, _) => target.client_command(&format!("mon set_new_tiebreaker {name}")),
+            (Self::Compact, _) => target.client_command(&format!("tell mon.{name} compact")),
             // Scale up and also restart: scaling starts a stopped deployment, and the restart ends a crashed pod's
             // back-off.
             (Self::Start, Rook) => {
@@ -331,7 +340,7 @@ impl Command {
                     format!("timeout --foreground --preserve-status 30 {daemon_command} --set-crush-location LOCATION");
                 return while_stopped(target, vec![join_command]);
             }
-            (Self::JoinWithLocation, Cephadm) => target.client_command("", &format!("orch daemon redeploy mon.{name}")),
+            (Self::JoinWithLocation, Cephadm) => target.client_command(&format!("orch daemon redeploy mon.{name}")),
             (Self::JoinWithLocation, _) => return Vec::new(),
             (Self::RestoreOwner, Packages | Proxmox) => format!("chown -R ceph:ceph {data_dir}"),
             (Self::RestoreOwner, _) => return Vec::new(),
@@ -401,7 +410,7 @@ fn rebuild_commands(target: &CommandTarget<'_>) -> Vec<String> {
             [Command::Stop.lines(target), steps].concat()
         }
         // Removing the daemon is enough, because cephadm redeploys it according to the service's placement.
-        Method::Cephadm => vec![target.client_command("", &format!("orch daemon rm mon.{name} --force"))],
+        Method::Cephadm => vec![target.client_command(&format!("orch daemon rm mon.{name} --force"))],
         // Stopping the monitor is enough, because Rook's operator replaces it after ten minutes out of quorum.
         Method::Rook => vec![target.scale_to_zero_command()],
         Method::MicroCeph => Vec::new(),
