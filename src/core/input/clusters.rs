@@ -36,6 +36,7 @@ fn find_mixed_folders(evidence: &Evidence) -> Option<[usize; 2]> {
             continue;
         }
 
+        // All of cephadm's folders share one key, so that any two of them are compared.
         let key: &[String] = if is_cephadm { &[] } else { &observation.monitors };
         let (first_fsid, first_file) = *first_fsid_by_monitors.entry(key).or_insert((fsid, file));
         if first_fsid != fsid {

@@ -53,6 +53,7 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
 
     match parse_document(document) {
         Ok(parsed) => Ok(parsed.scenario),
+        // The text was not recognized as Ceph's output either, and the scenario's error is the more specific one.
         Err(error) if error.said == refusal::with_next_step(Phrase::GivenNothing) => Err(scenario_error),
         Err(error) => Err(error),
     }
@@ -81,12 +82,14 @@ fn is_scenario(document: &str) -> bool {
     let document = document.trim_start_matches('\u{feff}');
     let Some(first_statement) = scenario::first_statement(document) else { return true };
     if document.len() > limits::DOCUMENT_MAX {
+        // This is too large to parse as a scenario, so look only for the field that lists a monmap's members.
         return !document.contains("\"mons\"");
     }
 
     if first_statement.starts_with('{') {
         return match json::parse_value(&mut Cursor::new(document)) {
             Ok(value) => import::classify(&value) == import::JsonKind::Scenario,
+            // Invalid JSON counts as Ceph's only if it mentions monitors and has no field of a scenario.
             Err(_) => has_scenario_fields(document) || !document.contains("mon"),
         };
     }
@@ -199,6 +202,10 @@ pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, 
 }
 
 /// Looks for a scenario in text that has no usable status output. On failure, the error says what the text seems to be.
+///
+/// `document` is the original, `text` has normalized whitespace, and `stripped_text` also lacks formatting.
+/// `status_error` says why status output is unusable, if the reason is known. `scenario_error` comes from parsing
+/// `document` as a scenario.
 fn find_scenario(
     document: &str,
     text: &str,

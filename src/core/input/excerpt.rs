@@ -29,6 +29,7 @@ impl Evidence {
         if self.is_anonymized || source.text.text.is_empty() { source.summary.trim() } else { &source.text.text }
     }
 
+    /// Replaces the text of each excerpt with a number. An excerpt that already has a number keeps it.
     pub(super) fn remove_excerpts(&mut self) {
         let mut numbers = BTreeMap::new();
         for excerpt in self.observations.iter_mut().map(|observation| &mut observation.source.text) {

@@ -30,6 +30,7 @@ pub fn exported_scenario(html: &str) -> Option<Result<String, DocError>> {
 /// Finds the scenario in a file that is read line by line.
 #[derive(Default)]
 pub(super) struct ExportedPageFilter {
+    /// Whether the first line that is not blank starts with `<`. `None` until that line is read.
     is_markup: Option<bool>,
     scanner: Scanner,
 }

@@ -30,6 +30,7 @@ pub(super) struct FileNameHints<'a> {
     pub is_log: bool,
 }
 
+/// Guesses a monitor from a file name such as `ceph-mon.a.log.2.gz`, `mon_status.a.json` or `status-a.txt`.
 pub(super) fn parse(path: &str) -> Option<FileNameHints<'_>> {
     const EXTENSIONS: [&str; 5] = [".gz", ".txt", ".json", ".out", ".err"];
     const MON_STATUS_NAMES: [&str; 2] = ["mon_status", "mon-status"];
@@ -40,6 +41,7 @@ pub(super) fn parse(path: &str) -> Option<FileNameHints<'_>> {
     }
     let is_log = stem.contains(".log") || stem.contains("journal");
     let stem = stem.split(".log").next()?;
+    // A file that is named only after the command does not name a monitor.
     if MON_STATUS_NAMES.contains(&stem) {
         return None;
     }
@@ -93,7 +95,8 @@ impl KnownNames {
     }
 
     /// Returns the monitor that a name such as `b.20260301` or `b.example.com` refers to. Returns `None` if the name is
-    /// ambiguous, or if there is a monmap and no monitor matches.
+    /// ambiguous, or if there is a monmap and no monitor matches. If there is neither a match nor a monmap, returns
+    /// `guess` without its date or copy suffix.
     pub fn resolve<'a>(&'a self, guess: &'a str) -> Option<&'a str> {
         let known_names =
             || self.monmap_members.union(&self.mentioned_monitors).map(String::as_str).filter(|name| !name.is_empty());
@@ -109,6 +112,7 @@ impl KnownNames {
             return self.monmap_members.is_empty().then_some(bare_name);
         };
 
+        // Several matches are acceptable if the longest includes the others, as `node-1.lan` includes `node-1`.
         let is_unambiguous = candidates.iter().all(|name| contains_name(longest_name, name));
         is_unambiguous.then_some(longest_name)
     }
@@ -171,12 +175,13 @@ fn is_ignorable_prefix(prefix: &str) -> bool {
     last_part.parse::<u64>().is_ok() || is_copy_suffix(last_part)
 }
 
-/// Whether the text after a name is empty, or starts with a separator and does not number the name, as `-2` does.
+/// Whether the text after a name is empty, or starts with a separator and does not number the name, as `-2` does. A
+/// number after a dot, as in `node-1.2`, is ignorable.
 fn is_ignorable_suffix(suffix: &str) -> bool {
     let Some(rest) = suffix.strip_prefix(SEPARATORS) else { return suffix.is_empty() };
     let first_part = rest.split(SEPARATORS).next().unwrap_or(rest);
-    let is_index = first_part.len() < 4 && first_part.parse::<u16>().is_ok();
-    suffix.starts_with('.') || !is_index
+    let is_short_number = first_part.len() < 4 && first_part.parse::<u16>().is_ok();
+    suffix.starts_with('.') || !is_short_number
 }
 
 /// Removes a date or a suffix such as `.bak`, and everything after it.

@@ -313,6 +313,7 @@ impl Observation {
         self.period.map(|period| period.last)
     }
 
+    /// Whether this is status output, rather than a log line, that shows a quorum or the state of a monitor.
     pub fn is_status(&self) -> bool {
         self.period.is_none() && matches!(self.fact, Fact::Quorum(_) | Fact::Answer(_))
     }
@@ -329,6 +330,7 @@ impl Observation {
         self.is_message(Message::Cleared) && self.value().is_none_or(|value| value == code)
     }
 
+    /// Whether this quorum comes from a health check that has no timestamp, as in the output of `ceph health`.
     pub const fn is_health_output(&self) -> bool {
         self.period.is_none() && matches!(self.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }

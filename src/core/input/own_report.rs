@@ -123,20 +123,26 @@ fn is_finding_title(line: &str) -> bool {
 /// have been wrapped.
 fn matches_pattern(line: &str, parts: &[String]) -> bool {
     let Some(mut rest) = line.strip_prefix(parts[0].as_str()) else {
+        // The line may have been wrapped inside the first part.
         return line.len() >= 2 * MIN_LITERAL_BYTES && parts[0].starts_with(line);
     };
 
     let mut matched_bytes = parts[0].len();
     for part in &parts[1..] {
         let Some((_, after)) = rest.split_once(part.as_str()) else {
-            let partial_match =
-                rest.char_indices().map(|(index, _)| &rest[index..]).find(|suffix| part.starts_with(suffix));
-            return matched_bytes + partial_match.map_or(0, str::len) >= MIN_LITERAL_BYTES;
+            // The line may have been wrapped before this part, or inside it.
+            return matched_bytes + overlap_bytes(rest, part) >= MIN_LITERAL_BYTES;
         };
         rest = after;
         matched_bytes += part.len();
     }
     true
+}
+
+/// Returns the length of the longest end of `line` that `part` starts with.
+fn overlap_bytes(line: &str, part: &str) -> usize {
+    let mut suffixes = line.char_indices().map(|(index, _)| &line[index..]);
+    suffixes.find(|suffix| part.starts_with(suffix)).map_or(0, str::len)
 }
 
 /// Whether `line` is a shell prompt or the start of Ceph's output, either of which ends a report.

@@ -20,7 +20,7 @@ struct TextLine<'a> {
     indent: usize,
     /// The number of code fences before the line.
     block_index: usize,
-    /// See [`statement_keyword`].
+    /// The result of [`statement_keyword`]: empty if there is no keyword, and `None` for a blank line or a comment.
     keyword: Option<&'static str>,
 }
 
@@ -64,6 +64,18 @@ impl<'a> MixedText<'a> {
         let text_line_count = self.lines.iter().filter(|line| line.keyword.is_some()).count();
         has_monitors_statement || 2 * statements.len() > text_line_count
     }
+
+    /// Returns, for each section between code fences, the range of line indexes from its first statement to its last.
+    fn statement_ranges(&self, kinds: &[Option<LineKind>], block_count: usize) -> Vec<Option<Range<usize>>> {
+        let mut ranges: Vec<Option<Range<usize>>> = vec![None; block_count];
+        for (index, line) in self.lines.iter().enumerate() {
+            if kinds[index] == Some(LineKind::Statement) {
+                let range = ranges[line.block_index].get_or_insert(index..index);
+                range.end = index;
+            }
+        }
+        ranges
+    }
 }
 
 /// Whether a text is one sentence that also happens to be a valid scenario, such as "Monitors are down."
@@ -87,14 +99,7 @@ pub(super) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
 
     let last_block_index = text.lines.last()?.block_index;
     let kinds: Vec<_> = text.lines.iter().map(|line| text.classify(line)).collect();
-    // For each section between code fences, the range of line indexes from its first statement to its last.
-    let mut statement_ranges: Vec<Option<Range<usize>>> = vec![None; last_block_index + 1];
-    for (index, line) in text.lines.iter().enumerate() {
-        if kinds[index] == Some(LineKind::Statement) {
-            let range = statement_ranges[line.block_index].get_or_insert(index..index);
-            range.end = index;
-        }
-    }
+    let statement_ranges = text.statement_ranges(&kinds, last_block_index + 1);
 
     let mut document = String::new();
     let mut skipped_lines = Vec::new();
@@ -102,8 +107,9 @@ pub(super) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
         let is_between_statements =
             statement_ranges[line.block_index].as_ref().is_some_and(|range| range.contains(&index));
         // Beside a fenced scenario, a sentence is a remark about it.
-        let is_beside_fences = last_block_index > 1 && line.block_index % 2 == 0;
-        let is_remark = is_beside_fences && line.content.ends_with(['.', '?', '。', '？']);
+        let has_fenced_block = last_block_index > 1;
+        let is_outside_fences = line.block_index % 2 == 0;
+        let is_remark = has_fenced_block && is_outside_fences && line.content.ends_with(['.', '?', '。', '？']);
 
         if let Some(kind) = kind {
             let is_kept = match kind {
@@ -168,6 +174,7 @@ fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<Said> {
 /// Splits a text into lines. A mail can mix several kinds of line break.
 pub(super) fn source_lines(text: &str) -> impl Iterator<Item = &str> {
     split_lines(text).flat_map(|line| {
+        // Do not split a valid statement that ends in a quoted text, because that text may contain the line break.
         let is_whole = !line.contains(is_line_break) || (line.ends_with('"') && has_valid_syntax(line));
         line.split(move |c| !is_whole && is_line_break(c))
     })
@@ -181,7 +188,7 @@ fn has_keyword(line: &str) -> bool {
 struct Markup {
     has_line_numbers: bool,
     is_diff: bool,
-    /// The number of dashes before the only `monitors` line. That many dashes do not single out a line.
+    /// The number of dashes before the only `monitors` line. A line with that many dashes is never disabled.
     bullet_dashes: usize,
 }
 
@@ -209,17 +216,13 @@ impl Markup {
         let content = self.strip_leading_markers(source);
         let markers = &source[..source.len() - content.len()];
 
-        // A dash can also disable a line, in a diff or as the comment marker `--`. Such a line must not run.
+        // A dash can also disable a line, in a diff or as the comment marker `--`. Such a line must not run, so it
+        // keeps its dash.
         if let Some(dash) = markers.find('-')
             && has_keyword(content)
+            && self.disables_line(markers, dash)
         {
-            let is_bullet = markers[dash + 1..].starts_with(is_blank)
-                || markers.contains("->")
-                || markers.contains(char::is_numeric);
-            let is_singled_out = markers.matches('-').count() != self.bullet_dashes;
-            if is_singled_out && (self.is_diff || !is_bullet) {
-                return &source[dash..];
-            }
+            return &source[dash..];
         }
 
         let content = content.trim_end();
@@ -227,6 +230,17 @@ impl Markup {
             Some(bold_text) if markers.contains("**") => bold_text.trim_end(),
             _ => content,
         }
+    }
+
+    /// Whether the dashes in `markers`, the first at offset `dash`, disable the statement rather than mark a list item.
+    fn disables_line(&self, markers: &str, dash: usize) -> bool {
+        if markers.matches('-').count() == self.bullet_dashes {
+            return false;
+        }
+
+        let is_bullet =
+            markers[dash + 1..].starts_with(is_blank) || markers.contains("->") || markers.contains(char::is_numeric);
+        self.is_diff || !is_bullet
     }
 
     fn strip_leading_markers<'a>(&self, source: &'a str) -> &'a str {

@@ -16,6 +16,9 @@ pub struct SourceError {
 }
 
 /// Lists all errors of a file that [`open`](super::open) rejected with `first_error`.
+///
+/// The file is parsed again, first without its prose and then as it is. If neither reproduces `first_error`, its
+/// position may refer to other text, so no line is quoted.
 pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
     let text = strip_colors(&decode_and_mask(bytes).unwrap_or_default());
     let reproduces_error = |text: &str| scenario::parse(text).is_err_and(|error| error == first_error);
@@ -44,8 +47,10 @@ pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<Said> {
         return warnings;
     }
 
-    let is_extracted = || encoding::decode(bytes).is_ok_and(|text| scenario::parse(&text).is_err());
-    if document.scenario.import_remarks.is_empty() && is_extracted() {
+    // A file that opens, but does not parse as it is, had markup around its statements. Skipped prose already has an
+    // import remark.
+    let has_markup = || encoding::decode(bytes).is_ok_and(|text| scenario::parse(&text).is_err());
+    if document.scenario.import_remarks.is_empty() && has_markup() {
         warnings.push(Phrase::MistakeMarkup.into());
     }
     if let Some(tree) = syntax_tree(bytes) {

@@ -32,10 +32,12 @@ pub(super) struct StatusText {
     has_large_output: bool,
     /// Whether parts without status output were dropped, because the file is too long to be a scenario.
     pub has_dropped_lines: bool,
+    /// Whether the file exceeds `FILE_MAX`. Never set for a log, of which only the start is searched.
     pub is_too_long: bool,
 }
 
 impl StatusText {
+    /// Adds the line that has the number `file_line`. `is_log` says whether the file seems to be a log so far.
     pub fn push(&mut self, line: &[u8], file_line: u64, is_log: bool) {
         let max_bytes = if is_log { MAX_SEARCHED_LOG_BYTES } else { FILE_MAX };
         if self.total_bytes + line.len() > max_bytes {
@@ -47,6 +49,7 @@ impl StatusText {
         if !self.has_large_output && self.is_window_full(line) {
             self.end_window();
         }
+        // Drop a line that alone exceeds the limit of a window, unless it is a document that must be kept whole.
         if !self.has_large_output && line.len() > 2 * DOCUMENT_MAX && !has_large_output(line) {
             self.has_dropped_lines = true;
             return;

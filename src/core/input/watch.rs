@@ -24,9 +24,13 @@ pub(super) struct Watch {
 #[derive(Default)]
 pub(super) struct WatchFinder {
     pub watches: Vec<Watch>,
+    /// The line number of the last command.
     command_line: u64,
+    /// Whether the last command lacks `-w` and `--watch`.
     is_other_command: bool,
+    /// Whether there has been possible status output since the last command or log entry.
     follows_status: bool,
+    /// Whether the last line of text is prose.
     follows_prose: bool,
 }
 
@@ -66,7 +70,8 @@ fn is_prose(line: &str) -> bool {
 }
 
 impl Watch {
-    /// Sets `watch_start` on the status and on all earlier output in `file`.
+    /// Sets `watch_start` on the status and on all earlier output in `file`, and removes their monmaps if the log shows
+    /// that the members have changed since.
     pub fn date_status(&self, file: usize, observations: &mut [Observation], log_run: &Run) {
         let is_earlier_output = |output: &Observation| {
             output.period.is_none() && output.source.file == file && output.source.line <= *self.status_lines.end()

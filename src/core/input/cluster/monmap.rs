@@ -6,21 +6,23 @@ use crate::input::observation::{Fact, Member, Monmap, Observation, is_ceph_place
 /// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.
 pub(crate) fn is_stray_solo_monmap(monmap: &Monmap, observations: &[Observation]) -> bool {
     let [member] = &monmap.members[..] else { return false };
-    observations.iter().any(|observation| {
-        let Some(larger_monmap) = observation.monmap() else { return false };
+    for (source, larger_monmap) in monmaps_with_sources(observations) {
         if larger_monmap.members.len() <= 1 || larger_monmap.member(&member.name).is_none() {
-            return false;
+            continue;
         }
         if larger_monmap.epoch >= monmap.epoch {
             return true;
         }
 
-        // If the one-member monmap is the newer one, the cluster was really reduced to that monitor, so the larger
-        // monmap is obsolete.
-        let may_be_newer = |solo: &Observation| solo.monmap() == Some(monmap) && !observation.is_after(solo);
+        // The one-member monmap may be the newer one, if the cluster was really reduced to that monitor. Only a
+        // quorum's status disproves that, if it prints no epoch or follows every copy of the one-member monmap.
+        let may_be_newer = |solo: &Observation| solo.monmap() == Some(monmap) && !source.is_after(solo);
         let is_larger_obsolete = larger_monmap.epoch.is_some() && observations.iter().any(may_be_newer);
-        is_quorum_status(observation) && !is_larger_obsolete
-    })
+        if is_quorum_status(source) && !is_larger_obsolete {
+            return true;
+        }
+    }
+    false
 }
 
 fn is_quorum_status(observation: &Observation) -> bool {
@@ -45,9 +47,7 @@ pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Mo
 
 /// Whether the newest monmap in the input has other members than `status`, and may have replaced its monmap.
 ///
-/// `ceph status` prints no epoch. It gives way to a `ceph mon dump` below it, and to a dump or log that may be newer
-/// and has a further member. A monitor's own monmap may be outdated, and `monmaptool` prints a file that the cluster
-/// may never have used.
+/// A higher epoch decides that, unless the status has none, as with `ceph status`. See [`may_replace`] for that case.
 pub(crate) fn is_monmap_outdated(status: &Observation, observations: &[Observation]) -> bool {
     let Some(old) = status.monmap() else { return false };
     let monmaps = || monmaps_with_sources(observations).filter(|(_, new)| !known_to_differ(&new.fsid, &old.fsid));
@@ -61,6 +61,10 @@ pub(crate) fn is_monmap_outdated(status: &Observation, observations: &[Observati
 }
 
 /// Whether a monmap may have replaced that of a status without an epoch.
+///
+/// Such a status gives way to a `ceph mon dump` below it, and to a dump or log that may be newer and has a further
+/// member. Other sources do not count: a monitor's own monmap may be outdated, and `monmaptool` prints a file that the
+/// cluster may never have used.
 fn may_replace((source, new): (&Observation, &Monmap), (status, old): (&Observation, &Monmap)) -> bool {
     let is_dump = source.source.summary == "ceph mon dump";
     if is_dump && source.is_after(status) {
@@ -72,8 +76,8 @@ fn may_replace((source, new): (&Observation, &Monmap), (status, old): (&Observat
     (is_dump || is_log) && has_further_member && !status.is_after(source)
 }
 
-/// Picks the cluster (by fsid) that the observations support best, and returns its newest monmap. Ties go to the most
-/// detailed monmap.
+/// Picks the cluster (by fsid) that the observations support best, and returns its monmap with the highest epoch. Ties
+/// go to the most detailed monmap. A more recent `ceph status` with other members overrides that choice.
 pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
     let fsid = best_supported_fsid(observations);
     let candidates = || {
@@ -107,12 +111,13 @@ fn best_supported_fsid(observations: &[Observation]) -> Option<&String> {
     let (_, best) = nonempty_monmaps(observations)
         .filter(|(_, monmap)| monmap.fsid.is_some() && !is_stray_solo_monmap(monmap, observations))
         .rev()
-        .max_by_key(|(_, monmap)| evidence_weight(monmap, observations))?;
+        .max_by_key(|(_, monmap)| support_score(monmap, observations))?;
     best.fsid.as_ref()
 }
 
-/// Measures how well the observations support the cluster that `monmap` belongs to.
-fn evidence_weight(monmap: &Monmap, observations: &[Observation]) -> usize {
+/// Measures how well the observations support the cluster that `monmap` belongs to. A quorum scores 2 for each member.
+/// Any other monmap scores 1, unless it has epoch 0, as that of a monitor that has never joined a cluster does.
+fn support_score(monmap: &Monmap, observations: &[Observation]) -> usize {
     nonempty_monmaps(observations)
         .filter(|(_, other)| !known_to_differ(&other.fsid, &monmap.fsid))
         .map(|(source, other)| match source.fact {

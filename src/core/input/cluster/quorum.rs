@@ -77,6 +77,7 @@ impl<'a> QuorumClaim<'a> {
 
         match (answer.epoch, self.epoch) {
             (Some(status_epoch), Some(quorum_epoch)) => status_epoch >= quorum_epoch,
+            // Without both epochs, assume that `status` is newer, unless this claim is status output below it.
             _ => self.is_from_log() || !self.observation.is_after(status),
         }
     }
@@ -121,15 +122,19 @@ impl<'a> StatusClaims<'a> {
             .filter_map(QuorumClaim::from_observation)
     }
 
+    /// Returns the claim that best shows the current quorum. It prefers a claim that lists members, then status output
+    /// to health checks, then the highest epoch, and then the last in the input.
     pub fn newest(self) -> Option<QuorumClaim<'a>> {
-        let candidates = self.iter().filter(|claim| !claim.is_logged_check() || !self.may_have_cleared(claim));
+        let is_cleared_check = |claim: &QuorumClaim<'_>| claim.is_logged_check() && self.may_have_cleared(claim);
+        let candidates = self.iter().filter(|claim| !is_cleared_check(claim));
         let best = candidates.max_by_key(|claim| {
             let has_members = !claim.members.is_empty();
             let source = &claim.observation.source;
             (has_members, !claim.is_from_health(), !claim.is_logged_check(), claim.epoch, source.file, source.line)
         })?;
 
-        // Later output in the same file takes precedence, even if it prints no epoch.
+        // Later output in the same file takes precedence if it differs and prints no epoch. Output with an epoch has
+        // already been compared above.
         let later_claims = self.later_than(&best);
         let Some(last) = later_claims.last() else { return Some(best) };
         if last.epoch.is_some() || !last.differs_from(&best) {
@@ -150,6 +155,7 @@ impl<'a> StatusClaims<'a> {
             .collect();
         claims.sort_by_cached_key(|claim| claim.observation.source.line);
 
+        // Keep a health check only if it is more current than the last status.
         let status = claims.iter().rfind(|claim| !claim.is_from_health()).unwrap_or(earlier).clone();
         claims.retain(|claim| !claim.is_from_health() || self.is_health_current(claim, &status));
         claims
@@ -174,14 +180,16 @@ impl<'a> StatusClaims<'a> {
             return false;
         }
 
-        // The log also repeats lines of `ceph health detail`, but not its first line.
+        // The log also repeats lines of `ceph health detail`, but not its first line. Without that line, the check may
+        // therefore be an old log entry.
         let has_heading =
             self.observations.iter().any(|line| starts_health_output(line) && line.is_after(status.observation));
         if !has_heading && self.may_have_cleared(health) {
             return false;
         }
 
-        // In JSON, the overall health can follow the checks of the same output.
+        // Later health output replaces the check. In JSON, the overall health can follow the checks of the same output,
+        // so it marks a new output only if it is `HEALTH_OK`.
         let is_later_output = |line: &Observation| {
             line.is_health_output()
                 && line.is_after(health.observation)
@@ -200,6 +208,7 @@ impl<'a> StatusClaims<'a> {
             }
         }
 
+        // With the classic strategy, the member with the lowest rank leads.
         if claim.observation.monmap().is_some_and(|monmap| monmap.is_classic) {
             claim.leader = claim.leader.or(claim.members.first().map(String::as_str));
         }

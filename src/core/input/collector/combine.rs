@@ -35,6 +35,7 @@ impl Collector {
             watch.date_status(*file, &mut self.evidence.observations, &log_run);
         }
 
+        // Warnings that were not understood are not enough for a report.
         if self.evidence.observations.iter().all(Observation::is_unknown_warning) {
             self.evidence.observations.clear();
         }
@@ -49,7 +50,8 @@ impl Collector {
         Reading { evidence: self.evidence, run: log_run, cluster, problems }
     }
 
-    /// Skips the exported web pages. A page that is the only file is read like its scenario.
+    /// Skips the exported web pages. A page that is the only file is read like its scenario, which lacks the evidence
+    /// of health checks and logs.
     fn skip_exported_pages(&mut self) {
         let Evidence { files, observations, gap, .. } = &mut self.evidence;
         if files.len() > 1 {
@@ -62,6 +64,7 @@ impl Collector {
 
     /// Tells the two container deployments apart by monitor names: Rook uses letters, and cephadm uses host names.
     fn detect_container_method(&mut self) {
+        // `Packages` is the default, so any other method has been detected from the input.
         if !self.has_container_log || self.evidence.install.method != Method::Packages {
             return;
         }
@@ -138,6 +141,7 @@ impl Collector {
         }
     }
 
+    /// Adds the results of suggested commands, but only if other evidence mentions monitors, including theirs.
     fn add_follow_up_observations(&mut self) {
         let observations = &mut self.evidence.observations;
         let names: BTreeSet<&String> = observations.iter().flat_map(|observation| &observation.monitors).collect();
@@ -156,7 +160,8 @@ impl Collector {
         let understood = self.evidence.observations.iter().filter(|observation| !observation.is_unknown_warning());
         let mut handled_files: BTreeSet<usize> = understood.map(|observation| observation.source.file).collect();
         handled_files.extend(problems.iter().map(|(file, _)| *file));
-        // A log may have only routine lines, or none in the requested period.
+        // A log may have only routine lines, or none in the requested period. Report it only if nothing else explains
+        // the result: no file was handled, the period is not the cause, and the timeline is empty.
         if !handled_files.is_empty() || self.evidence.is_outside_window || !log_run.is_empty() {
             handled_files.extend(&self.ceph_log_files);
         }

@@ -60,23 +60,22 @@ impl Collector {
         let hints = file_names::parse(&path);
         let is_log = file.has_ceph_log || hints.as_ref().is_some_and(|hints| hints.is_log);
         if !is_log && problem.is_none() {
-            let is_empty_output = !file.has_output && !file_names::is_standard_error(&path);
-            if let Some(hints) = &hints {
-                self.apply_name_hints(hints, is_empty_output, &mut result);
-            }
-            if is_empty_output && file_names::is_cluster_command_output(&path) {
-                self.empty_output_files.push(index);
-            }
+            self.attribute_output(&path, hints.as_ref(), &file, &mut result);
         }
 
         // Report an empty file as an error unless it is a log, because log rotation leaves empty logs.
         if file.text_line_count == 0 && !is_log {
             result.error = Some(unusable_input_error(Phrase::GivenEmpty));
         }
-        if let Some(message) = problem_message(problem, &file) {
-            self.problems.push((index, DocError::new(Place::NOWHERE, message)));
+        self.record_result(result, problem_message(problem, &file));
+    }
+
+    /// Adds the file's observations and at most one error. A problem with reading the file takes precedence.
+    fn record_result(&mut self, mut result: FileResult, read_problem: Option<Said>) {
+        if let Some(message) = read_problem {
+            self.problems.push((result.index, DocError::new(Place::NOWHERE, message)));
         } else if let Some(error) = result.error {
-            self.deferred_errors.push((index, error));
+            self.deferred_errors.push((result.index, error));
         }
         self.evidence.observations.append(&mut result.observations);
     }
@@ -132,6 +131,7 @@ impl Collector {
                 }
                 Ok(FoundScenario::Written(scenario)) => {
                     observations = self.add_scenario(scenario, is_exported_page, result.index);
+                    // This error is reported only if the scenario yields no observations.
                     result.error = Some(unusable_input_error(Phrase::InputScenario));
                     // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
                     // messages.
@@ -148,6 +148,12 @@ impl Collector {
             observation.source.line = file.status_text.file_line(observation.source.line);
             result.observations.push(observation);
         }
+        self.report_ignored_outputs(&outputs, file, result);
+        self.outputs.append(outputs);
+    }
+
+    /// Marks the file as partly read if any output was ignored. Warns about each only if the rest of the file is used.
+    fn report_ignored_outputs(&mut self, outputs: &Outputs, file: &OpenFile, result: &mut FileResult) {
         for (phrase, line) in outputs.ignored_output_warnings() {
             result.is_partly_read = true;
             if !result.observations.is_empty() {
@@ -155,7 +161,6 @@ impl Collector {
                 self.problems.push((result.index, DocError::new(Place::NOWHERE, warning)));
             }
         }
-        self.outputs.append(outputs);
     }
 
     /// Records that a file is a scenario, and returns the observations that describe the scenario.
@@ -174,8 +179,20 @@ impl Collector {
         observations
     }
 
-    /// Attributes a command's output, or the lack of it, to the monitor that the file is named after.
-    fn apply_name_hints(&mut self, hints: &FileNameHints<'_>, is_empty_output: bool, result: &mut FileResult) {
+    /// Attributes a command's output, or the lack of it, to the monitor or command that the file is named after.
+    fn attribute_output(
+        &mut self,
+        path: &str,
+        hints: Option<&FileNameHints<'_>>,
+        file: &OpenFile,
+        result: &mut FileResult,
+    ) {
+        let is_empty_output = !file.has_output && !file_names::is_standard_error(path);
+        if is_empty_output && file_names::is_cluster_command_output(path) {
+            self.empty_output_files.push(result.index);
+        }
+
+        let Some(hints) = hints else { return };
         if is_empty_output {
             let source = Source { file: result.index, ..Source::default() };
             let no_answer = Observation::new(Fact::NoAnswer, vec![hints.monitor.to_owned()], source);
@@ -204,8 +221,10 @@ fn mark_socket_replies(observations: &mut [Observation], text: &str) {
     for Observation { fact, reporter, source, .. } in observations {
         if let Fact::Quorum(quorum) = fact {
             let command = commands.range(..=source.line).next_back().map_or("", |(_, command)| command);
-            quorum.is_from_socket = (reporter.is_some() && !command.contains(" tell "))
-                || (command.contains("daemon") && command.contains("quorum_status"));
+            // A quorum has a reporter only in `mon_status`, which `ceph tell` requests as a client instead.
+            let is_socket_mon_status = reporter.is_some() && !command.contains(" tell ");
+            let is_socket_quorum_status = command.contains("daemon") && command.contains("quorum_status");
+            quorum.is_from_socket = is_socket_mon_status || is_socket_quorum_status;
         }
     }
 }
@@ -218,6 +237,7 @@ fn explain_parse_error(parse_error: DocError, text: &str, file: &OpenFile, outpu
         let phrase = if file.text_line_count == 1 { Phrase::InputUnknownLine } else { Phrase::InputUnknownLines };
         return unusable_input_error(phrase.with("count", file.text_line_count));
     }
+    // Do not report unrelated JSON as an invalid scenario.
     if outputs.is_empty() && document::only_resembles_scenario(text) {
         return DocError::new(Place::NOWHERE, with_advice(Phrase::PrintedNeither.into()));
     }

@@ -86,6 +86,7 @@ struct OpenFile {
 }
 
 impl OpenFile {
+    /// Whether the file has entries of a Ceph log, or most of its lines have a timestamp.
     const fn is_log(&self) -> bool {
         self.has_ceph_log || 2 * self.timestamped_line_count > self.line_count
     }
@@ -100,6 +101,7 @@ impl OpenFile {
 
     /// Keeps a line that is not in Ceph's log format as possible status output, unless it continues a log entry.
     fn add_other_line(&mut self, line: &[u8], has_timestamp: bool) {
+        // A multiline entry ends at an empty line, or at a heading such as a pasted command.
         if self.is_in_multiline_entry && !has_timestamp {
             if !is_heading(line) {
                 self.is_in_multiline_entry = !line.is_empty();
@@ -111,6 +113,7 @@ impl OpenFile {
         if has_timestamp && line.len() < MAX_LOG_LINE_BYTES {
             self.timestamped_line_count += 1;
         }
+        // Drop a comment's text, so that it is not parsed as status output.
         let line = if is_comment(line) { b"#" } else { line };
         self.status_text.push(line, self.line_count, self.is_log());
     }

@@ -92,11 +92,16 @@ impl Crash {
             None => split_backtrace_line(line)?,
         };
         let function = function_name(signature)?;
-        let may_identify_cause = (depth == 0 || function.contains("::"))
-            && function.chars().all(|c| c.is_ascii_alphanumeric() || "_:~".contains(c))
-            && function.starts_with(|c: char| c.is_ascii_alphabetic())
-            && !RUNTIME_PREFIXES.iter().any(|prefix| function.starts_with(prefix));
-        may_identify_cause.then(|| Self::Frame { depth, function: sanitize(function) })
+
+        // Skip a backtrace's functions without a class or namespace, such as `abort` and `main`. The function that an
+        // assertion names (depth 0) needs neither.
+        if depth > 0 && !function.contains("::") {
+            return None;
+        }
+        if !is_function_name(function) || RUNTIME_PREFIXES.iter().any(|prefix| function.starts_with(prefix)) {
+            return None;
+        }
+        Some(Self::Frame { depth, function: sanitize(function) })
     }
 
     pub(super) fn classify(&self) -> Option<CrashKind> {
@@ -152,6 +157,12 @@ fn function_name(signature: &str) -> Option<&str> {
     let (before_parameters, _) = signature.split_once('(')?;
     let before_tag = before_parameters.split('[').next()?;
     before_tag.rsplit(' ').next()
+}
+
+/// Whether the text is a plain C++ name, such as `Monitor::~Monitor`, without template arguments or an operator symbol.
+fn is_function_name(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_alphabetic())
+        && text.chars().all(|c| c.is_ascii_alphanumeric() || "_:~".contains(c))
 }
 
 /// Given the text after a call's `(`, returns the part before the matching `)`, or `None` if the line is cut off.

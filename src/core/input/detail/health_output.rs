@@ -38,6 +38,7 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         let following_lines = lines.clone().map(|(line, _)| line);
         for (text, check) in parser.parse(&line, following_lines) {
             let source = Source { file, line: line_number, text: excerpt(text), summary: "health check" };
+            // Keep only the last copy of a repeated check.
             checks.retain(|(earlier_source, _)| earlier_source.text != source.text);
             checks.push((source, check));
             checks.truncate(MAX_CHECKS);
@@ -90,6 +91,7 @@ impl<'a> LineParser<'a> {
         let text = line.text;
         let mut checks = Vec::new();
         if let Some(rest) = line.after_health_prefix {
+            // `ceph status` prints `health: HEALTH_WARN`, and `ceph health detail` prints no label.
             self.section = if text.starts_with("health") { Section::Summaries } else { Section::Details };
             checks = parse_inline_summaries(rest);
         } else if let Some((code, summary)) = split_code_and_summary(text, self.section) {
@@ -129,6 +131,7 @@ fn parse_summary(text: &str) -> Option<ParsedCheck<'_>> {
     Some((text, FailedCheck::new(None, text)?))
 }
 
+/// Parses text that is known to be a summary, even if no keyword identifies its topic.
 fn parse_complete_summary(text: &str) -> Option<ParsedCheck<'_>> {
     Some((text, FailedCheck::from_summary(text)))
 }
@@ -150,6 +153,7 @@ fn parse_json_checks<'a>(line: &'a str, previous_line: &'a str) -> impl Iterator
     line.match_indices("\"message\"").filter_map(move |(start, key)| {
         let (_, after_quote) = line[start + key.len()..].split_once('"')?;
         let (message, _) = after_quote.split_once('"')?;
+        // In indented JSON, the key of the enclosing object is on the previous line.
         let before = if start == 0 { previous_line } else { &line[..start] };
         if before.trim_end_matches([':', ' ', '{']).ends_with("\"summary\"") {
             parse_complete_summary(message)

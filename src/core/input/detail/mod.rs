@@ -61,6 +61,7 @@ impl Detail {
             Fact::Message(Exited, _) if line.contains("result 'exit-code'") => Self::Exit(None),
             Fact::Message(Exited, _) => Self::Exit(Some(parse_failure_status(line)?)),
             Fact::Process { is_running: false } if line.contains("Result: exit-code") => Self::Exit(None),
+            // A netsplit is either between two monitors or between two sites.
             Fact::Message(Netsplit, _) if !line.contains(" mon.") => Self::PartitionedSites(parse_sites(line)?),
             _ => return None,
         };
@@ -116,10 +117,18 @@ pub(super) struct GenericError {
     pub is_from_monitor: bool,
 }
 
+impl GenericError {
+    const fn of_monitor(message: Message) -> Self {
+        Self { message, is_from_monitor: true }
+    }
+
+    const fn of_any_process(message: Message) -> Self {
+        Self { message, is_from_monitor: false }
+    }
+}
+
 /// Classifies a line that matches no known message. `is_error` is true at log level -1.
 pub(super) fn classify_error_line(line: &str, is_error: bool) -> Option<GenericError> {
-    let classified_as = |message, is_from_monitor| Some(GenericError { message, is_from_monitor });
-
     // Also detect errors by their format, because Ceph logs some at an ordinary level:
     // `unable to write to 'PATH': (13) Permission denied`.
     let is_error = is_error || line.contains("': (");
@@ -128,28 +137,30 @@ pub(super) fn classify_error_line(line: &str, is_error: bool) -> Option<GenericE
         return None;
     }
 
+    // `systemctl status` reports how the process ended on this line.
     if line.starts_with("Main PID: ") {
         if Crash::parse(line).is_some() {
-            return classified_as(Message::Crashed, false);
+            return Some(GenericError::of_any_process(Message::Crashed));
         }
         if parse_failure_status(line).is_some() {
-            return classified_as(Message::Exited, false);
+            return Some(GenericError::of_any_process(Message::Exited));
         }
         return None;
     }
     if line.contains("(core dumped)") && line.contains("ceph-mon") && Crash::parse(line).is_some() {
-        return classified_as(Message::Crashed, true);
+        return Some(GenericError::of_monitor(Message::Crashed));
     }
 
+    // A line that is not marked as an error matters only as a store fault, which requires a path.
     let error = if is_error || line.contains('/') { SystemError::parse(line) } else { None };
     if let Some(message) = error.as_ref().and_then(SystemError::store_fault) {
-        return classified_as(message, true);
+        return Some(GenericError::of_monitor(message));
     }
     if let Some(crash) = Crash::parse_context(line) {
-        return classified_as(Message::CrashDetail, crash.is_in_monitor_code());
+        return Some(GenericError { message: Message::CrashDetail, is_from_monitor: crash.is_in_monitor_code() });
     }
     if is_error && error.is_some() {
-        return classified_as(Message::SystemError, false);
+        return Some(GenericError::of_any_process(Message::SystemError));
     }
     None
 }

@@ -15,15 +15,11 @@ pub(super) fn apply_mon_statuses(cluster: &ObservedCluster<'_>, monmap: &Monmap,
         add_remarks(cluster, scenario);
     }
 
-    // Monitors outside the monmap are added in the order in which the scenario parser would add them.
+    // The list of monitors grows during the loop, because an answer's monmap can have further members. Monitors outside
+    // the monmap are added in the order in which the scenario parser would add them.
     for index in 0.. {
-        if index == scenario.monitors.len() {
-            let is_missing = |status: &&MonStatus<'_>| find_monitor(scenario, status.name).is_none();
-            let Some(missing) = cluster.mon_statuses.iter().find(is_missing) else { return };
-            let added = find_or_add_monitor(scenario, missing.name, &missing.answer.monmap);
-            if added.is_none() {
-                return;
-            }
+        if index == scenario.monitors.len() && add_next_missing_monitor(cluster, scenario).is_none() {
+            return;
         }
         if let Some(answer) = cluster.mon_status(&scenario.monitors[index].name) {
             apply_mon_status(scenario, index, answer, monmap);
@@ -31,6 +27,14 @@ pub(super) fn apply_mon_statuses(cluster: &ObservedCluster<'_>, monmap: &Monmap,
     }
 }
 
+/// Adds the first monitor that has answered but is not in the scenario. `None` if there is none, or it cannot be added.
+fn add_next_missing_monitor(cluster: &ObservedCluster<'_>, scenario: &mut Scenario) -> Option<MonId> {
+    let missing = cluster.mon_statuses.iter().find(|status| find_monitor(scenario, status.name).is_none())?;
+    find_or_add_monitor(scenario, missing.name, &missing.answer.monmap)
+}
+
+/// Sets the initial state of the monitor at `index`, and gives it a monmap of its own if that differs from the
+/// cluster's in members, epoch or fsid.
 fn apply_mon_status(scenario: &mut Scenario, index: usize, answer: &Answer, cluster_monmap: &Monmap) {
     let own_monmap = &answer.monmap;
     let mon = &scenario.monitors[index];

@@ -135,6 +135,7 @@ impl<'a> ObservedCluster<'a> {
 
     /// Fills in the listing's missing details, using the other outputs.
     fn fill_in_details(&self, listing: &mut Listing) {
+        // A summary omits the election strategy, but stretch mode implies `connectivity`, so it need not be guessed.
         if listing.is_summary && self.observations.iter().any(|observation| observation.fact == Fact::StretchMode) {
             listing.edition = Edition::Modern;
             listing.strategy = Strategy::Connectivity;
@@ -153,6 +154,7 @@ impl<'a> ObservedCluster<'a> {
             listing.remarks.retain(|remark| !guessed_rank_remarks.contains(remark));
         }
 
+        // `Listing::monmap` omits placeholder addresses, so it shows which addresses are missing.
         let listed_members = listing.monmap().members;
         for (mon, member) in listing.mons.iter_mut().zip(listed_members) {
             if member.address.is_none()

@@ -21,10 +21,12 @@ impl InitialState<'_> {
     fn is_running(&self, name: &str, cluster: &ObservedCluster<'_>) -> bool {
         let has_no_quorum = self.leader_status == Led::Nobody;
         match cluster.mon_status(name) {
+            // The monitor answered, so it is running.
             Some(_) if has_no_quorum => true,
             // Start this monitor down: the fault that keeps it out of quorum is not simulated, so it would join
             // immediately.
             Some(answer) if !answer.state.in_quorum() => false,
+            // `running_names` comes from one output. With several answers, a monitor runs if any of them reached it.
             None if has_no_quorum && cluster.mon_statuses.len() > 1 => {
                 cluster.answers().any(|answer| answer.reached_mons.iter().any(|peer| peer == name))
             }
@@ -111,12 +113,15 @@ fn command_of(observation: &Observation) -> &'static str {
 fn state_without_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &Scenario) -> Option<InitialState<'a>> {
     let is_out_of_quorum =
         |observation: &Observation| matches!(&observation.fact, Fact::Answer(answer) if !answer.state.in_quorum());
-    let is_complete = |listing: &Listing| listing.mons.len() > 1 || scenario.monitors.len() == 1;
+    // A listing of one monitor says nothing about the other members of a larger cluster.
+    let covers_cluster = |listing: &Listing| listing.mons.len() > 1 || scenario.monitors.len() == 1;
 
     let mut candidates = Vec::new();
     for &(listing, observations) in &cluster.outputs {
         let has_no_quorum = listing.has_no_quorum || observations.iter().any(is_out_of_quorum);
-        if (has_no_quorum || listing.quorum.is_some()) && is_complete(listing) {
+        // Without a quorum, `listing.quorum` has the monitors that appear to be running.
+        let shows_running_monitors = listing.quorum.is_some();
+        if (has_no_quorum || shows_running_monitors) && covers_cluster(listing) {
             candidates.push((listing, has_no_quorum));
         }
     }
