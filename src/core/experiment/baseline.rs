@@ -33,6 +33,7 @@ impl Baseline {
         let scenario = without_script(scenario);
         let settled_run = SettlingRun::new(Simulation::from_scenario(&scenario)).finish();
         let leader = settled_run.stable_quorum().map(|quorum| quorum.leader);
+        // Without a leader, the run above has waited for its whole timeout. Start again, so that actions come sooner.
         let mut simulation = settled_run.simulation;
         if leader.is_none() {
             simulation = Simulation::from_scenario(&scenario);
@@ -96,6 +97,7 @@ pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
     let quorum = settled_run.stable_quorum()?;
     for mon in &mut scenario.monitors {
         let Some(reported_epoch) = mon.epoch else { continue };
+        // Subtract the amount by which the simulated quorum's epoch exceeds the reported one.
         let stored_epoch = (2 * reported_epoch).saturating_sub(quorum.epoch);
         // Do not lower an epoch below 2, which would change the monitor's startup behavior.
         if stored_epoch >= 2 {

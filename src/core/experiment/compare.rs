@@ -41,6 +41,7 @@ impl Comparison {
             return None;
         }
         let first = player.document();
+        // Check again, because the document omits `compare` lines that are not valid for its script.
         if first.compare.is_empty() {
             return None;
         }
@@ -137,9 +138,12 @@ impl Comparison {
         let mut first = self.first.clone();
         first.script.push(Scripted { at, action: mapped_action.clone(), by: By::User });
         let second = first.second_run().map_err(|_| make_error())?;
-        let action_round_trips =
-            !uses_second_ids || second.script.iter().any(|entry| entry.at == at && entry.action == action);
-        if action_round_trips { Ok(mapped_action) } else { Err(make_error()) }
+
+        // The second run is derived from the first, so an action that was meant for it must arrive there unchanged.
+        if uses_second_ids && !second.script.iter().any(|entry| entry.at == at && entry.action == action) {
+            return Err(make_error());
+        }
+        Ok(mapped_action)
     }
 
     /// Warnings about the compared settings, for example that one of them has no effect.

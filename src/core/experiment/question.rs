@@ -52,7 +52,9 @@ impl FaultQuestion {
             questions.push(make_question(FaultQuestionKind::BrokenLink, Phrase::AskBrokenLink.into(), cut));
         }
 
-        let crash_count = members.len().saturating_sub(world.monitor(leader).monmap.len() / 2);
+        let max_without_majority = world.monitor(leader).monmap.len() / 2;
+        let crash_count = members.len().saturating_sub(max_without_majority);
+        // A single crash would repeat the first question.
         if crash_count > 1 {
             let text = Phrase::AskCrashes.with("n", crash_count as u64);
             let crashes = Action::Kill(members[..crash_count].to_vec());

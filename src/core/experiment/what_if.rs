@@ -153,14 +153,17 @@ impl WhatIf {
         self.failed_to_settle
     }
 
+    /// Returns the number of monitors in the settled quorum, which excludes running monitors that are out of quorum.
     pub fn alive(&self) -> usize {
         self.quorum_members.len()
     }
 
+    /// Returns the leader before any monitor is lost, or `None` until the cluster has settled.
     pub fn leader(&self) -> Option<MonId> {
         self.baselines.first()?.simulation.world.leader()
     }
 
+    /// Returns how many monitors a quorum needs: a majority of the monmap, unless that rule is off.
     pub fn needed(&self) -> usize {
         self.scenario.rules_off.votes_needed(self.monmap_size())
     }
@@ -178,6 +181,7 @@ impl WhatIf {
         quorum_loss_cases.map(|case| case.lost.len() - 1).fold(above_majority, usize::min)
     }
 
+    /// Returns the number of cases that are done.
     pub fn answered(&self) -> usize {
         self.cases.iter().filter(|case| case.done).count()
     }
@@ -214,6 +218,7 @@ impl WhatIf {
         match job {
             Job::Check(check) if check.quorum.is_none() => self.failed_to_settle = true,
             Job::Check(check) => {
+                // The cluster recovers. Run it again from the same state, until its final quorum has settled.
                 let run = SettlingRun::new(self.next_initial_state()).not_before(check.quorum_changed_at);
                 self.job = Some(Job::Baseline(Box::new(run)));
             }
@@ -222,6 +227,7 @@ impl WhatIf {
         }
     }
 
+    /// Returns the seed of the next baseline. Runs that continue from an initial state all keep the scenario's seed.
     fn next_seed(&self) -> u64 {
         let offset = if self.initial_state.is_some() { 0 } else { self.baselines.len() as u64 };
         self.scenario.seed.wrapping_add(offset)

@@ -65,6 +65,7 @@ impl Goal {
                 return Some(now);
             }
 
+            // A condition on a duration can become true while no event occurs, so also check the end of that gap.
             let next_event_at = simulation.next_at().filter(|at| *at <= self.until);
             let just_before_next_event = next_event_at.map_or(self.until, Time::just_before);
             if self.depends_on_time && self.holds(just_before_next_event, &simulation.world, &trace) {
@@ -93,6 +94,7 @@ impl Goal {
 /// because `never` negates the whole line.
 fn parse_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), Said> {
     let parse_conditions = |text: &str| read_conditions(text, scenario).map_err(|error| error.said.clone());
+    // Try every offset, because a lower bound need not start the text: it can follow `never`.
     let mut bounds =
         text.char_indices().filter_map(|(offset, _)| Some((offset, rewrite_as_upper_bound(&text[offset..])?)));
     let Some((bound_offset, upper_bound)) = bounds.next() else { return parse_conditions(text) };

@@ -216,10 +216,12 @@ fn first_full_quorum_time(scenario: &Scenario, until: Time) -> Option<Time> {
     while simulation.step_if_due(deadline) {
         let now = simulation.now();
         let world = &simulation.world;
-        if world.startup().is_none() || world.serving().is_none() {
+        let has_quorum = world.startup().is_some() && world.serving().is_some();
+        if !has_quorum {
             quorum_formed_at = None;
             deadline = until;
         } else if quorum_formed_at.is_none() && !holds(&Condition::LeftOut, now, world, &Trace::off()) {
+            // Run on for a moment to see whether the quorum lasts, but stop before an action can end it.
             let next_action = script.iter().find(|entry| entry.at > now);
             let before_next_action = next_action.map_or(until, |entry| entry.at.just_before());
             quorum_formed_at = Some(now);

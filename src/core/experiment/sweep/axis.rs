@@ -77,6 +77,7 @@ fn check_name(name: &str) -> Result<(), Said> {
 
 /// Parses one value of the setting `name`, in scenario syntax. A loss rate may also be a percentage.
 fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, Said> {
+    // The value becomes part of a scenario line, where `#` would start a comment and a space another argument.
     let has_stray_space = value.contains(char::is_whitespace) && parse_time(value).is_none();
     if value.is_empty() || value.contains('#') || has_stray_space {
         return Err(Phrase::SweepValueForm.into());

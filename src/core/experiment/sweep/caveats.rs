@@ -54,6 +54,7 @@ impl Sweep {
             warnings.push(Phrase::SweepSeveralLeaders.with("n", split_count).with("runs", run_count));
         }
 
+        // Point out each setting that made no difference, unless it already has a warning of its own.
         let Some(first_variant) = self.variants.first() else { return warnings };
         for (axis_index, (name, _)) in first_variant.values.iter().enumerate() {
             let has_warning = self.warnings.iter().any(|warning| warning.value("option") == Some(&Arg::from(name)));
@@ -69,7 +70,8 @@ impl Sweep {
 /// identical results.
 fn axis_has_no_effect(axis_index: usize, variants: &[Variant], tallies: &[Tally]) -> bool {
     let differs_only_on_axis = |left: &Variant, right: &Variant| {
-        left.values.iter().zip(&right.values).enumerate().all(|(index, (a, b))| (a != b) == (index == axis_index))
+        let mut value_pairs = left.values.iter().zip(&right.values).enumerate();
+        value_pairs.all(|(index, (a, b))| if index == axis_index { a != b } else { a == b })
     };
 
     let mut has_pair = false;

@@ -13,6 +13,7 @@ pub(super) fn default_end<'a>(scenario: &Scenario, variants: impl Iterator<Item 
     let longest_failover = variants.map(estimate_failover_time).max().unwrap_or_default();
     let extra_time = longest_failover.round_up(DEFAULT_RECOVERY_TIME) - DEFAULT_RECOVERY_TIME;
     let end = scenario.default_end();
+    // Limit only the extension, so that a scenario that is too long is rejected rather than cut short.
     (end + extra_time).min(MAX_UNTIL).max(end)
 }
 

@@ -81,6 +81,7 @@ impl Variant {
             return true;
         }
 
+        // Examine the individual runs only if the longest possible delay would be too long.
         let max_delay = end::lease_renew_interval(&self.scenario);
         delayed(last_action.at, max_delay) > until
             && (0..run_count).any(|run_index| self.delays_action_past(run_index, until))
@@ -190,6 +191,7 @@ impl Sweep {
             let first_fault_at = first_fault_time(&script);
             let mut simulation = Simulation::new(&cluster, script);
 
+            // Stop just before the first fault, to see whether the cluster is still starting.
             if let Some(at) = first_fault_at
                 && at <= self.until
             {
