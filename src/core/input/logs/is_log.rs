@@ -51,7 +51,8 @@ impl SampleStats {
         if self.log_reader.event_count() == 0 {
             return (self.line_count * 9 / 10).max(MIN_ENTRIES_WITHOUT_EVENTS);
         }
-        // Allow many lines without timestamps, because email clients wrap each entry into two or three lines.
+        // Allow many lines without timestamps, because email clients wrap each entry into two or three lines. A file
+        // that also has a status must be at least half log, or else it is status output.
         if self.has_status_marker { self.line_count / 2 } else { self.line_count / 4 }
     }
 }

@@ -173,6 +173,7 @@ impl ScriptBuilder<'_> {
         monitors.iter().map(to_mon_id).collect()
     }
 
+    /// Repeats a crash and a restart. `incident.number` is the number of starts.
     fn add_crash_loop(&mut self, incident: &Incident, mon_ids: Vec<MonId>) {
         let from = self.simulated_time(incident.when.from);
         let to = self.simulated_time(incident.when.to);
@@ -183,6 +184,7 @@ impl ScriptBuilder<'_> {
         self.repeating_actions.push(Every { period, from, to, action: Action::Kill(mon_ids), then: vec![restart] });
     }
 
+    /// Repeats a failure that lasts for half of each period. `incident.number` is the number of losses.
     fn add_flapping(&mut self, incident: &Incident, mon_ids: Vec<MonId>) {
         let from = self.simulated_time(incident.when.from);
         let to = self.simulated_time(incident.when.to).max(from);
@@ -194,7 +196,8 @@ impl ScriptBuilder<'_> {
     }
 }
 
-/// Returns the action that undoes the last fault of the same monitors before `recovery`.
+/// Returns the action that undoes the last fault of the same monitors before `recovery`. Returns `None` if their
+/// processes ended, because the start is an incident of its own.
 fn recovery_action(recovery: &Incident, incidents: &[&Incident], mon_ids: Vec<MonId>) -> Option<Action> {
     let departure = incidents
         .iter()

@@ -65,9 +65,11 @@ impl Run {
         }
 
         let EventStore { mut events, names, lines, latest_version, mut window, dropped_until, .. } = store;
+        // Keep rank assignments from outside the window, because they map the ranks in other lines to names.
         events.retain(|event| event.kind == EventKind::RankAssigned || window.contains(event.at));
         let hit_event_limit = dropped_until.is_some();
         if hit_event_limit {
+            // The oldest events were dropped, so the analysis starts at the first one that remains.
             window.since = window.since.max(first_event_time(&events));
         }
         let log_periods: Vec<_> =
@@ -175,8 +177,8 @@ impl Run {
         self.incidents.get(index).map(Episode::new)
     }
 
-    /// Corrects the year and zone of `at`, a provisional time from `LogReader::line`. `file` is an index into `files`,
-    /// and `line_number` counts from 1.
+    /// Corrects the year and zone of `at`, a provisional time from `LogReader::parse_line`. `file` is an index into
+    /// `files`, and `line_number` counts from 1.
     pub(in crate::input) fn corrected_time(&self, file: usize, line_number: u64, at: Instant) -> Instant {
         self.time_corrections.line_time(file, line_number, at)
     }

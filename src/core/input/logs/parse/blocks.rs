@@ -136,6 +136,7 @@ impl BlockTracker {
     /// Attributes an observation of a finished block to the block's only monitor, or else defers or drops it.
     fn resolve_ambiguous(&mut self, mut observation: Observation, block: &Block) {
         if block.source == Source::Monitor {
+            // In a monitor's output, `ANY_DAEMON` is known to be a monitor.
             observation = with_writer(observation, UNNAMED_MONITOR);
         }
 
@@ -159,6 +160,7 @@ impl BlockTracker {
         if self.suspended_blocks.len() < MAX_SUSPENDED_BLOCKS {
             self.suspended_blocks.insert(self.container_tag.clone(), mem::take(&mut self.current_block));
         } else {
+            // There is no room to suspend the current block, so finish it.
             self.begin_block(Origin::default());
         }
 
@@ -174,7 +176,7 @@ impl BlockTracker {
     }
 
     fn end_process(&mut self) {
-        self.resolve_pending(true);
+        self.confirm_writer();
         self.current_block.writer = None;
     }
 
@@ -218,9 +220,17 @@ impl BlockTracker {
         name.clone_into(&mut self.last_writer);
     }
 
-    /// Attributes the pending observations to the current writer if `is_same_writer`, or else marks them as ambiguous.
+    /// Records that the writer has not changed since the last line that named it.
     #[inline]
-    pub fn resolve_pending(&mut self, is_same_writer: bool) {
+    pub fn confirm_writer(&mut self) {
+        let is_same_writer = true;
+        self.resolve_pending(is_same_writer);
+    }
+
+    /// Attributes the pending observations to the current writer if `is_same_writer`. Marks them as ambiguous if not,
+    /// or if the writer is unknown or the logs are interleaved.
+    #[inline]
+    fn resolve_pending(&mut self, is_same_writer: bool) {
         if self.current_block.pending.is_empty() {
             return;
         }
@@ -237,6 +247,7 @@ impl BlockTracker {
     /// Records which program a crash report belongs to, once a line of the report reveals it.
     ///
     /// Pending crash observations are dropped if another daemon crashed, and become client errors if a client crashed.
+    /// They are kept if they come from a known monitor, or if the block has also shown a monitor's crash.
     pub fn identify_crash(&mut self, source: Source) {
         self.current_block.has_monitor_crash |= source == Source::Monitor;
         if !matches!(source, Source::OtherDaemon | Source::Client) || self.current_block.has_monitor_crash {
@@ -256,8 +267,8 @@ impl BlockTracker {
         }
     }
 
-    /// Queues an observation until its monitor is known. Its first monitor must be [`UNNAMED_MONITOR`] or
-    /// [`ANY_DAEMON`].
+    /// Queues an observation until its monitor is known, unless it is the reply to a command that names a monitor. Its
+    /// first monitor must be [`UNNAMED_MONITOR`] or [`ANY_DAEMON`].
     pub fn add_unattributed(&mut self, observation: Observation) {
         match &self.current_block.heading_monitor {
             Some(subject) if is_command_reply(&observation) => self.attributed.add(with_writer(observation, subject)),
@@ -284,6 +295,7 @@ impl BlockTracker {
             {
                 self.attributed.add(with_writer(observation, name));
             } else if observation.is_about(UNNAMED_MONITOR) {
+                // Keep this one, but drop those about `ANY_DAEMON`, which may not come from a monitor.
                 self.attributed.add(observation);
             }
         }

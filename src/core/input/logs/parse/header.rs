@@ -56,6 +56,11 @@ impl Entry<'_> {
         self.preamble.ends_with(b":") && !self.preamble.contains(&b' ')
     }
 
+    /// Whether the line has a prefix such as `-9> `, with which a crash report repeats the most recent lines.
+    pub fn is_crash_report_copy(&self) -> bool {
+        self.preamble.ends_with(b"> ")
+    }
+
     /// Returns the word before the level in this entry's `line`, or `None` if there is no level.
     pub fn thread_id<'a>(&self, line: &'a [u8]) -> Option<&'a [u8]> {
         let header = &line[..line.len() - self.message.len()];
@@ -201,6 +206,7 @@ fn next_relayed_timestamp(text: &[u8]) -> Option<(LogTimestamp, &[u8])> {
     let after = &text[offset + timestamp.length..];
 
     let follows_separator = RELAY_SEPARATORS.iter().any(|separator| before.ends_with(separator));
+    // A timestamp before a journal prefix is the journal's own, so it starts another record.
     if !follows_separator || is_journal_prefix(after.trim_ascii_start()) {
         return None;
     }
@@ -352,6 +358,7 @@ fn parse_daemon_message(text: &[u8]) -> Option<MessageBody<'_>> {
             let (_, text) = split_once(text, b"] : ")?;
             Some(MessageBody::new(component, text))
         }
+        // The first characters of the `Process` patterns in `table::ROWS`.
         b'c' | b'e' | b'r' | b's' | b'*' => Some(MessageBody::new(Component::Process, text)),
         _ => None,
     }
@@ -402,7 +409,8 @@ fn parse_cluster_log(line: &[u8]) -> Option<MessageBody<'_>> {
     Some(MessageBody { provenance: Provenance::Copy, name, rank, ..MessageBody::new(component, text) })
 }
 
-/// Parses the name and rank of a cluster log entry's author. Either is empty if the format does not show it.
+/// Parses the name and rank of a cluster log entry's author. Either is empty if it is unknown. A name is returned only
+/// together with a rank.
 fn parse_name_and_rank(preamble: &[u8]) -> Option<(&[u8], &[u8])> {
     let mut words = preamble.split(|byte| *byte == b' ').filter(|word| !word.is_empty());
     let author = words.next()?.strip_prefix(b"mon")?;
@@ -414,6 +422,7 @@ fn parse_name_and_rank(preamble: &[u8]) -> Option<(&[u8], &[u8])> {
         return Some((author, rank.strip_suffix(b")").unwrap_or(rank)));
     }
 
+    // `mon.1 10.0.0.2:6789/0`. A lone `:` is not an address.
     let is_rank_and_address = second_word.contains(&b':') && second_word.len() > 1;
     // Up to Ceph 12.0, `ceph -w` prints only the rank: `mon.1 [INF] …`.
     let is_rank_only = second_word.is_empty() && author.iter().all(u8::is_ascii_digit);
@@ -448,6 +457,7 @@ fn parse_journal(line: &[u8]) -> Option<MessageBody<'_>> {
     }
 
     let (preamble, text) = split_once(line, b"]: ")?;
+    // Ignore other programs. The journal can list the output of a monitor's container under `bash`.
     if memmem::find(preamble, b"ceph").is_none() && memmem::find(preamble, b"bash").is_none() {
         return None;
     }

@@ -57,6 +57,8 @@ pub(super) fn parse_clock_skew(hit: &KeywordMatch<'_>, message: Message) -> Opti
 
 /// Returns the name of the monitor in the text before `clock skew`, or a placeholder for its rank.
 fn skewed_monitor(text: &str) -> Option<String> {
+    // The form `mon.c addr ADDRESS clock skew …` gives a name, and its address may have brackets. In other forms, skip
+    // everything up to `[WRN]` or `;`, which can name another monitor.
     let has_address_label = text.contains("addr ");
     let subject = if has_address_label { text } else { text.rsplit([']', ';']).next()? };
     if let Some(last_word) = subject.split_whitespace().last()
@@ -103,6 +105,7 @@ pub(super) fn parse_mons_down(hit: &KeywordMatch<'_>, _: Message) -> Option<Pars
 
 /// Whether the text before a `MON_DOWN` summary occurs only in the cluster log, and not in `ceph health detail`.
 fn has_cluster_log_prefix(text: &str) -> bool {
+    // `ceph health detail` also prints `[WRN]` directly before the code, so that one does not count.
     let prefix = text.rsplit_once("[WRN] MON_DOWN: ").map_or(text, |(prefix, _)| prefix);
     ["Health check ", "Health detail: ", "overall HEALTH_", "[INF]", "[WRN]", "[ERR]"]
         .iter()
@@ -144,6 +147,7 @@ pub(super) fn parse_check_code(hit: &KeywordMatch<'_>, _: Message) -> Option<Par
 
 /// Parses a health check that has no row of its own, such as `Health check failed: 1 osds down (OSD_DOWN)`.
 pub(super) fn parse_cluster_check(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    // The row for slow operations covers only monitors, so those of OSDs are handled here.
     let has_own_row = hit.after.contains("(MON_") || (hit.after.contains("(SLOW_OPS") && !hit.after.contains("osd."));
     if has_own_row || FailedCheck::from_log(hit.line).is_none() {
         return None;
@@ -182,6 +186,7 @@ pub(super) fn parse_health_status(hit: &KeywordMatch<'_>, message: Message) -> O
         return if status == "OK" { for_cluster(hit, message) } else { None };
     }
 
+    // Accept the status only at the start of a line, or as the value of a `health` or `status` field.
     let label = hit.before.trim_matches(|c: char| c.is_whitespace() || "\"':`".contains(c));
     if !["", "health", "status"].contains(&label) || !["OK", "WARN", "ERR"].contains(&status.as_str()) {
         return None;

@@ -60,6 +60,7 @@ pub(super) fn parse_author(line: &str) -> Option<String> {
         return None;
     }
 
+    // A number is a name if the rank follows it, as in `mon.1 (mon.0)`.
     let is_rank = name.parse::<u8>().is_ok() && !rest.starts_with(" (mon.") && !rest.starts_with(" mon.");
     Some(if is_rank { rank_placeholder(name) } else { name.to_owned() })
 }
@@ -120,6 +121,7 @@ fn name_in_data_dir(line: &str) -> Option<&str> {
     if name.is_empty() { None } else { Some(name) }
 }
 
+/// Finds the name in `rook-ceph-mon-a-6f7c9b58d-w4qzt`. Ignores `rook-ceph-mon-endpoints`, which is a ConfigMap.
 fn name_in_pod(line: &str) -> Option<&str> {
     name_after(line, "rook-ceph-mon-")?.split('-').next().filter(|name| *name != "endpoints")
 }

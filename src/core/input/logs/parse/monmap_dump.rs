@@ -38,6 +38,7 @@ impl MonmapDump {
         }
 
         let start = self.start?;
+        // A journal can have each record twice, from the monitor's own log and from the cluster log. Follow one copy.
         if start.provenance != body.provenance {
             return None;
         }

@@ -9,6 +9,12 @@ const MAX_NAMES: usize = 1_000;
 const MAX_NAME_BYTES: usize = 64;
 const MAX_LISTS: usize = 100_000;
 
+#[derive(Clone, Copy)]
+enum ListKind {
+    Names,
+    Ranks,
+}
+
 #[derive(Debug)]
 pub(in crate::input) struct NameInterner {
     names: Vec<String>,
@@ -66,16 +72,29 @@ impl NameInterner {
         self.names.get(usize::from(index)).map_or("", String::as_str)
     }
 
-    /// Interns a list such as `a,b,c`, `0,1,2` or `mon.b, mon.c`, and returns its index. Returns 0 if the list is empty
-    /// or `MAX_LISTS` has been reached.
-    pub(in crate::input) fn intern_list(&mut self, text: &[u8], are_ranks: bool) -> u32 {
-        let key_prefix = if are_ranks { b"#" } else { b"=" };
+    /// Interns a list such as `a,b,c` or `mon.b, mon.c`, and returns its index.
+    pub(in crate::input) fn intern_name_list(&mut self, text: &[u8]) -> u32 {
+        self.intern_list(text, ListKind::Names)
+    }
+
+    /// Interns a list such as `0,1,2`, and returns its index.
+    pub(in crate::input) fn intern_rank_list(&mut self, text: &[u8]) -> u32 {
+        self.intern_list(text, ListKind::Ranks)
+    }
+
+    /// Returns the index of the list, or 0 if the list is empty or `MAX_LISTS` has been reached.
+    fn intern_list(&mut self, text: &[u8], kind: ListKind) -> u32 {
+        // Names can be numbers, so the same text can be either kind of list.
+        let key_prefix = match kind {
+            ListKind::Names => b"=",
+            ListKind::Ranks => b"#",
+        };
         let key = [key_prefix, text].concat();
         if let Some(index) = self.list_indexes.get(&key) {
             return *index;
         }
 
-        let list = self.parse_list(text, are_ranks);
+        let list = self.parse_list(text, kind);
         if list.is_empty() || self.lists.len() >= MAX_LISTS {
             return 0;
         }
@@ -87,10 +106,13 @@ impl NameInterner {
     }
 
     /// Returns the distinct monitors in a list, which ends at the first word that is not a name or rank.
-    fn parse_list(&mut self, text: &[u8], are_ranks: bool) -> Vec<MonitorRef> {
+    fn parse_list(&mut self, text: &[u8], kind: ListKind) -> Vec<MonitorRef> {
         let mut list = Vec::new();
         for word in text.split(|byte| matches!(byte, b',' | b' ')).filter(|word| !word.is_empty()) {
-            let mon = if are_ranks { parse_rank(word) } else { self.intern_name(word) };
+            let mon = match kind {
+                ListKind::Names => self.intern_name(word),
+                ListKind::Ranks => parse_rank(word),
+            };
             if mon == MonitorRef::Unknown {
                 break;
             }
@@ -121,7 +143,7 @@ impl NameInterner {
                 self.addresses.insert(mon, primary_address(address).to_owned());
             }
         }
-        self.intern_list(names.join(",").as_bytes(), false)
+        self.intern_name_list(names.join(",").as_bytes())
     }
 }
 

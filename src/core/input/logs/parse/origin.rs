@@ -116,11 +116,14 @@ pub(super) fn from_program(program: &str) -> Option<Source> {
     }
 }
 
+/// Classifies a program by the words in its name, such as `ceph-osd` or the name of a container. Ignores `ceph-crash`,
+/// which only uploads crash reports.
 fn from_unlisted_program(program: &str) -> Option<Source> {
     if program.contains("crash") || !contains_any(program, &["ceph", "mon", "rados"]) {
         return None;
     }
     match from_label(program).source {
+        // The match was only part of another word, such as the `mon` in `dbus-daemon`.
         Source::Unknown if !program.starts_with("ceph") => None,
         source => Some(source),
     }
@@ -189,6 +192,7 @@ pub(super) fn from_crash(text: &str) -> Source {
 /// Splits off the container's name that `docker compose` (`mon1 | `) or `kubectl logs --prefix` prints on each line.
 #[inline]
 pub(super) fn split_container_tag(line: &[u8]) -> Option<(&str, &[u8])> {
+    // Most lines start with a timestamp, and so have no tag.
     if line.first()?.is_ascii_digit() || line.starts_with(b"debug ") {
         return None;
     }
@@ -216,6 +220,8 @@ pub(super) fn from_heading(text: &str) -> Option<Origin<'_>> {
         return Some(from_mention(text));
     }
     if let Some(command) = strip_prompt(text) {
+        // If the line break after the command was lost, the line must be read as output. In a `grep` command, `HEALTH_`
+        // is only a pattern.
         let has_output = command.contains(" HEALTH_") && !command.contains("grep ");
         return if has_output { None } else { Some(from_command(command)) };
     }
@@ -260,16 +266,20 @@ fn program_name(command: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }
 
+/// Returns the command in a line of a shell session, or `None` if the line is not a command.
 fn strip_prompt(text: &str) -> Option<&str> {
     const COMMANDS_WITHOUT_PROMPT: [&str; 8] =
         ["sudo ", "ceph daemon ", "ceph tell ", "ceph -s", "systemctl ", "kubectl ", "journalctl ", "docker logs "];
     let (first_word, rest) = text.split_once(' ').unwrap_or((text, ""));
     if first_word.ends_with(['#', '$', '❯']) {
+        // `root@host:~# ceph -s`
         Some(rest)
     } else if text.starts_with('[') {
+        // `[root@host ~]# ceph -s`
         let (_, command) = ["]# ", "]$ ", "] # ", "] $ "].iter().find_map(|prompt| text.split_once(prompt))?;
         Some(command)
     } else if contains_any(first_word, &[":~", ":/"]) {
+        // `host:~ # ceph -s`
         rest.strip_prefix("# ").or_else(|| rest.strip_prefix("$ "))
     } else {
         starts_with_any(text, &COMMANDS_WITHOUT_PROMPT).then_some(text)
@@ -281,15 +291,18 @@ fn precedes_program(word: &str) -> bool {
     ["sudo", "timeout"].contains(&word) || word.starts_with(|c: char| c == '-' || c.is_numeric())
 }
 
+/// Infers the origin of a shell command's output.
 fn from_command(command: &str) -> Origin<'_> {
     // Ignore everything after a pipe: a `grep` pattern does not identify the output's source.
     let command = command.split('|').next().unwrap_or(command);
+    // `cephadm shell` and `kubectl exec` run the command after ` -- `.
     let inner_command = command.rsplit(" -- ").next().unwrap_or(command);
     let program_path = inner_command.split_whitespace().find(|word| !precedes_program(word)).unwrap_or_default();
     let program = program_name(program_path);
     let named_origin = from_label(command);
 
     if CLIENT_PROGRAMS.contains(&program) {
+        // Only a command for an admin socket is about the daemon that it names.
         let uses_admin_socket = inner_command.contains("daemon ");
         match (uses_admin_socket, named_origin.source) {
             (true, Source::OtherDaemon) => named_origin,
@@ -297,10 +310,12 @@ fn from_command(command: &str) -> Origin<'_> {
             (false, _) => Source::Client.into(),
         }
     } else if contains_word(OFFLINE_TOOLS, program) && named_origin.monitor.is_none() {
+        // If the command names a monitor, the store is assumed to be that monitor's own, and the last case applies.
         Source::OfflineTool.into()
     } else if contains_word(SHELL_UTILITIES, program) {
         Source::Host.into()
     } else if ["ssh", "grep"].contains(&program) {
+        // A bare word such as `mon1` may be a host name or a search pattern here.
         from_mention(command)
     } else {
         named_origin

@@ -100,6 +100,8 @@ impl Pattern {
         let mut rest = &text[self.prefix.len()..];
         let mut captures = Captures::default();
         for (name, terminator) in &self.placeholders {
+            // A placeholder at the end of a pattern has no terminator. It takes all remaining text, or one word or
+            // list.
             let length = match (terminator.needle(), *name) {
                 ([], "text" | "map") => rest.len(),
                 ([], _) => list_length(rest),

@@ -28,7 +28,8 @@ pub(super) struct EventRecorder {
     section_writer: MonitorRef,
     /// The writer to assume if no line names one: that of the previous section, or the monitor in the file name.
     fallback_writer: MonitorRef,
-    has_writer_rank: bool,
+    /// Whether a line of this section has had a monitor prefix, such as `mon.a@0(leader)`.
+    has_seen_prefix: bool,
     /// The index of this file's first event.
     first_event_index: usize,
     /// The index of the first event whose writer may still be unknown.
@@ -74,6 +75,7 @@ impl EventRecorder {
         self.line_number = record.line_number;
         if store.is_full() {
             store.drop_oldest([&mut self.first_event_index, &mut self.first_pending_index]);
+            // The burst's index is no longer valid.
             self.write_burst = None;
         }
 
@@ -85,9 +87,9 @@ impl EventRecorder {
         let base_event = new_base_event(entry, time, body, named_writer);
         self.track_quorum_entry(&base_event, body, record.line, store);
 
-        let is_first_prefix = !body.prefix.is_empty() && !self.has_writer_rank;
+        let is_first_prefix = !body.prefix.is_empty() && !self.has_seen_prefix;
         if is_first_prefix {
-            self.has_writer_rank = true;
+            self.has_seen_prefix = true;
         }
         let event = record.event.filter(|event| event.spec.kind != EventKind::Commit || self.record_next_commit);
         let is_own_event = event.is_some() && body.provenance == Provenance::Own && body.component != Component::Host;
@@ -101,12 +103,15 @@ impl EventRecorder {
             store.names.has_ranks_by_address |= spec.has_ranks_by_address();
             self.push_event(Event { kind: spec.kind, ..base_event }, body, captures, record.line, store);
         } else if is_first_prefix || (store.events.is_empty() && body.provenance == Provenance::Copy) {
+            // Record the writer's rank once per section, and ensure that a cluster log without events still shows a
+            // monitor.
             self.push_rank(&base_event, body, store);
         }
     }
 
     /// Notes a gap before a process start or after a long silence, and tracks the times of the daemon's lines.
     fn track_gaps(&mut self, record: &Record<'_>, entry: &Entry<'_>, time: LineTime) {
+        // The time before a start is a gap, however short it is.
         if record.event_kind() == Some(EventKind::Started) {
             self.pending_gap = match self.last_line_time {
                 Some(previous_time) if previous_time.at <= time.at => Some((previous_time, time.at)),
@@ -153,6 +158,7 @@ impl EventRecorder {
             let peer = if body.state == b"leader" { mon } else { MonitorRef::Unknown };
             let event = Event { kind: EventKind::InQuorum, mon, named_writer: mon, peer, ..*base_event };
             if self.is_reversed {
+                // Each line replaces the event of a later one, so the earliest line remains.
                 self.pending_quorum_event = Some(event);
             } else {
                 self.push(event, line, store);
@@ -186,6 +192,8 @@ impl EventRecorder {
 
     /// Starts a new section if `mon` is another monitor than the current section's writer.
     fn switch_writer(&mut self, mon: MonitorRef, entry: &Entry<'_>, store: &mut EventStore) {
+        // Assume that a line with only a rank is from the named writer, except in the output of `grep`, where
+        // neighboring lines can come from different files.
         let is_same_writer_by_rank =
             matches!((self.section_writer, mon), (MonitorRef::Name(_), MonitorRef::Rank(_))) && !entry.is_grep_output();
         if mon == MonitorRef::Unknown || mon == self.section_writer || is_same_writer_by_rank {
@@ -225,7 +233,7 @@ impl EventRecorder {
         self.section_writer = MonitorRef::Unknown;
         self.section_start = None;
         self.is_electing = false;
-        self.has_writer_rank = false;
+        self.has_seen_prefix = false;
     }
 
     /// Fills in `base_event` with the values captured from its line, and stores it.
@@ -267,6 +275,7 @@ impl EventRecorder {
         }
 
         self.record_ranks(&event, body, captures, store);
+        // For a line that only assigns ranks, `record_ranks` has already stored the events.
         if event.kind != EventKind::RankAssigned {
             self.push(event, line, store);
         }
@@ -291,9 +300,9 @@ impl EventRecorder {
         event.number = parse_number(if captures.number.is_empty() { body.epoch } else { captures.number });
 
         if !captures.mons.is_empty() {
-            event.list = names.intern_list(captures.mons, false);
+            event.list = names.intern_name_list(captures.mons);
         } else if !captures.ranks.is_empty() {
-            event.list = names.intern_list(captures.ranks, true);
+            event.list = names.intern_rank_list(captures.ranks);
         }
         event
     }
@@ -312,7 +321,7 @@ impl EventRecorder {
     fn push_write(&mut self, command_event: Event, command: &[u8], store: &mut EventStore) {
         // Replace the spaces, so that the command is interned as a single name.
         let command: Vec<u8> = command.iter().map(|byte| if *byte == b' ' { b'_' } else { *byte }).collect();
-        let list = store.names.intern_list(&command, false);
+        let list = store.names.intern_name_list(&command);
         let event = Event { kind: EventKind::WriteBurst, number: 1, peer: MonitorRef::Unknown, list, ..command_event };
 
         if let Some((index, last_write_at)) = &mut self.write_burst
@@ -371,6 +380,7 @@ impl EventRecorder {
     /// several monitors.
     pub fn forget_inferred_writers(&self, store: &mut EventStore) {
         for event in store.events[self.first_event_index..].iter_mut().filter(|event| is_from_own_log(event)) {
+            // Keep the inferred writer if no name is known for the rank, which could appear as an extra monitor.
             let is_unknown_rank = matches!(event.named_writer, MonitorRef::Rank(rank) if !store.names.has_rank(rank));
             if !is_unknown_rank {
                 event.mon = event.named_writer;
@@ -437,6 +447,7 @@ fn revealed_ranks(
         && matches!(event.kind, EventKind::ElectionCall | EventKind::NewLeader)
         && captures.mon != body.rank
     {
+        // Old cluster logs show only the author's rank, but in these two messages the author names itself.
         pairs.push((event.mon, parse_rank(body.rank)));
     }
 
@@ -447,7 +458,7 @@ fn revealed_ranks(
         pairs.push((event.mon, parse_rank(captures.rank)));
     }
     if !captures.mons.is_empty() && !captures.ranks.is_empty() {
-        let rank_list = names.intern_list(captures.ranks, true);
+        let rank_list = names.intern_rank_list(captures.ranks);
         let mons = names.members(event.list).iter().copied();
         let ranks = names.members(rank_list).iter().copied();
         pairs.extend(mons.zip(ranks));

@@ -56,6 +56,7 @@ impl LoggedRole {
     }
 }
 
+/// Returns each change of the role in one monitor's log, with its time. Reports nothing until a process logs a state.
 pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
     let mut changes = Vec::new();
     let mut role = INITIAL_ROLE;

@@ -73,7 +73,8 @@ impl StateTracker {
             self.record_debug_prefix(position, body.prefix);
         } else {
             self.flush_repeated_prefix();
-            self.record_prefix(position, body.prefix, record.event_kind().is_some_and(EventKind::is_timeout));
+            let is_timeout = record.event_kind().is_some_and(EventKind::is_timeout);
+            self.record_prefix(position, body.prefix, is_timeout);
             self.record_event(position, record, blocks.likely_writer());
         }
     }
@@ -122,6 +123,7 @@ impl StateTracker {
         self.record_prefix(position, prefix, false);
     }
 
+    /// Records the latest repetition of `debug_prefix`, if any, and clears `debug_prefix`.
     fn flush_repeated_prefix(&mut self) {
         let mut prefix = std::mem::take(&mut self.debug_prefix);
         if let Some(position) = self.last_prefix_repeat.take() {
@@ -133,6 +135,8 @@ impl StateTracker {
         self.debug_prefix = prefix;
     }
 
+    /// Records the monitor, rank and state in a prefix such as `mon.a@0(leader)`. If the line reports a timeout
+    /// (`is_timeout`), the state in its prefix has just ended, and `record_event` records the next one.
     fn record_prefix(&mut self, position: LinePosition, text: &[u8], is_timeout: bool) {
         let Some(prefix) = mentions::parse_prefix(text) else { return };
         self.record_monitor(prefix.name, prefix.rank, position.at);
@@ -217,6 +221,7 @@ impl StateTracker {
             && current_state.fact == Fact::State(state)
             && !is_new_election(current_state, at)
         {
+            // Quote the newest line, which is not the last one read if the log is out of order.
             if current_state.at() <= at {
                 current_state.source = make_source();
                 // Keep the reason for probing. The period shows whether the monitor has been probing for long.
@@ -266,6 +271,7 @@ impl StateTracker {
         }
         observations.extend(self.past_states.drain());
 
+        // If one monitor wrote the file, its log also covers the daemon's lines that do not name it.
         if let (Some(name), Some(period)) = (file_writer, self.daemon_period) {
             self.period_by_monitor.insert(name, period);
         }

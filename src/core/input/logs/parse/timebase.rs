@@ -83,7 +83,8 @@ impl FileClock {
         }
     }
 
-    /// Whether the newest line comes first, as from `journalctl -r`.
+    /// Whether the newest line comes first, as from `journalctl -r`. The margin allows for lines that are merely out of
+    /// order.
     pub const fn is_reversed(&self) -> bool {
         self.backward_steps > 2 * self.forward_steps + 1
     }
@@ -112,6 +113,7 @@ impl FileClock {
         let is_clock_change = lacks_zone && self.is_dst_end(at, zone_offset_us);
         self.step_to(at);
 
+        // Extend the file's last segment, or start a new one if this line needs another correction.
         let is_at_segment_limit = timebase.segments.len() >= MAX_SEGMENTS;
         if let Some(segment) = self.own_segments(timebase).last_mut()
             && (is_at_segment_limit || (segment.can_extend(lacks_year, lacks_zone) && !is_clock_change))
@@ -211,7 +213,9 @@ impl FileClock {
     /// America or Australia.
     fn is_dst_end(&self, at: Instant, zone_offset_us: i64) -> bool {
         let Some(previous) = self.previous_time else { return false };
-        if previous.since(at) < MIN_CLOCK_CHANGE_US || self.forward_steps <= self.backward_steps {
+        // In a newest-first log, a step back is normal.
+        let is_oldest_first = self.forward_steps > self.backward_steps;
+        if previous.since(at) < MIN_CLOCK_CHANGE_US || !is_oldest_first {
             return false;
         }
 
@@ -284,6 +288,7 @@ impl Timebase {
 impl Segment {
     /// Whether a new line needs the same correction as this segment's lines.
     fn can_extend(&self, lacks_year: bool, lacks_zone: bool) -> bool {
+        // A correction is for lines read before the year or zone was known. A new line already includes it.
         let is_corrected = self.correction_us != 0 || self.correction_years.is_some_and(|years| years != 0);
         !is_corrected && self.lacks_year == lacks_year && self.lacks_zone == lacks_zone
     }

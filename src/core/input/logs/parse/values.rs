@@ -127,7 +127,7 @@ pub(super) fn parse_docker_row(hit: &KeywordMatch<'_>, message: Message) -> Opti
 /// line must be known to come from a monitor.
 pub(super) fn parse_container_state(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     // Ignore these errors, which are not startup failures: systemd units try to remove the old container before each
-    // start, and `exec` does not start a container.
+    // start, `exec` does not start a container, and Rook's canary pods only test scheduling.
     const ROUTINE_ERRORS: [&str; 4] = ["o such container", "is not running", "exec failed", "-canary"];
     if ROUTINE_ERRORS.iter().any(|marker| hit.line.contains(marker)) {
         return None;
@@ -206,7 +206,9 @@ pub(super) fn parse_exit_status(hit: &KeywordMatch<'_>, message: Message) -> Opt
     let status = status_and_name.split('/').next().unwrap_or_default();
     let is_signal = !hit.after.starts_with("exited");
     let message = match (is_signal, status) {
+        // `ceph-mon` exits with `ENOSPC` if its disk is full.
         (false, "28") => Message::DiskFull,
+        // SIGILL, SIGABRT, SIGBUS, SIGFPE and SIGSEGV.
         (true, "4" | "6" | "7" | "8" | "11") | (false, "132" | "134" | "135" | "136" | "139") => Message::Crashed,
         _ => message,
     };
@@ -315,6 +317,7 @@ pub(super) fn parse_scrub_result(hit: &KeywordMatch<'_>, message: Message) -> Op
 /// Parses the leader's message `NAME attempted to join from NAME ADDRESSES; but lacks a crush_location …`.
 pub(super) fn parse_rejected_join(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let name = last_word(hit.before);
+    // If the end of the line is cut off, the repeated name still identifies the message.
     let is_rejection = name == first_word(hit.after) || hit.after.contains("lacks a crush_location");
     let monitors = mentions::parse_list(name);
     if !is_rejection || monitors.len() != 1 {
@@ -366,6 +369,7 @@ pub(super) fn parse_quorum_command(hit: &KeywordMatch<'_>, _: Message) -> Option
 /// Parses a monitor's report of its own slow operations, and extracts the timestamp of the oldest: `get_health_metrics
 /// reporting 2 slow ops, oldest is log(1 entries from seq 9 at TIMESTAMP)`.
 pub(super) fn parse_own_slow_ops(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    // OSDs log the same message.
     if !hit.before.contains("mon.") {
         return None;
     }
@@ -420,12 +424,14 @@ pub(super) fn parse_future_timestamp(hit: &KeywordMatch<'_>, message: Message) -
     } else if hit.before.contains("log_channel(") || hit.before.starts_with("log ") {
         Attribution::Writer { peers: vec![peer] }
     } else {
+        // The author is unknown. An empty name keeps the peer in the second position.
         Attribution::Monitors(vec![String::new(), peer])
     };
     Some(with_value(message, seconds, attribution))
 }
 
-/// Parses `monmap e3: 3 mons at {…}`, which the leader logs after each election.
+/// Parses `monmap e3: 3 mons at {…}`, which the leader logs after each election. Ignores the same text in command
+/// output, which the status parsers read.
 pub(super) fn parse_monmap_line(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     if !hit.is_log_entry {
         return None;

@@ -120,6 +120,7 @@ impl FileParser {
 
         let is_ceph_format = entry.is_ceph_format();
         let has_multiple_records = header::next_record_offset(line, entry, line.len() - entry.message.len()).is_some();
+        // Command output that only mentions a time, such as `systemctl status`, is processed without that time.
         if !is_ceph_format && !has_multiple_records && !entry.starts_with_timestamp() {
             self.parse_untimed_line(tag, line, store);
             return Some(LogLine { at: entry.timestamp.at, is_ceph_format, message: entry.message });
@@ -141,8 +142,8 @@ impl FileParser {
     }
 
     fn may_be_wrapped(&self, line: &[u8], entry: &Entry<'_>) -> bool {
-        let is_wrapped_text = self.line_count - self.last_untimed_line_number <= WRAP_CHECK_LINES;
-        (is_wrapped_text || !entry.is_debug()) && wrapping::may_be_wrapped(line)
+        let is_near_untimed_line = self.line_count - self.last_untimed_line_number <= WRAP_CHECK_LINES;
+        (is_near_untimed_line || !entry.is_debug()) && wrapping::may_be_wrapped(line)
     }
 
     fn read_time(&mut self, entry: &Entry<'_>, store: &mut EventStore) -> LineTime {
@@ -211,9 +212,11 @@ impl FileParser {
         self.process_record(line_number, line, entry.as_ref().zip(time), store);
     }
 
+    /// Processes each record of a line that lost its line breaks.
     fn split_records(&mut self, mut rest: &[u8], store: &mut EventStore) {
         while !rest.is_empty() {
             let (line, after) = rest.split_at(first_record_length(rest));
+            // The split is at the next timestamp, which leaves that record's `debug ` prefix at the end of this one.
             let line = line.strip_suffix(b"debug ").unwrap_or(line).trim_ascii_end();
             let entry = header::parse(line);
             let mut header = None;
@@ -299,12 +302,12 @@ impl FileParser {
     /// Begins a new block if a line in Ceph's own log format starts another log, or follows the output of the host.
     fn track_ceph_line(&mut self, entry: &Entry<'_>, at: Instant, store: &mut EventStore) {
         let is_rewind = self.previous_ceph_line_at.is_some_and(|previous| previous.since(at) > MIN_REWIND_US);
-        // A jump back in time starts another log, except in a crash report, which repeats old lines prefixed like
-        // `-9> `.
+        // A jump back in time starts another log, unless the file is newest first, a container tag already identifies
+        // the log, or a crash report is repeating old lines.
         let starts_new_log = is_rewind
             && !self.clock.is_reversed()
-            && !entry.preamble.ends_with(b"> ")
-            && self.blocks.container_tag().is_empty();
+            && self.blocks.container_tag().is_empty()
+            && !entry.is_crash_report_copy();
         if starts_new_log || self.blocks.source() == Source::Host {
             self.begin_block(Origin::default(), store);
         }
@@ -333,14 +336,15 @@ impl FileParser {
     /// Records the monitor that wrote a debug line. Usually it also wrote the previous line, which needs less work.
     fn track_debug_writer(&mut self, writer: &[u8], record: &Record<'_>, store: &mut EventStore) {
         if self.blocks.last_named_writer().is_some_and(|last_writer| last_writer.as_bytes() == writer) {
-            self.blocks.resolve_pending(true);
+            self.blocks.confirm_writer();
         } else if let Some(name) = mentions::parse_name(writer) {
             self.enter_source(Source::Monitor, store);
             self.set_writer(name, record);
         }
     }
 
-    /// Sets the source of the current block, or begins a new block if the sources conflict.
+    /// Switches to the output of `source`. A monitor takes over the current block if that has no source yet, or is a
+    /// client's. Any other change of source begins a new block.
     fn enter_source(&mut self, source: Source, store: &mut EventStore) {
         let current_source = self.blocks.source();
         if current_source == source {
@@ -356,7 +360,8 @@ impl FileParser {
 
     fn set_writer(&mut self, name: &str, record: &Record<'_>) {
         let is_rewind = record.at().map(|at| self.previous_at.is_some_and(|previous| at < previous));
-        self.blocks.set_writer(name, record.body.is_some_and(MessageBody::is_in_quorum), is_rewind);
+        let is_in_quorum = record.body.is_some_and(MessageBody::is_in_quorum);
+        self.blocks.set_writer(name, is_in_quorum, is_rewind);
     }
 
     /// Passes a record to the event recorder and the state tracker. `writer` is empty if the line names no monitor.
@@ -392,6 +397,7 @@ impl FileParser {
             host: if self.hosts.len() == 1 { self.hosts.pop() } else { None },
             guessed_writer: if self.blocks.has_named_writer() { None } else { self.name_from_path },
             is_reversed: self.clock.is_reversed(),
+            // `ceph -w` prints its oldest line first, so a reversed log is not its output.
             watches: if self.clock.is_reversed() { Vec::new() } else { self.watch_finder.watches },
         }
     }
@@ -405,6 +411,7 @@ fn origin_from_preamble<'a>(entry: &Entry<'a>) -> Origin<'a> {
     {
         return Origin { source: Source::Monitor, monitor: Some(file_name.monitor) };
     }
+    // Skip the search for the most common preambles, which name nothing.
     if ["", "cluster ", "audit ", "debug "].contains(&preamble) {
         return Origin::default();
     }

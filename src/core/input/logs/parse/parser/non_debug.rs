@@ -43,11 +43,15 @@ impl FileParser {
         let journal = find_journal_prefix(record);
         let journal = journal.as_ref();
         let Some(prefix_origin) = origin_from_prefix(record, journal) else { return };
+        // Other daemons and offline tools print the same errors as a monitor, so ignore their lines unless a monitor is
+        // named as the writer.
         let is_tool_output = self.blocks.source() == Source::OfflineTool && journal.is_none();
         if (prefix_origin.source == Source::OtherDaemon || is_tool_output) && record.writer().is_empty() {
             return;
         }
+
         let text = String::from_utf8_lossy(message_of(record, journal).trim_ascii());
+        // A shell utility's error, such as a failed backup of a store, matters only in the output of a monitor.
         if record.header.is_none() && self.blocks.source() != Source::Monitor && origin::is_utility_error(&text) {
             return;
         }
@@ -67,7 +71,8 @@ impl FileParser {
             self.update_trackers(record, origin.monitor.unwrap_or_default().as_bytes(), store);
         }
 
-        // Reset the source after a client command's result, because any further lines were pasted from somewhere else.
+        // A client prints its result last, after its log lines and any errors that it shares with daemons, such as a
+        // failed assertion. Any further lines were pasted from somewhere else, so reset the source.
         let is_command_result =
             record.header.is_none() && !matches.iter().any(|found| found.attribution == Attribution::VerifiedWriter);
         if is_command_result && self.blocks.source() == Source::Client {
@@ -107,17 +112,22 @@ impl FileParser {
         matches: &[MessageMatch],
         store: &mut EventStore,
     ) -> Origin<'a> {
-        let client_thread = self.client_thread.take();
+        let previous_client_thread = self.client_thread.take();
         if let Some(name) = mentions::parse_name(record.writer()) {
             self.enter_source(Source::Monitor, store);
             return Origin { source: Source::Monitor, monitor: Some(name) };
         }
 
         let mut origin = origin_from_line(record, text, prefix_origin, matches);
-        if origin.source == Source::Unknown && client_thread.is_some() && client_thread.as_deref() == record.thread_id()
+        // A line from the same thread as a client's previous line is also that client's.
+        if origin.source == Source::Unknown
+            && let Some(thread) = &previous_client_thread
+            && record.thread_id() == Some(thread.as_slice())
         {
             origin = Source::Client.into();
         }
+        // Rook relays a daemon's output under the daemon's name (`I | rook-ceph-mon1: …`). Its other lines are those of
+        // a client.
         if origin.source == Source::Unknown && origin::is_rook_operator_line(text) {
             origin = origin::from_mention(text.split(':').next().unwrap_or(text));
             let source = if origin.source == Source::Unknown { Source::Client } else { origin.source };
@@ -126,24 +136,32 @@ impl FileParser {
         let crash_source = self.identify_crash(text);
         origin = origin.or_else(|| crash_source.into());
 
-        match origin.source {
+        // Attribute a client error in another daemon's log to that daemon, which is also a client of the monitors.
+        if origin.source == Source::Client && record.has_thread_id() && self.blocks.source() == Source::OtherDaemon {
+            return Source::OtherDaemon.into();
+        }
+        self.track_source(record, origin.source, crash_source, store);
+        origin
+    }
+
+    /// Switches to the record's `source` if the record shows that the following lines have that source too.
+    /// `crash_source` is the program that crashed, if the record reveals it.
+    fn track_source(&mut self, record: &Record<'_>, source: Source, crash_source: Source, store: &mut EventStore) {
+        match source {
             Source::Monitor => self.enter_source(Source::Monitor, store),
             Source::OtherDaemon if record.has_thread_id() || crash_source == Source::OtherDaemon => {
                 self.enter_source(Source::OtherDaemon, store);
             }
-            // Attribute a client error in another daemon's log to that daemon, which is also a client of the monitors.
-            Source::Client if record.has_thread_id() && self.blocks.source() == Source::OtherDaemon => {
-                return Source::OtherDaemon.into();
-            }
             Source::Client if crash_source == Source::Client => self.enter_source(Source::Client, store),
+            // Any other line of a client may be in the middle of another program's output, so follow only its thread.
             Source::Client => self.client_thread = record.thread_id().map(<[u8]>::to_vec),
             _ => {}
         }
-        origin
     }
 
     /// Records and returns which program crashed, if `text` is a line of a crash report that reveals it.
     fn identify_crash(&mut self, text: &str) -> Source {
+        // Clients share code with monitors, so the symbols in a client's output do not identify another program.
         let source = if self.blocks.source() == Source::Client { Source::Unknown } else { origin::from_crash(text) };
         // Do not record a crash in `MonMap` as a monitor's, because all Ceph programs share that code.
         if !text.contains("src/mon/MonMap") {
@@ -209,7 +227,8 @@ impl FileParser {
         }
     }
 
-    /// Attributes the result of a command to the monitor that the command names.
+    /// Attributes the result of a command to the monitor that the command names. A timeout counts only for a `ceph`
+    /// command, and is the client's own if the command names no monitor.
     fn attribute_to_named_target(&self, fact: Fact) -> Option<AttributedFact> {
         let is_timeout = fact == Fact::NoAnswer;
         if is_timeout && !self.blocks.is_client_command() {
