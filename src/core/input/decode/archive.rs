@@ -109,6 +109,7 @@ impl TarDecoder {
         if self.is_damaged {
             return Some(Problem::Damaged);
         }
+        // Zero bytes are part of the end marker, not the start of another header.
         let is_truncated = self.remaining_bytes > 0 || self.partial_header.iter().any(|byte| *byte != 0);
         is_truncated.then_some(Problem::Truncated)
     }
@@ -129,6 +130,7 @@ impl TarDecoder {
         self.body = match header.entry_type() {
             EntryType::GNULongName if size <= MAX_EXTENSION_BYTES => EntryBody::LongName(Vec::new()),
             EntryType::XHeader if size <= MAX_EXTENSION_BYTES => EntryBody::Pax(Vec::new()),
+            // This is also an extension, so it must leave `next_path` and `next_size` for the entry that follows.
             EntryType::GNULongLink => EntryBody::Skipped,
             kind => {
                 size = self.next_size.take().unwrap_or(size);

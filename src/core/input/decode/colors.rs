@@ -38,6 +38,7 @@ fn sequence_length(bytes: &[u8]) -> Option<usize> {
             let is_color_code = parameter_len > 0 && rest.get(parameter_len) == Some(&b'm');
             is_color_code.then_some(parameter_len + 2)
         }
+        // An escape character on its own.
         _ => Some(1),
     }
 }

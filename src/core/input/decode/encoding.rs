@@ -48,6 +48,7 @@ impl TextSink {
         match self.problem {
             Some(Problem::Truncated) => Err(unsupported_error(Phrase::DecodeTruncated)),
             Some(Problem::Damaged) => Err(unsupported_error(Phrase::DecodeDamaged)),
+            // An unsupported file in an archive is an error only if no other file has text.
             Some(Problem::Unsupported(message)) if self.bytes.is_empty() => Err(DocError::new(Place::NOWHERE, message)),
             _ => Ok(String::from_utf8(self.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()))),
         }
@@ -56,6 +57,7 @@ impl TextSink {
 
 impl Sink for TextSink {
     fn begin(&mut self, _name: &str) {
+        // Start each file on a new line.
         if self.bytes.last().is_some_and(|byte| *byte != b'\n') {
             self.line(b"");
         }

@@ -60,6 +60,7 @@ fn looks_binary(head: &[u8], is_complete: bool) -> bool {
     let byte_count = collapsed_bytes().count();
     let control_count = collapsed_bytes().filter(|byte| is_binary_control(*byte)).count();
 
+    // If a longer file starts with almost nothing but zeros, text may still follow.
     let is_zero_filled_start = !is_complete && head.first() == Some(&0) && byte_count < 8;
     !is_zero_filled_start && control_count > byte_count / 8
 }
@@ -79,6 +80,7 @@ fn describe_binary_format(head: &[u8]) -> Option<Said> {
     let file_type = infer::get(head)?;
     let head_contains = |needle: &[u8]| memmem::find(head, needle).is_some();
     let message = match (file_type.matcher_type(), file_type.mime_type()) {
+        // These two formats can be plain ASCII, so they skip the test for control characters below.
         (_, "application/pdf") => return Some(unsupported_message(Phrase::GivenPdf)),
         (_, "application/rtf") => return Some(unsupported_message(Phrase::GivenDocument)),
         (MatcherType::Text, _) => return None,

@@ -19,6 +19,7 @@ impl GzipDecoder {
     pub(super) fn feed(&mut self, mut chunk: &[u8], on_output: &mut dyn FnMut(&[u8])) {
         while !chunk.is_empty() && !self.is_damaged {
             let Some(decoder) = &mut self.member_decoder else {
+                // Between members, skip padding and line breaks until the first byte of the gzip signature.
                 match chunk[0] {
                     0 | b'\r' | b'\n' => chunk = &chunk[1..],
                     0x1f => self.member_decoder = Some(GzDecoder::new(Vec::new())),
@@ -42,6 +43,7 @@ impl GzipDecoder {
 
     pub(super) fn finish(self, on_output: &mut dyn FnMut(&[u8])) -> Option<Problem> {
         let Some(mut decoder) = self.member_decoder else { return self.is_damaged.then_some(Problem::Damaged) };
+        // Each empty write releases more of the output that the decoder still holds.
         while decoder.write(&[]).is_ok() && !decoder.get_ref().is_empty() {
             drain_output(&mut decoder, on_output);
         }

@@ -55,6 +55,8 @@ fn find_key(text: &[u8], start_offset: usize) -> Option<Range<usize>> {
 /// Returns the range of a key that begins with `AQ` or `Ag` at `start`.
 fn match_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let (before, rest) = text.split_at(start);
+    // In an intact key, the third character is `A` to `D`. `AQ` with any other may be a damaged key, but is more likely
+    // a path, so it must be twice as long if it has a `/` or `+`.
     let has_exact_prefix = matches!(rest, [_, b'Q' | b'g', b'A'..=b'D', ..]);
     let has_prefix = has_exact_prefix || rest.starts_with(b"AQ");
     if !has_prefix || before.last().is_some_and(u8::is_ascii_alphanumeric) {
@@ -83,6 +85,7 @@ fn has_key_word_near_end(text: &[u8]) -> bool {
 fn match_length_field(text: &[u8], offset: usize) -> Option<Range<usize>> {
     let (before, rest) = text.split_at(offset);
     let secret = rest.strip_prefix(b"AA")?;
+    // In base64, a length of 16 is one of `BRhx` followed by `AA`, and a length of 32 one of `CSiy`.
     if !b"BRhxCSiy".contains(before.last()?) {
         return None;
     }
@@ -122,6 +125,7 @@ fn match_padding(text: &[u8], offset: usize) -> Option<Range<usize>> {
     const MIN_FRAGMENT_CHARS: usize = 8;
     let has_double_padding = text[offset..].starts_with(b"==");
     let end = if has_double_padding { offset + 2 } else { offset + 1 };
+    // Padding ends a word, unlike the `=` in `name=value` or `result==0`.
     if text.get(end).is_some_and(|next| !next.is_ascii_whitespace() && !b":;,.'\")]<\\".contains(next)) {
         return None;
     }
@@ -132,6 +136,7 @@ fn match_padding(text: &[u8], offset: usize) -> Option<Range<usize>> {
     let is_key = if has_double_padding {
         is_long || (base64_len > 0 && starts_line(text, start))
     } else {
+        // A single `=` also ends ordinary text such as `cmd=`, so it needs more evidence.
         is_long && starts_line(text, start) && text[start..offset].iter().any(u8::is_ascii_uppercase)
     };
     is_key.then_some(start..end)

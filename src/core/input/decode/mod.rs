@@ -86,8 +86,10 @@ impl Decoder {
             DecoderState::Detecting(head) => {
                 let (prefix, rest) = chunk.split_at(chunk.len().min(format::HEAD_BYTES - head.len()));
                 head.extend(prefix);
+                // A full `head` may still be the whole file, so wait for one more byte.
                 if !rest.is_empty() {
-                    self.detect_format(false, sink);
+                    let is_complete = false;
+                    self.detect_format(is_complete, sink);
                     self.feed(rest, sink);
                 }
             }
@@ -101,6 +103,7 @@ impl Decoder {
     /// Whether the input has been identified as unsupported, so that any further chunks will be ignored.
     pub(super) fn is_unsupported(&self) -> bool {
         match &self.state {
+            // A log can start with many zero bytes, so give up only if they exceed the size limit.
             DecoderState::Text(splitter) => splitter.all_zero_len().is_some_and(|len| len > encoding::FILE_MAX),
             DecoderState::Gzip(_, inner) => inner.is_unsupported(),
             DecoderState::Unsupported(_) => true,
@@ -112,6 +115,8 @@ impl Decoder {
         self.close(None, sink);
     }
 
+    /// Chooses a decoder and passes it the collected bytes, which are the whole file if `is_complete`. Does nothing if
+    /// the format is already known.
     fn detect_format(&mut self, is_complete: bool, sink: &mut impl Sink) {
         let DecoderState::Detecting(head) = &mut self.state else { return };
         let head = std::mem::take(head);
@@ -136,7 +141,10 @@ impl Decoder {
     /// Flushes the remaining input and ends the file. `container_problem` is any error in the enclosing archive or gzip
     /// stream.
     fn close(mut self, container_problem: Option<Problem>, sink: &mut impl Sink) {
-        self.detect_format(true, sink);
+        // A short file is still waiting for its format to be detected.
+        let is_complete = true;
+        self.detect_format(is_complete, sink);
+
         match self.state {
             DecoderState::Detecting(_) => {}
             DecoderState::Text(splitter) if splitter.all_zero_len().is_some_and(|len| len > 0) => {
