@@ -32,37 +32,29 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
 
 /// Parses the JSON values in `text`, and returns the text without them.
 fn scan_json(text: &str, depth: usize, outputs: &mut Outputs) -> String {
-    let mut non_json_text = String::with_capacity(text.len());
-    let mut offset = 0;
+    let fragments = find_fragments(text);
+    let (non_json_text, gap_ends) = remove_fragments(text, &fragments);
+
+    // One output can be spread over many log entries or daemon entries, so collect these and scan them together.
     let mut log_messages: Vec<String> = Vec::new();
     let mut daemon_entries: Vec<Value> = Vec::new();
-    for fragment in find_fragments(text) {
-        non_json_text.push_str(&text[offset..fragment.start]);
-        // Keep the fragment's newlines, so that later lines keep their numbers.
-        non_json_text.extend(fragment.text.matches('\n'));
-        offset = fragment.end();
-
+    for (fragment, gap_end) in fragments.into_iter().zip(gap_ends) {
         let is_log_entry = LOG_MESSAGE_KEYS.iter().any(|name| fragment.text.contains(name));
         if !mentions_monitors(fragment.text) && !is_log_entry {
             continue;
         }
-        let value = match fragment.parse_pruned() {
-            Ok(value) => value,
-            Err(error) => {
-                record_malformed_json(fragment.text, &error, depth, outputs);
-                continue;
-            }
-        };
+        let Some(value) = parse_or_record_error(&fragment, depth, outputs) else { continue };
         if is_log_entry {
             log_messages.extend(log_message(&value));
         }
 
         // A scenario's notes may quote Ceph. A cluster derived from them would replace the scenario and its errors.
-        if Node::root(&value).get("monscope").is_some() {
+        if is_scenario(&value) {
             continue;
         }
         if is_detached_monmap(&value, text, &fragment) {
-            let position = first_field_position(&non_json_text).unwrap_or(value.at);
+            // Point at what remains of the enclosing output, if any of it precedes the monmap.
+            let position = first_field_position(&non_json_text[..gap_end]).unwrap_or(value.at);
             outputs.record_error(DocError::new(position, Phrase::GivenTornOut));
         } else if is_daemon_entry(&value) {
             daemon_entries.push(value);
@@ -70,7 +62,6 @@ fn scan_json(text: &str, depth: usize, outputs: &mut Outputs) -> String {
             scan_value(&Node::root(&value), depth, outputs);
         }
     }
-    non_json_text.push_str(&text[offset..]);
 
     let is_truncated = hint::is_truncated(&non_json_text);
     if is_truncated {
@@ -78,32 +69,80 @@ fn scan_json(text: &str, depth: usize, outputs: &mut Outputs) -> String {
         daemon_entries.retain(|value| Node::root(value).get("rank").is_none());
     }
     scan_daemon_entries(daemon_entries, depth, outputs);
-    if log_messages.len() > 1 && depth < MAX_QUOTE_DEPTH {
-        scan_quoted_text(&log_messages.join("\n"), 0, depth, outputs);
-    }
+    scan_log_messages(&log_messages, depth, outputs);
 
-    if depth == 0 && is_truncated {
-        let position = first_field_position(&non_json_text).unwrap_or_else(|| end_position(&non_json_text));
-        outputs.record_error(DocError::new(position, Phrase::PrintedCutOff));
-    }
-    if depth == 0 && outputs.incomplete_json_line.is_none() {
-        outputs.incomplete_json_line = find_incomplete_json(&non_json_text);
+    if is_outermost(depth) {
+        record_leftover_json(&non_json_text, is_truncated, outputs);
     }
     non_json_text
 }
 
-fn record_malformed_json(json: &str, error: &DocError, depth: usize, outputs: &mut Outputs) {
-    if json.contains("mons") {
+/// Replaces each fragment with a gap that has only its newlines, so that later lines keep their numbers. Returns the
+/// new text, and the offset in it at which each gap ends.
+fn remove_fragments(text: &str, fragments: &[Fragment<'_>]) -> (String, Vec<usize>) {
+    let mut non_json_text = String::with_capacity(text.len());
+    let mut gap_ends = Vec::with_capacity(fragments.len());
+    let mut offset = 0;
+    for fragment in fragments {
+        non_json_text.push_str(&text[offset..fragment.start]);
+        non_json_text.extend(fragment.text.matches('\n'));
+        gap_ends.push(non_json_text.len());
+        offset = fragment.end();
+    }
+    non_json_text.push_str(&text[offset..]);
+    (non_json_text, gap_ends)
+}
+
+/// Whether the text being scanned is the input itself, and not a quoted string in it. Only then are its line numbers
+/// those of the input.
+const fn is_outermost(depth: usize) -> bool {
+    depth == 0
+}
+
+/// Parses a fragment. If it is malformed but looks like status output, records that in `outputs`.
+fn parse_or_record_error(fragment: &Fragment<'_>, depth: usize, outputs: &mut Outputs) -> Option<Value> {
+    let error = match fragment.parse_pruned() {
+        Ok(value) => return Some(value),
+        Err(error) => error,
+    };
+
+    let may_list_monitors = fragment.text.contains("mons");
+    if may_list_monitors {
         let position = Place { line: error.line, column: error.column };
         outputs.record_error(DocError::new(position, Phrase::GivenDamaged.with("what", error.said.clone())));
-    } else if depth == 0 && has_status_field(json) {
+    } else if is_outermost(depth) && has_status_field(fragment.text) {
         outputs.incomplete_json_line.get_or_insert(error.line);
     }
+    None
+}
+
+/// Records any truncated or incomplete JSON that remains after the complete values were removed.
+fn record_leftover_json(non_json_text: &str, is_truncated: bool, outputs: &mut Outputs) {
+    if is_truncated {
+        let position = first_field_position(non_json_text).unwrap_or_else(|| end_position(non_json_text));
+        outputs.record_error(DocError::new(position, Phrase::PrintedCutOff));
+    }
+    if outputs.incomplete_json_line.is_none() {
+        outputs.incomplete_json_line = find_incomplete_json(non_json_text);
+    }
+}
+
+/// Whether `value` is a monscope scenario, which has its format version in a `monscope` field.
+fn is_scenario(value: &Value) -> bool {
+    Node::root(value).get("monscope").is_some()
 }
 
 fn log_message(entry: &Value) -> Option<String> {
     let message = LOG_MESSAGE_KEYS.iter().find_map(|name| text_field(&Node::root(entry), name.trim_matches('"')))?;
     Some(message.trim_end_matches('\n').to_owned())
+}
+
+/// Scans the messages of a JSON log as one text, because such a log has a separate entry for each line of an output.
+fn scan_log_messages(messages: &[String], depth: usize, outputs: &mut Outputs) {
+    // A single message needs no joining, and `scan_value` already finds it among the strings of its entry.
+    if messages.len() > 1 && depth < MAX_QUOTE_DEPTH {
+        scan_quoted_text(&messages.join("\n"), 0, depth, outputs);
+    }
 }
 
 /// Scans consecutive monitor objects, as printed by `jq '.[]'`, as one list.
@@ -142,6 +181,7 @@ fn parse_line_format(lines: &LineCursor<'_>) -> Option<(&'static str, ParseResul
 
 /// Returns the command and the result of the first format that accepts the object or list.
 fn parse_object_format(node: &Node<'_>) -> Option<(&'static str, ParseResult)> {
+    // Recognize a list by the fields of its first item.
     let first_item = node.value.items().first().map(Node::root);
     let object = first_item.as_ref().unwrap_or(node);
     for (command, format) in FORMATS {
@@ -194,6 +234,7 @@ fn split_at_string_end(text: &str) -> (&str, &str) {
     (text, "")
 }
 
+/// Whether `value` describes one daemon, like an item of the lists in `ceph mon dump` or `ceph orch ps`.
 fn is_daemon_entry(value: &Value) -> bool {
     let has_field = |name: &str| Node::root(value).get(name).is_some();
     (has_field("name") || has_field("daemon_id")) && !has_field("monmap") && !has_field("mons")
@@ -274,14 +315,20 @@ fn find_unclosed_object(text: &str) -> Option<u32> {
     None
 }
 
-/// Returns the first line with a field of status output that belongs to no complete object.
+/// Returns the first line with a field of status output that belongs to no complete object:
+///
+/// - Any such field, if an unmatched brace shows that part of its object is missing.
+/// - The state of a monitor that is out of quorum, even in an excerpt without braces. If that state were silently
+///   ignored, the diagnosis could call the cluster healthy.
 fn find_stray_field(text: &str) -> Option<u32> {
     let is_unbalanced = text.matches('}').count() != text.matches('{').count();
-    let shows_fault = |line: &str| {
-        line.contains("\"state\":") && ["probing", "electing", "synchronizing"].iter().any(|it| line.contains(it))
-    };
-    let index = text.lines().position(|line| (is_unbalanced && has_status_field(line)) || shows_fault(line))?;
+    let is_stray = |line: &str| (is_unbalanced && has_status_field(line)) || has_out_of_quorum_state(line);
+    let index = text.lines().position(is_stray)?;
     Some(index as u32 + 1)
+}
+
+fn has_out_of_quorum_state(line: &str) -> bool {
+    line.contains("\"state\":") && ["probing", "electing", "synchronizing"].iter().any(|state| line.contains(state))
 }
 
 fn has_status_field(text: &str) -> bool {

@@ -60,6 +60,7 @@ impl Outputs {
 
     pub(super) fn add(&mut self, command: &'static str, line: u32, text: &str, result: ParseResult) {
         if self.entries.len() == MAX_OUTPUTS {
+            // Drop an output from the middle, to keep both the earliest and the latest ones.
             self.entries.remove(MAX_OUTPUTS / 2);
         }
         self.entries.push(Output {
@@ -129,6 +130,7 @@ impl Outputs {
             return Some(error.clone());
         }
 
+        // No output has an error. Look for a status with an empty monmap, or else a single monitor's metadata.
         let last_status = observations.iter().rfind(|entry| matches!(entry.fact, Fact::Answer(_)));
         let last_release = observations.iter().rfind(|entry| matches!(entry.fact, Fact::Release(_)));
         let (phrase, observation) = match last_status {
@@ -190,9 +192,11 @@ impl Output {
         }
     }
 
+    /// Returns the output's observations, with their location in `file`.
     fn observations(&self, file: usize) -> impl Iterator<Item = Observation> {
         let observations = self.result.iter().flat_map(|parsed| &parsed.observations);
         observations.map(move |observation| {
+            // An observation from a table row has the row's text, and a line number relative to the output.
             let row = &observation.source;
             let text = if row.text == Excerpt::default() { self.excerpt.clone() } else { row.text.clone() };
             let source = Source { file, line: u64::from(self.line) + row.line, text, summary: self.command };

@@ -23,7 +23,8 @@ impl Evidence {
 
 pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observation> {
     let Origin::Ceph { command, down, led } = &scenario.origin else { return Vec::new() };
-    let members = scenario.by_rank().into_iter().filter(|id| scenario.monitors[id.index()].seat).collect();
+    let is_in_monmap = |id: &MonId| scenario.monitors[id.index()].seat;
+    let members = scenario.by_rank().into_iter().filter(is_in_monmap).collect();
     let import = Import { scenario, command, down, led, members };
 
     let monmap = import.monmap();
@@ -71,6 +72,7 @@ impl Import<'_> {
     fn monmap_entry(&self, id: MonId) -> Member {
         let mon = self.spec(id);
         // Treat default addresses as unknown, because the import uses them in place of missing ones.
+        // It skips those that are taken, so their indexes can reach twice the number of monitors.
         let is_placeholder = (0..2 * self.scenario.monitors.len()).any(|index| default_addr(index) == mon.addr);
         new_member(&mon.name, if is_placeholder { "" } else { &mon.addr })
     }

@@ -81,7 +81,7 @@ impl Summary {
             return None;
         }
 
-        let observations = self.facts();
+        let observations = self.observations();
         let result = ParsedOutput::from_listing(self.into_listing(), |error| error);
         Some(result.map(|parsed| ParsedOutput { observations, ..parsed }))
     }
@@ -116,7 +116,7 @@ impl Summary {
         }
     }
 
-    fn facts(&self) -> Vec<Observation> {
+    fn observations(&self) -> Vec<Observation> {
         let mut mons: Vec<&ListedMon> = self.mons.iter().collect();
         let is_ranked = mons.iter().all(|mon| mon.rank.is_some());
         if is_ranked {
@@ -125,6 +125,7 @@ impl Summary {
 
         // Report each monitor separately, because a list of processes, hosts or endpoints may differ from the monmap.
         if self.is_quorum_assumed || self.command == "microceph status" {
+            // Skip the `rank-N` placeholders that the cluster log parser creates for monitors that it cannot name.
             let named_mons = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
             return named_mons.map(|mon| mon.to_observation()).collect();
         }
@@ -141,7 +142,8 @@ impl Summary {
             is_in_rank_order: is_ranked || (self.command == "ceph status" && members.len() == mons.len()),
             ..Monmap::default()
         };
-        if members.is_empty() || mons.iter().any(|mon| mon.is_up.is_none()) {
+        let is_quorum_known = !members.is_empty() && mons.iter().all(|mon| mon.is_up.is_some());
+        if !is_quorum_known {
             return vec![new_observation(Fact::Monmap(monmap), Vec::new())];
         }
 

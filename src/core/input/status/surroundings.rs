@@ -91,6 +91,7 @@ fn rejoin_wrapped_lines(text: &str) -> String {
 
         // Allow slightly different lengths, because trailing spaces are often lost.
         let full_width_count = rest.iter().take_while(|line| line.len().abs_diff(width) <= 2).count();
+        // A wrapped line consists of the full-width lines and one shorter line with the remainder.
         let wrapped_lines = &rest[..rest.len().min(full_width_count + 1)];
         let splits_string = wrapped_lines.iter().any(|line| has_unmatched_quote(line));
         if splits_string && wrapped_lines.iter().any(|line| line.contains("\":")) {
@@ -123,6 +124,7 @@ fn strip_line_numbers(text: &str) -> String {
         }
     }
 
+    // A few numbers may be part of the output. Require at least five, on about a third of the lines or more.
     let is_numbered = next_number > 5 && 3 * next_number >= lines.len();
     if is_numbered { lines.join("\n") } else { text.to_owned() }
 }
@@ -133,7 +135,8 @@ fn strip_quote_markers(text: &str) -> String {
     let is_quoted = |line: &&str| line.trim_start().starts_with('>');
     let line_count = text.lines().filter(|line| !line.trim().is_empty()).count();
     let quoted_count = text.lines().filter(is_quoted).count();
-    if quoted_count < MIN_QUOTED_LINES && 2 * quoted_count <= line_count {
+    let is_quotation = quoted_count >= MIN_QUOTED_LINES || 2 * quoted_count > line_count;
+    if !is_quotation {
         return text.to_owned();
     }
 
@@ -161,7 +164,10 @@ fn group_by_host(text: &str) -> String {
 
     let host_count = host_outputs.len();
     let prefixed_lines: Vec<&str> = host_outputs.into_iter().flat_map(|(_, lines)| lines).collect();
-    if host_count < 2 || prefixed_lines.len() < 3 * host_count || prefixed_lines.len() < other_lines.len() {
+    // Any `key: {` line looks like a host prefix, so require several hosts that account for at least half of the text.
+    let is_multi_host_output =
+        host_count >= 2 && prefixed_lines.len() >= 3 * host_count && prefixed_lines.len() >= other_lines.len();
+    if !is_multi_host_output {
         return text.to_owned();
     }
     [prefixed_lines, other_lines].concat().join("\n")
@@ -201,7 +207,8 @@ fn text_before_output(line: &str) -> Option<&str> {
         if let Some(before) = line.trim_end().strip_suffix(marker.trim_end()) {
             return Some(before);
         }
-        if marker != "{"
+        let is_followed_by_epoch = marker != "{";
+        if is_followed_by_epoch
             && let Some((before, epoch)) = line.split_once(marker)
             && epoch.trim().bytes().all(|byte| byte.is_ascii_digit())
         {

@@ -8,17 +8,22 @@ use crate::input::observation::{Fact, Quorum};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
-/// Parses `1/3 mons down, quorum a,b`, followed by a line for each monitor that is out of quorum:
-/// `mon.c (rank 2) addr [v2:10.0.0.3:3300/0,v1:10.0.0.3:6789/0] is down (out of quorum)`
+/// Parses the `MON_DOWN` check. The cursor is on an `is down` line, and the summary is above it or on the same line:
+///
+/// ```text
+/// 1/3 mons down, quorum a,b
+/// mon.c (rank 2) addr [v2:10.0.0.3:3300/0,v1:10.0.0.3:6789/0] is down (out of quorum)
+/// ```
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 40;
+    // Every `is down` line matches this format. Parse the check only once, at the first of them.
     if lines.lines_above(1).any(|line| parse_down_line(line).is_some()) {
         return None;
     }
 
-    let line = lines.current_line();
+    let down_line = lines.current_line();
     let (before_quorum, quorum) =
-        lines.lines_above(MAX_LINES).chain([line]).find_map(|line| line.split_once("down, quorum "))?;
+        lines.lines_above(MAX_LINES).chain([down_line]).find_map(|line| line.split_once("down, quorum "))?;
     let mut mons = parse_quorum(quorum)?;
     mons.extend(lines.lines_ahead(MAX_LINES).iter().map_while(|line| parse_down_line(line)));
     if parse_mon_count(before_quorum).is_some_and(|mon_count| mon_count > mons.len()) {
@@ -26,10 +31,10 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     }
 
     // If these lines come from a log, mark the quorum as assumed, because it may be out of date.
-    let is_from_log = line.contains("cluster [WRN]")
-        || line.contains("log [WRN]")
+    let is_from_log = down_line.contains("cluster [WRN]")
+        || down_line.contains("log [WRN]")
         || lines.lines_above(MAX_LINES).any(|line| line.contains("Health detail: "));
-    let is_modern = line.contains("v2:") || line.contains("v1:");
+    let is_modern = down_line.contains("v2:") || down_line.contains("v1:");
     Summary { command: "ceph health detail", mons, is_modern, is_quorum_assumed: is_from_log, ..Summary::default() }
         .finish()
 }
@@ -79,6 +84,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     }
 
     let messages: Vec<&str> = messages.iter().map(String::as_str).collect();
+    // The first message is the summary, so look for the first `is down` line after it.
     let result = (1..messages.len()).find_map(|index| parse_text(&LineCursor { lines: &messages, index }));
     Some(result.unwrap_or_else(|| Ok(quorum_with_unknown_members(node))))
 }

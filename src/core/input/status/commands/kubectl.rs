@@ -30,6 +30,7 @@ fn parse_row(line: &str) -> Option<ListedMon> {
     let Some((ready_count, total_count)) = first_column.split_once('/') else {
         return parse_service_row(name, columns);
     };
+    // After the ready count, a deployment has another number, and a pod has its status.
     if second_column.parse::<u8>().is_ok() {
         parse_deployment_row(name, ready_count, total_count)
     } else {
@@ -47,6 +48,7 @@ fn parse_service_row(name: &str, columns: &[&str]) -> Option<ListedMon> {
 }
 
 fn parse_deployment_row(name: &str, ready_count: &str, total_count: &str) -> Option<ListedMon> {
+    // Skip helper deployments, such as `rook-ceph-mon-a-canary`.
     if name.contains('-') {
         return None;
     }

@@ -132,7 +132,8 @@ impl<'a> LineCursor<'a> {
         self.lines_above(count).chain(self.lines_ahead(count).iter().copied())
     }
 
-    /// Parses consecutive table rows. Returns `None` unless the current line is the first row.
+    /// Parses consecutive table rows. Returns `None` unless the current line is the first row, so that each table is
+    /// parsed only once.
     pub(super) fn parse_rows(&self, parse_row: impl Fn(&str) -> Option<ListedMon>) -> Option<Vec<ListedMon>> {
         const MAX_ROWS: usize = 64;
         if self.lines_above(1).any(|line| parse_row(line).is_some()) {
@@ -158,6 +159,7 @@ fn parse_monmap(node: &Node<'_>) -> ParseResult {
     let nested_monmap = node.get("monmap");
     let monmap = nested_monmap.as_ref().unwrap_or(node);
     if let Some(mons) = monmap.get("mons") {
+        // Ranks are consecutive from 0, so a rank beyond the end of the list means that entries are missing.
         let max_rank = mons.items_or_self().filter_map(|mon| integer_field(&mon, "rank")).max();
         if max_rank.is_some_and(|max_rank| max_rank >= mons.items_or_self().count() as u64) {
             return Err(mons.error(Phrase::PrintedCutOff));

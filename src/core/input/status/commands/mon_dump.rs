@@ -8,6 +8,8 @@ use crate::text::Phrase;
 
 /// Maximum lines of one dump: enough for the header and every monitor, even if pasting added blank lines.
 const MAX_DUMP_LINES: usize = 80;
+/// How far apart the file name and the epoch can be in the output of `monmaptool --print`.
+const MAX_MONMAPTOOL_PREAMBLE_LINES: usize = 8;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     // Require one of these fields, because health output also has a `mons` list, which is not a monmap.
@@ -30,8 +32,11 @@ pub(super) fn parse_list(node: &Node<'_>) -> Option<ParseResult> {
 }
 
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    if !is_epoch_line(lines.current_line()) || lines.lines_above(8).any(|line| line.contains("monmaptool: monmap file"))
-    {
+    if !is_epoch_line(lines.current_line()) {
+        return None;
+    }
+    // Skip a monmap that `parse_monmaptool` has already parsed.
+    if lines.lines_above(MAX_MONMAPTOOL_PREAMBLE_LINES).any(|line| line.contains("monmaptool: monmap file")) {
         return None;
     }
     parse_dump_at(lines, 0)
@@ -39,7 +44,7 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
 
 /// Parses `monmaptool --print`, which prints the file name before the monmap.
 pub(super) fn parse_monmaptool(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    let offset = lines.lines_ahead(8).iter().position(|line| is_epoch_line(line))?;
+    let offset = lines.lines_ahead(MAX_MONMAPTOOL_PREAMBLE_LINES).iter().position(|line| is_epoch_line(line))?;
     let mut result = parse_dump_at(lines, offset)?;
     if let Ok(ParsedOutput { listing: Some(listing), .. }) = &mut result {
         listing.command = STORED_MAP_COMMANDS[0];
@@ -69,6 +74,7 @@ fn restore_line_breaks(line: &str) -> String {
     let mut words = line.split_whitespace().peekable();
     while let Some(word) = words.next() {
         let starts_member = is_rank_label(word) && words.peek().is_some_and(|addr| addr.contains(':'));
+        // Do not break `dumped monmap epoch 3`, which would then look like the first line of a dump.
         let starts_line = (starts_member || HEADER_KEYS.contains(&word)) && !text.ends_with("monmap");
         text.push(if starts_line { '\n' } else { ' ' });
         text.push_str(word);
@@ -80,6 +86,7 @@ fn is_rank_zero_line(line: &str) -> bool {
     line.trim_start().starts_with("0: ")
 }
 
+/// Whether the line ends with `epoch 3`, and so begins a dump. The message `dumped monmap epoch 3` does not count.
 fn is_epoch_line(line: &str) -> bool {
     let mut words = line.split_whitespace().rev();
     let ends_with_number = words.next().is_some_and(|word| word.parse::<u64>().is_ok());

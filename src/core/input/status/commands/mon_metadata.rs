@@ -9,6 +9,7 @@ use crate::mon::Release;
 use crate::scenario::syntax::Node;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
+    // Reject `ceph osd metadata`, which has similar fields.
     if node.get("osd_data").is_some() || node.items_or_self().any(|item| item.get("osd_data").is_some()) {
         return None;
     }
@@ -31,6 +32,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         }
     }
 
+    // Only the list form names every monitor. A single monitor's metadata contributes just its release.
     let mut result = if node.is_list() { summary.finish()? } else { Ok(ParsedOutput::default()) };
     if let Ok(output) = &mut result {
         output.observations.extend(views.iter().filter_map(release_observation));

@@ -6,6 +6,7 @@ use crate::input::status::import::{hint, parse_mon_stat};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
+/// Like `parse_text`, but accepts only the `monmap e1: …` form, so that the line is attributed to `ceph status`.
 pub(super) fn parse_ceph_status_line(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let output = parse_text(lines)?.ok()?;
     let is_ceph_status = output.listing.as_ref()?.command == "ceph status";

@@ -39,6 +39,8 @@ fn read_view(node: &Node<'_>, monmap: &Node<'_>) -> Option<View> {
 /// Adds the monitor's own status to `output`, and attributes all observations to that monitor.
 fn add_view(mut output: ParsedOutput, view: View) -> ParsedOutput {
     if let Some(state) = State::ALL.into_iter().find(|state| state.name() == view.state && *state != State::Down) {
+        // A monitor that is out of quorum may have an outdated monmap. Report it only in the `Answer` below, as that
+        // monitor's own view.
         if !state.in_quorum() {
             output.observations.retain(|observation| observation.fact == Fact::StretchMode);
         }

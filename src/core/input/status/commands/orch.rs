@@ -28,9 +28,11 @@ fn parse_ps_row(line: &str) -> Option<ListedMon> {
     let status = words.find(|word| !word.starts_with(['*', ':']) && !word.contains(':'))?;
     let is_up = match status {
         "running" | "starting" => true,
+        // `host` is the first word of `host is offline`.
         "stopped" | "error" | "unknown" | "host" => false,
         _ => return None,
     };
+    // Require the refresh time, such as `3m ago`, which distinguishes a row from other text about a monitor.
     if !line.contains("ago") {
         return None;
     }
@@ -71,6 +73,7 @@ pub(super) fn parse_ls_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
         return None;
     }
 
+    // Skip the parts of the placement that are not hosts, such as `count:3` or `label:mon`.
     let hosts = words.last()?.split(';').filter(|host| !host.contains(':'));
     let mons: Vec<ListedMon> = hosts.map(|host| ListedMon::new(host, None)).collect();
     if mons.len() < MIN_PLACEMENT_HOSTS {

@@ -9,6 +9,7 @@ const METADATA_METRIC: &str = "ceph_mon_metadata{";
 /// `ceph_mon_quorum_status{ceph_daemon="mon.a"} 1.0`.
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 200;
+    // Each monitor has a metadata line. Parse all of them once, at the first.
     if lines.lines_above(MAX_LINES).any(|line| line.contains(METADATA_METRIC)) {
         return None;
     }

@@ -32,14 +32,13 @@ fn continuation_lines<'a>(lines: &LineCursor<'a>) -> Vec<&'a str> {
 fn parse_wrapped_line(first_line: &str, continuations: &[&str]) -> Option<Summary> {
     let daemon_count: Option<usize> = first_line["mon: ".len()..].split(' ').next().and_then(|word| word.parse().ok());
 
-    // If the line breaks inside `, out of quorum`, do not mistake the fragment for a name.
-    let split_keyword =
-        [(", o", "ut"), (", ou", "t")].into_iter().find(|(first_half, _)| first_line.trim_end().ends_with(first_half));
-    if let Some((_, second_half)) = split_keyword {
-        if !continuations.first()?.starts_with(second_half) {
+    if let Some(missing_letters) = rest_of_split_keyword(first_line) {
+        // Joining with a space would turn the start of `out` into a name. Without its end, the line is truncated.
+        if !continuations.first()?.starts_with(missing_letters) {
             return None;
         }
     } else {
+        // First assume that the lines were wrapped between words.
         let summary = parse_members(&[first_line, &continuations.join(" ")].join(" "));
         if daemon_count.is_none_or(|count| count == summary.mons.len()) {
             return Some(summary);
@@ -49,6 +48,18 @@ fn parse_wrapped_line(first_line: &str, continuations: &[&str]) -> Option<Summar
     // Narrow terminals wrap inside names, so retry without spaces. If the count still differs, the line is truncated.
     let summary = parse_members(&join_split_words(first_line, continuations));
     (daemon_count == Some(summary.mons.len())).then_some(summary)
+}
+
+/// If `line` breaks inside the first word of `, out of quorum`, returns the rest of that word.
+fn rest_of_split_keyword(line: &str) -> Option<&'static str> {
+    let line = line.trim_end();
+    if line.ends_with(", o") {
+        Some("ut")
+    } else if line.ends_with(", ou") {
+        Some("t")
+    } else {
+        None
+    }
 }
 
 /// Joins the lines without spaces, except after a keyword.
@@ -68,6 +79,7 @@ fn parse_members(line: &str) -> Summary {
     if let Some(list) = text_after(line, ", quorum ")
         && !list.starts_with("of ")
     {
+        // Without an age, `, out of quorum` directly follows the names, and `out` would look like one more.
         mons.extend(parse_names(list, true).into_iter().take_while(|mon| mon.name != "out"));
     }
     if let Some(list) = text_after(line, "out of quorum: ") {
@@ -140,6 +152,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         ..Summary::default()
     };
     let monmap_size = integer_field(&monmap, "num_mons")? as usize;
+    // The monitors that are out of quorum have no names here, so the cluster cannot be simulated.
     if monmap_size != summary.mons.len() {
         let error = node.error(hint::for_json(node));
         return Some(Ok(ParsedOutput::without_listing(vec![summary.partial_quorum(monmap_size)], error)));

@@ -35,6 +35,7 @@ pub(crate) fn read_listing(doc: &Node<'_>) -> Result<Listing, DocError> {
     if doc.get("mons").is_some() {
         return read_monmap(doc, doc, "ceph mon dump");
     }
+    // `ceph status` also has `quorum_names`, and differs by its `health` field.
     let command = if doc.get("quorum_names").is_some() && doc.get("health").is_none() {
         "ceph quorum_status"
     } else if doc.get("state").is_some() && doc.get("rank").is_some() {

@@ -20,7 +20,7 @@ use crate::text::{Phrase, Said};
 /// The monitors and settings from one command's output. Fields that the output omits are `None` or empty.
 #[derive(Clone, Default)]
 pub(crate) struct Listing {
-    /// The command that printed the output; one of `COMMANDS`.
+    /// The command that printed the output; one of `IMPORT_COMMANDS`.
     pub command: &'static str,
     pub monmap_epoch: Option<u64>,
     pub fsid: Option<String>,

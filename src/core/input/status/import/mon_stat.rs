@@ -47,6 +47,7 @@ impl JoinedText {
         for word in lines.take(MAX_JOINED_BYTES).flat_map(|line| strip_quote_markers(line).split_whitespace()) {
             joined.text.push_str(word);
             joined.word_ends.push(joined.text.len());
+            // The fields after the monmap mostly repeat its names, so the monmap's length limits theirs.
             if word.contains('}') {
                 byte_limit = byte_limit.min(3 * joined.text.len() + MAX_TRAILER_BYTES);
             }
@@ -118,6 +119,7 @@ pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<List
     let line = lines[index];
     let brace_offset = match line.find("mons at {") {
         Some(start) => start + "mons at ".len(),
+        // `mons at` may be wrapped, or on an earlier line.
         None => line.find('{')?,
     };
     let before_brace = join_preceding_text(&lines[..index], &line[..brace_offset]);
@@ -142,6 +144,7 @@ pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<List
         return Some(Err(Phrase::PrintedCutOff.into()));
     }
 
+    // The ranks of a larger monmap may not fit a `RankSet`. `Listing::validate` rejects it later.
     if listing.mons.len() as u64 <= limits::MONS_MAX {
         parse_trailing_fields(&mut listing, &joined, fields);
     }
@@ -183,11 +186,13 @@ fn parse_trailing_fields(listing: &mut Listing, joined: &JoinedText, fields: &st
     let quorum = quorum.unwrap_or_default();
     sort_by_rank(&mut listing.mons, &quorum);
 
+    // Either sign suggests a strategy other than `classic`, but the output does not show which.
     let is_lowest_rank_passed_over = leader.zip(quorum.first()).is_some_and(|(leader, first)| leader != *first);
     if is_lowest_rank_passed_over || !listing.disallowed_leaders.is_empty() {
         listing.import_error = Some(with_advice(Phrase::PrintedNotClassic.into()));
     }
 
+    // Only modern releases print this field.
     if fields.starts_with("removed_ranks") {
         listing.edition = Edition::Modern;
     }
