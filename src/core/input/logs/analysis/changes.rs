@@ -42,8 +42,11 @@ pub(in crate::input) fn find(
 }
 
 fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
-    if incident.kind != Kind::Monmap || incident.certainty == Sure::Unknown || incident.number == STARTED_AFTER_REMOVAL
-    {
+    if incident.kind != Kind::Monmap {
+        return None;
+    }
+    // Skip a command that had no visible effect, and a start that only shows an earlier removal.
+    if incident.certainty == Sure::Unknown || incident.number == STARTED_AFTER_REMOVAL {
         return None;
     }
 
@@ -122,22 +125,11 @@ fn ongoing_outage(merged_log: &MergedLog, events: &[MergedEvent], monitor: usize
         |event: &&MergedEvent| event.mon == monitor && (event.kind.is_timeout() || started_round(event).is_some());
     let attempts = events.iter().filter(is_attempt);
     let last_attempt = attempts.clone().next_back()?;
+    let first_attempt = start_of_final_attempts(attempts, log_end)?;
 
-    let mut first_attempt: Option<&MergedEvent> = None;
-    for event in attempts.rev() {
-        // Stop searching backward at a timeout, because the monitor was in a quorum until then.
-        if event.kind.is_timeout() {
-            first_attempt = Some(event);
-            break;
-        }
-        let next_at = first_attempt.map_or(log_end, |next| next.at);
-        if next_at.since(event.at) > MAX_ROUND_US {
-            break;
-        }
-        first_attempt = Some(event);
-    }
-    let first_attempt = first_attempt?;
-    if !last_attempt.kind.is_timeout() && last_attempt.at.since(first_attempt.at) < MIN_FAILED_ELECTION_US {
+    // A timeout with no later round means that the monitor is probing. A few rounds may be an ordinary election.
+    let is_probing = last_attempt.kind.is_timeout();
+    if !is_probing && last_attempt.at.since(first_attempt.at) < MIN_FAILED_ELECTION_US {
         return None;
     }
 
@@ -147,4 +139,25 @@ fn ongoing_outage(merged_log: &MergedLog, events: &[MergedEvent], monitor: usize
         period: Period { first: first_attempt.at, last: log_end },
         line_index: first_attempt.line,
     })
+}
+
+/// Returns the first of the `attempts` (timeouts and rounds) that continue until `log_end` with no sign of a quorum.
+fn start_of_final_attempts<'a>(
+    attempts: impl DoubleEndedIterator<Item = &'a MergedEvent>,
+    log_end: Instant,
+) -> Option<&'a MergedEvent> {
+    let mut first_attempt: Option<&MergedEvent> = None;
+    for event in attempts.rev() {
+        // Stop searching backward at a timeout, because the monitor was in a quorum until then.
+        if event.kind.is_timeout() {
+            return Some(event);
+        }
+        // A round that was not retried in time may have ended in a quorum.
+        let next_at = first_attempt.map_or(log_end, |next| next.at);
+        if next_at.since(event.at) > MAX_ROUND_US {
+            break;
+        }
+        first_attempt = Some(event);
+    }
+    first_attempt
 }

@@ -51,6 +51,7 @@ pub(in crate::input) fn align(merged_log: &mut MergedLog) -> Vec<Clock> {
     let skew_us_of = |monitor: usize| skew_us_by_mon.get(&monitor).copied().unwrap_or_default();
     let mut clocks = align_by_messages(merged_log);
 
+    // The offsets were measured after the skew that Ceph reported was removed, so add that skew back.
     let reference_skew_us = clocks.first().map_or(0, |clock| skew_us_of(clock.monitor));
     for clock in clocks.iter_mut().filter(|clock| skew_us_of(clock.monitor) != reference_skew_us) {
         let ahead_us = clock.ahead.unwrap_or_default() + skew_us_of(clock.monitor) - reference_skew_us;
@@ -85,29 +86,36 @@ fn retime_near_victory(merged_log: &MergedLog, victory: &Victory, new_times: &mu
     // Once a monitor starts a later round, all its lines with this timestamp follow, including its own victory.
     let mut mons_ahead = BTreeSet::new();
     for (index, event) in (start_index..).zip(nearby_events.iter().take(100)) {
-        let order = started_round(event).zip(victory.epoch).map(|(round, epoch)| round.cmp(&epoch));
+        let epoch_order = started_round(event).zip(victory.epoch).map(|(round, epoch)| round.cmp(&epoch));
+        // A monitor logs its election call just before the round, so the two lines move together.
         let previous_index = (start_index..index).rfind(|other| events[*other].mon == event.mon);
         let call_index = previous_index.filter(|previous| events[*previous].kind == EventKind::ElectionCall);
 
-        if order == Some(Ordering::Less) && event.at > victory.at && victory.quorum.contains(&event.mon) {
+        // A member's round with an older epoch led to the victory, so it cannot have come later.
+        if epoch_order == Some(Ordering::Less) && event.at > victory.at && victory.quorum.contains(&event.mon) {
             if let Some(call_index) = call_index {
                 new_times.insert(call_index, victory.at.plus(-1));
             }
             new_times.insert(index, victory.at.plus(-1));
-        } else if event.at.since(victory.at) <= MAX_TIE_US && Some(event.mon) != victory.winner {
-            let mut delay = |index: usize| {
-                let at = new_times.entry(index).or_insert(events[index].at);
-                *at = at.plus(1);
-            };
-            if order == Some(Ordering::Greater)
-                && mons_ahead.insert(event.mon)
-                && let Some(call_index) = call_index
-            {
-                delay(call_index);
-            }
-            if mons_ahead.contains(&event.mon) {
-                delay(index);
-            }
+            continue;
+        }
+
+        // Only another monitor's line with the victory's timestamp can need a delay. The winner's lines are in order.
+        if event.at.since(victory.at) > MAX_TIE_US || Some(event.mon) == victory.winner {
+            continue;
+        }
+        let mut delay = |index: usize| {
+            let at = new_times.entry(index).or_insert(events[index].at);
+            *at = at.plus(1);
+        };
+        if epoch_order == Some(Ordering::Greater)
+            && mons_ahead.insert(event.mon)
+            && let Some(call_index) = call_index
+        {
+            delay(call_index);
+        }
+        if mons_ahead.contains(&event.mon) {
+            delay(index);
         }
     }
 }

@@ -102,6 +102,7 @@ impl Episode {
         let to = incidents.iter().map(|incident| incident.when.to).max()?;
         Some(Self {
             when: When { from, to },
+            // The maximum is the least certain.
             certainty: incidents.iter().map(|incident| incident.certainty).max()?,
             lines: evidence_lines(incidents.iter().rev().flat_map(|incident| &incident.lines)),
             line_count: incidents.iter().map(|incident| incident.lines.len()).sum(),

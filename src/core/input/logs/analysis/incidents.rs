@@ -302,6 +302,7 @@ fn add_or_merge(incidents: &mut Vec<Incident>, incident: Incident, event: &Merge
     };
 
     match incident.kind {
+        // Replace systemd's record of the start with the later one.
         Kind::Restart => *earlier = incident,
         Kind::LateLease | Kind::OtherCluster => {
             earlier.lines.push(event.line);
@@ -311,13 +312,17 @@ fn add_or_merge(incidents: &mut Vec<Incident>, incident: Incident, event: &Merge
     }
 }
 
+/// Whether `later`, which closely follows `earlier`, is another log line about the same incident.
 fn is_same_incident(earlier: &Incident, later: &Incident) -> bool {
     let has_same_monitors = earlier.monitors == later.monitors;
     let has_same_kind = earlier.kind == later.kind;
     match later.kind {
+        // systemd logs a start before the monitor does. Two starts that the monitor logged are separate.
         Kind::Restart => has_same_monitors && has_same_kind && earlier.number == STARTED_BY_SYSTEMD,
         Kind::Writes => has_same_kind,
+        // A monitor with a full disk shuts itself down or crashes.
         Kind::Shutdown | Kind::Crash => has_same_monitors && (has_same_kind || earlier.kind == Kind::DiskFull),
+        // systemd also reports an exit that the monitor has explained, or that follows its removal from the monmap.
         Kind::Stop => has_same_monitors && (earlier.kind.is_exit() || earlier.kind == Kind::Monmap),
         Kind::LateLease | Kind::OtherCluster => has_same_monitors && has_same_kind,
         _ => has_same_monitors && has_same_kind && earlier.number == later.number,

@@ -1,7 +1,7 @@
 //! Detects broken links: pairs of running monitors that cannot reach each other.
 
 use crate::input::logs::analysis::incidents::{Incident, SECOND, shows_mon_running};
-use crate::input::logs::analysis::losses::DetectionDelay;
+use crate::input::logs::analysis::losses::{DetectionDelay, MAX_RECONNECT_DELAY_US};
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories::started_round;
 use crate::input::logs::model::{Election, Kind, Reason, Sure, When};
@@ -27,6 +27,7 @@ pub(in crate::input) fn find(merged_log: &MergedLog, elections: &[Election]) -> 
         }
         link.endpoints.sort_unstable();
 
+        // Add the election to an incident for the same link, unless that link had recovered.
         if let Some(known) =
             incidents.iter_mut().rfind(|known| known.kind == Kind::BrokenLink && known.monitors == link.endpoints)
             && known.resolved_at.is_none_or(|until| election.victory_or_start() <= until)
@@ -74,15 +75,18 @@ fn detect_link<'a>(merged_log: &MergedLog, elections: &[&'a Election]) -> Option
     }
 
     let endpoints = outsider_link(merged_log, elections)?;
-    let lacks_endpoint = |earlier: &Election| endpoints.iter().any(|mon| !earlier.known_members().contains(mon));
-    let is_in_storm = |earlier: &&Election| {
-        lacks_endpoint(earlier)
-            && !earlier.is_initial_quorum()
-            && election.at.since(earlier.at) <= 2 * MAX_LEADER_SWAP_US
-    };
-    let earlier_elections = elections.iter().copied().rev().skip(1).take(10);
-    let first_affected = earlier_elections.take_while(is_in_storm).last().unwrap_or(previous);
+    let first_affected = storm_start(elections, &endpoints).unwrap_or(previous);
     Some(BrokenLink { endpoints, first_affected })
+}
+
+/// Returns the first of the consecutive elections, shortly before the last one, whose quorum lacks one of `endpoints`.
+fn storm_start<'a>(elections: &[&'a Election], endpoints: &[usize]) -> Option<&'a Election> {
+    let (latest, earlier_elections) = elections.split_last()?;
+    let is_in_storm = |election: &&Election| {
+        let lacks_endpoint = endpoints.iter().any(|mon| !election.known_members().contains(mon));
+        lacks_endpoint && !election.is_initial_quorum() && latest.at.since(election.at) <= 2 * MAX_LEADER_SWAP_US
+    };
+    earlier_elections.iter().copied().rev().take(10).take_while(is_in_storm).last()
 }
 
 /// Returns the period in which the link must have failed.
@@ -95,7 +99,7 @@ fn failure_window(merged_log: &MergedLog, first_affected: &Election) -> When {
 
 fn recovery_incident(endpoints: Vec<usize>, broken_at: Instant, recovery: &Election) -> Incident {
     let recovered_at = recovery.victory_or_start();
-    let when = When { from: recovered_at.plus(-75 * SECOND).max(broken_at), to: recovered_at };
+    let when = When { from: recovered_at.plus(-MAX_RECONNECT_DELAY_US).max(broken_at), to: recovered_at };
     Incident { lines: recovery.lines.clone(), ..Incident::new(Kind::Back, endpoints, when, Sure::Concluded) }
 }
 
@@ -165,6 +169,7 @@ fn outsider_link(merged_log: &MergedLog, elections: &[&Election]) -> Option<Vec<
         return None;
     }
 
+    // An epoch beyond the outsider's own previous round can only have come from another monitor.
     let last_seen_epoch = opening_round(merged_log, third, outsider)?.number;
     let previous_round = started_round(opening_round(merged_log, second, outsider)?)?;
     (last_seen_epoch > previous_round).then(|| vec![leader, outsider])
@@ -184,7 +189,9 @@ fn opening_round<'a>(merged_log: &'a MergedLog, election: &Election, mon: usize)
 fn single_peon_timeout(merged_log: &MergedLog, previous: &Election, election: &Election) -> Option<Vec<usize>> {
     let leader = previous.won_by?;
     let previous_quorum = previous.known_members();
-    if election.reason != Reason::Lease || !election.known_members().contains(&leader) || previous_quorum.len() < 3 {
+    // Only a second peon can show that the leader kept sending leases.
+    let has_several_peons = previous_quorum.len() >= 3;
+    if election.reason != Reason::Lease || !election.known_members().contains(&leader) || !has_several_peons {
         return None;
     }
 

@@ -23,7 +23,7 @@ const MAX_REJOIN_DELAY_US: i64 = 12 * SECOND;
 /// Maximum time between the timeouts that fire on the two sides of a network fault.
 const MAX_TIMEOUT_SPREAD_US: i64 = 8 * SECOND;
 /// Maximum time for monitors to reconnect after a link is repaired.
-const MAX_RECONNECT_DELAY_US: i64 = 75 * SECOND;
+pub(super) const MAX_RECONNECT_DELAY_US: i64 = 75 * SECOND;
 
 /// The bounds on the time from a failure to its detection.
 #[derive(Clone, Copy)]
@@ -89,6 +89,12 @@ fn overlaps_broken_link(when: When, broken_links: &IncidentIndex<'_>) -> bool {
     broken_links
         .recently_ended(when.to.plus(MAX_TIMEOUT_SPREAD_US))
         .any(|link| when.to >= link.when.from && link.resolved_at.is_none_or(|until| when.from <= until))
+}
+
+/// Whether `mon` is not in the election's quorum, and its removal from `monmap` does not explain that.
+fn is_missing_from_quorum(mon: usize, election: &Election, monmap: Option<&[usize]>) -> bool {
+    let is_removed = election.reason == Reason::Monmap && monmap.is_some_and(|members| !members.contains(&mon));
+    !election.known_members().contains(&mon) && !is_removed
 }
 
 /// Converts monitors' absences from the quorum into incidents.
@@ -157,6 +163,8 @@ impl<'a> AbsenceTracker<'a> {
 
     /// The members of the previous quorum that are not in this one, or that restarted during the election.
     fn missing_members(&self, previous: Option<&Election>, election: &Election) -> Vec<usize> {
+        // If no earlier election was logged, the previous quorum may be a guess. Rely on it only if the reason for this
+        // election is consistent with a failure.
         let is_previous_logged = previous.is_some_and(|previous| !previous.is_initial_quorum());
         let may_follow_failure =
             matches!(election.reason, Reason::Unknown | Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout);
@@ -166,27 +174,20 @@ impl<'a> AbsenceTracker<'a> {
 
         let election_end = election.victory_or_start();
         let monmap = self.merged_log.monmap_after(election_end).map(|monmap| self.merged_log.listed_mons(monmap));
-        let is_removed =
-            |mon| election.reason == Reason::Monmap && monmap.is_some_and(|members| !members.contains(&mon));
-        let is_missing = |mon| !election.known_members().contains(&mon) && !is_removed(mon);
-        let has_started = |mon| self.find_start(mon, Instant(i64::MIN), election_end).is_some();
+        // A monitor that has just started was down when the logs began, so it never left the quorum.
+        let was_initially_down =
+            |mon| !is_previous_logged && self.find_start(mon, Instant(i64::MIN), election_end).is_some();
+        let has_left = |mon| is_missing_from_quorum(mon, election, monmap) && !was_initially_down(mon);
 
         let Some(previous) = previous else {
             // The previous quorum is unknown, so assume that it included every member of the monmap.
             let may_be_added_later = |mon| monmap.is_none() && self.may_be_added_after(mon, election_end);
             let mut mons = victories::monmap_members(self.merged_log, election_end);
-            mons.retain(|&mon| is_missing(mon) && !has_started(mon) && !may_be_added_later(mon));
+            mons.retain(|&mon| has_left(mon) && !may_be_added_later(mon));
             return mons;
         };
-
-        // Exclude a monitor that has just started: it was down when the logs began, so it never left the quorum.
-        let was_initially_down = |mon| previous.is_initial_quorum() && has_started(mon);
         let members = previous.known_members().iter().copied();
-        members
-            .filter(|&mon| {
-                self.has_restarted_after_timeout(mon, election) || (is_missing(mon) && !was_initially_down(mon))
-            })
-            .collect()
+        members.filter(|&mon| self.has_restarted_after_timeout(mon, election) || has_left(mon)).collect()
     }
 
     fn has_restarted_after_timeout(&self, mon: usize, election: &Election) -> bool {
@@ -204,6 +205,7 @@ impl<'a> AbsenceTracker<'a> {
 
     /// Detects a leader that failed after the last election, when too few monitors remained to hold another.
     fn final_leader_loss(&self, last_decided: &Election, last_election: Option<&Election>) -> Option<Absence> {
+        // An election with no known quorum followed, so `last_decided` does not describe the end of the logs.
         if last_election.is_some_and(|election| election.quorum.is_none()) {
             return None;
         }
@@ -226,6 +228,7 @@ impl<'a> AbsenceTracker<'a> {
         let events = self.merged_log.between(previous_won_at.plus(1), election_end);
         let was_leader = match previous {
             Some(previous) => previous.won_by == Some(mon),
+            // A lease timeout means that the peons lost their leader, so assume that it was this monitor.
             None => events.iter().any(|event| event.kind == EventKind::LeaseTimeout),
         };
         let after_previous_victory = |window: When| When {
@@ -340,6 +343,7 @@ impl<'a> AbsenceTracker<'a> {
                 continue;
             }
 
+            // Do not report a healthy monitor that only missed one election and rejoined in the next.
             let is_isolated = self.is_isolated(absence);
             let is_brief = returned_at.since(absence.detected_at) < MAX_REJOIN_DELAY_US;
             let may_be_healthy = !absence.is_failure_detected || self.kept_running(absence, election);
@@ -366,6 +370,7 @@ impl<'a> AbsenceTracker<'a> {
         let returned_at = election.victory_or_start();
         let reconnect_window =
             When { from: absence.failure_window.to.max(election.at.plus(-MAX_RECONNECT_DELAY_US)), to: returned_at };
+        // Leave the cause unknown if the logs have too little detail, or if the process may have exited.
         if !self.are_rounds_logged || self.may_have_exited(absence, returned_at) {
             return (Kind::Lost, reconnect_window);
         }
@@ -373,6 +378,7 @@ impl<'a> AbsenceTracker<'a> {
             return (Kind::CutOff, reconnect_window);
         }
 
+        // A monitor that logged nothing while absent, and then continued without a restart, was hung.
         let has_log = self.merged_log.mons[absence.mon].log.is_some();
         let first_activity = self
             .events_of(absence.mon, absence.detected_at, returned_at)
@@ -422,6 +428,7 @@ impl<'a> AbsenceTracker<'a> {
             return Some(absence.to_incident(Kind::CutOff, failure_window, None));
         }
 
+        // A log that ends before the failure was detected suggests that the process stopped.
         if let Some((_, log_end)) = self.merged_log.mons[mon].log
             && log_end <= detected_at
         {

@@ -181,6 +181,7 @@ impl<'a> MonitorResolver<'a> {
     }
 
     fn resolve_list(&mut self, event: &Event) -> Vec<usize> {
+        // A write burst's list holds its command, not monitors.
         if event.kind == EventKind::WriteBurst {
             return Vec::new();
         }
@@ -414,6 +415,7 @@ impl<'a> Neighborhood<'a> {
     /// Detects an exact copy of a line, from a second file or from the recent events in a crash report.
     fn has_exact_copy(&self) -> bool {
         let event = self.event;
+        // A late entry has only its arrival time, which different entries can share.
         if event.provenance == Provenance::Late {
             return false;
         }
@@ -461,8 +463,8 @@ fn backdate_late_calls(merged_log: &mut MergedLog) {
     // Track the last two victories that the winners logged, and the time of each election's first call.
     let mut last_victory: Option<MergedEvent> = None;
     let mut previous_victory: Option<MergedEvent> = None;
-    let mut first_call_at = None;
-    let mut next_first_call_at = None;
+    let mut won_election_start = None;
+    let mut next_election_start = None;
     let mut needs_sort = false;
 
     for index in 0..merged_log.events.len() {
@@ -471,19 +473,21 @@ fn backdate_late_calls(merged_log: &mut MergedLog) {
             (EventKind::NewLeader, Provenance::Own) => {
                 previous_victory = last_victory;
                 last_victory = Some(event);
-                first_call_at = next_first_call_at.take();
+                won_election_start = next_election_start.take();
             }
             (EventKind::ElectionCall, Provenance::Own) => {
-                next_first_call_at.get_or_insert(event.at);
+                next_election_start.get_or_insert(event.at);
             }
             (EventKind::ElectionCall, Provenance::Late) => {
                 let Some(victory) = last_victory else { continue };
                 if event.at.since(victory.at) > MAX_CLUSTER_LOG_DELAY_US {
                     continue;
                 }
+                // A monitor that was out of quorum probably started the election. Any other call only has to precede
+                // the victory.
                 let was_out_of_quorum =
                     previous_victory.is_some_and(|previous| !merged_log.listed_mons(&previous).contains(&event.mon));
-                merged_log.events[index].at = match first_call_at {
+                merged_log.events[index].at = match won_election_start {
                     Some(called_at) if was_out_of_quorum => called_at,
                     _ => victory.at,
                 };
@@ -494,6 +498,7 @@ fn backdate_late_calls(merged_log: &mut MergedLog) {
     }
 
     if needs_sort {
+        // Put each moved call before the event whose time it took.
         merged_log.events.sort_by_key(|event| (event.at, event.provenance != Provenance::Late));
     }
 }

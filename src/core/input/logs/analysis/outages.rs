@@ -16,6 +16,7 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
     let mut outages: Vec<Outage> = Vec::new();
     let mut previous_end = Instant(i64::MIN);
     let mut previous_leader = None;
+    // Skip the initial quorum and the victories with no logged call, which show no start of an outage.
     for election in elections.iter().filter(|election| !election.called_by.is_empty()) {
         let failed_at = match election.reason {
             // The previous leader never finished Paxos recovery, so the previous outage continues.
@@ -34,7 +35,8 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
         previous_end = end;
         previous_leader = election.won_by;
 
-        if election.won_at.is_none() && election.rounds > 1 && !election.is_decided() {
+        let is_still_retrying = election.won_at.is_none() && election.rounds > 1 && !election.is_decided();
+        if is_still_retrying {
             add_or_extend(&mut outages, Outage { from, to: None });
             continue;
         }
@@ -45,6 +47,7 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
         add_or_extend(&mut outages, Outage { from, to: Some(end) });
     }
 
+    // A stall that lasts to the end of the logs is an outage that no election reveals.
     if let Some(stall) = stalls.last()
         && stall.until.is_none()
         && outages.last().is_none_or(|last_outage| last_outage.to.is_some())
@@ -61,6 +64,7 @@ fn add_or_extend(outages: &mut Vec<Outage>, outage: Outage) {
     {
         last.to = match (last.to, outage.to) {
             (Some(last_end), Some(end)) => Some(last_end.max(end)),
+            // If either outage has no end, the later one shows whether the quorum returned.
             (_, end) => end,
         };
     } else {

@@ -36,6 +36,8 @@ pub(in crate::input) fn find(merged_log: &MergedLog) -> Vec<Incident> {
     periods.flat_map(|warnings| find_in_period(merged_log, warnings)).collect()
 }
 
+/// Attributes one period's warnings to monitors. Each monitor is in at most one incident, and those with no measured
+/// offset share the last.
 fn find_in_period(merged_log: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
     let mut handled_mons: BTreeSet<usize> = BTreeSet::new();
@@ -46,6 +48,7 @@ fn find_in_period(merged_log: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Inci
             && handled_mons.insert(reporter)
         {
             incidents.push(skew_incident(merged_log, warnings, vec![reporter], Some(skew)));
+            // The reporter's clock explains the offsets of all its peers.
             handled_mons.extend(skew_by_peer.keys());
         }
 
@@ -73,7 +76,9 @@ fn find_in_period(merged_log: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Inci
 /// the same offset, the reporter's clock is the wrong one.
 fn reporter_skew(merged_log: &MergedLog, skew_by_peer: &BTreeMap<usize, Skew>) -> Option<Skew> {
     let member_count = merged_log.mons.iter().filter(|mon| mon.is_member()).count();
-    if skew_by_peer.len() < 2 || skew_by_peer.len() + 1 < member_count {
+    let are_all_peers_skewed = skew_by_peer.len() + 1 >= member_count;
+    // With a single peer, either clock could be the wrong one.
+    if skew_by_peer.len() < 2 || !are_all_peers_skewed {
         return None;
     }
 

@@ -158,6 +158,7 @@ impl Anchors {
         if let Some(zoned_rounds) = self.rounds_by_host.get(&None) {
             return Some(zoned_rounds);
         }
+        // Search in reverse, so that the first host wins a tie.
         self.rounds_by_host.values().rev().max_by_key(|rounds| {
             self.rounds_by_host.values().filter(|other| zone_difference(rounds, other) == Some(0)).count()
         })

@@ -11,6 +11,12 @@ use crate::input::logs::parse::instant::Instant;
 const MAX_VICTORY_SPREAD_US: i64 = 500_000;
 /// Maximum delay between an election and the resulting health update.
 const MAX_HEALTH_DELAY_US: i64 = 60_000_000;
+/// Maximum time by which a peon's report of a victory can follow the first report.
+const MAX_PEON_REPORT_DELAY_US: i64 = 5_000_000;
+/// How long after an election call a commit may still come from the old leader.
+const MAX_OLD_COMMIT_DELAY_US: i64 = 15_000_000;
+/// Maximum gap between two calls that are attributed to the same election, if nothing else is logged.
+const MAX_CALL_GAP_US: i64 = 60_000_000;
 
 /// The outcome of an election that a monitor won.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -99,9 +105,11 @@ fn record_win(
     let logged_epoch = (event.kind == EventKind::WinElection).then_some(event.number);
     // The winner starts a round before each victory. Without a new round, this line repeats the previous victory.
     let round = round_by_mon.remove(&event.mon);
-    // A standalone monitor needs no votes, so its epoch rises by only one per election.
-    let epoch_increment = u32::from(merged_log.mons.len() > 1 || round == Some(1));
-    let epoch = logged_epoch.or(round.map(|round| round.saturating_add(epoch_increment)));
+    // A victory normally has the epoch after its round's. A standalone monitor needs no votes, so after its first boot
+    // (round 1), its epoch rises by only one per election.
+    let is_standalone_reelection = merged_log.mons.len() <= 1 && round != Some(1);
+    let inferred_epoch = if is_standalone_reelection { round } else { round.map(|round| round.saturating_add(1)) };
+    let epoch = logged_epoch.or(inferred_epoch);
 
     let same_victory = recent_wins(victories, event.mon, event.at, MAX_VICTORY_SPREAD_US).find(|victory| {
         // Match a victory that only peons have reported so far, because they may log it before the winner does.
@@ -152,7 +160,7 @@ fn record_peon_report(merged_log: &MergedLog, event: &MergedEvent, victories: &m
     let epoch = event.number.saturating_add(event.number % 2);
     let quorum = merged_log.listed_mons(event).to_vec();
 
-    let same_victory = recent_wins(victories, winner, event.at, 10 * MAX_VICTORY_SPREAD_US)
+    let same_victory = recent_wins(victories, winner, event.at, MAX_PEON_REPORT_DELAY_US)
         .find(|victory| victory.may_have_epoch(epoch));
     if let Some(victory) = same_victory {
         victory.epoch = Some(epoch);
@@ -238,10 +246,11 @@ fn infer_from_commits(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Vict
 
         let (earlier_victories, later_victories) =
             victories.split_at(victories.partition_point(|victory| victory.at < call.at));
+        // Ignore a call from outside the quorum, because it need not end that quorum.
         let is_caller_out_of_quorum =
             earlier_victories.last().is_some_and(|last| last.is_announced && !last.quorum.contains(&call.mon));
         // Ignore a commit soon after the call: the old leader may commit once more before the proposal reaches it.
-        let is_commit_explained = event.at.since(call.at) < MAX_HEALTH_DELAY_US / 4
+        let is_commit_explained = event.at.since(call.at) < MAX_OLD_COMMIT_DELAY_US
             || later_victories.first().is_some_and(|next| next.at <= event.at);
         if !is_caller_out_of_quorum && !is_commit_explained {
             inferred_victories.push(Victory { winner: Some(event.mon), ..Victory::inferred(call.at.plus(1)) });
@@ -261,7 +270,7 @@ fn infer_from_call_gaps(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Vi
 
     calls
         .windows(2)
-        .filter(|pair| pair[1].at.since(pair[0].at) > MAX_HEALTH_DELAY_US)
+        .filter(|pair| pair[1].at.since(pair[0].at) > MAX_CALL_GAP_US)
         .map(|pair| Victory::inferred(pair[0].at.plus(1)))
         .collect()
 }
@@ -275,6 +284,7 @@ pub(in crate::input) fn monmap_members(merged_log: &MergedLog, at: Instant) -> V
         .find(|event| matches!(event.kind, EventKind::Monmap | EventKind::MonDown | EventKind::MonDownCleared));
     let is_in_monmap = |mon: &usize| match membership_event {
         Some(event) if event.kind == EventKind::Monmap => merged_log.listed_mons(event).contains(mon),
+        // A health check states the number of members, which excludes the higher ranks.
         Some(event) => merged_log.mons[*mon].first_rank.is_none_or(|rank| u32::from(rank) < event.number),
         None => true,
     };
@@ -324,6 +334,7 @@ pub(in crate::input) fn initial_quorum(merged_log: &MergedLog, victories: &[Vict
         .take_while(|event| event.at.since(first_victory.at) <= MAX_HEALTH_DELAY_US)
         .take(1_000)
         .find(|event| matches!(event.kind, EventKind::MonDownCleared | EventKind::MonDown));
+    // Only a leader has these two timeouts.
     let timed_out_leader = earlier_events
         .iter()
         .find(|event| matches!(event.kind, EventKind::LeaseAckTimeout | EventKind::AcceptTimeout))
@@ -334,6 +345,7 @@ pub(in crate::input) fn initial_quorum(merged_log: &MergedLog, victories: &[Vict
         return None;
     }
 
+    // A cleared `MON_DOWN` check lists the previous quorum.
     let quorum = match health_check {
         Some(event) if event.kind == EventKind::MonDownCleared => merged_log.listed_mons(event).to_vec(),
         _ => guess_initial_members(merged_log, first_victory, earlier_events, timed_out_leader),
