@@ -61,6 +61,7 @@ impl<'a> Cluster<'a> {
             .collect();
         let inputs = VerdictInputs { observations, monitors: &monitors, monmap, logs_end, standalone_monitors };
         let verdict = quorum::determine_verdict(&inputs, conflicts);
+        // The verdict may have found more conflicts.
         conflict::discard_disputed_replies(&verdict.conflicts, &mut monitors);
 
         let quorum = verdict.current_quorum();
@@ -97,6 +98,7 @@ impl<'a> Cluster<'a> {
             return false;
         }
         if is_rank(monitor.name) {
+            // A rank may be the same monitor as one of the names, unless it is known to be in or out of quorum.
             let has_names = self.monitors.iter().any(|other| !is_rank(other.name) && !other.name.is_empty());
             return !has_names || monitor.in_quorum.is_some();
         }
@@ -114,14 +116,15 @@ impl<'a> Cluster<'a> {
             return false;
         }
 
-        let mut lines = monitor.messages(&[Message::OutOfQuorum]);
-        lines.retain(|check| !is_check_cleared(self.observations, check, "MON_DOWN"));
+        // `MON_DOWN` lists only members. The monitor's own state is weaker evidence, and cannot override status output.
+        let mut signs_of_membership = monitor.messages(&[Message::OutOfQuorum]);
+        signs_of_membership.retain(|check| !is_check_cleared(self.observations, check, "MON_DOWN"));
         if quorum.is_from_log()
             && let Some((state_evidence, _)) = monitor.state()
         {
-            lines.push(state_evidence);
+            signs_of_membership.push(state_evidence);
         }
-        lines.iter().all(|line| quorum.observation.is_after(line))
+        signs_of_membership.iter().all(|line| quorum.observation.is_after(line))
     }
 
     pub fn has_quorum(&self) -> bool {
@@ -161,8 +164,8 @@ impl<'a> Cluster<'a> {
         [chosen_map].into_iter().chain(current_maps).find_map(|monmap| monmap.member(name)?.address.as_deref())
     }
 
-    /// Returns the disallowed leaders and the output that lists them. Only output with the current monmap is
-    /// considered.
+    /// Returns the disallowed leaders and the output that lists them. The list may be empty; `None` means that it is
+    /// unknown. Only output with the current monmap is considered.
     pub fn disallowed_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
         let chosen_map = self.monmap?;
         let is_current = |monmap: &Monmap| {
@@ -253,7 +256,8 @@ fn find_monitor_names<'a>(observations: &'a [Observation], monmap: Option<&'a Mo
     (names, unrelated_names)
 }
 
-/// Returns the monitors that `quorum` does not list, but that may not be missing from it.
+/// Returns the monitors that `quorum` does not list, but that cannot be reported as out of quorum: they may have been
+/// removed, or may be the same monitor as another entry, once by name and once by rank.
 fn find_ambiguous<'a>(
     evidence: &Evidence,
     quorum: &QuorumClaim<'_>,
@@ -267,11 +271,14 @@ fn find_ambiguous<'a>(
     if is_summary_after_removal(quorum, monmap) {
         return outsiders.collect();
     }
+
+    // If the quorum lists ranks, any name without a known rank may be one of them.
     if quorum.members.iter().any(|name| is_rank(name)) {
         return outsiders.filter(|name| unranked.iter().any(|other| other == name)).collect();
     }
 
-    // Each monitor without a rank accounts for one unresolved rank. If it is in the quorum, any rank may be too.
+    // Each monitor without a rank accounts for one unresolved rank. If it is in the quorum, any rank may be too. Status
+    // output with a monmap names the members, so a rank adds nothing to it.
     let ranks = outsiders.filter(|name| is_rank(name));
     let is_status_with_monmap = !quorum.is_from_log() && monmap.is_some();
     if is_status_with_monmap || unranked.iter().any(|name| quorum.contains(name)) {

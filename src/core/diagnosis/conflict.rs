@@ -142,7 +142,7 @@ fn assumed_members<'a, 'b>(
     observations: &[Observation],
 ) -> Vec<&'b Monitor<'a>> {
     // Output without a member list is assumed to include every monitor if it is healthy, or if at least half of the
-    // monitors have failed.
+    // monitors have failed, in which case any majority includes a failed monitor.
     if quorum.members.is_empty() {
         let failed_count =
             monitors.iter().filter(|monitor| last_replies(monitor).into_iter().any(is_failed_or_out_of_quorum)).count();
@@ -150,6 +150,7 @@ fn assumed_members<'a, 'b>(
         return if includes_all { monitors.iter().collect() } else { Vec::new() };
     }
 
+    // An unnamed monitor is known to be a member only if the quorum includes every monitor.
     let is_complete = quorum.size == Some(quorum.members.len());
     let is_member = |name: &str| if name.is_empty() { is_complete } else { quorum.contains(name) };
     monitors.iter().filter(|monitor| is_member(monitor.name)).collect()
@@ -302,8 +303,11 @@ fn find_in_logs<'a>(
 
     let departures: Vec<_> =
         members.iter().filter_map(|member| find_departure(member, last_election.as_ref())).collect();
-    let member_count = quorum.members.len().max(members.len()).max(2);
+    let member_count = quorum.members.len().max(members.len());
     let lacks_majority = 2 * departures.len() >= member_count;
+
+    // With both epochs, the status is from no later than the last logged election, so any departure contradicts it.
+    // Without them, the exits of a minority are assumed to be older than the status.
     let departure = if epochs.is_some() || lacks_majority {
         departures.first()?
     } else {

@@ -107,6 +107,7 @@ impl History<'_, '_> {
 
         match kind {
             FailureKind::Exit if self.log.is_superseded(line) => {
+                // The monitor has restarted. A status above the exit does not show that it has rejoined the quorum.
                 let is_unconfirmed = self.is_below_status(line) && !self.has_logged_return(line);
                 is_unconfirmed.then_some(FailureKind::Restart)
             }
@@ -136,6 +137,8 @@ impl History<'_, '_> {
             .observations
             .iter()
             .any(|health| health.is_overall_health() && health.has_health("HEALTH_OK") && is_newer(health, line));
+
+        // A status is also newer than `line` if its epoch is higher than that of a quorum which follows `line`.
         let later_claims = self.claims.iter().filter(|claim| is_newer(claim.observation, line));
         let first_later_epoch = later_claims.filter_map(|claim| claim.epoch).min();
 
@@ -158,6 +161,7 @@ impl History<'_, '_> {
         let has_later_role =
             self.log.logged_state().is_some_and(|(evidence, state)| state.in_quorum() && is_newer(evidence, line));
 
+        // A role just after an exit may still come from the old process, so require that `line` is superseded too.
         (has_later_role && self.log.is_superseded(line))
             || self.monitor.last_joined_election.is_some_and(|election| is_newer(election, line))
             || self.has_later(line, |fact| matches!(fact, Fact::Message(Message::BackInQuorum, _)))

@@ -229,6 +229,7 @@ impl FindingWriter<'_> {
             period = Period::at(period.last);
         }
 
+        // Incidents are separate events, but several log lines can report the same event.
         let counts = similar_evidence().map(|observation| observation.count);
         let count = if matches!(strongest.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
         Some(self.describe_occurrence(period, count))
@@ -286,6 +287,7 @@ impl FindingWriter<'_> {
 
     /// Renders `step` for the targets whose output is not in the input. Returns `None` if there are none.
     fn render_unless_output_known(&self, step: &Step, monitors: &[&str], peers: &[&str]) -> Option<NextStep> {
+        // Choose the targets as `render_step` does.
         let targets_peers = monitors.is_empty() || step.scope == StepScope::Peers;
         let targets = if targets_peers { peers } else { monitors };
         let remaining: Vec<&str> = targets.iter().copied().filter(|name| !self.has_step_output(step, name)).collect();
@@ -351,6 +353,7 @@ fn is_duplicate(quote: &Quote, observation: &Observation, existing: &Quote) -> b
         let is_logged_message = observation.period.is_some() && matches!(observation.fact, Fact::Message(..));
         has_same_location || is_logged_message
     } else {
+        // One line of health output can hold several checks, and each is quoted separately.
         has_same_location && quote.line.is_some() && !observation.is_message(Message::ClusterCheck)
     }
 }
@@ -386,6 +389,7 @@ pub(super) fn render_step<'a>(
         StepScope::LastMonitor => &subjects[subjects.len().saturating_sub(1)..],
         StepScope::Peers => peers,
     };
+    // An empty name stands for an unknown monitor, whose commands have placeholders.
     let targets = if targets.is_empty() { &[""] } else { targets };
 
     let mut commands: Vec<String> = Vec::new();
@@ -398,8 +402,9 @@ pub(super) fn render_step<'a>(
         }
     }
 
+    let is_for_unnamed_subject = monitors == [""] && step.scope != StepScope::Peers;
     let host: Said = match targets {
-        [""] if monitors == [""] && step.scope != StepScope::Peers => Phrase::StepOwnHost.into(),
+        [""] if is_for_unnamed_subject => Phrase::StepOwnHost.into(),
         [""] | [_, _, ..] => Phrase::ReportEachHost.into(),
         _ => Phrase::ReportHost.with("mon", names(targets)),
     };

@@ -10,6 +10,8 @@ const SECOND_US: i64 = 1_000_000;
 /// How long a monitor must be probing or electing to be considered stuck. A healthy monitor needs a few seconds at
 /// most.
 const MIN_STUCK_DURATION_US: i64 = 20 * SECOND_US;
+/// An election that is shorter than this may be an ordinary one.
+const MIN_LONG_ELECTION_US: i64 = 9 * SECOND_US;
 /// The longest time for which a monitor keeps logging after a fatal error.
 const MAX_EXIT_DELAY_US: i64 = 30 * SECOND_US;
 /// The longest time for which a monitor keeps its role after it has logged a signal to stop.
@@ -173,9 +175,8 @@ impl<'a> Monitor<'a> {
             return Some((observation, state));
         }
 
-        let is_short_election =
-            state == State::Electing && period.duration_us() < MIN_STUCK_DURATION_US / 2 - SECOND_US;
-        if is_short_election {
+        let may_be_peon_by_now = state == State::Electing && period.duration_us() < MIN_LONG_ELECTION_US;
+        if may_be_peon_by_now {
             return None;
         }
 
@@ -224,14 +225,15 @@ impl<'a> Monitor<'a> {
             return true;
         }
 
-        // Status output has no timestamp. Treat it as newer than the message, unless its position in the same file
-        // shows otherwise.
+        // Status output has no timestamp. Treat it as newer than the message, unless the message follows it in the same
+        // file and has no timestamp either. A message with a timestamp may be from an old log.
         let answer = self.find_latest(|fact| matches!(fact, Fact::Answer(_)));
         if answer.is_some_and(|answer| !exit.is_after(answer) || exit.at().is_some()) {
             return true;
         }
 
         let state_evidence = self.logged_state().map(|(line, _)| line);
+        // A start counts only once the new process has logged a state, or a fatal error of its own.
         let has_restarted = later_start.is_some_and(|start| {
             state_evidence.is_some_and(|line| line.is_after(start))
                 || self.messages(FATAL_MESSAGES).iter().any(|error| error.is_after(start))
@@ -271,9 +273,12 @@ impl<'a> Monitor<'a> {
         if !is_reported_running {
             evidence.extend(process_status);
         }
+        // A monitor that has answered is assumed to be running, unless a failed query is known to be newer.
         if let Some((answer, _)) = self.status_answer() {
             evidence.retain(|observation| observation.is_after(answer));
         }
+
+        // A running process is assumed to have restarted since any fatal message.
         if is_reported_running {
             return evidence;
         }

@@ -58,17 +58,30 @@ fn current_logged_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> Option<
 
     let log_end = monitor.log_end().or(state_evidence.at());
     let lag_us = cluster.logs_end.zip(log_end).map_or(0, |(end, log_end)| end.since(log_end));
+    // The result of a query is assumed to be newer than the logs.
     let has_query = cluster.observations.iter().any(|line| line.is_status() || line.fact == Fact::NoAnswer);
     let is_consistent = monitor.in_quorum.is_none_or(|is_in_quorum| is_in_quorum == state.in_quorum());
     let is_current = lag_us <= MAX_LOG_LAG_US && !has_query && is_consistent;
     is_current.then_some(state)
 }
 
-/// Whether the finding's text says that its monitors are running.
-fn implies_running(finding: &Finding) -> bool {
+/// Whether a probing monitor has had a reply from `monitor`. Ceph lists only the replies from outside a quorum.
+fn has_answered_probe(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> bool {
+    cluster
+        .monitors
+        .iter()
+        .filter_map(Monitor::status_answer)
+        .filter(|(_, answer)| answer.state == State::Probing)
+        .flat_map(|(_, answer)| &answer.reached_mons)
+        .any(|name| name == monitor.name)
+}
+
+/// Whether the finding's text says that `monitor` is running.
+fn implies_running(finding: &Finding, monitor: &Monitor<'_>) -> bool {
     use Cause::{BrokenLink, NotInMonmap, OwnCluster, QuorumExit, WrongKey};
     finding.confidence != Confidence::Possible
         && matches!(finding.kind, BrokenLink | NotInMonmap | OwnCluster | QuorumExit | WrongKey)
+        && finding.monitors.iter().any(|name| name == monitor.name)
 }
 
 /// The best guess at a monitor's state and election epoch.
@@ -109,6 +122,7 @@ fn estimate_role(monitor: &Monitor<'_>, quorum: &QuorumClaim<'_>, cluster: &Clus
     let is_leader = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
     let state = if is_leader { State::Leader } else { State::Peon };
 
+    // Status output that names the leader gives every member's role. A logged victory gives only the winner's.
     let is_role_listed = quorum.leader.is_some() && (is_leader || !quorum.is_from_log());
     let self_reported_state =
         if quorum.is_from_log() { monitor.state().map(|(_, state)| state) } else { answered_state };
@@ -121,12 +135,7 @@ fn derive_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Findin
     let StateEstimate { state, is_inferred, epoch } =
         if is_disputed { StateEstimate::default() } else { estimate_state(monitor, cluster) };
 
-    let includes_monitor = |names: &[String]| names.iter().any(|name| name == monitor.name);
-    let has_answered_probe = cluster
-        .monitors
-        .iter()
-        .filter_map(Monitor::status_answer)
-        .any(|(_, answer)| answer.state == State::Probing && includes_monitor(&answer.reached_mons));
+    let has_answered_probe = has_answered_probe(monitor, cluster);
 
     // If the only evidence is an outdated state in the monitor's own log, don't report the monitor as in quorum.
     let is_outdated = state.is_none() && cluster.quorum().is_none() && monitor.logged_state().is_some();
@@ -140,7 +149,7 @@ fn derive_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Findin
     let is_running = has_answered_probe
         || in_quorum == Some(true)
         || monitor.find_latest(|fact| *fact == Fact::Process { is_running: true }).is_some()
-        || findings.iter().any(|finding| implies_running(finding) && includes_monitor(&finding.monitors));
+        || findings.iter().any(|finding| implies_running(finding, monitor));
 
     let answer = monitor.status_answer();
     let reached_monitors = match (state, answer) {
@@ -193,6 +202,9 @@ fn describe_state<'a>(
 
     let quorum = writer.cluster.quorum();
     let zone = writer.options.zone;
+
+    // Prefer the monitor's own report, but not a logged state if status output, which is assumed to be newer, lists the
+    // monitor in its quorum.
     let is_in_reported_quorum = observed.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_from_log());
     let self_reported_state = if observed.has_answered || !is_in_reported_quorum { monitor.state() } else { None };
     if let Some((state_evidence, state)) = self_reported_state

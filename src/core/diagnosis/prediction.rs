@@ -17,7 +17,7 @@ const RESTART_DOWNTIME: Span = Span::from_secs(5);
 /// The start offsets to simulate. An outage's length depends on where in the 3 s lease cycle it begins.
 const LEASE_PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs(2)];
 /// The maximum cluster size for which every offset in `LEASE_PHASES` is simulated. Larger clusters are slow to
-/// simulate, so they use only the first offset.
+/// simulate, so they use only the first offset, and their reports have no predictions.
 const MAX_MONITORS_FOR_ALL_PHASES: usize = 9;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -128,8 +128,8 @@ pub(super) fn for_report(report: &Report, scenario: &Scenario, lang: Lang) -> Ve
     match &report.restart_plan {
         Some(plan) => {
             let simulator = Simulator::new(scenario);
-            let first_and_last = [plan.order.first(), plan.order.last()];
-            first_and_last.into_iter().filter_map(|monitor| predict_restart(&simulator, monitor?, lang)).collect()
+            let peon_and_leader = [plan.order.first(), plan.order.last()];
+            peon_and_leader.into_iter().filter_map(|monitor| predict_restart(&simulator, monitor?, lang)).collect()
         }
         None => Vec::from_iter(predict_recovery(report, scenario, down, lang)),
     }

@@ -61,8 +61,8 @@ impl Tolerance {
             if quorum_may_grow {
                 return Some(Self::UncertainWithBrokenLink);
             }
-            let critical = Self::find_critical_members(quorum.members, &eligible_leaders, &broken_links, majority);
-            return Some(critical.unwrap_or(Self::UncertainWithBrokenLink));
+            let network = QuorumNetwork { members: quorum.members, eligible_leaders, broken_links, majority };
+            return Some(network.tolerance());
         }
 
         let has_unexplained_trouble =
@@ -71,34 +71,18 @@ impl Tolerance {
             return None;
         }
 
-        if cluster.disallowed_leaders().is_some() {
+        let are_eligible_leaders_known = cluster.disallowed_leaders().is_some();
+        if are_eligible_leaders_known {
             let spare_leader_count = eligible_leaders.len().saturating_sub(1);
             return Some(Self::AnyMembers(spare_count.min(spare_leader_count)));
         }
-        if quorum.leader.is_some_and(|leader| leader != quorum.members[0]) {
+
+        // The members are in rank order. If the first is not the leader, some of them may not be allowed to lead.
+        let is_leader_unexpected = quorum.leader.is_some_and(|leader| leader != quorum.members[0]);
+        if is_leader_unexpected {
             return Some(Self::UnknownElectionRules);
         }
         Some(Self::SpareMembers(spare_count))
-    }
-
-    /// Finds the members whose loss would leave no eligible leader that can reach a majority.
-    fn find_critical_members(
-        members: &[String],
-        eligible_leaders: &[&str],
-        broken_links: &[[&str; 2]],
-        majority: usize,
-    ) -> Option<Self> {
-        let is_cut = |a: &str, b: &str| broken_links.contains(&[a, b]) || broken_links.contains(&[b, a]);
-        let is_critical = |lost_member: &&String| {
-            let reachable_count =
-                |leader: &str| members.iter().filter(|peer| peer != lost_member && !is_cut(leader, peer)).count();
-            eligible_leaders.iter().all(|leader| leader == lost_member || reachable_count(leader) < majority)
-        };
-
-        let critical: Vec<String> = members.iter().filter(is_critical).cloned().collect();
-        let first_critical = critical.first()?.as_str();
-        let link = broken_links.iter().find(|ends| !ends.contains(&first_critical))?;
-        Some(Self::Critical { link: link.map(str::to_owned), critical })
     }
 
     /// Whether any one monitor can be stopped safely, as far as the input shows.
@@ -129,6 +113,44 @@ impl Tolerance {
             Self::UncertainWithBrokenLink => Phrase::ToleranceDoubtful.into(),
             Self::NoEvidence(reason) => (*reason).into(),
         }
+    }
+}
+
+/// The members of a quorum, and the broken links between them.
+struct QuorumNetwork<'a> {
+    members: &'a [String],
+    eligible_leaders: Vec<&'a str>,
+    broken_links: Vec<[&'a str; 2]>,
+    majority: usize,
+}
+
+impl QuorumNetwork<'_> {
+    fn tolerance(&self) -> Tolerance {
+        let critical: Vec<String> =
+            self.members.iter().filter(|member| !self.survives_loss_of(member)).cloned().collect();
+
+        // Name a link that separates the survivors. A link to the lost member itself does not explain their failure.
+        if let Some(lost_member) = critical.first()
+            && let Some(link) = self.broken_links.iter().find(|ends| !ends.contains(&lost_member.as_str()))
+        {
+            return Tolerance::Critical { link: link.map(str::to_owned), critical };
+        }
+        Tolerance::UncertainWithBrokenLink
+    }
+
+    /// Whether another eligible leader can reach a majority, counting itself, without `lost_member`.
+    fn survives_loss_of(&self, lost_member: &str) -> bool {
+        for leader in self.eligible_leaders.iter().filter(|leader| **leader != lost_member) {
+            let survivors = self.members.iter().filter(|member| *member != lost_member);
+            if survivors.filter(|peer| !self.is_cut(leader, peer)).count() >= self.majority {
+                return true;
+            }
+        }
+        false
+    }
+
+    fn is_cut(&self, a: &str, b: &str) -> bool {
+        self.broken_links.contains(&[a, b]) || self.broken_links.contains(&[b, a])
     }
 }
 

@@ -133,13 +133,13 @@ fn describe_past_outages(log_run: &Run) -> Said {
 /// Returns whether the total outage time may be underestimated. The cluster log does not record timeouts, so without a
 /// monitor's own log it is unknown how long before an election the quorum was lost.
 fn may_underestimate_outage(log_run: &Run) -> bool {
-    let is_unexplained = |election: &Election| {
+    let starts_unexplained_outage = |election: &Election| {
         election.reason == Reason::Unknown
             && log_run.outages.binary_search_by_key(&election.at, |outage| outage.from).is_ok()
     };
-    log_run.monitors.iter().all(|monitor| monitor.log.is_none())
-        && log_run.outages.first().is_some_and(|outage| Some(outage.from) >= log_run.from)
-        && log_run.elections.iter().any(is_unexplained)
+    let has_only_cluster_log = log_run.monitors.iter().all(|monitor| monitor.log.is_none());
+    let are_outages_within_logs = log_run.outages.first().is_some_and(|outage| Some(outage.from) >= log_run.from);
+    has_only_cluster_log && are_outages_within_logs && log_run.elections.iter().any(starts_unexplained_outage)
 }
 
 fn describe_assessment(log_run: &Run) -> Said {
@@ -185,7 +185,7 @@ fn describe_election_interval(log_run: &Run) -> Option<Said> {
 
 /// Formats a duration: `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h` or `2 days`.
 fn format_duration_us(micros: i64) -> Said {
-    // Rounded, so that a skew of 7.999 s is not printed as 7.9 s.
+    // Round to tenths of a second below 10 s, and to whole seconds above, so that 7.999 s is not printed as 7.9 s.
     let micros = if (100_000..10 * SECOND_US).contains(&micros) { micros + 50_000 } else { micros };
     let seconds = if micros < 10 * SECOND_US { micros / SECOND_US } else { (micros + SECOND_US / 2) / SECOND_US };
 

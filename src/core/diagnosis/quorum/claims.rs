@@ -21,9 +21,12 @@ impl<'a> VerdictInputs<'a, '_> {
 
         let health_lag_us = health_check.observation.at()?.since(election.observation.at()?);
         if election.has_same_members(&health_check) {
+            // Only the check gives the size of the monmap, which may have changed if the election is newer.
             let size = if health_lag_us >= 0 { health_check.size } else { None };
             return Some(QuorumClaim { size, ..election });
         }
+
+        // A check that is logged soon after an election may still describe the previous quorum.
         Some(if health_lag_us > MAX_HEALTH_LAG_US { health_check } else { election })
     }
 
@@ -112,10 +115,12 @@ impl<'a> VerdictInputs<'a, '_> {
     fn is_contradicted_by_timeout(&self, claim: &QuorumClaim<'_>) -> bool {
         let mut timeouts = self.observations.iter().filter(|line| line.is_message(Message::ClientTimeout));
         if claim.is_from_log() {
-            timeouts.any(|timeout| timeout.is_after(claim.observation) || timeout.period.is_none())
-        } else {
-            claim.observation.reporter.is_none() && timeouts.any(|timeout| timeout.is_after(claim.observation))
+            // A timeout without a timestamp is assumed to be newer than the logs.
+            return timeouts.any(|timeout| timeout.is_after(claim.observation) || timeout.period.is_none());
         }
+
+        // A client's timeout does not override what a monitor reports about itself.
+        claim.observation.reporter.is_none() && timeouts.any(|timeout| timeout.is_after(claim.observation))
     }
 
     fn is_logged_claim_valid(&self, claim: &QuorumClaim<'_>) -> bool {
@@ -129,10 +134,13 @@ impl<'a> VerdictInputs<'a, '_> {
 
     fn is_status_claim_valid(&self, claim: &QuorumClaim<'_>) -> bool {
         let monmap_size = claim.size.or(self.monmap.map(|monmap| monmap.members.len())).unwrap_or(claim.members.len());
+
+        // A quorum with unknown members is ruled out only if too few monitors are left for a majority.
         if claim.members.is_empty() {
             let answers = self.monitors.iter().filter_map(Monitor::status_answer);
             let out_of_quorum_count = answers.filter(|(_, answer)| !answer.state.in_quorum()).count();
-            return monmap_size == 0 || out_of_quorum_count < monmap_size.div_ceil(2);
+            let is_size_unknown = monmap_size == 0;
+            return is_size_unknown || out_of_quorum_count < monmap_size.div_ceil(2);
         }
 
         // A log that was pasted after the status output may still be older, so it overrides the status only if it shows
@@ -145,10 +153,7 @@ impl<'a> VerdictInputs<'a, '_> {
 
         // Check for stopped members, because a leader keeps reporting its quorum for ten seconds after its peons have
         // died.
-        let is_dead = |monitor: &&Monitor<'_>| {
-            monitor.stop_evidence().iter().any(|stop| stop.period.is_none() && !claim.observation.is_after(stop))
-        };
-        let dead_count = self.members_of(claim).filter(is_dead).count();
+        let dead_count = self.members_of(claim).filter(|monitor| is_reported_stopped(monitor, claim)).count();
         dead_count == 0 || claim.members.len() - dead_count > monmap_size / 2
     }
 
@@ -171,6 +176,11 @@ impl<'a> VerdictInputs<'a, '_> {
         let formed_at = claim.observation.at().map(|at| at.plus(-SECOND_US / 1_000));
         self.members_of(claim).any(|monitor| monitor.log_end() >= formed_at)
     }
+}
+
+/// Whether output without a timestamp shows that the monitor is stopped, and is not known to be older than `claim`.
+fn is_reported_stopped(monitor: &Monitor<'_>, claim: &QuorumClaim<'_>) -> bool {
+    monitor.stop_evidence().iter().any(|stop| stop.period.is_none() && !claim.observation.is_after(stop))
 }
 
 fn has_left_since(monitor: &Monitor<'_>, claim: &QuorumClaim<'_>) -> bool {

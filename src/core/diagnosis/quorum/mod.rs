@@ -132,7 +132,9 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
         QuorumState::Shown => {
             verdict.rival_quorum = verdict.last_quorum.as_ref().and_then(|quorum| inputs.find_rival(quorum));
         }
+        // No quorum lasts during repeated elections, so the last one is the best evidence of who takes part.
         QuorumState::Unstable => verdict.is_current = verdict.last_quorum.is_some(),
+        // A minority still shows which monitors are missing. A majority must have ended.
         QuorumState::Lost => verdict.is_current = verdict.lacks_majority(),
         QuorumState::Unknown => {}
     }
@@ -305,6 +307,7 @@ impl<'a> VerdictInputs<'a, '_> {
         let outage = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::NoQuorum));
         let period = match outage.and_then(|outage| outage.period) {
             Some(period) if period.duration_us() >= MIN_OUTAGE_US => period,
+            // The log may show that the monitor is stuck without showing when it lost the quorum.
             _ => {
                 let (state_evidence, _) = monitor.stuck_state()?;
                 state_evidence.period?
@@ -320,6 +323,7 @@ impl<'a> VerdictInputs<'a, '_> {
 
     /// The newest line that shows a monitor in a quorum, unless that quorum may have ended since.
     fn in_quorum_evidence(&self) -> Option<(&'a Observation, State)> {
+        // Skip a monitor that was queried, because the result is assumed to be newer than its log.
         let is_candidate = |monitor: &&Monitor<'a>| {
             monitor.log_end().is_some()
                 && !monitor.is_stopped()

@@ -12,6 +12,8 @@ const MIN_STORM_DURATION_US: i64 = 15 * SECOND_US;
 const MAX_NORMAL_EPOCH_RISE: u64 = 4;
 
 impl<'a> VerdictInputs<'a, '_> {
+    /// Returns the status outputs with the lowest and the highest epoch, if too many elections separate them and the
+    /// quorum has not been stable since.
     pub(super) fn find_epoch_rise(&self, newest: &QuorumClaim<'a>) -> Option<[(u64, &'a Observation); 2]> {
         let quorum_epochs = self.status_claims().iter().filter_map(|claim| Some((claim.epoch?, claim.observation)));
         // Skip probing monitors and outsiders, whose epochs may date from long before the command.
@@ -62,7 +64,7 @@ impl<'a> VerdictInputs<'a, '_> {
     }
 }
 
-/// A storm is over if its last election, and no other, included every monitor.
+/// A storm is over if its last election, and no other, included every monitor that took part in the storm.
 fn has_storm_ended(storm: &[&Observation]) -> bool {
     let Some((last, earlier_elections)) = storm.split_last() else { return false };
     earlier_elections.iter().all(|election| {

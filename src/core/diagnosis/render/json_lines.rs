@@ -70,16 +70,9 @@ pub(crate) fn log_findings(report: &Report, log_run: &Run, options: &Options) ->
 
     let mut cause_lines = Vec::new();
     for (index, finding) in report.findings.iter().enumerate() {
-        let mut matching_lines = Vec::new();
-        for (line, event) in event_lines.iter_mut().zip(&events) {
-            if event.explained_by.contains(&index)
-                && can_represent(event.episode.kind, finding)
-                && line.cause.is_none_or(|cause| cause == finding.cause)
-            {
-                matching_lines.push(line);
-            }
-        }
+        let mut matching_lines = lines_explained_by(index, finding, &events, &mut event_lines);
 
+        // Only the last line gets the finding's text and steps, but all of them get its cause.
         let should_merge = !UNMERGED_CAUSES.contains(&finding.kind)
             && matching_lines.iter().any(|line| names_all_monitors(line, finding));
         match matching_lines.last_mut() {
@@ -99,6 +92,26 @@ pub(crate) fn log_findings(report: &Report, log_run: &Run, options: &Options) ->
     }
     lines.extend(cause_lines);
     lines.extend(event_lines);
+    lines
+}
+
+/// Returns the lines of the `events` that a finding explains. A line has only one cause, so it is skipped if an earlier
+/// finding has given it a different one.
+fn lines_explained_by<'a>(
+    finding_index: usize,
+    finding: &Finding,
+    events: &[&Event],
+    event_lines: &'a mut [LogFinding],
+) -> Vec<&'a mut LogFinding> {
+    let mut lines = Vec::new();
+    for (line, event) in event_lines.iter_mut().zip(events) {
+        if event.explained_by.contains(&finding_index)
+            && can_represent(event.episode.kind, finding)
+            && line.cause.is_none_or(|cause| cause == finding.cause)
+        {
+            lines.push(line);
+        }
+    }
     lines
 }
 

@@ -27,8 +27,8 @@ impl Report {
     /// Returns the events to show, or `None` if there are no elections or unexplained incidents.
     fn shown_events(&self, lang: Lang) -> Option<EventList<'_>> {
         let list = self.event_list(lang)?;
-        let election_count = self.events[0].episode.count;
-        if election_count == 0 && list.events.is_empty() { None } else { Some(list) }
+        let election_summary = &self.events[0];
+        if election_summary.episode.count == 0 && list.events.is_empty() { None } else { Some(list) }
     }
 
     /// Returns the notes to show. The note that names the assumed leader is omitted unless a restart plan is shown.

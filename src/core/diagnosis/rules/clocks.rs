@@ -82,6 +82,7 @@ fn find_skewed_monitors<'a>(cluster: &Cluster<'a>) -> Vec<SkewedMonitor<'a>> {
     }
 
     for monitor in &mut named_monitors {
+        // Sort lines that give the skew first, and then status output before logs.
         monitor.evidence.sort_by_key(|check| (check.value().is_none(), check.period.is_some()));
         monitor.skew_secs = monitor.evidence.iter().find_map(|check| parse_skew_secs(check));
     }
@@ -137,6 +138,7 @@ fn detect_leader_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let max_skew_secs = skews_secs().reduce(f64::max);
     let are_skews_similar = max_skew_secs
         .is_none_or(|max_skew| skews_secs().all(|skew| max_skew - skew <= max_skew * SKEW_TOLERANCE_RATIO));
+    // With a single skewed peon, either of the two clocks may be wrong.
     if skewed_monitors.len() < 2 || !are_skews_similar {
         return Vec::new();
     }
@@ -157,6 +159,7 @@ fn blame_leader<'a>(
 ) -> Option<(Option<&'a str>, Confidence)> {
     let are_all_skews_measured = skewed_monitors.iter().all(|monitor| monitor.skew_secs.is_some());
     let Some(quorum) = cluster.quorum() else {
+        // The leader measures the skews, so it is the monitor that logged them.
         let reporter = skewed_monitors.first()?.evidence[0].reporter.as_deref();
         return are_all_skews_measured.then_some((reporter, Possible));
     };
@@ -164,6 +167,7 @@ fn blame_leader<'a>(
         return None;
     }
 
+    // If the leader is not named, it is the member without a skew. A skew that has only a rank may belong to any name.
     let may_be_skewed = |name: &str| {
         skewed_monitors.iter().any(|monitor| monitor.name == name || parse_rank_placeholder(monitor.name).is_some())
     };

@@ -92,12 +92,15 @@ const CRASH_ADVICE: &[(CrashKind, Option<Phrase>, &[Step])] = &[
 
 /// The lines that describe a monitor's last crash, the most specific first.
 struct CrashReport<'a> {
-    lines: Vec<(&'a Observation, &'a Crash)>,
+    lines: Vec<CrashLine<'a>>,
 }
+
+/// A log line, and the part of a crash report that it holds.
+type CrashLine<'a> = (&'a Observation, &'a Crash);
 
 impl<'a> CrashReport<'a> {
     fn from_monitor(monitor: &Monitor<'a>) -> Self {
-        let lines = monitor
+        let all_lines: Vec<CrashLine<'a>> = monitor
             .messages(&[Message::Crashed, Message::CrashDetail])
             .into_iter()
             .filter_map(|line| match line.detail.as_deref()? {
@@ -105,46 +108,26 @@ impl<'a> CrashReport<'a> {
                 _ => None,
             })
             .collect();
-        let mut report = Self { lines };
 
         // Keep the last crash of each file. Files without timestamps cannot be ordered relative to each other.
-        report.lines = report.lines.iter().copied().filter(|(line, _)| report.is_in_last_crash(line)).collect();
+        let mut lines: Vec<_> =
+            all_lines.iter().copied().filter(|(line, _)| is_in_last_crash(line, &all_lines)).collect();
 
         // If the crash was a signal other than SIGABRT, drop the lines before it. They belong to an earlier crash,
         // because assertions and exceptions always raise SIGABRT.
-        if let Some(signal) = report.fatal_signal() {
-            report.lines.retain(|(line, _)| !signal.is_after(line));
+        if let Some(signal) = fatal_signal(&lines) {
+            lines.retain(|(line, _)| !signal.is_after(line));
         }
 
-        report.lines.sort_by_key(|(line, crash)| {
+        lines.sort_by_key(|(line, crash)| {
             let newest_first = Reverse((line.at(), line.source.line));
             (crash_priority(crash), newest_first)
         });
         // Keep only the file that has the most specific line.
-        if let Some(&(first, _)) = report.lines.first() {
-            report.lines.retain(|(line, _)| line.source.file == first.source.file);
+        if let Some(&(first, _)) = lines.first() {
+            lines.retain(|(line, _)| line.source.file == first.source.file);
         }
-        report
-    }
-
-    fn is_in_last_crash(&self, line: &Observation) -> bool {
-        let same_file_lines =
-            self.lines.iter().map(|(other, _)| *other).filter(|other| other.source.file == line.source.file);
-        latest(same_file_lines)
-            .is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_CRASH_REPORT_LINES)
-    }
-
-    /// Returns the first line with a signal other than SIGABRT that no different crash follows.
-    fn fatal_signal(&self) -> Option<&'a Observation> {
-        let precedes_other_crash = |line: &Observation, crash: &Crash| {
-            self.lines.iter().any(|(other, other_crash)| {
-                other.is_message(Message::Crashed) && *other_crash != crash && other.is_after(line)
-            })
-        };
-        let (signal, _) = self.lines.iter().find(|(line, crash)| {
-            matches!(crash, Crash::Signal(_)) && crash.text() != "SIGABRT" && !precedes_other_crash(line, crash)
-        })?;
-        Some(signal)
+        Self { lines }
     }
 
     fn find(&self, predicate: fn(&Crash) -> bool) -> Option<(&'a Observation, &'a str)> {
@@ -191,6 +174,29 @@ impl<'a> CrashReport<'a> {
     }
 }
 
+fn is_in_last_crash(line: &Observation, all_lines: &[CrashLine<'_>]) -> bool {
+    let same_file_lines =
+        all_lines.iter().map(|(other, _)| *other).filter(|other| other.source.file == line.source.file);
+    latest(same_file_lines).is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_CRASH_REPORT_LINES)
+}
+
+/// Returns the first line with a signal other than SIGABRT that no different crash follows.
+fn fatal_signal<'a>(lines: &[CrashLine<'a>]) -> Option<&'a Observation> {
+    for &(line, crash) in lines {
+        if !matches!(crash, Crash::Signal(_)) || crash.text() == "SIGABRT" {
+            continue;
+        }
+
+        let precedes_other_crash = lines.iter().any(|&(other, other_crash)| {
+            other.is_message(Message::Crashed) && other_crash != crash && other.is_after(line)
+        });
+        if !precedes_other_crash {
+            return Some(line);
+        }
+    }
+    None
+}
+
 /// A sort key that puts the most specific lines first, and then the stack frames by depth.
 fn crash_priority(crash: &Crash) -> (u8, u8) {
     match crash {
@@ -221,6 +227,7 @@ fn crash_loop_evidence<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
     let mut evidence = monitor.messages(&[Message::Crashed, Message::Exited]);
     evidence.retain(|exit| exit.period.is_some() && is_crash_loop(exit, exit.count.saturating_sub(shutdown_count)));
 
+    // The first start is normal, and so is one after each clean shutdown.
     let expected_start_count = shutdown_count + 1;
     let repeated_start = monitor
         .messages(&[Message::Started])

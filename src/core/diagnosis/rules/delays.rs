@@ -139,7 +139,8 @@ fn with_slow_ops_title<'a>(detection: Detection<'a>, ops: &SlowOps, age_secs: Op
 }
 
 fn steps_for_stuck_ops(cluster: &Cluster<'_>) -> &'static [Step] {
-    let is_quorum_full =
+    // Suggest a restart only if no monitor is missing, and the others are a majority.
+    let can_restart =
         cluster.quorum().is_some_and(|quorum| quorum.members.len() > 2 && quorum.size == Some(quorum.members.len()));
-    if is_quorum_full { &[LIST_OPERATIONS, OK_TO_STOP, RESTART] } else { &[LIST_OPERATIONS, RESTART_LATER] }
+    if can_restart { &[LIST_OPERATIONS, OK_TO_STOP, RESTART] } else { &[LIST_OPERATIONS, RESTART_LATER] }
 }

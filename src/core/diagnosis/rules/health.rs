@@ -57,8 +57,10 @@ pub(super) const RULES: &[Rule] = &[
     .role(HealthCheck),
 ];
 
-/// Whether the health check `code` was still failing when the input ends.
+/// Whether the health check `code` was still failing when the input ends. `code` is empty if it is unknown, in which
+/// case the check stays failing until all checks have cleared.
 pub(super) fn is_check_failing(cluster: &Cluster<'_>, check: &Observation, code: &str) -> bool {
+    // A check in status output ends only with a later `HEALTH_OK`, or in the log of `ceph -w`.
     if check.period.is_none() {
         let is_cleared = check.watch_start.is_some() && is_check_cleared(cluster.observations, check, code);
         return !is_cleared && !cluster.health_lines().any(|line| line.has_health("HEALTH_OK") && line.is_after(check));
@@ -114,6 +116,7 @@ fn detect_disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     }
 
     let detection = detect_check(context, monitor, Message::DiskLow, "MON_DISK_LOW")?;
+    // A warning with more free space than the default threshold suggests that the threshold was raised.
     let free_percent = detection.evidence[0].value().and_then(|text| text.parse::<u32>().ok());
     if free_percent > Some(DEFAULT_DISK_WARNING_PERCENT) {
         return Some(detection.with_likely_cause(Phrase::DiskLowThreshold));
@@ -121,7 +124,11 @@ fn detect_disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     Some(detection)
 }
 
-fn failing_checks<'a>(cluster: &Cluster<'a>, kind: Message, code_of: fn(&Observation) -> &str) -> Vec<&'a Observation> {
+fn distinct_failing_checks<'a>(
+    cluster: &Cluster<'a>,
+    kind: Message,
+    code_of: fn(&Observation) -> &str,
+) -> Vec<&'a Observation> {
     let mut checks: Vec<_> = cluster
         .observations
         .iter()
@@ -135,7 +142,10 @@ fn failing_checks<'a>(cluster: &Cluster<'a>, kind: Message, code_of: fn(&Observa
 }
 
 fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    failing_checks(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(describe_netsplit).collect()
+    distinct_failing_checks(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT")
+        .into_iter()
+        .map(describe_netsplit)
+        .collect()
 }
 
 fn describe_netsplit(check: &Observation) -> Detection<'_> {
@@ -157,7 +167,8 @@ fn describe_netsplit(check: &Observation) -> Detection<'_> {
 }
 
 fn detect_other_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let mut checks = failing_checks(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
+    let mut checks =
+        distinct_failing_checks(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
     if context.has_found(&[Cause::Netsplit]) {
         checks.retain(|check| check.value() != Some("MON_NETSPLIT"));
     }

@@ -265,6 +265,8 @@ fn detect_wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         other_monitors.iter().copied().filter(|monitor| has_cluster_fsid(cluster, monitor) == Some(true)).collect();
 
     let has_fsid_split = !foreign_monitors.is_empty() && !same_fsid_monitors.is_empty();
+
+    // Without a quorum, the chosen monmap may be the wrong one. Trust it only if its side has more past members.
     if has_fsid_split
         && cluster.quorum().is_none()
         && count_ever_joined(&same_fsid_monitors) <= count_ever_joined(&foreign_monitors)
@@ -279,6 +281,7 @@ fn detect_wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         detections.push(detection.with_evidence(status_observation(monitor)));
     }
 
+    // If the correct fsid is known, a monitor that has it is not at fault, although it also logs rejections.
     if has_fsid_split || cluster.quorum().is_some() {
         other_monitors.retain(|monitor| has_cluster_fsid(cluster, monitor).is_none());
     }
@@ -294,7 +297,7 @@ fn has_cluster_fsid(cluster: &Cluster<'_>, monitor: &Monitor<'_>) -> Option<bool
     Some(own_fsid == cluster_fsid)
 }
 
-/// Skips monitors with monmap epoch 0. They have never joined a quorum, so their fsid may not be the cluster's.
+/// Counts the monitors that have joined a quorum. The others have monmap epoch 0, and may not have the cluster's fsid.
 fn count_ever_joined(monitors: &[&Monitor<'_>]) -> usize {
     monitors
         .iter()

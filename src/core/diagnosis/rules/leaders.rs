@@ -39,18 +39,18 @@ fn detect_no_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     let (barred, eligible): (Vec<_>, Vec<_>) =
         members.partition(|monitor| disallowed.iter().any(|name| name == monitor.name));
 
-    let mut voters = Vec::new();
+    let mut running_disallowed = Vec::new();
     let mut evidence = Vec::new();
     for monitor in &barred {
         if let Some((state_evidence, _)) = monitor.out_of_quorum_state() {
-            voters.push(monitor.name);
+            running_disallowed.push(monitor.name);
             evidence.push(state_evidence);
         }
     }
-    let is_majority = 2 * voters.len() > barred.len() + eligible.len();
-    let has_candidate =
+    let is_majority = 2 * running_disallowed.len() > barred.len() + eligible.len();
+    let is_eligible_leader_electing =
         eligible.iter().any(|monitor| matches!(monitor.out_of_quorum_state(), Some((_, State::Electing))));
-    if !is_majority || has_candidate || cluster.has_quorum() {
+    if !is_majority || is_eligible_leader_electing || cluster.has_quorum() {
         return Vec::new();
     }
 
@@ -61,7 +61,7 @@ fn detect_no_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
         .map(|monitor| monitor.name)
         .collect();
     let eligible_names: Vec<&str> = eligible.iter().map(|monitor| monitor.name).collect();
-    let detection = Detection::new(voters, Observed, evidence)
+    let detection = Detection::new(running_disallowed, Observed, evidence)
         .with_evidence([setting])
         .with("allowed", join_names(&eligible_names, Phrase::ListOr));
     vec![if peers.is_empty() { detection.with_steps(&[READ_LOG]) } else { detection.with_peers(peers) }]
@@ -71,6 +71,7 @@ fn detect_one_eligible_leader<'a>(cluster: &Cluster<'a>) -> Option<Detection<'a>
     let quorum = cluster.shown_quorum()?;
     let (setting, disallowed) = cluster.disallowed_leaders()?;
     let eligible_leaders = cluster.eligible_leaders(quorum);
+    // If the quorum has no spare member, any failure ends it, whichever monitors may lead.
     let tolerates_one_failure = 2 * quorum.members.len().saturating_sub(1) > quorum.size?;
     if eligible_leaders.len() != 1 || !tolerates_one_failure {
         return None;

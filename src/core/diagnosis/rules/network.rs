@@ -83,6 +83,7 @@ pub(super) const RULES: &[Rule] = &[
 
 fn detect_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
+    // The most reliable sources come first.
     let candidate_groups = [
         links_from_pings(cluster),
         links_from_timeline(context),
@@ -94,6 +95,7 @@ fn detect_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
     let mut detections: Vec<Detection<'a>> = Vec::new();
     for mut candidates in candidate_groups {
+        // Guess at a link only if no better source has found one.
         if !detections.is_empty() {
             candidates.retain(|candidate| candidate.confidence != Possible);
         }
@@ -103,6 +105,7 @@ fn detect_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
             if is_duplicate || ends.iter().any(|name| is_explained(name)) {
                 continue;
             }
+            // The rule's own likely cause describes repeated elections.
             if cluster.verdict.storm_elections.is_empty() {
                 candidate.likely_cause = Some(Phrase::LinkFaultLikely);
             }
@@ -294,8 +297,10 @@ fn detect_mtu<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<De
     let (electing_line, State::Electing) = monitor.stuck_state()? else { return None };
     let start_line = monitor.last_message(&[Message::Started])?;
 
+    // An election soon after the start shows that the probes got through.
     let election_delay_us = electing_line.period?.first.since(start_line.at()?);
     let is_first_election = (0..=MAX_FIRST_ELECTION_DELAY_US).contains(&election_delay_us);
+    // An election also fails if too many of the peers are stopped.
     let lacks_peers = cluster.verdict.state == QuorumState::Lost && cluster.monitors.iter().any(Monitor::is_stopped);
     if !is_first_election || lacks_peers || monitor.out_of_quorum_state().is_none() {
         return None;

@@ -34,6 +34,7 @@ pub(super) const NON_MONITOR_RULES: &[Rule] =
     &[Rule::warning(Cause::OutsideMonitors, Phrase::OtherChecks, Detector::Cluster(detect_non_monitor_checks), &[])
         .severity(Severity::Note)];
 
+/// Returns the health checks that are still failing, on any topic, each with its line and without repetitions.
 pub(in crate::diagnosis) fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a FailedCheck)> {
     let mut checks: Vec<(&Observation, &FailedCheck)> = Vec::new();
     for line in cluster.observations {
@@ -80,6 +81,7 @@ fn reported_host_count(checks: &[(&Observation, &FailedCheck)]) -> Option<u64> {
 
 fn detect_site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut checks = failing_checks(context.cluster);
+    // Keep the failures of sites, which sort before `HostDown`, and of hosts.
     checks.retain(|(_, check)| check.topic <= HealthTopic::HostDown);
     let site = checks.iter().find_map(|(_, check)| match check.topic {
         HealthTopic::SiteDown(site) => Some(site),
@@ -141,6 +143,7 @@ fn suspect_failed_hosts<'a>(
 ) -> Option<Detection<'a>> {
     let named_host_count = checks.iter().filter(|(_, check)| check.host.is_some()).count();
     let down_host_count = reported_host_count(checks).unwrap_or(named_host_count as u64);
+    // A failed site already accounts for the monitors that are counted but not named.
     let unnamed_count = if context.has_found(&[Cause::SiteDown]) { 0 } else { count_unnamed_absences(context.cluster) };
     let missing_count = (monitors.len() + unnamed_count) as u64;
     if missing_count == 0 || missing_count > down_host_count {
@@ -180,6 +183,7 @@ fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
         detection = detection.with_likely_cause(Phrase::SlowOsds).with("osds", osds.join(", "));
     }
 
+    // Ask for `ceph health detail` if a topic is unknown, unless the input has it: undated checks with their codes.
     let lacks_details = topics.contains(&HealthTopic::Unknown)
         && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
     let steps: &[Step] = if lacks_details { &[HEALTH_DETAIL] } else { &[] };

@@ -176,12 +176,8 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
     let (isolated_monitors, other_monitors): (Vec<_>, Vec<_>) =
         context.unexplained_monitors().partition(|monitor| isolated_state(cluster, monitor).is_some());
-    let silent_peers: Vec<&str> = other_monitors
-        .iter()
-        .filter(|monitor| monitor.status_answer().is_none() && !is_reached_by_any(monitor.name, &isolated_monitors))
-        .map(|monitor| monitor.name)
-        .filter(|name| cluster.is_member(name) != Some(false) && !name.is_empty())
-        .collect();
+    let silent_peers = find_silent_peers(cluster, &other_monitors, &isolated_monitors);
+    // If every peer is accounted for, an earlier finding already says why there is no quorum.
     let is_all_explained = silent_peers.is_empty() && context.has_explanation();
     if isolated_monitors.is_empty() || is_all_explained {
         return Vec::new();
@@ -190,13 +186,28 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let (evidence, states): (Vec<_>, Vec<_>) =
         isolated_monitors.iter().filter_map(|monitor| isolated_state(cluster, monitor)).unzip();
     let detection = Detection::new(isolated_monitors.iter().map(|monitor| monitor.name).collect(), Possible, evidence);
-    if states.len() > 1 && states.iter().all(|state| *state == State::Probing) && silent_peers.is_empty() {
+    let are_probing_each_other = states.len() > 1 && states.iter().all(|state| *state == State::Probing);
+    if are_probing_each_other && silent_peers.is_empty() {
         let detection = detection.with_title(Phrase::NotFoundEachOther).with_likely_cause(Phrase::NotFoundLikely);
         return vec![detection.with_steps(&[TEST_PORTS, QUERY_STATUS])];
     }
 
     let peers_text = if silent_peers.is_empty() { Phrase::ReportOthers.into() } else { names(&silent_peers) };
     vec![detection.with_peers(silent_peers).with("peers", peers_text).with("state", states[0].name())]
+}
+
+/// Returns the members among `peers` that have answered neither a status query nor an isolated monitor's probe.
+fn find_silent_peers<'a>(
+    cluster: &Cluster<'_>,
+    peers: &[&Monitor<'a>],
+    isolated_monitors: &[&Monitor<'_>],
+) -> Vec<&'a str> {
+    peers
+        .iter()
+        .filter(|peer| peer.status_answer().is_none() && !is_reached_by_any(peer.name, isolated_monitors))
+        .map(|peer| peer.name)
+        .filter(|name| cluster.is_member(name) != Some(false) && !name.is_empty())
+        .collect()
 }
 
 fn is_reached_by_any(name: &str, monitors: &[&Monitor<'_>]) -> bool {
@@ -224,6 +235,7 @@ fn isolated_state<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<(&
     if has_later_error { None } else { Some((line, state)) }
 }
 
+/// Whether `line` may be the brief probing of an ordinary failover, or of a start whose other lines were filtered out.
 fn is_routine_probing(monitor: &Monitor<'_>, line: &Observation) -> bool {
     let is_brief = line.period.is_none_or(|period| period.duration_us() < MIN_PROBING_US);
     let is_start = line.has_detail(&Detail::BeforeRank) && monitor.messages(&[Message::Started]).is_empty();
@@ -294,6 +306,7 @@ pub(super) fn count_unnamed_absences(cluster: &Cluster<'_>) -> usize {
     let Some(quorum) = cluster.quorum() else { return 0 };
     let Some(size) = quorum.size else { return 0 };
 
+    // An unnamed monitor in the input is assumed to be one of the missing ones.
     let known_count =
         cluster.monitors.iter().filter(|monitor| monitor.in_quorum == Some(false) || monitor.name.is_empty()).count();
     size.saturating_sub(quorum.members.len() + known_count)

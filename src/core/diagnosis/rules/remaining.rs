@@ -88,6 +88,7 @@ fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     if evidence.is_empty() {
         return Vec::new();
     }
+    // In each file, put `scrub mismatch` before the results of the individual monitors.
     evidence.sort_by_key(|line| (line.source.file, !line.monitors.is_empty(), line.source.line));
 
     let has_mismatch = |monitor: &&Monitor<'a>| !monitor.messages(&[Message::ScrubMismatch]).is_empty();
@@ -112,6 +113,7 @@ fn detect_other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     let kinds: Vec<Message> =
         FATAL_MESSAGES.iter().chain(FAULT_MESSAGES).copied().filter(|kind| !is_reported(kind)).collect();
     let mut evidence = monitor.messages(&kinds);
+    // The other monitors log the same mismatch when they reject the one with the wrong fsid.
     if context.has_found(&[Cause::WrongFsid]) {
         evidence.retain(|line| !line.is_message(Message::ForeignFsid));
     }

@@ -28,7 +28,7 @@ pub(super) fn find<'a>(context: &Context<'a, '_>) -> Vec<&'a Observation> {
 
     let checks = failing_checks(cluster);
     lines.extend(checks.iter().filter(|(_, check)| check.topic == HealthTopic::Monitors).map(|(line, _)| line));
-    // The checks may have been cut off.
+    // If the checks were cut off, a `HEALTH_WARN` or `HEALTH_ERR` may be about the monitors.
     if checks.is_empty() {
         lines.extend(cluster.health_lines().filter(|line| is_unhealthy(cluster, line)));
     }
@@ -95,5 +95,8 @@ fn needless_elections<'a>(cluster: &Cluster<'a>) -> Vec<&'a Observation> {
             needless.push(election);
         }
     }
-    if needless.len() + 1 >= MIN_STORM_ELECTIONS { needless } else { Vec::new() }
+
+    // Also count the election that formed the quorum in the first place.
+    let election_count = needless.len() + 1;
+    if election_count >= MIN_STORM_ELECTIONS { needless } else { Vec::new() }
 }
