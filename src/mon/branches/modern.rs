@@ -1,4 +1,5 @@
 //! The second half of the branch table: the modern edition, followed by additions to both editions.
+//! [`super::table`] describes the columns.
 
 /// Invokes the macro `$table` with the given rows, followed by the rows in this file.
 macro_rules! and_modern {

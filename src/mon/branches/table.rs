@@ -1,7 +1,8 @@
 //! The first half of the table of branch ids: the Luminous `Elector`, and the `Monitor` and `Paxos` functions.
 //!
 //! Each block gives a procedure's variant, name and Ceph function. Each row gives a branch's variant, id, [`Level`],
-//! optional [`Shape`], recorded values and optional outcome text.
+//! optional [`Shape`], recorded values and optional outcome text. For example, `Bump1 "BUMP-1" Step Assert (epoch: Int,
+//! new_epoch: Int);` is an intermediate step that asserts a condition, and records two integers.
 //!
 //! A run's rolling hash depends on each id's position, so append new ids at the end of [`super::modern`].
 
