@@ -4,7 +4,8 @@
 //! accepts. Its peers remember the number from the last connection, and reject lower ones as stale. A restarted process
 //! counts from 1 again, so it is refused until its retries have raised its number far enough.
 //!
-//! If two processes with no earlier session connect to each other at once, the lower address wins and the other waits.
+//! If two processes with no earlier session connect to each other at once, the lower `MonId` wins and the other waits.
+//! Ceph compares their addresses, which have the same order unless the scenario sets them.
 //!
 //! An endpoint's backoff doubles after each failure, and resets only when its own attempt is accepted.
 
@@ -27,7 +28,7 @@ enum ConnectOutcome {
     PacketsDropped,
     /// The peer is down, the network resets the connection, or the sequence number is stale.
     Refused,
-    /// The peer is connecting at the same time and has the lower address, so this endpoint must wait.
+    /// The peer is connecting at the same time and has the lower `MonId`, so this endpoint must wait.
     WaitForPeer,
     Accepted,
 }
