@@ -159,7 +159,7 @@ impl ElectionEvents<'_> {
         let Some(member_call) = member_call else {
             // The quorum members' logs are missing, so use another monitor's call from shortly before the victory.
             let won_at = self.victory?.at;
-            return calls.find(|event| won_at.since(event.at) < 10 * SECOND).or(calls.next_back());
+            return calls.find(|event| won_at.since(event.at) < 10 * SECOND);
         };
 
         let first_call = calls.find(|event| member_call.at.since(event.at) <= MAX_REACTION_US)?;
