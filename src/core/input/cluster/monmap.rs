@@ -116,7 +116,7 @@ fn best_supported_fsid(observations: &[Observation]) -> Option<&String> {
 }
 
 /// Measures how well the observations support the cluster that `monmap` belongs to. A quorum scores 2 for each member.
-/// Any other monmap scores 1, unless it has epoch 0, as that of a monitor that has never joined a cluster does.
+/// Any other monmap scores 1, unless it has epoch 0, which means that its monitor has never joined a cluster.
 fn support_score(monmap: &Monmap, observations: &[Observation]) -> usize {
     nonempty_monmaps(observations)
         .filter(|(_, other)| !known_to_differ(&other.fsid, &monmap.fsid))

@@ -141,7 +141,8 @@ impl Collector {
         }
     }
 
-    /// Adds the results of suggested commands, but only if other evidence mentions monitors, including theirs.
+    /// Adds each result of a suggested command if other evidence mentions all of its monitors. Adds none if that
+    /// evidence mentions no monitor at all.
     fn add_follow_up_observations(&mut self) {
         let observations = &mut self.evidence.observations;
         let names: BTreeSet<&String> = observations.iter().flat_map(|observation| &observation.monitors).collect();

@@ -221,7 +221,7 @@ fn mark_socket_replies(observations: &mut [Observation], text: &str) {
     for Observation { fact, reporter, source, .. } in observations {
         if let Fact::Quorum(quorum) = fact {
             let command = commands.range(..=source.line).next_back().map_or("", |(_, command)| command);
-            // A quorum has a reporter only in `mon_status`, which `ceph tell` requests as a client instead.
+            // Only a quorum from `mon_status` has a reporter. `ceph tell` requests that status over the network.
             let is_socket_mon_status = reporter.is_some() && !command.contains(" tell ");
             let is_socket_quorum_status = command.contains("daemon") && command.contains("quorum_status");
             quorum.is_from_socket = is_socket_mon_status || is_socket_quorum_status;

@@ -55,8 +55,8 @@ fn find_key(text: &[u8], start_offset: usize) -> Option<Range<usize>> {
 /// Returns the range of a key that begins with `AQ` or `Ag` at `start`.
 fn match_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let (before, rest) = text.split_at(start);
-    // In an intact key, the third character is `A` to `D`. `AQ` with any other may be a damaged key, but is more likely
-    // a path, so it must be twice as long if it has a `/` or `+`.
+    // In an intact key, the third character is `A` to `D`. `AQ` followed by another character may be a damaged key or
+    // part of a path, so it must be twice as long if its header has a `/` or `+`.
     let has_exact_prefix = matches!(rest, [_, b'Q' | b'g', b'A'..=b'D', ..]);
     let has_prefix = has_exact_prefix || rest.starts_with(b"AQ");
     if !has_prefix || before.last().is_some_and(u8::is_ascii_alphanumeric) {

@@ -151,7 +151,7 @@ pub(super) fn classify_error_line(line: &str, is_error: bool) -> Option<GenericE
         return Some(GenericError::of_monitor(Message::Crashed));
     }
 
-    // A line that is not marked as an error matters only as a store fault, which requires a path.
+    // Unless `is_error` is set, a system error matters only as a store fault, which requires a path.
     let error = if is_error || line.contains('/') { SystemError::parse(line) } else { None };
     if let Some(message) = error.as_ref().and_then(SystemError::store_fault) {
         return Some(GenericError::of_monitor(message));

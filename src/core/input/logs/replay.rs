@@ -196,8 +196,8 @@ impl ScriptBuilder<'_> {
     }
 }
 
-/// Returns the action that undoes the last fault of the same monitors before `recovery`. Returns `None` if their
-/// processes ended, because the start is an incident of its own.
+/// Returns the action that undoes the last fault of the same monitors before `recovery`. Returns `None` if the logs
+/// show that their processes exited, because the restart is then a separate incident.
 fn recovery_action(recovery: &Incident, incidents: &[&Incident], mon_ids: Vec<MonId>) -> Option<Action> {
     let departure = incidents
         .iter()

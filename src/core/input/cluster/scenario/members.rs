@@ -37,7 +37,7 @@ pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
         });
     }
 
-    // Keep the listed ranks, but depart from the usual order only if that would change them.
+    // Use the usual rank order, unless it would change the listed ranks.
     scenario.rank_order = scenario.usual_rank_order();
     if scenario.by_rank() != rank_order(&scenario.monitors, RankOrder::AsListed) {
         scenario.rank_order = RankOrder::AsListed;

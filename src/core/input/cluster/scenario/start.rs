@@ -26,7 +26,7 @@ impl InitialState<'_> {
             // Start this monitor down: the fault that keeps it out of quorum is not simulated, so it would join
             // immediately.
             Some(answer) if !answer.state.in_quorum() => false,
-            // `running_names` comes from one output. With several answers, a monitor runs if any of them reached it.
+            // `running_names` comes from only one output. A monitor is running if any answer lists it as reached.
             None if has_no_quorum && cluster.mon_statuses.len() > 1 => {
                 cluster.answers().any(|answer| answer.reached_mons.iter().any(|peer| peer == name))
             }

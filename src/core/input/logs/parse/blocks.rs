@@ -295,7 +295,7 @@ impl BlockTracker {
             {
                 self.attributed.add(with_writer(observation, name));
             } else if observation.is_about(UNNAMED_MONITOR) {
-                // Keep this one, but drop those about `ANY_DAEMON`, which may not come from a monitor.
+                // An observation about `ANY_DAEMON` is dropped instead, because it may not come from a monitor.
                 self.attributed.add(observation);
             }
         }

@@ -123,7 +123,7 @@ fn from_unlisted_program(program: &str) -> Option<Source> {
         return None;
     }
     match from_label(program).source {
-        // The match was only part of another word, such as the `mon` in `dbus-daemon`.
+        // The name identifies no Ceph daemon. For example, `dbus-daemon` merely contains `mon`.
         Source::Unknown if !program.starts_with("ceph") => None,
         source => Some(source),
     }
@@ -302,7 +302,7 @@ fn from_command(command: &str) -> Origin<'_> {
     let named_origin = from_label(command);
 
     if CLIENT_PROGRAMS.contains(&program) {
-        // Only a command for an admin socket is about the daemon that it names.
+        // Attribute the output to the daemon that the command names only if the command uses its admin socket.
         let uses_admin_socket = inner_command.contains("daemon ");
         match (uses_admin_socket, named_origin.source) {
             (true, Source::OtherDaemon) => named_origin,

@@ -380,7 +380,8 @@ impl EventRecorder {
     /// several monitors.
     pub fn forget_inferred_writers(&self, store: &mut EventStore) {
         for event in store.events[self.first_event_index..].iter_mut().filter(|event| is_from_own_log(event)) {
-            // Keep the inferred writer if no name is known for the rank, which could appear as an extra monitor.
+            // Keep the inferred writer if the line shows only a rank that has no known name. Otherwise that rank could
+            // appear as an extra monitor.
             let is_unknown_rank = matches!(event.named_writer, MonitorRef::Rank(rank) if !store.names.has_rank(rank));
             if !is_unknown_rank {
                 event.mon = event.named_writer;

@@ -119,15 +119,15 @@ impl FileParser {
         }
 
         let mut origin = origin_from_line(record, text, prefix_origin, matches);
-        // A line from the same thread as a client's previous line is also that client's.
+        // A line that directly follows a client's line, in the same thread, is also that client's.
         if origin.source == Source::Unknown
             && let Some(thread) = &previous_client_thread
             && record.thread_id() == Some(thread.as_slice())
         {
             origin = Source::Client.into();
         }
-        // Rook relays a daemon's output under the daemon's name (`I | rook-ceph-mon1: …`). Its other lines are those of
-        // a client.
+        // Up to version 0.7, Rook relays a daemon's output under the daemon's name (`I | rook-ceph-mon1: …`). Treat
+        // Rook's other lines as the output of a client.
         if origin.source == Source::Unknown && origin::is_rook_operator_line(text) {
             origin = origin::from_mention(text.split(':').next().unwrap_or(text));
             let source = if origin.source == Source::Unknown { Source::Client } else { origin.source };
