@@ -91,8 +91,8 @@ impl Clip {
     /// Like [`Self::new`], but extended to include `at`.
     pub(super) fn including(spec: &FigureSpec, player: &Player, at: Time) -> Self {
         let (start, ending) = bounds(spec, player);
-        // If `at` is not after the usual start, such as the reader's last action, go back to the figure's start, or
-        // to `at` if that is earlier.
+        // The clip usually starts at the reader's last action, if any. If `at` is not after that start, go back to the
+        // figure's start, or to `at` if that is earlier.
         let start = if at > start { start } else { spec.from.min(at) };
         Self::from_range(player, start, ending.at.max(at))
     }

@@ -68,7 +68,7 @@ pub(super) fn starting_player(
         return is_redundant.then(|| replay(spec, &earlier_links));
     }
 
-    // Start over if the reader has applied other actions or the run lacks the phase, provided that this helps.
+    // Start over if the reader has applied other actions or the run lacks the phase, unless the replay lacks it.
     let target = link.play?;
     if has_only_actions_of(&earlier_links, current) && has_target(spec, current, target) {
         return None;

@@ -128,7 +128,7 @@ impl AddressBar<'_> {
             }
         }
 
-        // A compressed scenario stays compressed. If it is in the fragment, it is the last pair.
+        // A compressed scenario stays compressed. `encoded_pairs` puts the scenario last.
         let is_wanted_document = |pair: &UrlPair<'_>| pair.name == "s" && has_wanted_value(*pair, &wanted_pairs);
         if let Some(document) = UrlPair::in_fragment(self.fragment).find(is_wanted_document)
             && let Some(("s", value)) = fragment_pairs.last_mut()

@@ -111,7 +111,7 @@ pub fn escape_mon_prefix(name: &str) -> String {
     [prefix, name].concat()
 }
 
-/// Spells a monitor's name so that the text format parses it back to the same name.
+/// Adds the `mon.` prefix to a monitor's name if the text format needs it to read the same name back.
 pub(super) fn spell_mon_name(name: &str) -> String {
     prefix_if_ambiguous(&escape_mon_prefix(name))
 }

@@ -17,7 +17,7 @@ use crate::text::Phrase;
 /// The minimum and maximum playback speed, in thousandths of normal speed.
 const SPEED_RANGE_MILLI: (u64, u64) = (10, 100_000);
 
-/// The names that the error for an unknown option can suggest.
+/// The page's URL parameters, except `open` and `example`. The error for an unknown option suggests only these.
 const OPTION_NAMES: &[&str] = &[
     "scenario", "s", "seed", "t", "events", "autoplay", "speed", "show", "panel", "mon", "event", "theme", "lang",
     "embed", "notes", "present", "src", "mode", "practice",

@@ -13,8 +13,8 @@ pub fn has_joined_lines(text: &str) -> bool {
     split_lines(text.trim()).any(|line| match statement_keyword(line) {
         // The line begins with a word that is not a keyword.
         Some("") => false,
-        // A formatter wraps long text into several lines again. Check `monitors` in that case too, because it is the
-        // only statement that would silently accept the extra words, as names.
+        // A formatter wraps long text into several lines again. Check `monitors` in that case too, because it would
+        // accept the extra words as names.
         keyword @ Some("monitors") => contains_statement(line, keyword),
         keyword => is_single_line && contains_statement(line, keyword),
     })

@@ -122,7 +122,7 @@ fn check_new_name(scenario: &Scenario, word: &str) -> Option<Said> {
         return Some(Phrase::MistakeSimilarName.with("word", word).with("name", member));
     }
 
-    // A word such as `a-c` is not suspect if the members have similar names.
+    // A word such as `a-c` is not suspect if a member's name looks like a range too.
     let is_member_range = (is_range(word) || word.contains("..")) && !members().any(is_range);
     let is_suspect = is_listed(word, GROUP_WORDS) || is_connective(word) || is_member_range;
     is_suspect.then(|| Phrase::MistakeNewName.with("word", word))

@@ -363,7 +363,7 @@ impl LineClassifier {
             // Any words parse as monitor names, so "Monitors keep flapping" is valid too.
             Some(_) if first_word == "monitors" && line.is_capitalized => false,
             Some(_) => line.has_valid_syntax && (line.has_label_colon || !line.has_final_punctuation),
-            // An action that needs no arguments, such as `heal`.
+            // An action's name alone, such as `heal`, counts even if the action needs arguments.
             None => line.argument_classes.is_empty(),
         };
         is_complete_statement
