@@ -98,7 +98,7 @@ impl<'a> Cluster<'a> {
             return false;
         }
         if is_rank(monitor.name) {
-            // A rank may be the same monitor as one of the names, unless it is known to be in or out of quorum.
+            // A rank may be the same monitor as one of the names, so list it only if its quorum membership is known.
             let has_names = self.monitors.iter().any(|other| !is_rank(other.name) && !other.name.is_empty());
             return !has_names || monitor.in_quorum.is_some();
         }
@@ -116,7 +116,8 @@ impl<'a> Cluster<'a> {
             return false;
         }
 
-        // `MON_DOWN` lists only members. The monitor's own state is weaker evidence, and cannot override status output.
+        // `MON_DOWN` lists only members of the monmap. The monitor's own state is weaker evidence of membership, and
+        // cannot override a quorum from status output.
         let mut signs_of_membership = monitor.messages(&[Message::OutOfQuorum]);
         signs_of_membership.retain(|check| !is_check_cleared(self.observations, check, "MON_DOWN"));
         if quorum.is_from_log()

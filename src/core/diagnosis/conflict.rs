@@ -307,7 +307,7 @@ fn find_in_logs<'a>(
     let lacks_majority = 2 * departures.len() >= member_count;
 
     // With both epochs, the status is from no later than the last logged election, so any departure contradicts it.
-    // Without them, the exits of a minority are assumed to be older than the status.
+    // If either epoch is unknown, the exits of a minority are assumed to be older than the status.
     let departure = if epochs.is_some() || lacks_majority {
         departures.first()?
     } else {

@@ -287,7 +287,7 @@ impl FindingWriter<'_> {
 
     /// Renders `step` for the targets whose output is not in the input. Returns `None` if there are none.
     fn render_unless_output_known(&self, step: &Step, monitors: &[&str], peers: &[&str]) -> Option<NextStep> {
-        // Choose the targets as `render_step` does.
+        // Choose between the monitors and the peers as `render_step` does.
         let targets_peers = monitors.is_empty() || step.scope == StepScope::Peers;
         let targets = if targets_peers { peers } else { monitors };
         let remaining: Vec<&str> = targets.iter().copied().filter(|name| !self.has_step_output(step, name)).collect();

@@ -273,7 +273,7 @@ impl<'a> Monitor<'a> {
         if !is_reported_running {
             evidence.extend(process_status);
         }
-        // A monitor that has answered is assumed to be running, unless a failed query is known to be newer.
+        // A status answer overrides a refused connection or a stopped process, unless that is known to be newer.
         if let Some((answer, _)) = self.status_answer() {
             evidence.retain(|observation| observation.is_after(answer));
         }

@@ -122,7 +122,8 @@ fn estimate_role(monitor: &Monitor<'_>, quorum: &QuorumClaim<'_>, cluster: &Clus
     let is_leader = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
     let state = if is_leader { State::Leader } else { State::Peon };
 
-    // Status output that names the leader gives every member's role. A logged victory gives only the winner's.
+    // Status output that names the leader counts as a report of every member's role. A logged victory counts only for
+    // the winner.
     let is_role_listed = quorum.leader.is_some() && (is_leader || !quorum.is_from_log());
     let self_reported_state =
         if quorum.is_from_log() { monitor.state().map(|(_, state)| state) } else { answered_state };

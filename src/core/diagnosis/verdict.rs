@@ -103,7 +103,8 @@ fn describe_unstable(cluster: &Cluster<'_>) -> (Said, Option<Said>) {
     let storm_elections = &cluster.verdict.storm_elections;
     let detail = last_listed_quorum(cluster).map(|claim| Phrase::SummaryLast.with("quorum", describe_quorum(claim)));
 
-    // Without a storm in the logs, the verdict rests only on rising epochs in status output, which has no timestamps.
+    // Without a storm in the logs, the evidence is weaker: a client's timeout, and rising epochs in status output,
+    // which has no timestamps.
     if storm_elections.is_empty() && detail.is_some() {
         return (Phrase::SummaryMayBeUnstable.into(), detail);
     }

@@ -134,7 +134,8 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
         }
         // No quorum lasts during repeated elections, so the last one is the best evidence of who takes part.
         QuorumState::Unstable => verdict.is_current = verdict.last_quorum.is_some(),
-        // A minority still shows which monitors are missing. A majority must have ended.
+        // If the last quorum lists only a minority, it still shows which monitors are missing. If it lists a majority,
+        // it must have ended since.
         QuorumState::Lost => verdict.is_current = verdict.lacks_majority(),
         QuorumState::Unknown => {}
     }

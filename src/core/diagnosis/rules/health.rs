@@ -58,7 +58,7 @@ pub(super) const RULES: &[Rule] = &[
 ];
 
 /// Whether the health check `code` was still failing when the input ends. `code` is empty if it is unknown, in which
-/// case the check stays failing until all checks have cleared.
+/// case a line that clears one particular check does not count.
 pub(super) fn is_check_failing(cluster: &Cluster<'_>, check: &Observation, code: &str) -> bool {
     // A check in status output ends only with a later `HEALTH_OK`, or in the log of `ceph -w`.
     if check.period.is_none() {

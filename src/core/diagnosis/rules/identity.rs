@@ -266,7 +266,8 @@ fn detect_wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
     let has_fsid_split = !foreign_monitors.is_empty() && !same_fsid_monitors.is_empty();
 
-    // Without a quorum, the chosen monmap may be the wrong one. Trust it only if its side has more past members.
+    // Without a quorum, the chosen monmap may be the wrong one. Trust it only if more monitors on its side have ever
+    // joined a quorum than on the other.
     if has_fsid_split
         && cluster.quorum().is_none()
         && count_ever_joined(&same_fsid_monitors) <= count_ever_joined(&foreign_monitors)

@@ -169,7 +169,7 @@ fn outsider_link(merged_log: &MergedLog, elections: &[&Election]) -> Option<Vec<
         return None;
     }
 
-    // An epoch beyond the outsider's own previous round can only have come from another monitor.
+    // An epoch beyond the outsider's round in the second election suggests that it has heard from another monitor.
     let last_seen_epoch = opening_round(merged_log, third, outsider)?.number;
     let previous_round = started_round(opening_round(merged_log, second, outsider)?)?;
     (last_seen_epoch > previous_round).then(|| vec![leader, outsider])
