@@ -65,9 +65,9 @@ named! {
         EndDied => "end_died",
         /// A monitor closed its sessions because its rank changed.
         SessionDropped => "session_dropped",
-        /// Random loss in a lossy session.
+        /// Random loss under `Session::Lossy`.
         Network => "network",
-        /// The link is cut, and either has no session to hold the message or has too many held messages.
+        /// The link is cut under `Session::Lossy`, or the link is holding too many messages, even if it is not cut.
         Cut => "cut",
         /// The message was sent in a session with a process that has since restarted.
         StaleSession => "stale_session",

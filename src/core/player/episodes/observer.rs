@@ -164,7 +164,7 @@ impl Observer {
     }
 
     /// Returns whether the latest simulation step can have left the monitors in a new wait. `has_activity` means that
-    /// it added a step or involved a message that is not periodic.
+    /// it added a step, or involved a non-periodic message on the main side.
     fn may_start_wait(&self, has_activity: bool, was_in_burst: bool) -> bool {
         match self.classifier.idle_kind() {
             // Messages are in flight, but they may be too slow to matter.
@@ -422,7 +422,7 @@ impl Observer {
             return true;
         }
 
-        // If the initial quorum is cut off from all other running monitors, it is the main side.
+        // If all other running monitors are cut off from the initial quorum, they are not on the main side.
         let quorum = self.initial_quorum;
         let mut outsiders = world.by_addr().filter(|other| !quorum.contains(*other) && world.is_running(*other));
         if is_cut_off(mon, quorum, world) && outsiders.all(|outsider| is_cut_off(outsider, quorum, world)) {

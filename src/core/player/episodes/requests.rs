@@ -39,7 +39,8 @@ impl RequestLog {
         let Some(mon) = event.mon else { return };
         let monitor = world.monitor(mon);
         let is_refusal = |branch| refusal(branch, monitor, world).is_some();
-        // A joining monitor asks each peer that it probes, so a refused join can be a mere duplicate.
+        // A joining monitor sends its request after each probe reply from a quorum, so a refused join can be
+        // a duplicate.
         let is_refused = event.message != Some(Kind::Join) && event.branches().any(is_refusal);
         match (event.kind, index) {
             (EventKind::Command, Some(index)) if is_refused => self.refused.push(index),

@@ -309,8 +309,8 @@ fn check_assertions(observation: &Observation<'_>, has_monmap_shrunk: bool, repo
             // also generates the same proposal numbers, and so mistakes promises to the stale one for its own.
             let uses_stale_rank = matches!(branch, Branch::B5Epoch | Branch::HandleBegin2);
             // C3 asserts on the monitor's own rank after a removal. It can fail if the monitor missed a monmap.
-            let has_missed_removal = *branch == Branch::C3;
-            let is_due_to_rank_change = has_missed_removal || (has_monmap_shrunk && uses_stale_rank);
+            let is_rank_assertion = *branch == Branch::C3;
+            let is_due_to_rank_change = is_rank_assertion || (has_monmap_shrunk && uses_stale_rank);
             reporter.ensure(is_due_to_rank_change, Property::Assertion, None);
         }
     }

@@ -130,8 +130,9 @@ impl Wire {
 
     /// Ends a monitor's sessions and returns the lost messages, oldest first.
     ///
-    /// All incoming messages are lost. After a clean close, outgoing messages that have departed still arrive.
-    /// Otherwise, only those that have arrived and are waiting for a paused receiver are kept.
+    /// All incoming messages are lost. Under [`Session::Lossy`], all outgoing messages are kept. Under the other
+    /// models, a clean close keeps those that have departed, and any other end keeps only those that have arrived and
+    /// are waiting for a paused receiver.
     pub fn end_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) -> Vec<Flight> {
         if self.session == Session::Lossy {
             // Without sessions, only incoming messages are lost.

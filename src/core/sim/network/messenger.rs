@@ -396,7 +396,7 @@ impl Wire {
         self.messenger.session_states[index] = state;
     }
 
-    /// Returns the state of a link's session. Under other models, a link always passes, even if it is cut.
+    /// Returns the state of a link's session. Without messenger sessions, a link always passes, even if it is cut.
     pub fn state_of(&self, now: Time, from: MonId, to: MonId) -> LinkState {
         if self.session != Session::Messenger {
             return LinkState::Passes;

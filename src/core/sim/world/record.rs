@@ -41,7 +41,8 @@ impl World {
 
     pub(super) fn record_violation(&mut self, mon: MonId, violation: Broken, cause: EventId, trace: &mut Trace) {
         let property = violation.property;
-        // Two victories in an epoch are legal if a fault delays messages. The checker cannot see ongoing faults.
+        // Two victories in an epoch are legal during a fault, such as a cut (SAFE-6c). The checker cannot see ongoing
+        // faults.
         if property == Property::OneVictory && !self.is_fault_free(mon) {
             return;
         }

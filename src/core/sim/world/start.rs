@@ -152,7 +152,7 @@ impl<'a> MonitorBuilder<'a> {
             None if joined => &self.initial_map,
             None => &self.seed_map,
         };
-        // The monmap in the Paxos store. Unless the monitor is apart, its own monmap has epoch 0 and was never
+        // The monmap in the Paxos store. Unless `is_apart` holds, a monitor's own monmap has epoch 0 and was never
         // committed.
         let committed_map = match &own_map {
             Some(map) if spec.is_apart() => map,
