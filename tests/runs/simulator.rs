@@ -437,6 +437,16 @@ fn an_idle_cluster_has_no_next_election_event_to_advance_to() {
 }
 
 #[test]
+fn a_command_can_revert_one_that_is_still_queued() {
+    let mut player = new_player(
+        "monitors 5\nedition modern\nstrategy disallow\nat 10s disallow d\nat 10s disallow a\nat 10s allow a",
+    );
+    wait(&mut player, 60_000);
+    assert_eq!(player.world().monitor(A).monmap.disallowed_leaders(), ranks(&[3]));
+    assert_eq!(player.world().leader(), Some(A));
+}
+
+#[test]
 fn a_lease_timeout_is_traced_to_a_pause_that_has_ended() {
     let mut player = player_at(3, 4, 12_000);
     apply(&mut player, Action::Pause(vec![A]));

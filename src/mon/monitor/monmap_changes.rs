@@ -171,7 +171,7 @@ impl Monitor {
 
     /// Returns the newest monmap that is waiting to be committed, or else the current one.
     pub fn newest_map(&self) -> Arc<MonMap> {
-        let pending_values = self.paxos.proposals.iter().chain(&self.paxos.new_value);
+        let pending_values = self.paxos.new_value.iter().chain(&self.paxos.proposals);
         for value in pending_values.rev() {
             if let Value::Monmap(map) = value {
                 return Arc::clone(map);
