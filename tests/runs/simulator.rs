@@ -464,6 +464,16 @@ fn a_lease_timeout_is_traced_to_a_pause_that_has_ended() {
 }
 
 #[test]
+fn a_lease_timeout_is_traced_to_a_pause_and_not_to_an_earlier_restart() {
+    let mut player = new_player("monitors 3\nseed 1\nat 10s restart a\nat 40s pause a");
+    wait(&mut player, 55_000);
+    let timeout =
+        find_event(&player, |event| event.timer == Some(Timer::LeaseTimeout) && event.at > Time::from_ms(40_000));
+    let missing = timeout.missing.and_then(|id| player.event(id)).and_then(|event| player.action(event));
+    assert_eq!(missing.map(|scripted| &scripted.action), Some(&Action::Pause(vec![A])));
+}
+
+#[test]
 fn a_lease_timeout_is_traced_through_the_leader_to_a_paused_peon() {
     let mut player = player_at(3, 4, 100);
     while player.world().victories() == 0 {

@@ -144,6 +144,7 @@ impl World {
             let process = &mut self.processes[mon.index()];
             if !process.up {
                 process.up = true;
+                process.started_at = self.now;
                 process.since = self.now;
                 started_mons.push(*mon);
             }

@@ -51,6 +51,7 @@ pub struct Process {
     pub seat: bool,
     /// Whether the monitor's session has the execute capability, which election messages require.
     pub capable: bool,
+    pub(super) started_at: Time,
     /// The timers, messages and other tasks that came due while the process was paused. They run when it resumes.
     pub(super) deferred_tasks: Vec<(Time, Due)>,
     /// The source rank of outgoing messages.

@@ -277,7 +277,7 @@ impl World {
     /// or a timeout that sent the peer back to probing.
     pub(in crate::sim) fn find_silence_cause(&self, mon: MonId, peer: MonId, timer: ArmedTimer) -> Option<EventId> {
         let process = self.process(peer);
-        let was_down = !process.up || process.since > timer.armed_at;
+        let was_down = !process.up || process.started_at > timer.armed_at;
         if was_down && let Some(exit) = process.ended_by {
             return Some(exit);
         }
