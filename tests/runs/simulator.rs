@@ -377,6 +377,16 @@ fn an_election_timeout_is_traced_to_a_message_ignored_after_quorum_exit() {
 }
 
 #[test]
+fn an_ignored_message_is_traced_to_quorum_exit_and_not_to_a_later_command() {
+    let mut player = new_player("monitors 3\nat 10s quorum exit b\nat 20s commit 1 mon b\nat 30s restart c");
+    wait(&mut player, 35_000);
+    let ignored =
+        find_event(&player, |event| event.at > Time::from_ms(30_000) && event.branch() == Some(Branch::Dispatch1));
+    let command = ignored.missing.and_then(|id| player.event(id));
+    assert_eq!(command.map(|event| event.at), Some(Time::from_ms(10_000)));
+}
+
+#[test]
 fn the_clock_does_not_drift() {
     for (speed, slow_down) in [(10, true), (333, true), (7_777, false), (100_000, true)] {
         let mut player = player_at(3, 1, 5_000);

@@ -310,8 +310,12 @@ impl World {
 
         let draft_event = Event { cause: Some(cause), ..self.draft_event(EventKind::Command, Some(mon)) };
         let event = self.handle_input(mon, input, draft_event, trace);
-        let has_exited_quorum = !self.monitor(mon).elector.participating();
-        self.processes[mon.index()].exited_by = has_exited_quorum.then_some(event);
+
+        if self.monitor(mon).elector.participating() {
+            self.processes[mon.index()].exited_by = None;
+        } else if matches!(input, Input::QuorumExit) {
+            self.processes[mon.index()].exited_by = Some(event);
+        }
     }
 }
 
