@@ -116,6 +116,7 @@ pub struct Event {
     /// A value whose meaning depends on `kind`:
     ///
     /// - [`EventKind::User`]: the action's index in the script.
+    /// - [`EventKind::Victory`]: the winner's rank.
     /// - [`EventKind::Violation`]: the discriminant of the violated property.
     /// - [`EventKind::Timecheck`]: a bit mask of the monitors with clock skew.
     /// - [`EventKind::Deliver`] of a counted vote: the votes so far in the upper 16 bits, and the size of the

@@ -385,6 +385,21 @@ mod tests {
     }
 
     #[test]
+    fn a_victory_has_the_rank_that_the_winner_had_then() {
+        let scenario = crate::scenario::read("monitors 3\nat 5s kill a\nat 30s remove a").expect("a scenario");
+        let mut player = Player::new(scenario);
+        player.advance_to(Time::from_ms(60_000));
+        let mut winners = Vec::new();
+        for notification in player.news((0, player.world().last_event())) {
+            if let News::Victory { leader_mon, leader, .. } = notification {
+                winners.push((leader_mon, leader));
+            }
+        }
+        winners.dedup();
+        assert_eq!(winners, [(Some(0), Some(0)), (Some(1), Some(1)), (Some(1), Some(0))]);
+    }
+
+    #[test]
     fn a_violation_produces_a_notification() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(11_000));

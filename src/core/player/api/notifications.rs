@@ -51,7 +51,7 @@ impl Player {
             EventKind::Victory => Some(News::Victory {
                 at_ms: view.at_ms,
                 epoch: view.epoch,
-                leader: event.mon.and_then(|mon| self.world().monitor(mon).rank).map(|rank| rank.0),
+                leader: u8::try_from(event.index).ok(),
                 leader_mon: view.mon,
                 quorum: view.quorum.clone(),
             }),

@@ -33,8 +33,14 @@ impl World {
             Effect::DropSessions => self.drop_sessions(mon, End::Dropped, Loss::SessionDropped, cause, trace),
             Effect::Victory { epoch, quorum } => {
                 self.victory_count += 1;
-                let draft_event =
-                    Event { cause: Some(cause), epoch, quorum, ..self.draft_event(EventKind::Victory, Some(mon)) };
+                let index = self.process(mon).source_rank.map_or(0, |rank| rank.0.into());
+                let draft_event = Event {
+                    cause: Some(cause),
+                    epoch,
+                    quorum,
+                    index,
+                    ..self.draft_event(EventKind::Victory, Some(mon))
+                };
                 let victory_event = self.record(draft_event, trace);
                 self.start_timechecks(mon, victory_event, trace);
             }
