@@ -106,6 +106,18 @@ fn without_a_majority_two_leaders_commit_conflicting_updates() {
 }
 
 #[test]
+fn every_accepted_spelling_of_an_invariant_finds_its_violation() {
+    let split = "monitors 4; rule majority off; at 10s partition a b | c d";
+    for (id, expected) in
+        [("SAFE-6", Met::Yes), ("SAFE-6b", Met::Yes), ("SAFE-06", Met::Yes), ("SAFE-6a", Met::No), ("SAFE-1", Met::No)]
+    {
+        let player = play(&format!("{split}; expect at 199s violation {id}"), 200);
+        let results: Vec<Met> = player.score().rows().iter().map(|(_, met)| *met).collect();
+        assert_eq!(results, [expected], "{id}");
+    }
+}
+
+#[test]
 fn a_conflict_is_found_however_far_the_other_side_is_ahead() {
     let text = "monitors 3; rule majority off; at 10s partition a | b c; at 40s commit 99 mon b; at 50s commit 1 mon a";
     assert_eq!(count_violations(&play(text, 60), Property::Committed), 1);

@@ -73,7 +73,7 @@ impl Breakpoint {
     fn is_met(&self, events: &[Event], world: &World, trace: &Trace) -> bool {
         let condition_holds = |condition: &Condition| match condition {
             Condition::BranchTaken(branch, mon) => events.iter().any(|event| self.matches_branch(event, *branch, *mon)),
-            Condition::Violation(Some(id)) => violations(events).any(|property| property.id() == id),
+            Condition::Violation(Some(id)) => violations(events).any(|property| property.is_named_by(id)),
             // `violation none` holds if this step has no violation.
             Condition::Violation(None) => violations(events).next().is_none(),
             // In a breakpoint, the duration is a lower bound on the current outage.

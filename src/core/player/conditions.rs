@@ -89,7 +89,7 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
         }
         Condition::Messages { most: max_count, .. } => count_events(condition, world, trace) <= *max_count,
         Condition::Violation(None) => world.violations().is_empty(),
-        Condition::Violation(Some(id)) => world.violations().iter().any(|(_, property)| property.id() == id),
+        Condition::Violation(Some(id)) => world.violations().iter().any(|(_, property)| property.is_named_by(id)),
         Condition::MonmapEpoch(mon, epoch) => world.monitor(*mon).monmap.epoch == *epoch,
         Condition::LastCommitted(mon, min_version) => world.monitor(*mon).store.paxos.last_committed >= *min_version,
         Condition::Lease(mon, state) => world.monitor(*mon).lease_state(at) == Some(*state),

@@ -66,6 +66,23 @@ named! {
     }
 }
 
+impl Property {
+    /// Whether a scenario's `id` refers to this property. `SAFE-6` refers to all of `SAFE-6a` to `SAFE-6c`.
+    pub(crate) fn is_named_by(self, id: &str) -> bool {
+        let (Some((own_number, own_part)), Some((number, parts))) = (parse_id(self.id()), parse_id(id)) else {
+            return self.id() == id;
+        };
+        number == own_number && (parts.is_empty() || parts.contains(own_part))
+    }
+}
+
+/// Splits an id such as `SAFE-6a` into its number and the letters after it.
+fn parse_id(id: &str) -> Option<(u8, &str)> {
+    let suffix = id.strip_prefix("SAFE-")?;
+    let digits = suffix.trim_end_matches(char::is_alphabetic);
+    Some((digits.parse().ok()?, &suffix[digits.len()..]))
+}
+
 /// A violation of a safety property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Broken {
