@@ -54,6 +54,14 @@ fn says_rejoined(report: &Report) -> bool {
 }
 
 #[test]
+fn a_hung_quorum_member_does_not_hide_the_error_of_a_hung_outsider() {
+    let text = format!("{DEGRADED}$ ceph daemon mon.b mon_status\n[exit status 124]\n{QUERY}[exit status 124]\n");
+    let report = diagnose_files(&pasted(&text));
+    assert_eq!(faults_in(&report), ["hung c", "hung b"]);
+    assert_eq!(report.findings[0].severity, Severity::Error);
+}
+
+#[test]
 fn a_pasted_terminal_that_ends_with_a_stop_gets_a_warning() {
     for file in ["socket-missing-below-status.txt", "shutdown-below-status.txt"] {
         let report = diagnose_files(&load(&format!("inputs/{file}")));

@@ -290,10 +290,11 @@ impl<'a> Detection<'a> {
         Self { peers, ..self }
     }
 
-    /// Whether both detections have their rule's title, and the same text apart from the monitors' names.
+    /// Whether both detections have their rule's title, and the same severity and text apart from the monitors' names.
     fn can_merge(&self, other: &Self) -> bool {
         self.title.is_none()
             && other.title.is_none()
+            && self.severity == other.severity
             && self.remarks == other.remarks
             && self.confidence == other.confidence
             && self.likely_cause == other.likely_cause
