@@ -3,7 +3,7 @@
 use super::members::MonitorRemapping;
 use super::{Setting, Settings, split_names};
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{Edition, ElectionRule, MonId, Options, Release, Span, Time};
+use crate::mon::{Edition, ElectionRule, MonId, Options, Rank, Release, Span, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
 use crate::scenario::{
     Action, By, Change, Condition, Every, Led, Network, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
@@ -63,7 +63,7 @@ impl Settings {
 
         adapt_script(&mut scenario, &remapping, &mut dropped_parts);
         boot_added_monitors(&mut scenario, &remapping);
-        adapt_story(&mut scenario, &remapping, &mut dropped_parts);
+        adapt_story(&mut scenario, original, &remapping, &mut dropped_parts);
         adapt_comparison(&mut scenario, &remapping);
         Some((scenario, dropped_parts))
     }
@@ -289,20 +289,31 @@ fn adapt_comparison(scenario: &mut Scenario, remapping: &MonitorRemapping) {
 
 /// Drops expectations about removed monitors. Also drops the notes and questions if they may no longer be true: when an
 /// expectation was dropped, or an action in a lesson would change.
-fn adapt_story(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: &mut Left) {
-    let original_expect_count = scenario.expects.len();
+fn adapt_story(scenario: &mut Scenario, original: &Scenario, remapping: &MonitorRemapping, dropped: &mut Left) {
+    let new_ranks = new_starting_ranks(scenario, original, remapping);
     scenario.expects.retain_mut(|expectation| {
-        expectation.what.iter_mut().all(|condition| try_remap_condition(condition, remapping))
+        expectation.what.iter_mut().all(|condition| try_remap_condition(condition, remapping, &new_ranks))
     });
-    let has_dropped_expectation = scenario.expects.len() < original_expect_count;
+    let has_dropped_expectation = scenario.expects.len() < original.expects.len();
 
     if has_dropped_expectation || !scenario.lesson.actions().all(|action| is_unaffected(action, scenario, remapping)) {
         dropped.story = scenario.forget_story();
     }
 }
 
-/// Maps a condition to the new monitor ids. Returns `false` if it refers to a removed monitor.
-fn try_remap_condition(condition: &mut Condition, remapping: &MonitorRemapping) -> bool {
+/// Returns each monitor's starting rank in `scenario`, indexed by its rank in `original`. A removed monitor has `None`.
+fn new_starting_ranks(scenario: &Scenario, original: &Scenario, remapping: &MonitorRemapping) -> Vec<Option<Rank>> {
+    let new_order = scenario.by_rank();
+    let new_rank = |old_id: MonId| {
+        let new_id = remapping.remap(old_id)?;
+        let index = new_order.iter().position(|id| *id == new_id)?;
+        Some(Rank(index as u8))
+    };
+    original.by_rank().into_iter().map(new_rank).collect()
+}
+
+/// Maps a condition to the new monitor ids and ranks. Returns `false` if it refers to a removed monitor.
+fn try_remap_condition(condition: &mut Condition, remapping: &MonitorRemapping, new_ranks: &[Option<Rank>]) -> bool {
     match condition {
         Condition::Leader(Some(mon))
         | Condition::State(mon, _)
@@ -315,7 +326,12 @@ fn try_remap_condition(condition: &mut Condition, remapping: &MonitorRemapping) 
             *mon = new_id;
             true
         }
-        Condition::Quorum(ranks) => ranks.iter().all(|rank| rank.index() < remapping.monitors.len()),
+        Condition::Quorum(ranks) => {
+            let new_rank = |rank: Rank| new_ranks.get(rank.index()).copied().flatten();
+            let Some(new_quorum) = ranks.iter().map(new_rank).collect() else { return false };
+            *ranks = new_quorum;
+            true
+        }
         _ => true,
     }
 }

@@ -126,6 +126,15 @@ fn monitor_keeps_state_when_membership_changes() {
 }
 
 #[test]
+fn an_expected_quorum_follows_its_monitors() {
+    let original = parse_scenario("monitors a b c d\nat 10s kill d\nexpect at 40s quorum a b c");
+    let (reordered, _) = apply_changes(&original, &[(Setting::Names, "d a b c")]);
+    assert_eq!(reordered, parse_scenario("monitors d a b c\nat 10s kill d\nexpect at 40s quorum a b c"));
+    let (without_a, _) = apply_changes(&original, &[(Setting::Names, "b c d")]);
+    assert_eq!(without_a.expects, []);
+}
+
+#[test]
 fn luminous_drops_unsupported_settings() {
     let two_sites_entry = GALLERY.iter().find(|entry| entry.slug == "two-sites");
     let (scenario, dropped) = apply_changes(
