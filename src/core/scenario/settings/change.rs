@@ -205,15 +205,16 @@ fn adapt_repeated_action(
     let follow_ups = repeated_action.then.iter().map(|follow_up| (follow_up.after, &follow_up.action));
 
     let mut kept_steps = Vec::new();
+    let mut at = repeated_action.from;
     let mut delay_since_kept_step = Span::ZERO;
     for (step_delay, action) in std::iter::once(first_step).chain(follow_ups) {
+        at += step_delay;
         delay_since_kept_step = delay_since_kept_step + step_delay;
         if let Some(action) = adapt(action) {
             // The waits of removed steps add up, and can exceed the longest time that a scenario can express.
             kept_steps.push(Then { after: delay_since_kept_step.min(Span(limits::TIME_MAX)), action });
             delay_since_kept_step = Span::ZERO;
         } else {
-            let at = repeated_action.from + delay_since_kept_step;
             dropped.push(Scripted { at, action: action.clone(), by: By::Author });
         }
     }

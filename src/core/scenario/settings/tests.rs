@@ -135,6 +135,14 @@ fn an_expected_quorum_follows_its_monitors() {
 }
 
 #[test]
+fn a_dropped_step_of_a_repeated_action_has_the_time_of_its_first_repetition() {
+    let original =
+        parse_scenario("monitors 5\nevery 9s from 10s to 30s kill a then restart a after 2s then kill e after 3s");
+    let (_, dropped) = apply_changes(&original, &[(Setting::Monitors, "4")]);
+    assert_eq!(Vec::from_iter(dropped.script.iter().map(|scripted| scripted.at)), [Time::from_ms(15_000)]);
+}
+
+#[test]
 fn luminous_drops_unsupported_settings() {
     let two_sites_entry = GALLERY.iter().find(|entry| entry.slug == "two-sites");
     let (scenario, dropped) = apply_changes(
