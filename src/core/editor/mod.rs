@@ -140,9 +140,17 @@ impl Draft {
         }
 
         let mut text = lines::with_settings(&self.text, &self.run, player.scenario());
+        let mut unwritten_boot = self.implicit_boot(player);
         for entry in player.script().iter().filter(|entry| entry.by == By::User) {
+            // Any `boot` line turns off the implicit boot of all monitors, so that boot has to be written out first.
+            let mut actions = Vec::new();
+            if matches!(entry.action, Action::Boot(_)) {
+                actions.extend(unwritten_boot.take());
+            }
+            actions.push(entry.clone());
+
             let mut insertion = Insertion { action: entry.clone(), lines: Vec::new() };
-            for Scripted { at, action, .. } in self.actions_to_write(entry, player) {
+            for Scripted { at, action, .. } in actions {
                 let line = self.run.action_line_with_names(at, &action);
                 text = lines::insert(&text, at, &line).apply(&text);
                 let count = lines::count_occurrences(&text, &line);
@@ -153,16 +161,11 @@ impl Draft {
         self.set_text(text);
     }
 
-    /// Returns the actions whose lines record a user's action. Any `boot` line turns off the implicit boot of all
-    /// monitors, so that boot has to be written out explicitly first.
-    fn actions_to_write(&self, entry: &Scripted, player: &Player) -> Vec<Scripted> {
+    /// Returns the initial boot of all monitors, if the player has it although the text does not.
+    fn implicit_boot(&self, player: &Player) -> Option<Scripted> {
         let boot = Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author };
         let is_boot_implicit = player.script().first() == Some(&boot) && !self.run.script.contains(&boot);
-        if matches!(entry.action, Action::Boot(_)) && is_boot_implicit {
-            vec![boot, entry.clone()]
-        } else {
-            vec![entry.clone()]
-        }
+        is_boot_implicit.then_some(boot)
     }
 
     /// Rewrites the lines that describe the cluster to match `scenario`. All other lines stay as they are.

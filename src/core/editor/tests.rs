@@ -182,6 +182,17 @@ fn every_story_opens_as_written_and_its_expectations_hold() {
     }
 }
 
+#[test]
+fn the_implicit_boot_is_written_once() {
+    let mut player = player_at(&Scenario::of(3), Time::from_ms(5_000));
+    for mon in [MonId(1), MonId(2)] {
+        player.apply(Action::Kill(vec![mon])).expect("a monitor");
+        player.apply(Action::Boot(vec![mon])).expect("a monitor");
+    }
+    let draft = Draft::from_run(&player, None);
+    assert_eq!(draft.text().matches("at 0s boot").count(), 1, "{}", draft.text());
+}
+
 const INITIAL_TEXT: &str = "# A comment\ntitle Test\nin zh \"测试\"\nmonitors 5  # five\n\n  at 12s   kill 0\n\
     note 12s \"Down.\"\n# between\nin zh \"宕机\"\nat 3s heal";
 
