@@ -103,7 +103,8 @@ impl Verdict {
         LabeledQuestion::new(scenario, ask_index, lang).verdict(chosen_answer)
     }
 
-    /// Returns a verdict that explains only the chosen answer, or else the correct one, and the other explanations.
+    /// Returns a verdict with a single explanation: that of the chosen answer, or else of the correct one. The second
+    /// value lists the explanations of the other answers.
     #[doc(hidden)]
     pub fn with_others(
         scenario: &Scenario,
@@ -121,14 +122,9 @@ impl Verdict {
             chosen.or_else(|| scenario.asks[ask_index].answers.iter().position(|answer| answer.right));
         let explanation = explained_answer.and_then(|answer| question.explanation_of(answer));
 
-        let mut verdict = question.verdict(chosen);
-        verdict.explanations.clear();
-        let mut others = question.distinct_explanations();
-        if let Some(text) = explanation {
-            verdict.explanations.push(text.to_owned());
-            others.retain(|other| !other.ends_with(text));
-        }
-        (verdict, others)
+        let explanations = Vec::from_iter(explanation.map(str::to_owned));
+        let verdict = Self { explanations, ..question.verdict(chosen) };
+        (verdict, question.distinct_explanations(explanation))
     }
 }
 
@@ -155,7 +151,7 @@ impl<'a> LabeledQuestion<'a> {
         let chosen_answer = chosen_answer.filter(|answer| *answer < self.labels.len());
         let explanations = match chosen_answer {
             Some(answer) => Vec::from_iter(self.explanation_of(answer).map(str::to_owned)),
-            None => self.distinct_explanations(),
+            None => self.distinct_explanations(None),
         };
         Verdict {
             right: chosen_answer.is_some_and(|answer| self.is_correct(answer)),
@@ -177,15 +173,15 @@ impl<'a> LabeledQuestion<'a> {
         phrase.with("answer", chosen_label).with("right", correct_labels).text(self.lang)
     }
 
-    /// Returns each distinct explanation, prefixed with the answers that share it.
-    fn distinct_explanations(&self) -> Vec<String> {
+    /// Returns each distinct explanation other than `omitted`, prefixed with the answers that share it.
+    fn distinct_explanations(&self, omitted: Option<&str>) -> Vec<String> {
         let is_graded = !self.correct_labels().is_empty();
         let mut explanations = Vec::new();
         for answer in 0..self.labels.len() {
             let Some(text) = self.explanation_of(answer) else { continue };
             let shares_explanation = |other: usize| self.scenario.share_explanation(self.ask_index, answer, other);
             let is_already_listed = (0..answer).any(shares_explanation);
-            if is_already_listed {
+            if is_already_listed || omitted == Some(text) {
                 continue;
             }
 

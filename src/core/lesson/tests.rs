@@ -489,6 +489,13 @@ fn a_verdict_separates_the_chosen_explanation_from_the_others() {
 }
 
 #[test]
+fn an_explanation_that_ends_with_the_chosen_one_is_kept() {
+    let text = "monitors 3\nask 9s \"Who?\" 0* 1 2\nbecause 1 \"No.\"\nbecause 2 \"It is down. No.\"";
+    let (_, others) = Verdict::with_others(&read(text).expect("a lesson"), 0, Some(1), false, Lang::En);
+    assert_eq!(others, ["Why not “mon.c”? It is down. No."]);
+}
+
+#[test]
 fn back_leaves_two_questions_that_have_the_same_time() {
     let mut session = Session::new("monitors 3\nnote 1s \"Start.\"\nask 9s \"One?\" 0* 1\nask 9s \"Two?\" 0* 1");
     session.run_commands(&[Command::Next, Command::Answer(0)]);
