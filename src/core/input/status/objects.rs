@@ -220,7 +220,8 @@ fn convert_string(quote: char, chars: &mut Peekable<Chars<'_>>, out: &mut String
         }
         match c {
             '"' => out.push_str("\\\""),
-            '\\' if chars.peek() == Some(&'\'') => {}
+            // JSON has no escape for an apostrophe.
+            '\\' if chars.peek() == Some(&'\'') => out.extend(chars.next()),
             '\\' => {
                 out.push(c);
                 out.extend(chars.next());
