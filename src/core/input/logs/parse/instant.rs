@@ -99,8 +99,7 @@ impl Instant {
 /// Parses `+02`, `+0200`, `+02:00` or `Z` into minutes east of UTC.
 fn parse_offset_minutes(text: &str) -> Option<i64> {
     if text.len() == "+02".len() {
-        let (minutes, _) = timestamp::parse_zone(format!("{text}00").as_bytes())?;
-        return Some(minutes);
+        return parse_offset_minutes(&format!("{text}00"));
     }
     let (minutes, length) = timestamp::parse_zone(text.as_bytes())?;
     (length == text.len()).then_some(minutes)
@@ -149,9 +148,16 @@ mod tests {
         ] {
             assert_eq!(Instant::parse(text, 120).map(|at| at.in_zone(0)).as_deref(), Some(utc), "{text}");
         }
-        for text in
-            ["", "today", "2026-02-30", "2026-12-25 2", "2026-12-25 25:00", "2026-12-25 02:28+99:99", "主主主主"]
-        {
+        for text in [
+            "",
+            "today",
+            "2026-02-30",
+            "2026-12-25 2",
+            "2026-12-25 25:00",
+            "2026-12-25 02:28+99:99",
+            "2026-12-25 02:28Z02",
+            "主主主主",
+        ] {
             assert_eq!(Instant::parse(text, 0), None, "{text}");
         }
     }
