@@ -27,8 +27,11 @@ pub(in crate::input) fn decode(text: &str) -> String {
     let mut parts = unwrapped_text.split('=');
     let mut out = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let code = part.get(..2).and_then(|code| u8::from_str_radix(code, 16).ok()).filter(u8::is_ascii);
-        if let Some(code) = code {
+        if let Some(digits) = part.get(..2)
+            && digits.bytes().all(|digit| digit.is_ascii_hexdigit())
+            && let Ok(code) = u8::from_str_radix(digits, 16)
+            && code.is_ascii()
+        {
             out.push(char::from(code));
             out.push_str(&part[2..]);
         } else {

@@ -10,6 +10,11 @@ use super::encoding::{FILE_MAX, decode};
 use super::{Decoder, Problem, Sink};
 use crate::text::Lang;
 
+#[test]
+fn quoted_printable_needs_two_hexadecimal_digits() {
+    assert_eq!(super::quoted_printable::decode("skew=3D2 offset=+1"), "skew=2 offset=+1");
+}
+
 /// A sink that records each file it receives as `<name>line|line|problem;`.
 #[derive(Default)]
 struct RecordingSink(String);
