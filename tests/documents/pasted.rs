@@ -152,6 +152,14 @@ fn guessed_or_ignored_input_is_reported() {
             status.to_owned(),
             vec!["`ceph status` does not show addresses, so the simulation uses placeholder addresses."],
         ),
+        (
+            "mon  3/3  3m ago  5d  h1;h2;h3".to_owned(),
+            vec![
+                "`ceph orch ls` does not show addresses, so the simulation uses placeholder addresses.",
+                "The input does not show which monitors are in the quorum, so the simulated quorum may differ from \
+                 the real one.",
+            ],
+        ),
         (a.clone(), vec![]),
         (
             ["epoch 3\nfsid f\n0: 10.1.0.1:6789/0 mon.a\n", "epoch 2\nfsid g\n0: 10.1.0.2:6789/0 mon.a\n"].concat(),

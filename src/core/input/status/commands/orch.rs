@@ -8,16 +8,17 @@ use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
 const PS_COMMAND: &str = "ceph orch ps";
+const LS_COMMAND: &str = "ceph orch ls";
 /// Minimum number of hosts for a placement to be read as the list of monitors.
 const MIN_PLACEMENT_HOSTS: usize = 2;
 
 /// Parses rows such as `mon.host1  host1  running (5d)  3m ago  5d  500M  2048M  17.2.5  cc65afd6173a`.
 pub(super) fn parse_ps_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    summarize(lines.parse_rows(parse_ps_row)?)
+    summarize(PS_COMMAND, lines.parse_rows(parse_ps_row)?)
 }
 
-fn summarize(mons: Vec<ListedMon>) -> Option<ParseResult> {
-    Summary { command: PS_COMMAND, mons, is_modern: true, is_quorum_assumed: true, ..Summary::default() }.finish()
+fn summarize(command: &'static str, mons: Vec<ListedMon>) -> Option<ParseResult> {
+    Summary { command, mons, is_modern: true, is_quorum_assumed: true, ..Summary::default() }.finish()
 }
 
 fn parse_ps_row(line: &str) -> Option<ListedMon> {
@@ -60,7 +61,7 @@ pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
     if mons.is_empty() {
         return Some(Err(node.error(with_next_step(Phrase::GivenNoMons.with("command", PS_COMMAND)))));
     }
-    summarize(mons)
+    summarize(PS_COMMAND, mons)
 }
 
 /// Parses a row such as `mon    3/5  2m ago  4w  host1;host2;host3`.
@@ -79,7 +80,7 @@ pub(super) fn parse_ls_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     if mons.len() < MIN_PLACEMENT_HOSTS {
         return Some(Err(DocError::new(lines.position(), with_next_step(Phrase::GivenCounted))));
     }
-    summarize(mons)
+    summarize(LS_COMMAND, mons)
 }
 
 pub(super) fn parse_ls_json(node: &Node<'_>) -> Option<ParseResult> {
@@ -89,7 +90,7 @@ pub(super) fn parse_ls_json(node: &Node<'_>) -> Option<ParseResult> {
     if mons.len() < MIN_PLACEMENT_HOSTS {
         return Some(Err(node.error(with_next_step(Phrase::GivenCounted))));
     }
-    summarize(mons)
+    summarize(LS_COMMAND, mons)
 }
 
 fn placed_mons(service: &Node<'_>) -> Option<Vec<ListedMon>> {
