@@ -214,6 +214,7 @@ fn an_invalid_breakpoint_is_rejected_with_a_reason() {
         ("", "expected"),
         ("branch PROPOSE-99", "PROPOSE"),
         ("outage <= 10s", ">="),
+        ("outage >= 10s unwritable <= 5s", "unwritable >="),
         ("leader 9", "9"),
         ("leeder 1", "leader"),
     ] {

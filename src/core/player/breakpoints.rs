@@ -53,9 +53,8 @@ impl Breakpoint {
 
         let (is_negated, conditions) = read_conditions(parsed_text, scenario)?;
         // A duration that was not flipped was written as an upper bound, which would hold from the start.
-        if upper_bound_text.is_none()
-            && let Some(keyword) = conditions.iter().find_map(duration_keyword)
-        {
+        let is_flipped = |keyword: &str| upper_bound_text.as_ref().is_some_and(|text| text.starts_with(keyword));
+        if let Some(keyword) = conditions.iter().filter_map(duration_keyword).find(|keyword| !is_flipped(keyword)) {
             return Err(DocError::new(Place::NOWHERE, Phrase::StopLonger.with("name", keyword)));
         }
 
