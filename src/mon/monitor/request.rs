@@ -92,19 +92,21 @@ impl Monitor {
         Ok(())
     }
 
-    /// Replies to the request, if any, that was waiting for `value` to be committed.
+    /// Replies to the request, if any, that was waiting for `value` to be committed. A request for several commits gets
+    /// a reply for each, and stays under way until the last.
     pub(super) fn reply_on_commit(&mut self, value: &Value, out: &mut Outcome) {
         let Some(index) = self.under_way.iter().position(|entry| entry.value == *value) else {
             return;
         };
 
-        let in_flight = &mut self.under_way[index];
-        let forwarder = in_flight.by;
-        let has_more_commits = advance_request(&mut in_flight.request);
+        let entry = &mut self.under_way[index];
+        let forwarder = entry.by;
+        let has_more_commits = advance_request(&mut entry.request);
         if !has_more_commits {
             self.under_way.remove(index);
-        } else if let Request::Commit { first, .. } = in_flight.request {
-            in_flight.value = Value::Plain(first);
+        } else if let Request::Commit { first: next_value, .. } = entry.request {
+            // The advanced request begins with its next uncommitted value, so wait for that.
+            entry.value = Value::Plain(next_value);
         }
         Self::send_reply(forwarder, out);
     }
@@ -142,7 +144,7 @@ impl Monitor {
             self.queue_monmap_proposal(new_monmap)
         };
 
-        // Do not track a join as in flight, because it needs no reply.
+        // Do not track a join as under way, because it needs no reply.
         if !matches!(request, Request::Join { .. }) {
             self.under_way.push(UnderWay { request, value, by: forwarder });
         }
@@ -150,7 +152,7 @@ impl Monitor {
     }
 }
 
-/// Marks one of a request's commits as complete, and returns whether any remain.
+/// Drops the first of a request's commits, which is complete, and returns whether any remain.
 const fn advance_request(request: &mut Request) -> bool {
     match request {
         Request::Commit { first, count } if *count > 1 => {

@@ -185,18 +185,19 @@ impl ConnectionTracker {
     /// Adopts each report in `other` that is newer than the local copy (branch D3).
     pub fn receive_peer_report(&mut self, other: &Self) -> Merge {
         let merge = self.plan_merge(other);
-        let changed_ranks = merge.replaced.union(merge.created);
-        if changed_ranks.is_empty() {
+        if merge.replaced.is_empty() && merge.created.is_empty() {
             return merge;
         }
 
         let state = Arc::make_mut(&mut self.0);
-        for rank in changed_ranks.iter() {
-            let report = match other.peer_reports.get(rank) {
-                Some(report) if merge.replaced.contains(rank) => Arc::clone(report),
-                _ => Arc::default(),
-            };
-            state.peer_reports.insert(rank, report);
+        // Ceph inserts an empty report when it looks up a missing one to compare versions. That report remains if the
+        // incoming one is no newer.
+        for rank in merge.created.iter() {
+            state.peer_reports.insert(rank, Arc::default());
+        }
+        for rank in merge.replaced.iter() {
+            let newer_report = other.peer_reports.get(rank).cloned().unwrap_or_default();
+            state.peer_reports.insert(rank, newer_report);
         }
         merge
     }
@@ -296,9 +297,11 @@ impl ConnectionTracker {
     // -- Encoding and persistence
 
     /// Returns the tracker as it would be after Ceph encodes and decodes it: `my_report` is replaced by this rank's
-    /// entry in `peer_reports`, or by an empty report if there is none.
+    /// entry in `peer_reports`, or by an empty report if there is none. If the rank is known, that empty report is also
+    /// inserted into `peer_reports`.
     pub fn decoded(&self) -> Self {
         let own_report = self.rank.and_then(|rank| self.peer_reports.get(rank));
+        // Avoid copying the state if decoding would change nothing.
         if own_report.is_some_and(|own_report| Arc::ptr_eq(own_report, &self.my_report)) {
             return self.clone();
         }
