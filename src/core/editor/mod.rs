@@ -61,7 +61,9 @@ impl Draft {
 
     /// Creates a draft from a run. If `source` is the text that the run came from, its comments and layout are kept.
     pub fn from_run(player: &Player, source: Option<&str>) -> Self {
-        let scenario = player.begun_anew(false);
+        // Start from the scenario without the user's actions, which `record_changes` adds below.
+        let keep_user_actions = false;
+        let scenario = player.begun_anew(keep_user_actions);
         let text = if let Some(source) = source
             && describes_scenario(source, &scenario)
         {
