@@ -51,42 +51,51 @@ impl<'a> Topic<'a> {
 }
 
 impl Subject {
-    /// Finds the first link that ends on the named function or, without one, on a note or an unhealthy cluster. Falls
-    /// back to the end of the first link or, without links, searches the scenario. Returns `None` if the figure's start
-    /// will do.
+    /// Finds the moment to print, or returns `None` if the figure's start will do. In order of preference:
+    ///
+    /// 1. The end of the first link that reaches a new note, unless the topic is a call.
+    /// 2. The end of the first link that shows the topic.
+    /// 3. The start, if it shows the topic. It comes first if the links do not form a sequence.
+    /// 4. The end of the first link.
+    /// 5. A moment of the scenario that shows the topic.
     pub fn find(spec: &FigureSpec, links: &[LinkAttributes], listings: Option<&Listings>) -> Option<Self> {
         let start = spec.new_player();
         let topic = Topic::new(spec, listings);
 
-        // If the start already shows the topic, only the end of a step can be a better choice.
-        let opens_on_topic = topic.is_shown_at_start(&start);
-        let has_step_links = spec.has_steps && !links.is_empty();
-        if opens_on_topic && !has_step_links {
-            return None;
+        if topic.is_shown_at_start(&start) {
+            let has_link_sequence = spec.has_steps && !links.is_empty();
+            return if has_link_sequence { Self::search_links(spec, links, &start, topic) } else { None };
         }
 
-        let ends = || link_ends(spec, links).map(|(_, end)| end);
-        // A note is the author's own choice of an important moment.
-        let seeks_note = matches!(topic, Topic::UnhealthyCluster) && start.steps().any(|at| at > spec.from);
-        if seeks_note && let Some(end) = ends().find(|end| end.shows_note_after(&start)) {
+        if let Some(end) = Self::search_links(spec, links, &start, topic) {
             return Some(end);
         }
-
-        if let Some(end) = ends().find(|end| topic.is_shown_later(&start, &end.player)) {
-            return Some(end);
-        }
-
-        if opens_on_topic {
-            return None;
-        }
-        if let Some(first_end) = ends().next() {
+        if let Some((_, first_end)) = link_ends(spec, links).next() {
             return Some(first_end);
         }
         Self::search_scenario(spec, &start, topic)
     }
 
+    /// Finds the first link that ends on a new note, or else the first that ends on the topic.
+    fn search_links(spec: &FigureSpec, links: &[LinkAttributes], start: &Player, topic: Topic<'_>) -> Option<Self> {
+        let ends = || link_ends(spec, links).map(|(_, end)| end);
+
+        // A note is the author's own choice of an important moment.
+        let has_later_note = start.steps().any(|note_at| note_at > spec.from);
+        if matches!(topic, Topic::UnhealthyCluster)
+            && has_later_note
+            && let Some(end) = ends().find(|end| end.shows_note_after(start))
+        {
+            return Some(end);
+        }
+
+        ends().find(|end| topic.is_shown_later(start, &end.player))
+    }
+
     fn shows_note_after(&self, start: &Player) -> bool {
-        self.player.step_told() > start.step_told() && self.clip.note(&self.player, Lang::En).is_some()
+        let Some(note_index) = self.player.step_told() else { return false };
+        let is_new = start.step_told().is_none_or(|start_index| note_index > start_index);
+        is_new && self.clip.note(&self.player, Lang::En).is_some()
     }
 
     /// Tries the end of the clip, and then the states that lasted, latest first, because a scenario may end by
