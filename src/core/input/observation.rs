@@ -389,7 +389,8 @@ impl Observation {
 
     /// Whether this log line takes precedence over `status`, because it is no older than the log below that status.
     pub fn updates(&self, status: &Self) -> bool {
-        status.watch_start.is_some() && self.at() >= status.watch_start
+        let Some(watch_start) = status.watch_start else { return false };
+        self.at().is_some_and(|at| at >= watch_start)
     }
 
     /// Replaces every monitor name, wherever it is stored.

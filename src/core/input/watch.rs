@@ -85,7 +85,7 @@ impl Watch {
 
         let start = log_run.corrected_time(file, *self.status_lines.end(), self.start);
         let (later_lines, others): (Vec<_>, Vec<_>) =
-            observations.iter_mut().partition(|observation| observation.at() >= Some(start));
+            observations.iter_mut().partition(|observation| observation.at().is_some_and(|at| at >= start));
         for output in others.into_iter().filter(|output| is_earlier_output(output)) {
             let has_changed = |monmap| later_lines.iter().any(|line| implies_other_monmap(line, monmap));
             let has_old_monmap = output.monmap().is_some_and(has_changed);

@@ -10,7 +10,7 @@ pub(crate) fn is_stray_solo_monmap(monmap: &Monmap, observations: &[Observation]
         if larger_monmap.members.len() <= 1 || larger_monmap.member(&member.name).is_none() {
             continue;
         }
-        if larger_monmap.epoch >= monmap.epoch {
+        if monmap.epoch.is_none_or(|solo_epoch| larger_monmap.epoch.is_some_and(|epoch| epoch >= solo_epoch)) {
             return true;
         }
 
@@ -51,12 +51,12 @@ pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Mo
 pub(crate) fn is_monmap_outdated(status: &Observation, observations: &[Observation]) -> bool {
     let Some(old) = status.monmap() else { return false };
     let monmaps = || monmaps_with_sources(observations).filter(|(_, new)| !known_to_differ(&new.fsid, &old.fsid));
-    let newest_epoch = monmaps().filter_map(|(_, new)| new.epoch).max();
-    if newest_epoch <= old.epoch {
+    let Some(newest_epoch) = monmaps().filter_map(|(_, new)| new.epoch).max() else { return false };
+    if old.epoch.is_some_and(|old_epoch| old_epoch >= newest_epoch) {
         return false;
     }
 
-    let mut rivals = monmaps().filter(|(_, new)| new.epoch == newest_epoch && !new.has_same_members(old));
+    let mut rivals = monmaps().filter(|(_, new)| new.epoch == Some(newest_epoch) && !new.has_same_members(old));
     rivals.any(|(source, new)| old.epoch.is_some() || may_replace((source, new), (status, old)))
 }
 

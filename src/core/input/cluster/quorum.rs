@@ -169,13 +169,14 @@ impl<'a> StatusClaims<'a> {
 
     /// Whether health output replaces `status`. It must report a monitor as down, so that it gives no all-clear.
     fn is_health_current(self, health: &QuorumClaim<'_>, status: &QuorumClaim<'_>) -> bool {
-        let reports_monitor_down = health.size > Some(health.members.len());
+        let reports_monitor_down = health.size.is_some_and(|size| size > health.members.len());
         if !reports_monitor_down || health.is_logged_check() || !health.observation.is_after(status.observation) {
             return false;
         }
 
         // Soon after an election, a check can still list a monitor that has failed.
-        let may_be_stale = status.age_secs <= Some(MAX_HEALTH_LAG_SECS) && health.members.len() > status.members.len();
+        let may_be_new_quorum = status.age_secs.is_none_or(|age| age <= MAX_HEALTH_LAG_SECS);
+        let may_be_stale = may_be_new_quorum && health.members.len() > status.members.len();
         if may_be_stale {
             return false;
         }

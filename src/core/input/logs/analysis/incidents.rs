@@ -58,7 +58,7 @@ pub(in crate::input) struct Incident {
     pub(in crate::input) skew: Option<Skew>,
 }
 
-/// A subset of the incidents, sorted by end time.
+/// A subset of the incidents, sorted by `when.to`, the latest time at which each can have occurred.
 pub(in crate::input) struct IncidentIndex<'a> {
     incidents: Vec<&'a Incident>,
 }
@@ -70,14 +70,15 @@ impl<'a> IncidentIndex<'a> {
         Self { incidents: matching_incidents }
     }
 
-    /// Returns the incidents that end in `from..=to`.
+    /// Returns the incidents whose `when` ends in `from..=to`.
     pub(in crate::input) fn ending_between(&self, from: Instant, to: Instant) -> &[&'a Incident] {
         let ended_incidents = &self.incidents[..self.incidents.partition_point(|incident| incident.when.to <= to)];
         &ended_incidents[ended_incidents.partition_point(|incident| incident.when.to < from)..]
     }
 
-    /// Returns up to 200 incidents that end by `at`, newest first. Older ones are unlikely to be still in effect.
-    pub(in crate::input) fn recently_ended(&self, at: Instant) -> impl Iterator<Item = &'a Incident> {
+    /// Returns the last 200 incidents that had occurred by `at`, resolved or not, newest first. Older ones are unlikely
+    /// to be still in effect.
+    pub(in crate::input) fn latest_by(&self, at: Instant) -> impl Iterator<Item = &'a Incident> {
         self.ending_between(Instant(i64::MIN), at).iter().rev().take(200).copied()
     }
 }
@@ -140,7 +141,7 @@ fn are_near(a: When, b: When) -> bool {
 
 /// Whether one of `causes` was in effect when the monitors were left out of the quorum.
 fn is_exclusion_explained(left_out: &Incident, causes: &IncidentIndex<'_>) -> bool {
-    causes.recently_ended(left_out.when.to.plus(MAX_CONNECT_DELAY_US)).any(|cause| {
+    causes.latest_by(left_out.when.to.plus(MAX_CONNECT_DELAY_US)).any(|cause| {
         let is_over = match cause.kind {
             Kind::Restart => left_out.when.from.since(cause.when.to) > MAX_CONNECT_DELAY_US,
             _ => cause.resolved_at.is_some_and(|until| until < left_out.when.from),

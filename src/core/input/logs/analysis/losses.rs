@@ -17,6 +17,12 @@ use crate::input::logs::parse::instant::Instant;
 pub(super) const LEADER_DETECTION: DetectionDelay = DetectionDelay { longest_us: 10_700_000, shortest_us: 6_300_000 };
 /// The time from a peon's failure to the leader's timeout, which fires 10 s after the first unacknowledged lease.
 const PEON_DETECTION: DetectionDelay = DetectionDelay { longest_us: 13_700_000, shortest_us: 9_300_000 };
+/// The time from a probable leader's failure to the election, if no timeout was logged. Covers the delay for either
+/// role.
+const UNLOGGED_LEADER_DETECTION: DetectionDelay =
+    DetectionDelay { longest_us: PEON_DETECTION.longest_us, shortest_us: LEADER_DETECTION.shortest_us };
+/// The time from a peon's failure to the election, if no timeout was logged. The peon may have been running until then.
+const UNLOGGED_PEON_DETECTION: DetectionDelay = DetectionDelay { shortest_us: 0, ..PEON_DETECTION };
 const LEASE_INTERVAL_US: i64 = 3 * SECOND;
 /// Maximum time for a healthy monitor that missed an election to call the next one.
 const MAX_REJOIN_DELAY_US: i64 = 12 * SECOND;
@@ -85,9 +91,13 @@ pub(in crate::input) fn find(
     merge_simultaneous(incidents)
 }
 
+/// Whether a link may have been broken at any time in `when`.
 fn overlaps_broken_link(when: When, broken_links: &IncidentIndex<'_>) -> bool {
+    // A link counts as broken from the start of its failure window, but is indexed by the end. Search beyond `when` to
+    // include the windows that end shortly after it.
+    let search_end = when.to.plus(MAX_TIMEOUT_SPREAD_US);
     broken_links
-        .recently_ended(when.to.plus(MAX_TIMEOUT_SPREAD_US))
+        .latest_by(search_end)
         .any(|link| when.to >= link.when.from && link.resolved_at.is_none_or(|until| when.from <= until))
 }
 
@@ -95,6 +105,10 @@ fn overlaps_broken_link(when: When, broken_links: &IncidentIndex<'_>) -> bool {
 fn is_missing_from_quorum(mon: usize, election: &Election, monmap: Option<&[usize]>) -> bool {
     let is_removed = election.reason == Reason::Monmap && monmap.is_some_and(|members| !members.contains(&mon));
     !election.known_members().contains(&mon) && !is_removed
+}
+
+fn no_earlier_than(window: When, earliest: Instant) -> When {
+    When { from: window.from.max(earliest), to: window.to.max(earliest) }
 }
 
 /// Converts monitors' absences from the quorum into incidents.
@@ -161,33 +175,54 @@ impl<'a> AbsenceTracker<'a> {
         indices[start..end].iter().map(|index| &events[*index])
     }
 
-    /// The members of the previous quorum that are not in this one, or that restarted during the election.
+    /// Returns the monitors that left the quorum between `previous` and `election`, or restarted during `election`.
     fn missing_members(&self, previous: Option<&Election>, election: &Election) -> Vec<usize> {
-        // If no earlier election was logged, the previous quorum may be a guess. Rely on it only if the reason for this
-        // election is consistent with a failure.
-        let is_previous_logged = previous.is_some_and(|previous| !previous.is_initial_quorum());
+        match previous {
+            Some(previous) if !previous.is_initial_quorum() => {
+                let monmap = self.monmap_after(election);
+                let mut mons = previous.known_members().to_vec();
+                mons.retain(|&mon| {
+                    self.has_restarted_after_timeout(mon, election) || is_missing_from_quorum(mon, election, monmap)
+                });
+                mons
+            }
+            initial_quorum => self.missing_at_first_election(initial_quorum, election),
+        }
+    }
+
+    /// Like [`Self::missing_members`], for the first logged election. The quorum before it is `initial_quorum`, or
+    /// unknown.
+    fn missing_at_first_election(&self, initial_quorum: Option<&Election>, election: &Election) -> Vec<usize> {
+        // The previous quorum may be a guess, so rely on it only if the election's reason is consistent with a failure.
         let may_follow_failure =
             matches!(election.reason, Reason::Unknown | Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout);
-        if !is_previous_logged && !may_follow_failure {
+        if !may_follow_failure {
             return Vec::new();
         }
 
         let election_end = election.victory_or_start();
-        let monmap = self.merged_log.monmap_after(election_end).map(|monmap| self.merged_log.listed_mons(monmap));
-        // A monitor that has just started was down when the logs began, so it never left the quorum.
-        let was_initially_down =
-            |mon| !is_previous_logged && self.find_start(mon, Instant(i64::MIN), election_end).is_some();
-        let has_left = |mon| is_missing_from_quorum(mon, election, monmap) && !was_initially_down(mon);
-
-        let Some(previous) = previous else {
-            // The previous quorum is unknown, so assume that it included every member of the monmap.
-            let may_be_added_later = |mon| monmap.is_none() && self.may_be_added_after(mon, election_end);
-            let mut mons = victories::monmap_members(self.merged_log, election_end);
-            mons.retain(|&mon| has_left(mon) && !may_be_added_later(mon));
-            return mons;
+        let monmap = self.monmap_after(election);
+        let has_left = |mon| {
+            // A monitor that has just started was down when the logs began, so it never left the quorum.
+            is_missing_from_quorum(mon, election, monmap)
+                && self.find_start(mon, Instant(i64::MIN), election_end).is_none()
         };
-        let members = previous.known_members().iter().copied();
-        members.filter(|&mon| self.has_restarted_after_timeout(mon, election) || has_left(mon)).collect()
+        if let Some(initial_quorum) = initial_quorum {
+            let members = initial_quorum.known_members().iter().copied();
+            return members.filter(|&mon| self.has_restarted_after_timeout(mon, election) || has_left(mon)).collect();
+        }
+
+        // The previous quorum is unknown, so assume that it included every member of the monmap.
+        let may_be_added_later = |mon| monmap.is_none() && self.may_be_added_after(mon, election_end);
+        let mut mons = victories::monmap_members(self.merged_log, election_end);
+        mons.retain(|&mon| has_left(mon) && !may_be_added_later(mon));
+        mons
+    }
+
+    /// Returns the members of the monmap after `election`, if that monmap was logged.
+    fn monmap_after(&self, election: &Election) -> Option<&[usize]> {
+        let monmap = self.merged_log.monmap_after(election.victory_or_start())?;
+        Some(self.merged_log.listed_mons(monmap))
     }
 
     fn has_restarted_after_timeout(&self, mon: usize, election: &Election) -> bool {
@@ -198,9 +233,11 @@ impl<'a> AbsenceTracker<'a> {
     /// Whether `mon` may have joined the monmap after `at`. A new monitor gets the highest rank, so this holds if its
     /// rank and all higher ones first appear later.
     fn may_be_added_after(&self, mon: usize, at: Instant) -> bool {
-        let monitor = &self.merged_log.mons[mon];
-        let mut mons_from_rank = self.merged_log.mons.iter().filter(|other| other.first_rank >= monitor.first_rank);
-        mons_from_rank.all(|other| other.first_ranked_at > Some(at))
+        let mons = &self.merged_log.mons;
+        let Some(own_rank) = mons[mon].first_rank else { return false };
+        mons.iter()
+            .filter(|other| other.first_rank.is_some_and(|rank| rank >= own_rank))
+            .all(|other| other.first_ranked_at.is_some_and(|ranked_at| ranked_at > at))
     }
 
     /// Detects a leader that failed after the last election, when too few monitors remained to hold another.
@@ -222,18 +259,16 @@ impl<'a> AbsenceTracker<'a> {
         })
     }
 
+    /// Infers when `mon` failed from the timeout that another monitor logged, or else from the start of `election`.
     fn infer_absence(&self, mon: usize, previous: Option<&Election>, election: &Election) -> Absence {
         let previous_won_at = previous.and_then(|previous| previous.won_at).unwrap_or(Instant(i64::MIN));
         let election_end = election.victory_or_start();
-        let events = self.merged_log.between(previous_won_at.plus(1), election_end);
+        let earliest_failure = previous_won_at.plus(1);
+        let events = self.merged_log.between(earliest_failure, election_end);
         let was_leader = match previous {
             Some(previous) => previous.won_by == Some(mon),
             // A lease timeout means that the peons lost their leader, so assume that it was this monitor.
             None => events.iter().any(|event| event.kind == EventKind::LeaseTimeout),
-        };
-        let after_previous_victory = |window: When| When {
-            from: window.from.max(previous_won_at.plus(1)),
-            to: window.to.max(previous_won_at.plus(1)),
         };
 
         let (timeout_kinds, delay): (&[EventKind], DetectionDelay) = if was_leader {
@@ -244,7 +279,7 @@ impl<'a> AbsenceTracker<'a> {
         if let Some(timeout) = events.iter().find(|event| timeout_kinds.contains(&event.kind) && event.mon != mon) {
             return Absence {
                 mon,
-                failure_window: after_previous_victory(delay.failure_window(timeout.at)),
+                failure_window: no_earlier_than(delay.failure_window(timeout.at), earliest_failure),
                 detected_at: timeout.at,
                 is_failure_detected: true,
                 lines: [timeout.line].iter().chain(&election.lines).copied().collect(),
@@ -255,10 +290,10 @@ impl<'a> AbsenceTracker<'a> {
             // The monitor was running until it called the election.
             When::at(election.at)
         } else {
-            // Without a logged timeout, a peon may have been running until the election began.
-            let may_have_led = was_leader || (previous.is_none() && self.has_lower_rank_than_winner(mon, election));
-            let shortest_us = if may_have_led { LEADER_DETECTION.shortest_us } else { 0 };
-            after_previous_victory(DetectionDelay { shortest_us, ..PEON_DETECTION }.failure_window(election.at))
+            // If the previous leader is unknown, it may be any monitor that would have beaten the winner by rank.
+            let outranks_winner = previous.is_none() && self.has_lower_rank_than_winner(mon, election);
+            let delay = if was_leader || outranks_winner { UNLOGGED_LEADER_DETECTION } else { UNLOGGED_PEON_DETECTION };
+            no_earlier_than(delay.failure_window(election.at), earliest_failure)
         };
         // With only the cluster log, assume that a timeout fired, because that log never records timeouts.
         let is_timeout_implied = was_leader || election.reason == Reason::PeonLost || self.has_only_cluster_log();
@@ -411,18 +446,18 @@ impl<'a> AbsenceTracker<'a> {
     fn ongoing_incident(&self, absence: &Absence) -> Option<Incident> {
         let Absence { mon, failure_window, detected_at, .. } = *absence;
         let is_isolated = self.is_isolated(absence);
-        let may_rejoin_soon = !is_isolated
-            && self.logs_end.since(detected_at) < MAX_REJOIN_DELAY_US
-            && self.was_running(mon, failure_window.to, self.logs_end);
-        if may_rejoin_soon || self.has_logged_cause(absence) {
+        let may_be_healthy = !is_isolated && self.may_rejoin_soon(absence);
+        if may_be_healthy || self.has_logged_cause(absence) {
             return None;
         }
 
+        // The monitor has not rejoined the quorum, so even a restart leaves the incident unresolved.
         if let Some(restart) = self.find_start(mon, failure_window.from, self.logs_end) {
             let last_seen_at = self.last_logged_at(mon, restart.at.plus(-1));
             return Some(absence.to_incident(Kind::Stop, absence.stop_window(last_seen_at, failure_window.to), None));
         }
 
+        // Count only activity after the detection, because the process may have stopped at any time until then.
         let is_alive = is_isolated || self.was_running(mon, detected_at.plus(SECOND), self.logs_end);
         if is_alive && self.are_rounds_logged && !self.may_have_exited(absence, self.logs_end) {
             return Some(absence.to_incident(Kind::CutOff, failure_window, None));
@@ -432,10 +467,17 @@ impl<'a> AbsenceTracker<'a> {
         if let Some((_, log_end)) = self.merged_log.mons[mon].log
             && log_end <= detected_at
         {
-            let last_seen_at = self.last_logged_at(mon, self.logs_end).max(Some(log_end));
-            return Some(absence.to_incident(Kind::Stop, absence.stop_window(last_seen_at, failure_window.to), None));
+            let last_seen_at = self.last_logged_at(mon, self.logs_end).map_or(log_end, |at| at.max(log_end));
+            let when = absence.stop_window(Some(last_seen_at), failure_window.to);
+            return Some(absence.to_incident(Kind::Stop, when, None));
         }
         Some(absence.to_incident(Kind::Lost, failure_window, None))
+    }
+
+    /// Whether the monitor was still running after its supposed failure, and the logs end before it had time to rejoin.
+    fn may_rejoin_soon(&self, absence: &Absence) -> bool {
+        self.logs_end.since(absence.detected_at) < MAX_REJOIN_DELAY_US
+            && self.was_running(absence.mon, absence.failure_window.to, self.logs_end)
     }
 
     /// Records a stop before each restart for which no stop was logged or inferred from an election.
@@ -501,15 +543,18 @@ impl<'a> AbsenceTracker<'a> {
         monitor.first_ranked_at.filter(|at| (log_start..start.at.plus(-SECOND)).contains(at))
     }
 
-    /// Returns the time by which a monitor that was running at `last_seen_at` must have stopped.
+    /// Returns the time by which a monitor must have stopped, if it logged nothing between `last_seen_at` and
+    /// `restarted_at`. A timeout in that gap is a peer's, and a running monitor would have logged a timeout or a call
+    /// of its own within one lease interval of it.
     fn latest_stop_time(&self, last_seen_at: Instant, restarted_at: Instant) -> Instant {
-        let gap_events = self.merged_log.between(last_seen_at.plus(LEASE_INTERVAL_US), restarted_at);
+        // An earlier timeout proves nothing, because the monitor was seen within one lease interval of it.
+        let search_start = last_seen_at.plus(LEASE_INTERVAL_US);
+        let gap_events = self.merged_log.between(search_start, restarted_at);
         let Some(timeout) = gap_events.iter().find(|event| event.kind == EventKind::LeaseTimeout) else {
             return restarted_at;
         };
 
-        // If a peer's lease timed out and no election was called, the monitor had stopped by then. Otherwise it would
-        // have logged a timeout or a call too.
+        // The monitor had stopped by the deadline for its own timeout, unless an election was called first.
         let deadline = timeout.at.plus(LEASE_INTERVAL_US);
         let has_call = gap_events.iter().any(|event| is_call(event) && event.at <= deadline);
         if has_call { restarted_at } else { deadline.min(restarted_at) }

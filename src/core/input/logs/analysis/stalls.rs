@@ -80,7 +80,7 @@ fn may_be_in_quorum(elections: &[Election], monitor: usize, at: Instant) -> bool
 /// Returns the stall (period of probing) that lasted until `election` began.
 pub(super) fn ended_by<'a>(stalls: &'a [Stall], election: &Election) -> Option<&'a Stall> {
     let last_stall = stalls[..stalls.partition_point(|stall| stall.from < election.at)].last();
-    last_stall.filter(|stall| stall.until >= Some(election.at))
+    last_stall.filter(|stall| stall.until.is_some_and(|until| until >= election.at))
 }
 
 /// Whether the logs prove that no quorum formed without `monitor` before this election. Such a quorum would have raised

@@ -58,10 +58,13 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
 /// Returns the ranks that are not in the quorum. The highest rank, or a later health check, shows how many there are.
 fn missing_ranks(lines: &LineCursor<'_>, members: &[RankedName<'_>]) -> Option<Vec<usize>> {
     const MAX_LINES_AFTER: usize = 20;
+    /// Bounds the work on damaged input, which can claim any rank or count.
+    const MAX_MONITORS: usize = 64;
+
     let highest_rank = members.iter().map(|member| member.rank).max()?;
-    let mon_count = lines.lines_ahead(MAX_LINES_AFTER).iter().find_map(|line| parse_mon_count(line)).unwrap_or(0);
-    let rank_limit = highest_rank.max(mon_count).min(64);
-    Some((0..rank_limit).filter(|rank| members.iter().all(|member| member.rank != *rank)).collect())
+    let reported_count = lines.lines_ahead(MAX_LINES_AFTER).iter().find_map(|line| parse_mon_count(line)).unwrap_or(0);
+    let mon_count = highest_rank.saturating_add(1).max(reported_count).min(MAX_MONITORS);
+    Some((0..mon_count).filter(|rank| members.iter().all(|member| member.rank != *rank)).collect())
 }
 
 /// Parses the total number of monitors from `1/3 mons down`.

@@ -43,46 +43,64 @@ impl FileParser {
         let journal = find_journal_prefix(record);
         let journal = journal.as_ref();
         let Some(prefix_origin) = origin_from_prefix(record, journal) else { return };
-        // Other daemons and offline tools print the same errors as a monitor, so ignore their lines unless a monitor is
-        // named as the writer.
-        let is_tool_output = self.blocks.source() == Source::OfflineTool && journal.is_none();
-        if (prefix_origin.source == Source::OtherDaemon || is_tool_output) && record.writer().is_empty() {
+        if self.is_from_other_ceph_program(record, journal, prefix_origin) {
             return;
         }
-
         let text = String::from_utf8_lossy(message_of(record, journal).trim_ascii());
-        // A shell utility's error, such as a failed backup of a store, matters only in the output of a monitor.
-        if record.header.is_none() && self.blocks.source() != Source::Monitor && origin::is_utility_error(&text) {
+        if self.is_unrelated_utility_error(record, &text) {
             return;
         }
 
         let matches = find_messages(record, &text, journal);
-        let origin = self.find_origin(record, &text, prefix_origin, &matches, store);
-        self.track_writer(record, origin, store);
-        if origin.source == Source::Monitor
+        let line_origin = self.track_origin(record, &text, prefix_origin, &matches, store);
+        self.track_writer(record, line_origin, store);
+        if line_origin.source == Source::Monitor
             && let Some(host) = journal.and_then(|journal| journal.host)
         {
             self.add_host(host);
         }
 
-        let source = if origin.source == Source::Unknown { self.blocks.source() } else { origin.source };
-        let is_other_program_log = record.has_thread_id() && matches!(source, Source::Client | Source::OtherDaemon);
+        // A line that does not reveal its source is assumed to have that of the enclosing block.
+        let assumed_source =
+            if line_origin.source == Source::Unknown { self.blocks.source() } else { line_origin.source };
+        let is_other_program_log =
+            record.has_thread_id() && matches!(assumed_source, Source::Client | Source::OtherDaemon);
         if !is_other_program_log {
-            self.update_trackers(record, origin.monitor.unwrap_or_default().as_bytes(), store);
+            self.update_trackers(record, line_origin.monitor.unwrap_or_default().as_bytes(), store);
         }
+        self.end_client_output_at_result(record, &matches);
 
-        // A client prints its result last, after its log lines and any errors that it shares with daemons, such as a
-        // failed assertion. Any further lines were pasted from somewhere else, so reset the source.
+        if record.at().is_none_or(|at| store.window.contains(at)) {
+            for message_match in matches {
+                self.add_observation(message_match, record, &text, line_origin, assumed_source);
+            }
+        }
+    }
+
+    /// Whether the record is from another daemon or an offline tool, which print the same errors as a monitor. False if
+    /// it names a monitor as its writer.
+    fn is_from_other_ceph_program(
+        &self,
+        record: &Record<'_>,
+        journal: Option<&JournalPrefix<'_>>,
+        prefix_origin: Origin<'_>,
+    ) -> bool {
+        let is_tool_output = self.blocks.source() == Source::OfflineTool && journal.is_none();
+        (prefix_origin.source == Source::OtherDaemon || is_tool_output) && record.writer().is_empty()
+    }
+
+    /// Whether `text` is a shell utility's error, such as a failed backup of a store, outside the output of a monitor.
+    fn is_unrelated_utility_error(&self, record: &Record<'_>, text: &str) -> bool {
+        record.header.is_none() && self.blocks.source() != Source::Monitor && origin::is_utility_error(text)
+    }
+
+    /// Resets the block's source if the record is a client's result. A client prints that last, after its log lines and
+    /// any errors that it shares with daemons, such as a failed assertion. Further lines were pasted from elsewhere.
+    fn end_client_output_at_result(&mut self, record: &Record<'_>, matches: &[MessageMatch]) {
         let is_command_result =
             record.header.is_none() && !matches.iter().any(|found| found.attribution == Attribution::VerifiedWriter);
         if is_command_result && self.blocks.source() == Source::Client {
             self.blocks.set_source(Source::Unknown);
-        }
-
-        if record.at().is_none_or(|at| store.window.contains(at)) {
-            for message_match in matches {
-                self.add_observation(message_match, record, &text, origin, source);
-            }
         }
     }
 
@@ -103,8 +121,9 @@ impl FileParser {
         }
     }
 
-    /// Infers which program wrote a record, and starts a new block if it differs from the current block's source.
-    fn find_origin<'a>(
+    /// Infers which program wrote a record, and updates the state that later records depend on: the block's source, the
+    /// client thread to follow, and which program crashed.
+    fn track_origin<'a>(
         &mut self,
         record: &Record<'a>,
         text: &'a str,
@@ -118,23 +137,20 @@ impl FileParser {
             return Origin { source: Source::Monitor, monitor: Some(name) };
         }
 
-        let mut origin = origin_from_line(record, text, prefix_origin, matches);
+        let own_origin = origin_from_line(record, text, prefix_origin, matches);
         // A line that directly follows a client's line, in the same thread, is also that client's.
-        if origin.source == Source::Unknown
-            && let Some(thread) = &previous_client_thread
-            && record.thread_id() == Some(thread.as_slice())
-        {
-            origin = Source::Client.into();
-        }
-        // Up to version 0.7, Rook relays a daemon's output under the daemon's name (`I | rook-ceph-mon1: …`). Treat
-        // Rook's other lines as the output of a client.
-        if origin.source == Source::Unknown && origin::is_rook_operator_line(text) {
-            origin = origin::from_mention(text.split(':').next().unwrap_or(text));
-            let source = if origin.source == Source::Unknown { Source::Client } else { origin.source };
-            self.enter_source(source, store);
-        }
+        let is_in_client_thread = |thread: Vec<u8>| record.thread_id() == Some(thread.as_slice());
+        let contextual_origin = if own_origin.source != Source::Unknown {
+            own_origin
+        } else if previous_client_thread.is_some_and(is_in_client_thread) {
+            Source::Client.into()
+        } else if origin::is_rook_operator_line(text) {
+            self.enter_rook_output(text, store)
+        } else {
+            own_origin
+        };
         let crash_source = self.identify_crash(text);
-        origin = origin.or_else(|| crash_source.into());
+        let origin = contextual_origin.or_else(|| crash_source.into());
 
         // Attribute a client error in another daemon's log to that daemon, which is also a client of the monitors.
         if origin.source == Source::Client && record.has_thread_id() && self.blocks.source() == Source::OtherDaemon {
@@ -142,6 +158,16 @@ impl FileParser {
         }
         self.track_source(record, origin.source, crash_source, store);
         origin
+    }
+
+    /// Switches to the source of a line that the Rook operator logged, and returns the daemon that it names, if any.
+    /// Up to version 0.7, Rook relays a daemon's output under the daemon's name (`I | rook-ceph-mon1: …`). Rook's other
+    /// lines count as the output of a client.
+    fn enter_rook_output<'a>(&mut self, text: &'a str, store: &mut EventStore) -> Origin<'a> {
+        let daemon = origin::from_mention(text.split(':').next().unwrap_or(text));
+        let source = if daemon.source == Source::Unknown { Source::Client } else { daemon.source };
+        self.enter_source(source, store);
+        daemon
     }
 
     /// Switches to the record's `source` if the record shows that the following lines have that source too.
@@ -170,21 +196,21 @@ impl FileParser {
         source
     }
 
-    /// Records a matched message as an observation. `origin` is inferred from this line alone. `source` is
-    /// `origin.source`, or the enclosing block's source if that is unknown.
+    /// Records a matched message as an observation. `assumed_source` is `line_origin.source`, or the enclosing
+    /// block's source if that is unknown.
     fn add_observation(
         &mut self,
         message_match: MessageMatch,
         record: &Record<'_>,
         text: &str,
-        origin: Origin<'_>,
-        source: Source,
+        line_origin: Origin<'_>,
+        assumed_source: Source,
     ) {
         let MessageMatch { fact, attribution, offset, keywords } = message_match;
-        let Some(attributed) = self.attribute(fact, attribution, origin, source) else { return };
+        let Some(attributed) = self.attribute(fact, attribution, line_origin, assumed_source) else { return };
         let AttributedFact { fact, writer_placeholder, other_monitors } = attributed;
 
-        let writer = writer_placeholder.map(|placeholder| origin.monitor.unwrap_or(placeholder).to_owned());
+        let writer = writer_placeholder.map(|placeholder| line_origin.monitor.unwrap_or(placeholder).to_owned());
         let monitors = writer.into_iter().chain(other_monitors).collect();
         let citation = observation::Source {
             file: self.file_index,
@@ -195,33 +221,42 @@ impl FileParser {
         let mut observation = Observation::new(fact, monitors, citation);
         observation.detail = Detail::parse(&observation.fact, text);
         observation.period = record.at().map(Period::at);
-        observation.reporter = mentions::parse_author(text).or_else(|| origin.monitor.map(str::to_owned));
+        observation.reporter = mentions::parse_author(text).or_else(|| line_origin.monitor.map(str::to_owned));
 
-        if writer_placeholder.is_some() && origin.monitor.is_none() {
+        if writer_placeholder.is_some() && line_origin.monitor.is_none() {
             self.blocks.add_unattributed(observation);
         } else {
             self.blocks.attributed.add(observation);
         }
     }
 
-    /// Determines which monitors a fact is about. Returns `None` if the fact is irrelevant in the output of `source`.
+    /// Determines which monitors a fact is about. Returns `None` if it is irrelevant in the output of `assumed_source`.
     fn attribute(
         &self,
         fact: Fact,
         attribution: Attribution,
-        origin: Origin<'_>,
-        source: Source,
+        line_origin: Origin<'_>,
+        assumed_source: Source,
     ) -> Option<AttributedFact> {
-        match (attribution, source) {
-            (Attribution::Monitors(monitors), _) => Some(AttributedFact::about_monitors(fact, monitors)),
-            (_, Source::OtherDaemon) | (Attribution::VerifiedWriter, Source::Host) => None,
-            (Attribution::Client, _) => Some(AttributedFact::about_monitors(fact, Vec::new())),
-            (Attribution::NamedTarget, _) => self.attribute_to_named_target(fact),
-            (Attribution::CommandTarget, _) => Some(AttributedFact::about_writer(fact, UNNAMED_MONITOR, Vec::new())),
-            (_, Source::Client) => matches::to_client_message(&fact).map(AttributedFact::client_message),
-            (Attribution::Writer { peers }, _) => Some(AttributedFact::about_writer(fact, UNNAMED_MONITOR, peers)),
-            (Attribution::VerifiedWriter, _) => {
-                let placeholder = if origin.source == Source::Monitor { UNNAMED_MONITOR } else { ANY_DAEMON };
+        let is_independent_of_writer = matches!(attribution, Attribution::Monitors(_));
+        if assumed_source == Source::OtherDaemon && !is_independent_of_writer {
+            return None;
+        }
+
+        match attribution {
+            Attribution::Monitors(monitors) => Some(AttributedFact::about_monitors(fact, monitors)),
+            Attribution::Client => Some(AttributedFact::about_monitors(fact, Vec::new())),
+            Attribution::NamedTarget => self.attribute_to_named_target(fact),
+            Attribution::CommandTarget => Some(AttributedFact::about_writer(fact, UNNAMED_MONITOR, Vec::new())),
+            Attribution::Writer { .. } | Attribution::VerifiedWriter if assumed_source == Source::Client => {
+                matches::to_client_message(&fact).map(AttributedFact::client_message)
+            }
+            Attribution::Writer { peers } => Some(AttributedFact::about_writer(fact, UNNAMED_MONITOR, peers)),
+            Attribution::VerifiedWriter if assumed_source == Source::Host => None,
+            Attribution::VerifiedWriter => {
+                // Trust only the line itself here. The block's source is applied when the block ends, because a crash
+                // report can reveal another daemon on a later line.
+                let placeholder = if line_origin.source == Source::Monitor { UNNAMED_MONITOR } else { ANY_DAEMON };
                 Some(AttributedFact::about_writer(fact, placeholder, Vec::new()))
             }
         }
