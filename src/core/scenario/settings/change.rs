@@ -105,7 +105,7 @@ impl Settings {
         }
 
         if scenario.edition == Edition::Modern {
-            if let Some(release) = self.new_release() {
+            if let Some(release) = self.replacement_release() {
                 set_cluster_release(scenario, Some(release));
             }
             return;

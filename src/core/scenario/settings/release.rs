@@ -54,7 +54,7 @@ impl Settings {
         if self.text(Setting::Edition) == Edition::Luminous.name() {
             return Release::LUMINOUS.title();
         }
-        self.new_release().map_or_else(|| self.release.own_name.clone(), Release::title)
+        self.replacement_release().map_or_else(|| self.release.own_name.clone(), Release::title)
     }
 
     /// Selects an item of [`Self::release_choices`].
@@ -87,26 +87,31 @@ impl Settings {
         if self.text(Setting::Strategy) != Strategy::Connectivity.name() {
             return None;
         }
-        connectivity_caveat(self.new_release().unwrap_or(self.release.own_oldest))
+        connectivity_caveat(self.replacement_release().unwrap_or(self.release.own_oldest))
     }
 
     /// Returns whether the selected release or strategy turns an election rule back on.
     pub fn restores_rules(&self) -> bool {
-        // `field_texts` has the value that was set, and `text` the value that applies.
-        Group::Rules.settings().into_iter().any(|rule| self.text(rule) != self.field_texts[rule.place()])
+        Group::Rules.settings().into_iter().any(|rule| self.text(rule) != self.entered_text(rule))
     }
 
     /// Returns the release that replaces the scenario's own releases in the modern edition, if any.
-    pub(super) fn new_release(&self) -> Option<Release> {
+    pub(super) fn replacement_release(&self) -> Option<Release> {
         if let Some(selected) = self.release.selected {
             return Some(selected);
         }
 
-        // A strategy other than classic upgrades a release that lacks it. Read the edition from `field_texts`, because
-        // `text` already reports the modern edition for such a strategy.
+        // A strategy other than classic upgrades a release that lacks it. Read the edition as entered, because `text`
+        // already reports the modern edition for such a strategy.
         let is_classic = self.text(Setting::Strategy) == Strategy::Classic.name();
-        let is_luminous = self.field_texts[Setting::Edition.place()] == Edition::Luminous.name();
+        let is_luminous = self.entered_text(Setting::Edition) == Edition::Luminous.name();
         let needs_upgrade = !is_classic && (is_luminous || self.release.own_lacks_strategies);
+        // Releases before Tentacle have bugs in the `connectivity` strategy, which are not simulated.
         needs_upgrade.then_some(Release::TENTACLE)
+    }
+
+    /// Returns the text that was set for `setting`. Unlike [`Self::text`], ignores overrides by other settings.
+    fn entered_text(&self, setting: Setting) -> &str {
+        &self.field_texts[setting.place()]
     }
 }

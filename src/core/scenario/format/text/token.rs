@@ -56,7 +56,11 @@ impl<'a> Token<'a> {
         let closings = closing_quotes(opening)?;
 
         let position = start.position;
-        let text = take_quoted_text(&mut cursor, opening, closings, position);
+        let text = if opening == '"' {
+            take_strict_text(&mut cursor, position)
+        } else {
+            take_lenient_text(&mut cursor, closings, position)
+        };
         Some(text.map(|text| Self { position, kind: TokenKind::Quoted, text, source: cursor.since(start) }))
     }
 
@@ -129,51 +133,63 @@ pub(super) fn closing_quotes(opening: char) -> Option<&'static str> {
     QUOTES.iter().find(|(openings, _)| openings.contains(opening)).map(|(_, closings)| *closings)
 }
 
-/// Consumes a quoted text from after its `opening` quote. Text in `"` is strict about escapes. Text in any other quotes
-/// can contain stray backslashes, apostrophes and inner quotations.
-fn take_quoted_text(cursor: &mut Cursor<'_>, opening: char, closings: &str, start: Place) -> Result<String, DocError> {
+/// Consumes a text from after its opening `"`. Every backslash must begin an escape.
+fn take_strict_text(cursor: &mut Cursor<'_>, start: Place) -> Result<String, DocError> {
     let mut text = String::new();
-    let mut is_in_inner_quote = false;
     loop {
         let position = cursor.position;
-        let c = cursor.next().ok_or_else(|| DocError::new(start, Phrase::DocOpenQuote))?;
-        if c == '\\'
-            && let Some(escaped) = cursor.peek().and_then(|next| unescape(next, closings))
-        {
-            cursor.next();
-            text.push(escaped);
+        match cursor.next() {
+            None => return Err(DocError::new(start, Phrase::DocOpenQuote)),
+            Some('"') => return Ok(text),
+            Some('\\') => match take_escape(cursor, "\"") {
+                Some(escaped) => text.push(escaped),
+                None => return Err(DocError::new(position, Phrase::DocQuoteEscape)),
+            },
+            Some(c) => text.push(c),
+        }
+    }
+}
+
+/// Consumes a text from after any other opening quote. It can contain stray backslashes, apostrophes and inner
+/// quotations.
+fn take_lenient_text(cursor: &mut Cursor<'_>, closings: &str, start: Place) -> Result<String, DocError> {
+    let is_single_quoted = closings.contains('\'');
+    let mut text = String::new();
+    let mut is_in_inner_quote = false;
+    while let Some(c) = cursor.next() {
+        if c == '\\' {
+            text.push(take_escape(cursor, closings).unwrap_or(c));
             continue;
         }
 
-        if opening == '"' {
-            match c {
-                '\\' => return Err(DocError::new(position, Phrase::DocQuoteEscape)),
-                '"' => return Ok(text),
-                _ => {}
-            }
-        } else if closings.contains(c) {
+        if closings.contains(c) {
+            let is_before_word = cursor.peek().is_some_and(char::is_alphanumeric);
             if is_in_inner_quote {
                 is_in_inner_quote = false;
-            } else if cursor.peek().is_some_and(char::is_alphanumeric) {
-                // Before a letter, a quote is an apostrophe or opens an inner quotation.
-                is_in_inner_quote = !closings.contains('\'');
-            } else {
+            } else if !is_before_word {
                 // French typography puts spaces inside the quotes.
                 return Ok(text.trim().to_owned());
+            } else if !is_single_quoted {
+                // A single quote here is an apostrophe, as in `isn't`. Any other opens an inner quotation.
+                is_in_inner_quote = true;
             }
         }
         text.push(c);
     }
+    Err(DocError::new(start, Phrase::DocOpenQuote))
 }
 
-/// Returns the character that `c` represents after a backslash, or `None` if that is not an escape.
-fn unescape(c: char, closings: &str) -> Option<char> {
-    match c {
-        'n' => Some('\n'),
-        't' => Some('\t'),
-        '\\' => Some('\\'),
-        _ => closings.contains(c).then_some(c),
-    }
+/// Consumes the character after a backslash if the two form an escape, and returns the character that they represent.
+fn take_escape(cursor: &mut Cursor<'_>, closings: &str) -> Option<char> {
+    let escaped = match cursor.peek()? {
+        'n' => '\n',
+        't' => '\t',
+        '\\' => '\\',
+        quote if closings.contains(quote) => quote,
+        _ => return None,
+    };
+    cursor.next();
+    Some(escaped)
 }
 
 pub fn quote(text: &str) -> String {
