@@ -143,7 +143,7 @@ impl History<'_, '_> {
         let first_later_epoch = later_claims.filter_map(|claim| claim.epoch).min();
 
         self.statuses().any(|status| {
-            let has_later_epoch = first_later_epoch.is_some_and(|epoch| status.epoch > Some(epoch));
+            let has_later_epoch = status.epoch.zip(first_later_epoch).is_some_and(|(epoch, first)| epoch > first);
             has_later_ok || status.observation.is_after(line) || has_later_epoch
         })
     }

@@ -116,9 +116,10 @@ impl<'a> Monitor<'a> {
             _ => None,
         });
         answers.reduce(|(newest, newest_answer), (other, other_answer)| {
+            let has_higher_epoch =
+                other_answer.epoch.is_some_and(|epoch| newest_answer.epoch.is_none_or(|known| epoch > known));
             // The epochs decide only if the order of the outputs is unknown.
-            let is_newer =
-                other.is_after(newest) || (!newest.is_after(other) && other_answer.epoch > newest_answer.epoch);
+            let is_newer = other.is_after(newest) || (!newest.is_after(other) && has_higher_epoch);
             if is_newer { (other, other_answer) } else { (newest, newest_answer) }
         })
     }
@@ -163,7 +164,7 @@ impl<'a> Monitor<'a> {
     pub fn stuck_state(&self) -> Option<(&'a Observation, State)> {
         let (observation, state) = self.logged_state()?;
         let period = observation.period?;
-        let has_rejoined = self.last_joined_election.is_some_and(|election| election.at() >= Some(period.last));
+        let has_rejoined = self.last_joined_election.and_then(Observation::at).is_some_and(|at| at >= period.last);
         if state.in_quorum() || has_rejoined {
             return None;
         }
@@ -182,7 +183,8 @@ impl<'a> Monitor<'a> {
 
         // A slow-ops warning also shows that the monitor is stuck, because Ceph reports operations as slow only after
         // 30 s.
-        let has_slow_ops = self.messages(&[Message::SlowOps]).iter().any(|warning| warning.at() >= Some(period.first));
+        let warnings = self.messages(&[Message::SlowOps]);
+        let has_slow_ops = warnings.iter().any(|warning| warning.at().is_some_and(|at| at >= period.first));
         has_slow_ops.then_some((observation, state))
     }
 

@@ -138,7 +138,8 @@ fn may_underestimate_outage(log_run: &Run) -> bool {
             && log_run.outages.binary_search_by_key(&election.at, |outage| outage.from).is_ok()
     };
     let has_only_cluster_log = log_run.monitors.iter().all(|monitor| monitor.log.is_none());
-    let are_outages_within_logs = log_run.outages.first().is_some_and(|outage| Some(outage.from) >= log_run.from);
+    let are_outages_within_logs =
+        log_run.outages.first().is_some_and(|outage| log_run.from.is_none_or(|from| outage.from >= from));
     has_only_cluster_log && are_outages_within_logs && log_run.elections.iter().any(starts_unexplained_outage)
 }
 

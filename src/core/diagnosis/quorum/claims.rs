@@ -64,7 +64,7 @@ impl<'a> VerdictInputs<'a, '_> {
         }
 
         // A monitor that is out of quorum can call elections without ending the quorum.
-        let has_outsider = status.size > Some(status.members.len());
+        let has_outsider = status.size.is_some_and(|size| size > status.members.len());
         if has_outsider {
             return false;
         }
@@ -162,9 +162,9 @@ impl<'a> VerdictInputs<'a, '_> {
     fn may_replace_quorum(&self, election: &Observation, claim: &QuorumClaim<'_>) -> bool {
         let has_result = !election.monitors.is_empty();
         let is_in_quorum_afterward = |monitor: &Monitor<'_>| {
-            monitor
-                .logged_state()
-                .is_some_and(|(state_evidence, state)| state.in_quorum() && state_evidence.at() > election.at())
+            let Some((state_evidence, state)) = monitor.logged_state() else { return false };
+            let Some(logged_at) = state_evidence.at() else { return false };
+            state.in_quorum() && election.at().is_none_or(|election_at| logged_at > election_at)
         };
         has_result || !self.members_of(claim).any(is_in_quorum_afterward)
     }
@@ -174,7 +174,7 @@ impl<'a> VerdictInputs<'a, '_> {
     pub(super) fn has_member_log(&self, claim: &QuorumClaim<'_>) -> bool {
         // Allow 1 ms of slack, because the timeline adds microseconds to order events that have the same timestamp.
         let formed_at = claim.observation.at().map(|at| at.plus(-SECOND_US / 1_000));
-        self.members_of(claim).any(|monitor| monitor.log_end() >= formed_at)
+        self.members_of(claim).any(|monitor| formed_at.is_none_or(|at| monitor.log_end().is_some_and(|end| end >= at)))
     }
 }
 

@@ -169,8 +169,9 @@ fn shows_own_cluster(observation: &Observation, name: &str, observations: &[Obse
     // Accept a logged one-member monmap only if a larger monmap was logged before it. Otherwise it may simply date
     // from the cluster's creation.
     observations.iter().any(|other| {
-        let has_larger_monmap = other.monmap().is_some_and(|map| map.members.len() > 1 && map.epoch >= monmap.epoch);
-        has_larger_monmap && other.period.is_some() && observation.is_after(other)
+        let Some(other_map) = other.monmap() else { return false };
+        let is_as_new = monmap.epoch.is_none_or(|solo_epoch| other_map.epoch.is_some_and(|epoch| epoch >= solo_epoch));
+        other_map.members.len() > 1 && is_as_new && other.period.is_some() && observation.is_after(other)
     })
 }
 
@@ -226,7 +227,7 @@ impl<'a> VerdictInputs<'a, '_> {
     ) -> Vec<Conflict<'a>> {
         let mut conflicts = Vec::new();
 
-        let is_stable = status.age_secs >= Some(MIN_STABLE_QUORUM_AGE_SECS)
+        let is_stable = status.age_secs.is_some_and(|age| age >= MIN_STABLE_QUORUM_AGE_SECS)
             && !storm_elections.iter().any(|election| election.updates(status.observation));
         if is_stable {
             // Report a conflict if the status has no epoch, because it may then be older than the election storm.
@@ -366,5 +367,5 @@ pub(super) fn has_client_recovered(observations: &[Observation], error: &Observa
 /// Returns whether `observation` is an ongoing outage that began no earlier than `quorum` was logged.
 fn is_outage_since(observation: &Observation, quorum: &Observation) -> bool {
     observation.fact == Fact::Change(ClusterChange::NoQuorum)
-        && observation.period.map(|period| period.first) >= quorum.at()
+        && quorum.at().is_none_or(|logged_at| observation.period.is_some_and(|period| period.first >= logged_at))
 }

@@ -34,7 +34,7 @@ impl<'a> VerdictInputs<'a, '_> {
 
         let later_claims = self.status_claims().iter().filter(|claim| claim.observation.is_after(last_status));
         let age_secs = later_claims.filter_map(|claim| claim.age_secs).last().or(newest.age_secs);
-        if age_secs >= Some(MIN_STABLE_QUORUM_AGE_SECS) {
+        if age_secs.is_some_and(|age| age >= MIN_STABLE_QUORUM_AGE_SECS) {
             return None;
         }
         Some([(first_epoch, first_status), (last_epoch, last_status)])

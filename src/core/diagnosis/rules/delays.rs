@@ -113,7 +113,7 @@ fn describe_slow_ops<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detec
     }
 
     let detection = with_slow_ops_title(detection, ops, age_secs);
-    let is_stuck = age_secs >= Some(MIN_STUCK_OP_AGE_SECS)
+    let is_stuck = age_secs.is_some_and(|age| age >= MIN_STUCK_OP_AGE_SECS)
         && ops.count <= MAX_STUCK_OPERATIONS
         && cluster.has_quorum()
         && monitor.in_quorum != Some(false);

@@ -118,7 +118,7 @@ fn detect_disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     let detection = detect_check(context, monitor, Message::DiskLow, "MON_DISK_LOW")?;
     // A warning with more free space than the default threshold suggests that the threshold was raised.
     let free_percent = detection.evidence[0].value().and_then(|text| text.parse::<u32>().ok());
-    if free_percent > Some(DEFAULT_DISK_WARNING_PERCENT) {
+    if free_percent.is_some_and(|percent| percent > DEFAULT_DISK_WARNING_PERCENT) {
         return Some(detection.with_likely_cause(Phrase::DiskLowThreshold));
     }
     Some(detection)

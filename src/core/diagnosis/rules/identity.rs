@@ -241,7 +241,8 @@ fn had_quorum_without(cluster: &Cluster<'_>, rejection: &Detection<'_>) -> bool 
     }
 
     let rejected_since = rejection.evidence.iter().filter_map(|observation| Some(observation.period?.first)).min();
-    cluster.verdict.is_current || quorum.observation.at() >= rejected_since
+    cluster.verdict.is_current
+        || rejected_since.is_none_or(|since| quorum.observation.at().is_some_and(|at| at >= since))
 }
 
 /// Detects a join that was refused for lack of a location. The leader logs each attempt, so the monitor's network, fsid

@@ -210,8 +210,8 @@ fn detect_too_old<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     }
 
     let min_release = context.cluster.monmap.and_then(|monmap| monmap.min_release);
-    let old_release =
-        monitor.find_latest(|fact| matches!(fact, Fact::Release(release) if Some(*release) < min_release));
+    let is_too_old = |release| min_release.is_some_and(|min_release| release < min_release);
+    let old_release = monitor.find_latest(|fact| matches!(fact, Fact::Release(release) if is_too_old(*release)));
     let mut evidence = monitor.current_messages(&[TooOld]);
     evidence.extend(old_release);
     Detection::for_monitor(monitor, Observed, evidence)

@@ -65,7 +65,8 @@ fn short_quorums<'a>(cluster: &Cluster<'a>) -> Vec<&'a Observation> {
     let mut claims: Vec<_> = cluster.observations.iter().filter_map(QuorumClaim::from_observation).collect();
     // Epochs are better evidence, because the files of several hosts can be pasted in any order.
     let has_epochs = claims.iter().filter(|claim| claim.epoch.is_some()).count() > 1;
-    let has_settled = cluster.quorum().is_some_and(|quorum| quorum.age_secs >= Some(MIN_STABLE_QUORUM_AGE_SECS));
+    let quorum_age_secs = cluster.quorum().and_then(|quorum| quorum.age_secs);
+    let has_settled = quorum_age_secs.is_some_and(|age| age >= MIN_STABLE_QUORUM_AGE_SECS);
     if has_epochs || has_settled {
         return Vec::new();
     }
