@@ -81,13 +81,14 @@ pub(super) fn voter_penalty(run: &Player, candidate: &Monitor, voter: MonId) -> 
 
     let monitor = run.world.monitor(voter);
     let scores = score_snapshot(monitor)?;
-    let (own_score, _) = scores.total(monitor.rank);
+    let own_rank = monitor.rank?;
+    let (own_score, _) = scores.total(Some(own_rank));
     let (candidate_score, _) = scores.total(candidate.rank);
-    let is_outscored = monitor.rank < candidate.rank && own_score < candidate_score;
+    let is_outscored = candidate.rank.is_some_and(|rank| own_rank < rank) && own_score < candidate_score;
     if !is_outscored {
         return None;
     }
-    penalty(run, scores, candidate, monitor.rank?, voter)
+    penalty(run, scores, candidate, own_rank, voter)
 }
 
 /// Returns the copy of the scores by which a monitor votes in the current election.
