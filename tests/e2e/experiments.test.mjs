@@ -273,6 +273,15 @@ test("invalid input is explained next to the form", () =>
     page.assertNoComplaints();
   }));
 
+/** Runs in the worker. Returns a counter of the jobs that arrive from now on. */
+function countJobs() {
+  const jobs = { count: 0 };
+  addEventListener("message", ({ data }) => {
+    if (data.request) jobs.count += 1;
+  });
+  return jobs;
+}
+
 test("a job can be canceled while the worker loads, and a failed load can be retried", () =>
   withPage({}, async (page) => {
     await page.open(SANDBOX);
@@ -284,9 +293,15 @@ test("a job can be canceled while the worker loads, and a failed load can be ret
     await sheet.getByRole("progressbar", { name: "Starting…" }).waitFor();
     await button(sheet, "Cancel").click();
     await summary(sheet, "Canceled before the first result");
+
+    const heldDownload = await download;
+    const worker = page.page.workers().find((it) => it.url().includes("files-worker"));
+    const jobs = await worker.evaluateHandle(countJobs);
     await button(sheet, "Search").click();
     await sheet.getByRole("progressbar", { name: "Starting…" }).waitFor();
-    await (await download).abort();
+    // The page shows progress before it sends the job. A job that arrives after the failure starts a new download.
+    await page.until(() => jobs.evaluate(({ count }) => count === 1), "the worker has received the second job");
+    await heldDownload.abort();
     await sheet.getByRole("alert").filter({ hasText: "failed to load" }).waitFor();
     await button(sheet, "Search").click();
     await summary(sheet, "Found in run");
