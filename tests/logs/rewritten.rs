@@ -3,7 +3,7 @@
 use std::io::read_to_string;
 
 use flate2::read::GzDecoder;
-use monscope_core::logs::{Instant, Run};
+use monscope_core::logs::{Instant, Kind, Run};
 
 use super::{finding_summaries, join_names, load, read, remarks};
 
@@ -178,4 +178,24 @@ fn logs_merged_by_sort_give_the_same_elections_and_no_false_causes() {
             summarize(&merged)
         );
     }
+}
+
+/// In S1 the monitors form a quorum. In S2 mon.a is killed, and in S3 it is started again.
+#[test]
+fn logs_that_end_before_a_restarted_monitor_rejoins_show_one_stop() {
+    let first_election = load_recording("S1");
+    let failover = load_recording("S2-S3");
+    let (_, mon_a_log) = &failover[0];
+    let restart = mon_a_log.iter().find(|record| record.rest.contains("process ceph-mon")).expect("a start");
+
+    let mut logs = Vec::new();
+    for ((name, earlier), (_, later)) in first_election.iter().zip(&failover) {
+        let records = earlier.iter().chain(later).filter(|record| record.at <= restart.at);
+        logs.push((name.as_str(), records.map(format_native).collect::<String>()));
+    }
+    let run = read(logs.iter().map(|(name, text)| (*name, text.as_bytes())));
+
+    let stops = run.incidents().filter(|(kind, ..)| *kind == Kind::Stop);
+    let stopped_mons: Vec<String> = stops.map(|(_, monitors, _)| join_names(&run, monitors)).collect();
+    assert_eq!(stopped_mons, ["a"]);
 }

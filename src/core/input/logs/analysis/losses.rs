@@ -482,25 +482,34 @@ impl<'a> AbsenceTracker<'a> {
 
     /// Records a stop before each restart for which no stop was logged or inferred from an election.
     fn record_implied_stops(&mut self, elections: &[Election]) {
-        let explained_starts: BTreeSet<(usize, Option<Instant>)> = self
-            .incidents
-            .iter()
-            .filter(|incident| incident.kind == Kind::Stop)
-            .flat_map(|stop| stop.monitors.iter().map(|mon| (*mon, stop.resolved_at)))
-            .collect();
-
+        let explained_starts = self.explained_starts();
         let mut stops = Vec::new();
         for mon in 0..self.merged_log.mons.len() {
             let all_events = self.events_of(mon, Instant(i64::MIN), Instant(i64::MAX));
             let mut previous_start = Instant(i64::MIN);
             for start in all_events.filter(|event| event.kind == EventKind::Started) {
-                if !explained_starts.contains(&(mon, Some(start.at))) {
+                if !explained_starts.contains(&(mon, start.at)) {
                     stops.extend(self.implied_stop(start, previous_start, elections));
                 }
                 previous_start = start.at.plus(1);
             }
         }
         self.incidents.extend(stops);
+    }
+
+    /// Returns the monitor and the time of each start that follows a stop in `incidents`.
+    fn explained_starts(&self) -> BTreeSet<(usize, Instant)> {
+        let mut starts = BTreeSet::new();
+        for stop in self.incidents.iter().filter(|incident| incident.kind == Kind::Stop) {
+            for &mon in &stop.monitors {
+                // A stop remains unresolved if the monitor restarted but has not rejoined the quorum.
+                let next_start = || self.find_start(mon, stop.when.from, self.logs_end).map(|start| start.at);
+                if let Some(started_at) = stop.resolved_at.or_else(next_start) {
+                    starts.insert((mon, started_at));
+                }
+            }
+        }
+        starts
     }
 
     /// Returns the stop that must have preceded `start`, if the monitor was running and logged no exit.
