@@ -40,6 +40,7 @@ pub(crate) fn write(docs_dir: &Path, site_dir: &Path, profile: Profile) -> Resul
         let page = html::post_process(&render_page(&markdown, translation)?, profile)?;
         fs::write(site_dir.join(format!("{}.html", translation.stem)), page)?;
     }
+
     for (name, path) in list_files(&docs_dir.join(FIGURES_DIR))? {
         if name.ends_with(".txt") || name.ends_with(".svg") {
             copy_file(&path, &site_dir.join(FIGURES_DIR).join(name))?;
@@ -52,7 +53,9 @@ fn render_page(markdown: &str, translation: &Translation) -> Result<String> {
     let Translation { lang, stem, learn_url, learn_label } = translation;
     let footer_link = (*learn_url, *learn_label);
     let page = markdown::Page { lang, root_url: "", head: "", home_url: learn_url, footer_link, contents_label: None };
-    page.render(&stories::expand_links(markdown, "", lang)).with_context(|| format!("cannot render docs/{stem}.md"))
+
+    let markdown = stories::expand_links(markdown, "", lang);
+    page.render(&markdown).with_context(|| format!("cannot render docs/{stem}.md"))
 }
 
 #[cfg(test)]

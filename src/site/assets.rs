@@ -44,6 +44,7 @@ pub(crate) fn write(sources: &Sources, site_dir: &Path) -> Result<()> {
         copy_dir(&www.join(dir), site_dir)?;
     }
     copy_file(&sources.core.join(listings::PATH), &site_dir.join("listings.txt"))?;
+
     course::write(sources, site_dir)?;
     write_styles(&www.join("styles"), site_dir)?;
     write_gallery(&sources.core.join("scenario/gallery"), site_dir)?;
@@ -59,17 +60,24 @@ pub fn add_package_files(sources: &Sources, site_dir: &Path) -> Result<()> {
         ("LICENSE-APACHE", "LICENSE-APACHE"),
         ("LICENSE-MIT", "LICENSE-MIT"),
     ];
-    files.iter().try_for_each(|(from, to)| copy_file(&sources.page.join(from), &site_dir.join(to)))
+    for (from, to) in files {
+        copy_file(&sources.page.join(from), &site_dir.join(to))?;
+    }
+    Ok(())
 }
 
 fn write_styles(styles_dir: &Path, site_dir: &Path) -> Result<()> {
-    let read_sheet = |name: &&str| fs::read_to_string(styles_dir.join(format!("{name}.css")));
-    for (file, names) in
-        [("monscope.css", &ELEMENT_STYLES[..]), ("tools.css", &TOOL_STYLES), ("figure.css", &FIGURE_STYLES)]
-    {
-        fs::write(site_dir.join(file), names.iter().map(read_sheet).collect::<Result<String, _>>()?)?;
+    concatenate_styles(styles_dir, &ELEMENT_STYLES, &site_dir.join("monscope.css"))?;
+    concatenate_styles(styles_dir, &TOOL_STYLES, &site_dir.join("tools.css"))?;
+    concatenate_styles(styles_dir, &FIGURE_STYLES, &site_dir.join("figure.css"))
+}
+
+fn concatenate_styles(styles_dir: &Path, names: &[&str], output_path: &Path) -> Result<()> {
+    let mut css = String::new();
+    for name in names {
+        css += &fs::read_to_string(styles_dir.join(format!("{name}.css")))?;
     }
-    Ok(())
+    Ok(fs::write(output_path, css)?)
 }
 
 /// Writes the built-in scenarios as text, for browsers that cannot start the wasm.
@@ -85,18 +93,33 @@ fn write_gallery(gallery_dir: &Path, site_dir: &Path) -> Result<()> {
 
 /// Writes each language's sections of the manual, and one catalog per translation for both the scripts and the wasm.
 fn write_languages(sources: &Sources, site_dir: &Path) -> Result<()> {
-    let mut catalog_by_lang = BTreeMap::<String, String>::new();
-    let files = [list_files(&sources.page.join("www/languages"))?, list_files(&sources.core.join("text/locales"))?];
-    for (name, path) in files.concat() {
-        if let Some((tag, _)) = name.split_once('/').filter(|(tag, _)| *tag != "en") {
-            catalog_by_lang.entry(tag.to_owned()).or_default().extend([&fs::read_to_string(path)?, "\n"]);
-        }
-    }
+    let catalog_by_lang = read_catalogs(sources)?;
+
     for tag in catalog_by_lang.keys().map(String::as_str).chain(["en"]) {
-        fs::write(site_dir.join(format!("sections.{tag}.txt")), convert_sections(&sources.page.join("docs"), tag)?)?;
+        let sections = convert_sections(&sources.page.join("docs"), tag)?;
+        fs::write(site_dir.join(format!("sections.{tag}.txt")), sections)?;
     }
-    for (tag, text) in catalog_by_lang {
-        fs::write(site_dir.join(format!("words.{tag}.txt")), text)?;
+
+    for (tag, catalog) in catalog_by_lang {
+        fs::write(site_dir.join(format!("words.{tag}.txt")), catalog)?;
     }
     Ok(())
+}
+
+/// Concatenates the files of each translation, by language tag. English is built into the scripts and the wasm.
+fn read_catalogs(sources: &Sources) -> Result<BTreeMap<String, String>> {
+    let script_files = list_files(&sources.page.join("www/languages"))?;
+    let core_files = list_files(&sources.core.join("text/locales"))?;
+
+    let mut catalog_by_lang = BTreeMap::<String, String>::new();
+    for (name, path) in script_files.into_iter().chain(core_files) {
+        if let Some((tag, _)) = name.split_once('/')
+            && tag != "en"
+        {
+            let catalog = catalog_by_lang.entry(tag.to_owned()).or_default();
+            catalog.push_str(&fs::read_to_string(path)?);
+            catalog.push('\n');
+        }
+    }
+    Ok(catalog_by_lang)
 }

@@ -12,9 +12,12 @@ use crate::{figures, listings, stories};
 /// Copies `docs_dir` to `output_dir`, makes its figures live, and marks the language of translated chapters.
 pub fn write_book_sources(docs_dir: &Path, output_dir: &Path) -> Result<()> {
     copy_dir(docs_dir, output_dir)?;
+
     let listings = fs::read_to_string(docs_dir.join("../src/core").join(listings::PATH))?;
     for (name, path) in list_files(docs_dir)? {
-        let Some(lang) = name.strip_suffix(".md").map(chapter_lang) else { continue };
+        let Some(stem) = name.strip_suffix(".md") else { continue };
+        let lang = chapter_lang(stem);
+
         let markdown = stories::expand_links(&fs::read_to_string(path)?, "monscope/", lang);
         let mut markdown = figures::expand(&markdown, docs_dir, &listings, lang)?;
         if lang != "en" {

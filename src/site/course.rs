@@ -9,15 +9,20 @@ use fs_err as fs;
 use crate::Sources;
 use crate::files::{copy_file, list_files};
 
+const NO_TEXT_ERROR: &str = "an `in` line has no text above it";
+
 pub(crate) fn write(sources: &Sources, site_dir: &Path) -> Result<()> {
     let catalogs = list_files(&sources.core.join("text/locales"))?;
-    let languages: BTreeSet<&str> = catalogs.iter().filter_map(|(name, _)| Some(name.split_once('/')?.0)).collect();
+    let languages: BTreeSet<&str> =
+        catalogs.iter().filter_map(|(name, _)| name.split_once('/')).map(|(lang_tag, _)| lang_tag).collect();
+
     let course_dir = site_dir.join("course");
     for (name, path) in list_files(&sources.page.join("www/course"))? {
         let Some(lesson) = name.strip_suffix("/lesson.txt") else {
             copy_file(&path, &course_dir.join(name))?;
             continue;
         };
+
         let script = fs::read_to_string(&path)?;
         fs::create_dir_all(course_dir.join(lesson))?;
         for lang_tag in &languages {
@@ -41,67 +46,118 @@ pub fn localize_lesson(script: &str, lang_tag: &str) -> Result<String> {
     for line in script.lines().map(split_words).filter(|words| !words.is_empty()) {
         match line[..] {
             ["in", language, text] if language == lang_tag => {
-                let previous_line = lines.last_mut().context("an `in` line has no text above it")?;
-                let text_index = match previous_line[0] {
-                    "title" => {
-                        previous_line.truncate(2);
-                        Some(1)
-                    }
-                    "because" => Some(2),
-                    _ => previous_line.iter().position(|word| word.starts_with('"')),
-                };
-                *text_index
-                    .and_then(|index| previous_line.get_mut(index))
-                    .context("an `in` line has no text above it")? = text;
+                let previous_line = lines.last_mut().context(NO_TEXT_ERROR)?;
+                replace_text(previous_line, text)?;
             }
             ["label", answer, "in", language, text] if language == lang_tag => {
                 let ask_index =
                     lines.iter().rposition(|line| line[0] == "ask").context("a `label` line has no question")?;
-                labels.push((ask_index, answer, text));
+                labels.push(Label { ask_index, answer, text });
             }
             ["in" | "label", ..] => {}
             _ => lines.push(line),
         }
     }
+
+    Ok(join_lines(&lines, &labels))
+}
+
+/// The translation of an answer.
+struct Label<'a> {
+    /// The index of the `ask` line that offers the answer.
+    ask_index: usize,
+    answer: &'a str,
+    text: &'a str,
+}
+
+/// Replaces the text of a `title`, `note`, `ask` or `because` line.
+fn replace_text<'a>(line: &mut Vec<&'a str>, text: &'a str) -> Result<()> {
+    let text_index = match line[0] {
+        "title" => {
+            // A title needs no quotes, so it can consist of several words.
+            line.truncate(2);
+            1
+        }
+        // The answer comes first, and may also be quoted.
+        "because" => 2,
+        _ => first_quoted_position(line).context(NO_TEXT_ERROR)?,
+    };
+
+    let original_text = line.get_mut(text_index).context(NO_TEXT_ERROR)?;
+    *original_text = text;
+    Ok(())
+}
+
+fn first_quoted_position(line: &[&str]) -> Option<usize> {
+    line.iter().position(|word| word.starts_with('"'))
+}
+
+/// Returns the text of a script, with each answer replaced by its label.
+fn join_lines(lines: &[Vec<&str>], labels: &[Label<'_>]) -> String {
     let mut output = String::new();
-    let mut current_ask = None;
+    let mut question_labels = Vec::new();
     for (index, line) in lines.iter().enumerate() {
-        let answer_positions = match line[0] {
-            "ask" => {
-                current_ask = Some(index);
-                line.iter()
-                    .position(|word| word.starts_with('"'))
-                    .map_or(0..0, |question_index| question_index + 1..line.len())
+        if line[0] == "ask" {
+            question_labels = labels.iter().filter(|label| label.ask_index == index).collect();
+        }
+
+        let mut words: Vec<String> = line.iter().map(|word| (*word).to_owned()).collect();
+        for (position, word) in words.iter_mut().enumerate() {
+            if is_answer_position(line, position) {
+                *word = translate_answer(word, &question_labels);
             }
-            "because" | "on" => 1..2,
-            _ => 0..0,
-        };
-        let translate_word = |(position, word): (usize, &&str)| {
-            let name = word.trim_end_matches('*');
-            let is_same_answer = |answer: &str| answer.trim_matches('"') == name.trim_matches('"');
-            let label =
-                labels.iter().find(|(ask_index, answer, _)| Some(*ask_index) == current_ask && is_same_answer(answer));
-            match label.filter(|_| answer_positions.contains(&position)) {
-                Some((.., label)) => [label, &word[name.len()..]].concat(),
-                None => (*word).to_owned(),
-            }
-        };
-        output += &line.iter().enumerate().map(translate_word).collect::<Vec<_>>().join(" ");
+        }
+        output += &words.join(" ");
         output.push('\n');
     }
-    Ok(output)
+    output
+}
+
+/// Whether the word at `position` of a line names an answer.
+fn is_answer_position(line: &[&str], position: usize) -> bool {
+    match line[0] {
+        "ask" => first_quoted_position(line).is_some_and(|question_position| position > question_position),
+        "because" | "on" => position == 1,
+        _ => false,
+    }
+}
+
+/// Returns an answer's label, or the answer itself if it has none. Keeps the `*` that marks a correct answer.
+fn translate_answer(word: &str, labels: &[&Label<'_>]) -> String {
+    let answer = word.trim_end_matches('*');
+    let correct_mark = &word[answer.len()..];
+
+    match labels.iter().find(|label| label.answer.trim_matches('"') == answer.trim_matches('"')) {
+        Some(label) => format!("{}{correct_mark}", label.text),
+        None => word.to_owned(),
+    }
 }
 
 /// Splits a line at spaces outside quotes, and drops its comment.
 fn split_words(line: &str) -> Vec<&str> {
-    let (mut is_quoted, mut is_escaped) = (false, false);
-    let is_separator = |c: char| {
-        is_quoted ^= c == '"' && !is_escaped;
+    let mut words = Vec::new();
+    let mut word_start = 0;
+    let mut is_quoted = false;
+    let mut is_escaped = false;
+    for (offset, c) in line.char_indices() {
+        if c == '"' && !is_escaped {
+            is_quoted = !is_quoted;
+        }
         is_escaped = c == '\\' && !is_escaped;
-        c.is_whitespace() && !is_quoted
-    };
-    let is_comment = |word: &str| word.strip_prefix('#').is_some_and(|rest| !rest.starts_with(char::is_numeric));
-    line.split(is_separator).filter(|word| !word.is_empty()).take_while(|word| !is_comment(word)).collect()
+
+        if c.is_whitespace() && !is_quoted {
+            words.push(&line[word_start..offset]);
+            word_start = offset + c.len_utf8();
+        }
+    }
+    words.push(&line[word_start..]);
+
+    words.into_iter().filter(|word| !word.is_empty()).take_while(|word| !starts_comment(word)).collect()
+}
+
+/// A `#` starts a comment, unless it begins an ordinal such as `#2`.
+fn starts_comment(word: &str) -> bool {
+    word.strip_prefix('#').is_some_and(|rest| !rest.starts_with(char::is_numeric))
 }
 
 #[cfg(test)]

@@ -13,17 +13,24 @@ use crate::listings;
 /// the scenario's note. A comment `# figure: ATTRIBUTES` in the scenario adds attributes, such as `from`. Also expands
 /// links to `listings`.
 pub(crate) fn expand(markdown: &str, docs_dir: &Path, listings: &str, lang: &str) -> Result<String> {
-    let expand_line = |line: &str| {
+    let mut output = String::new();
+    for line in markdown.split_inclusive('\n') {
         if let Some(label) = listings::parse_link(line) {
-            return listings::render(label, listings);
+            output += &listings::render(label, listings)?;
+        } else if let Some(figure) = Figure::parse(line.trim_end()) {
+            output += &expand_figure(&figure, docs_dir, lang)?;
+        } else {
+            output += line;
         }
-        let Some(figure) = Figure::parse(line.trim_end()) else { return Ok(line.to_owned()) };
-        let scenario = fs::read_to_string(docs_dir.join(figure.scenario_url))?;
-        let time = note_time(&scenario).with_context(|| format!("cannot show docs/{}", figure.scenario_url))?;
-        let attributes = scenario.lines().find_map(|line| line.strip_prefix("# figure:"));
-        Ok(figure.render(time, lang, attributes.unwrap_or_default()))
-    };
-    markdown.split_inclusive('\n').map(expand_line).collect()
+    }
+    Ok(output)
+}
+
+fn expand_figure(figure: &Figure<'_>, docs_dir: &Path, lang: &str) -> Result<String> {
+    let scenario = fs::read_to_string(docs_dir.join(figure.scenario_url))?;
+    let time = note_time(&scenario).with_context(|| format!("cannot show docs/{}", figure.scenario_url))?;
+    let attributes = scenario.lines().find_map(|line| line.strip_prefix("# figure:"));
+    Ok(figure.render(time, lang, attributes.unwrap_or_default()))
 }
 
 pub(crate) struct Figure<'a> {
@@ -33,6 +40,7 @@ pub(crate) struct Figure<'a> {
 }
 
 impl<'a> Figure<'a> {
+    /// Parses `[![alt](image.svg)](scenario.txt)`.
     pub(crate) fn parse(line: &'a str) -> Option<Self> {
         let (image, scenario_url) = line.strip_prefix("[![")?.strip_suffix(')')?.rsplit_once(")](")?;
         let (alt, image_url) = image.rsplit_once("](")?;
@@ -40,11 +48,15 @@ impl<'a> Figure<'a> {
     }
 
     fn render(&self, time: &str, lang: &str, attributes: &str) -> String {
-        let [alt, image_url, scenario_url, time] = [self.alt, self.image_url, self.scenario_url, time]
-            .map(|value| value.replace('&', "&amp;").replace('"', "&quot;"));
+        let alt = escape_attribute(self.alt);
+        let image_url = escape_attribute(self.image_url);
+        let scenario_url = escape_attribute(self.scenario_url);
+        let time = escape_attribute(time);
+
         let id = scenario_url.trim_end_matches(".txt").replace('/', "-");
         let (step_label, file_label) =
             if lang == "zh" { ("播放这一步", "场景文件") } else { ("Play this step", "Scenario file") };
+
         // The figure opens before its subject, so `autoplay` takes it there for a reader who only scrolls.
         format!(
             r##"<figure class="scenario">
@@ -58,6 +70,10 @@ impl<'a> Figure<'a> {
 "##
         )
     }
+}
+
+fn escape_attribute(value: &str) -> String {
+    value.replace('&', "&amp;").replace('"', "&quot;")
 }
 
 /// Returns the time of a scenario's only note, with its unit.

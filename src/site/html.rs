@@ -11,19 +11,24 @@ const SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsaf
 /// Removes the lines of Trunk's `<link data-trunk>` directives, and adds the content security policy in a release
 /// build.
 pub(crate) fn post_process(html: &str, profile: Profile) -> Result<String> {
-    let mut in_directive = false;
-    let is_content = |line: &&str| {
-        let is_directive = in_directive || line.contains("<link data-trunk");
-        in_directive = is_directive && !line.contains('>');
-        !is_directive && !line.trim().is_empty()
-    };
-    add_security_policy(html.split_inclusive('\n').filter(is_content).collect(), profile)
+    let mut output = String::new();
+    let mut is_in_directive = false;
+    for line in html.split_inclusive('\n') {
+        if is_in_directive || line.contains("<link data-trunk") {
+            is_in_directive = !line.contains('>');
+        } else if !line.trim().is_empty() {
+            output += line;
+        }
+    }
+
+    add_security_policy(output, profile)
 }
 
 pub(crate) fn add_security_policy(html: String, profile: Profile) -> Result<String> {
     if profile == Profile::Debug {
         return Ok(html);
     }
+
     ensure!(html.contains(CHARSET_TAG), "the page has no `{CHARSET_TAG}` to put the security policy after");
     let policy_tag = format!(r#"<meta http-equiv="Content-Security-Policy" content="{SECURITY_POLICY}">"#);
     Ok(html.replacen(CHARSET_TAG, &format!("{CHARSET_TAG}\n    {policy_tag}"), 1))

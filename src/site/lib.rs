@@ -56,17 +56,25 @@ pub enum Profile {
 /// Completes `site`, which must already contain `index.html` and the output of wasm-bindgen.
 pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> {
     assets::write(sources, site)?;
-    article::write(&sources.page.join("docs"), site, profile)?;
-    manual::write(&sources.page.join("docs"), &fs::read_to_string(sources.core.join(listings::PATH))?, site, profile)?;
-    let index = site.join("index.html");
-    fs::write(&index, html::post_process(&fs::read_to_string(&index)?, profile)?)?;
+
+    let docs_dir = sources.page.join("docs");
+    article::write(&docs_dir, site, profile)?;
+    let listings = fs::read_to_string(sources.core.join(listings::PATH))?;
+    manual::write(&docs_dir, &listings, site, profile)?;
+
+    let index_path = site.join("index.html");
+    let index = html::post_process(&fs::read_to_string(&index_path)?, profile)?;
+    fs::write(&index_path, index)?;
+
     if profile == Profile::Release {
         minify::run(site)?;
     }
+
     // The custom elements fetch their styles as .txt files, because bundlers and their servers transform *.css files.
     fs::copy(site.join("monscope.css"), site.join("monscope.sheet.txt"))?;
     fs::rename(site.join("tools.css"), site.join("tools.sheet.txt"))?;
     fs::rename(site.join("figure.css"), site.join("figure.sheet.txt"))?;
+
     stamp::run(site)?;
     pack::check_imports(site)
 }

@@ -12,27 +12,47 @@ pub(crate) fn parse_link(line: &str) -> Option<&str> {
 
 /// Returns a line with only its edition and Ceph's branch ids, unless it exists only while an election rule is off.
 fn ceph_line(line: &str) -> Option<String> {
-    let is_shown = |word: &&str| *word != "routine" && !word.starts_with("on:") && !word.ends_with("-OFF");
-    let words: Vec<&str> = line.split(' ').filter(is_shown).collect();
-    (!line.contains(" off:")).then(|| words.join(" ").trim_end_matches([' ', '|']).to_owned())
+    if line.contains(" off:") {
+        return None;
+    }
+
+    let words: Vec<&str> = line.split(' ').filter(|word| !is_monscope_annotation(word)).collect();
+    // Remove the separator if the right column is now empty.
+    Some(words.join(" ").trim_end_matches([' ', '|']).to_owned())
+}
+
+/// Whether a word of the right column concerns only monscope's display or its optional election rules.
+fn is_monscope_annotation(word: &str) -> bool {
+    word == "routine" || word.starts_with("on:") || word.ends_with("-OFF")
 }
 
 /// Renders both editions of each function that `label` names in backticks.
 pub(crate) fn render(label: &str, listings: &str) -> Result<String> {
     let mut markdown = format!("<details class=\"listings\">\n<summary>{}</summary>\n\n", label.replace('`', ""));
-    for name in label.split('`').skip(1).step_by(2) {
-        let length_before = markdown.len();
-        for (header, body) in listings.split("\n== ").skip(1).filter_map(|block| block.split_once('\n')) {
-            let (edition, signature) = header.trim_end().split_once(' ').unwrap_or_default();
-            if signature.split([':', '(']).any(|part| part == name) {
-                let editions = edition.replace("both", "luminous, modern");
-                let body = Vec::from_iter(body.lines().filter_map(ceph_line)).join("\n");
-                markdown += &format!("`{signature}` ({editions})\n\n```text\n{}\n```\n\n", body.trim_end());
-            }
-        }
-        ensure!(markdown.len() > length_before, "{PATH} has no function `{name}`");
+    let names_in_backticks = label.split('`').skip(1).step_by(2);
+    for name in names_in_backticks {
+        markdown += &render_function(name, listings)?;
     }
     Ok(markdown + "</details>\n")
+}
+
+/// Renders each listing of a function. A listing begins with the line `== EDITION Class::name(parameters)`.
+fn render_function(name: &str, listings: &str) -> Result<String> {
+    let mut markdown = String::new();
+    for listing in listings.split("\n== ").skip(1) {
+        let Some((header, body)) = listing.split_once('\n') else { continue };
+        let (edition, signature) = header.trim_end().split_once(' ').unwrap_or_default();
+        if !signature.split([':', '(']).any(|part| part == name) {
+            continue;
+        }
+
+        let editions = edition.replace("both", "luminous, modern");
+        let lines: Vec<_> = body.lines().filter_map(ceph_line).collect();
+        markdown += &format!("`{signature}` ({editions})\n\n```text\n{}\n```\n\n", lines.join("\n").trim_end());
+    }
+
+    ensure!(!markdown.is_empty(), "{PATH} has no function `{name}`");
+    Ok(markdown)
 }
 
 #[cfg(test)]

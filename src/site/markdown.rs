@@ -1,6 +1,9 @@
 //! Renders a chapter of `docs/` as a page of the site.
 
+use std::iter;
+
 use anyhow::{Context, Result};
+use pulldown_cmark::html::push_html;
 use pulldown_cmark::{Alignment, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 /// The size of Markdown from which a chapter gets a table of contents: about three screens on a laptop.
@@ -22,10 +25,11 @@ pub(crate) struct Page<'a> {
 impl Page<'_> {
     pub(crate) fn render(&self, markdown: &str) -> Result<String> {
         let Self { lang, root_url, head, home_url, footer_link: (url, label), contents_label } = self;
-        let body = render_body(markdown, root_url, contents_label.filter(|_| markdown.len() >= LONG_CHAPTER_BYTES));
-        let heading = body.strip_prefix("<h1").and_then(|rest| rest.split_once('>')?.1.split_once("</h1>"));
-        let (title, _) = heading.context("the file must begin with a `# ` heading")?;
+        let contents_label = if markdown.len() >= LONG_CHAPTER_BYTES { *contents_label } else { None };
+        let body = render_body(markdown, root_url, contents_label);
+        let title = leading_heading(&body).context("the file must begin with a `# ` heading")?;
         let figure_tags = if body.contains("<mon-figure") { figure_tags(root_url) } else { String::new() };
+
         Ok(format!(
             r#"<!doctype html>
 <html lang="{lang}">
@@ -52,6 +56,13 @@ impl Page<'_> {
     }
 }
 
+/// Returns the content of the `<h1>` that `html` begins with.
+fn leading_heading(html: &str) -> Option<&str> {
+    let (_attributes, rest) = html.strip_prefix("<h1")?.split_once('>')?;
+    let (content, _) = rest.split_once("</h1>")?;
+    Some(content)
+}
+
 /// Returns the elements of `<head>` that load `<mon-figure>`.
 fn figure_tags(root_url: &str) -> String {
     format!(
@@ -74,38 +85,54 @@ pub(crate) fn chapter_path(stem: &str) -> String {
 
 fn render_body(markdown: &str, root_url: &str, contents_label: Option<&str>) -> String {
     let mut events: Vec<_> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
-    let mut used_anchors = Vec::new();
-    let mut rest = events.as_mut_slice();
-    while let [event, following_events @ ..] = rest {
+    adapt_to_site(&mut events, root_url);
+    add_heading_ids(&mut events);
+
+    if let Some(label) = contents_label
+        && let Some(title_end) = events.iter().position(is_heading_end)
+    {
+        let contents = render_contents(&events, label);
+        events.insert(title_end + 1, Event::Html(contents.into()));
+    }
+
+    let mut body = String::new();
+    push_html(&mut body, events.into_iter());
+    // Make code blocks and tables focusable, so that the keyboard can scroll them.
+    body.replace("<pre>", r#"<pre tabindex="0">"#).replace("<table>", r#"<table tabindex="0">"#)
+}
+
+/// Points the links to chapters at their pages, and removes what the site cannot show.
+fn adapt_to_site(events: &mut [Event<'_>], root_url: &str) {
+    for event in events {
         match event {
             Event::Start(Tag::Link { dest_url, .. }) if !dest_url.contains("://") => {
                 if let Some((stem, fragment)) = dest_url.split_once(".md") {
                     *dest_url = format!("{root_url}{}{fragment}", chapter_path(stem)).into();
                 }
             }
-            Event::Start(Tag::Heading { id, .. }) => {
-                let anchor = heading_anchor(following_events);
-                let duplicate_count = used_anchors.iter().filter(|earlier| **earlier == anchor).count();
-                *id = Some(
-                    if duplicate_count == 0 { anchor.clone() } else { format!("{anchor}-{duplicate_count}") }.into(),
-                );
-                used_anchors.push(anchor);
-            }
             // Drop column alignment: it needs inline styles, which the security policy blocks.
             Event::Start(Tag::Table(columns)) => columns.fill(Alignment::None),
             _ => {}
         }
+    }
+}
+
+/// Gives each heading a unique id, by numbering repeated anchors as mdBook does.
+fn add_heading_ids(events: &mut [Event<'_>]) {
+    let mut used_anchors = Vec::new();
+    let mut rest = events;
+    while let [event, following_events @ ..] = rest {
+        if let Event::Start(Tag::Heading { id, .. }) = event {
+            let anchor = heading_anchor(following_events);
+            let duplicate_count = used_anchors.iter().filter(|earlier| **earlier == anchor).count();
+            let unique_anchor =
+                if duplicate_count == 0 { anchor.clone() } else { format!("{anchor}-{duplicate_count}") };
+
+            *id = Some(unique_anchor.into());
+            used_anchors.push(anchor);
+        }
         rest = following_events;
     }
-    let title_end = events.iter().position(|event| matches!(event, Event::End(TagEnd::Heading(_))));
-    if let Some((label, index)) = contents_label.zip(title_end) {
-        let contents = render_contents(&events, label);
-        events.insert(index + 1, Event::Html(contents.into()));
-    }
-    let mut body = String::new();
-    pulldown_cmark::html::push_html(&mut body, events.into_iter());
-    // Make code blocks and tables focusable, so that the keyboard can scroll them.
-    body.replace("<pre>", r#"<pre tabindex="0">"#).replace("<table>", r#"<table tabindex="0">"#)
 }
 
 /// Returns links to the `##` headings, or nothing if there are none.
@@ -113,14 +140,14 @@ fn render_contents(events: &[Event<'_>], label: &str) -> String {
     let mut items = String::new();
     for (index, event) in events.iter().enumerate() {
         if let Event::Start(Tag::Heading { level: HeadingLevel::H2, id: Some(id), .. }) = event {
+            let text = heading_text(&events[index..]);
             items += &format!("<li><a href=\"#{id}\">");
-            pulldown_cmark::html::push_html(
-                &mut items,
-                [Event::Text(heading_text(&events[index..]).into())].into_iter(),
-            );
+            // Render the text as an event, which escapes it.
+            push_html(&mut items, iter::once(Event::Text(text.into())));
             items += "</a></li>\n";
         }
     }
+
     if items.is_empty() {
         return items;
     }
@@ -135,12 +162,16 @@ fn heading_anchor(events: &[Event<'_>]) -> String {
 
 fn heading_text(events: &[Event<'_>]) -> String {
     let mut text = String::new();
-    for event in events.iter().take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_)))) {
+    for event in events.iter().take_while(|event| !is_heading_end(event)) {
         if let Event::Text(part) | Event::Code(part) = event {
             text += part;
         }
     }
     text
+}
+
+fn is_heading_end(event: &Event<'_>) -> bool {
+    matches!(event, Event::End(TagEnd::Heading(_)))
 }
 
 #[cfg(test)]

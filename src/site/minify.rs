@@ -14,24 +14,36 @@ const BUNDLES: [&str; 4] = ["failure.js", "figure-blocks.js", "monscope-element.
 const BUNDLED_IMPORTS: [&str; 5] = ["loader.js", "paper.js", "poster.js", "room.js", "telling.js"];
 
 pub(crate) fn run(site_dir: &Path) -> Result<()> {
-    if Command::new("esbuild").arg("--version").output().is_err() {
+    let is_installed = Command::new("esbuild").arg("--version").output().is_ok();
+    if !is_installed {
         return Ok(());
     }
-    let names = list_files(site_dir)?.into_iter().map(|(name, _)| name);
-    let other_assets: Vec<_> = names
-        .filter(|name| !BUNDLES.contains(&name.as_str()) && (name.ends_with(".js") || name.ends_with(".css")))
+
+    let other_assets: Vec<_> = list_files(site_dir)?
+        .into_iter()
+        .map(|(name, _)| name)
+        .filter(|name| name.ends_with(".js") || name.ends_with(".css"))
+        .filter(|name| !BUNDLES.contains(&name.as_str()))
         .collect();
-    let unbundled_assets =
-        other_assets.iter().map(String::as_str).chain(BUNDLES).filter(|name| !BUNDLED_IMPORTS.contains(name));
-    let external_args = unbundled_assets.map(|name| format!("--external:./{name}"));
-    run_esbuild(
-        site_dir,
-        BUNDLES.into_iter().chain(["--bundle", "--format=esm"]).map(String::from).chain(external_args),
-    )?;
-    run_esbuild(site_dir, other_assets)
+
+    run_esbuild(site_dir, &bundle_args(&other_assets))?;
+    run_esbuild(site_dir, &other_assets)
 }
 
-fn run_esbuild(site_dir: &Path, args: impl IntoIterator<Item = String>) -> Result<()> {
+/// Returns the arguments that bundle only [`BUNDLED_IMPORTS`] into [`BUNDLES`], and keep all other imports.
+fn bundle_args(other_assets: &[String]) -> Vec<String> {
+    let mut args = BUNDLES.map(String::from).to_vec();
+    args.extend(["--bundle", "--format=esm"].map(String::from));
+
+    for name in other_assets.iter().map(String::as_str).chain(BUNDLES) {
+        if !BUNDLED_IMPORTS.contains(&name) {
+            args.push(format!("--external:./{name}"));
+        }
+    }
+    args
+}
+
+fn run_esbuild(site_dir: &Path, args: &[String]) -> Result<()> {
     let output = Command::new("esbuild")
         .current_dir(site_dir)
         .args(["--minify", "--outdir=.", "--allow-overwrite", "--log-level=warning"])

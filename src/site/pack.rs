@@ -14,6 +14,8 @@ use crate::files::list_files;
 /// Reads the packs. It is also packed, because an exported web page needs a copy.
 pub(crate) const LOADER: &str = "monscope-offline.js";
 const COMPRESSION_LEVEL: u8 = 6;
+/// The length of the code that an error quotes.
+const EXCERPT_CHARS: usize = 40;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pack {
@@ -37,12 +39,14 @@ impl Pack {
     /// Returns the script. `files` has the relative URL and the contents of each file of the site.
     pub fn render(self, files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> Result<String> {
         let mut entries = Vec::new();
-        for (name, contents) in files.iter().filter(|(name, _)| self.includes(name.as_ref())) {
-            let (name, contents) = (name.as_ref(), contents.as_ref());
-            let module = is_module(name).then(|| rewrite_imports(name, str::from_utf8(contents)?)).transpose()?;
-            let compressed = compress_to_vec(module.as_ref().map_or(contents, String::as_bytes), COMPRESSION_LEVEL);
-            entries.push(format!("{name:?}:\"{}\"", BASE64_STANDARD.encode(compressed)));
+        for (name, contents) in files {
+            let name = name.as_ref();
+            if self.includes(name) {
+                let encoded = encode_file(name, contents.as_ref())?;
+                entries.push(format!("{name:?}:\"{encoded}\""));
+            }
         }
+
         Ok(format!("monscopeOffline.packs.{}={{{}}};\n", self.name(), entries.join(",")))
     }
 
@@ -54,57 +58,107 @@ impl Pack {
     }
 
     fn includes(self, name: &str) -> bool {
-        let owner = match name.split_once('/') {
-            Some(("primer" | "manual", path)) if path.ends_with(".txt") => Self::Figure,
-            Some(("course", _)) => Self::App,
-            Some(_) => return false,
-            None if is_module(name) && name.contains("figure") => Self::Figure,
-            None if is_module(name) || name.starts_with("words.") => return true,
-            None => match name {
-                "monscope-figure-app_bg.wasm" | "figure.sheet.txt" | "listings.txt" => Self::Figure,
-                LOADER | "page.css" | "icon.svg" => Self::App,
-                _ if name.ends_with(".wasm") || name.ends_with(".txt") && name != "README.txt" => Self::App,
-                _ => return false,
-            },
-        };
-        owner == self
+        packs_of(name).contains(&self)
     }
+}
+
+/// Returns the packs that contain a file of the site.
+fn packs_of(name: &str) -> &'static [Pack] {
+    if let Some((folder, path)) = name.split_once('/') {
+        return match folder {
+            "primer" | "manual" if path.ends_with(".txt") => &[Pack::Figure],
+            "course" => &[Pack::App],
+            _ => &[],
+        };
+    }
+
+    let is_figure_module = is_module(name) && name.contains("figure");
+    if is_figure_module || matches!(name, "monscope-figure-app_bg.wasm" | "figure.sheet.txt" | "listings.txt") {
+        return &[Pack::Figure];
+    }
+
+    if is_module(name) || name.starts_with("words.") {
+        return &Pack::ALL;
+    }
+
+    let is_app_text = name.ends_with(".txt") && name != "README.txt";
+    if is_app_text || name.ends_with(".wasm") || matches!(name, LOADER | "page.css" | "icon.svg") {
+        return &[Pack::App];
+    }
+    &[]
+}
+
+fn encode_file(name: &str, contents: &[u8]) -> Result<String> {
+    let compressed = if is_module(name) {
+        let module = rewrite_imports(name, str::from_utf8(contents)?)?;
+        compress_to_vec(module.as_bytes(), COMPRESSION_LEVEL)
+    } else {
+        compress_to_vec(contents, COMPRESSION_LEVEL)
+    };
+    Ok(BASE64_STANDARD.encode(compressed))
 }
 
 /// Adds both packs to an assembled site. The CLI renders them on demand instead, so that it holds the wasm only once.
 pub fn write_packs(site_dir: &Path) -> Result<()> {
-    let files = list_files(site_dir)?.into_iter().map(|(name, path)| Ok((name, fs::read(path)?)));
-    let files = files.collect::<Result<Vec<_>>>()?;
-    Pack::ALL.iter().try_for_each(|pack| Ok(fs::write(site_dir.join(pack.file_name()), pack.render(&files)?)?))
+    let mut files = Vec::new();
+    for (name, path) in list_files(site_dir)? {
+        files.push((name, fs::read(path)?));
+    }
+
+    for pack in Pack::ALL {
+        fs::write(site_dir.join(pack.file_name()), pack.render(&files)?)?;
+    }
+    Ok(())
 }
 
 /// Fails the build, rather than a later export, if a module cannot be packed.
 pub(crate) fn check_imports(site_dir: &Path) -> Result<()> {
-    let mut modules = list_files(site_dir)?.into_iter().filter(|(name, _)| is_module(name));
-    modules.try_for_each(|(name, path)| rewrite_imports(&name, &fs::read_to_string(path)?).map(drop))
+    for (name, path) in list_files(site_dir)? {
+        if is_module(&name) {
+            rewrite_imports(&name, &fs::read_to_string(path)?)?;
+        }
+    }
+    Ok(())
 }
 
 fn is_module(name: &str) -> bool {
-    name.ends_with(".js") && ![LOADER, "needs.js"].contains(&name) && Pack::from_file_name(name).is_none()
+    let is_classic_script = matches!(name, LOADER | "needs.js") || Pack::from_file_name(name).is_some();
+    name.ends_with(".js") && !is_classic_script
 }
 
 /// Hands a module's imports to the loader, because a relative URL cannot be resolved against a `blob:` URL.
 fn rewrite_imports(name: &str, source: &str) -> Result<String> {
-    let code = source.lines().filter(|line| !line.trim_start().starts_with("//"));
-    let mut output = Vec::from_iter(code).join("\n").replace("import(\"./", "monscopeOffline.load(\"");
+    // Drop the comments, whose words could be mistaken for imports.
+    let code_lines: Vec<_> = source.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
+
+    let mut output = code_lines.join("\n").replace("import(\"./", "monscopeOffline.load(\"");
     for keyword in ["from", "from ", "import", "import "] {
         output = output.replace(&format!("{keyword}\"./"), &format!("{keyword}\"packed:"));
     }
-    for (index, keyword) in output.match_indices("import").chain(output.match_indices("from")) {
-        let is_keyword = !output[..index].ends_with(|c: char| c.is_alphanumeric() || "._$\"'".contains(c));
-        let rest = output[index + keyword.len()..].trim_start();
-        let is_import = rest.starts_with(['"', '\'']) || keyword == "import" && rest.starts_with('(');
-        if is_keyword && is_import && !rest.starts_with("\"packed:") {
-            let excerpt: String = output[index..].chars().take(40).collect();
-            bail!("cannot pack {name}: expected an import of \"./FILE.js\", found `{excerpt}`");
-        }
+
+    if let Some(offset) = find_unpacked_import(&output) {
+        let excerpt: String = output[offset..].chars().take(EXCERPT_CHARS).collect();
+        bail!("cannot pack {name}: expected an import of \"./FILE.js\", found `{excerpt}`");
     }
     Ok(output)
+}
+
+/// Returns the offset of an import that the loader would not handle.
+fn find_unpacked_import(code: &str) -> Option<usize> {
+    for (offset, keyword) in code.match_indices("import").chain(code.match_indices("from")) {
+        let is_name_or_string = code[..offset].ends_with(|c: char| c.is_alphanumeric() || "._$\"'".contains(c));
+        if is_name_or_string {
+            continue;
+        }
+
+        let rest = code[offset + keyword.len()..].trim_start();
+        let is_unpacked_static_import = rest.starts_with(['"', '\'']) && !rest.starts_with("\"packed:");
+        let is_dynamic_import = keyword == "import" && rest.starts_with('(');
+        if is_unpacked_static_import || is_dynamic_import {
+            return Some(offset);
+        }
+    }
+    None
 }
 
 #[cfg(test)]

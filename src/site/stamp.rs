@@ -27,28 +27,53 @@ const CHECK_BUILD: &str = "const checkBuild=m=>{\
 
 pub(crate) fn run(site_dir: &Path) -> Result<()> {
     let files = list_files(site_dir)?;
-    let is_asset =
-        |name: &&str| !name.contains('/') && [".css", ".js", ".txt", ".wasm"].iter().any(|end| name.ends_with(end));
-    let names: Vec<_> = files.iter().map(|(name, _)| name.as_str()).filter(is_asset).collect();
-    for module in names.iter().filter_map(|name| name.strip_suffix("_bg.wasm")) {
+    let assets: Vec<_> = files.iter().map(|(name, _)| name.as_str()).filter(|name| is_asset(name)).collect();
+    for module in assets.iter().filter_map(|name| name.strip_suffix("_bg.wasm")) {
         pair_with_bindings(site_dir, module).with_context(|| format!("cannot stamp {module}_bg.wasm"))?;
     }
-    let (mut scripts, mut texts) = (names.clone(), names.clone());
-    scripts.retain(|name| name.ends_with(".js") && !UNSTAMPED_SCRIPTS.contains(name));
-    texts.retain(|name| name.ends_with(".sheet.txt") || name.starts_with("words.") || *name == "listings.txt");
 
-    let read = |name: &&str| fs::read_to_string(site_dir.join(name));
-    // The bindings now contain the hash of their wasm.
-    let id = hash(scripts.iter().chain(&texts).map(read).collect::<Result<String, _>>()?.as_bytes());
+    let scripts: Vec<_> = assets.iter().copied().filter(|name| is_stamped_script(name)).collect();
+    let texts: Vec<_> = assets.iter().copied().filter(|name| is_stamped_text(name)).collect();
+    // The id also depends on the wasm, because the bindings now contain its hash.
+    let id = build_id(site_dir, &scripts, &texts)?;
+
     for name in &scripts {
-        let list = if *name == RECOVERY_SCRIPT { format!("const MONSCOPE_FILES={names:?};") } else { String::new() };
-        fs::write(site_dir.join(name), list + &stamp_script(&read(name)?, &id, &scripts))?;
+        let path = site_dir.join(name);
+        let mut script = stamp_script(&fs::read_to_string(&path)?, &id, &scripts);
+        if *name == RECOVERY_SCRIPT {
+            script = format!("const MONSCOPE_FILES={assets:?};{script}");
+        }
+        fs::write(&path, script)?;
     }
+
     for name in &texts {
+        let path = site_dir.join(name);
+        let text = fs::read_to_string(&path)?;
         let comment = if name.ends_with(".sheet.txt") { format!("/* {id} */") } else { format!("# {id}") };
-        fs::write(site_dir.join(name), format!("{}\n{comment}\n", read(name)?))?;
+        fs::write(&path, format!("{text}\n{comment}\n"))?;
     }
     Ok(())
+}
+
+/// Whether a file is one of those that `failure.js` can refresh in the cache.
+fn is_asset(name: &str) -> bool {
+    !name.contains('/') && [".css", ".js", ".txt", ".wasm"].iter().any(|extension| name.ends_with(extension))
+}
+
+fn is_stamped_script(name: &str) -> bool {
+    name.ends_with(".js") && !UNSTAMPED_SCRIPTS.contains(&name)
+}
+
+fn is_stamped_text(name: &str) -> bool {
+    name.ends_with(".sheet.txt") || name.starts_with("words.") || name == "listings.txt"
+}
+
+fn build_id(site_dir: &Path, scripts: &[&str], texts: &[&str]) -> Result<String> {
+    let mut contents = String::new();
+    for name in scripts.iter().chain(texts) {
+        contents += &fs::read_to_string(site_dir.join(name))?;
+    }
+    Ok(hash(contents.as_bytes()))
 }
 
 /// Returns eight hexadecimal digits.
@@ -60,34 +85,49 @@ fn hash(bytes: &[u8]) -> String {
 
 /// If one of the script's static imports is from another build, its `MONSCOPE_BUILD` is `NaN`, which matches no build.
 fn stamp_script(source: &str, id: &str, scripts: &[&str]) -> String {
-    let (mut imports, mut build, mut body) = (Vec::new(), format!("{id:?}"), source.to_owned());
-    for (index, name) in scripts.iter().enumerate().filter(|(_, name)| **name != RECOVERY_SCRIPT) {
+    let mut imports = String::new();
+    let mut build_expression = format!("{id:?}");
+    let mut body = source.to_owned();
+    for (index, name) in scripts.iter().enumerate() {
+        if *name == RECOVERY_SCRIPT {
+            continue;
+        }
+
         let path = format!("\"./{name}\"");
-        if source.contains(&format!("from {path}")) || source.contains(&format!("from{path}")) {
+        let is_imported_statically =
+            source.contains(&format!("from {path}")) || source.contains(&format!("from{path}"));
+        if is_imported_statically {
             // A named import from a module without a stamp would fail before any code runs.
-            imports.push(format!("import * as stamped{index} from {path};"));
-            build = format!("stamped{index}.MONSCOPE_BUILD!=={id:?}?NaN:{build}");
+            imports += &format!("import * as stamped{index} from {path};");
+            build_expression = format!("stamped{index}.MONSCOPE_BUILD!=={id:?}?NaN:{build_expression}");
         }
         body = body.replace(&format!("import({path})"), &format!("import({path}).then(checkBuild)"));
     }
-    let check = if body == source { "" } else { CHECK_BUILD };
+
+    let has_dynamic_imports = body != source;
+    let check = if has_dynamic_imports { CHECK_BUILD } else { "" };
     // Add no line break, so that line numbers still match the source.
-    format!("{}export const MONSCOPE_BUILD={build};{check}{body}", imports.concat())
+    format!("{imports}export const MONSCOPE_BUILD={build_expression};{check}{body}")
 }
 
 /// Puts the wasm's hash into the name under which it imports its bindings. That name is a key, and is never fetched.
 fn pair_with_bindings(site_dir: &Path, module: &str) -> Result<()> {
-    let [wasm_path, bindings_path] = ["_bg.wasm", ".js"].map(|suffix| site_dir.join(format!("{module}{suffix}")));
-    let (mut wasm, bindings) = (fs::read(&wasm_path)?, fs::read_to_string(&bindings_path)?);
+    let wasm_path = site_dir.join(format!("{module}_bg.wasm"));
+    let bindings_path = site_dir.join(format!("{module}.js"));
+    let mut wasm = fs::read(&wasm_path)?;
+    let bindings = fs::read_to_string(&bindings_path)?;
+
     let old_name = format!("./{module}_bg.js");
-    // The name keeps its length, so the section's size remains valid.
+    // The hash is as long as `monscope`, so the section's size remains valid.
     let new_name = old_name.replacen("monscope", &hash(&wasm), 1);
+
     let imports = import_section(&mut wasm).context("it has no import section")?;
     let starts: Vec<_> = (0..imports.len()).filter(|&at| imports[at..].starts_with(old_name.as_bytes())).collect();
     ensure!(!starts.is_empty() && bindings.contains(&old_name), "expected wasm-bindgen to import from `{old_name}`");
     for start in starts {
         imports[start..start + new_name.len()].copy_from_slice(new_name.as_bytes());
     }
+
     fs::write(wasm_path, wasm)?;
     Ok(fs::write(bindings_path, bindings.replace(&old_name, &new_name))?)
 }
@@ -95,15 +135,27 @@ fn pair_with_bindings(site_dir: &Path, module: &str) -> Result<()> {
 fn import_section(wasm: &mut [u8]) -> Option<&mut [u8]> {
     const HEADER_BYTES: usize = 8;
     const IMPORT_SECTION_ID: u8 = 2;
+
     let mut offset = HEADER_BYTES;
     loop {
-        // A section starts with its id, and its size in LEB128.
+        // A section starts with its id and its size.
         let (&id, rest) = wasm.get(offset..)?.split_first()?;
-        let digits = &rest[..=rest.iter().position(|byte| byte & 0x80 == 0)?];
-        let start = offset + 1 + digits.len();
-        offset = start + digits.iter().rfold(0, |size, byte| (size << 7) | usize::from(byte & 0x7f));
+        let (size, size_length) = read_leb128(rest)?;
+        let start = offset + 1 + size_length;
+        let end = start + size;
+
         if id == IMPORT_SECTION_ID {
-            return wasm.get_mut(start..offset);
+            return wasm.get_mut(start..end);
         }
+        offset = end;
     }
+}
+
+/// Returns the number that `bytes` begins with, and its length in bytes.
+///
+/// Each byte holds seven bits of the number, lowest first. Its high bit is set if another byte follows.
+fn read_leb128(bytes: &[u8]) -> Option<(usize, usize)> {
+    let length = bytes.iter().position(|byte| byte & 0x80 == 0)? + 1;
+    let number = bytes[..length].iter().rfold(0, |number, byte| (number << 7) | usize::from(byte & 0x7f));
+    Some((number, length))
 }

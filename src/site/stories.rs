@@ -6,12 +6,17 @@ const LINK_START: &str = "](../src/core/scenario/gallery/";
 
 /// `site_url` is the relative URL of the folder that contains the application.
 pub(crate) fn expand_links(markdown: &str, site_url: &str, lang: &str) -> String {
+    let new_link_start = format!("]({site_url}index.html?scenario=");
+    let new_link_end = format!("&notes=wait&lang={lang})");
+
     let mut parts = markdown.split(LINK_START);
-    let start = parts.next().unwrap_or_default().to_owned();
-    let options = format!("&notes=wait&lang={lang})");
-    parts.fold(start, |text, part| {
-        format!("{text}]({site_url}index.html?scenario={}", part.replacen(".txt)", &options, 1))
-    })
+    let mut output = parts.next().unwrap_or_default().to_owned();
+    // Each remaining part begins with the file name of a story.
+    for part in parts {
+        output += &new_link_start;
+        output += &part.replacen(".txt)", &new_link_end, 1);
+    }
+    output
 }
 
 #[cfg(test)]

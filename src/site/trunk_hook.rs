@@ -1,6 +1,7 @@
 //! Trunk's post-build hook: completes the site in Trunk's staging directory.
 
 use std::env;
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -8,13 +9,12 @@ use anyhow::{Context, Result, ensure};
 use monscope_site::{Profile, Sources, assemble, write_packs};
 
 fn main() -> Result<()> {
-    let required_var =
-        |name| env::var_os(name).with_context(|| format!("{name} is not set; run `trunk build` instead"));
     let source_dir = PathBuf::from(required_var("TRUNK_SOURCE_DIR")?);
     let site_dir = PathBuf::from(required_var("TRUNK_STAGING_DIR")?);
     // The tests need the complete site, but `trunk build --release` would also spend minutes in wasm-opt.
     let is_full_site = required_var("TRUNK_PROFILE")? == "release" || env::var_os("MONSCOPE_FULL_SITE").is_some();
     let profile = if is_full_site { Profile::Release } else { Profile::Debug };
+
     assemble(&Sources::new(&source_dir, source_dir.join("src/core")), &site_dir, profile)?;
     if profile == Profile::Release {
         write_packs(&site_dir)?;
@@ -23,21 +23,17 @@ fn main() -> Result<()> {
     Ok(())
 }
 
+fn required_var(name: &str) -> Result<OsString> {
+    env::var_os(name).with_context(|| format!("{name} is not set; run `trunk build` instead"))
+}
+
 /// Writes the preview images of the built-in scenarios. Runs the CLI instead of linking it, so that `trunk serve` does
 /// not also compile the core natively on every change.
 fn write_previews(source_dir: &Path, site_dir: &Path) -> Result<()> {
     let status = Command::new(env!("CARGO"))
         .current_dir(source_dir)
-        .args([
-            "run",
-            "--quiet",
-            "--profile=test",
-            "--package",
-            "monscope",
-            "--no-default-features",
-            "--",
-            "write-previews",
-        ])
+        .args(["run", "--quiet", "--profile=test", "--package", "monscope", "--no-default-features"])
+        .args(["--", "write-previews"])
         .arg(site_dir)
         .status()
         .context("cannot run cargo")?;
