@@ -22,18 +22,22 @@ fn site_expression(out_dir: &Path) -> Result<String> {
     if !cfg!(feature = "page") {
         return Ok(omitted_site_expression("build or install it again without `--no-default-features`"));
     }
+
     let sources = Sources::new(env::var("DEP_MONSCOPE_PAGE_ROOT")?, env::var("DEP_MONSCOPE_CORE_ROOT")?);
     let site_dir = out_dir.join("site");
     if site_dir.exists() {
         fs::remove_dir_all(&site_dir)?;
     }
+
     let Some(prebuilt_dir) = env::var_os("MONSCOPE_PAGE").filter(|dir| !dir.is_empty()) else {
         return build(&sources, &site_dir, out_dir);
     };
     let prebuilt_dir = sources.page.join(prebuilt_dir);
     rerun_if_changed(&prebuilt_dir);
     copy_dir(&prebuilt_dir, &site_dir)?;
-    embedded_site_expression(&sources, &site_dir, true)
+    // A prebuilt page is the output of `trunk build --release`.
+    let is_optimized = true;
+    embedded_site_expression(&sources, &site_dir, is_optimized)
 }
 
 #[cfg(feature = "build-page")]
@@ -43,17 +47,20 @@ fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<String> {
             "it was built together with tests or examples; run `cargo build` or `cargo run`",
         ));
     }
+
     if !wasm::is_target_installed()? {
         let advice = format!("run `rustup target add {}`, then rebuild, or reinstall with `--force`", wasm::TARGET);
         println!("cargo::warning=omitting the page because the WebAssembly target is not installed; {advice}");
         return Ok(omitted_site_expression(&advice));
     }
+
     for source_path in wasm::SOURCE_PATHS {
         rerun_if_changed(&sources.page.join(source_path));
     }
     for (_, source_dir) in wasm::page_dependencies(sources)? {
         rerun_if_changed(&source_dir);
     }
+
     let is_optimized = wasm::build(sources, site_dir, out_dir)?;
     fs::write(site_dir.join("index.html"), fs::read(sources.page.join("index.html"))?)?;
     monscope_site::assemble(sources, site_dir, monscope_site::Profile::Release)?;
@@ -68,14 +75,17 @@ fn build(_: &Sources, _: &Path, _: &Path) -> Result<String> {
 fn embedded_site_expression(sources: &Sources, site_dir: &Path, is_optimized: bool) -> Result<String> {
     rerun_if_changed(&sources.page.join("www"));
     add_package_files(sources, site_dir)?;
+
     let mut site_files = list_files(site_dir)?;
     // The CLI renders the packs on demand.
     site_files.retain(|(name, _)| Pack::from_file_name(name).is_none());
     let site_table = file_table_expression(site_files);
+
     let mut sphinx_files = list_files(&sources.page.join("www/sphinx/sphinx_monscope"))?;
     // Embed only the top-level Python files, because a checkout may also contain `dist` and `__pycache__`.
     sphinx_files.retain(|(name, _)| name.ends_with(".py") && !name.contains('/'));
     let sphinx_table = file_table_expression(sphinx_files);
+
     Ok(format!("monscope_cli::Site::embedded({site_table}, {is_optimized}).with_sphinx_extension({sphinx_table})"))
 }
 

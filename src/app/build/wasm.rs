@@ -1,8 +1,8 @@
 //! Compiles the page to WebAssembly and generates its JavaScript bindings.
 
-use std::env;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, ExitStatus};
+use std::{env, io};
 
 use anyhow::{Context, Result, ensure};
 use fs_err as fs;
@@ -53,6 +53,7 @@ pub fn is_target_installed() -> Result<bool> {
     if libdir.exists() {
         return Ok(true);
     }
+
     // Rerun the build script once the target is installed.
     if let Some(rustlib) = libdir.ancestors().nth(2) {
         crate::rerun_if_changed(rustlib);
@@ -71,9 +72,8 @@ pub fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<bool>
         .status()
         .context("cannot run cargo")?;
     ensure!(status.success(), "cannot compile the page");
-    let wasm_opt_help = Command::new("wasm-opt").arg("--help").output();
-    let should_sort = !IS_QUICK_BUILD
-        && wasm_opt_help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS_FLAG));
+
+    let should_sort = !IS_QUICK_BUILD && can_sort_functions();
     let mut is_sorted = should_sort;
     for name in BINARIES {
         Bindgen::new()
@@ -81,13 +81,13 @@ pub fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<bool>
             .web(true)?
             .typescript(false)
             .omit_default_module_path(false)
+            // wasm-opt needs the names to sort the functions, and then removes them.
             .remove_name_section(!should_sort)
             .remove_producers_section(true)
             .generate(site_dir)?;
+
         if should_sort {
-            let wasm_path = site_dir.join(format!("{name}_bg.wasm"));
-            let status =
-                Command::new("wasm-opt").arg(&wasm_path).args([SORT_FUNCTIONS_FLAG, "-o"]).arg(&wasm_path).status()?;
+            let status = sort_functions(&site_dir.join(format!("{name}_bg.wasm")))?;
             if !status.success() {
                 is_sorted = false;
                 println!("cargo::warning=wasm-opt failed, so {name} works but is larger than necessary");
@@ -97,22 +97,36 @@ pub fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<bool>
     Ok(is_sorted)
 }
 
+/// Whether wasm-opt is installed, and recent enough to have [`SORT_FUNCTIONS_FLAG`].
+fn can_sort_functions() -> bool {
+    let help = Command::new("wasm-opt").arg("--help").output();
+    help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS_FLAG))
+}
+
+fn sort_functions(wasm_path: &Path) -> io::Result<ExitStatus> {
+    Command::new("wasm-opt").arg(wasm_path).args([SORT_FUNCTIONS_FLAG, "-o"]).arg(wasm_path).status()
+}
+
 fn cargo_build_command(sources: &Sources, out_dir: &Path) -> Result<Command> {
     let mut cargo = Command::new(env::var("CARGO")?);
     cargo.arg("build");
     for name in NATIVE_BUILD_ENV_VARS {
         cargo.env_remove(name);
     }
-    if sources.core.starts_with(&sources.page) {
+
+    let is_checkout = sources.core.starts_with(&sources.page);
+    if is_checkout {
         cargo.current_dir(&sources.page).arg("--locked");
         return Ok(cargo);
     }
+
     // Build a copy, because sources from a registry must stay unchanged. Add `[workspace]` to its manifest, so that
     // Cargo does not look for a workspace in the parent directories.
     let page_copy = out_dir.join("page");
     copy_dir(&sources.page, &page_copy)?;
     let manifest_path = page_copy.join("Cargo.toml");
     fs::write(&manifest_path, fs::read_to_string(&manifest_path)? + "\n[workspace]\n")?;
+
     cargo.current_dir(page_copy);
     for (name, source_dir) in page_dependencies(sources)? {
         cargo.arg("--config").arg(format!("patch.crates-io.{name}.path={source_dir:?}"));
