@@ -29,25 +29,35 @@ impl PageHandle {
         if self.is_editing() {
             self.seek_to_rounded_time();
         }
-        // In a comparison, actions go through the first run, so map the action's monitor ids to that run's ids.
-        let (now, is_second_run) = (self.run.now(), self.run.is_second());
-        let mapped_action = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second_run));
-        let action = mapped_action.unwrap_or(Ok(action));
-        if let Err(reason) =
-            action.and_then(|action| self.run.first().story().apply_from_controls(action).map_err(Said::from))
-        {
+
+        if let Err(reason) = self.try_apply(action) {
             self.notify(true, Phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
         }
+    }
+
+    fn try_apply(&self, action: Action) -> Result<(), Said> {
+        // In a comparison, actions go through the first run, so map the action's monitor ids to that run's ids.
+        let now = self.run.now();
+        let is_second_run = self.run.is_second();
+        let mapped_action = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second_run));
+        let action = mapped_action.unwrap_or(Ok(action))?;
+
+        self.run.first().story().apply_from_controls(action).map_err(Said::from)
     }
 
     /// Undoes the user's last action. If this run has none, restores the previous run.
     pub fn undo(&self) {
         if self.is_editing() {
-            return self.undo_line();
+            self.undo_line();
+            return;
         }
-        if self.run.with_player(|player| player.last_by_user().is_none()) && self.run.restore_previous() {
-            return self.dispatch(Change::RunLoaded);
+
+        let has_user_actions = self.run.with_player(|player| player.last_by_user().is_some());
+        if !has_user_actions && self.run.restore_previous() {
+            self.dispatch(Change::RunLoaded);
+            return;
         }
+
         self.run.undo();
         // Otherwise the story's next action would look like a result of Undo.
         if self.run.story().is_followed() {
@@ -58,10 +68,11 @@ impl PageHandle {
 
     /// Returns the action that [`Self::undo`] would revert.
     pub fn last_action(&self) -> Option<Action> {
-        let draft_action = self.with_draft(|draft| draft.last_action().cloned());
-        draft_action
-            .unwrap_or_else(|| self.run.with_player(|player| player.last_by_user().cloned()))
-            .map(|step| step.action)
+        let step = match self.with_draft(|draft| draft.last_action().cloned()) {
+            Some(draft_step) => draft_step,
+            None => self.run.with_player(|player| player.last_by_user().cloned()),
+        };
+        step.map(|step| step.action)
     }
 
     /// Clears the selection if the selected event is in the future, because applying an action discards future events.
@@ -79,7 +90,8 @@ impl PageHandle {
             return false;
         };
         let is_up = monitor.state != Some(State::Down);
-        self.apply(match tool {
+
+        let action = match tool {
             Tool::Kill if is_up => Action::Kill(vec![id]),
             Tool::Restart => Action::Restart(vec![id]),
             Tool::Pause if is_up && !monitor.paused => Action::Pause(vec![id]),
@@ -92,18 +104,25 @@ impl PageHandle {
                 return true;
             }
             Tool::Cut => {
-                match self.picked_mons.first() {
-                    Some(first_picked) if *first_picked != id => {
-                        // Open the link's menu, which is a keyboard user's only way to choose the direction of the cut.
-                        self.dispatch(Change::OpenMenu(Menu::Link(*first_picked, id, None)));
-                        self.dispatch(Change::Pick(*first_picked));
-                    }
-                    _ => self.dispatch(Change::Pick(id)),
-                }
+                self.pick_link_end(id);
                 return true;
             }
-        });
+        };
+        self.apply(action);
         true
+    }
+
+    /// Picks one end of the link to cut. Picking the same monitor again releases it.
+    fn pick_link_end(&self, id: MonId) {
+        match self.picked_mons.first() {
+            Some(first_picked) if *first_picked != id => {
+                // Open the link's menu, which is a keyboard user's only way to choose the direction of the cut.
+                self.dispatch(Change::OpenMenu(Menu::Link(*first_picked, id, None)));
+                // `Pick` toggles, so this releases the first end.
+                self.dispatch(Change::Pick(*first_picked));
+            }
+            _ => self.dispatch(Change::Pick(id)),
+        }
     }
 
     /// Activates a tool, or applies it at once to the monitor whose menu is open.
@@ -112,7 +131,9 @@ impl PageHandle {
         if matches!(tool, Tool::Cut | Tool::Partition) {
             self.dispatch(Change::Tool(tool));
             self.dispatch(Change::PickAll(target.into_iter().collect()));
-        } else if target.is_some_and(|mon| self.for_inspected_run().apply_to_monitor(tool, mon)) {
+        } else if let Some(mon) = target
+            && self.for_inspected_run().apply_to_monitor(tool, mon)
+        {
             self.dispatch(Change::CloseMenu);
         } else {
             self.dispatch(Change::Tool(tool));
@@ -122,11 +143,11 @@ impl PageHandle {
     /// Cuts a link in both directions. Returns `false` if it is already cut.
     pub fn cut(&self, from: MonId, to: MonId) -> bool {
         let scene = self.run.scene();
-        let can_cut = !scene.cuts.contains(&(from, to)) || !scene.cuts.contains(&(to, from));
-        if can_cut {
-            self.apply(Action::Cut { from, to, both: true, how: How::Drop });
+        if scene.cuts.contains(&(from, to)) && scene.cuts.contains(&(to, from)) {
+            return false;
         }
-        can_cut
+        self.apply(Action::Cut { from, to, both: true, how: How::Drop });
+        true
     }
 
     /// Partitions `side` from the remaining monitors, if there are any.
@@ -141,7 +162,8 @@ impl PageHandle {
     pub fn open_built_in(&self, entry: &Entry) {
         let run = self.run.first();
         let may_play = !run.is_autoplay_disabled() && !prefers_reduced_motion();
-        self.load(entry.scenario(), Time::ZERO, false);
+        self.load_paused(entry.scenario(), Time::ZERO);
+
         run.story().set_pauses_at_notes(Some(Time::ZERO));
         if let Some(should_play) = run.story().skip_startup(may_play) {
             run.set_playing(should_play);
@@ -155,18 +177,22 @@ impl PageHandle {
     pub fn start_practice(&self, mon: Option<MonId>, from: Time) {
         if self.run.is_second() {
             // Only the first run of a comparison can pause between two events.
-            return self.open_practice(self.run.with_player(|player| player.as_made()), mon, from);
+            self.open_practice(self.run.with_player(|player| player.as_made()), mon, from);
+            return;
         }
+
         self.dispatch(Change::View(View::Run));
         self.dispatch(Change::SelectEvent(None));
-        if !self.run.start_practice(|player| Practice::new(player, mon, from)) {
+        let has_started = self.run.start_practice(|player| Practice::new(player, mon, from));
+        if !has_started {
             self.notify(false, self.lang.plain(self.run.with_player(Practice::refusal)));
         }
     }
 
+    /// Loads a scenario, and starts Practice in it as [`Self::start_practice`] does.
     pub fn open_practice(&self, scenario: Scenario, mon: Option<MonId>, from: Time) {
         let page = Self::new(&self.run.first(), &self.ui);
-        page.load(scenario, Time::ZERO, false);
+        page.load_paused(scenario, Time::ZERO);
         page.run.story().skip_questions_before(from);
         page.start_practice(mon, from);
     }
@@ -179,12 +205,16 @@ impl PageHandle {
     /// Opens a scenario paused at its first note.
     pub fn open_paused(&self, scenario: Scenario) {
         let at = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
-        self.load(scenario, at, false);
+        self.load_paused(scenario, at);
     }
 
     /// Like [`Self::open_playing`], but stays paused if autoplay is disabled.
     pub fn open(&self, scenario: Scenario, at: Time) {
         self.load(scenario, at, !self.run.is_autoplay_disabled());
+    }
+
+    fn load_paused(&self, scenario: Scenario, at: Time) {
+        self.load(scenario, at, false);
     }
 
     fn load(&self, scenario: Scenario, at: Time, should_play: bool) {

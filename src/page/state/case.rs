@@ -167,52 +167,71 @@ impl CaseState {
     pub fn apply(&mut self, change: CaseChange) {
         match change {
             CaseChange::DocumentLoaded { stays_in_run_view, text } => {
-                (self.unexamined_document, self.document_text) = (Some(stays_in_run_view), text);
+                self.unexamined_document = Some(stays_in_run_view);
+                self.document_text = text;
             }
-            CaseChange::DocumentExamined => (self.unexamined_document, self.document_text) = (None, None),
+            CaseChange::DocumentExamined => {
+                self.unexamined_document = None;
+                self.document_text = None;
+            }
             CaseChange::ScenarioLoaded => {
-                (self.scenario_load_count, self.simulation) = (self.scenario_load_count + 1, None)
+                self.scenario_load_count += 1;
+                self.simulation = None;
             }
             CaseChange::DownloadStarted => self.is_downloading = true,
-            CaseChange::Submit(submission) => {
-                if submission.starts_case() {
-                    self.save_as_previous(self.pending.clone());
-                }
-                self.finish_reading(Vec::new());
-                self.pending = Some(submission);
-            }
+            CaseChange::Submit(submission) => self.submit(submission),
             CaseChange::Progress(progress) => self.progress = Some(progress),
             CaseChange::StopReading => self.is_stopping = true,
-            CaseChange::Open(open_case) => {
-                self.finish_reading(Vec::new());
-                if open_case.evidence.starts_case() {
-                    self.save_as_previous(self.evidence());
-                    self.is_anonymous = false;
-                }
-                self.derived_cluster_keys
-                    .extend(open_case.case.named.keys.iter().chain(&open_case.case.anonymous.keys).cloned());
-                // A new case invalidates the simulation's label, unless the case was just restored after a reload: the
-                // simulation then belongs to it.
-                self.simulation = self.simulation.take().filter(|_| open_case.evidence.is_restored);
-                self.open = Some(open_case);
-            }
+            CaseChange::Open(open_case) => self.show(open_case),
             CaseChange::FinishReading(errors) => self.finish_reading(errors),
             CaseChange::DismissErrors => self.errors.clear(),
             CaseChange::SetMethod(method) => self.chosen_method = Some(method),
             CaseChange::Anonymize(is_anonymous) => self.is_anonymous = is_anonymous,
             CaseChange::SimulationStarted(label, load_count) => self.simulation = Some((label, load_count)),
             CaseChange::MarkDerived(key) => self.derived_cluster_keys.push(key),
-            CaseChange::Close => {
-                self.save_as_previous(self.evidence());
-                let Self { previous, derived_cluster_keys, .. } = std::mem::take(self);
-                *self = Self { previous, derived_cluster_keys, ..Self::default() }
-            }
-            CaseChange::Reopen => {
-                let Some(previous) = self.previous.clone() else { return };
-                (self.chosen_method, self.is_anonymous) = (previous.chosen_method, previous.is_anonymous);
-                self.apply(Submission::new(SubmissionCause::Reopened, previous.files).into());
-            }
+            CaseChange::Close => self.close(),
+            CaseChange::Reopen => self.reopen(),
         }
+    }
+
+    fn submit(&mut self, submission: Shared<Submission>) {
+        if submission.starts_case() {
+            self.save_as_previous(self.pending.clone());
+        }
+        self.finish_reading(Vec::new());
+        self.pending = Some(submission);
+    }
+
+    fn show(&mut self, open_case: Shared<OpenCase>) {
+        self.finish_reading(Vec::new());
+        if open_case.evidence.starts_case() {
+            self.save_as_previous(self.evidence());
+            self.is_anonymous = false;
+        }
+
+        let Case { named, anonymous, .. } = &open_case.case;
+        self.derived_cluster_keys.extend(named.keys.iter().chain(&anonymous.keys).cloned());
+
+        // A new case invalidates the simulation's label, unless the case was just restored after a reload: the
+        // simulation then belongs to it.
+        if !open_case.evidence.is_restored {
+            self.simulation = None;
+        }
+        self.open = Some(open_case);
+    }
+
+    fn close(&mut self) {
+        self.save_as_previous(self.evidence());
+        let Self { previous, derived_cluster_keys, .. } = std::mem::take(self);
+        self.previous = previous;
+        self.derived_cluster_keys = derived_cluster_keys;
+    }
+
+    fn reopen(&mut self) {
+        let Some(previous) = self.previous.clone() else { return };
+        self.chosen_method = previous.chosen_method;
+        self.is_anonymous = previous.is_anonymous;
+        self.submit(Shared::new(Submission::new(SubmissionCause::Reopened, previous.files)));
     }
 
     fn evidence(&self) -> Option<Shared<Submission>> {
@@ -227,16 +246,17 @@ impl CaseState {
     }
 
     fn finish_reading(&mut self, errors: Vec<String>) {
-        (self.pending, self.progress, self.is_stopping, self.is_downloading) = (None, None, false, false);
+        self.pending = None;
+        self.progress = None;
+        self.is_stopping = false;
+        self.is_downloading = false;
         self.errors = errors;
     }
 
     /// The label of the simulation that is still loaded, given the run's load count.
     pub fn simulation_label(&self, load_count: u32) -> Option<&str> {
-        self.simulation
-            .as_ref()
-            .filter(|(_, simulation_load_count)| *simulation_load_count == load_count)
-            .map(|(label, _)| label.as_str())
+        let (label, simulation_load_count) = self.simulation.as_ref()?;
+        (*simulation_load_count == load_count).then_some(label.as_str())
     }
 
     /// Whether there is a cluster to draw beside the report.
@@ -246,7 +266,11 @@ impl CaseState {
 
     /// The example that is open or being read.
     pub fn example(&self) -> Option<Symptom> {
-        match self.pending.as_ref().or(self.open.as_ref().map(|open_case| &open_case.evidence))?.cause {
+        let submission = match &self.pending {
+            Some(pending) => pending,
+            None => &self.open.as_ref()?.evidence,
+        };
+        match submission.cause {
             SubmissionCause::Example(symptom) => Some(symptom),
             _ => None,
         }
@@ -257,7 +281,8 @@ impl CaseState {
     }
 
     pub fn method(&self) -> Method {
-        self.chosen_method.or_else(|| Some(self.open.as_ref()?.case.method)).unwrap_or_default()
+        let detected_method = self.open.as_ref().map(|open_case| open_case.case.method);
+        self.chosen_method.or(detected_method).unwrap_or_default()
     }
 
     /// Returns the original or the anonymized version of the open case, as the user has chosen.
@@ -271,7 +296,8 @@ impl CaseState {
     }
 
     pub fn recording(&self) -> Option<&Rc<Recording>> {
-        self.open.as_ref()?.recordings[usize::from(self.is_anonymous)].as_ref()
+        let [named, anonymous] = &self.open.as_ref()?.recordings;
+        if self.is_anonymous { anonymous.as_ref() } else { named.as_ref() }
     }
 }
 

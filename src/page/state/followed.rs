@@ -10,8 +10,21 @@ pub const CODE_TAB: &str = "code";
 #[derive(Clone, Copy, PartialEq)]
 pub struct Followed {
     pub mon: MonId,
-    /// A decision that was selected, and the run's position at that moment.
-    selection: Option<(EventId, (u32, u32))>,
+    selection: Option<Selection>,
+}
+
+/// A decision that was selected, and the run's position at that moment.
+#[derive(Clone, Copy, PartialEq)]
+struct Selection {
+    decision: EventId,
+    position: RunPosition,
+}
+
+/// Changes whenever the run is edited or reaches another event.
+#[derive(Clone, Copy, PartialEq)]
+struct RunPosition {
+    history_revision: u32,
+    last_event: u32,
 }
 
 impl Followed {
@@ -22,17 +35,21 @@ impl Followed {
     /// Selects the decision that an event belongs to, if there is one.
     pub fn event(run: &RunHandle, event: EventId) -> Option<Self> {
         let decision = run.with_player(|player| player.decision_of(event).copied())?;
-        Some(Self { mon: decision.mon?, selection: Some((decision.id, position(run))) })
+        let mon = decision.mon?;
+        let selection = Selection { decision: decision.id, position: position(run) };
+        Some(Self { mon, selection: Some(selection) })
     }
 
     /// Returns the selected decision, unless the run has moved on.
     pub fn decision(self, run: &RunHandle) -> Option<EventId> {
-        self.selection.filter(|(_, selected_at)| *selected_at == position(run)).map(|(event, _)| event)
+        let selection = self.selection?;
+        (selection.position == position(run)).then_some(selection.decision)
     }
 }
 
-fn position(run: &RunHandle) -> (u32, u32) {
-    (run.revision().history, run.with_player(|player| player.world().last_event()))
+fn position(run: &RunHandle) -> RunPosition {
+    let last_event = run.with_player(|player| player.world().last_event());
+    RunPosition { history_revision: run.revision().history, last_event }
 }
 
 impl PageHandle {
@@ -46,6 +63,8 @@ impl PageHandle {
     /// Selects an event in all panels.
     pub fn select_event(&self, event: Option<EventId>) {
         self.dispatch(Change::SelectEvent(event));
-        event.into_iter().for_each(|event| self.select_decision(event));
+        if let Some(event) = event {
+            self.select_decision(event);
+        }
     }
 }

@@ -50,14 +50,19 @@ impl PageHandle {
 
     /// Returns a handle for the second run, if two runs are shown side by side.
     pub fn for_second_run(&self) -> Option<Self> {
-        let run = self.run.first().second().filter(|_| self.view == View::Run)?;
+        if self.view != View::Run {
+            return None;
+        }
+        let run = self.run.first().second()?;
         Some(Self::new(&run, &self.ui))
     }
 
     /// Returns a handle for the run that the panels and menus describe. A recorded second run is never inspected.
     pub fn for_inspected_run(&self) -> Self {
-        let second = self.for_second_run().filter(|second| self.inspects_second && !second.run.is_recorded());
-        second.unwrap_or_else(|| Self::new(&self.run.first(), &self.ui))
+        match self.for_second_run() {
+            Some(second) if self.inspects_second && !second.run.is_recorded() => second,
+            _ => Self::new(&self.run.first(), &self.ui),
+        }
     }
 
     /// The selected monitor, if this run has it. It may have been selected in the other run of a comparison.

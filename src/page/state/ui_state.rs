@@ -147,7 +147,8 @@ impl VisibleParts {
     /// Derives the parts from the options. An embedded element that selects only some parts has no top bar.
     pub fn from_options(options: &PageOptions, is_standalone: bool) -> Self {
         let requested_panels = options.show.clone();
-        Self { hides_top_bar: options.embed || !is_standalone && requested_panels.is_some(), requested_panels }
+        let hides_top_bar = options.embed || (!is_standalone && requested_panels.is_some());
+        Self { requested_panels, hides_top_bar }
     }
 
     pub const fn has_all(&self) -> bool {
@@ -275,41 +276,40 @@ impl Reducible for UiState {
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
         let mut ui = (*self).clone();
         match change {
-            Change::Tool(tool) if [ui.tool, Tool::Select].contains(&tool) => ui.cancel_tool(),
-            Change::Tool(tool) => (ui.tool, ui.picked_mons, ui.menu) = (tool, Vec::new(), None),
-            Change::Pick(mon) => match ui.picked_mons.iter().position(|picked| *picked == mon) {
-                Some(index) => {
-                    ui.picked_mons.remove(index);
-                }
-                None => ui.picked_mons.push(mon),
-            },
+            Change::Tool(tool) => ui.toggle_tool(tool),
+            Change::Pick(mon) => ui.toggle_picked(mon),
             Change::PickAll(mons) => ui.picked_mons = mons,
-            Change::Select(mon) => (ui.selected, ui.followed) = (mon, mon.map(Followed::monitor).or(ui.followed)),
+            Change::Select(Some(mon)) => ui.select(Followed::monitor(mon)),
+            Change::Select(None) => ui.selected = None,
             Change::Follow(followed) => ui.followed = Some(followed),
-            Change::ConfirmFollowed(followed) => (ui.selected, ui.followed) = (Some(followed.mon), Some(followed)),
+            Change::ConfirmFollowed(followed) => ui.select(followed),
             Change::Jumps(jumps) => ui.jumps = jumps,
-            Change::SelectEvent(None) => (ui.selected_event, ui.jumps) = (None, Vec::new()),
-            Change::SelectEvent(event) => ui.selected_event = event,
-            Change::InspectSecond(is_second) if is_second == ui.inspects_second => {}
-            // Clear the selections, because event, message and monitor ids differ between the runs.
-            Change::InspectSecond(is_second) => {
-                (ui.inspects_second, ui.selected_event, ui.menu, ui.picked_mons) = (is_second, None, None, Vec::new());
-                ui.followed = None;
+            Change::SelectEvent(None) => {
+                ui.selected_event = None;
+                ui.jumps = Vec::new();
             }
+            Change::SelectEvent(event) => ui.selected_event = event,
+            Change::InspectSecond(is_second) => ui.set_inspects_second(is_second),
             Change::Axis(axis) => ui.axis = axis,
             Change::ShowBreakpoints(is_shown) => ui.shows_breakpoints = is_shown,
-            Change::ShowSettings(is_shown) => (ui.shows_settings, ui.experiment, ui.menu) = (is_shown, None, None),
-            Change::Experiment(experiment) => (ui.experiment, ui.shows_settings, ui.menu) = (experiment, false, None),
+            Change::ShowSettings(is_shown) => {
+                ui.close_sheet();
+                ui.shows_settings = is_shown;
+                ui.menu = None;
+            }
+            Change::Experiment(experiment) => {
+                ui.close_sheet();
+                ui.experiment = experiment;
+                ui.menu = None;
+            }
             Change::OpenMenu(menu) => {
                 if let Menu::Monitor(mon) = menu {
                     ui.cancel_tool();
-                    (ui.selected, ui.followed) = (Some(mon), Some(Followed::monitor(mon)));
+                    ui.select(Followed::monitor(mon));
                 }
                 ui.menu = Some(menu);
             }
-            Change::CloseMenu => {
-                ui.close_menu();
-            }
+            Change::CloseMenu => ui.close_menu(),
             Change::Dialog(dialog) => {
                 ui.menu = None;
                 ui.dialog = Some(dialog);
@@ -333,59 +333,39 @@ impl Reducible for UiState {
             Change::AutoAdvance(auto_advance) => ui.auto_advance = auto_advance,
             Change::Explore(is_exploring) => {
                 ui.cancel_tool();
-                (ui.is_exploring, ui.tab, ui.selected_event) = (is_exploring, "", None);
+                ui.is_exploring = is_exploring;
+                ui.collapse_panel();
             }
             Change::ExpandWhy => ui.tab = "why",
-            Change::CollapseWhy => (ui.tab, ui.selected_event) = ("", None),
-            Change::SetPresenting(is_presenting) => {
-                if is_presenting {
-                    ui.cancel_tool();
-                    (ui.view, ui.experiment, ui.shows_settings, ui.shows_time_controls) =
-                        (View::Run, None, false, false);
-                }
-                (ui.is_presenting, ui.has_presenter_panel, ui.is_screen_blank, ui.menu) =
-                    (is_presenting, false, false, None);
-            }
+            Change::CollapseWhy => ui.collapse_panel(),
+            Change::SetPresenting(is_presenting) => ui.set_presenting(is_presenting),
             Change::BlankScreen(is_screen_blank) => ui.is_screen_blank = is_screen_blank,
             Change::Escape => ui.apply_escape(),
             Change::ShowAllTools(is_shown) => ui.shows_all_tools = is_shown,
             Change::ShowTimeControls(is_shown) => ui.shows_time_controls = is_shown,
-            Change::View(view) => {
-                ui.cancel_tool();
-                (ui.view, ui.menu, ui.dialog, ui.experiment) = (view, None, None, None);
-                (ui.shows_settings, ui.shows_all_tools) = (false, false);
-            }
+            Change::View(view) => ui.set_view(view),
             Change::Search(query) => ui.query = query,
             Change::Case(change) => ui.case.apply(change),
             Change::DraftApplied { has_same_monitors } => {
-                (ui.selected_event, ui.followed, ui.menu) = (None, None, None);
+                ui.selected_event = None;
+                ui.followed = None;
+                ui.menu = None;
                 if !has_same_monitors {
-                    (ui.selected, ui.picked_mons, ui.failed_mons) = (None, Vec::new(), Vec::new());
+                    ui.selected = None;
+                    ui.picked_mons = Vec::new();
+                    ui.failed_mons = Vec::new();
                 }
             }
-            Change::RunLoaded => {
-                ui = Self {
-                    lang: ui.lang,
-                    theme: ui.theme,
-                    parts: ui.parts,
-                    // Close the editor, which would otherwise turn the new run into a draft.
-                    tab: if ui.tab == EDITOR_TAB { "" } else { ui.tab },
-                    editor: ui.editor,
-                    axis: ui.axis,
-                    shows_all_tools: ui.shows_all_tools,
-                    auto_advance: ui.auto_advance,
-                    is_presenting: ui.is_presenting,
-                    case: ui.case,
-                    query: ui.query,
-                    ..Self::default()
-                }
-            }
+            Change::RunLoaded => ui = ui.for_new_run(),
         }
+
         // Clear the selection when entering or leaving Troubleshoot: recordings and simulations use different monitor
         // ids.
         if (ui.view == View::Troubleshoot) != (self.view == View::Troubleshoot) {
-            (ui.selected, ui.followed) = (None, None);
+            ui.selected = None;
+            ui.followed = None;
         }
+
         if ui == *self { self } else { Rc::new(ui) }
     }
 }
@@ -398,28 +378,124 @@ impl UiState {
 
     pub fn next_theme(&self) -> Theme {
         let index = THEMES.iter().position(|(theme, _)| *theme == self.theme);
-        THEMES[index.map_or(0, |index| index + 1) % THEMES.len()].0
+        let next_index = index.map_or(0, |index| index + 1) % THEMES.len();
+        let (theme, _) = THEMES[next_index];
+        theme
     }
 
     /// Returns the name of the open Settings or Experiments sheet, which covers the panels.
     pub fn open_sheet_name(&self) -> Option<&'static str> {
-        self.shows_settings.then_some("settings").or(self.experiment.map(|_| "experiments"))
+        if self.shows_settings {
+            Some("settings")
+        } else if self.experiment.is_some() {
+            Some("experiments")
+        } else {
+            None
+        }
+    }
+
+    /// Keeps the state that does not depend on the run, and resets the rest.
+    fn for_new_run(self) -> Self {
+        Self {
+            lang: self.lang,
+            theme: self.theme,
+            parts: self.parts,
+            // Close the editor, which would otherwise turn the new run into a draft.
+            tab: if self.tab == EDITOR_TAB { "" } else { self.tab },
+            editor: self.editor,
+            axis: self.axis,
+            shows_all_tools: self.shows_all_tools,
+            auto_advance: self.auto_advance,
+            is_presenting: self.is_presenting,
+            case: self.case,
+            query: self.query,
+            ..Self::default()
+        }
+    }
+
+    fn set_view(&mut self, view: View) {
+        self.cancel_tool();
+        self.close_sheet();
+        self.view = view;
+        self.menu = None;
+        self.dialog = None;
+        self.shows_all_tools = false;
+    }
+
+    fn set_presenting(&mut self, is_presenting: bool) {
+        if is_presenting {
+            self.cancel_tool();
+            self.close_sheet();
+            self.view = View::Run;
+            self.shows_time_controls = false;
+        }
+        self.is_presenting = is_presenting;
+        self.has_presenter_panel = false;
+        self.is_screen_blank = false;
+        self.menu = None;
+    }
+
+    fn set_inspects_second(&mut self, inspects_second: bool) {
+        if inspects_second == self.inspects_second {
+            return;
+        }
+        self.inspects_second = inspects_second;
+
+        // Clear the selections, because event, message and monitor ids differ between the runs.
+        self.selected_event = None;
+        self.menu = None;
+        self.picked_mons = Vec::new();
+        self.followed = None;
+    }
+
+    /// Selects a monitor, and makes the Code tab follow it.
+    fn select(&mut self, followed: Followed) {
+        self.selected = Some(followed.mon);
+        self.followed = Some(followed);
+    }
+
+    fn toggle_picked(&mut self, mon: MonId) {
+        if let Some(index) = self.picked_mons.iter().position(|picked| *picked == mon) {
+            self.picked_mons.remove(index);
+        } else {
+            self.picked_mons.push(mon);
+        }
+    }
+
+    fn toggle_tool(&mut self, tool: Tool) {
+        if tool == self.tool || tool == Tool::Select {
+            self.cancel_tool();
+            return;
+        }
+        self.tool = tool;
+        self.picked_mons = Vec::new();
+        self.menu = None;
     }
 
     /// Also deselects the monitor that the tool's key has focused, so that the next key does not act on it.
     fn cancel_tool(&mut self) {
-        if std::mem::take(&mut self.tool) != Tool::Select {
+        if self.tool != Tool::Select {
             self.selected = None;
         }
+        self.tool = Tool::Select;
         self.picked_mons.clear();
     }
 
-    fn close_menu(&mut self) -> bool {
-        let closed_menu = self.menu.take();
-        if let Some(Menu::Selection(..)) = closed_menu {
+    fn close_menu(&mut self) {
+        if let Some(Menu::Selection(..)) = self.menu {
             self.picked_mons.clear();
         }
-        closed_menu.is_some()
+        self.menu = None;
+    }
+
+    fn close_sheet(&mut self) {
+        self.shows_settings = false;
+        self.experiment = None;
+    }
+
+    fn collapse_panel(&mut self) {
+        self.tab = "";
+        self.selected_event = None;
     }
 
     /// Whether [`Change::Escape`] would change anything.
@@ -429,26 +505,39 @@ impl UiState {
         after_escape != *self
     }
 
+    /// Dismisses the first thing that is open or selected, in the order below.
     fn apply_escape(&mut self) {
-        if std::mem::take(&mut self.is_screen_blank) || self.close_menu() || self.dialog.take().is_some() {
-            return;
-        }
-        if self.shows_time_controls {
+        let can_leave_view = match self.view {
+            View::Run => false,
+            View::Lessons => true,
+            View::Troubleshoot => !self.parts.has_top_bar(),
+        };
+
+        if self.is_screen_blank {
+            self.is_screen_blank = false;
+        } else if self.menu.is_some() {
+            self.close_menu();
+        } else if self.dialog.is_some() {
+            self.dialog = None;
+        } else if self.shows_time_controls {
             self.shows_time_controls = false;
         } else if self.tool != Tool::Select {
             self.cancel_tool();
         } else if self.open_sheet_name().is_some() {
-            (self.shows_settings, self.experiment) = (false, None);
-        } else if self.view == View::Lessons || self.view != View::Run && !self.parts.has_top_bar() {
+            self.close_sheet();
+        } else if can_leave_view {
             self.view = View::Run;
+        } else if self.is_presenting && self.has_presenter_panel {
+            self.has_presenter_panel = false;
         } else if self.is_presenting {
-            // Close the presenter's panel first. The next Escape leaves presenter mode.
-            self.is_presenting = std::mem::take(&mut self.has_presenter_panel);
+            self.is_presenting = false;
         } else if self.notice.is_some() {
             self.notice = None;
         } else if self.shows_breakpoints {
             self.shows_breakpoints = false;
-        } else if self.selected_event.take().is_none() {
+        } else if self.selected_event.is_some() {
+            self.selected_event = None;
+        } else {
             self.selected = None;
         }
     }

@@ -15,8 +15,13 @@ pub(super) struct BrowserStorage {
 
 impl BrowserStorage {
     fn open(&self, area: StorageArea) -> Option<Storage> {
-        let window = window().filter(|_| self.is_enabled)?;
-        if area == StorageArea::Session { window.session_storage() } else { window.local_storage() }.ok()?
+        if !self.is_enabled {
+            return None;
+        }
+
+        let window = window()?;
+        let storage = if area == StorageArea::Session { window.session_storage() } else { window.local_storage() };
+        storage.ok().flatten()
     }
 }
 
@@ -35,7 +40,9 @@ impl DraftStorage for BrowserStorage {
     }
 
     fn remove(&self, area: StorageArea, key: &str) {
-        let _ = self.open(area).map(|storage| storage.remove_item(key));
+        if let Some(storage) = self.open(area) {
+            let _ = storage.remove_item(key);
+        }
     }
 
     fn new_id(&self) -> u64 {
@@ -47,6 +54,7 @@ impl DraftStorage for BrowserStorage {
     }
 }
 
+/// The hash by which a saved draft is matched to a run.
 pub(super) fn fingerprint(scenario: &Scenario) -> u32 {
     stable_hash(&scenario.to_text())
 }

@@ -79,8 +79,12 @@ impl EditorHandle {
     /// Calls `read` with each draft that the user can switch to, and whether the browser has refused to store it.
     pub fn map_other_drafts<T>(&self, read: impl Fn(&SavedDraft, bool) -> T) -> Vec<T> {
         let store = self.0.drafts.borrow();
-        let drafts = store.drafts().skip(usize::from(self.has_draft())).filter(|draft| !draft.content.text.is_empty());
-        drafts.map(|draft| read(draft, store.storage().is_enabled && !draft.is_stored)).collect()
+        // The open draft, if it is saved, comes first in the store.
+        let others = store.drafts().skip(usize::from(self.has_draft()));
+        others
+            .filter(|draft| !draft.content.text.is_empty())
+            .map(|draft| read(draft, store.storage().is_enabled && !draft.is_stored))
+            .collect()
     }
 
     pub fn find_draft(&self, predicate: impl Fn(&SavedDraft) -> bool) -> Option<SavedDraft> {
@@ -111,8 +115,13 @@ impl EditorHandle {
 
     /// Returns a warning if the open draft will not outlive the tab.
     pub fn storage_warning(&self) -> Option<Phrase> {
-        let (store, session) = (self.0.drafts.borrow(), self.0.session.borrow());
-        let session = session.as_ref().filter(|_| store.storage().is_enabled)?;
+        let store = self.0.drafts.borrow();
+        let session = self.0.session.borrow();
+        let session = session.as_ref()?;
+        if !store.storage().is_enabled {
+            return None;
+        }
+
         let is_private = session.is_private || session.draft.analysis().is_sensitive;
         if is_private && site::is_on_disk() {
             return Some(Phrase::CaseUnsavedOnDisk);
@@ -142,6 +151,7 @@ impl EditorHandle {
             session.is_saved = true;
             session.is_private |= saved_draft.content.is_private;
         }
+
         self.0.session.replace(Some(session));
         self.0.draft_id.set(self.draft_id() + 1);
         self.0.recent_update_ms.take();
@@ -150,12 +160,18 @@ impl EditorHandle {
     fn with_session<T>(&self, change: impl FnOnce(&mut EditSession) -> T) -> Option<T> {
         self.0.session.borrow_mut().as_mut().map(change)
     }
+
+    fn record_update_duration(&self, duration_ms: f64) {
+        let [previous_ms, _] = self.0.recent_update_ms.get();
+        self.0.recent_update_ms.set([duration_ms, previous_ms]);
+    }
 }
 
 impl PageHandle {
     /// Calls `read` with the open draft. Returns `None` unless the current run was loaded from that draft.
     pub fn with_draft<T>(&self, read: impl FnOnce(&Draft) -> T) -> Option<T> {
-        let (session, load_count) = (self.editor.0.session.borrow(), self.run.first().revision().loads);
+        let session = self.editor.0.session.borrow();
+        let load_count = self.run.first().revision().loads;
         session.as_ref().filter(|session| session.load_count == load_count).map(|session| read(&session.draft))
     }
 
@@ -171,15 +187,20 @@ impl PageHandle {
     /// Handles an edit. The update is deferred until a pause in typing if it would be slow.
     pub fn on_text_input(&self, text: &str, extends_undo_step: bool) {
         self.editor.with_session(|session| session.history.record(text, extends_undo_step));
-        let (page, run) = (self.clone(), self.run.first());
+
+        let page = self.clone();
         let timer = Timeout::new(TYPING_PAUSE_MS, move || page.finish_typing());
         self.editor.0.pending_edit.replace(Some((text.into(), timer)));
-        let is_expensive = text.len() > MAX_IMMEDIATE_BYTES
-            || run.with_player(|player| player.world().last_event()) > MAX_IMMEDIATE_EVENTS
-            || self.editor.0.recent_update_ms.get().iter().all(|duration_ms| *duration_ms > MAX_IMMEDIATE_UPDATE_MS);
-        if !is_expensive {
+
+        if !self.is_update_slow(text) {
             self.finish_typing();
         }
+    }
+
+    fn is_update_slow(&self, text: &str) -> bool {
+        text.len() > MAX_IMMEDIATE_BYTES
+            || self.run.first().with_player(|player| player.world().last_event()) > MAX_IMMEDIATE_EVENTS
+            || self.editor.0.recent_update_ms.get().iter().all(|duration_ms| *duration_ms > MAX_IMMEDIATE_UPDATE_MS)
     }
 
     /// Brings the draft and the run up to date with what was typed.
@@ -225,13 +246,16 @@ impl PageHandle {
     /// Writes any actions and overlays into the text, whether they came from the user or from the JavaScript API.
     fn write_changes_to_draft(&self) {
         let run = self.run.first();
-        self.editor.with_session(|session| session.resume_at = run.target_moment().0);
+        let (target_time, _) = run.target_moment();
+        self.editor.with_session(|session| session.resume_at = target_time);
+
         let has_changes = |draft: &Draft| {
             run.with_player(|player| player.by_hand() > 0 || player.scenario().overlays != draft.run().overlays)
         };
         if self.with_draft(has_changes) != Some(true) {
             return;
         }
+
         if self.check_runnable() {
             self.editor.with_session(|session| run.with_player(|player| session.draft.record_changes(player)));
         }
@@ -241,17 +265,21 @@ impl PageHandle {
     /// Saves the draft and reloads the run from it, at time `at` or else at the current time.
     fn commit_draft(&self, at: Option<Time>) {
         self.save_draft();
-        let (run, start_ms) = (self.run.first(), now_ms());
+
+        let run = self.run.first();
+        let start_ms = now_ms();
         let Some(scenario) = self.with_draft(|draft| draft.run().clone()) else { return };
-        let is_current = |player: &Player| player.by_hand() == 0 && *player.scenario() == scenario;
-        if run.with_player(is_current) {
-            return run.refresh();
+        if run.with_player(|player| is_unchanged_run_of(player, &scenario)) {
+            run.refresh();
+            return;
         }
+
         let has_same_monitors = run.with_player(|player| player.scenario().monitors == scenario.monitors);
         self.dispatch(Change::DraftApplied { has_same_monitors });
-        run.reload(scenario, at.unwrap_or(run.target_moment().0));
+        let (target_time, _) = run.target_moment();
+        run.reload(scenario, at.unwrap_or(target_time));
         self.editor.with_session(|session| session.load_count = run.revision().loads);
-        self.editor.0.recent_update_ms.set([now_ms() - start_ms, self.editor.0.recent_update_ms.get()[0]]);
+        self.editor.record_update_duration(now_ms() - start_ms);
     }
 
     fn save_draft(&self) {
@@ -259,17 +287,24 @@ impl PageHandle {
         self.editor.with_session(|EditSession { draft, history, is_saved, is_private, .. }| {
             history.record(draft.text(), false);
             *is_private |= draft.analysis().is_sensitive;
+
             let content = DraftContent {
                 title: title(draft.run(), self.lang).to_owned(),
                 text: draft.text().to_owned(),
                 run: fingerprint(draft.run()),
                 is_private: *is_private,
             };
-            if std::mem::replace(is_saved, true) {
+            if *is_saved {
                 store.update(content);
             } else {
+                *is_saved = true;
                 store.create(content);
             }
         });
     }
+}
+
+/// Whether `player` is running `scenario`, with no actions by the user.
+fn is_unchanged_run_of(player: &Player, scenario: &Scenario) -> bool {
+    player.by_hand() == 0 && player.scenario() == scenario
 }

@@ -9,14 +9,17 @@ use monscope_core::view::case::cluster_key;
 use wasm_bindgen_futures::spawn_local;
 
 use super::drafts::fingerprint;
-use super::{EDITOR_TAB, EditSession, SavedDraft};
+use super::{EDITOR_TAB, EditSession, SavedDraft, is_unchanged_run_of};
 use crate::page::browser::fetch_text;
 use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
+
+/// The load count of a draft that has not been loaded into the run yet.
+const NOT_LOADED: u32 = u32::MAX;
 
 impl EditSession {
     fn new(draft: Draft) -> Self {
         let history = TextHistory::new(draft.text());
-        Self { draft, history, load_count: u32::MAX, resume_at: SANDBOX_START, is_saved: false, is_private: false }
+        Self { draft, history, load_count: NOT_LOADED, resume_at: SANDBOX_START, is_saved: false, is_private: false }
     }
 
     fn matches_scenario(&self, scenario: &Scenario) -> bool {
@@ -27,47 +30,75 @@ impl EditSession {
 impl PageHandle {
     /// Keeps the editor in step with the run. It is called after each render of the page.
     pub fn sync_editor(&self) {
-        let load_count = Some(self.run.revision().loads);
         if self.view != View::Run || !self.parts.has_all() {
             return;
         }
+
         if self.is_editing() {
             self.write_changes_to_draft();
         } else if self.tab == EDITOR_TAB {
             self.edit_run(false);
-        } else if self.editor.0.last_checked_load_count.replace(load_count) != load_count {
-            if !self.run.story().is_shown() {
-                self.link_run_to_draft();
-            } else if self.editor.0.session.borrow().is_none() {
-                self.restore_previewed_draft();
-            }
+        } else {
+            self.look_for_draft_once();
+        }
+    }
+
+    /// Looks for the draft that the run came from, once for each loaded run.
+    fn look_for_draft_once(&self) {
+        let load_count = Some(self.run.revision().loads);
+        let last_checked_load_count = self.editor.0.last_checked_load_count.replace(load_count);
+        if last_checked_load_count == load_count {
+            return;
+        }
+
+        if !self.run.story().is_shown() {
+            self.link_run_to_draft();
+        } else if self.editor.0.session.borrow().is_none() {
+            self.restore_previewed_draft();
         }
     }
 
     /// Opens the run in the editor. If the run has no draft, `prefers_draft` opens the latest draft instead.
     pub fn edit_run(&self, prefers_draft: bool) {
-        let (run, state) = (self.run.first(), &self.editor.0);
-        let (at, prefers_draft) = (run.target_moment().0, prefers_draft || self.is_default_sandbox());
+        let run = self.run.first();
+        let (at, _) = run.target_moment();
+        let prefers_draft = prefers_draft || self.is_default_sandbox();
+
         if self.open_matching_draft() {
             // Actions applied while previewing the draft as a story are not written into it.
             if !run.story().is_shown() {
                 self.editor.with_session(|session| run.with_player(|player| session.draft.record_changes(player)));
             }
-        } else if prefers_draft && self.resume_editor() {
+        } else if prefers_draft && self.open_latest_draft() {
             return;
-        } else if let Some(latest_draft) = self.editor.find_draft(|_| prefers_draft) {
-            return self.open_draft(Some(&latest_draft));
         } else {
-            let draft = run.with_player(|player| Draft::from_run(player, state.source_text.borrow().as_deref()));
-            let is_private = self.case.derived_cluster_keys.contains(&cluster_key(draft.run()));
-            let saved_draft = self.editor.find_draft(|saved_draft| saved_draft.content.text == draft.text());
-            self.editor.start_session(EditSession { is_private, ..EditSession::new(draft) }, saved_draft.as_ref());
+            self.start_session_from_run();
         }
+
         // Save now: the editor's run omits questions, so after a reload only the saved draft can restore them.
         if run.story().has_questions() || run.with_player(Player::by_hand) > 0 {
             self.save_draft();
         }
         self.show_draft(at);
+    }
+
+    /// Returns to the open draft, or else opens the latest saved one. Returns whether there was either.
+    fn open_latest_draft(&self) -> bool {
+        if self.resume_editor() {
+            return true;
+        }
+        let Some(latest_draft) = self.editor.find_draft(|_| true) else { return false };
+        self.open_draft(Some(&latest_draft));
+        true
+    }
+
+    /// Writes the run as text and makes that the open draft. A saved draft with the same text is reused.
+    fn start_session_from_run(&self) {
+        let source_text = &self.editor.0.source_text;
+        let draft = self.run.first().with_player(|player| Draft::from_run(player, source_text.borrow().as_deref()));
+        let is_private = self.case.derived_cluster_keys.contains(&cluster_key(draft.run()));
+        let saved_draft = self.editor.find_draft(|saved_draft| saved_draft.content.text == draft.text());
+        self.editor.start_session(EditSession { is_private, ..EditSession::new(draft) }, saved_draft.as_ref());
     }
 
     /// Opens a saved draft, or else an empty one.
@@ -90,7 +121,9 @@ impl PageHandle {
 
     /// Returns to the open draft, if there is one.
     pub fn resume_editor(&self) -> bool {
-        self.editor.with_session(|session| session.resume_at).map(|at| self.show_draft(at)).is_some()
+        let Some(at) = self.editor.with_session(|session| session.resume_at) else { return false };
+        self.show_draft(at);
+        true
     }
 
     /// Opens the story or lesson in the editor.
@@ -99,12 +132,15 @@ impl PageHandle {
         if self.run.with_player(Player::takeover_time).is_some() {
             self.run.story().return_to_story();
         }
-        let (page, load_count) = (self.clone(), self.run.revision().loads);
+
+        let page = self.clone();
+        let load_count = self.run.revision().loads;
         spawn_local(async move {
             if let Some(src) = page.run.src() {
                 // If the fetch fails, the editor still shows the lesson, but without its comments.
                 page.editor.set_source(fetch_text(&src).await.ok());
             }
+            // Another run may have been loaded during the fetch.
             if page.run.revision().loads == load_count {
                 page.edit_run(false);
             }
@@ -134,6 +170,7 @@ impl PageHandle {
         // An overlay that was turned on in the preview is not part of the draft.
         let overlays = session.draft.run().overlays;
         let story = Scenario { overlays, ..run.with_player(|player| player.begun_anew(false)) };
+
         // A built-in story or lesson stays one after the user has viewed its text.
         run.story().is_shown()
             && run.src().is_none()
@@ -160,7 +197,8 @@ impl PageHandle {
             self.editor.with_session(|session| session.load_count = self.run.revision().loads);
             self.run.refresh();
         } else if self.case.simulation_label(self.run.revision().loads).is_none() {
-            let was_edited = self.editor.0.session.take().is_some_and(|session| session.is_saved);
+            let closed_session = self.editor.0.session.take();
+            let was_edited = closed_session.is_some_and(|session| session.is_saved);
             if was_edited && self.notice.is_none() {
                 self.notify(false, self.lang.plain(Phrase::EditorLeft));
             }
@@ -176,23 +214,38 @@ impl PageHandle {
         {
             return true;
         }
-        let (store, run_hash) = (self.editor.0.drafts.borrow(), fingerprint(&scenario.without_questions()));
+
+        let Some((session, saved_draft)) = self.find_matching_draft(&scenario) else { return false };
+        self.editor.start_session(session, Some(&saved_draft));
+        true
+    }
+
+    /// Returns the first saved draft that describes `scenario`, and a session that would edit it.
+    fn find_matching_draft(&self, scenario: &Scenario) -> Option<(EditSession, SavedDraft)> {
+        let store = self.editor.0.drafts.borrow();
+        let run_hash = fingerprint(&scenario.without_questions());
         // Many drafts may match the default sandbox cluster. Consider only the latest, so that an old one is not
         // reopened.
         let candidates = store.drafts().take(if self.is_default_sandbox() { 1 } else { usize::MAX });
-        // Prefer a link's own text to another tab's draft of the same run, whose comments or questions may differ.
-        let is_overridden_by_link = |saved_draft: &SavedDraft| {
-            let source = self.editor.0.source_text.borrow().as_deref().map(|text| Draft::new(text, &scenario));
-            source.is_some_and(|source| fingerprint(source.run()) == run_hash) && store.current() != Some(saved_draft)
-        };
-        let found = candidates
-            .filter(|saved_draft| saved_draft.content.run == run_hash && !is_overridden_by_link(saved_draft))
-            .map(|saved_draft| {
-                (EditSession::new(Draft::new(&saved_draft.content.text, &scenario)), saved_draft.clone())
-            })
-            .find(|(session, _)| session.matches_scenario(&scenario));
-        drop(store);
-        found.map(|(session, saved_draft)| self.editor.start_session(session, Some(&saved_draft))).is_some()
+
+        for saved_draft in candidates.filter(|saved_draft| saved_draft.content.run == run_hash) {
+            // Prefer a link's own text to another tab's draft of the same run, whose comments or questions may differ.
+            if self.source_fingerprint(scenario) == Some(run_hash) && store.current() != Some(saved_draft) {
+                continue;
+            }
+            let session = EditSession::new(Draft::new(&saved_draft.content.text, scenario));
+            if session.matches_scenario(scenario) {
+                return Some((session, saved_draft.clone()));
+            }
+        }
+        None
+    }
+
+    /// Returns the fingerprint of the run in the text that was last loaded, or of `fallback` if that text is invalid.
+    fn source_fingerprint(&self, fallback: &Scenario) -> Option<u32> {
+        let source_text = self.editor.0.source_text.borrow();
+        let source = Draft::new(source_text.as_deref()?, fallback);
+        Some(fingerprint(source.run()))
     }
 
     fn is_default_sandbox(&self) -> bool {
@@ -202,15 +255,18 @@ impl PageHandle {
     fn show_draft(&self, at: Time) {
         let run = self.run.first();
         let Some(scenario) = self.editor.with_session(|session| session.draft.run().clone()) else { return };
+
         run.show_recording(None);
         run.set_playing(false);
         run.story().set_pauses_at_notes(None);
         run.set_src(None);
-        if !run.with_player(|player| player.by_hand() == 0 && *player.scenario() == scenario) {
+
+        if !run.with_player(|player| is_unchanged_run_of(player, &scenario)) {
             self.dispatch(Change::DraftApplied { has_same_monitors: false });
             run.reload(scenario, at);
         }
         self.editor.with_session(|session| session.load_count = run.revision().loads);
+
         self.dispatch(Change::Tab(EDITOR_TAB));
         run.refresh();
     }

@@ -31,6 +31,42 @@ pub(super) struct SecondRun {
     last_synced_position: Option<(u64, Time)>,
 }
 
+impl SecondRun {
+    /// Seeks to the time of `first_run`. Returns `false` if that would block for too long.
+    fn try_align_with(&mut self, first_run: &Player) -> bool {
+        let now = first_run.now();
+        if let Some(replay) = self.run.0.replay.borrow_mut().as_mut() {
+            replay.seek(now);
+        }
+
+        let position = Some((first_run.version(), now));
+        if self.last_synced_position == position {
+            return true;
+        }
+        self.last_synced_position = position;
+
+        // Simulate as far ahead as the first run has, time permitting, so that both timelines cover the same range.
+        self.comparison.extend_to(first_run.known_until());
+        let mut player = self.run.0.player.borrow_mut();
+        let known_until = first_run.known_until().min(self.comparison.end());
+        if player.known_until().max(now) < known_until {
+            seek_blocking(&mut player, known_until);
+        }
+
+        // A seek plays the events at its target, so only a restart returns to before those at time zero.
+        let has_first_begun = first_run.world().last_event() > 0;
+        if !has_first_begun && now == Time::ZERO {
+            player.restart();
+        }
+
+        let is_behind = has_first_begun && player.next_at().is_some_and(|next_event_at| next_event_at <= now);
+        if player.now() == now && !is_behind {
+            return true;
+        }
+        seek_blocking(&mut player, now)
+    }
+}
+
 impl RunHandle {
     /// Returns the first run of the comparison, or this run if it is not a second run.
     pub fn first(&self) -> Self {
@@ -39,7 +75,9 @@ impl RunHandle {
 
     /// Returns the second run, if one is currently shown beside this run.
     pub fn second(&self) -> Option<Self> {
-        self.0.second().filter(|_| self.comparison(|_| ()).is_some())
+        let second = self.0.second()?;
+        let is_shown = self.comparison(|_| ()).is_some();
+        is_shown.then_some(second)
     }
 
     pub fn is_second(&self) -> bool {
@@ -50,11 +88,12 @@ impl RunHandle {
     pub fn comparison<T>(&self, read: impl FnOnce(&Comparison) -> T) -> Option<T> {
         let first_run = self.first();
         let ComparisonRole::First(second) = &first_run.0.role else { return None };
+        let second = second.borrow();
+        let comparison = &second.as_ref()?.comparison;
+
         // In Practice, the second run would show the answer.
-        let is_shown = |second: &&SecondRun| {
-            !first_run.is_recorded() && !first_run.is_practicing() && second.comparison.includes(first_run.now())
-        };
-        second.borrow().as_ref().filter(is_shown).map(|second| read(&second.comparison))
+        let is_shown = !first_run.is_recorded() && !first_run.is_practicing() && comparison.includes(first_run.now());
+        is_shown.then(|| read(comparison))
     }
 }
 
@@ -76,56 +115,63 @@ impl RunState {
 
     /// Returns the end of the compared recording, if it has not been reached yet. Playback pauses at that time.
     pub(super) fn real_run_end(&self) -> Option<Time> {
-        Some(self.second()?.recording()?.end()).filter(|end| self.player.borrow().now() < *end)
+        let end = self.second()?.recording()?.end();
+        let now = self.player.borrow().now();
+        (now < end).then_some(end)
     }
 
     /// Calls `visit` for this run and for the second.
     pub(super) fn for_each_run(&self, visit: impl Fn(&Self)) {
         visit(self);
-        self.second().iter().for_each(|second| visit(&second.0));
+        if let Some(second) = self.second() {
+            visit(&second.0);
+        }
     }
 
     /// Derives the second run again if the first run's scenario or script has changed.
     pub(super) fn update_comparison(&self) {
         let ComparisonRole::First(second) = &self.role else { return };
-        let (player, load_count) = (self.player.borrow(), self.revision.get().loads);
+        let player = self.player.borrow();
+        let load_count = self.revision.get().loads;
         let mut second = second.borrow_mut();
-        if let Some(second) =
-            second.as_ref().filter(|second| second.load_count == load_count && second.comparison.is_current(&player))
+        if let Some(second) = second.as_ref()
+            && second.load_count == load_count
+            && second.comparison.is_current(&player)
         {
-            return second.run.0.player.borrow_mut().set_overlays(player.scenario().overlays);
+            second.run.0.player.borrow_mut().set_overlays(player.scenario().overlays);
+            return;
         }
-        let previous_handle = second.take().map(|second| second.run);
-        *second = Comparison::of(&player).map(|comparison| {
-            let new_player = Player::new(comparison.second().clone());
-            // Reuse the existing handle, so that the second run's stage and timeline are not recreated.
-            let run = match previous_handle {
-                Some(run) => {
-                    run.0.player.replace(new_player);
-                    run.0.phases.take();
-                    run.0.cached_scene.take();
-                    run.0.update_revision(|revision| revision.loads += 1);
-                    run
-                }
-                None => RunHandle::with_role(
-                    new_player,
-                    self.playback.clone(),
-                    ComparisonRole::Second(self.weak_self.clone()),
-                    self.features,
-                ),
-            };
-            let recording = comparison.real_run().map(|real_run| Recording::of_real_run(real_run, player.scenario()));
-            run.0.set_recording(recording.map(Rc::new));
-            SecondRun { run, comparison, load_count, last_synced_position: None }
-        });
+
+        let previous_run = second.take().map(|second| second.run);
+        let Some(comparison) = Comparison::of(&player) else { return };
+        let run = self.load_second_run(previous_run, Player::new(comparison.second().clone()));
+        let recording = comparison.real_run().map(|real_run| Recording::of_real_run(real_run, player.scenario()));
+        run.0.set_recording(recording.map(Rc::new));
+        *second = Some(SecondRun { run, comparison, load_count, last_synced_position: None });
+    }
+
+    /// Returns a second run with `player`. Reuses `previous_run`, so that its stage and timeline are not recreated.
+    fn load_second_run(&self, previous_run: Option<RunHandle>, player: Player) -> RunHandle {
+        let Some(run) = previous_run else {
+            let role = ComparisonRole::Second(self.weak_self.clone());
+            return RunHandle::with_role(player, self.playback.clone(), role, self.features);
+        };
+
+        run.0.player.replace(player);
+        run.0.phases.take();
+        run.0.cached_scene.take();
+        run.0.update_revision(|revision| revision.loads += 1);
+        run
     }
 
     /// Moves the second run to the first run's time. If that takes long, it continues over the next frames.
     pub(super) fn align_second(&self) {
-        if !self.is_seeking()
-            && !self.try_align_second()
-            && let Some(this) = self.weak_self.upgrade()
-        {
+        if self.is_seeking() {
+            return;
+        }
+
+        let is_aligned = self.try_align_second();
+        if !is_aligned && let Some(this) = self.weak_self.upgrade() {
             let (now, event_count) = self.player.borrow().moment();
             Self::start_background_seek(&this, now, event_count);
         }
@@ -134,38 +180,26 @@ impl RunState {
     /// Seeks the second run to the first run's time. Returns `false` if that would block for too long.
     fn try_align_second(&self) -> bool {
         let ComparisonRole::First(second) = &self.role else { return true };
-        let (first_run, mut second) = (self.player.borrow(), second.borrow_mut());
-        let now = first_run.now();
-        let Some(second) = second.as_mut().filter(|second| second.comparison.includes(now)) else { return true };
-        second.run.0.replay.borrow_mut().iter_mut().for_each(|replay| replay.seek(now));
-        if second.last_synced_position.replace((first_run.version(), now)) == Some((first_run.version(), now)) {
-            return true;
+        let first_run = self.player.borrow();
+        match second.borrow_mut().as_mut() {
+            Some(second) if second.comparison.includes(first_run.now()) => second.try_align_with(&first_run),
+            _ => true,
         }
-        second.comparison.extend_to(first_run.known_until());
-        let mut player = second.run.0.player.borrow_mut();
-        // Simulate as far ahead as the first run has, time permitting, so that both timelines cover the same range.
-        let known_until = first_run.known_until().min(second.comparison.end());
-        if player.known_until().max(now) < known_until {
-            seek_blocking(&mut player, known_until);
-        }
-        if first_run.world().last_event() == 0 && now == Time::ZERO {
-            player.restart();
-        }
-        let is_behind =
-            first_run.world().last_event() > 0 && player.next_at().is_some_and(|next_event_at| next_event_at <= now);
-        player.now() == now && !is_behind || seek_blocking(&mut player, now)
     }
 
     /// Seeks the first run to `now`, after the user has stepped through the second run's events.
     pub(super) fn follow_second(&self, now: Time) {
         let mut first_run = self.player.borrow_mut();
         first_run.seek(now);
+
         // If a question stopped the first run early, skip the update so that the second run is realigned.
-        if let ComparisonRole::First(second) = &self.role
-            && let Some(second) = second.borrow_mut().as_mut().filter(|_| first_run.now() == now)
+        if first_run.now() == now
+            && let ComparisonRole::First(second) = &self.role
+            && let Some(second) = second.borrow_mut().as_mut()
         {
             second.last_synced_position = Some((first_run.version(), now));
         }
+
         drop(first_run);
         self.after_seek();
     }

@@ -33,23 +33,29 @@ impl RunHandle {
 
     /// Plays to the next step and pauses, or jumps to the previous one.
     pub fn skip_step(&self, direction: Direction) {
-        // A recording has no episodes.
         if self.is_recorded() {
-            return self.skip(Stride::Election, direction);
+            // A recording has no episodes.
+            self.skip(Stride::Election, direction);
+        } else if direction == Direction::Back {
+            self.pause_at(self.phases(|phases, player| phases.episodes.previous_stop(player)));
+        } else {
+            self.go_to_next_step();
         }
-        if direction == Direction::Back {
-            return self.pause_at(self.phases(|phases, player| phases.episodes.previous_stop(player)));
-        }
+    }
+
+    fn go_to_next_step(&self) {
         // A second click completes the step in progress, so that every click counts.
-        if let Some(at) = self.0.playback.step_stop_time.get().filter(|_| self.is_playing()) {
+        if self.is_playing()
+            && let Some(at) = self.0.playback.step_stop_time.get()
+        {
             self.pause_at(at);
         }
+
         let (stop, is_settled) = self.phases(|phases, player| {
+            let episodes = &phases.episodes;
             // Until a large cluster has been analyzed, move by phase instead of blocking the page.
-            (
-                phases.episodes.next_stop(player).filter(|_| phases.episodes.is_analyzed(player)),
-                phases.episodes.is_settled(player),
-            )
+            let stop = if episodes.is_analyzed(player) { episodes.next_stop(player) } else { None };
+            (stop, episodes.is_settled(player))
         });
         match stop {
             None => self.seek_phase(|player, phases| phases.seek_next(player)),
@@ -76,30 +82,44 @@ impl RunHandle {
 
     fn play_to(&self, at: Time) {
         if prefers_reduced_motion() {
-            return self.pause_at(at);
+            self.pause_at(at);
+            return;
         }
         self.set_playing(true);
         self.0.playback.step_stop_time.set(Some(at));
         self.first().refresh();
+    }
+
+    /// Does the next slice of the analysis, and renders again if it has analyzed the episode or finished all its work.
+    fn continue_analysis(&self) {
+        let is_analyzed = || self.phases(|phases, player| phases.episodes.is_analyzed(player));
+        let was_analyzed = is_analyzed();
+
+        // Once no frame is pending, reading the phases does a slice, and requests another frame if work remains.
+        self.0.analysis_frame.take();
+        let has_changed = is_analyzed() != was_analyzed;
+        let is_finished = self.0.analysis_frame.borrow().is_none();
+        if has_changed || is_finished {
+            self.first().refresh();
+        }
     }
 }
 
 impl RunState {
     /// Does one slice of any outstanding analysis, and continues it in later frames.
     pub(super) fn analyze_episodes(&self, phases: &mut Phases, player: &Player) {
-        if self.analysis_frame.borrow().is_some()
-            || phases.work_slice(player) && phases.episodes.search_repair_slice(player)
-        {
+        if self.analysis_frame.borrow().is_some() {
             return;
         }
+        let is_finished = phases.work_slice(player) && phases.episodes.search_repair_slice(player);
+        if is_finished {
+            return;
+        }
+
         let weak_run = self.weak_self.clone();
         let frame = request_animation_frame(move |_| {
-            let Some(run) = weak_run.upgrade().map(RunHandle) else { return };
-            let is_analyzed = || run.phases(|phases, player| phases.episodes.is_analyzed(player));
-            let was_analyzed = is_analyzed();
-            run.0.analysis_frame.take();
-            if is_analyzed() != was_analyzed || run.0.analysis_frame.borrow().is_none() {
-                run.first().refresh();
+            if let Some(state) = weak_run.upgrade() {
+                RunHandle(state).continue_analysis();
             }
         });
         self.analysis_frame.replace(Some(frame));

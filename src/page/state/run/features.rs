@@ -72,10 +72,15 @@ impl Features for AppFeatures {
     }
 
     fn next_stop(&self, run: &RunState, is_stepped: bool) -> (Option<Time>, Option<u64>) {
-        match run.next_story_stop() {
-            Some(stop_time) => (Some(stop_time), run.story_speedup(is_stepped)),
-            None => (run.real_run_end().inspect(|end| _ = run.prepare_stop(*end)), None),
+        if let Some(stop_time) = run.next_story_stop() {
+            return (Some(stop_time), run.story_speedup(is_stepped));
         }
+
+        let real_run_end = run.real_run_end();
+        if let Some(end) = real_run_end {
+            run.prepare_stop(end);
+        }
+        (real_run_end, None)
     }
 
     fn active_loop(&self, run: &RunState) -> Option<(Time, Time)> {
@@ -87,7 +92,7 @@ impl Features for AppFeatures {
     }
 
     fn skip_questions_before(&self, run: &RunHandle, from: Time) {
-        drop(run.player_mut());
+        run.0.abort_seek();
         run.0.with_lesson_mut(|lesson, player| lesson.skip_to(player, from));
     }
 

@@ -3,6 +3,7 @@
 //! The run's state is stored outside yew. The frame loop advances it, and notifies each subscriber at its
 //! [`UpdateRate`].
 
+mod advance;
 mod comparison;
 mod episodes;
 mod features;
@@ -30,11 +31,10 @@ use monscope_core::sim::EventId;
 use monscope_core::view::still::Window;
 use monscope_core::view::{Recording, Scene, Source};
 
-use crate::page::browser::prefers_reduced_motion;
 use comparison::ComparisonRole;
 use features::{AppFeatures, Features, FigureFeatures};
-use playback::{Frame, Playback, PlaybackTarget, reschedule_frames};
-use refresh_rate::DueUpdate;
+use playback::{Playback, reschedule_frames};
+use refresh_rate::Redraw;
 pub use subscription::{Subscription, UpdateRate, use_run, use_run_at};
 
 /// A shared handle to the run that a page shows.
@@ -102,8 +102,10 @@ struct RunState {
     /// A seek in progress that is spread over several frames.
     background_seek: RefCell<Option<seek::BackgroundSeek>>,
     export_progress: Cell<Option<u8>>,
+    /// The latest scene, and the version of the source that it shows.
     cached_scene: RefCell<Option<(u64, Rc<Scene>)>>,
     timeline_view: Cell<Option<(Window, f32)>>,
+    /// The value of [`Self::version`] at the last redraw.
     drawn_version: Cell<u64>,
     subscribers: subscription::Subscribers,
 }
@@ -182,18 +184,25 @@ impl RunHandle {
 
     /// The current scene. It is cached between events, so its time may lag.
     pub fn scene(&self) -> Rc<Scene> {
-        self.with_source(|source| match &mut *self.0.cached_scene.borrow_mut() {
-            Some((version, scene)) if *version == source.version() => scene.clone(),
-            cache_slot => {
-                let mut scene = source.scene();
-                if !self.is_recorded() {
-                    scene.focus = self.phases(Phases::focus);
-                }
-                cache_slot.insert((source.version(), Rc::new(scene))).1.clone()
+        self.with_source(|source| {
+            let mut cache = self.0.cached_scene.borrow_mut();
+            if let Some((version, scene)) = &*cache
+                && *version == source.version()
+            {
+                return scene.clone();
             }
+
+            let mut scene = source.scene();
+            if !self.is_recorded() {
+                scene.focus = self.phases(Phases::focus);
+            }
+            let scene = Rc::new(scene);
+            *cache = Some((source.version(), scene.clone()));
+            scene
         })
     }
 
+    /// Returns the change counters. The second run of a comparison takes most of them from the first.
     pub fn revision(&self) -> Revision {
         let own_revision = self.0.revision.get();
         let Some(first_revision) = self.0.first().map(|first_run| first_run.revision.get()) else {
@@ -247,15 +256,19 @@ impl RunHandle {
 
     pub fn set_playing(&self, is_playing: bool) {
         if let Some(first) = self.0.first() {
-            return Self(first).set_playing(is_playing);
+            Self(first).set_playing(is_playing);
+            return;
         }
+
         self.0.playback.is_playing.set(is_playing);
         self.0.playback.step_stop_time.take();
         if !self.is_recorded() {
             self.0.features.on_playback(&self.0, is_playing);
         } else if is_playing && self.with_source(|source| source.now() >= source.end()) {
+            // A recording that has ended plays again from its start.
             self.0.with_source_mut(|source| source.seek(Time::ZERO));
         }
+
         self.0.after_command();
         reschedule_frames(&self.0);
     }
@@ -317,29 +330,23 @@ impl RunHandle {
         result.map(|_| ())
     }
 
+    /// Executes a call of the JavaScript API.
     pub fn handle_call(&self, call: Call) -> Result<Answer, DocError> {
-        let (is_query, is_seek, is_action) = (call.looks(), call.travels(), matches!(call, Call::Apply(_)));
         self.finish_seek();
-        let mut player = self.0.player.borrow_mut();
-        if !is_query {
-            // API calls do not stop at questions.
-            player.ask_from(Time(u64::MAX));
+        if call.looks() {
+            return self.0.answer(&mut self.0.player.borrow_mut(), call);
         }
-        let answer = player.answer_with(call, &|player| self.0.features.document(player));
-        if !is_query {
-            let now = player.now();
-            player.ask_from(now);
-        }
-        drop(player);
-        let answer = answer?;
-        match () {
-            () if is_query => {}
-            () if is_seek => self.0.after_seek(),
-            () if is_action => {
-                self.on_story_action();
-                self.0.after_edit();
-            }
-            () => self.0.after_command(),
+
+        let is_seek = call.travels();
+        let is_action = matches!(call, Call::Apply(_));
+        let answer = self.0.answer_past_questions(call)?;
+        if is_seek {
+            self.0.after_seek();
+        } else if is_action {
+            self.on_story_action();
+            self.0.after_edit();
+        } else {
+            self.0.after_command();
         }
         Ok(answer)
     }
@@ -369,7 +376,8 @@ impl RunHandle {
     /// Loads a scenario at a later time, without drawing its start.
     pub fn reload(&self, scenario: Scenario, at: Time) {
         self.set_scenario(scenario);
-        if !seek::seek_blocking(&mut self.player_mut(), at) {
+        let has_arrived = seek::seek_blocking(&mut self.player_mut(), at);
+        if !has_arrived {
             RunState::start_background_seek(&self.0, at, None);
         }
         self.0.after_load();
@@ -410,6 +418,20 @@ impl RunState {
         self.revision.set(revision);
     }
 
+    fn answer(&self, player: &mut Player, call: Call) -> Result<Answer, DocError> {
+        player.answer_with(call, &|player| self.features.document(player))
+    }
+
+    /// Answers a call that may advance the run. Unlike playback, it does not stop at questions.
+    fn answer_past_questions(&self, call: Call) -> Result<Answer, DocError> {
+        let mut player = self.player.borrow_mut();
+        player.ask_from(Time::MAX);
+        let answer = self.answer(&mut player, call);
+        let now = player.now();
+        player.ask_from(now);
+        answer
+    }
+
     fn after_load(&self) {
         self.cached_scene.take();
         self.phases.take();
@@ -434,18 +456,22 @@ impl RunState {
     /// Updates the comparison, log and all subscribers immediately, regardless of the refresh schedule.
     fn after_command(&self) {
         if let Some(first) = self.first() {
-            return first.follow_second(self.with_source(|source| source.now()));
+            first.follow_second(self.with_source(|source| source.now()));
+            return;
         }
+
         self.features.on_command(self);
         self.update_revision(|revision| revision.commands += 1);
         self.for_each_run(Self::update_log);
         self.for_each_run(Self::update_explained_event);
-        self.redraw(true);
+        self.redraw(Redraw::WithText);
     }
 
     /// Returns a number that changes with every event of this run or of the second run.
     fn version(&self) -> u64 {
-        self.with_source(|source| source.version()).wrapping_add(self.second().map_or(0, |second| second.0.version()))
+        let own_version = self.with_source(|source| source.version());
+        let second_version = self.second().map_or(0, |second| second.0.version());
+        own_version.wrapping_add(second_version)
     }
 
     fn update_log(&self) {
@@ -453,26 +479,19 @@ impl RunState {
         self.update_revision(|revision| revision.last_logged_event = last_event);
     }
 
-    /// Shows a new event in the cluster view at once. The panels are more expensive and follow on their own schedule.
-    fn redraw_cluster(&self) {
-        self.for_each_run(|run| drop(run.cached_scene.take()));
-        self.drawn_version.set(self.version());
-        self.notify(UpdateRate::Frame);
-        self.notify(UpdateRate::ClusterRedraw);
-    }
-
     /// Redraws the cluster and the countdowns, and optionally the text around them.
-    fn redraw(&self, with_text: bool) {
+    fn redraw(&self, extent: Redraw) {
         self.for_each_run(|run| drop(run.cached_scene.take()));
         self.drawn_version.set(self.version());
         self.update_revision(|revision| revision.redraws += 1);
         if !self.is_recorded() {
             self.features.on_redraw(self);
         }
+
         // Notify the timeline first: painting it resolves fonts, which would flush DOM changes made by other
         // subscribers.
         self.notify(UpdateRate::Countdown);
-        if with_text {
+        if extent == Redraw::WithText {
             self.notify(UpdateRate::Text);
         }
         self.notify(UpdateRate::Frame);
@@ -492,81 +511,7 @@ impl RunState {
         reschedule_frames(this);
     }
 
-    /// Plays for `real_us` microseconds of wall-clock time. Returns whether the view needs redrawing.
-    fn play(&self, clock: &mut Clock, real_us: u64, is_stepped: bool) -> bool {
-        if !self.is_recorded() && !self.playback.is_real_time.get() {
-            return self.play_phases(clock, real_us, is_stepped);
-        }
-        match self.second().filter(|_| !self.is_recorded()) {
-            _ if is_stepped => return self.with_source_mut(|source| source.advance_in_steps(clock, real_us)),
-            Some(second) => {
-                clock.play_beside(real_us, &mut self.player.borrow_mut(), Some(&mut second.0.player.borrow_mut()));
-            }
-            None => self.with_source_mut(|source| source.advance(clock, real_us)),
-        }
-        true
-    }
-
     fn current_loop_range(&self) -> &Cell<Option<(Time, Time)>> {
         if self.is_recorded() { &self.replay_loop_range } else { &self.loop_range }
-    }
-}
-
-impl PlaybackTarget for RunState {
-    fn playback(&self) -> &Playback {
-        &self.playback
-    }
-
-    fn is_busy(&self) -> bool {
-        self.is_seeking()
-    }
-
-    fn advance(&self, frame: Frame) {
-        let (is_stepped, is_recorded) = (prefers_reduced_motion(), self.is_recorded());
-        let (stop_time, speedup) = match self.playback.stop_time.get().or(self.playback.step_stop_time.get()) {
-            _ if is_recorded => (None, None),
-            Some(stop_time) => (Some(stop_time), self.prepare_stop(stop_time).then_some(1)),
-            None => self.features.next_stop(self, is_stepped),
-        };
-        let start_version = self.player.borrow().version();
-        let has_moved = {
-            let mut clock = self.playback.clock.borrow_mut();
-            clock.hurries = speedup.is_some();
-            self.play(&mut clock, frame.elapsed_us() * speedup.unwrap_or(1), is_stepped)
-        };
-        if !has_moved {
-            return;
-        }
-        self.align_second();
-        let (now, is_stopped) = self.with_source(|source| (source.now(), source.is_stopped()));
-        // A breakpoint stays hit until the next event, and must not stop playback again when it resumes.
-        let is_stopped = is_stopped && (is_recorded || self.player.borrow().version() != start_version);
-        let loop_range = if is_recorded { self.replay_loop_range.get() } else { self.features.active_loop(self) };
-        let loop_start = loop_range.filter(|(_, to)| now >= *to).map(|(from, _)| from);
-        // A recording stops at its end, unless a loop ends there too.
-        if stop_time.is_some_and(|at| now >= at) || is_stopped && !(is_recorded && loop_start.is_some()) {
-            self.playback.is_playing.set(false);
-            return self.after_command();
-        }
-        if let Some(from) = loop_start {
-            self.with_source_mut(|source| source.seek(from));
-            return self.after_seek();
-        }
-        if is_stepped {
-            // In stepped playback a frame stays on screen for a while, so update all the text to match it.
-            return self.after_command();
-        }
-        let has_new_event = self.version() != self.drawn_version.get();
-        match self.playback.refresh_schedule.take_due_update(frame.now_ms) {
-            DueUpdate::Countdowns { with_text } => self.redraw(with_text),
-            DueUpdate::Log => {
-                self.for_each_run(Self::update_log);
-                self.update_revision(|revision| revision.redraws += 1);
-                self.notify(UpdateRate::Text);
-                self.redraw_cluster();
-            }
-            DueUpdate::AnimationOnly if has_new_event => self.redraw_cluster(),
-            DueUpdate::AnimationOnly => self.notify(UpdateRate::Frame),
-        }
     }
 }

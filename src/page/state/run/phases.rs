@@ -16,6 +16,7 @@ impl RunHandle {
         self.0.playback.phase_clock.borrow_mut().time_lapse = time_lapse;
     }
 
+    /// Whether the time-lapse is playing the phases too quickly for their captions.
     pub fn is_hurried(&self) -> bool {
         self.is_playing() && self.0.playback.phase_clock.borrow().time_lapse.is_hurried(self.now())
     }
@@ -33,6 +34,7 @@ impl RunHandle {
             phases.update(&player);
             self.0.analyze_episodes(phases, &player);
         }
+
         match &*self.0.phases.borrow() {
             Some(phases) => read(phases, &player),
             None => read(&Phases::new(&player), &player),
@@ -65,7 +67,9 @@ impl RunHandle {
         self.0.playback.is_real_time.set(speed_milli.is_some());
         self.set_clock(|clock| {
             *clock = Clock::default();
-            speed_milli.into_iter().for_each(|speed| clock.set_speed_milli(speed));
+            if let Some(speed_milli) = speed_milli {
+                clock.set_speed_milli(speed_milli);
+            }
         });
     }
 }
@@ -90,6 +94,7 @@ impl RunState {
             phase_clock.play(real_us, clock.speed_milli(), (player, phases), second);
             true
         };
+
         // `second()` borrows the player, so call it before the mutable borrow below.
         let second = self.second();
         self.with_phases_mut(|player, phases| match second {
@@ -101,7 +106,8 @@ impl RunState {
     }
 
     pub(super) fn with_phases_mut<T>(&self, change: impl FnOnce(&mut Player, &mut Phases) -> T) -> T {
-        let (mut player, mut phases) = (self.player.borrow_mut(), self.phases.borrow_mut());
+        let mut player = self.player.borrow_mut();
+        let mut phases = self.phases.borrow_mut();
         let phases = phases.get_or_insert_with(|| Phases::new(&player));
         phases.update(&player);
         change(&mut player, phases)

@@ -1,7 +1,7 @@
 //! The playback state, and the animation frame loop that advances a run.
 
 use std::cell::{Cell, RefCell};
-use std::rc::{Rc, Weak};
+use std::rc::Rc;
 
 use gloo_render::{AnimationFrame, request_animation_frame};
 
@@ -71,15 +71,15 @@ fn request_frame(target: &Rc<impl PlaybackTarget + 'static>) {
         && !playback.is_off_screen.get()
         && playback.pause_guard_count.get() == 0
         && !target.is_busy();
+
     let weak_target = Rc::downgrade(target);
     let on_frame = move |now_ms: f64| {
-        if let Some(target) = Weak::upgrade(&weak_target) {
-            let last_ms = target.playback().last_frame_ms.replace(Some(now_ms)).unwrap_or(now_ms);
-            if target.playback().is_playing.get() {
-                target.advance(Frame { now_ms, elapsed_ms: now_ms - last_ms });
-            }
-            request_frame(&target);
+        let Some(target) = weak_target.upgrade() else { return };
+        let last_ms = target.playback().last_frame_ms.replace(Some(now_ms)).unwrap_or(now_ms);
+        if target.playback().is_playing.get() {
+            target.advance(Frame { now_ms, elapsed_ms: now_ms - last_ms });
         }
+        request_frame(&target);
     };
     *playback.frame_request.borrow_mut() = is_running.then(|| request_animation_frame(on_frame));
 }

@@ -24,6 +24,7 @@ impl RunHandle {
     pub fn start_practice(&self, create: impl FnOnce(&mut Player) -> Option<Practice>) -> bool {
         self.finish_seek();
         self.stop_practice();
+
         self.0.practice_return_time.set(self.story().is_shown().then(|| self.now()));
         let practice = create(&mut self.player_mut());
         self.0.practice.replace(practice.map(Box::new));
@@ -44,7 +45,9 @@ impl RunHandle {
     /// Ends the practice, and returns to the story that it interrupted, if any.
     pub fn close_practice(&self) {
         self.stop_practice();
-        self.0.practice_return_time.take().into_iter().for_each(|at| self.go_to(at));
+        if let Some(at) = self.0.practice_return_time.take() {
+            self.go_to(at);
+        }
     }
 
     pub fn stop_practice(&self) {
@@ -58,7 +61,8 @@ impl RunHandle {
 impl RunState {
     /// Ends the practice if something else, such as an API call, has moved the run. Returns whether it continues.
     pub(super) fn sync_practice(&self) -> bool {
-        let (mut practice, mut player) = (self.practice.borrow_mut(), self.player.borrow_mut());
+        let mut practice = self.practice.borrow_mut();
+        let mut player = self.player.borrow_mut();
         if let Some(ended) = practice.take_if(|practice| !practice.holds(&player)) {
             ended.release(&mut player);
         }

@@ -62,14 +62,18 @@ impl RunHandle {
     /// Restores the most recently replaced run. Returns whether there was one.
     pub fn restore_previous(&self) -> bool {
         let previous_run = self.0.previous_runs.borrow_mut().pop();
-        previous_run.map(|previous_run| self.restore_run(previous_run)).is_some()
+        let Some(previous_run) = previous_run else { return false };
+        self.restore_run(previous_run);
+        true
     }
 
     /// Swaps the current run for the latest replaced one that matches. Returns whether there was one.
     pub fn restore_latest(&self, predicate: impl Fn(&Scenario) -> bool) -> bool {
-        let index =
-            self.0.previous_runs.borrow().iter().rposition(|run| run.held_story.is_none() && predicate(&run.scenario));
-        let Some(run) = index.map(|index| self.0.previous_runs.borrow_mut().remove(index)) else { return false };
+        let is_match = |run: &PreviousRun| run.held_story.is_none() && predicate(&run.scenario);
+        let index = self.0.previous_runs.borrow().iter().rposition(is_match);
+        let Some(index) = index else { return false };
+
+        let run = self.0.previous_runs.borrow_mut().remove(index);
         self.0.push_previous_run(self.snapshot());
         self.restore_run(run);
         true
@@ -89,7 +93,6 @@ impl RunHandle {
     }
 
     fn restore_run(&self, previous_run: PreviousRun) {
-        let (at, event_count) = previous_run.moment;
         self.show_recording(None);
         self.story().set_pauses_at_notes(previous_run.pauses_at_notes.then_some(Time::ZERO));
         self.story().load_saved(
@@ -99,6 +102,8 @@ impl RunHandle {
         );
         self.set_src(previous_run.src);
         self.0.loop_range.set(previous_run.loop_range);
+
+        let (at, event_count) = previous_run.moment;
         self.story().skip_questions_before(at);
         self.go_to_moment(at, event_count);
         self.set_playing(previous_run.was_playing);

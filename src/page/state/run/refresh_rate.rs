@@ -16,10 +16,15 @@ pub(super) enum DueUpdate {
     /// No text is due; only the animation advances.
     AnimationOnly,
     /// The countdowns, and optionally the text around the cluster.
-    Countdowns {
-        with_text: bool,
-    },
+    Countdowns(Redraw),
     Log,
+}
+
+/// Whether a redraw includes the text around the cluster.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Redraw {
+    WithText,
+    WithoutText,
 }
 
 #[derive(Default)]
@@ -34,16 +39,19 @@ impl RefreshSchedule {
     pub(super) fn take_due_update(&self, now_ms: f64) -> DueUpdate {
         let restart_if_due = |last_update_ms: &Cell<f64>, interval_ms| {
             let has_elapsed = now_ms - last_update_ms.get() >= interval_ms;
-            last_update_ms.set(if has_elapsed { now_ms } else { last_update_ms.get() });
+            if has_elapsed {
+                last_update_ms.set(now_ms);
+            }
             has_elapsed
         };
+
         // The log is expensive, so it gets a frame of its own.
         if restart_if_due(&self.last_log_ms, LOG_INTERVAL_MS) {
             return DueUpdate::Log;
         }
         if restart_if_due(&self.last_countdown_ms, COUNTDOWN_INTERVAL_MS) {
-            let with_text = restart_if_due(&self.last_text_ms, TEXT_INTERVAL_MS);
-            return DueUpdate::Countdowns { with_text };
+            let is_text_due = restart_if_due(&self.last_text_ms, TEXT_INTERVAL_MS);
+            return DueUpdate::Countdowns(if is_text_due { Redraw::WithText } else { Redraw::WithoutText });
         }
         DueUpdate::AnimationOnly
     }

@@ -33,7 +33,8 @@ impl RunHandle {
     /// Seeks the recording if one is shown, or else the simulation.
     pub fn go_to(&self, at: Time) {
         if !self.first().is_recorded() {
-            return self.first().go_to_moment(at, None);
+            self.first().go_to_moment(at, None);
+            return;
         }
         self.0.with_source_mut(|source| source.seek(at));
         self.0.after_seek();
@@ -54,14 +55,16 @@ impl RunHandle {
     pub fn seek_progress(&self) -> Option<(Time, u8)> {
         let seek = self.0.background_seek.borrow();
         let to = seek.as_ref()?.target_time;
-        Some((to, (self.with_player(Player::now).0 * 100 / to.0.max(1)).min(99) as u8))
+        let percent = self.with_player(Player::now).as_micros() * 100 / to.as_micros().max(1);
+        Some((to, percent.min(99) as u8))
     }
 
     /// The target of the background seek, or else the current [`Player::moment`].
     pub fn target_moment(&self) -> (Time, Option<u32>) {
-        let seek = self.0.background_seek.borrow();
-        let target = seek.as_ref().map(|seek| (seek.target_time, seek.event_count));
-        target.unwrap_or_else(|| self.with_player(Player::moment))
+        match &*self.0.background_seek.borrow() {
+            Some(seek) => (seek.target_time, seek.event_count),
+            None => self.with_player(Player::moment),
+        }
     }
 
     /// Cancels the background seek and pauses where it got to. Returns whether there was one.
@@ -123,9 +126,13 @@ impl RunState {
         let mut player = self.player.borrow_mut();
         repeat_within_budget(budget_ms, || {
             // The second run catches up first, because it can need many more steps for the same time.
-            let catch_up =
-                |second: &RunHandle| second.0.player.borrow_mut().seek_on(player.now().min(to), STEPS_PER_BATCH);
-            second.as_ref().is_none_or(catch_up) && player.seek_on(to, STEPS_PER_BATCH)
+            if let Some(second) = &second {
+                let has_caught_up = second.0.player.borrow_mut().seek_on(player.now().min(to), STEPS_PER_BATCH);
+                if !has_caught_up {
+                    return false;
+                }
+            }
+            player.seek_on(to, STEPS_PER_BATCH)
         })
     }
 
@@ -133,6 +140,7 @@ impl RunState {
         self.background_seek.borrow().is_some()
     }
 
+    /// Ends the background seek at the time that it has reached. Returns whether there was one.
     pub(super) fn abort_seek(&self) -> bool {
         let was_seeking = self.background_seek.take().is_some();
         if was_seeking {
@@ -146,15 +154,15 @@ impl RunState {
     fn request_seek_frame(this: &Rc<Self>) {
         let weak_run = Rc::downgrade(this);
         let frame_request = request_animation_frame(move |now_ms| {
-            if let Some(state) = weak_run.upgrade() {
-                state.continue_seek(now_ms);
-                if state.background_seek.borrow().is_some() {
-                    Self::request_seek_frame(&state);
-                } else {
-                    reschedule_frames(&state);
-                }
+            let Some(state) = weak_run.upgrade() else { return };
+            state.continue_seek(now_ms);
+            if state.is_seeking() {
+                Self::request_seek_frame(&state);
+            } else {
+                reschedule_frames(&state);
             }
         });
+
         if let Some(seek) = &mut *this.background_seek.borrow_mut() {
             seek.frame_request = Some(frame_request);
         }
@@ -165,11 +173,11 @@ impl RunState {
             return;
         };
         if self.seek_within_budget(seek.target_time, FRAME_BUDGET_MS) {
-            let mut player = self.player.borrow_mut();
-            player.go_to_moment(seek.target_time, seek.event_count);
-            drop(player);
-            return self.after_seek();
+            self.player.borrow_mut().go_to_moment(seek.target_time, seek.event_count);
+            self.after_seek();
+            return;
         }
+
         let is_report_due = now_ms - seek.last_progress_ms >= PROGRESS_INTERVAL_MS;
         if is_report_due {
             seek.last_progress_ms = now_ms;

@@ -14,6 +14,7 @@ impl RunHandle {
         if self.recording().as_ref().map(Rc::as_ptr) == recording.as_ref().map(Rc::as_ptr) {
             return;
         }
+
         self.finish_seek();
         let state = &self.0;
         state.playback.is_playing.set(false);
@@ -54,7 +55,8 @@ impl RunHandle {
 
 impl RunState {
     pub(super) fn set_recording(&self, recording: Option<Rc<Recording>>) {
-        self.replay.replace(recording.clone().map(|recording| Box::new(Replay::new(recording)) as Box<dyn Source>));
+        let replay = recording.clone().map(|recording| Box::new(Replay::new(recording)) as Box<dyn Source>);
+        self.replay.replace(replay);
         self.recording.replace(recording);
     }
 

@@ -23,7 +23,8 @@ impl RunHandle {
 
     pub fn restart(&self) {
         if self.is_recorded() {
-            return self.go_to(Time::ZERO);
+            self.go_to(Time::ZERO);
+            return;
         }
         let first_run = self.first();
         first_run.player_mut().restart();

@@ -2,16 +2,20 @@
 
 use std::cell::{Cell, RefCell};
 
-use monscope_core::internal::{LeadIn, Outcome};
+use monscope_core::internal::{LeadIn, Outcome, Phases};
 use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::{Action, BadAction, Scenario};
 
+use super::previous::PreviousRun;
 use super::{RunHandle, RunState};
 
 /// How much faster a story or lesson plays once a step has taken too long.
 const HURRY_FACTOR: u64 = 4;
+
+/// The normal playback speed, in thousandths. Anything less is slow motion.
+const NORMAL_SPEED_MILLI: u32 = 1_000;
 
 #[derive(Default)]
 pub(super) struct StoryState {
@@ -69,12 +73,14 @@ impl StoryHandle<'_> {
 
     /// The instant of the current step of a story or lesson, or the start of its task.
     pub fn step_time(&self) -> Option<Time> {
-        let time_of_step = |lesson: &Lesson, player: &Player| match lesson.phase(player) {
+        if !self.run.0.has_story() {
+            return None;
+        }
+        self.with_lesson(|lesson, player| match lesson.phase(player) {
             Phase::Left => None,
             Phase::Task(task_index, _) => Some(player.scenario().asks[task_index].at),
             _ => lesson.step_index(player).map(|index| lesson.steps()[index].at),
-        };
-        self.with_lesson(time_of_step).filter(|_| self.run.0.has_story())
+        })
     }
 
     /// Makes playback pause at each note later than `after`. `None` disables these pauses.
@@ -110,7 +116,8 @@ impl StoryHandle<'_> {
     pub fn load_saved(&self, scenario: &Scenario, held_story: Option<&Scenario>, bookmark: &str) {
         self.run.load(held_story.unwrap_or(scenario).clone());
         if held_story.is_none() {
-            return self.restore_bookmark(bookmark);
+            self.restore_bookmark(bookmark);
+            return;
         }
         self.run.0.with_lesson_mut(|lesson, player| lesson.resume_run(bookmark, scenario, player));
         self.run.0.after_edit();
@@ -128,7 +135,7 @@ impl StoryHandle<'_> {
     pub fn skip_startup(&self, may_play: bool) -> Option<bool> {
         let lead_in = self.lead_in()?;
         // In slow motion, the lead-in would keep the reader waiting for the first note.
-        let should_play = may_play && self.run.clock().speed_milli() >= 1_000;
+        let should_play = may_play && self.run.clock().speed_milli() >= NORMAL_SPEED_MILLI;
         self.run.0.with_lesson_mut(|lesson, _| lesson.postpone_first_step(lead_in));
         self.run.go_to(if should_play { lead_in.start } else { lead_in.first_note_at });
         Some(should_play)
@@ -158,25 +165,32 @@ impl StoryHandle<'_> {
         if self.run.is_practicing() {
             return;
         }
+
         let is_playing = self.run.is_playing();
         // Save the run for Undo only if it has user actions. Do so first, because the command may end the task.
         let snapshot = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
-        let Some(plan) =
-            self.run.0.with_lesson_mut(|lesson, player| lesson.handle_on_screen(command, player, is_playing))
-        else {
-            return;
-        };
+        let plan = self.run.0.with_lesson_mut(|lesson, player| lesson.handle_on_screen(command, player, is_playing));
+        let Some(plan) = plan else { return };
+
         if plan.restart {
-            let (scenario, src) = (self.run.with_player(|player| player.begun_anew(false)), self.run.src());
-            self.run.0.story.is_restarting.set(true);
-            snapshot.into_iter().for_each(|run| self.run.0.push_previous_run(run));
-            self.run.load(scenario);
-            self.run.set_src(src);
+            self.restart(snapshot);
         }
         if let Some(at) = plan.seek {
             self.run.go_to(at);
         }
         self.run.set_playing(plan.play);
+    }
+
+    /// Loads the story again without the user's actions, and keeps the learner's progress. Undo restores `snapshot`.
+    fn restart(&self, snapshot: Option<PreviousRun>) {
+        let scenario = self.run.with_player(|player| player.begun_anew(false));
+        let src = self.run.src();
+        self.run.0.story.is_restarting.set(true);
+        if let Some(snapshot) = snapshot {
+            self.run.0.push_previous_run(snapshot);
+        }
+        self.run.load(scenario);
+        self.run.set_src(src);
     }
 
     pub fn take_answer_reports(&self) -> Vec<AnswerReport> {
@@ -207,8 +221,10 @@ impl RunState {
     }
 
     pub(super) fn with_lesson_mut<T>(&self, change: impl FnOnce(&mut Lesson, &mut Player) -> T) -> T {
-        let (mut lesson, mut player) = (self.story.lesson.borrow_mut(), self.player.borrow_mut());
-        change(lesson.get_or_insert_with(|| Lesson::new(player.scenario())), &mut player)
+        let mut lesson = self.story.lesson.borrow_mut();
+        let mut player = self.player.borrow_mut();
+        let lesson = lesson.get_or_insert_with(|| Lesson::new(player.scenario()));
+        change(lesson, &mut player)
     }
 
     /// Attaches the lesson to a newly loaded scenario. Progress is kept only if the same lesson is restarting.
@@ -224,9 +240,12 @@ impl RunState {
         if !is_playing || !self.has_questions() || !self.is_story_followed() {
             return;
         }
+
         self.with_lesson_mut(|lesson, player| {
             lesson.enter_next_step(player);
-            if let Some(first_step) = lesson.steps().first().filter(|_| lesson.step_index(player).is_none()) {
+            if let Some(first_step) = lesson.steps().first()
+                && lesson.step_index(player).is_none()
+            {
                 player.seek(first_step.at);
                 self.playback.is_playing.set(false);
             }
@@ -235,7 +254,8 @@ impl RunState {
 
     /// Updates the lesson before a redraw, and pauses if a question is open.
     pub(super) fn sync_story(&self) {
-        if !self.sync_practice() {
+        let is_practicing = self.sync_practice();
+        if !is_practicing {
             self.with_lesson_mut(Lesson::sync);
         }
         if self.is_question_open() {
@@ -245,15 +265,20 @@ impl RunState {
 
     /// Returns the time range that playback should currently repeat.
     pub(super) fn active_loop(&self) -> Option<(Time, Time)> {
-        let (loop_range, player) = (self.loop_range.get(), self.player.borrow());
+        let loop_range = self.loop_range.get();
+        let player = self.player.borrow();
         let mut scenario_loops = player.scenario().loops.iter().map(|loop_range| (loop_range.from, loop_range.to));
         let is_scenario_loop = scenario_loops.clone().any(|range| Some(range) == loop_range);
+
         if self.has_story() {
-            return self.with_lesson(|lesson, _| lesson.active_loop()).or(loop_range.filter(|_| !is_scenario_loop));
+            // The lesson decides when the scenario's loops apply.
+            let user_loop = if is_scenario_loop { None } else { loop_range };
+            return self.with_lesson(|lesson, _| lesson.active_loop()).or(user_loop);
         }
         if !is_scenario_loop {
             return loop_range;
         }
+
         // Use the first of the scenario's loops that has not ended, so that seeking past a loop exits it.
         let next_loop = scenario_loops.find(|(from, to)| from < to && self.story.frame_start.get() < *to);
         self.loop_range.set(next_loop.or(loop_range));
@@ -263,7 +288,10 @@ impl RunState {
     /// Makes the player stop at the story's next note or question, and returns that time. Called before each frame.
     pub(super) fn next_story_stop(&self) -> Option<Time> {
         self.story.frame_start.set(self.player.borrow().now());
-        let pause_after = self.pause_at_notes_after().filter(|_| self.has_story()).unwrap_or(Time(u64::MAX));
+        let pause_after = match self.pause_at_notes_after() {
+            Some(after) if self.has_story() => after,
+            _ => Time::MAX,
+        };
         self.with_lesson_mut(|lesson, player| lesson.arm_next_stop(player, pause_after))
     }
 
@@ -271,29 +299,24 @@ impl RunState {
     /// the story has not begun. Stepped playback and real-time playback keep their pace.
     pub(super) fn story_speedup(&self, is_stepped: bool) -> Option<u64> {
         let speedup = self.with_lesson(Lesson::idle_speedup)?;
-        let mut runs = self.weak_self.upgrade().map(RunHandle).into_iter().chain(self.second());
-        let is_idle = |run: RunHandle| {
-            run.phases(|phases, player| {
-                let outcome = phases.episodes.current(player).map(|episode| episode.outcome());
-                phases.is_idle(player) && outcome != Some(Outcome::RepeatedElections)
-            })
-        };
+        if is_stepped || self.playback.is_real_time.get() {
+            return Some(1);
+        }
+
         let factor = if self.story.is_hurrying.get() { HURRY_FACTOR } else { 1 };
-        Some(match is_stepped || self.playback.is_real_time.get() {
-            true => 1,
-            false if runs.all(is_idle) => speedup * factor,
-            false => factor,
-        })
+        let this_run = self.weak_self.upgrade().map(RunHandle);
+        let are_runs_idle = this_run.into_iter().chain(self.second()).all(|run| run.phases(is_idle));
+        Some(if are_runs_idle { speedup * factor } else { factor })
     }
 
     fn is_question_open(&self) -> bool {
         self.practice.borrow().is_some()
-            || self.has_questions() && matches!(self.features.story_phase(self), Phase::Question(_))
+            || (self.has_questions() && matches!(self.features.story_phase(self), Phase::Question(_)))
     }
 
     /// Whether the page shows a story, even one that the user has left.
     fn has_story(&self) -> bool {
-        self.has_questions() || self.pause_at_notes_after().is_some() && self.player.borrow().steps().len() > 1
+        self.has_questions() || (self.pause_at_notes_after().is_some() && self.player.borrow().steps().len() > 1)
     }
 
     fn is_story_followed(&self) -> bool {
@@ -309,4 +332,10 @@ impl RunState {
     fn has_questions(&self) -> bool {
         !self.player.borrow().scenario().asks.is_empty()
     }
+}
+
+/// Whether playback may rush through the current period. An election storm does not count, even once it has concluded.
+fn is_idle(phases: &Phases, player: &Player) -> bool {
+    let outcome = phases.episodes.current(player).map(|episode| episode.outcome());
+    phases.is_idle(player) && outcome != Some(Outcome::RepeatedElections)
 }

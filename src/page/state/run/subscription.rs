@@ -46,8 +46,13 @@ impl RunState {
         let recipients: Vec<Subscription> = recipients.filter_map(|(_, callback)| callback.upgrade()).collect();
         // Release the borrow first, because a callback may add a subscriber.
         drop(subscribers);
-        recipients.iter().for_each(|callback| callback());
-        self.second().iter().for_each(|second| second.0.notify(rate));
+
+        for callback in &recipients {
+            callback();
+        }
+        if let Some(second) = self.second() {
+            second.0.notify(rate);
+        }
     }
 }
 
@@ -63,25 +68,27 @@ where
 
 /// Like [`use_run`], but runs the selector at the given rate.
 #[hook]
-pub fn use_run_at<T, F>(pace: UpdateRate, run: &RunHandle, select: F) -> T
+pub fn use_run_at<T, F>(rate: UpdateRate, run: &RunHandle, select: F) -> T
 where
     F: Fn(&RunHandle) -> T + 'static,
     T: Clone + PartialEq + 'static,
 {
     let value = select(run);
-    let (handle, rendered_value) = (run.clone(), value.clone());
-    use_render_when(pace, run, Box::new(move || select(&handle) != rendered_value));
+    let handle = run.clone();
+    let rendered_value = value.clone();
+    use_render_when(rate, run, Box::new(move || select(&handle) != rendered_value));
     value
 }
 
 /// The part of [`use_run_at`] that is not generic, so that it is compiled only once.
 #[hook]
-fn use_render_when(pace: UpdateRate, run: &RunHandle, is_outdated: Box<dyn Fn() -> bool>) {
+fn use_render_when(rate: UpdateRate, run: &RunHandle, is_outdated: Box<dyn Fn() -> bool>) {
     let rerender = use_force_update();
     let latest_predicate = use_mut_ref(|| None);
     latest_predicate.replace(Some(is_outdated));
+
     // Subscribe to the first run: it drives both runs, and keeps notifying after a comparison has ended.
-    use_effect_with((pace, run.first()), move |(rate, run)| {
+    use_effect_with((rate, run.first()), move |(rate, run)| {
         let render_if_outdated = move || {
             if latest_predicate.borrow().as_ref().is_some_and(|is_outdated| is_outdated()) {
                 rerender.force_update();
