@@ -1,5 +1,8 @@
 //! Keeps the focus inside the page, so that keyboard shortcuts keep working.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, ShadowRoot, window};
 use yew::prelude::*;
@@ -28,14 +31,18 @@ struct FocusedControl {
 
 impl FocusedControl {
     fn new(element: Element) -> Self {
+        let is_keyboard_focus = element.matches(":focus-visible").unwrap_or_default();
         // Use a fallback only for keyboard focus. After a mouse click, Space should toggle playback, not press another
         // button.
-        let is_keyboard_focus = element.matches(":focus-visible").unwrap_or_default();
-        let fallback_rule = FOCUS_FALLBACKS
-            .iter()
-            .find(|(container, _)| is_keyboard_focus && matches!(element.closest(container), Ok(Some(_))));
-        Self { fallback_selector: fallback_rule.map(|(_, selector)| *selector), element, is_keyboard_focus }
+        let fallback_selector = if is_keyboard_focus { fallback_for(&element) } else { None };
+        Self { element, is_keyboard_focus, fallback_selector }
     }
+}
+
+fn fallback_for(element: &Element) -> Option<&'static str> {
+    let (_, selector) =
+        FOCUS_FALLBACKS.iter().find(|(container, _)| matches!(element.closest(container), Ok(Some(_))))?;
+    Some(selector)
 }
 
 /// Moves the focus to a fallback control, or else to `root`, when the focused control is removed, disabled or hidden.
@@ -50,11 +57,12 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
     // Track the focused control on `focusin`, because Firefox and Safari fire no `focusout` for a removed element.
     let focused_control = use_mut_ref(|| None::<FocusedControl>);
     {
-        let (root, focused_control) = (root.clone(), focused_control.clone());
+        let root = root.clone();
+        let focused_control = focused_control.clone();
         use_effect(move || {
             let last_focused = focused_control.borrow().clone();
-            if let Some(last_focused) =
-                last_focused.filter(|last_focused| is_removed_or_disabled(&last_focused.element))
+            if let Some(last_focused) = last_focused
+                && is_removed_or_disabled(&last_focused.element)
             {
                 restore_focus(&root, last_focused.fallback_selector);
             }
@@ -62,14 +70,18 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
     }
     {
         // Check visibility only when `layout` changes: the check forces a reflow, which is too slow for every render.
-        let (root, focused_control) = (root.clone(), focused_control.clone());
+        let root = root.clone();
+        let focused_control = focused_control.clone();
         use_effect_with(layout, move |_| {
             let element = focused_control.borrow().clone().map(|last_focused| last_focused.element);
-            if element.as_ref().is_some_and(is_hidden) {
-                root.cast::<HtmlElement>().map(|root| root.focus());
+            if element.as_ref().is_some_and(is_hidden)
+                && let Some(root) = root.cast::<HtmlElement>()
+            {
+                let _ = root.focus();
             }
         });
     }
+
     let is_keyboard_focus = {
         let focused_control = focused_control.clone();
         Callback::from(move |()| focused_control.borrow().as_ref().is_none_or(|control| control.is_keyboard_focus))
@@ -80,20 +92,28 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
             *focused_control.borrow_mut() = event.target_dyn_into().map(FocusedControl::new)
         })
     };
-    let root = root.clone();
-    let onfocusout = Callback::from(move |event: FocusEvent| {
-        let Some(element) = event.target_dyn_into::<Element>() else { return };
-        let (root, focused_control, is_focus_lost) =
-            (root.clone(), focused_control.clone(), event.related_target().is_none());
-        // Defer the check, because Chromium fires `focusout` just before it removes the element.
-        wasm_bindgen_futures::spawn_local(async move {
-            let last_focused = focused_control.borrow_mut().take_if(|entry| entry.element == element);
-            if is_focus_lost && (is_removed_or_disabled(&element) || is_hidden(&element)) {
-                restore_focus(&root, last_focused.and_then(|last_focused| last_focused.fallback_selector));
-            }
-        });
-    });
+    let onfocusout = {
+        let root = root.clone();
+        Callback::from(move |event| on_focus_out(&event, root.clone(), focused_control.clone()))
+    };
     (onfocusin, onfocusout, is_keyboard_focus)
+}
+
+fn on_focus_out(event: &FocusEvent, root: NodeRef, focused_control: Rc<RefCell<Option<FocusedControl>>>) {
+    let Some(element) = event.target_dyn_into::<Element>() else { return };
+    let is_focus_lost = event.related_target().is_none();
+
+    // Defer the check, because Chromium fires `focusout` just before it removes the element.
+    wasm_bindgen_futures::spawn_local(async move {
+        let last_focused = focused_control.borrow_mut().take_if(|control| control.element == element);
+        if is_focus_lost && !is_usable(&element) {
+            restore_focus(&root, last_focused.and_then(|last_focused| last_focused.fallback_selector));
+        }
+    });
+}
+
+fn is_usable(element: &Element) -> bool {
+    !is_removed_or_disabled(element) && !is_hidden(element)
 }
 
 fn is_removed_or_disabled(element: &Element) -> bool {
@@ -113,6 +133,7 @@ fn restore_focus(root: &NodeRef, fallback_selector: Option<&str>) {
     let active_element = root.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|shadow| shadow.active_element());
     if active_element.as_ref().is_none_or(is_removed_or_disabled) {
         let fallback = fallback_selector.and_then(|selector| root.query_selector(selector).ok()?);
-        focus(fallback.filter(|element| !is_removed_or_disabled(element) && !is_hidden(element)).or(Some(root.into())));
+        let target = fallback.filter(is_usable).unwrap_or(root.into());
+        focus(Some(target));
     }
 }

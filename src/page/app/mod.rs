@@ -2,6 +2,7 @@
 //! layout.
 
 mod focus;
+mod layout;
 mod transfer;
 
 use std::cell::OnceCell;
@@ -34,10 +35,11 @@ use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, verdict};
 
 use super::phases::{EpisodeRow, PhaseButtons, PhaseSentence};
-use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
+use super::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
 use super::story::{self, Course, PracticeView, PresenterText, Story};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
+use layout::{CaptionPlace, ColumnContent, Layout};
 
 /// Must match the style sheet.
 const MAX_PHONE_WIDTH_PX: i32 = 639;
@@ -69,65 +71,6 @@ pub struct AppProps {
     pub initial_state: Rc<InitialState>,
 }
 
-/// The content of the text column, which determines the layout.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum ColumnContent {
-    /// Only the panels (Why, Inspect, Log and so on).
-    Sandbox,
-    /// A story or lesson above the panels.
-    Story,
-    /// Practice, which has the layout of a story, but no panels or tools.
-    Practice,
-    /// A banner that names the fix being simulated, above the panels.
-    Simulation,
-    /// The list of stories and lessons.
-    LessonList,
-    /// The Troubleshoot view, before any cluster data has been loaded.
-    Symptoms,
-    /// The Troubleshoot view, with the diagnosis of a loaded cluster.
-    Report,
-}
-
-impl ColumnContent {
-    fn from_page(page: &PageHandle) -> Self {
-        match page.view {
-            View::Lessons => Self::LessonList,
-            View::Troubleshoot if page.case.has_cluster() => Self::Report,
-            View::Troubleshoot => Self::Symptoms,
-            View::Run if page.run.is_practicing() => Self::Practice,
-            View::Run if page.run.story().is_shown() => Self::Story,
-            View::Run if troubleshoot::is_simulating(page) => Self::Simulation,
-            View::Run => Self::Sandbox,
-        }
-    }
-
-    const fn attribute_value(self) -> &'static str {
-        match self {
-            Self::Sandbox => "sandbox",
-            Self::Story | Self::Practice => "story",
-            Self::Simulation => "simulation",
-            Self::LessonList => "learn",
-            Self::Symptoms => "symptoms",
-            Self::Report => "report",
-        }
-    }
-
-    fn view(self, page: &PageHandle, standalone: bool) -> Html {
-        match self {
-            Self::Sandbox => Html::default(),
-            Self::Story => html! { <Story /> },
-            Self::Practice => html! { <PracticeView /> },
-            Self::Simulation => html! { <SimulationBanner /> },
-            Self::LessonList => {
-                let page_url = move |url: PageUrl| share::page_url(standalone, &url);
-                let on_home = page.callback(|page, ()| go_home(page));
-                html! { <div key="learn" class="column"><Course {page_url} {on_home} /></div> }
-            }
-            Self::Symptoms | Self::Report => html! { <div key="case" class="column"><Troubleshoot /></div> },
-        }
-    }
-}
-
 #[component]
 pub fn App(props: &AppProps) -> Html {
     let initial = &props.initial_state;
@@ -135,34 +78,19 @@ pub fn App(props: &AppProps) -> Html {
     let ui = use_reducer(|| initial.ui.clone());
     initial.dispatcher.get_or_init(|| ui.dispatcher());
     let page = PageHandle::new(&initial.run, &ui);
-    let (run, story, shown_parts) = (&page.run, page.run.story(), &page.parts);
-    let (root, clock) = (use_node_ref(), use_node_ref());
+    let run = &page.run;
+    let root = use_node_ref();
+    let clock = use_node_ref();
     let (revision, _) = use_run(run, |run| (run.revision(), run.export_progress()));
-    let load_count = revision.loads;
-    let column = ColumnContent::from_page(&page);
-    let in_practice = column == ColumnContent::Practice;
-    let (is_run_view, in_story, is_question_open) =
-        (page.view == View::Run, in_practice || column == ColumnContent::Story, story.is_question_open());
-    let has_panels = is_run_view && panels::available_panels(&page).next().is_some();
-    let shows_editor = is_run_view && page.tab == EDITOR_TAB;
-    let has_duration = run.recording().is_none_or(|recording| recording.has_duration());
-    let has_cluster = !matches!(column, ColumnContent::LessonList | ColumnContent::Symptoms);
-    let has_time_bar = (shown_parts.has(Panel::Transport) || shown_parts.has(Panel::Timeline))
-        && has_cluster
-        && has_duration
-        && !in_practice;
-
-    let hides_controls = in_practice || story::hides_controls(&page);
-    let has_transport = has_time_bar && shown_parts.has(Panel::Transport) && !hides_controls;
-    let shows_panels =
-        has_panels && !hides_controls && !is_question_open && (!page.is_presenting || page.has_presenter_panel);
+    let layout = Layout::from_page(&page);
+    let Layout { column, in_story, is_question_open, shows_panels, .. } = layout;
 
     use_playback(initial, &root);
-    let (second_page, inspected_page) = (page.for_second_run(), page.for_inspected_run());
+    let second_page = page.for_second_run();
+    let inspected_page = page.for_inspected_run();
     let second_ring = comparison::use_second_ring(second_page.as_ref(), &initial.ring);
     comparison::use_comparison_height(&root, &page);
-    let inspected_ring = second_ring.as_ref().filter(|_| inspected_page.run.is_second()).unwrap_or(&initial.ring);
-    use_clock(run, page.lang, &clock, has_transport);
+    use_clock(run, page.lang, &clock, layout.has_transport);
     troubleshoot::use_case(&page, standalone);
     use_editor(&page);
     use_history(&page, standalone, initial.is_restored);
@@ -171,127 +99,93 @@ pub fn App(props: &AppProps) -> Html {
         &root,
         (column, is_question_open, page.is_presenting, page.open_sheet_name(), page.is_screen_blank),
     );
-    let onkeydown = page.callback(move |page, event| keyboard::on_key(page, event, is_keyboard_focus.emit(())));
     use_scroll_on_open(&root, ".tools", page.shows_all_tools);
     use_scroll_on_open(&root, ".time-menu", page.shows_time_controls);
     use_scroll_on_open(&root, ".stops", page.shows_breakpoints);
     // Scroll only on the standalone page. An embedded element that starts with one of these panels open would otherwise
     // scroll its host page.
-    use_scroll_on_open(&root, ".body", standalone && (panels::shows_tall_panel(&page) || shows_editor));
+    use_scroll_on_open(&root, ".body", standalone && (panels::shows_tall_panel(&page) || layout.shows_editor));
     let is_phone = use_is_phone(&root);
-    let initial_load_count = *use_memo((), |()| load_count);
-    let last_run = initial.last_run.clone().filter(|_| load_count == initial_load_count && in_story);
+    let initial_load_count = *use_memo((), |()| revision.loads);
 
-    // Detect theme changes through the background's CSS transition, because no other event reports a change of colors.
-    let ontransitionend = page.callback(|page, event: TransitionEvent| {
-        let target = event.target_dyn_into::<Element>();
-        if target.is_some_and(|target| target.matches(".monscope").unwrap_or_default()) {
-            page.dispatch(Change::ColorsChanged);
-        }
-    });
-    let verdict = verdict::current(&page);
-    let headline = [verdict.headline.text(), verdict.count.text()].concat();
-    let has_notes = is_run_view && !in_story && run.with_player(|player| !player.scenario().notes.is_empty());
+    let offers_last_run = in_story && revision.loads == initial_load_count;
+    let last_run = if offers_last_run { initial.last_run.clone() } else { None };
+    let inspected_ring = match &second_ring {
+        Some(second_ring) if inspected_page.run.is_second() => second_ring,
+        _ => &initial.ring,
+    };
 
-    let layout = match (shown_parts.has(Panel::Stage), has_panels || !is_run_view) {
-        (true, true) => "both",
-        (true, false) => "stage",
-        _ => "panels",
+    let headline = headline(&page);
+    let areas = Areas {
+        page: &page,
+        second_page: second_page.as_ref(),
+        layout,
+        caption_place: layout.caption_place(&page, second_page.is_some(), is_phone),
     };
-    let uses_phase_axis = has_phase_axis(&page);
-    // A comparison has no caption, because it would apply to only one of the runs.
-    let mut caption = (is_run_view && second_page.is_none() && !story.is_followed() && !in_practice)
-        .then(|| html! { <PhaseSentence run={run.clone()} lang={page.lang} /> });
-    // On a phone, the tools would otherwise separate the caption from the cluster.
-    let stage_caption =
-        caption.take_if(|_| is_phone && shown_parts.has_all() && !story.is_task_open() && !page.is_presenting);
-    let story_state = match story.is_followed() || story.is_task_open() {
-        _ if in_practice => "practice",
-        true => "told",
-        false => "left",
-    };
+
+    let main_areas = layout.main_areas(&page);
+    let story_state = layout.story_state(&page);
+    let shows_presenter_text =
+        page.is_presenting && main_areas == "both" && layout.is_run_view && story_state == "left";
+    let has_rules_off = run.with_player(|player| !player.scenario().rules_off.is_empty());
     let has_conflict =
         comparison::conflict(&page).is_some() || second_page.as_ref().and_then(comparison::conflict).is_some();
-    let bool_attr = |is_set: bool| is_set.then_some("");
+
+    let onkeydown = page.callback(move |page, event| keyboard::on_key(page, event, is_keyboard_focus.emit(())));
+
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
-            ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.attribute_value()}
+            ref={root}
+            data-theme={page.theme_name()}
+            data-layout={main_areas}
+            data-column={column.attribute_value()}
             data-view={page.view.mode().map_or("run", Mode::name)}
             data-story={in_story.then_some(story_state)}
-            data-compares={bool_attr(second_page.is_some())} data-course={bool_attr(story.has_questions())}
-            data-rules-off={bool_attr(page.run.with_player(|player| !player.scenario().rules_off.is_empty()))}
-            data-asks={bool_attr(is_question_open)} data-conflict={bool_attr(has_conflict)}
-            data-bar={bool_attr(shown_parts.has_top_bar())}
-            data-guided={bool_attr(hides_controls)}
-            data-drawer={(in_story && shows_panels).then(|| if panels::is_expanded(&page) { "open" } else { "closed" })}
-            data-panel={shows_panels.then_some(page.tab)} data-editor={bool_attr(shows_editor)}
-            data-over={page.open_sheet_name()} data-armed={bool_attr(page.tool != Tool::Select)}
+            data-compares={bool_attr(second_page.is_some())}
+            data-course={bool_attr(run.story().has_questions())}
+            data-rules-off={bool_attr(has_rules_off)}
+            data-asks={bool_attr(is_question_open)}
+            data-conflict={bool_attr(has_conflict)}
+            data-bar={bool_attr(page.parts.has_top_bar())}
+            data-guided={bool_attr(layout.hides_controls)}
+            data-drawer={layout.drawer_state(&page)}
+            data-panel={shows_panels.then_some(page.tab)}
+            data-editor={bool_attr(layout.shows_editor)}
+            data-over={page.open_sheet_name()}
+            data-armed={bool_attr(page.tool != Tool::Select)}
             data-blank={bool_attr(page.is_screen_blank)}
             data-presents={page.is_presenting.then_some(if page.has_presenter_panel { "panel" } else { "" })}
-            data-time={if shown_parts.has(Panel::Timeline) { "strip" } else { "row" }}
-            {ontransitionend} {onfocusin} {onfocusout} {onkeydown} onclick={page.callback(close_menu_on_click)}
-            ondragover={page.callback(transfer::on_drag_over)} ondragleave={page.callback(transfer::on_drag_leave)}
+            data-time={if page.parts.has(Panel::Timeline) { "strip" } else { "row" }}
+            ontransitionend={page.callback(on_transition_end)}
+            {onfocusin} {onfocusout} {onkeydown}
+            onclick={page.callback(close_menu_on_click)}
+            ondragover={page.callback(transfer::on_drag_over)}
+            ondragleave={page.callback(transfer::on_drag_leave)}
             ondrop={page.callback(transfer::on_drop)}>
-            if shown_parts.has_top_bar() {
+            if page.parts.has_top_bar() {
                 <TopBar {standalone} {in_story} {last_run} />
             }
-            <>{ column.view(&page, standalone) }</>
-            if shown_parts.has(Panel::Stage) {
-                <div class={classes!("stage", (!shown_parts.has_all()).then_some("beside"))} part="stage">
-                    if let Some(second) = &second_page {
-                        { comparison::difference_view(&page, second, has_notes) }
-                        { comparison::run_heading(&page) }
-                    } else {
-                        { verdict::view_with_note(&page, has_notes) }
-                    }
-                    { render_stage(&page, &initial.ring) }
-                    if let Some((second, ring)) = second_page.as_ref().zip(second_ring.as_ref()) {
-                        { comparison::run_heading(second) }
-                        { with_page_context(second, render_stage(second, ring)) }
-                    }
-                    { stage_caption.unwrap_or_default() }
-                    if column == ColumnContent::Sandbox && !run.is_playing() && run.now() == Time::ZERO {
-                        { render_start_button(&page) }
-                    }
-                    { share::standalone_link(&page) }
-                </div>
+            <>{ render_column(&page, column, standalone) }</>
+            if page.parts.has(Panel::Stage) {
+                { areas.render_stages(&initial.ring, second_ring.as_ref()) }
             }
             { notifications::view(&page) }
-            if shown_parts.has_all() && is_run_view && !hides_controls {
+            if page.parts.has_all() && layout.is_run_view && !layout.hides_controls {
                 <Toolbar {in_story} />
             }
-            if has_time_bar {
-                <div class={classes!("time", uses_phase_axis.then_some("by-phase"), (!has_panels).then_some("alone"))}
-                    part="time">
-                    if has_transport {
-                        <Transport {clock} {caption} state={playback_status(run, page.lang)} />
-                    }
-                    if page.shows_breakpoints && is_run_view && !hides_controls {
-                        { breakpoints::view(&page) }
-                    }
-                    // A story has its own steps.
-                    if has_episode_row(&page) && !story.is_followed() && !story.is_task_open() {
-                        <EpisodeRow />
-                    }
-                    if uses_phase_axis {
-                        <PhaseButtons run={run.clone()} lang={page.lang} />
-                    }
-                    <Timeline {headline} />
-                    if let Some(second) = &second_page {
-                        { with_page_context(second, render_second_timeline(second)) }
-                    }
-                </div>
+            if layout.has_time_bar {
+                { areas.render_time_bar(clock, headline) }
             }
             // The panels come after the playback controls, so that Tab reaches Pause before their many links.
             if shows_panels {
                 { with_page_context(&inspected_page, html! { <Panels {in_story} /> }) }
-            } else if page.is_presenting && layout == "both" && is_run_view && story_state == "left" {
+            } else if shows_presenter_text {
                 <PresenterText />
             }
             // Keep this permanent element after the panels. Yew panics if it inserts them before an empty component
             // while it removes what follows that component, such as a menu.
             <LiveRegion waits_for_focus={initial.autoplay && !standalone} />
-            if shown_parts.has_top_bar() {
+            if page.parts.has_top_bar() {
                 <SettingsView />
             }
             <Experiments />
@@ -309,9 +203,110 @@ pub fn App(props: &AppProps) -> Html {
     with_page_context(&page, content)
 }
 
+/// What the stage area and the time bar need for one render.
+struct Areas<'a> {
+    page: &'a PageHandle,
+    /// The page of the second run, during a comparison.
+    second_page: Option<&'a PageHandle>,
+    layout: Layout,
+    caption_place: Option<CaptionPlace>,
+}
+
+impl Areas<'_> {
+    /// Renders the cluster under its heading. A comparison has one for each run.
+    fn render_stages(&self, ring: &Ring, second_ring: Option<&Ring>) -> Html {
+        let Self { page, second_page, layout, .. } = *self;
+        let run = &page.run;
+        let has_notes =
+            layout.is_run_view && !layout.in_story && run.with_player(|player| !player.scenario().notes.is_empty());
+        let awaits_start = layout.column == ColumnContent::Sandbox && !run.is_playing() && run.now() == Time::ZERO;
+
+        html! {
+            <div class={classes!("stage", (!page.parts.has_all()).then_some("beside"))} part="stage">
+                if let Some(second) = second_page {
+                    { comparison::difference_view(page, second, has_notes) }
+                    { comparison::run_heading(page) }
+                } else {
+                    { verdict::view_with_note(page, has_notes) }
+                }
+                { render_stage(page, ring) }
+                if let Some((second, ring)) = second_page.zip(second_ring) {
+                    { comparison::run_heading(second) }
+                    { with_page_context(second, render_stage(second, ring)) }
+                }
+                { self.render_caption(CaptionPlace::Stage).unwrap_or_default() }
+                if awaits_start {
+                    { render_start_button(page) }
+                }
+                { share::standalone_link(page) }
+            </div>
+        }
+    }
+
+    /// Renders the playback controls and the timelines.
+    fn render_time_bar(&self, clock: NodeRef, headline: String) -> Html {
+        let Self { page, second_page, layout, .. } = *self;
+        let run = &page.run;
+        let uses_phase_axis = has_phase_axis(page);
+        let caption = self.render_caption(CaptionPlace::Transport);
+        // A story has its own steps.
+        let shows_episodes = has_episode_row(page) && !run.story().is_followed() && !run.story().is_task_open();
+        let class = classes!("time", uses_phase_axis.then_some("by-phase"), (!layout.has_panels).then_some("alone"));
+
+        html! {
+            <div {class} part="time">
+                if layout.has_transport {
+                    <Transport {clock} {caption} state={playback_status(run, page.lang)} />
+                }
+                if page.shows_breakpoints && layout.is_run_view && !layout.hides_controls {
+                    { breakpoints::view(page) }
+                }
+                if shows_episodes {
+                    <EpisodeRow />
+                }
+                if uses_phase_axis {
+                    <PhaseButtons run={run.clone()} lang={page.lang} />
+                }
+                <Timeline {headline} />
+                if let Some(second) = second_page {
+                    { with_page_context(second, render_second_timeline(second)) }
+                }
+            </div>
+        }
+    }
+
+    /// Renders the caption, if it belongs at `place`.
+    fn render_caption(&self, place: CaptionPlace) -> Option<Html> {
+        let page = self.page;
+        (self.caption_place == Some(place)).then(|| html! { <PhaseSentence run={page.run.clone()} lang={page.lang} /> })
+    }
+}
+
+/// Returns the value of an attribute that is either empty or absent.
+fn bool_attr(is_set: bool) -> Option<&'static str> {
+    is_set.then_some("")
+}
+
 /// Provides `page` as the yew context for `content`, which determines the run that its components show.
 fn with_page_context(page: &PageHandle, content: Html) -> Html {
     html! { <ContextProvider<PageHandle> context={page.clone()}>{ content }</ContextProvider<PageHandle>> }
+}
+
+fn render_column(page: &PageHandle, column: ColumnContent, standalone: bool) -> Html {
+    match column {
+        ColumnContent::Sandbox => Html::default(),
+        ColumnContent::Story => html! { <Story /> },
+        ColumnContent::Practice => html! { <PracticeView /> },
+        ColumnContent::Simulation => html! { <SimulationBanner /> },
+        ColumnContent::LessonList => {
+            let page_url = move |url: PageUrl| share::page_url(standalone, &url);
+            let on_home = page.callback(|page, ()| go_home(page));
+            html! { <div key="learn" class="column"><Course {page_url} {on_home} /></div> }
+        }
+        ColumnContent::Symptoms | ColumnContent::Report => {
+            html! { <div key="case" class="column"><Troubleshoot /></div> }
+        }
+    }
 }
 
 fn render_stage(page: &PageHandle, ring: &Ring) -> Html {
@@ -322,30 +317,54 @@ fn render_stage(page: &PageHandle, ring: &Ring) -> Html {
 }
 
 fn render_second_timeline(page: &PageHandle) -> Html {
+    html! { <Timeline headline={headline(page)} /> }
+}
+
+fn headline(page: &PageHandle) -> String {
     let verdict = verdict::current(page);
-    html! { <Timeline headline={[verdict.headline.text(), verdict.count.text()].concat()} /> }
+    [verdict.headline.text(), verdict.count.text()].concat()
+}
+
+/// Detects theme changes through the background's CSS transition, because no other event reports a change of colors.
+fn on_transition_end(page: &PageHandle, event: TransitionEvent) {
+    let target = event.target_dyn_into::<Element>();
+    if target.is_some_and(|target| target.matches(".monscope").unwrap_or_default()) {
+        page.dispatch(Change::ColorsChanged);
+    }
 }
 
 fn on_monitor(page: &PageHandle, mon: MonId) {
     match page.view {
         View::Troubleshoot => page.dispatch(Change::Select(Some(mon))),
-        View::Run if page.run.is_recorded() => page.notify(false, page.lang.plain(Phrase::RealReadOnly)),
         View::Lessons => {}
-        View::Run if page.run.story().is_question_open() && page.tool == Tool::Select => {
-            story::answer_with_monitor(&PageHandle::new(&page.run.first(), &page.ui), mon);
-        }
-        View::Run if page.apply_to_monitor(page.tool, mon) => {}
-        View::Run => page.dispatch(Change::OpenMenu(Menu::Monitor(mon))),
+        View::Run => on_monitor_in_run(page, mon),
+    }
+}
+
+fn on_monitor_in_run(page: &PageHandle, mon: MonId) {
+    if page.run.is_recorded() {
+        page.notify(false, page.lang.plain(Phrase::RealReadOnly));
+        return;
+    }
+    if page.run.story().is_question_open() && page.tool == Tool::Select {
+        story::answer_with_monitor(&PageHandle::new(&page.run.first(), &page.ui), mon);
+        return;
+    }
+
+    let was_applied = page.apply_to_monitor(page.tool, mon);
+    if !was_applied {
+        page.dispatch(Change::OpenMenu(Menu::Monitor(mon)));
     }
 }
 
 fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
-    match page.tool {
-        Tool::Cut if page.cut(a, b) => {}
-        Tool::Select | Tool::Cut if page.view == View::Run && !page.run.story().is_question_open() => {
-            page.dispatch(Change::OpenMenu(Menu::Link(a, b, Some((x, y)))));
-        }
-        _ => {}
+    let was_applied = match page.tool {
+        Tool::Cut => page.cut(a, b),
+        Tool::Select => false,
+        _ => return,
+    };
+    if !was_applied && page.view == View::Run && !page.run.story().is_question_open() {
+        page.dispatch(Change::OpenMenu(Menu::Link(a, b, Some((x, y)))));
     }
 }
 
@@ -363,7 +382,9 @@ fn render_start_button(page: &PageHandle) -> Html {
 #[hook]
 fn use_scroll_on_open(root: &NodeRef, selector: &'static str, is_open: bool) {
     use_element(root, is_open, move |root: Element| {
-        root.query_selector(selector).ok().flatten().iter().filter(|_| is_open).for_each(scroll_into_view);
+        if is_open && let Ok(Some(element)) = root.query_selector(selector) {
+            scroll_into_view(&element);
+        }
     });
 }
 
@@ -381,9 +402,12 @@ fn use_is_phone(root: &NodeRef) -> bool {
 /// Starts playback, and suspends it while the page is off screen.
 #[hook]
 fn use_playback(initial: &InitialState, root: &NodeRef) {
-    let (run, root) = (initial.run.clone(), root.clone());
+    let run = initial.run.clone();
+    let root = root.clone();
+    let autoplay = initial.autoplay;
     // Do not take the focus in the lesson list, which focuses its own search field.
-    let (autoplay, takes_focus) = (initial.autoplay, initial.standalone && initial.ui.view != View::Lessons);
+    let takes_focus = initial.standalone && initial.ui.view != View::Lessons;
+
     use_effect_with((), move |()| {
         if takes_focus && let Some(root) = root.cast::<HtmlElement>() {
             // Make keyboard shortcuts work without an initial click.
@@ -392,6 +416,7 @@ fn use_playback(initial: &InitialState, root: &NodeRef) {
         if autoplay && !prefers_reduced_motion() {
             run.set_playing(true);
         }
+
         let observed_run = run.clone();
         let observer = root
             .cast::<Element>()

@@ -35,20 +35,24 @@ pub fn on_drop(page: &PageHandle, event: DragEvent) {
 pub fn use_paste(page: &PageHandle, root: &NodeRef, standalone: bool) {
     let page = page.clone();
     use_element(root, (), move |root: Element| {
+        let document = root.owner_document()?;
         let options = EventListenerOptions::enable_prevent_default();
-        Some(EventListener::new_with_options(&root.owner_document()?.into(), "paste", options, move |event| {
-            let Some(clipboard_data) = event.dyn_ref::<ClipboardEvent>().and_then(ClipboardEvent::clipboard_data)
-            else {
-                return;
-            };
-            let has_descendant = |selector| root.query_selector(selector).is_ok_and(|element| element.is_some());
-            let has_files = clipboard_data.files().is_some_and(|files| files.length() > 0);
-            let is_typing = has_descendant("textarea:focus, input:is([type=text], [type=search]):focus") && !has_files;
-            let accepts_paste = standalone || root.matches(":focus-within").unwrap_or_default();
-            if accepts_paste && !is_typing && !has_descendant("dialog[open]") && !event.default_prevented() {
-                event.prevent_default();
-                troubleshoot::open_transfer(&page, &clipboard_data);
-            }
-        }))
+        let listener = move |event: &Event| on_paste(&page, event, &root, standalone);
+        Some(EventListener::new_with_options(&document, "paste", options, listener))
     });
+}
+
+fn on_paste(page: &PageHandle, event: &Event, root: &Element, standalone: bool) {
+    let Some(clipboard_data) = event.dyn_ref::<ClipboardEvent>().and_then(ClipboardEvent::clipboard_data) else {
+        return;
+    };
+
+    let has_descendant = |selector| root.query_selector(selector).is_ok_and(|element| element.is_some());
+    let has_files = clipboard_data.files().is_some_and(|files| files.length() > 0);
+    let is_typing = has_descendant("textarea:focus, input:is([type=text], [type=search]):focus") && !has_files;
+    let accepts_paste = standalone || root.matches(":focus-within").unwrap_or_default();
+    if accepts_paste && !is_typing && !has_descendant("dialog[open]") && !event.default_prevented() {
+        event.prevent_default();
+        troubleshoot::open_transfer(page, &clipboard_data);
+    }
 }

@@ -1,0 +1,153 @@
+//! Decides which areas of the page are shown.
+
+use monscope_core::scenario::links::page_options::Panel;
+
+use crate::page::state::{EDITOR_TAB, PageHandle, View};
+use crate::page::{panels, story, troubleshoot};
+
+/// The content of the text column, which determines the layout.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ColumnContent {
+    /// Only the panels (Why, Inspect, Log and so on).
+    Sandbox,
+    /// A story or lesson above the panels.
+    Story,
+    /// Practice, which has the layout of a story, but no panels or tools.
+    Practice,
+    /// A banner that names the fix being simulated, above the panels.
+    Simulation,
+    /// The list of stories and lessons.
+    LessonList,
+    /// The Troubleshoot view, before any cluster data has been loaded.
+    Symptoms,
+    /// The Troubleshoot view, with the diagnosis of a loaded cluster.
+    Report,
+}
+
+impl ColumnContent {
+    fn from_page(page: &PageHandle) -> Self {
+        match page.view {
+            View::Lessons => Self::LessonList,
+            View::Troubleshoot if page.case.has_cluster() => Self::Report,
+            View::Troubleshoot => Self::Symptoms,
+            View::Run if page.run.is_practicing() => Self::Practice,
+            View::Run if page.run.story().is_shown() => Self::Story,
+            View::Run if troubleshoot::is_simulating(page) => Self::Simulation,
+            View::Run => Self::Sandbox,
+        }
+    }
+
+    pub(super) const fn attribute_value(self) -> &'static str {
+        match self {
+            Self::Sandbox => "sandbox",
+            Self::Story | Self::Practice => "story",
+            Self::Simulation => "simulation",
+            Self::LessonList => "learn",
+            Self::Symptoms => "symptoms",
+            Self::Report => "report",
+        }
+    }
+}
+
+/// Where the sentence about the current phase is shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum CaptionPlace {
+    Stage,
+    Transport,
+}
+
+/// The areas that the page shows in one render.
+#[derive(Clone, Copy)]
+pub(super) struct Layout {
+    pub column: ColumnContent,
+    pub is_run_view: bool,
+    /// Whether the column shows a story, a lesson or Practice.
+    pub in_story: bool,
+    pub is_question_open: bool,
+    /// Whether this is the run view and any panel is available, even if the panels are hidden now.
+    pub has_panels: bool,
+    pub shows_panels: bool,
+    pub shows_editor: bool,
+    /// Whether there is an area for the playback controls and the timeline.
+    pub has_time_bar: bool,
+    /// Whether the playback controls are shown.
+    pub has_transport: bool,
+    /// Whether a lesson or Practice hides the tools, the panels and the playback controls.
+    pub hides_controls: bool,
+}
+
+impl Layout {
+    pub(super) fn from_page(page: &PageHandle) -> Self {
+        let column = ColumnContent::from_page(page);
+        let in_practice = column == ColumnContent::Practice;
+        let is_run_view = page.view == View::Run;
+        let is_question_open = page.run.story().is_question_open();
+        let has_panels = is_run_view && panels::available_panels(page).next().is_some();
+        let hides_controls = in_practice || story::hides_controls(page);
+
+        let is_time_bar_requested = page.parts.has(Panel::Transport) || page.parts.has(Panel::Timeline);
+        let has_cluster = !matches!(column, ColumnContent::LessonList | ColumnContent::Symptoms);
+        let has_duration = page.run.recording().is_none_or(|recording| recording.has_duration());
+        let has_time_bar = is_time_bar_requested && has_cluster && has_duration && !in_practice;
+
+        let presenter_hides_panels = page.is_presenting && !page.has_presenter_panel;
+        Self {
+            column,
+            is_run_view,
+            in_story: in_practice || column == ColumnContent::Story,
+            is_question_open,
+            has_panels,
+            shows_panels: has_panels && !hides_controls && !is_question_open && !presenter_hides_panels,
+            shows_editor: is_run_view && page.tab == EDITOR_TAB,
+            has_time_bar,
+            has_transport: has_time_bar && page.parts.has(Panel::Transport) && !hides_controls,
+            hides_controls,
+        }
+    }
+
+    /// Returns the value of `data-layout`: whether the page has the stage, a column of text, or both.
+    pub(super) fn main_areas(self, page: &PageHandle) -> &'static str {
+        let has_text_column = self.has_panels || !self.is_run_view;
+        match (page.parts.has(Panel::Stage), has_text_column) {
+            (true, true) => "both",
+            (true, false) => "stage",
+            (false, _) => "panels",
+        }
+    }
+
+    /// Returns the value of `data-story`. It is `left` if the run follows no story.
+    pub(super) fn story_state(self, page: &PageHandle) -> &'static str {
+        let story = page.run.story();
+        if self.column == ColumnContent::Practice {
+            "practice"
+        } else if story.is_followed() || story.is_task_open() {
+            "told"
+        } else {
+            "left"
+        }
+    }
+
+    /// Returns the value of `data-drawer`: whether the panels beside a story are expanded.
+    pub(super) fn drawer_state(self, page: &PageHandle) -> Option<&'static str> {
+        if !self.in_story || !self.shows_panels {
+            return None;
+        }
+        Some(if panels::is_expanded(page) { "open" } else { "closed" })
+    }
+
+    /// Returns where the caption goes, or `None` if there is no caption.
+    pub(super) fn caption_place(self, page: &PageHandle, is_compared: bool, is_phone: bool) -> Option<CaptionPlace> {
+        let story = page.run.story();
+        // A comparison has no caption, because it would apply to only one of the runs.
+        if !self.is_run_view || is_compared || story.is_followed() || self.column == ColumnContent::Practice {
+            return None;
+        }
+
+        // On a phone, the tools would otherwise separate the caption from the cluster.
+        if is_phone && page.parts.has_all() && !story.is_task_open() && !page.is_presenting {
+            Some(CaptionPlace::Stage)
+        } else {
+            Some(CaptionPlace::Transport)
+        }
+    }
+}
