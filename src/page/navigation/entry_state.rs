@@ -26,10 +26,12 @@ impl EntryState {
     pub fn current() -> Self {
         // A frame has a state only after a change of language.
         let text = window().and_then(|window| window.history().ok()?.state().ok()?.as_string()).unwrap_or_default();
+
         let mut fields = text.split(' ');
-        let [index, lesson_bookmark, practice_bookmark] =
-            std::array::from_fn(|_| fields.next().unwrap_or_default().to_owned());
-        Self { index: index.parse().ok(), lesson_bookmark, practice_bookmark }
+        let index = fields.next().unwrap_or_default().parse().ok();
+        let lesson_bookmark = fields.next().unwrap_or_default().to_owned();
+        let practice_bookmark = fields.next().unwrap_or_default().to_owned();
+        Self { index, lesson_bookmark, practice_bookmark }
     }
 
     pub(super) fn to_js(&self) -> JsValue {
@@ -39,5 +41,5 @@ impl EntryState {
 }
 
 pub(super) fn top_level_history() -> Option<History> {
-    window()?.history().ok().filter(|_| is_top_level())
+    if is_top_level() { window()?.history().ok() } else { None }
 }

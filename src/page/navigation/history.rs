@@ -36,19 +36,22 @@ struct Route {
 
 impl Route {
     fn from_page(page: &PageHandle) -> Self {
-        // In the lesson list and in a report the run is hidden, so leave it out of the route. Changing it then adds no
-        // history entry.
-        let shows_run = page.view == View::Run;
-        let title =
-            if shows_run { page.run.with_player(|player| player.scenario().title.clone()) } else { String::new() };
-        Self {
+        let mut route = Self {
             view: page.view,
-            src: page.run.src().filter(|_| shows_run),
-            title,
+            src: None,
+            title: String::new(),
             mode: current_mode(page),
             example: shown_example(page),
-            exercise_seed: page.run.exercise_seed().filter(|_| shows_run),
+            exercise_seed: None,
+        };
+        // In the lesson list and in a report the run is hidden, so leave it out of the route. Changing it then adds no
+        // history entry.
+        if page.view == View::Run {
+            route.src = page.run.src();
+            route.title = page.run.with_player(|player| player.scenario().title.clone());
+            route.exercise_seed = page.run.exercise_seed();
         }
+        route
     }
 }
 
@@ -65,6 +68,7 @@ struct HistoryEntry {
     saved_run: SavedRun,
     /// The revision at which `saved_run.scenario` was copied. The scenario is too large to copy on each render.
     scenario_revision: Option<(u32, u32)>,
+    /// The story's step when the entry was created, or when a step was last written to the URL.
     step_time: Option<Time>,
     is_presenting: bool,
     shows_editor: Option<bool>,
@@ -89,6 +93,7 @@ impl HistoryEntry {
             scenario: Scenario::default(),
             held_story: None,
         };
+
         let step_time = page.run.story().step_time();
         let mut entry = Self {
             index,
@@ -108,18 +113,63 @@ impl HistoryEntry {
         entry
     }
 
+    /// Creates the entry with which the page starts. `is_restored` is whether its run came from storage.
+    fn initial(page: &PageHandle, history: &History, is_restored: bool) -> Self {
+        let index = EntryState::current().index.unwrap_or(history.length().unwrap_or(0));
+        let url_scenario = (!is_restored).then(|| page.run.with_player(Player::as_made));
+        Self::new(page, index, url_scenario)
+    }
+
+    /// Updates this entry after a render, or replaces it with a new one if the route has changed.
+    fn follow_page(&mut self, page: &PageHandle, history: &History) {
+        if self.route == Route::from_page(page) {
+            self.update(page);
+            self.sync_step_param(page, history);
+            self.sync_present_param(page, history);
+        } else if self.is_editing_in_same_mode(page) {
+            // A title change made in the editor does not add a history entry.
+            self.route = Route::from_page(page);
+            self.update(page);
+            set_document_title(page);
+        } else if self.route.view == View::Troubleshoot && is_scenario_from_cli(page) {
+            // Keep the URL of a scenario file from the CLI, so that a reload reads the file again.
+            *self = Self::new(page, self.index, Some(page.run.with_player(Player::as_made)));
+        } else {
+            self.push_next(page, history);
+        }
+    }
+
+    fn is_editing_in_same_mode(&self, page: &PageHandle) -> bool {
+        let stays_in_run_view = self.route.view == View::Run && page.view == View::Run;
+        stays_in_run_view && page.is_editing() && self.route.mode == current_mode(page)
+    }
+
+    /// Saves this entry, adds one for the current page to the history, and becomes that entry.
+    fn push_next(&mut self, page: &PageHandle, history: &History) {
+        self.save();
+        let reseeded_src = self.reseeded_src.take();
+        let (url, url_scenario) = url_for_page(page, reseeded_src.as_ref());
+        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&address::for_url(&url)));
+        *self = Self { reseeded_src, ..Self::new(page, self.index + 1, url_scenario) };
+    }
+
+    /// Takes a new snapshot of the run.
     fn update(&mut self, page: &PageHandle) {
         let run = &page.run;
         let revision = Some((run.revision().loads, run.revision().history));
-        if std::mem::replace(&mut self.scenario_revision, revision) != revision {
+        if self.scenario_revision != revision {
+            self.scenario_revision = revision;
             self.saved_run.scenario = run.with_player(Player::as_made);
             self.saved_run.held_story = run.with_player(Player::held_story);
             self.saved_run.is_changed = self.url_scenario.as_ref() != Some(&self.saved_run.scenario);
         }
+
         self.is_private = self.route.mode == Mode::Troubleshoot || page.editor.is_private();
         // The Learn list also saves the run that it hides.
-        self.saved_run.is_storable =
-            !(site::is_on_disk() && (self.is_private || is_real_cluster(page, &self.saved_run.scenario)));
+        let is_private_on_disk =
+            site::is_on_disk() && (self.is_private || is_real_cluster(page, &self.saved_run.scenario));
+        self.saved_run.is_storable = !is_private_on_disk;
+
         let (at, events) = run.target_moment();
         self.saved_run.src = run.src().map(|src| src.to_string());
         self.saved_run.simulation_label = page.case.simulation_label(run.revision().loads).map(str::to_owned);
@@ -135,13 +185,14 @@ impl HistoryEntry {
 
     /// Puts the current step of a story into the URL.
     fn sync_step_param(&mut self, page: &PageHandle, history: &History) {
-        let step_time = page.run.story().step_time();
-        let is_paused_or_looping =
-            !page.run.is_playing() || page.run.story().with_lesson(|lesson, _| lesson.is_looping());
-        let is_at_step = page.run.story().is_followed() && is_paused_or_looping || page.run.story().is_task_open();
+        let story = page.run.story();
+        let step_time = story.step_time();
+        let is_paused_or_looping = !page.run.is_playing() || story.with_lesson(|lesson, _| lesson.is_looping());
+        let is_at_step = (story.is_followed() && is_paused_or_looping) || story.is_task_open();
         if page.view != View::Run || !is_at_step || self.saved_run.is_changed || step_time == self.step_time {
             return;
         }
+
         let mut url = address::current_url();
         // Keep an `open` URL unchanged: a file from the CLI always opens at its start, and only this URL can reopen it.
         if url.open_token.is_some() {
@@ -149,28 +200,35 @@ impl HistoryEntry {
         }
         if !url.names_scenario() {
             // The front page plays to its first step automatically. Keep its URL bare for bookmarking.
-            if page.run.with_player(Player::step_told) <= Some(0) && url.options.at.is_none() {
+            let is_past_first_step = page.run.with_player(Player::step_told).is_some_and(|step| step > 0);
+            if !is_past_first_step && url.options.at.is_none() {
                 return;
             }
-            url = url_for_page(page, self.reseeded_src.as_ref()).0;
+            (url, _) = url_for_page(page, self.reseeded_src.as_ref());
         }
+
         self.step_time = step_time;
         self.replace_url(&with_step(url, page), history);
     }
 
     fn sync_present_param(&mut self, page: &PageHandle, history: &History) {
-        if std::mem::replace(&mut self.is_presenting, page.is_presenting) != page.is_presenting {
-            let mut url = address::current_url();
-            url.options.presents = page.is_presenting;
-            self.replace_url(&url, history);
+        if self.is_presenting == page.is_presenting {
+            return;
         }
+        self.is_presenting = page.is_presenting;
+
+        let mut url = address::current_url();
+        url.options.presents = page.is_presenting;
+        self.replace_url(&url, history);
     }
 
     fn sync_editor_param(&mut self, page: &PageHandle, history: &History) {
         let is_editor_open = page.view == View::Run && page.tab == EDITOR_TAB;
-        if self.shows_editor.replace(is_editor_open) == Some(is_editor_open) {
+        if self.shows_editor == Some(is_editor_open) {
             return;
         }
+        self.shows_editor = Some(is_editor_open);
+
         let mut url = address::current_url();
         if requests_editor(&url) != is_editor_open {
             url.options.panel = is_editor_open.then_some(Panel::Editor);
@@ -238,10 +296,9 @@ fn url_for_page(page: &PageHandle, reseeded_src: Option<&(String, u64)>) -> (Pag
 
 fn set_document_title(page: &PageHandle) {
     let lang = page.lang;
-    let run_title = || page.run.with_player(|player| title(player.scenario(), lang).to_owned());
     let page_title = match (page.view, current_mode(page)) {
         (View::Run, Mode::Troubleshoot) => lang.owned(Phrase::NavSimulation),
-        (View::Run, _) => run_title(),
+        (View::Run, _) => page.run.with_player(|player| title(player.scenario(), lang).to_owned()),
         (_, mode) => match shown_example(page) {
             Some(example) => Phrase::NavExample.with("symptom", lang.say(example.title()).replace('`', "")).text(lang),
             None => lang.owned(mode.label()),
@@ -257,59 +314,37 @@ fn set_document_title(page: &PageHandle) {
 pub fn use_history(page: &PageHandle, standalone: bool, restored: bool) {
     let entry = use_mut_ref(|| None::<HistoryEntry>);
     {
-        let (page, entry) = (page.clone(), entry.clone());
+        let page = page.clone();
+        let entry = entry.clone();
         use_effect(move || {
-            if let Some(history) = top_level_history().filter(|_| standalone) {
+            if standalone && let Some(history) = top_level_history() {
                 sync_history(&page, &history, &mut entry.borrow_mut(), restored);
             }
         });
     }
+
     let page = page.clone();
     use_effect_with((), move |()| {
-        let listeners = window().filter(|_| standalone).map(|window| {
-            let (page_handle, current_entry) = (page.clone(), entry.clone());
-            [
-                EventListener::new(&window, "pagehide", move |_| on_page_hide(&page_handle, &current_entry)),
-                EventListener::new(&window, "popstate", move |_| on_pop_state(&page, &entry)),
-            ]
-        });
+        let listeners = if standalone { listen_for_navigation(page, entry) } else { None };
         move || drop(listeners)
     });
 }
 
+fn listen_for_navigation(page: PageHandle, entry: Rc<RefCell<Option<HistoryEntry>>>) -> Option<[EventListener; 2]> {
+    let window = window()?;
+    let hide_listener = {
+        let page = page.clone();
+        let entry = entry.clone();
+        EventListener::new(&window, "pagehide", move |_| on_page_hide(&page, &entry))
+    };
+    let pop_listener = EventListener::new(&window, "popstate", move |_| on_pop_state(&page, &entry));
+    Some([hide_listener, pop_listener])
+}
+
 fn sync_history(page: &PageHandle, history: &History, current_entry: &mut Option<HistoryEntry>, is_restored: bool) {
     match current_entry {
-        None => {
-            let index = EntryState::current().index.unwrap_or(history.length().unwrap_or(0));
-            *current_entry =
-                Some(HistoryEntry::new(page, index, (!is_restored).then(|| page.run.with_player(Player::as_made))));
-        }
-        Some(entry) if entry.route == Route::from_page(page) => {
-            entry.update(page);
-            entry.sync_step_param(page, history);
-            entry.sync_present_param(page, history);
-        }
-        // A title change made in the editor does not add a history entry.
-        Some(entry)
-            if page.is_editing()
-                && (entry.route.view, entry.route.mode) == (page.view, current_mode(page))
-                && page.view == View::Run =>
-        {
-            entry.route = Route::from_page(page);
-            entry.update(page);
-            set_document_title(page);
-        }
-        // Keep the URL of a scenario file from the CLI, so that a reload reads the file again.
-        Some(entry) if entry.route.view == View::Troubleshoot && is_scenario_from_cli(page) => {
-            *entry = HistoryEntry::new(page, entry.index, Some(page.run.with_player(Player::as_made)));
-        }
-        Some(entry) => {
-            entry.save();
-            let reseeded_src = entry.reseeded_src.take();
-            let (url, url_scenario) = url_for_page(page, reseeded_src.as_ref());
-            let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&address::for_url(&url)));
-            *entry = HistoryEntry { reseeded_src, ..HistoryEntry::new(page, entry.index + 1, url_scenario) };
-        }
+        Some(entry) => entry.follow_page(page, history),
+        None => *current_entry = Some(HistoryEntry::initial(page, history, is_restored)),
     }
     if let Some(entry) = current_entry {
         entry.sync_entry_state(page, history);
@@ -334,23 +369,26 @@ fn on_page_hide(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>
 /// Handles Back and Forward. Reloads the page if the entry is unknown, as after the user edits the fragment.
 fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>) {
     let written_state = EntryState::current();
-    let Some((index, saved_run)) = written_state.index.and_then(|index| Some((index, SavedRun::load_entry(index)?)))
-    else {
-        let _ = window().map(|window| window.location().reload());
+    let saved_run = written_state.index.and_then(SavedRun::load_entry);
+    let (Some(index), Some(saved_run)) = (written_state.index, saved_run) else {
+        if let Some(window) = window() {
+            let _ = window.location().reload();
+        }
         return;
     };
+
     if let Some(mut entry) = current_entry.take() {
         entry.update(page);
         entry.save();
     }
+
     restore_saved_run(page, &saved_run, &written_state.lesson_bookmark);
-    if !page.run.resume_practice(&written_state.practice_bookmark)
-        && !written_state.practice_bookmark.is_empty()
-        && address::current_url().opens_practice
-    {
+    let has_resumed = page.run.resume_practice(&written_state.practice_bookmark);
+    if !has_resumed && !written_state.practice_bookmark.is_empty() && address::current_url().opens_practice {
         // The bookmark is from an earlier version of the exercise, which had other questions.
         page.start_practice(None, Time::ZERO);
     }
+
     let url_scenario = (!saved_run.is_changed).then(|| page.run.with_player(Player::as_made));
     current_entry.replace(Some(HistoryEntry { written_state, ..HistoryEntry::new(page, index, url_scenario) }));
 }

@@ -48,23 +48,23 @@ pub fn with_mode(url: PageUrl, page: &PageHandle) -> PageUrl {
 }
 
 fn shown_example(page: &PageHandle) -> Option<Symptom> {
-    page.case.example().filter(|_| page.view == View::Troubleshoot)
+    if page.view == View::Troubleshoot { page.case.example() } else { None }
 }
 
 /// Reopens the user's draft or latest sandbox run, or starts a new sandbox run if there is neither.
 fn open_sandbox(page: &PageHandle) {
     page.run.show_recording(None);
-    if page.run.exercise_seed().is_none() && !page.run.story().is_shown() && !troubleshoot::is_simulating(page) {
+    let is_in_sandbox =
+        page.run.exercise_seed().is_none() && !page.run.story().is_shown() && !troubleshoot::is_simulating(page);
+    if is_in_sandbox {
         return;
     }
     if !page.is_editing() && page.resume_editor() {
         return;
     }
+
     let is_sandbox_run = |scenario: &Scenario| {
-        scenario.notes.len() < 2
-            && scenario.asks.is_empty()
-            && !Practice::is_exercise(scenario)
-            && !troubleshoot::is_real_cluster(page, scenario)
+        !scenario.has_steps() && !Practice::is_exercise(scenario) && !troubleshoot::is_real_cluster(page, scenario)
     };
     if page.run.restore_latest(is_sandbox_run) {
         page.dispatch(Change::RunLoaded);
@@ -77,6 +77,7 @@ fn open_sandbox(page: &PageHandle) {
 pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str) {
     let run = &page.run;
     let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved_run.position;
+    let at = at.unwrap_or_default();
     run.stop_practice();
 
     if saved_run.view == View::Troubleshoot {
@@ -86,20 +87,25 @@ pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmar
     } else {
         run.show_recording(None);
     }
+
+    let pauses_at_notes = waits_at_notes == Some(true);
     let is_loaded = run.with_player(Player::as_made) == saved_run.scenario
         && run.story().with_lesson(Lesson::bookmark) == lesson_bookmark
-        && run.story().pauses_at_notes() == (waits_at_notes == Some(true));
+        && run.story().pauses_at_notes() == pauses_at_notes;
     if !is_loaded {
-        run.story().set_pauses_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
+        run.story().set_pauses_at_notes(pauses_at_notes.then_some(Time::ZERO));
         run.story().load_saved(&saved_run.scenario, saved_run.held_story.as_ref(), lesson_bookmark);
-        run.story().skip_startup_before(at.unwrap_or_default());
+        run.story().skip_startup_before(at);
         run.set_src(saved_run.src.as_deref().map(Into::into));
         page.dispatch(Change::RunLoaded);
     }
-    saved_run.case_changes(run).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
+
+    for change in saved_run.case_changes(run) {
+        page.dispatch(Change::Case(change));
+    }
     page.dispatch(Change::View(saved_run.view));
+
     if saved_run.view != View::Troubleshoot {
-        let at = at.unwrap_or_default();
         run.story().skip_questions_before(at);
         run.go_to_moment(at, events);
     }
@@ -122,17 +128,34 @@ fn with_step(mut url: PageUrl, page: &PageHandle) -> PageUrl {
 }
 
 /// Reloads the page in another language. `link` opens the current moment.
-pub async fn switch_language(page: PageHandle, lang_tag: &str, mut link: PageUrl) {
+pub async fn switch_language(page: PageHandle, lang_tag: &str, link: PageUrl) {
     let has_actions = page.run.with_player(Player::by_hand) > 0;
     // The URL identifies the lesson in the learner's progress.
     let keeps_src = page.run.story().has_questions() && !has_actions;
     let translated_src = match page.run.src() {
-        Some(src) => story::translated_src(&src, lang_tag).await.or_else(|| keeps_src.then(|| src.to_string())),
+        Some(src) => match story::translated_src(&src, lang_tag).await {
+            None if keeps_src => Some(src.to_string()),
+            translated_src => translated_src,
+        },
         None => None,
     };
 
+    let mut url = url_for_reload(&page, translated_src, link, has_actions);
+    url.lang = Lang::from_tag(lang_tag);
+
+    let Some(window) = window() else { return };
+    let new_address = address::for_url(&url);
+    let state = EntryState::new(EntryState::current().index, &page.run).to_js();
+    let result = window.history().and_then(|history| history.replace_state_with_url(&state, "", Some(&new_address)));
+    if result.is_ok() {
+        let _ = window.location().reload();
+    }
+}
+
+/// Returns the URL that brings the page back after a change of language. `has_actions` is whether the user has acted.
+fn url_for_reload(page: &PageHandle, translated_src: Option<String>, mut link: PageUrl, has_actions: bool) -> PageUrl {
     let current = address::current_url();
-    let mut url = match (current_mode(&page), page.view, translated_src) {
+    match (current_mode(page), page.view, translated_src) {
         // No URL has both the story and the user's actions. The reload restores them from session storage instead.
         (Mode::Learn, View::Run, src) if has_actions && is_top_level() && !page.run.is_practicing() => {
             PageUrl { src: src.or(current.src), ..current }
@@ -141,7 +164,7 @@ pub async fn switch_language(page: PageHandle, lang_tag: &str, mut link: PageUrl
             let seed = current.options.seed;
             let mut url = PageUrl { src: Some(src), ..current.presentation_only() };
             url.options.seed = seed;
-            with_step(url, &page)
+            with_step(url, page)
         }
         (Mode::Learn | Mode::Sandbox, View::Run, _) => {
             // The host of a frame has added this.
@@ -151,15 +174,7 @@ pub async fn switch_language(page: PageHandle, lang_tag: &str, mut link: PageUrl
         // On disk, the case is not stored, but an exported cluster can be read again.
         _ if site::is_on_disk() && current.src.is_some() => current,
         // Write only the mode to the URL, to keep evidence private. The case is restored from session storage.
-        _ => with_mode(current.presentation_only(), &page),
-    };
-    url.lang = Lang::from_tag(lang_tag);
-
-    let Some(window) = window() else { return };
-    let new_address = address::for_url(&url);
-    let state = EntryState::new(EntryState::current().index, &page.run).to_js();
-    if window.history().and_then(|history| history.replace_state_with_url(&state, "", Some(&new_address))).is_ok() {
-        let _ = window.location().reload();
+        _ => with_mode(current.presentation_only(), page),
     }
 }
 

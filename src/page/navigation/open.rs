@@ -89,7 +89,9 @@ fn replace_run(page: &PageHandle, url: &PageUrl) {
 
     page.run.show_recording(None);
     page.run.replace(scenario);
-    let should_play = open_url(url, &page.run, default_start, true, View::for_mode(url.mode) == View::Run);
+    let is_standalone = true;
+    let is_shown = View::for_mode(url.mode) == View::Run;
+    let should_play = open_url(url, &page.run, default_start, is_standalone, is_shown);
     page.dispatch(Change::RunLoaded);
     page.dispatch(Change::CollapseWhy);
     page.dispatch(Change::Case(CaseChange::DocumentLoaded { stays_in_run_view: url.prefers_run_view(), text: None }));

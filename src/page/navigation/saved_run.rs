@@ -53,6 +53,7 @@ impl SavedRun {
         let (position, scenario_text) = text.split_once('\n')?;
         let fields = position.trim_start_matches('#');
         let position = PageUrl::parse(&format!("#{fields}"));
+
         Some(Self {
             is_changed: changed_flag == "+",
             is_storable: true,
@@ -75,6 +76,7 @@ impl SavedRun {
         if let Some(story) = &self.held_story {
             fields += &format_field("story", &story.to_text());
         }
+
         let changed_flag = if self.is_changed { "+" } else { "-" };
         format!("{changed_flag}{}\n{fields}\n{}", self.url.to_fragment(None), self.scenario.to_text())
     }
@@ -87,10 +89,11 @@ impl SavedRun {
 
     /// Takes the text of `lesson`, if the URL now names another translation with the same notes and questions.
     pub fn translate(&mut self, lesson: Scenario) {
-        let outline = |it: &Scenario| (it.notes.len(), it.asks.iter().map(|ask| ask.answers.len()).collect::<Vec<_>>());
         let story = self.held_story.as_mut().unwrap_or(&mut self.scenario);
-        if self.url.src != address::current_url().src && outline(story) == outline(&lesson) {
-            (story.title, story.notes, story.asks) = (lesson.title, lesson.notes, lesson.asks);
+        if self.url.src != address::current_url().src && has_same_outline(story, &lesson) {
+            story.title = lesson.title;
+            story.notes = lesson.notes;
+            story.asks = lesson.asks;
         }
     }
 
@@ -117,9 +120,12 @@ impl SavedRun {
         if self.view != View::Run || self.url.requested_mode() != Some(Mode::Troubleshoot) {
             return Vec::new();
         }
-        let simulate_change =
-            self.simulation_label.clone().map(|label| CaseChange::SimulationStarted(label, run.revision().loads));
-        [CaseChange::MarkDerived(cluster_key(&self.scenario))].into_iter().chain(simulate_change).collect()
+
+        let mut changes = vec![CaseChange::MarkDerived(cluster_key(&self.scenario))];
+        if let Some(label) = &self.simulation_label {
+            changes.push(CaseChange::SimulationStarted(label.clone(), run.revision().loads));
+        }
+        changes
     }
 
     pub const fn view(&self) -> View {
@@ -128,16 +134,15 @@ impl SavedRun {
 
     /// Lets Undo bring back a run that the user changed before opening another URL in this tab.
     pub fn offer_previous_for_undo(run: &RunHandle) {
-        if let Some(Self { scenario, held_story, position, .. }) =
-            Self::load_from_last_unload().filter(|saved_run| saved_run.is_changed && !saved_run.matches_reloaded_page())
-        {
-            run.push_previous(
-                scenario,
-                held_story,
-                (position.at.unwrap_or_default(), position.events),
-                position.autoplay == Some(true),
-            );
+        let Some(saved_run) = Self::load_from_last_unload() else { return };
+        if !saved_run.is_changed || saved_run.matches_reloaded_page() {
+            return;
         }
+
+        let Self { scenario, held_story, position, .. } = saved_run;
+        let moment = (position.at.unwrap_or_default(), position.events);
+        let was_playing = position.autoplay == Some(true);
+        run.push_previous(scenario, held_story, moment, was_playing);
     }
 
     pub fn load_last_changed() -> Option<Self> {
@@ -145,16 +150,18 @@ impl SavedRun {
     }
 
     pub(super) fn load_entry(entry_index: u32) -> Option<Self> {
-        UNSTORED_ENTRIES
-            .with_borrow(|entries| entries.iter().find(|(index, _)| *index == entry_index).map(|(_, run)| run.clone()))
-            .or_else(|| Self::load(session_storage(), &entry_key(entry_index)))
-            .filter(|saved_run| saved_run.url == address::current_url())
+        let unstored_run = UNSTORED_ENTRIES
+            .with_borrow(|entries| entries.iter().find(|(index, _)| *index == entry_index).map(|(_, run)| run.clone()));
+        let saved_run = unstored_run.or_else(|| Self::load(session_storage(), &entry_key(entry_index)))?;
+        (saved_run.url == address::current_url()).then_some(saved_run)
     }
 
     pub(super) fn save_entry(&self, entry_index: u32) {
         UNSTORED_ENTRIES.with_borrow_mut(|entries| {
             entries.retain(|(index, _)| *index != entry_index);
-            entries.extend((!self.is_storable).then(|| (entry_index, self.clone())));
+            if !self.is_storable {
+                entries.push((entry_index, self.clone()));
+            }
         });
         store_or_remove(session_storage(), &entry_key(entry_index), Some(self));
     }
@@ -172,16 +179,27 @@ impl SavedRun {
     }
 
     fn load(storage: Option<Storage>, key: &str) -> Option<Self> {
-        Self::parse(&storage?.get_item(&scoped_key(key)).ok()??)
+        let text = storage?.get_item(&scoped_key(key)).ok().flatten()?;
+        Self::parse(&text)
     }
 
     fn matches_reloaded_page(&self) -> bool {
-        let navigations = window().and_then(|window| Some(window.performance()?.get_entries_by_type("navigation")));
-        let navigation_type =
-            navigations.and_then(|entries| Reflect::get(&entries.get(0), &"type".into()).ok()?.as_string());
-        matches!(navigation_type.as_deref(), Some("reload" | "back_forward"))
+        matches!(navigation_type().as_deref(), Some("reload" | "back_forward"))
             && without_language(self.url.clone()) == without_language(address::current_url())
     }
+}
+
+/// Returns how the browser reached this page, such as `navigate` or `reload`.
+fn navigation_type() -> Option<String> {
+    let navigation = window()?.performance()?.get_entries_by_type("navigation").get(0);
+    Reflect::get(&navigation, &"type".into()).ok()?.as_string()
+}
+
+/// Whether two lessons have the same number of notes, of questions, and of answers to each question.
+fn has_same_outline(a: &Scenario, b: &Scenario) -> bool {
+    a.notes.len() == b.notes.len()
+        && a.asks.len() == b.asks.len()
+        && a.asks.iter().zip(&b.asks).all(|(a, b)| a.answers.len() == b.answers.len())
 }
 
 /// Reads a field that the position has in storage, but not in a URL.
@@ -212,14 +230,19 @@ fn scoped_key(key: &str) -> String {
 
 /// Returns the session storage, except in a frame, because all frames of a tab would share it.
 fn session_storage() -> Option<Storage> {
-    window()?.session_storage().ok()?.filter(|_| super::is_top_level())
+    if super::is_top_level() { window()?.session_storage().ok().flatten() } else { None }
 }
 
 fn store_or_remove(storage: Option<Storage>, key: &str, run: Option<&SavedRun>) {
     let Some(storage) = storage else { return };
     let key = &scoped_key(key);
+    let is_stored = match run {
+        Some(run) if run.is_storable => storage.set_item(key, &run.to_text()).is_ok(),
+        _ => false,
+    };
+
     // Also remove the stored run if writing fails, so that an outdated run is never restored.
-    if run.is_none_or(|run| !run.is_storable || storage.set_item(key, &run.to_text()).is_err()) {
+    if !is_stored {
         let _ = storage.remove_item(key);
     }
 }
