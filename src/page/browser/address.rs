@@ -12,7 +12,8 @@ pub fn read() -> (PageUrl, Vec<DocError>) {
 }
 
 pub fn current_url() -> PageUrl {
-    read().0
+    let (url, _) = read();
+    url
 }
 
 /// Whether the address has parameters that belong to the page's host.

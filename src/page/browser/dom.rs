@@ -1,7 +1,7 @@
 //! DOM helpers. Observers and event listeners disconnect when dropped.
 
 use std::cell::Cell;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Interval;
@@ -10,8 +10,8 @@ use monscope_core::view::draw::svg::tenths;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
-    Element, Event, HtmlElement, IntersectionObserver, IntersectionObserverEntry, MediaQueryList, MouseEvent,
-    Navigator, Node, ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window, window,
+    Element, Event, HtmlElement, IntersectionObserver, IntersectionObserverEntry, MediaQueryList, MouseEvent, Node,
+    ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window, window,
 };
 use yew::prelude::*;
 
@@ -52,21 +52,18 @@ impl VisibilityObserver {
         if is_hidden_by_style(element) {
             callback(false);
         }
-        let (observed_element, callback) = (element.clone(), Rc::new(callback));
+
+        let observed_element = element.clone();
+        let callback = Rc::new(callback);
         let poll = Rc::new(Cell::new(None::<Interval>));
         let closure = Closure::new(move |entries: Array| {
             let is_in_viewport = entries.at(-1).unchecked_into::<IntersectionObserverEntry>().is_intersecting();
             let is_hidden = is_in_viewport && is_hidden_by_style(&observed_element);
             callback(is_in_viewport && !is_hidden);
-            let (element, callback, weak_poll) = (observed_element.clone(), callback.clone(), Rc::downgrade(&poll));
-            let report_if_shown = move || {
-                if let Some(poll) = weak_poll.upgrade().filter(|_| !is_hidden_by_style(&element)) {
-                    callback(true);
-                    poll.set(None);
-                }
-            };
-            poll.set(is_hidden.then(|| Interval::new(STYLE_POLL_MS, report_if_shown)));
+            let start_polling = || poll_until_shown(observed_element.clone(), callback.clone(), Rc::downgrade(&poll));
+            poll.set(is_hidden.then(start_polling));
         });
+
         let observer = IntersectionObserver::new(closure.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
         Some(Self { observer, _callback: closure })
@@ -77,6 +74,23 @@ impl Drop for VisibilityObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }
+}
+
+/// Starts a timer that calls `callback` once no style hides `element`. It then cancels itself by emptying `poll`, in
+/// which the caller must keep it.
+fn poll_until_shown(
+    element: Element,
+    callback: Rc<impl Fn(bool) + 'static>,
+    poll: Weak<Cell<Option<Interval>>>,
+) -> Interval {
+    Interval::new(STYLE_POLL_MS, move || {
+        if let Some(poll) = poll.upgrade()
+            && !is_hidden_by_style(&element)
+        {
+            callback(true);
+            poll.set(None);
+        }
+    })
 }
 
 /// Whether `element` or an ancestor is invisible or transparent, like the next slide of a deck. It is `false` in
@@ -99,7 +113,8 @@ pub fn listen(
 ) -> Vec<EventListener> {
     let handler = Rc::new(handler);
     let add_listener = |event_type: &&'static str| {
-        let (handler, options) = (handler.clone(), EventListenerOptions::enable_prevent_default());
+        let handler = handler.clone();
+        let options = EventListenerOptions::enable_prevent_default();
         EventListener::new_with_options(element, *event_type, options, move |event| handler(event))
     };
     event_types.iter().map(add_listener).collect()
@@ -154,9 +169,10 @@ pub fn scroll_into_view(element: &Element) {
 
 /// Copies `text` to the clipboard. Returns `false` if the Clipboard API is unavailable or the browser refuses.
 pub async fn write_to_clipboard(text: &str) -> bool {
-    let navigator = window().map(|window| window.navigator());
-    let has_clipboard = |navigator: &Navigator| Reflect::has(navigator, &"clipboard".into()) == Ok(true);
-    let Some(navigator) = navigator.filter(has_clipboard) else { return false };
+    let Some(navigator) = window().map(|window| window.navigator()) else { return false };
+    if Reflect::has(&navigator, &"clipboard".into()) != Ok(true) {
+        return false;
+    }
     JsFuture::from(navigator.clipboard().write_text(text)).await.is_ok()
 }
 
@@ -171,17 +187,17 @@ pub fn set_position(element: &HtmlElement, x: f32, y: f32) {
 
 /// Returns the factor by which CSS zoom and transforms enlarge `element`. A deck scales its slides to the screen.
 pub fn rendered_scale(element: &Element) -> f32 {
-    let (rendered_width, width) = (
-        element.get_bounding_client_rect().width() as f32,
-        element.dyn_ref().map_or(0, HtmlElement::offset_width) as f32,
-    );
+    let rendered_width = element.get_bounding_client_rect().width() as f32;
+    let width = element.dyn_ref().map_or(0, HtmlElement::offset_width) as f32;
     // The layout width is rounded.
     if width == 0.0 || (rendered_width - width).abs() <= 1.0 { 1.0 } else { rendered_width / width }
 }
 
 /// Returns the position of the pointer in `element`, in the element's own pixels. Presenter mode zooms some elements.
 pub fn local_position(element: &Element, event: &MouseEvent) -> (f32, f32) {
-    let (bounds, scale) = (element.get_bounding_client_rect(), rendered_scale(element));
-    let (x, y) = (f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
+    let bounds = element.get_bounding_client_rect();
+    let scale = rendered_scale(element);
+    let x = f64::from(event.client_x()) - bounds.left();
+    let y = f64::from(event.client_y()) - bounds.top();
     (x as f32 / scale, y as f32 / scale)
 }

@@ -26,11 +26,14 @@ pub async fn fetch_text_with_cache(url: &str, cache: &str) -> Result<String, Str
     let source: Source = offline_loader().unwrap_or_else(|| global().into()).unchecked_into();
     let options = Object::new();
     let _ = Reflect::set(&options, &"cache".into(), &cache.into());
+
     let response = JsFuture::from(source.fetch(url, &options)).await.map_err(|_| url.to_owned())?;
     let response: Response = response.unchecked_into();
     if !response.ok() {
         return Err(format!("{url}: {} {}", response.status(), response.status_text()));
     }
+
     let text_promise = response.text().map_err(|_| url.to_owned())?;
-    JsFuture::from(text_promise).await.ok().and_then(|text| text.as_string()).ok_or_else(|| url.to_owned())
+    let text = JsFuture::from(text_promise).await.map_err(|_| url.to_owned())?;
+    text.as_string().ok_or_else(|| url.to_owned())
 }

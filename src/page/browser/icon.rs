@@ -45,10 +45,11 @@ pub const CHECK: Icon = Icon("M2 7.5L5.5 11L12 3.5", "");
 impl Icon {
     /// Renders the icon. It is hidden from screen readers, so its button needs a label.
     pub fn view(self) -> Html {
+        let Self(stroked, filled) = self;
         html! {
             <svg class="icon" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
-                if !self.0.is_empty() { <path d={self.0} /> }
-                if !self.1.is_empty() { <path class="full" d={self.1} /> }
+                if !stroked.is_empty() { <path d={stroked} /> }
+                if !filled.is_empty() { <path class="full" d={filled} /> }
             </svg>
         }
     }

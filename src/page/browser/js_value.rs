@@ -3,7 +3,7 @@
 use js_sys::{Array, BigInt, Object};
 use monscope_core::scenario::syntax::value::{DEPTH_MAX, Data, Field, Number, Value};
 use monscope_core::scenario::{DocError, Place};
-use monscope_core::text::Phrase;
+use monscope_core::text::{Phrase, Said};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
@@ -23,10 +23,10 @@ pub fn from_js(value: &JsValue) -> Result<Value, DocError> {
 
 /// Converts a value recursively. `path`, such as `monitors[0].name`, identifies it in errors.
 fn convert_at_path(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError> {
-    let make_error = |message| DocError::new(Place::NOWHERE, message).with_path(path.to_owned());
     if depth > DEPTH_MAX {
-        return Err(make_error(Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
+        return Err(error_at(path, Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
     }
+
     if let Some(text) = value.as_string() {
         return Ok(Data::Text(text).into());
     }
@@ -34,12 +34,7 @@ fn convert_at_path(value: &JsValue, path: &str, depth: usize) -> Result<Value, D
         return Ok(Data::Bool(flag).into());
     }
     if let Some(number) = value.as_f64() {
-        // Round to the six decimal places that the scenario format supports.
-        let number = js_sys::Number::from((number * 1e6).round() / 1e6);
-        // Format in JavaScript, because Rust's float formatting adds 5 kB to the wasm.
-        let number_text = number.to_string_with_radix(10).map(String::from).unwrap_or_default();
-        let parsed_number = Number::parse(&number_text).map(Value::from);
-        return parsed_number.ok_or_else(|| make_error(Phrase::CallNumber.with("number", number_text)));
+        return convert_number(number, path);
     }
     if let Some(number) = value.dyn_ref::<BigInt>() {
         let digits = number.to_string(10).map(String::from).unwrap_or_default();
@@ -49,26 +44,49 @@ fn convert_at_path(value: &JsValue, path: &str, depth: usize) -> Result<Value, D
     if value.is_null() {
         return Ok(Data::Null.into());
     }
-    if let Some(list) = value.dyn_ref::<Array>() {
-        let item = |(index, item): (usize, JsValue)| {
-            let item = if item.is_undefined() { JsValue::NULL } else { item };
-            convert_at_path(&item, &format!("{path}[{index}]"), depth + 1)
-        };
-        let items: Result<Vec<Value>, DocError> = list.iter().enumerate().map(item).collect();
-        return items.map(Value::from);
+    if let Some(array) = value.dyn_ref::<Array>() {
+        return convert_array(array, path, depth);
     }
-    if !value.is_object() || value.is_function() {
-        let type_name = value.js_typeof().as_string().unwrap_or_default();
-        return Err(make_error(Phrase::CallPlain.with("kind", type_name)));
+    if value.is_object() && !value.is_function() {
+        return convert_object(value.unchecked_ref(), path, depth);
     }
+
+    let type_name = value.js_typeof().as_string().unwrap_or_default();
+    Err(error_at(path, Phrase::CallPlain.with("kind", type_name)))
+}
+
+fn convert_number(number: f64, path: &str) -> Result<Value, DocError> {
+    // Round to the six decimal places that the scenario format supports.
+    let number = js_sys::Number::from((number * 1e6).round() / 1e6);
+    // Format in JavaScript, because Rust's float formatting adds 5 kB to the wasm.
+    let number_text = number.to_string_with_radix(10).map(String::from).unwrap_or_default();
+    let parsed_number = Number::parse(&number_text).map(Value::from);
+    parsed_number.ok_or_else(|| error_at(path, Phrase::CallNumber.with("number", number_text)))
+}
+
+fn convert_array(array: &Array, path: &str, depth: usize) -> Result<Value, DocError> {
+    let convert_item = |(index, item): (usize, JsValue)| {
+        let item = if item.is_undefined() { JsValue::NULL } else { item };
+        convert_at_path(&item, &format!("{path}[{index}]"), depth + 1)
+    };
+    let items: Result<Vec<Value>, DocError> = array.iter().enumerate().map(convert_item).collect();
+    items.map(Value::from)
+}
+
+fn convert_object(object: &Object, path: &str, depth: usize) -> Result<Value, DocError> {
     let mut fields = Vec::new();
-    for entry in Object::entries(value.unchecked_ref()).iter() {
+    for entry in Object::entries(object).iter() {
         let entry: Array = entry.unchecked_into();
-        let (name, value) = (entry.get(0).as_string().unwrap_or_default(), entry.get(1));
+        let name = entry.get(0).as_string().unwrap_or_default();
+        let value = entry.get(1);
         if !value.is_undefined() {
             let field_path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
             fields.push(Field::new(&name, convert_at_path(&value, &field_path, depth + 1)?));
         }
     }
     Ok(fields.into())
+}
+
+fn error_at(path: &str, message: Said) -> DocError {
+    DocError::new(Place::NOWHERE, message).with_path(path.to_owned())
 }

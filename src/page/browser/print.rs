@@ -13,7 +13,8 @@ pub fn fill_while_printing(
     container: Element,
     render: impl Fn(&Element) -> String + 'static,
 ) -> Option<[EventListener; 2]> {
-    let (window, filled_container) = (window()?, container.clone());
+    let window = window()?;
+    let filled_container = container.clone();
     Some([
         EventListener::new(&window, "beforeprint", move |_| container.set_inner_html(&render(&container))),
         EventListener::new(&window, "afterprint", move |_| filled_container.set_inner_html("")),

@@ -75,6 +75,8 @@ pub async fn run_job(
             on_progress(progress);
         }
     });
+
     let response = kit.run_job(request, files, &progress_callback, controller.signal()).await.ok()?;
-    postcard::from_bytes(&response.dyn_into::<Uint8Array>().ok()?.to_vec()).ok()
+    let bytes = response.dyn_into::<Uint8Array>().ok()?.to_vec();
+    postcard::from_bytes(&bytes).ok()
 }

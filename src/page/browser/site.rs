@@ -54,7 +54,7 @@ pub fn asset_prefix() -> Option<String> {
 
 /// Returns the URL of the folder with the manual and the elements' scripts, if there is one.
 pub fn folder_url() -> Option<String> {
-    asset_prefix().filter(|_| !is_single_file())
+    if is_single_file() { None } else { asset_prefix() }
 }
 
 /// Whether the elements' scripts are on a server, from which the Embed dialog loads its preview.
