@@ -66,6 +66,9 @@ pub fn warn_about_joined_lines(host: &HtmlElement, text: &str) {
 /// language is unsupported or its translations could not be fetched.
 pub fn resolve_language(host: &HtmlElement) -> Lang {
     let lang_element = host.closest("[lang]").ok().flatten();
-    let lang = lang_element.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?));
-    lang.filter(|lang| lang.install_catalog(|| scripts::translation_catalog(host))).unwrap_or_default()
+    let Some(lang) = lang_element.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?)) else {
+        return Lang::default();
+    };
+    let has_catalog = lang.install_catalog(|| scripts::translation_catalog(host));
+    if has_catalog { lang } else { Lang::default() }
 }

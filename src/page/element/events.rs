@@ -65,6 +65,7 @@ impl ElementEvents {
             pending_errors: RefCell::default(),
             frame_request: RefCell::new(None),
         });
+
         let weak_queue = Rc::downgrade(&queue);
         let subscription = run.subscribe(UpdateRate::Frame, move || {
             if let Some(queue) = weak_queue.upgrade() {
@@ -87,15 +88,19 @@ impl ElementEvents {
 impl EventQueue {
     /// Queues new events. They are dispatched in the next frame, after the code that caused them has returned.
     fn enqueue_new_events(self: &Rc<Self>) {
-        let (run, revision) = (&self.run, self.run.revision());
-        let (latest_id, fork_count) = run.with_player(|player| (player.world().last_event(), player.forks()));
+        let revision = self.run.revision();
+        let (latest_id, fork_count) = self.run.with_player(|player| (player.world().last_event(), player.forks()));
         let history_version = (revision.loads, fork_count);
-        if self.history_version.replace(history_version) != history_version {
+
+        let previous_history_version = self.history_version.replace(history_version);
+        let previous_id = self.last_event_id.replace(latest_id);
+        let previous_seek_count = self.seek_count.replace(revision.seeks);
+
+        if history_version != previous_history_version {
             // The history was replaced, so drop queued ranges that extend past its new end.
             self.pending_ranges.borrow_mut().retain(|(_, end)| *end <= latest_id);
         }
-        let previous_id = self.last_event_id.replace(latest_id);
-        if self.seek_count.replace(revision.seeks) == revision.seeks && latest_id > previous_id {
+        if revision.seeks == previous_seek_count && latest_id > previous_id {
             self.pending_ranges.borrow_mut().push((previous_id, latest_id));
             self.schedule_flush();
         }
@@ -125,6 +130,7 @@ impl EventQueue {
         for problem in self.pending_errors.take() {
             dispatch(&self.host, "monscope-error", &problem);
         }
+
         // Drop the frame request only now, because it owns the callback that is currently running.
         drop(frame_request);
         if !self.pending_ranges.borrow().is_empty() {
@@ -138,9 +144,15 @@ impl EventQueue {
         let Some((start, mut end)) = pending_ranges.first().copied() else {
             return (0, 0);
         };
-        while pending_ranges.get(1).is_some_and(|(next_start, _)| *next_start == end) {
-            end = pending_ranges.remove(1).1;
+
+        // Merge the ranges that continue the first one.
+        while let Some(&(next_start, next_end)) = pending_ranges.get(1)
+            && next_start == end
+        {
+            end = next_end;
+            pending_ranges.remove(1);
         }
+
         let max_end = start.saturating_add(MAX_EVENTS_PER_FRAME);
         if end > max_end {
             pending_ranges[0] = (max_end, end);

@@ -37,16 +37,19 @@ pub fn mount(
 ) -> Result<Mounted, JsValue> {
     scripts::set_kit(kit);
     let lang = resolve_language(&host);
-    let element =
-        host.owner_document().ok_or_else(|| Error::new(lang.say(Phrase::PageNoDocument)))?.create_element("div")?;
-    let container: HtmlElement = element.unchecked_into();
+
+    let owner_document = host.owner_document().ok_or_else(|| Error::new(lang.say(Phrase::PageNoDocument)))?;
+    let container: HtmlElement = owner_document.create_element("div")?.unchecked_into();
     container.set_class_name("page");
     root.append_child(&container)?;
-    let page = Page::mount(host, &container, document, preview_ms, lang).map_err(|problem| {
-        container.remove();
-        to_js(&problem)
-    })?;
-    Ok(Mounted { container, page, update: Page::update })
+
+    match Page::mount(host, &container, document, preview_ms, lang) {
+        Ok(page) => Ok(Mounted { container, page, update: Page::update }),
+        Err(problem) => {
+            container.remove();
+            Err(to_js(&problem))
+        }
+    }
 }
 
 /// Returns the parameters of the page's URL that the scripts need, as a fragment.
@@ -120,8 +123,20 @@ impl Run {
             Some(text) => read(&text),
             None => from_js(document).and_then(|object| read_object(&object)),
         };
-        let run = scenario.map(|scenario| Self { run: RunHandle::without_comparison(scenario), lang: Lang::En });
-        run.map_err(|error| to_js(&Problem::new(&error, Lang::En)))
+        let scenario = scenario.map_err(|error| to_js(&Problem::new(&error, Lang::En)))?;
+        Ok(Self { run: RunHandle::without_comparison(scenario), lang: Lang::En })
+    }
+
+    fn answer(&self, name: &str, argument: &JsValue) -> Result<Answer, DocError> {
+        let argument = from_js(argument)?;
+        let call = self.run.with_player(|player| Call::read(name, &argument, player.scenario()))?;
+        let mut answer = self.run.handle_call(call)?;
+        if let Answer::Snapshot(snapshot) = &mut answer {
+            for violation in &mut snapshot.violations {
+                violation.translate(self.lang);
+            }
+        }
+        Ok(answer)
     }
 }
 
@@ -133,18 +148,10 @@ impl Run {
         if call == "episodes" {
             return Ok(to_js(&self.run.episode_views(self.lang)));
         }
-        let parsed_call = from_js(argument)
-            .and_then(|value| self.run.with_player(|player| Call::read(call, &value, player.scenario())));
-        let answer = parsed_call.and_then(|call| self.run.handle_call(call));
-        let to_problem = |error: DocError| Problem::new(&error.at(Place::NOWHERE), self.lang);
-        match answer {
-            Ok(mut answer) => {
-                if let Answer::Snapshot(snapshot) = &mut answer {
-                    snapshot.violations.iter_mut().for_each(|violation| violation.translate(self.lang));
-                }
-                Ok(to_js(&answer))
-            }
-            Err(error) => Err(to_js(&to_problem(error))),
+
+        match self.answer(call, argument) {
+            Ok(answer) => Ok(to_js(&answer)),
+            Err(error) => Err(to_js(&Problem::new(&error.at(Place::NOWHERE), self.lang))),
         }
     }
 }

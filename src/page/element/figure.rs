@@ -52,6 +52,7 @@ impl MountedFigure {
         scripts::set_kit(kit);
         let lang = resolve_language(&host);
         warn_about_joined_lines(&host, text);
+
         let link_elements = call_for_elements(&find_links);
         let to_problem = |error| to_js(&Problem::new(&error, lang));
         let spec = parse_spec(&host, text, &link_elements).map_err(to_problem)?;
@@ -59,10 +60,11 @@ impl MountedFigure {
         if let Some((code, listings)) = spec.code().zip(listings) {
             code.check_function(listings, spec.scenario.edition).map_err(to_problem)?;
         }
+
         let run = RunHandle::for_figure(spec.new_player());
         let events = ElementEvents::new(host.clone(), &run, lang);
-        let controller =
-            Controller::new(run, spec, listings, lang, Callback::from(move |error| events.report_errors(&[error])));
+        let on_error = Callback::from(move |error| events.report_errors(&[error]));
+        let controller = Controller::new(run, spec, listings, lang, on_error);
         let make_error = || to_js(&cannot_render_error(lang));
         let ring = match controller.spec.view {
             FigureView::Cluster | FigureView::Code(_) => {
@@ -70,6 +72,7 @@ impl MountedFigure {
             }
             FigureView::Sequence => None,
         };
+
         let links = ProseLinks::new(controller.clone());
         links.set_elements(link_elements);
         let column = ColumnHighlight::default();
@@ -93,13 +96,14 @@ impl MountedFigure {
 
     /// Reads the links again. Returns `false` if the figure must restart, for example because they add a monitor.
     pub fn refresh_links(&self) -> bool {
-        let (elements, current) = (call_for_elements(&self.find_links), &self.controller.spec);
+        let elements = call_for_elements(&self.find_links);
         let has_steps = elements.iter().any(|link| ProseLinks::attributes(link).is_step());
+        let have_changed = self.links.set_elements(elements.clone());
         // The text may be only temporarily unmounted, which should not disturb the figure.
-        if !self.links.set_elements(elements.clone()) || !has_steps {
+        if !have_changed || !has_steps {
             return true;
         }
-        parse_spec(&self.host, &self.text, &elements).is_ok_and(|spec| spec == *current)
+        parse_spec(&self.host, &self.text, &elements).is_ok_and(|spec| spec == self.controller.spec)
     }
 
     /// Highlights the monitor that `link` refers to. `None` clears the highlight. Also marks the monitor that a code
@@ -128,5 +132,6 @@ fn call_for_elements(function: &Function) -> Vec<HtmlElement> {
 }
 
 fn parse_spec(host: &HtmlElement, text: &str, links: &[HtmlElement]) -> Result<FigureSpec, DocError> {
-    FigureSpec::parse(text, &|name| host.get_attribute(name), &Vec::from_iter(links.iter().map(ProseLinks::attributes)))
+    let link_attributes: Vec<_> = links.iter().map(ProseLinks::attributes).collect();
+    FigureSpec::parse(text, &|name| host.get_attribute(name), &link_attributes)
 }

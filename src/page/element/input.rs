@@ -25,22 +25,42 @@ pub(super) fn contain_input(root: &Element) -> [EventListener; 5] {
 
 fn is_used(event: &Event) -> bool {
     let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return false };
-    let is_in = |selector| matches!(target.closest(selector), Ok(Some(_)));
-    let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
-        let is_touch = event.dyn_ref::<PointerEvent>().is_none_or(|event| event.pointer_type() == "touch");
-        return is_touch && [EDITORS, BUTTONS, MOVABLE, DRAGGABLE].into_iter().any(is_in);
-    };
-    match event.key().as_str() {
-        // A presenter's remote must always reach the deck.
-        "PageDown" | "PageUp" => false,
-        _ if event.default_prevented() => true,
-        _ if event.ctrl_key() || event.meta_key() => false,
-        // A dialog of the host page needs these two.
-        "Escape" | "Tab" => is_in("dialog"),
-        _ if is_in(EDITORS) => true,
-        " " | "Enter" => is_in(BUTTONS),
-        "ArrowLeft" | "ArrowRight" => is_in("input"),
-        "ArrowUp" | "ArrowDown" | "Home" | "End" => is_in(MOVABLE),
+    if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+        return is_key_used(event, &target);
+    }
+
+    let is_touch = event.dyn_ref::<PointerEvent>().is_none_or(|event| event.pointer_type() == "touch");
+    is_touch && [EDITORS, BUTTONS, MOVABLE, DRAGGABLE].into_iter().any(|selector| is_inside(&target, selector))
+}
+
+fn is_key_used(event: &KeyboardEvent, target: &Element) -> bool {
+    let key = event.key();
+    // A presenter's remote must always reach the deck.
+    if key == "PageDown" || key == "PageUp" {
+        return false;
+    }
+    if event.default_prevented() {
+        return true;
+    }
+    if event.ctrl_key() || event.meta_key() {
+        return false;
+    }
+    // A dialog of the host page needs these two.
+    if key == "Escape" || key == "Tab" {
+        return is_inside(target, "dialog");
+    }
+    if is_inside(target, EDITORS) {
+        return true;
+    }
+
+    match key.as_str() {
+        " " | "Enter" => is_inside(target, BUTTONS),
+        "ArrowLeft" | "ArrowRight" => is_inside(target, "input"),
+        "ArrowUp" | "ArrowDown" | "Home" | "End" => is_inside(target, MOVABLE),
         _ => false,
     }
+}
+
+fn is_inside(element: &Element, selector: &str) -> bool {
+    matches!(element.closest(selector), Ok(Some(_)))
 }

@@ -42,24 +42,29 @@ impl Root {
         let page_key = NEXT_KEY.get();
         NEXT_KEY.set(page_key.wrapping_add(1));
         let props = RootContentProps { keyed_content: Some((page_key, content)) };
+
         container.set_text_content(None);
         let pooled_root = POOL.with_borrow_mut(Vec::pop);
         let root = if let Some(mut root) = pooled_root {
             root.app.update(props);
             root
         } else {
-            let element = container.owner_document()?.create_element("div").ok()?;
-            element.set_class_name("root");
-            // See `widgets::translatable`.
-            element.set_attribute("translate", "no").ok()?;
-            Self {
-                app: Renderer::<Tree>::with_root_and_props(element.clone(), props).render(),
-                _listeners: contain_input(&element),
-                element: element.unchecked_into(),
-            }
+            Self::create(container, props)?
         };
         container.append_child(&root.element).ok()?;
         Some(root)
+    }
+
+    fn create(container: &HtmlElement, props: RootContentProps) -> Option<Self> {
+        let element = container.owner_document()?.create_element("div").ok()?;
+        element.set_class_name("root");
+        // See `widgets::translatable`.
+        element.set_attribute("translate", "no").ok()?;
+        Some(Self {
+            app: Renderer::<Tree>::with_root_and_props(element.clone(), props).render(),
+            _listeners: contain_input(&element),
+            element: element.unchecked_into(),
+        })
     }
 
     pub fn release(mut self) {

@@ -7,8 +7,9 @@ use std::rc::Rc;
 use monscope_core::internal::{Practice, StoryStart};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Call, Problem};
+use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::scenario::links::share_link::read_in_part;
-use monscope_core::scenario::{DocError, Place, gallery};
+use monscope_core::scenario::{DocError, Place, Scenario, gallery};
 use monscope_core::sim::EventId;
 use monscope_core::view::wording::{Lang, Line, Phrase};
 use wasm_bindgen_futures::spawn_local;
@@ -47,78 +48,46 @@ impl Page {
         preview_ms: Option<f64>,
         lang: Lang,
     ) -> Result<Self, Problem> {
+        // A saved run overrides options in `config`. Later updates are compared with `requested_config`.
         let requested_config = ElementConfig::read(&host, document);
         let mut config = requested_config.clone();
-        let mut saved_run = config.standalone.then(SavedRun::load_after_reload).flatten();
+        let standalone = config.standalone;
+        let saved_run = if standalone { restore_after_reload(&mut config) } else { None };
         let is_restored = saved_run.is_some();
-        let view = saved_run.as_ref().map_or(View::for_mode(config.url.requested_mode()), SavedRun::view);
-        if let Some(saved_run) = &mut saved_run {
-            config.scenario().into_iter().for_each(|lesson| saved_run.translate(lesson));
-            config.url.options = saved_run.page_options(&config.url.options);
-        }
+        let requested_view = saved_run.as_ref().map_or(View::for_mode(config.url.requested_mode()), SavedRun::view);
+
+        let is_paused_story = config.url.story_start(standalone) == Some(StoryStart::Paused);
         let mut ui = UiState {
             lang,
-            view,
+            view: requested_view,
             theme: config.url.options.theme,
-            parts: VisibleParts::from_options(&config.url.options, config.standalone),
-            editor: EditorHandle::new(config.standalone, requested_config.url.options.text.clone()),
+            parts: VisibleParts::from_options(&config.url.options, standalone),
+            editor: EditorHandle::new(standalone, requested_config.url.options.text.clone()),
+            auto_advance: is_paused_story && config.url.should_autoplay(standalone) && !is_restored,
+            is_presenting: config.url.options.presents,
             ..UiState::default()
         };
-        let story_start = config.url.story_start(config.standalone);
-        ui.auto_advance =
-            story_start == Some(StoryStart::Paused) && config.url.should_autoplay(config.standalone) && !is_restored;
-        ui.is_presenting = config.url.options.presents;
-        let parse_result = config.scenario();
-        let text = config.url.options.text.as_deref().filter(|_| parse_result.is_ok()).map(Rc::from);
-        let mut scenario = match parse_result {
-            Ok(scenario) => scenario,
-            // If the scenario in a URL is damaged, load its valid part. Embedded elements report the error instead, so
-            // that the page's author notices it.
-            Err(_) if config.standalone => {
-                let (valid_part, errors) = config.url.options.text.as_deref().map(read_in_part).unwrap_or_default();
-                config.errors.extend(errors);
-                valid_part.unwrap_or_else(gallery::first)
-            }
-            Err(error) => return Err(Problem::new(&error, ui.lang)),
-        };
-        let default_start;
-        (default_start, ui.notice) = prepare_document(&mut scenario, ui.lang);
-        if is_restored {
-            // Drop the notice, because it was already shown before the reload.
-            ui.notice = None;
-        } else {
-            let stays_in_run_view = config.url.prefers_run_view();
-            ui.case.apply(CaseChange::DocumentLoaded { stays_in_run_view, text });
-            if !stays_in_run_view && ui.parts.has_all() && opens_report(&scenario) {
-                ui.view = View::Troubleshoot;
-            }
+
+        let (mut scenario, text) = read_scenario(&mut config).map_err(|error| Problem::new(&error, lang))?;
+        let (default_start, notice) = prepare_document(&mut scenario, lang);
+        // After a reload, the notice has already been shown.
+        if !is_restored {
+            ui.notice = notice;
+            offer_for_diagnosis(&config, &scenario, text, &mut ui);
         }
-        if view == View::Troubleshoot
+        if requested_view == View::Troubleshoot
             && let Some(change) = example_change(&config.url, &ui.case)
         {
             ui.case.apply(change);
         }
-        let run = RunHandle::new(scenario);
-        if let Some(SavedRun { scenario, held_story: Some(story), .. }) = &saved_run {
-            run.story().load_saved(scenario, Some(story), &EntryState::current().lesson_bookmark);
-        } else if config.standalone {
-            run.story().restore_bookmark(&EntryState::current().lesson_bookmark);
-        }
-        saved_run.iter().flat_map(|saved_run| saved_run.case_changes(&run)).for_each(|change| ui.case.apply(change));
-        run.set_real_time_speed(config.url.options.speed_milli);
-        let should_play = open_url(&config.url, &run, default_start, config.standalone, view == View::Run);
-        share::apply_selection(&config.url.options, &run, &mut ui);
-        if run.seek_progress().is_some() {
-            // Select the linked event even though it does not exist yet: the background seek will produce it.
-            ui.selected_event = config.url.options.event.and_then(NonZeroU32::new).map(EventId);
-        }
+
+        let run = create_run(scenario, &config, saved_run.as_ref(), &mut ui);
+        let should_play = open_url(&config.url, &run, default_start, standalone, requested_view == View::Run);
+        select_from_url(&config.url.options, &run, &mut ui);
         let ring = Ring::new(container, &run, lang).ok_or_else(|| cannot_render_error(lang))?;
-        if let Some(mut combined_notice) = error_notice(&config.errors, ui.lang) {
-            let earlier_notice = ui.notice.take().into_iter();
-            combined_notice.lines.extend(earlier_notice.flat_map(|notice| notice.lines));
-            ui.notice = Some(combined_notice);
-        }
+        prepend_errors(&config.errors, &mut ui);
         run.set_autoplay_disabled(requested_config.url.options.autoplay == Some(false));
+
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.report_errors(&config.errors);
         if let Some(preview_ms) = preview_ms {
@@ -126,24 +95,21 @@ impl Page {
             // event. Ignore the error for a time that has already passed.
             let _ = run.handle_call(Call::RunUntil(Time::from_ms(preview_ms as u64)));
         }
-        if config.standalone && ui.view == View::Run {
-            open_practice(&config, &run, &mut ui);
-        }
-        let autoplay = should_play && !run.is_practicing();
-        if config.standalone {
+
+        if standalone {
+            if ui.view == View::Run {
+                open_practice(&config, &run, &mut ui);
+            }
             SavedRun::offer_previous_for_undo(&run);
         }
-        let is_front_page = story_start == Some(StoryStart::Playing);
-        let last_run = is_front_page.then(SavedRun::load_last_changed).flatten().map(Rc::new);
-        let (standalone, dispatcher) = (config.standalone, OnceCell::new());
+        let autoplay = should_play && !run.is_practicing();
+        let is_front_page = config.url.story_start(standalone) == Some(StoryStart::Playing);
+        let last_run = if is_front_page { SavedRun::load_last_changed().map(Rc::new) } else { None };
+
+        let dispatcher = OnceCell::new();
         let initial_state =
             Rc::new(InitialState { run, ring, ui, autoplay, standalone, is_restored, last_run, dispatcher });
-        let root = Root::acquire(container, html! { <App initial_state={&initial_state} /> })
-            .ok_or_else(|| cannot_render_error(lang))?;
-        let ring = initial_state.ring.clone();
-        // Measure the cluster view right after yew's first render, because the resize observer does not fire until the
-        // next frame.
-        spawn_local(async move { ring.update_size() });
+        let root = render_app(container, &initial_state).ok_or_else(|| cannot_render_error(lang))?;
         Ok(Self {
             initial_state,
             root,
@@ -168,59 +134,79 @@ impl Page {
 
     /// Applies the options that have changed, and leaves the rest of the state as the user set it.
     pub fn update(&self, document: &str) {
+        let previous_document = self.document.replace(document.to_owned());
         // Ignore updates that are caused only by the standalone page rewriting its own URL.
-        if self.document.replace(document.to_owned()) == document && self.initial_state.standalone {
+        if previous_document == document && self.initial_state.standalone {
             return;
         }
+
         let config = ElementConfig::read(&self.host, document);
         let previous_config = self.config.replace(config.clone());
         let mut errors = config.errors.clone();
-        let (run, lang) = (self.run(), self.initial_state.ui.lang);
-        let mut needs_load = config.has_different_run(&previous_config);
-        let mut start_time = Time::ZERO;
-        if needs_load {
+        let mut new_run_start = None;
+        if config.has_different_run(&previous_config) {
             match config.scenario() {
-                Ok(mut scenario) => {
-                    let notice;
-                    (start_time, notice) = prepare_document(&mut scenario, lang);
-                    run.show_recording(None);
-                    run.load(scenario);
-                    self.initial_state.ui.editor.set_source(config.url.options.text.clone());
-                    run.set_src(config.url.src.as_deref().map(Into::into));
-                    self.dispatch(Change::RunLoaded);
-                    self.dispatch(Change::Notice(notice));
-                    let text = config.url.options.text.as_deref().map(Rc::from);
-                    self.dispatch(Change::Case(CaseChange::DocumentLoaded {
-                        stays_in_run_view: config.url.prefers_run_view(),
-                        text,
-                    }));
-                }
-                Err(error) => {
-                    if !errors.contains(&error) {
-                        errors.push(error);
-                    }
-                    needs_load = false;
-                }
+                Ok(scenario) => new_run_start = Some(self.load(scenario, &config)),
+                Err(error) if errors.contains(&error) => {}
+                Err(error) => errors.push(error),
             }
         }
-        let (new, old) = (&config.url.options, &previous_config.url.options);
+        self.update_playback(&config, &previous_config.url.options, new_run_start);
+        self.update_appearance(&config, &previous_config.url.options);
+
+        if let Some(notice) = error_notice(&errors, self.lang()) {
+            self.dispatch(Change::Notice(Some(notice)));
+        }
+        self.events.report_errors(&errors);
+    }
+
+    /// Replaces the run. Returns the time at which it opens if the options name none.
+    fn load(&self, mut scenario: Scenario, config: &ElementConfig) -> Time {
+        let url = &config.url;
+        let (default_start, notice) = prepare_document(&mut scenario, self.lang());
+
+        let run = self.run();
+        run.show_recording(None);
+        run.load(scenario);
+        self.initial_state.ui.editor.set_source(url.options.text.clone());
+        run.set_src(url.src.as_deref().map(Into::into));
+
+        self.dispatch(Change::RunLoaded);
+        self.dispatch(Change::Notice(notice));
+        let text = url.options.text.as_deref().map(Rc::from);
+        self.dispatch(Change::Case(CaseChange::DocumentLoaded { stays_in_run_view: url.prefers_run_view(), text }));
+        default_start
+    }
+
+    /// `new_run_start` is the result of [`Self::load`], if this update has replaced the run.
+    fn update_playback(&self, config: &ElementConfig, old: &PageOptions, new_run_start: Option<Time>) {
+        let run = self.run();
+        let new = &config.url.options;
+        let is_new_run = new_run_start.is_some();
+
         run.set_autoplay_disabled(new.autoplay == Some(false));
         if new.speed_milli != old.speed_milli {
             run.set_real_time_speed(new.speed_milli);
         }
-        let start_time = new.at.unwrap_or(start_time);
-        if needs_load && start_time > Time::ZERO || new.at != old.at {
+
+        let start_time = new.at.or(new_run_start).unwrap_or(Time::ZERO);
+        if (is_new_run && start_time > Time::ZERO) || new.at != old.at {
             run.story().skip_questions_before(start_time);
             run.go_to(start_time);
-        } else if needs_load && run.story().has_questions() {
+        } else if is_new_run && run.story().has_questions() {
             run.story().go_to_first_step();
         }
-        if needs_load || new.autoplay != old.autoplay {
+
+        if is_new_run || new.autoplay != old.autoplay {
             run.set_playing(config.url.should_autoplay(config.standalone) && !prefers_reduced_motion());
         }
         if new.waits_at_notes != old.waits_at_notes {
             run.story().set_pauses_at_notes(config.url.story_start(config.standalone).map(|_| Time::ZERO));
         }
+    }
+
+    fn update_appearance(&self, config: &ElementConfig, old: &PageOptions) {
+        let new = &config.url.options;
         if new.presents != old.presents {
             self.dispatch(Change::SetPresenting(new.presents));
         }
@@ -228,10 +214,6 @@ impl Page {
             self.dispatch(Change::Theme(new.theme));
         }
         self.dispatch(Change::SetVisibleParts(VisibleParts::from_options(new, config.standalone)));
-        if let Some(notice) = error_notice(&errors, lang) {
-            self.dispatch(Change::Notice(Some(notice)));
-        }
-        self.events.report_errors(&errors);
     }
 
     fn dispatch(&self, change: Change) {
@@ -241,16 +223,100 @@ impl Page {
     }
 }
 
+/// Returns the run that was saved before a reload, if any, and makes `config` open it.
+fn restore_after_reload(config: &mut ElementConfig) -> Option<SavedRun> {
+    let mut saved_run = SavedRun::load_after_reload()?;
+    if let Ok(lesson) = config.scenario() {
+        saved_run.translate(lesson);
+    }
+    config.url.options = saved_run.page_options(&config.url.options);
+    Some(saved_run)
+}
+
+/// Returns the scenario to open, and its text unless only part of that could be parsed.
+fn read_scenario(config: &mut ElementConfig) -> Result<(Scenario, Option<Rc<str>>), DocError> {
+    let text = config.url.options.text.as_deref();
+    match config.scenario() {
+        Ok(scenario) => Ok((scenario, text.map(Rc::from))),
+        // If the scenario in a URL is damaged, load its valid part. Embedded elements report the error instead, so
+        // that the page's author notices it.
+        Err(_) if config.standalone => {
+            let (valid_part, errors) = text.map(read_in_part).unwrap_or_default();
+            config.errors.extend(errors);
+            Ok((valid_part.unwrap_or_else(gallery::first), None))
+        }
+        Err(error) => Err(error),
+    }
+}
+
+/// Has Troubleshoot examine a newly loaded document, and starts in that view if the document opens as a report.
+fn offer_for_diagnosis(config: &ElementConfig, scenario: &Scenario, text: Option<Rc<str>>, ui: &mut UiState) {
+    let stays_in_run_view = config.url.prefers_run_view();
+    ui.case.apply(CaseChange::DocumentLoaded { stays_in_run_view, text });
+    if !stays_in_run_view && ui.parts.has_all() && opens_report(scenario) {
+        ui.view = View::Troubleshoot;
+    }
+}
+
+/// Creates the run at its start, with the progress and the simulation that the page had before a reload.
+fn create_run(scenario: Scenario, config: &ElementConfig, saved_run: Option<&SavedRun>, ui: &mut UiState) -> RunHandle {
+    let run = RunHandle::new(scenario);
+    if let Some(SavedRun { scenario, held_story: Some(story), .. }) = saved_run {
+        run.story().load_saved(scenario, Some(story), &EntryState::current().lesson_bookmark);
+    } else if config.standalone {
+        run.story().restore_bookmark(&EntryState::current().lesson_bookmark);
+    }
+
+    if let Some(saved_run) = saved_run {
+        for change in saved_run.case_changes(&run) {
+            ui.case.apply(change);
+        }
+    }
+    run.set_real_time_speed(config.url.options.speed_milli);
+    run
+}
+
+fn select_from_url(options: &PageOptions, run: &RunHandle, ui: &mut UiState) {
+    share::apply_selection(options, run, ui);
+    if run.seek_progress().is_some() {
+        // Select the linked event even though it does not exist yet: the background seek will produce it.
+        ui.selected_event = options.event.and_then(NonZeroU32::new).map(EventId);
+    }
+}
+
+/// Puts `errors` at the top of the notice.
+fn prepend_errors(errors: &[DocError], ui: &mut UiState) {
+    let Some(mut notice) = error_notice(errors, ui.lang) else { return };
+    if let Some(earlier_notice) = ui.notice.take() {
+        notice.lines.extend(earlier_notice.lines);
+    }
+    ui.notice = Some(notice);
+}
+
+fn render_app(container: &HtmlElement, initial_state: &Rc<InitialState>) -> Option<Root> {
+    let root = Root::acquire(container, html! { <App {initial_state} /> })?;
+    let ring = initial_state.ring.clone();
+    // Measure the cluster view right after yew's first render, because the resize observer does not fire until the
+    // next frame.
+    spawn_local(async move { ring.update_size() });
+    Some(root)
+}
+
 /// Resumes Practice after a reload, or starts it if the URL asks for it.
 fn open_practice(config: &ElementConfig, run: &RunHandle, ui: &mut UiState) {
     let EntryState { index, practice_bookmark, .. } = EntryState::current();
+    let has_resumed = run.resume_practice(&practice_bookmark);
+    // The page has written this history entry before, and Practice was not running then.
     let was_stopped = index.is_some() && practice_bookmark.is_empty();
-    if !run.resume_practice(&practice_bookmark)
-        && config.url.opens_practice
-        && !was_stopped
-        && !run.start_practice(|player| Practice::new(player, ui.selected, config.url.options.at.unwrap_or_default()))
-    {
-        ui.notice.get_or_insert_default().lines.push(ui.lang.plain(run.with_player(Practice::refusal)));
+    if has_resumed || was_stopped || !config.url.opens_practice {
+        return;
+    }
+
+    let from = config.url.options.at.unwrap_or_default();
+    let has_started = run.start_practice(|player| Practice::new(player, ui.selected, from));
+    if !has_started {
+        let refusal = ui.lang.plain(run.with_player(Practice::refusal));
+        ui.notice.get_or_insert_default().lines.push(refusal);
     }
 }
 
