@@ -27,49 +27,69 @@ struct AnnouncerState {
     /// Whether announcements have started.
     is_enabled: bool,
     was_playing: bool,
-    /// The time, the last logged event and the history revision at the previous update.
-    last_position: (Time, u32, u32),
+    /// The run's position at the previous update.
+    last_position: Position,
+}
+
+#[derive(Clone, Copy, Default, PartialEq)]
+struct Position {
+    time: Time,
+    last_logged_event: u32,
+    history_revision: u32,
 }
 
 impl AnnouncerState {
     fn update(&mut self, run: &RunHandle, ui: &UiHandle) {
         let revision = run.revision();
-        let position = (run.now(), revision.last_logged_event, revision.history);
-        let has_history_changed = position.2 != self.last_position.2;
-        let has_moved = position != self.last_position;
-        let (was_playing, is_playing) = (self.was_playing, run.is_playing());
-        (self.last_position, self.was_playing) = (position, is_playing);
+        let position = Position {
+            time: run.now(),
+            last_logged_event: revision.last_logged_event,
+            history_revision: revision.history,
+        };
+        let is_playing = run.is_playing();
+        let has_history_changed = position.history_revision != self.last_position.history_revision;
+        let has_stepped = !is_playing && (position != self.last_position || self.was_playing);
+        self.last_position = position;
+        self.was_playing = is_playing;
+
         if run.is_recorded() {
             let scene = run.scene();
             self.text = run.with_source(|source| source.verdict(&scene, ui.lang)).headline.text();
             return;
         }
-        let (now, story) = (now_ms(), run.story());
-        self.announcer.omits_notes = story.is_shown();
+
+        let now = now_ms();
+        let is_due = has_history_changed || now - self.last_announced_ms >= MIN_ANNOUNCEMENT_INTERVAL_MS;
+        self.announcer.omits_notes = run.story().is_shown();
         let text = run.phases(|phases, player| {
-            if is_playing {
-                let is_due = has_history_changed || now - self.last_announced_ms >= MIN_ANNOUNCEMENT_INTERVAL_MS;
-                is_due.then(|| self.announcer.announce_progress(player, &phases.episodes, ui.lang))?
-            } else {
-                let has_stepped = has_moved || was_playing;
-                if has_stepped {
-                    return Some(self.announcer.announce_position(player, &phases.episodes, ui.lang));
-                }
-                // In a large cluster, the analysis finishes some frames after a seek.
-                self.announcer.announce_progress(player, &phases.episodes, ui.lang)
+            if has_stepped {
+                return Some(self.announcer.announce_position(player, &phases.episodes, ui.lang));
             }
+            if is_playing && !is_due {
+                return None;
+            }
+            // A paused run can progress too: in a large cluster, the analysis finishes some frames after a seek.
+            self.announcer.announce_progress(player, &phases.episodes, ui.lang)
         });
-        // A story's note stays in the column while it plays toward the next one. A lesson's note does not.
-        let plays_note = |lesson: &Lesson, player: &Player| {
-            lesson.is_looping() || is_playing && player.scenario().asks.is_empty() && lesson.is_between_steps(player)
-        };
-        if story.is_followed() && (story.step_time() == Some(run.now()) || story.with_lesson(plays_note)) {
+
+        if is_note_in_column(run, is_playing) {
             // The column is a live region too.
             self.text.clear();
         } else if let Some(text) = text {
-            (self.text, self.last_announced_ms) = (text, now);
+            self.text = text;
+            self.last_announced_ms = now;
         }
     }
+}
+
+/// Whether the text column shows a note that describes the current moment.
+fn is_note_in_column(run: &RunHandle, is_playing: bool) -> bool {
+    // A story's note stays in the column while it plays toward the next one. A lesson's note does not.
+    let plays_note = |lesson: &Lesson, player: &Player| {
+        lesson.is_looping() || (is_playing && player.scenario().asks.is_empty() && lesson.is_between_steps(player))
+    };
+    let story = run.story();
+    story.is_followed() && (story.step_time() == Some(run.now()) || story.with_lesson(plays_note))
 }
 
 #[component]
@@ -78,14 +98,20 @@ pub fn LiveRegion(props: &LiveRegionProps) -> Html {
     use_run(run, |run| run.revision().redraws);
     let node = use_node_ref();
     let state = use_mut_ref(AnnouncerState::default);
+
     let mut state = state.borrow_mut();
-    let has_focus = || {
-        let page_root = node.cast::<Element>()?.closest(".monscope").ok()??;
-        page_root.matches(":focus-within").ok()
-    };
-    state.is_enabled = state.is_enabled || !props.waits_for_focus || has_focus() == Some(true);
+    if !state.is_enabled {
+        state.is_enabled = !props.waits_for_focus || is_focus_in_page(&node);
+    }
     if state.is_enabled {
         state.update(run, ui);
     }
+
     html! { <p class="aloud" role="status" ref={node}>{ state.text.clone() }</p> }
+}
+
+/// Whether the focus is anywhere in the page that contains `node`.
+fn is_focus_in_page(node: &NodeRef) -> bool {
+    let page_root = node.cast::<Element>().and_then(|element| element.closest(".monscope").ok()?);
+    page_root.is_some_and(|root| root.matches(":focus-within") == Ok(true))
 }

@@ -51,7 +51,8 @@ impl Drop for Canvas {
 impl Canvas {
     /// Returns `None` if no painter can be created for the canvas.
     pub fn new(canvas: &HtmlCanvasElement) -> Option<Self> {
-        Some(Self { painter: scripts::create_painter(canvas, false)?, pixel_ratio: 1.0, zoom: 1.0, size: (0.0, 0.0) })
+        let painter = scripts::create_painter(canvas, false)?;
+        Some(Self { painter, pixel_ratio: 1.0, zoom: 1.0, size: (0.0, 0.0) })
     }
 
     pub fn set_palette(&self, palette: &Palette) {
@@ -60,9 +61,11 @@ impl Canvas {
 
     /// Updates the pixel ratio. Returns whether it changed, which requires a full repaint.
     pub fn update_pixel_ratio(&mut self) -> bool {
-        let pixel_ratio = window().map_or(1.0, |window| window.device_pixel_ratio());
-        let pixel_ratio = (pixel_ratio as f32 * self.zoom).clamp(1.0, 4.0);
-        std::mem::replace(&mut self.pixel_ratio, pixel_ratio) != pixel_ratio
+        let device_ratio = window().map_or(1.0, |window| window.device_pixel_ratio());
+        let pixel_ratio = (device_ratio as f32 * self.zoom).clamp(1.0, 4.0);
+        let has_changed = pixel_ratio != self.pixel_ratio;
+        self.pixel_ratio = pixel_ratio;
+        has_changed
     }
 
     /// Repaints the area between the x coordinates `from` and `to`.
@@ -90,7 +93,9 @@ pub fn rasterize(shapes: &[Shape], size: (f32, f32), palette: &Palette, pixel_ra
     let canvas = new_canvas()?;
     let painter = scripts::create_painter(&canvas, true)?;
     set_palette(&painter, palette);
-    let mut commands = Commands::new(size, pixel_ratio, (0.0, size.0));
+
+    let (width, _) = size;
+    let mut commands = Commands::new(size, pixel_ratio, (0.0, width));
     commands.add(shapes);
     let numbers = Float32Array::from(&commands.numbers[..]);
     painter.draw(numbers, &commands.words);
@@ -104,12 +109,14 @@ fn new_canvas() -> Option<HtmlCanvasElement> {
 
 /// Reads the colors and the font that apply inside `element`. Returns `None` on a DOM error.
 pub fn read_palette(element: &Element) -> Option<Palette> {
+    // The browser resolves a color variable when an element uses it, so each one is applied to a hidden element.
     let probe_element = element.owner_document()?.create_element("i").ok()?;
     let probe_element: HtmlElement = probe_element.dyn_into().ok()?;
     probe_element.set_hidden(true);
     // Under forced colors, the browser would otherwise report the system's text color for every hue.
     probe_element.style().set_property("forced-color-adjust", "none").ok()?;
     element.append_child(&probe_element).ok()?;
+
     let style = window()?.get_computed_style(&probe_element).ok()??;
     // Reading or setting a standard property cannot fail.
     let read_property = |name| style.get_property_value(name).unwrap_or_default();
@@ -119,19 +126,22 @@ pub fn read_palette(element: &Element) -> Option<Palette> {
         read_property("color")
     });
     let palette = Palette { colours: colors.to_vec(), font: read_property("font-family") };
+
     probe_element.remove();
     Some(palette)
 }
 
 /// Returns the ratio of a sample text's measured width in `font` to the width that the layout code estimates.
 pub fn measure_text_scale(font: &str) -> f32 {
-    let measure_sample = || {
-        let context = new_canvas()?.get_context("2d").ok()??;
-        let context: CanvasRenderingContext2d = context.unchecked_into();
-        context.set_font(&["12px ", font].concat());
-        Some(context.measure_text(SAMPLE).ok()?.width() as f32)
-    };
-    let scale = measure_sample().unwrap_or_default() / text_width(SAMPLE, 12.0, false, 1.0);
+    let scale = measure_sample(font).unwrap_or_default() / text_width(SAMPLE, 12.0, false, 1.0);
     // Ignore implausible results, so that an unusual or unloaded font cannot break the layout.
     if scale > 0.6 && scale < 1.4 { scale + 0.01 } else { 1.0 }
+}
+
+/// Returns the width of the sample text in `font`, at a size of 12 pixels.
+fn measure_sample(font: &str) -> Option<f32> {
+    let context = new_canvas()?.get_context("2d").ok()??;
+    let context: CanvasRenderingContext2d = context.unchecked_into();
+    context.set_font(&["12px ", font].concat());
+    Some(context.measure_text(SAMPLE).ok()?.width() as f32)
 }

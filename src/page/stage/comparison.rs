@@ -1,6 +1,6 @@
 //! The summary and headings that the stage shows for two runs side by side.
 
-use monscope_core::mon::{Span, Time};
+use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::view::comparison::{ComparisonSummary, RunResult};
 use monscope_core::view::wording::{Phrase, Said};
@@ -18,7 +18,8 @@ use crate::page::widgets::with_code;
 /// Returns the cluster view of the second run, which exists only while a comparison is shown.
 #[hook]
 pub fn use_second_ring(second_page: Option<&PageHandle>, first_ring: &Ring) -> Option<Ring> {
-    let (document, lang) = (first_ring.element().owner_document(), second_page.map(|page| page.lang));
+    let document = first_ring.element().owner_document();
+    let lang = second_page.map(|page| page.lang);
     let ring = use_memo(second_page.map(|page| page.run.clone()), move |run| {
         // A temporary parent: `Stage` moves the ring into the page when it renders.
         let parent = document?.create_element("div").ok()?;
@@ -62,6 +63,7 @@ pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool)
     }
 }
 
+/// Compares the first run with the recording of a real run if there is one, or else with the second simulation.
 fn summarize(first: &PageHandle, second: &PageHandle) -> ComparisonSummary {
     let lang = first.lang;
     let with_real_run = first.run.with_player(|player| {
@@ -105,6 +107,7 @@ fn outcomes_view(first: &PageHandle, second: &PageHandle) -> Html {
             </tr>
         }
     };
+
     html! {
         <>
             <h1>{ sentence }</h1>
@@ -126,7 +129,8 @@ pub fn run_heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
     let is_inspected = page.for_inspected_run().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));
-    let stop_time = stop_time(page).map(|at| page.lang.span_left(Span(at.0)));
+    let stop_time = stop_time(page).map(|at| page.lang.span_left(at.since(Time::ZERO)));
+
     html! {
         <div {class}>
             <h2>{ page.run_label() }</h2>

@@ -12,6 +12,7 @@ pub mod svg;
 pub mod verdict;
 
 use monscope_core::mon::MonId;
+use monscope_core::view::Direction;
 use monscope_core::view::inspect::flight;
 use monscope_core::view::wording::Lang;
 use wasm_bindgen::JsCast;
@@ -31,6 +32,9 @@ use svg::line;
 /// Maximum distance between the pointer and a message for the message to count as hovered.
 const HOVER_RADIUS_PX: f32 = 12.0;
 
+/// The distance between a hovered message and its tooltip.
+const TOOLTIP_GAP_PX: f32 = HOVER_RADIUS_PX + 4.0;
+
 #[derive(PartialEq, Properties)]
 pub struct StageProps {
     pub ring: Ring,
@@ -45,30 +49,21 @@ pub fn Stage(props: &StageProps) -> Html {
     let PageHandle { run, ui } = page;
     let ring = &props.ring;
     let hovered_message = use_state(|| None::<u32>);
-    {
-        let (ring, lang) = (ring.clone(), ui.lang);
-        let highlights = Highlights {
-            selected_mon: ui.selected,
-            mentioned_mon: if ui.tab == CODE_TAB { ui.followed.map(|it| it.mon) } else { prose::step_monitor(run) },
-            picked_mons: ui.picked_mons.clone(),
-        };
-        use_effect(move || ring.set_highlights(highlights, lang));
-    }
-    {
-        let ring = ring.clone();
-        use_effect_with((ui.theme, ui.color_revision), move |_| ring.reload_palette());
-    }
-    {
-        // Keep the tooltip beside the moving message.
-        let (run, ring) = (run.clone(), ring.clone());
-        use_effect_with(*hovered_message, move |hovered_message| {
-            let subscription =
-                hovered_message.map(|id| run.subscribe(UpdateRate::Frame, move || move_tooltip(&ring, id)));
-            move || drop(subscription)
-        });
-    }
+    use_ring_appearance(ring, run, ui);
+    use_moving_tooltip(ring, run, *hovered_message);
+    let pointer = use_pointer_handler(run, ring, ui);
+
+    let cursor_class = match ui.tool {
+        Tool::Select => hovered_message.map(|_| "hit"),
+        Tool::Partition => Some("armed draws"),
+        _ => Some("armed"),
+    };
+    let label = page.run_label();
+    let tooltip_message = if ui.menu.is_none() { *hovered_message } else { None };
+
     let on_hover = {
-        let (hovered_message, ring) = (hovered_message.clone(), ring.clone());
+        let hovered_message = hovered_message.clone();
+        let ring = ring.clone();
         Callback::from(move |event: MouseEvent| {
             let position = stage_position(&event);
             let hit_id = position.and_then(|(x, y)| Some(ring.message_at(x, y, HOVER_RADIUS_PX)?.id));
@@ -81,44 +76,71 @@ pub fn Stage(props: &StageProps) -> Html {
         let hovered_message = hovered_message.clone();
         Callback::from(move |_: MouseEvent| hovered_message.set(None))
     };
-    let pointer = use_pointer_handler(run, ring, ui);
-    let cursor_class = match ui.tool {
-        Tool::Select => hovered_message.map(|_| "hit"),
-        Tool::Partition => Some("armed draws"),
-        _ => Some("armed"),
-    };
-    let label = page.run_label();
     let on_down = pointer.callback(PointerHandler::on_down);
     let onpointerdown = page.callback(move |page, event: PointerEvent| {
         page.dispatch(Change::InspectSecond(page.run.is_second()));
         on_down.emit(event);
     });
     let onmousedown = page.callback(on_mouse_down);
+    let onclick = on_click(props, page, &pointer, Click::Primary);
+    let oncontextmenu = on_click(props, page, &pointer, Click::ContextMenu);
+
     html! {
         <div class={classes!("ring", run.is_second().then_some("second"), cursor_class)}
             role={label.as_ref().map(|_| "group")} aria-label={label} onmousemove={on_hover} onmouseleave={on_leave}
             {onmousedown} {onpointerdown} onpointermove={pointer.callback(PointerHandler::on_move)}
             onpointerup={pointer.callback(PointerHandler::on_up)}
-            onpointercancel={pointer.callback(PointerHandler::on_cancel)}
-            onclick={on_click(props, run, ui, &pointer, false)} oncontextmenu={on_click(props, run, ui, &pointer, true)}
+            onpointercancel={pointer.callback(PointerHandler::on_cancel)} {onclick} {oncontextmenu}
             onkeydown={on_key(&props.on_monitor_click)} onfocusin={on_focus(run, ui)}>
             { Html::VRef(ring.element().clone().into()) }
             <PartitionButtons ring={ring.clone()} />
             { pointer.lasso_view() }
-            { message_tooltip(hovered_message.filter(|_| ui.menu.is_none()), run, ring, ui.lang) }
+            { message_tooltip(tooltip_message, run, ring, ui.lang) }
         </div>
     }
+}
+
+/// Keeps the ring's highlights, language and colors up to date.
+#[hook]
+fn use_ring_appearance(ring: &Ring, run: &RunHandle, ui: &UiHandle) {
+    let mentioned_mon =
+        if ui.tab == CODE_TAB { ui.followed.map(|followed| followed.mon) } else { prose::step_monitor(run) };
+    let highlights = Highlights { selected_mon: ui.selected, mentioned_mon, picked_mons: ui.picked_mons.clone() };
+    use_effect({
+        let ring = ring.clone();
+        let lang = ui.lang;
+        move || ring.set_highlights(highlights, lang)
+    });
+
+    let ring = ring.clone();
+    use_effect_with((ui.theme, ui.color_revision), move |_| ring.reload_palette());
+}
+
+/// Keeps the tooltip beside the moving message.
+#[hook]
+fn use_moving_tooltip(ring: &Ring, run: &RunHandle, hovered_message: Option<u32>) {
+    let ring = ring.clone();
+    let run = run.clone();
+    use_effect_with(hovered_message, move |hovered_message| {
+        let subscription = hovered_message.map(|id| run.subscribe(UpdateRate::Frame, move || move_tooltip(&ring, id)));
+        move || drop(subscription)
+    });
 }
 
 fn on_mouse_down(page: &PageHandle, event: MouseEvent) {
     // Moving the focus would close a menu that the first click opened.
     if is_repeated_click(&event) {
-        return event.prevent_default();
+        event.prevent_default();
+        return;
     }
+
     // A tool's key acts on the focused monitor, so a mouse only selects it. A screen reader needs the focus.
-    let is_mouse = event.detail() == 1 && !has_coarse_pointer() && !page.run.is_recorded();
-    if let Some(target) = event.target_dyn_into::<Element>().filter(|_| is_mouse)
-        && let (Some(mon), Ok(Some(root))) = (monitor_at(&target), target.closest(".monscope"))
+    let is_mouse = event.detail() == 1 && !has_coarse_pointer();
+    if is_mouse
+        && !page.run.is_recorded()
+        && let Some(target) = event.target_dyn_into::<Element>()
+        && let Some(mon) = monitor_at(&target)
+        && let Ok(Some(root)) = target.closest(".monscope")
     {
         event.prevent_default();
         focus_without_scrolling(root.unchecked_ref());
@@ -126,42 +148,63 @@ fn on_mouse_down(page: &PageHandle, event: MouseEvent) {
     }
 }
 
-/// Returns the handler for a click or, with `is_context_menu`, a right click on a message, monitor or link.
-fn on_click(
-    props: &StageProps,
-    run: &RunHandle,
-    ui: &UiHandle,
-    pointer: &PointerHandler,
-    is_context_menu: bool,
-) -> Callback<MouseEvent> {
-    let (run, ui, pointer) = (run.clone(), ui.clone(), pointer.clone());
-    let (on_monitor_click, on_link_click) = (props.on_monitor_click.clone(), props.on_link_click.clone());
+#[derive(Clone, Copy, PartialEq)]
+enum Click {
+    Primary,
+    ContextMenu,
+}
+
+/// Returns the handler for a click on a message, monitor or link.
+fn on_click(props: &StageProps, page: &PageHandle, pointer: &PointerHandler, click: Click) -> Callback<MouseEvent> {
+    let PageHandle { run, ui } = page.clone();
+    let pointer = pointer.clone();
+    let on_monitor_click = props.on_monitor_click.clone();
+    let on_link_click = props.on_link_click.clone();
     Callback::from(move |event: MouseEvent| {
-        if pointer.consume_click() || ui.tool != Tool::Select && !is_context_menu && is_repeated_click(&event) {
-            return event.prevent_default();
+        let is_consumed = pointer.consume_click();
+        // A double click must not apply a tool twice.
+        if is_consumed || (ui.tool != Tool::Select && click == Click::Primary && is_repeated_click(&event)) {
+            event.prevent_default();
+            return;
         }
         let Some(target) = event.target_dyn_into::<Element>() else {
             return;
         };
+
+        // A recording is read-only, so its monitors and links have no menus.
         if run.is_recorded() {
-            monitor_at(&target).filter(|_| !is_context_menu).into_iter().for_each(|mon| on_monitor_click.emit(mon));
-        } else if let Some(mon) = monitor_at(&target) {
-            if is_context_menu {
+            if click == Click::Primary
+                && let Some(mon) = monitor_at(&target)
+            {
+                on_monitor_click.emit(mon);
+            }
+            return;
+        }
+
+        if let Some(mon) = monitor_at(&target) {
+            if click == Click::ContextMenu {
                 event.prevent_default();
                 ui.dispatch(Change::OpenMenu(Menu::Monitor(mon)));
-            } else if (ui.view, ui.tool) == (View::Run, Tool::Select)
-                && !run.story().is_question_open()
-                && target.matches(".vote-boxes") == Ok(true)
-            {
+            } else if opens_votes(&run, &ui, &target) {
                 ui.dispatch(Change::OpenMenu(Menu::Votes(mon)));
             } else {
                 on_monitor_click.emit(mon);
             }
-        } else if let (Some((a, b)), Some((x, y))) = (link_at(&target), stage_position(&event)) {
+        } else if let Some((a, b)) = link_at(&target)
+            && let Some((x, y)) = stage_position(&event)
+        {
             event.prevent_default();
             on_link_click.emit((a, b, x, y));
         }
     })
+}
+
+/// Whether a click on `target` lists a candidate's votes. During a question, they could give the answer.
+fn opens_votes(run: &RunHandle, ui: &UiHandle, target: &Element) -> bool {
+    ui.view == View::Run
+        && ui.tool == Tool::Select
+        && !run.story().is_question_open()
+        && target.matches(".vote-boxes") == Ok(true)
 }
 
 fn stage_position(event: &MouseEvent) -> Option<(f32, f32)> {
@@ -194,39 +237,39 @@ fn on_key(on_monitor_click: &Callback<MonId>) -> Callback<KeyboardEvent> {
                 event.stop_propagation();
                 on_monitor_click.emit(mon);
             }
-            "ArrowRight" | "ArrowDown" => focus_neighbor(&event, true),
-            "ArrowLeft" | "ArrowUp" => focus_neighbor(&event, false),
+            "ArrowRight" | "ArrowDown" => focus_neighbor(&event, Direction::Forward),
+            "ArrowLeft" | "ArrowUp" => focus_neighbor(&event, Direction::Back),
             _ => {}
         }
     })
 }
 
 fn on_focus(run: &RunHandle, ui: &UiHandle) -> Callback<FocusEvent> {
-    let (run, ui) = (run.clone(), ui.clone());
+    let run = run.clone();
+    let ui = ui.clone();
     Callback::from(move |event: FocusEvent| {
         let target = event.target_dyn_into::<Element>();
         ui.dispatch(Change::InspectSecond(run.is_second()));
         // In a recording, do not select on focus: the click that follows would toggle the selection off again.
-        if let Some(mon) = target.as_ref().and_then(monitor_at).filter(|_| !run.is_recorded()) {
+        if !run.is_recorded()
+            && let Some(mon) = target.as_ref().and_then(monitor_at)
+        {
             ui.dispatch(Change::Select(Some(mon)));
         }
     })
 }
 
-fn focus_neighbor(event: &KeyboardEvent, clockwise: bool) {
+/// Moves the focus to the next monitor on the ring. Forward is clockwise.
+fn focus_neighbor(event: &KeyboardEvent, direction: Direction) {
     event.prevent_default();
     event.stop_propagation();
-    let Some(current_monitor) = event.target_dyn_into::<Element>() else {
-        return;
-    };
-    let Some(current_monitor) = current_monitor.closest(".mon").ok().flatten() else {
-        return;
-    };
+    let Some(target) = event.target_dyn_into::<Element>() else { return };
+    let Ok(Some(current_monitor)) = target.closest(".mon") else { return };
+
     let ring = current_monitor.parent_element();
-    let next_monitor = if clockwise {
-        current_monitor.next_element_sibling().or_else(|| ring?.first_element_child())
-    } else {
-        current_monitor.previous_element_sibling().or_else(|| ring?.last_element_child())
+    let next_monitor = match direction {
+        Direction::Forward => current_monitor.next_element_sibling().or_else(|| ring?.first_element_child()),
+        Direction::Back => current_monitor.previous_element_sibling().or_else(|| ring?.last_element_child()),
     };
     let next_button = next_monitor.and_then(|mon| mon.first_element_child());
     if let Some(next_button) = next_button {
@@ -238,8 +281,10 @@ fn focus_neighbor(event: &KeyboardEvent, clockwise: bool) {
 fn move_tooltip(ring: &Ring, message_id: u32) {
     let stage = ring.element().parent_element();
     let tooltip = stage.and_then(|stage| stage.query_selector(".tip").ok()?);
-    if let Some((tooltip, message)) = tooltip.zip(ring.message(message_id)) {
-        position_popup(tooltip.unchecked_ref(), (message.x, message.y, HOVER_RADIUS_PX + 4.0));
+    if let Some(tooltip) = tooltip
+        && let Some(message) = ring.message(message_id)
+    {
+        position_popup(tooltip.unchecked_ref(), (message.x, message.y, TOOLTIP_GAP_PX));
     }
 }
 
@@ -250,6 +295,7 @@ fn message_tooltip(hovered_message: Option<u32>, run: &RunHandle, ring: &Ring, l
     let (Some(description), Some(message)) = (description, message) else {
         return Html::default();
     };
+
     let children = html! { <><p>{ line(&description.what) }</p><p>{ description.lands }</p></> };
-    html! { <Tooltip anchor={(message.x, message.y, HOVER_RADIUS_PX + 4.0)}>{ children }</Tooltip> }
+    html! { <Tooltip anchor={(message.x, message.y, TOOLTIP_GAP_PX)}>{ children }</Tooltip> }
 }

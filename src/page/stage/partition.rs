@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::ring::Ring;
 use crate::page::browser::set_position;
-use crate::page::state::use_page;
+use crate::page::state::{PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
 pub struct PartitionButtonsProps {
@@ -28,20 +28,15 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
         });
     }
     use_effect_with(((*controls).clone(), container.clone()), |(controls, container)| {
-        if let Some((controls, container)) = controls.as_ref().zip(container.cast::<Element>()) {
+        if let Some(controls) = controls
+            && let Some(container) = container.cast::<Element>()
+        {
             position_buttons(&container, controls);
         }
     });
     let Some(controls) = &*controls else { return Html::default() };
-    let on_heal = page.callback(|page, event: MouseEvent| {
-        // The button is about to be removed, and keyboard shortcuts need the focus to stay in the page.
-        let focusable_ancestor =
-            event.target_dyn_into::<Element>().and_then(|button| button.closest("[tabindex]").ok()?);
-        if let Some(focusable_ancestor) = focusable_ancestor {
-            let _ = focusable_ancestor.unchecked_into::<HtmlElement>().focus();
-        }
-        page.apply(Action::Heal(None));
-    });
+
+    let on_heal = page.callback(heal);
     let side_button = |side: &SideControl| {
         let member = side.member;
         html! {
@@ -52,6 +47,7 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     };
     // Stop propagation, so that pressing a button does not also select a message or start a lasso.
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
+
     html! {
         <div class="partition" ref={container} {onpointerdown}>
             <button type="button" class="heal" onclick={on_heal}>
@@ -62,18 +58,29 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     }
 }
 
+fn heal(page: &PageHandle, event: MouseEvent) {
+    // The button is about to be removed, and keyboard shortcuts need the focus to stay in the page.
+    let focusable_ancestor = event.target_dyn_into::<Element>().and_then(|button| button.closest("[tabindex]").ok()?);
+    if let Some(focusable_ancestor) = focusable_ancestor {
+        let _ = focusable_ancestor.unchecked_into::<HtmlElement>().focus();
+    }
+    page.apply(Action::Heal(None));
+}
+
+/// Positions the children of `container`: first the Heal button, and then one button for each side.
 fn position_buttons(container: &Element, controls: &PartitionControls) {
     let buttons = container.children();
     let button_at = |index: u32| buttons.item(index).map(JsCast::unchecked_into::<HtmlElement>);
     if let Some(heal_button) = button_at(0) {
-        set_position(&heal_button, controls.heal_position.0, controls.heal_position.1);
+        let (x, y) = controls.heal_position;
+        set_position(&heal_button, x, y);
     }
-    for (button, SideControl { caption_bounds, .. }) in (1..).map_while(button_at).zip(&controls.sides) {
-        set_position(&button, caption_bounds.left, caption_bounds.top);
-        for (name, length) in [
-            ("width", caption_bounds.right - caption_bounds.left),
-            ("height", caption_bounds.bottom - caption_bounds.top),
-        ] {
+
+    let side_buttons = (1..).map_while(button_at);
+    for (button, side) in side_buttons.zip(&controls.sides) {
+        let bounds = &side.caption_bounds;
+        set_position(&button, bounds.left, bounds.top);
+        for (name, length) in [("width", bounds.right - bounds.left), ("height", bounds.bottom - bounds.top)] {
             let _ = button.style().set_property(name, &format!("{}px", length as u32));
         }
     }

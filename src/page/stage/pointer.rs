@@ -14,11 +14,16 @@ use super::ring::Ring;
 use crate::page::browser::local_position;
 use crate::page::state::{Change, Menu, PageHandle, PauseGuard, RunHandle, Tool, UiHandle};
 
-/// The hit radius of a moving message, for mouse and touch.
-const HIT_RADIUS_PX: (f32, f32) = (16.0, 26.0);
+/// The hit radius of a moving message.
+const MOUSE_HIT_RADIUS_PX: f32 = 16.0;
+const TOUCH_HIT_RADIUS_PX: f32 = 26.0;
 
-/// The distance at which a press becomes a drag, for mouse and touch.
-const DRAG_THRESHOLD_PX: (f32, f32) = (5.0, 12.0);
+/// The distance at which a press becomes a drag.
+const MOUSE_DRAG_THRESHOLD_PX: f32 = 5.0;
+const TOUCH_DRAG_THRESHOLD_PX: f32 = 12.0;
+
+/// The bit of `PointerEvent::buttons` for the left mouse button or a touch.
+const PRIMARY_BUTTON: u16 = 1;
 
 /// The minimum distance between two points of the lasso.
 const MIN_LASSO_SEGMENT_PX: f32 = 3.0;
@@ -72,6 +77,7 @@ impl PointerHandler {
         if !event.is_primary() || self.run.is_recorded() {
             return;
         }
+
         let message_id = self.message_at(event, position);
         if message_id.is_some() {
             *self.pause_guard.borrow_mut() = Some(self.run.suspend());
@@ -85,64 +91,75 @@ impl PointerHandler {
         if self.ui.tool != Tool::Select {
             return None;
         }
-        let hits_monitor = |id: MonId| {
-            let circle = self.ring.monitor_circle(id);
-            circle.is_some_and(|(cx, cy, r)| f32::hypot(cx - x, cy - y) < r)
-        };
-        let radius = if is_touch(event) { HIT_RADIUS_PX.1 } else { HIT_RADIUS_PX.0 };
+
+        let radius = if is_touch(event) { TOUCH_HIT_RADIUS_PX } else { MOUSE_HIT_RADIUS_PX };
         let nearest_message = self.ring.message_at(x, y, radius)?;
+        (!self.is_on_monitor((x, y))).then_some(nearest_message.id)
+    }
+
+    fn is_on_monitor(&self, position: (f32, f32)) -> bool {
         let scene = self.run.scene();
-        let is_on_monitor = scene.monitors.iter().any(|monitor| hits_monitor(monitor.id));
-        (!is_on_monitor).then_some(nearest_message.id)
+        let mut circles = scene.monitors.iter().filter_map(|monitor| self.ring.monitor_circle(monitor.id));
+        circles.any(|(x, y, radius)| distance(position, (x, y)) < radius)
     }
 
     /// Starts or extends the lasso, once the pointer has moved far enough.
     pub fn on_move(&self, event: &PointerEvent, position: (f32, f32)) {
         let mut gesture = self.gesture.borrow_mut();
         if let Gesture::Pressed(press_position, message_id) = *gesture {
-            let uses_touch = is_touch(event);
-            // A touch drag scrolls the page, unless the Partition tool is active.
-            let can_lasso = match self.ui.tool {
-                Tool::Partition => true,
-                Tool::Select => !uses_touch && message_id.is_none(),
-                _ => false,
-            };
-            let distance = f32::hypot(position.0 - press_position.0, position.1 - press_position.1);
-            let is_pressed = event.buttons() & 1 == 1;
-            if !can_lasso
-                || !is_pressed
-                || distance < if uses_touch { DRAG_THRESHOLD_PX.1 } else { DRAG_THRESHOLD_PX.0 }
-            {
+            if !self.starts_lasso(event, distance(press_position, position), message_id) {
                 return;
             }
             capture_pointer(event);
             *gesture = Gesture::Lasso(vec![press_position]);
         }
+
         let Gesture::Lasso(outline) = &mut *gesture else {
             return;
         };
         let last_point = outline.last().copied().unwrap_or(position);
-        if f32::hypot(position.0 - last_point.0, position.1 - last_point.1) < MIN_LASSO_SEGMENT_PX {
+        if distance(last_point, position) < MIN_LASSO_SEGMENT_PX {
             return;
         }
+
         outline.push(position);
         self.draw_lasso(outline);
         let enclosed_mons = self.enclosed_monitors(outline);
         drop(gesture);
+
         if enclosed_mons != self.ui.picked_mons {
             self.ui.dispatch(Change::PickAll(enclosed_mons));
         }
     }
 
+    /// Whether a press starts a lasso, now that the pointer is `dragged_px` away from it.
+    fn starts_lasso(&self, event: &PointerEvent, dragged_px: f32, pressed_message: Option<u32>) -> bool {
+        let uses_touch = is_touch(event);
+        // A touch drag scrolls the page, unless the Partition tool is active.
+        let can_lasso = match self.ui.tool {
+            Tool::Partition => true,
+            Tool::Select => !uses_touch && pressed_message.is_none(),
+            _ => false,
+        };
+        let is_pressed = event.buttons() & PRIMARY_BUTTON != 0;
+        let threshold = if uses_touch { TOUCH_DRAG_THRESHOLD_PX } else { MOUSE_DRAG_THRESHOLD_PX };
+        let is_within_threshold = dragged_px < threshold;
+        can_lasso && is_pressed && !is_within_threshold
+    }
+
+    /// Completes the lasso, if one is being drawn.
     pub fn on_up(&self, _event: &PointerEvent, (x, y): (f32, f32)) {
         self.resume_playback();
         let gesture = self.gesture.take();
         let Gesture::Lasso(outline) = gesture else {
+            // Keep a press for the click event that follows.
             *self.gesture.borrow_mut() = gesture;
             return;
         };
+
         *self.gesture.borrow_mut() = Gesture::LassoFinished;
         self.draw_lasso(&[]);
+
         let enclosed_mons = self.enclosed_monitors(&outline);
         if enclosed_mons.is_empty() {
             return;
@@ -195,11 +212,16 @@ impl PointerHandler {
             path_data.push_str(if path_data.is_empty() { "M" } else { "L" });
             path_data.push_str(&[tenths(*x), tenths(*y)].join(" "));
         }
+
         if let Some(path) = self.lasso_path.cast::<Element>() {
             // Fails only for an invalid attribute name.
             let _ = path.set_attribute("d", &path_data);
         }
     }
+}
+
+fn distance((from_x, from_y): (f32, f32), (to_x, to_y): (f32, f32)) -> f32 {
+    f32::hypot(to_x - from_x, to_y - from_y)
 }
 
 fn is_touch(event: &PointerEvent) -> bool {

@@ -20,16 +20,22 @@ use crate::page::widgets::translatable;
 pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
     // Highlight nothing if there is a recording, because the note may describe only the recorded run.
     let has_recording = run.is_recorded() || run.with_player(|player| player.scenario().has_real_run());
-    let scene = (run.story().is_followed() && !has_recording).then(|| run.scene())?;
+    if !run.story().is_followed() || has_recording {
+        return None;
+    }
+
+    let scene = run.scene();
     run.story().with_lesson(|lesson, player| highlighted_monitor(lesson, player, &scene))
 }
 
 /// Returns the scenario's note for the current time, if it applies to the run that is shown.
 pub fn current_note(page: &PageHandle) -> Option<String> {
-    let note = page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned));
     let has_real_run_ended =
         page.for_second_run().is_none() && page.run.with_player(|player| player.scenario().has_real_run());
-    note.filter(|_| !page.run.is_recorded() && !has_real_run_ended && !page.run.with_player(Player::is_note_outdated))
+    if page.run.is_recorded() || has_real_run_ended || page.run.with_player(Player::is_note_outdated) {
+        return None;
+    }
+    page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned))
 }
 
 /// Renders a note or question. In a comparison, its monitor icons take both runs into account.
@@ -47,6 +53,7 @@ fn render_with_icons(page: &PageHandle, text: &str, second_scene: Option<&Scene>
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
     let mut pieces = pieces(text, &names);
     let punctuation: Vec<_> = (0..pieces.len()).map(|index| take_punctuation(&mut pieces, index)).collect();
+
     let render_piece = |(piece, (prefix, suffix)): (Piece<'_>, (&str, &str))| match piece {
         Piece::Text(text) => html! { { text.to_owned() } },
         Piece::Code(text) => {
@@ -68,15 +75,22 @@ fn render_with_icons(page: &PageHandle, text: &str, second_scene: Option<&Scene>
 /// If the piece at `index` is a command, removes the adjacent punctuation from the neighboring pieces and returns it,
 /// so that a line break cannot separate it from the command.
 fn take_punctuation<'a>(pieces: &mut [Piece<'a>], index: usize) -> (&'a str, &'a str) {
-    let (mut prefix, mut suffix) = ("", "");
-    if let (earlier_pieces, [Piece::Code(_), later_pieces @ ..]) = pieces.split_at_mut(index) {
-        if let Some(Piece::Text(text)) = earlier_pieces.last_mut() {
-            (*text, prefix) = text.split_at(text.trim_end_matches(|c| "(（“".contains(c)).len());
-        }
-        if let Some(Piece::Text(text)) = later_pieces.first_mut() {
-            let rest = text.trim_start_matches(|c| ").,:;?”），。：；？、".contains(c));
-            (suffix, *text) = text.split_at(text.len() - rest.len());
-        }
+    let (earlier_pieces, [Piece::Code(_), later_pieces @ ..]) = pieces.split_at_mut(index) else {
+        return ("", "");
+    };
+
+    let mut prefix = "";
+    if let Some(Piece::Text(text)) = earlier_pieces.last_mut() {
+        let rest = text.trim_end_matches(|c| "(（“".contains(c));
+        prefix = &text[rest.len()..];
+        *text = rest;
+    }
+
+    let mut suffix = "";
+    if let Some(Piece::Text(text)) = later_pieces.first_mut() {
+        let rest = text.trim_start_matches(|c| ").,:;?”），。：；？、".contains(c));
+        suffix = &text[..text.len() - rest.len()];
+        *text = rest;
     }
     (prefix, suffix)
 }
@@ -97,23 +111,27 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     let page = &use_page();
     // The definition is rendered only on demand, so that it does not interfere with searching or copying the sentence.
     let open_term = use_state_eq(|| None::<&'static Term>);
+    let tooltip = use_node_ref();
+    // Scroll the tooltip into view, because it may extend past the bottom of a panel.
+    use_element(&tooltip, *open_term, |tooltip: Element| scroll_into_view(&tooltip));
+
     let on_open = {
-        let (open_term, term) = (open_term.setter(), *term);
+        let open_term = open_term.setter();
+        let term = *term;
         Callback::from(move |()| open_term.set(Some(term)))
     };
+
     // Remove the definition once it has faded out. Otherwise it would keep extending its panel's scroll area.
     let on_hidden = {
         let open_term = open_term.setter();
         Callback::from(move |event: TransitionEvent| {
-            let term = event.target_dyn_into::<Element>().and_then(|tooltip| tooltip.closest(".term").ok()?);
-            if term.is_some_and(|term| term.matches(":hover, :focus-within") == Ok(false)) {
+            let term_span = event.target_dyn_into::<Element>().and_then(|tooltip| tooltip.closest(".term").ok()?);
+            if term_span.is_some_and(|span| span.matches(":hover, :focus-within") == Ok(false)) {
                 open_term.set(None);
             }
         })
     };
-    let tooltip = use_node_ref();
-    // Scroll the tooltip into view, because it may extend past the bottom of a panel.
-    use_element(&tooltip, *open_term, |tooltip: Element| scroll_into_view(&tooltip));
+
     let example_button = gallery::find(term.scenario).map(|entry| {
         let open_example = page.callback(move |page, _: MouseEvent| page.open_built_in(entry));
         html! {
@@ -122,6 +140,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
         }
     });
     let definition = term.means(page.lang);
+
     html! {
         <span class="term" onmouseover={on_open.reform(|_| ())} onfocusin={on_open.reform(|_| ())}>
             // A `button` element would let a following comma wrap onto the next line.

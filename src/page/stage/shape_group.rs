@@ -3,7 +3,7 @@
 use monscope_core::view::Shape;
 use monscope_core::view::draw::Form;
 use monscope_core::view::draw::svg::element;
-use web_sys::Element;
+use web_sys::{Element, Node};
 
 /// Appends a new SVG element to `parent`. Returns `None` on a DOM error.
 pub fn append_svg(parent: &Element, tag: &str, class: &str) -> Option<Element> {
@@ -37,36 +37,51 @@ impl ShapeGroup {
     pub fn update(&mut self, shapes: Vec<Shape>) {
         let children = self.group.children();
         for (index, shape) in shapes.iter().enumerate() {
-            if self.shapes.get(index) == Some(shape) {
+            let old_shape = self.shapes.get(index);
+            if old_shape == Some(shape) {
                 continue;
             }
-            match children.item(index as u32) {
-                Some(old_element) if replace_text(&old_element, self.shapes.get(index), shape).is_some() => {}
-                Some(old_element) => old_element.set_outer_html(&element(shape)),
+            let Some(old_element) = children.item(index as u32) else {
                 // Cannot fail, because the core generates valid SVG.
-                None => drop(self.group.insert_adjacent_html("beforeend", &element(shape))),
+                let _ = self.group.insert_adjacent_html("beforeend", &element(shape));
+                continue;
+            };
+
+            // Changing the text in place is much cheaper than parsing and styling a new element.
+            if let Some(text) = old_shape.and_then(|old_shape| changed_text(old_shape, shape))
+                && let Some(node) = text_node(&old_element)
+            {
+                node.set_node_value(Some(text));
+            } else {
+                old_element.set_outer_html(&element(shape));
             }
         }
+
         for _ in shapes.len()..self.shapes.len() {
-            self.group.last_element_child().iter().for_each(Element::remove);
+            if let Some(surplus_element) = self.group.last_element_child() {
+                surplus_element.remove();
+            }
         }
         self.shapes = shapes;
     }
 }
 
-/// Changes the text of `element` in place, which is much cheaper than parsing and styling a new element. Returns `None`
-/// unless the shapes differ only in the text of their single run, as a countdown does.
-fn replace_text(element: &Element, old_shape: Option<&Shape>, shape: &Shape) -> Option<()> {
-    let old_shape = old_shape.filter(|old| old.pen == shape.pen && old.at == shape.at && shape.at.len() == 1)?;
-    let (Form::Text(old_line, old_weight, old_anchor), Form::Text(line, weight, anchor)) =
-        (&old_shape.form, &shape.form)
-    else {
+/// Returns the text of `shape`, if the shapes differ only in the text of their single run, as a countdown does.
+fn changed_text<'a>(old_shape: &Shape, shape: &'a Shape) -> Option<&'a str> {
+    if old_shape.pen != shape.pen || old_shape.at != shape.at || shape.at.len() != 1 {
         return None;
-    };
+    }
+
+    let Form::Text(old_line, old_weight, old_anchor) = &old_shape.form else { return None };
+    let Form::Text(line, weight, anchor) = &shape.form else { return None };
     let ([old_run], [run]) = (&old_line.0[..], &line.0[..]) else { return None };
-    let child =
-        element.first_child().filter(|_| (old_run.role, old_weight, old_anchor) == (run.role, weight, anchor))?;
+    let has_same_style = old_run.role == run.role && old_weight == weight && old_anchor == anchor;
+    has_same_style.then_some(&run.text)
+}
+
+/// Returns the node that holds the text of an element with a single run.
+fn text_node(element: &Element) -> Option<Node> {
+    let child = element.first_child()?;
     // A styled run is inside a `tspan`.
-    child.first_child().unwrap_or(child).set_node_value(Some(&run.text));
-    Some(())
+    Some(child.first_child().unwrap_or(child))
 }

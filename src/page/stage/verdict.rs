@@ -24,7 +24,10 @@ pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
 
 /// Renders the notice that an election rule is off, if one is.
 pub fn rules_notice(run: &RunHandle, lang: Lang) -> Option<Html> {
-    let notice = run.with_player(|player| player.scenario().rules_off_notice()).filter(|_| !run.is_recorded())?;
+    if run.is_recorded() {
+        return None;
+    }
+    let notice = run.with_player(|player| player.scenario().rules_off_notice())?;
     Some(html! { <div class="rules-off">{ line(&notice.line(lang)) }</div> })
 }
 
@@ -33,13 +36,15 @@ fn Headline() -> Html {
     let page = use_page();
     let lang = page.lang;
     let verdict = use_run_at(UpdateRate::ClusterRedraw, &page.run.clone(), move |_| current(&page));
+
     let headline = verdict.headline.text();
     let is_unstyled = verdict.headline.0.iter().all(|run| run.role == Role::Plain);
     // Definitions go in an attribute, so that screen readers do not read them as part of the headline.
     let term_span = |word: &str| {
-        let meaning = Term::of(word).map(|term| term.means(lang)).filter(|_| is_unstyled);
+        let meaning = Term::of(word).map(|term| term.means(lang));
         html! { <><span data-meaning={meaning}>{ word.to_owned() }</span>{ " " }</> }
     };
+
     html! {
         <>
             <h1>

@@ -36,9 +36,11 @@ impl LinkLayer {
     }
 
     pub(super) fn update(&mut self, links: Vec<Link>, aria_role: &'static str) {
-        for removed_link in self.links.drain(links.len().min(self.links.len())..) {
+        let kept_count = links.len().min(self.links.len());
+        for removed_link in self.links.drain(kept_count..) {
             removed_link.element.remove();
         }
+
         for (index, link) in links.into_iter().enumerate() {
             if self.links.len() == index {
                 self.links.extend(LinkElement::new(&self.link_group));
@@ -64,19 +66,24 @@ impl LinkElement {
     }
 
     fn update(&mut self, link: Link, aria_role: &'static str) {
-        if std::mem::replace(&mut self.aria_role, aria_role) != aria_role {
+        if self.aria_role != aria_role {
+            self.aria_role = aria_role;
             set_attr(&self.element, "role", aria_role);
         }
         if self.rendered_link.as_ref() == Some(&link) {
             return;
         }
+
         let endpoints = [link.a.0.to_string(), link.b.0.to_string()].join(" ");
         set_attr(&self.element, "data-link", &endpoints);
         set_attr(&self.element, "aria-label", &link.name);
-        let ((x1, y1), (x2, y2)) = (link.from, link.to);
+
+        let (x1, y1) = link.from;
+        let (x2, y2) = link.to;
         for (name, value) in [("x1", x1), ("y1", y1), ("x2", x2), ("y2", y2)] {
             set_attr(&self.hit_area, name, &tenths(value));
         }
+
         self.shapes.update(link.shapes.clone());
         self.rendered_link = Some(link);
     }

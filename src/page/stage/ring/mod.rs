@@ -16,7 +16,7 @@ use monscope_core::view::stage::display::Look;
 use monscope_core::view::stage::overlay::MonitorOverlay;
 use monscope_core::view::still::{OVERLAYS_FROM, overlay_of_story, overlays};
 use monscope_core::view::wording::{Lang, Phrase};
-use monscope_core::view::{Disc, FlyingMessage, Layout, Moving, Room, Scene, StagePicture};
+use monscope_core::view::{Disc, FlyingMessage, Layout, Moving, Rect, Room, Scene, StagePicture};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use yew::Callback;
@@ -27,6 +27,14 @@ use crate::page::browser::{SizeObserver, prefers_reduced_motion, rendered_scale}
 use crate::page::state::{RunHandle, Subscription, UpdateRate};
 use links::LinkLayer;
 use monitor::{ClickAction, MonitorElement, MonitorFlags};
+
+/// The duration of the pulse around a monitor that becomes the leader.
+const LEADER_PULSE_MS: u32 = 320;
+/// The duration of the pulse around a monitor that enters any other state.
+const STATE_PULSE_MS: u32 = 240;
+/// The duration of the pulse around an epoch that has changed.
+const EPOCH_PULSE_MS: u32 = 600;
+const EPOCH_PULSE_RADIUS_PX: f32 = 10.0;
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Highlights {
@@ -107,6 +115,7 @@ impl Ring {
         let document = parent.owner_document()?;
         let element: HtmlElement = document.create_element("div").ok()?.unchecked_into();
         element.set_class_name("board");
+
         let link_layer = LinkLayer::new(&element)?;
         let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.unchecked_into();
         set_attr(&canvas, "aria-hidden", "true");
@@ -114,6 +123,7 @@ impl Ring {
         let monitor_layer = append_svg(&element, "svg", "over")?;
         set_attr(&monitor_layer, "role", "group");
         parent.append_child(&element).ok()?;
+
         let state = DrawState {
             canvas: Canvas::new(&canvas)?,
             text_scale: 1.0,
@@ -138,13 +148,17 @@ impl Ring {
             is_figure: Cell::default(),
             observers: RefCell::new(None),
         }));
+
         ring.0.set_aria_labels(lang);
         ring.register_observers();
         Some(ring)
     }
 
+    /// Like [`Self::new`], but the monitors and links are not interactive.
     pub fn for_figure(parent: &Element, run: &RunHandle, lang: Lang) -> Option<Self> {
-        Self::new(parent, run, lang).inspect(|ring| ring.0.is_figure.set(true))
+        let ring = Self::new(parent, run, lang)?;
+        ring.0.is_figure.set(true);
+        Some(ring)
     }
 
     fn register_observers(&self) {
@@ -156,6 +170,7 @@ impl Ring {
                 }
             }
         };
+
         let subscription = self.0.run.subscribe(UpdateRate::Frame, weak_callback(RingInner::paint));
         let size_observer = SizeObserver::new(&self.0.element, weak_callback(RingInner::update_size));
         *self.0.observers.borrow_mut() = Some((subscription, size_observer));
@@ -172,7 +187,9 @@ impl Ring {
             if state.highlights == highlights && state.lang == lang {
                 return;
             }
-            (state.highlights, state.lang, state.drawn_version) = (highlights, lang, None);
+            state.highlights = highlights;
+            state.lang = lang;
+            state.drawn_version = None;
         }
         self.0.set_aria_labels(lang);
         self.0.paint();
@@ -222,27 +239,25 @@ impl RingInner {
         set_attr(&self.monitor_layer, "aria-label", lang.say(Phrase::PageStage));
     }
 
+    fn is_laid_out(&self) -> bool {
+        let (width, _) = self.size.get();
+        width > 0.0
+    }
+
     fn update_size(&self) {
-        let element = &self.element;
-        let size = (element.client_width() as f32, element.client_height() as f32);
-        let ring = element.parent_element();
-        let stage = ring.and_then(|ring| ring.parent_element());
-        let is_clear_of_headline = stage.is_some_and(|stage| {
-            let headline = stage.query_selector(".verdict").ok().flatten();
-            let top = element.get_bounding_client_rect().top();
-            stage.class_name().ends_with("beside")
-                || stage.client_width() > element.client_width()
-                || headline.is_some_and(|headline| headline.get_bounding_client_rect().bottom() <= top + 1.0)
-        });
-        let metrics = (size, is_clear_of_headline, rendered_scale(element));
-        let previous_zoom = std::mem::replace(&mut self.state.borrow_mut().canvas.zoom, metrics.2);
-        let previous_metrics =
-            (self.size.replace(size), self.is_clear_of_headline.replace(is_clear_of_headline), previous_zoom);
-        if previous_metrics == metrics {
+        let size = (self.element.client_width() as f32, self.element.client_height() as f32);
+        let is_clear_of_headline = is_clear_of_headline(&self.element);
+        let zoom = rendered_scale(&self.element);
+
+        let previous_zoom = std::mem::replace(&mut self.state.borrow_mut().canvas.zoom, zoom);
+        let previous_size = self.size.replace(size);
+        let was_clear_of_headline = self.is_clear_of_headline.replace(is_clear_of_headline);
+        if size == previous_size && is_clear_of_headline == was_clear_of_headline && zoom == previous_zoom {
             return;
         }
+
         self.state.borrow_mut().drawn_version = None;
-        if previous_metrics.0 == (0.0, 0.0) {
+        if previous_size == (0.0, 0.0) {
             // Computed styles are available only once the element has been laid out.
             self.reload_palette();
         } else {
@@ -251,9 +266,10 @@ impl RingInner {
     }
 
     fn reload_palette(&self) {
-        if self.size.get().0 <= 0.0 {
+        if !self.is_laid_out() {
             return;
         }
+
         if let Some(palette) = read_palette(&self.element) {
             let mut state = self.state.borrow_mut();
             state.canvas.set_palette(&palette);
@@ -266,78 +282,71 @@ impl RingInner {
     /// Updates the layers that are out of date. Called in every frame of playback and after any change.
     fn paint(&self) {
         let run = &self.run;
-        let (mut scene, now) = (run.scene(), run.now());
+        let mut scene = run.scene();
+        let now = run.now();
         if run.story().is_question_open() {
             Rc::make_mut(&mut scene).conceal_answer();
             run.practice(|practice, _| practice.conceal(Rc::make_mut(&mut scene)));
         }
+
         let Ok(mut state) = self.state.try_borrow_mut() else {
             return;
         };
-        if self.size.get().0 <= 0.0 {
+        if !self.is_laid_out() {
             return;
         }
+
         // Include the redraw count in `version`, so that countdowns are redrawn even if no event has occurred.
         let version = (run.with_source(|source| source.version()), scene.now, run.revision().redraws);
         if state.drawn_version != Some(version) {
             state.drawn_version = Some(version);
             self.draw_svg_layers(&mut state, &scene, now);
         }
-        let DrawState { canvas, frame, painted_frame, cached_layout: Some((_, layout)), .. } = &mut *state else {
-            return;
-        };
-        let reduce_motion = prefers_reduced_motion();
-        frame.update(&scene, layout, if reduce_motion { scene.now } else { now }, reduce_motion);
-        let is_unchanged = |painted_frame: &Moving| painted_frame.looks_like(frame, canvas.pixel_ratio);
-        if !painted_frame.as_ref().is_some_and(is_unchanged) {
-            canvas.paint(&frame.shapes(), (0.0, canvas.size.0));
-            *painted_frame = Some(frame.clone());
-        }
+        state.paint_canvas(&scene, now);
     }
 
-    fn draw_svg_layers(&self, state: &mut DrawState, scene: &Rc<Scene>, now: Time) {
+    fn draw_svg_layers(&self, state: &mut DrawState, scene: &Scene, now: Time) {
         let layout = self.layout(state, scene);
+
+        // The scene is cached between events, so its time may lag.
         let current_scene;
         let scene = if scene.now == now {
-            &**scene
+            scene
         } else {
-            current_scene = Scene { now, ..(**scene).clone() };
+            current_scene = Scene { now, ..scene.clone() };
             &current_scene
         };
+
         let provenance = self.run.with_source(|source| source.provenance());
         let mut picture = StagePicture::with_provenance(scene, &provenance, &layout, state.lang);
-        if self.run.story().is_question_open() {
+        let is_question_open = self.run.story().is_question_open();
+        if is_question_open {
             picture.conceal_for_question(scene, &layout, state.lang);
         }
-        let is_recorded = self.run.is_recorded();
-        let is_interactive = !is_recorded && !self.run.story().is_question_open();
-        let partition_controls = PartitionControls::new(scene, &layout, state.lang).filter(|_| is_interactive);
-        if state.partition_controls != partition_controls {
-            state.partition_controls.clone_from(&partition_controls);
-            state.on_partition_change.emit(partition_controls);
-        }
-        let size = (layout.width, layout.height);
+
+        let click_action = self.click_action();
+        let is_interactive = !self.run.is_recorded() && !is_question_open;
+        let partition_controls = if is_interactive { PartitionControls::new(scene, &layout, state.lang) } else { None };
+        state.set_partition_controls(partition_controls);
+
         let mut link_layer = self.link_layer.borrow_mut();
-        if state.canvas.update_pixel_ratio() || state.canvas.size != size {
-            (state.canvas.size, state.painted_frame) = (size, None);
-            let (width, height) = (tenths(size.0), tenths(size.1));
-            for svg in [&self.monitor_layer, &link_layer.element] {
-                set_attr(svg, "viewBox", &["0 0", &width, &height].join(" "));
-                set_attr(svg, "width", &width);
-                set_attr(svg, "height", &height);
-            }
-        }
+        state.resize_layers([&self.monitor_layer, &link_layer.element], &layout);
         link_layer.background.update(picture.back);
         link_layer.arrows.update(picture.follows);
-        let click_action = match (self.is_figure.get(), is_recorded) {
-            (true, _) => ClickAction::Ignore,
-            (false, true) => ClickAction::Select,
-            (false, false) => ClickAction::OpenMenu,
-        };
         // During a story, links are not announced as buttons, to shorten screen reader navigation. They stay clickable.
         let has_link_buttons = click_action == ClickAction::OpenMenu && !self.run.story().is_followed();
         link_layer.update(picture.links, if has_link_buttons { "button" } else { "img" });
         state.update_monitors(picture.discs, scene, &self.monitor_layer, click_action);
+    }
+
+    fn click_action(&self) -> ClickAction {
+        if self.is_figure.get() {
+            ClickAction::Ignore
+        } else if self.run.is_recorded() {
+            ClickAction::Select
+        } else {
+            ClickAction::OpenMenu
+        }
     }
 
     /// Starts the CSS animation that moves the monitors to a new layout.
@@ -347,6 +356,7 @@ impl RingInner {
                 monitor.prepare_slide((position.x, position.y));
             }
         }
+
         // Alternate between two identical CSS animations, because an animation restarts only when its name changes.
         let uses_odd_animation = self.element.get_attribute("data-slide").is_some_and(|parity| parity == "odd");
         set_attr(&self.element, "data-slide", if uses_odd_animation { "even" } else { "odd" });
@@ -354,98 +364,161 @@ impl RingInner {
 
     /// Returns the layout, which is cached until its [`LayoutKey`] changes.
     fn layout(&self, state: &mut DrawState, scene: &Scene) -> Rc<Layout> {
-        let has_notes = |player: &monscope_core::player::Player| !player.scenario().notes.is_empty();
-        let monitors = scene.monitors.iter().filter(|mon| mon.exists());
+        let key = self.layout_key(state, scene);
+        if let Some((cached_key, layout)) = &state.cached_layout
+            && *cached_key == key
+        {
+            return layout.clone();
+        }
+
+        let compute_layout = if self.is_figure.get() { figure_layout } else { Layout::new };
+        let layout = Rc::new(compute_layout(&key.available_space, scene, state.lang));
+        let has_partition_changed = state.cached_layout.as_ref().is_some_and(|(cached_key, _)| {
+            cached_key.partition_sides != key.partition_sides || cached_key.is_partitioned != key.is_partitioned
+        });
+        if has_partition_changed {
+            self.animate_layout_change(&state.monitors, &layout);
+        }
+
+        state.cached_layout = Some((key, layout.clone()));
+        state.painted_frame = None;
+        layout
+    }
+
+    fn layout_key(&self, state: &DrawState, scene: &Scene) -> LayoutKey {
         let (width, height) = self.size.get();
-        let key = LayoutKey {
-            available_space: Room {
-                width,
-                height,
-                text: state.text_scale,
-                clear: if self.is_clear_of_headline.get() {
-                    Vec::new()
-                } else if self.run.is_recorded() {
-                    overlays(width, false).into_iter().filter(|_| width >= OVERLAYS_FROM).take(1).collect()
-                } else if self.run.story().is_shown() {
-                    overlay_of_story(width)
-                } else {
-                    // Reserve only the headline's area, because only exported images have a legend.
-                    overlays(width, self.run.with_player(has_notes)).into_iter().take(1).collect()
-                },
-            },
-            monitors: monitors
-                .map(|monitor| (monitor.id, monitor.rank, monitor.name.clone(), monitor.overlay.widest()))
-                .collect(),
+        let monitors = scene.monitors.iter().filter(|mon| mon.exists());
+        let findings = scene.focus.findings.iter();
+        LayoutKey {
+            available_space: Room { width, height, text: state.text_scale, clear: self.covered_areas(width) },
+            monitors: monitors.map(|mon| (mon.id, mon.rank, mon.name.clone(), mon.overlay.widest())).collect(),
             members: scene.annotations.members.clone(),
             footer_rows: scene.overlay.footer_rows(),
-            findings: scene
-                .focus
-                .findings
-                .iter()
-                .map(|finding| (finding.monitor, finding.label.clone(), finding.is_possible))
-                .collect(),
+            findings: findings.map(|finding| (finding.monitor, finding.label.clone(), finding.is_possible)).collect(),
             partition_sides: scene.separated_sides(),
             is_partitioned: !scene.groups.is_empty(),
             lang: state.lang,
-        };
-        match &state.cached_layout {
-            Some((cached_key, layout)) if *cached_key == key => layout.clone(),
-            _ => {
-                let compute_layout = if self.is_figure.get() { figure_layout } else { Layout::new };
-                let layout = Rc::new(compute_layout(&key.available_space, scene, state.lang));
-                if state.cached_layout.as_ref().is_some_and(|(cached_key, _)| {
-                    cached_key.partition_sides != key.partition_sides || cached_key.is_partitioned != key.is_partitioned
-                }) {
-                    self.animate_layout_change(&state.monitors, &layout);
-                }
-                (state.cached_layout, state.painted_frame) = (Some((key, layout.clone())), None);
-                layout
-            }
         }
+    }
+
+    /// Returns the areas that the page covers with text, which the layout must keep clear.
+    fn covered_areas(&self, width: f32) -> Vec<Rect> {
+        let is_recorded = self.run.is_recorded();
+        if self.is_clear_of_headline.get() || (is_recorded && width < OVERLAYS_FROM) {
+            return Vec::new();
+        }
+        if !is_recorded && self.run.story().is_shown() {
+            return overlay_of_story(width);
+        }
+
+        let has_notes = !is_recorded && self.run.with_player(|player| !player.scenario().notes.is_empty());
+        let mut areas = overlays(width, has_notes);
+        // Reserve only the headline's area, because only exported images have a legend.
+        areas.truncate(1);
+        areas
     }
 }
 
+/// Whether the stage's headline is beside or above `board`, the ring's own element.
+fn is_clear_of_headline(board: &Element) -> bool {
+    let Some(stage) = board.parent_element().and_then(|ring| ring.parent_element()) else { return false };
+    let headline = stage.query_selector(".verdict").ok().flatten();
+    let top = board.get_bounding_client_rect().top();
+    let is_beside = stage.class_name().ends_with("beside") || stage.client_width() > board.client_width();
+    is_beside || headline.is_some_and(|headline| headline.get_bounding_client_rect().bottom() <= top + 1.0)
+}
+
 impl DrawState {
+    /// Advances the animated content to `now`, and repaints the canvas if that makes a visible difference.
+    fn paint_canvas(&mut self, scene: &Scene, now: Time) {
+        let Some((_, layout)) = &self.cached_layout else { return };
+        let reduce_motion = prefers_reduced_motion();
+        self.frame.update(scene, layout, if reduce_motion { scene.now } else { now }, reduce_motion);
+
+        let is_unchanged = |painted_frame: &Moving| painted_frame.looks_like(&self.frame, self.canvas.pixel_ratio);
+        if !self.painted_frame.as_ref().is_some_and(is_unchanged) {
+            let (width, _) = self.canvas.size;
+            self.canvas.paint(&self.frame.shapes(), (0.0, width));
+            self.painted_frame = Some(self.frame.clone());
+        }
+    }
+
+    fn set_partition_controls(&mut self, controls: Option<PartitionControls>) {
+        if self.partition_controls != controls {
+            self.partition_controls.clone_from(&controls);
+            self.on_partition_change.emit(controls);
+        }
+    }
+
+    /// Gives the canvas and the SVG layers the size of `layout`.
+    fn resize_layers(&mut self, svg_layers: [&Element; 2], layout: &Layout) {
+        let size = (layout.width, layout.height);
+        let has_ratio_changed = self.canvas.update_pixel_ratio();
+        if !has_ratio_changed && self.canvas.size == size {
+            return;
+        }
+
+        self.canvas.size = size;
+        self.painted_frame = None;
+
+        let (width, height) = (tenths(layout.width), tenths(layout.height));
+        for svg in svg_layers {
+            set_attr(svg, "viewBox", &["0 0", &width, &height].join(" "));
+            set_attr(svg, "width", &width);
+            set_attr(svg, "height", &height);
+        }
+    }
+
     fn update_monitors(&mut self, views: Vec<Disc>, scene: &Scene, monitor_layer: &Element, click_action: ClickAction) {
+        let exists = |id: &MonId| views.iter().any(|view| view.id == *id);
         self.monitors.retain(|(id, monitor)| {
-            let is_kept = views.iter().any(|view| view.id == *id);
+            let is_kept = exists(id);
             if !is_kept {
                 monitor.element.remove();
             }
             is_kept
         });
+
         // Only one monitor is a tab stop. The arrow keys reach the others.
-        let exists = |id: &MonId| views.iter().any(|view| view.id == *id);
-        let tab_stop_mon = self.highlights.selected_mon.filter(exists);
-        let tab_stop_mon = tab_stop_mon.or_else(|| Some(views.first()?.id)).unwrap_or_default();
+        let first_mon = views.first().map(|view| view.id);
+        let tab_stop_mon = self.highlights.selected_mon.filter(exists).or(first_mon);
         for view in views {
-            let epoch = scene.mon(view.id).and_then(|mon| mon.epoch);
-            let highlights = &self.highlights;
+            let id = view.id;
+            let epoch = scene.mon(id).and_then(|mon| mon.epoch);
             let flags = MonitorFlags {
-                is_selected: highlights.selected_mon == Some(view.id),
-                is_mentioned: highlights.mentioned_mon == Some(view.id),
-                is_picked: highlights.picked_mons.contains(&view.id),
-                is_tab_stop: view.id == tab_stop_mon,
+                is_selected: self.highlights.selected_mon == Some(id),
+                is_mentioned: self.highlights.mentioned_mon == Some(id),
+                is_picked: self.highlights.picked_mons.contains(&id),
+                is_tab_stop: tab_stop_mon == Some(id),
                 click_action,
             };
-            if let Some((_, monitor)) = self.monitors.iter_mut().find(|(id, _)| *id == view.id) {
-                if monitor.has_state_changed(&view) && !prefers_reduced_motion() {
-                    let is_leader = view.look == Look::Leader;
-                    self.canvas.pulse(view.at, view.r, view.look.hues()[0], if is_leader { 320 } else { 240 });
-                    self.painted_frame = None;
-                }
-                if let Some((badge_position, color)) =
-                    monitor.epoch_change_marker(&view, epoch).filter(|_| !prefers_reduced_motion())
-                {
-                    self.canvas.pulse(badge_position, 10.0, color, 600);
-                    self.painted_frame = None;
-                }
-                monitor.update(view, epoch, flags);
-            } else if let Some(mut monitor) = MonitorElement::new(monitor_layer, view.id) {
-                let id = view.id;
+            self.update_monitor(view, epoch, flags, monitor_layer);
+        }
+    }
+
+    /// Creates or updates a monitor's element. A change of its state or epoch starts a pulse on the canvas.
+    fn update_monitor(&mut self, view: Disc, epoch: Option<u32>, flags: MonitorFlags, monitor_layer: &Element) {
+        let id = view.id;
+        let Some((_, monitor)) = self.monitors.iter_mut().find(|(other_id, _)| *other_id == id) else {
+            if let Some(mut monitor) = MonitorElement::new(monitor_layer, id) {
                 monitor.update(view, epoch, flags);
                 self.monitors.push((id, monitor));
             }
+            return;
+        };
+
+        if monitor.has_state_changed(&view) && !prefers_reduced_motion() {
+            let [outline_color, ..] = view.look.hues();
+            let duration_ms = if view.look == Look::Leader { LEADER_PULSE_MS } else { STATE_PULSE_MS };
+            self.canvas.pulse(view.at, view.r, outline_color, duration_ms);
+            self.painted_frame = None;
         }
+        if let Some((badge_position, color)) = monitor.epoch_change_marker(&view, epoch)
+            && !prefers_reduced_motion()
+        {
+            self.canvas.pulse(badge_position, EPOCH_PULSE_RADIUS_PX, color, EPOCH_PULSE_MS);
+            self.painted_frame = None;
+        }
+        monitor.update(view, epoch, flags);
     }
 }

@@ -42,12 +42,15 @@ impl MonitorElement {
     pub(super) fn new(parent: &Element, id: MonId) -> Option<Self> {
         let element = append_svg(parent, "g", "mon")?;
         set_attr(&element, "data-mon", &id.0.to_string());
+
         let button = append_svg(&element, "g", "disc-button")?;
         set_attr(&button, "role", "button");
         let outer_circles = [append_svg(&button, "circle", "grip")?, append_svg(&button, "circle", "halo-ring")?];
         let body = ShapeGroup::new(&button)?;
+
         let label_group = append_svg(&element, "g", "")?;
         set_attr(&label_group, "aria-hidden", "true");
+
         Some(Self {
             last_rendered: None,
             epoch: None,
@@ -69,16 +72,21 @@ impl MonitorElement {
     /// If the epoch has changed, returns the position of the number in the epoch badge, and the badge's color.
     pub(super) fn epoch_change_marker(&self, view: &Disc, epoch: Option<u32>) -> Option<(Point, &'static str)> {
         let (old_view, _) = self.last_rendered.as_ref()?;
+        if self.epoch == epoch || !has_epoch_badge(old_view) || !has_epoch_badge(view) {
+            return None;
+        }
+
         let background = view.words.first()?;
         let [left, top, width, height] = *background.at.first()?;
-        (self.epoch != epoch && has_epoch_badge(old_view) && has_epoch_badge(view))
-            .then_some(((left + width - height / 2.0, top + height / 2.0), background.pen.fill))
+        let right_end_center = (left + width - height / 2.0, top + height / 2.0);
+        Some((right_end_center, background.pen.fill))
     }
 
     /// Sets the CSS offset from which the monitor slides to its new position `to`.
     pub(super) fn prepare_slide(&self, to: Point) {
-        let from = self.last_rendered.as_ref().map_or(to, |(old_view, _)| old_view.at);
-        let offset = [&tenths(from.0 - to.0), "px ", &tenths(from.1 - to.1), "px"].concat();
+        let (from_x, from_y) = self.last_rendered.as_ref().map_or(to, |(old_view, _)| old_view.at);
+        let (to_x, to_y) = to;
+        let offset = [&tenths(from_x - to_x), "px ", &tenths(from_y - to_y), "px"].concat();
         // The cast is safe, because SVG elements have the same `style` property as HTML elements.
         let _ = self.element.unchecked_ref::<HtmlElement>().style().set_property("--slide-from", &offset);
     }
@@ -89,6 +97,7 @@ impl MonitorElement {
         if previous.is_some_and(|(old_view, old_flags)| *old_view == view && *old_flags == flags) {
             return;
         }
+
         // Set only changed attributes: each costs a style recalculation, and usually only a countdown has changed.
         if previous.is_none_or(|(_, old_flags)| *old_flags != flags) {
             self.apply_flags(flags);
@@ -97,40 +106,58 @@ impl MonitorElement {
             set_attr(&self.button, "aria-label", &view.name);
         }
         if previous.is_none_or(|(old_view, _)| (old_view.at, old_view.r) != (view.at, view.r)) {
-            let ((x, y), r): (Point, _) = (view.at, view.r + halo_gap(view.r));
-            for circle in &self.outer_circles {
-                for (name, value) in [("cx", x), ("cy", y), ("r", r)] {
-                    set_attr(circle, name, &tenths(value));
-                }
-            }
+            self.place_outer_circles(&view);
         }
         if previous.and_then(|(old_view, _)| old_view.vote_box_bounds()) != view.vote_box_bounds() {
-            for (name, value) in ["x", "y", "width", "height"].iter().zip(view.vote_box_bounds().unwrap_or_default()) {
-                set_attr(&self.vote_boxes, name, &tenths(value));
-            }
+            self.place_vote_boxes(&view);
         }
+
         self.body.update(view.shapes.clone());
         self.label.update(view.words.clone());
         self.last_rendered = Some((view, flags));
+    }
+
+    fn place_outer_circles(&self, view: &Disc) {
+        let (x, y) = view.at;
+        let radius = view.r + halo_gap(view.r);
+        for circle in &self.outer_circles {
+            for (name, value) in [("cx", x), ("cy", y), ("r", radius)] {
+                set_attr(circle, name, &tenths(value));
+            }
+        }
+    }
+
+    fn place_vote_boxes(&self, view: &Disc) {
+        let bounds = view.vote_box_bounds().unwrap_or_default();
+        for (name, value) in ["x", "y", "width", "height"].iter().zip(bounds) {
+            set_attr(&self.vote_boxes, name, &tenths(value));
+        }
     }
 
     fn apply_flags(&self, flags: MonitorFlags) {
         let mut class = String::from("mon");
         let classes = [(" selected", flags.is_selected), (" told", flags.is_mentioned), (" picked", flags.is_picked)];
         for (name, is_set) in classes {
-            class.push_str(if is_set { name } else { "" });
+            if is_set {
+                class.push_str(name);
+            }
         }
         set_attr(&self.element, "class", &class);
-        let ((name, value), stale_attribute) = match flags.click_action {
-            ClickAction::Ignore => return set_attr(&self.button, "role", "img"),
-            ClickAction::Select => {
-                (("aria-pressed", if flags.is_selected { "true" } else { "false" }), "aria-haspopup")
-            }
-            ClickAction::OpenMenu => (("aria-haspopup", "menu"), "aria-pressed"),
-        };
-        set_attr(&self.button, "tabindex", if flags.is_tab_stop { "0" } else { "-1" });
-        set_attr(&self.button, name, value);
-        let _ = self.button.remove_attribute(stale_attribute);
+
+        let button = &self.button;
+        if flags.click_action == ClickAction::Ignore {
+            set_attr(button, "role", "img");
+            return;
+        }
+
+        set_attr(button, "tabindex", if flags.is_tab_stop { "0" } else { "-1" });
+        if flags.click_action == ClickAction::Select {
+            set_attr(button, "aria-pressed", if flags.is_selected { "true" } else { "false" });
+            let _ = button.remove_attribute("aria-haspopup");
+        } else {
+            set_attr(button, "aria-haspopup", "menu");
+            let _ = button.remove_attribute("aria-pressed");
+        }
     }
 }
 
