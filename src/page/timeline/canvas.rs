@@ -1,7 +1,7 @@
 //! Paints the timeline's canvases incrementally.
 
 use monscope_core::internal::PhaseBar;
-use monscope_core::mon::Time;
+use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::sim::EventId;
 use monscope_core::view::Source;
@@ -22,6 +22,18 @@ const REPAINT_MARGIN_PX: f32 = 300.0;
 
 /// During playback, the timeline grows in steps of this width.
 const GROWTH_STEP_PX: f32 = 3.0;
+/// The number of new events that causes a repaint, even if the timeline has grown by less than a step.
+const GROWTH_STEP_EVENTS: u32 = 40;
+
+/// How far outside the canvas the playhead and the event ring are still positioned.
+const MARKER_OVERHANG_PX: f32 = 20.0;
+/// How far the loop range may extend past either edge of the canvas.
+const LOOP_OVERHANG_PX: f32 = 4.0;
+
+/// The minimum width of the outline of the visible range on the minimap.
+const MIN_OUTLINE_WIDTH_PX: f32 = 4.0;
+/// The width of the painted part of the minimap that is painted again when the run grows.
+const MINIMAP_OVERLAP_PX: i32 = 2;
 
 /// Minimum height of the timeline for the full style.
 const MIN_FULL_HEIGHT_PX: f32 = 90.0;
@@ -78,11 +90,26 @@ struct PaintKey {
     style: Style,
 }
 
+/// The run's counters when the [`Facts`] were built. If a counter changes, the facts must be rebuilt.
+#[derive(Clone, Copy, PartialEq)]
+struct DataVersion {
+    loads: u32,
+    sources: u32,
+    forks: u32,
+}
+
+/// What the minimap was painted for.
+#[derive(Clone, Copy)]
+struct MinimapPaint {
+    duration: Time,
+    size: (f32, f32),
+    /// The pixel at which the run ended.
+    end_x: i32,
+}
+
 pub(super) struct TimelineRenderer {
     pub(super) data: Facts,
-    /// The run's counters `((loads, sources), forks)` when `data` was built. A change means that `data` must be
-    /// rebuilt.
-    data_version: Option<((u32, u32), u32)>,
+    data_version: Option<DataVersion>,
     pub viewport: Viewport,
     /// The bar of election phases, if it replaces the time axis. The viewport's zoom and scroll offset are then
     /// ignored.
@@ -95,8 +122,7 @@ pub(super) struct TimelineRenderer {
     text_scale: f32,
     elements: TimelineElements,
     last_paint: Option<PaintKey>,
-    /// The duration, canvas size and rightmost pixel that the minimap was last painted for.
-    last_minimap_paint: Option<(Time, (f32, f32), i32)>,
+    last_minimap_paint: Option<MinimapPaint>,
     highlight: Option<(EventId, Family)>,
     lang: Lang,
 }
@@ -154,7 +180,8 @@ impl TimelineRenderer {
 
     /// Sets the sizes of both canvases, in CSS pixels.
     pub(super) fn set_sizes(&mut self, lanes_size: (f32, f32), minimap_size: (f32, f32)) {
-        (self.elements.lanes.size, self.elements.minimap.size) = (lanes_size, minimap_size);
+        self.elements.lanes.size = lanes_size;
+        self.elements.minimap.size = minimap_size;
         self.invalidate();
     }
 
@@ -164,28 +191,32 @@ impl TimelineRenderer {
     }
 
     pub(super) const fn set_mode(&mut self, mode: DrawMode) {
-        if self.mode.comparison_end.is_some() && mode.comparison_end.is_none() {
-            (self.viewport.zoom, self.follows_playhead) = (ZOOM_ONE, true);
+        let leaves_comparison = self.mode.comparison_end.is_some() && mode.comparison_end.is_none();
+        if leaves_comparison {
+            self.viewport.zoom = ZOOM_ONE;
+            self.follows_playhead = true;
         }
         self.mode = mode;
     }
 
+    /// Whether the timeline is too short for anything but the lanes.
     pub(super) fn is_lanes_only(&self) -> bool {
         let min_height =
             if self.mode.comparison_end.is_some() { MIN_COMPARISON_HEIGHT_PX } else { MIN_COMPACT_HEIGHT_PX };
-        self.elements.lanes.size.1 < min_height
+        self.height() < min_height
     }
 
     fn style(&self) -> Style {
-        match self.elements.lanes.size.1 {
-            _ if self.mode.comparison_end.is_some() => {
-                Style::Aligned { has_axis: self.mode.is_second_run && !self.is_lanes_only() }
-            }
-            _ if self.data.is_recorded() || self.is_lanes_only() || self.phase_bar.is_some() => Style::Full,
-            _ if self.mode.is_presenting => Style::Bar,
-            ..MIN_FULL_HEIGHT_PX => Style::Compact,
-            _ => Style::Full,
+        if self.mode.comparison_end.is_some() {
+            return Style::Aligned { has_axis: self.mode.is_second_run && !self.is_lanes_only() };
         }
+        if self.data.is_recorded() || self.is_lanes_only() || self.phase_bar.is_some() {
+            return Style::Full;
+        }
+        if self.mode.is_presenting {
+            return Style::Bar;
+        }
+        if self.height() < MIN_FULL_HEIGHT_PX { Style::Compact } else { Style::Full }
     }
 
     /// Whether the timeline always shows the whole run and cannot be zoomed.
@@ -208,35 +239,41 @@ impl TimelineRenderer {
 
     /// Returns the range and width of an exported image that matches the timeline, if the timeline is zoomable.
     fn export_view(&self) -> Option<(Window, f32)> {
+        if self.is_overview() || self.phase_bar.is_some() || self.width() <= 0.0 {
+            return None;
+        }
+
         let Viewport { is_to_scale, zoom, scroll_x } = self.viewport;
         let window = Window { real_time: is_to_scale, zoom, left: Some(scroll_x) };
-        (!self.is_overview() && self.phase_bar.is_none() && self.width() > 0.0)
-            .then(|| (window, still::width(self.width())))
+        Some((window, still::width(self.width())))
     }
 
     pub(super) fn width(&self) -> f32 {
         self.elements.lanes.size.0
     }
 
+    fn height(&self) -> f32 {
+        self.elements.lanes.size.1
+    }
+
     pub(super) fn scale<'a>(&'a self, source: &dyn Source) -> Scale<'a> {
+        let folding = self.data.folding();
         if let Some(bar) = &self.phase_bar {
-            return bar.scale(self.data.folding(), self.width(), source.end());
+            return bar.scale(folding, self.width(), source.end());
         }
+
+        let Viewport { is_to_scale, zoom, .. } = self.viewport;
         match self.style() {
-            Style::Full => {
-                Scale::new(self.data.folding(), !self.viewport.is_to_scale, self.viewport.zoom, source.end())
-            }
-            Style::Aligned { .. } => {
-                Scale::new(self.data.folding(), false, self.viewport.zoom, self.mode.comparison_end.unwrap_or_default())
-            }
-            Style::Compact | Style::Bar => Scale::of_waits(self.data.folding(), self.viewport.zoom, source.end()),
+            Style::Full => Scale::new(folding, !is_to_scale, zoom, source.end()),
+            Style::Aligned { .. } => Scale::new(folding, false, zoom, self.mode.comparison_end.unwrap_or_default()),
+            Style::Compact | Style::Bar => Scale::of_waits(folding, zoom, source.end()),
         }
     }
 
     /// Returns the time that a pointer at `x` seeks to. The phase bar also shows phases that have not been played yet.
     pub(super) fn seek_time(&self, source: &dyn Source, x: f32) -> Time {
         match &self.phase_bar {
-            Some(bar) => bar.scale(self.data.folding(), self.width(), Time(u64::MAX)).time((x * SUB as f32) as i64),
+            Some(bar) => bar.scale(self.data.folding(), self.width(), Time::MAX).time((x * SUB as f32) as i64),
             None => self.layout(source).time(x),
         }
     }
@@ -251,9 +288,13 @@ impl TimelineRenderer {
         if self.mode.is_dragged && self.phase_bar.is_some() {
             return;
         }
+
         let bar = self.mode.has_phase_axis.then(|| run.phases(|phases, player| PhaseBar::new(player, phases)));
-        if bar.is_none() && self.phase_bar.is_some() {
-            (self.viewport.zoom, self.follows_playhead, self.last_playhead_time) = (ZOOM_ONE, true, Time::ZERO);
+        let leaves_phase_axis = bar.is_none() && self.phase_bar.is_some();
+        if leaves_phase_axis {
+            self.viewport.zoom = ZOOM_ONE;
+            self.follows_playhead = true;
+            self.last_playhead_time = Time::ZERO;
         }
         if bar != self.phase_bar {
             self.phase_bar = bar;
@@ -263,7 +304,7 @@ impl TimelineRenderer {
 
     /// Highlights the causes and effects of `event`, or clears the highlight.
     pub(super) fn set_highlight(&mut self, player: &Player, event: Option<EventId>) {
-        let event = event.filter(|_| self.has_selectable_events());
+        let event = if self.has_selectable_events() { event } else { None };
         if self.highlight.as_ref().map(|(id, _)| *id) != event {
             self.highlight = event.map(|id| (id, Family::of(player, id)));
         }
@@ -271,13 +312,16 @@ impl TimelineRenderer {
 
     /// Updates the canvases and markers. Called whenever the countdowns advance or the view changes.
     pub(super) fn update(&mut self, run: &RunHandle) {
-        let TimelineElements { lanes, minimap, .. } = &mut self.elements;
-        if lanes.update_pixel_ratio() | minimap.update_pixel_ratio() {
+        let has_lanes_ratio_changed = self.elements.lanes.update_pixel_ratio();
+        let has_minimap_ratio_changed = self.elements.minimap.update_pixel_ratio();
+        if has_lanes_ratio_changed || has_minimap_ratio_changed {
             self.invalidate();
         }
         self.update_phase_bar(run);
+
         let revision = run.revision();
-        let version = ((revision.loads, revision.sources), run.with_player(Player::forks));
+        let version =
+            DataVersion { loads: revision.loads, sources: revision.sources, forks: run.with_player(Player::forks) };
         run.with_source(|source| {
             self.update_data(source, version);
             self.auto_scroll(source, run.is_playing());
@@ -289,18 +333,21 @@ impl TimelineRenderer {
         run.set_timeline_view(self.export_view());
     }
 
-    fn update_data(&mut self, source: &dyn Source, version: ((u32, u32), u32)) {
+    fn update_data(&mut self, source: &dyn Source, version: DataVersion) {
         if self.data_version != Some(version) {
             self.data = source.new_facts();
-            if self.data_version.is_none_or(|previous| previous.0 != version.0) {
+            let is_new_run = self
+                .data_version
+                .is_none_or(|previous| previous.loads != version.loads || previous.sources != version.sources);
+            if is_new_run {
                 self.viewport.scroll_x = 0;
                 self.viewport.zoom = ZOOM_ONE;
                 self.follows_playhead = true;
                 self.is_zoomed_to_fit = self.data.is_recorded();
                 self.last_playhead_time = Time::ZERO;
             }
-            self.data_version = Some(version);
 
+            self.data_version = Some(version);
             self.highlight = None;
             self.invalidate();
         }
@@ -308,40 +355,51 @@ impl TimelineRenderer {
     }
 
     fn place_markers(&mut self, source: &dyn Source, run: &RunHandle) {
-        let ((width, height), now) = (self.elements.lanes.size, source.now());
+        let (width, height) = self.elements.lanes.size;
+        let now = source.now();
         let layout = self.layout(source);
         let heights = layout.heights();
-        let playhead_x = layout.x(now).min(width + 20.0).max(-20.0);
+        let playhead_x = layout.x(now).min(width + MARKER_OVERHANG_PX).max(-MARKER_OVERHANG_PX);
         let fades_future = source.end() > now && !run.first().is_recorded();
         let loop_range = run.loop_range().map(|(from, to)| {
-            let x = layout.x(from).max(-4.0);
-            (x, (layout.x(to).min(width + 4.0) - x).max(1.0))
+            let left = layout.x(from).max(-LOOP_OVERHANG_PX);
+            let right = layout.x(to).min(width + LOOP_OVERHANG_PX);
+            (left, (right - left).max(1.0))
         });
-        let event_ring = self.highlight.as_ref().and_then(|(id, _)| {
-            let (at, mon) = run.with_player(|player| player.known_event(*id).map(|event| (event.at, event.mon)))?;
-            let (x, y) = (layout.x(at), heights.lane(mon?));
-            (x > -20.0 && x < width + 20.0).then_some((x, y))
-        });
-        self.elements.margins.update(Some((heights.top, height - heights.bottom)), |element, top, bottom| {
+        let event_ring = self.highlighted_event_position(&layout, run);
+
+        let elements = &mut self.elements;
+        elements.margins.update(Some((heights.top, height - heights.bottom)), |element, top, bottom| {
             set_length(element, "--above-lanes", top);
             set_length(element, "--below-lanes", bottom);
         });
-        self.elements.lane_names.update(Some((heights.pitch, 0.0)), |names, lane_spacing, _| {
-            let _ = names
-                .style()
-                .set_property("visibility", if lane_spacing < MIN_LABELED_LANE_SPACING_PX { "hidden" } else { "" });
+        elements.lane_names.update(Some((heights.pitch, 0.0)), |names, lane_spacing, _| {
+            let visibility = if lane_spacing < MIN_LABELED_LANE_SPACING_PX { "hidden" } else { "" };
+            let _ = names.style().set_property("visibility", visibility);
         });
-        self.elements.playhead.update(Some((playhead_x, 0.0)), set_extent);
-        self.elements.future_shade.update(fades_future.then_some((playhead_x, 0.0)), set_extent);
-        self.elements.loop_range.update(loop_range, set_extent);
-        self.elements.event_ring.update(event_ring, set_position);
+        elements.playhead.update(Some((playhead_x, 0.0)), set_extent);
+        elements.future_shade.update(fades_future.then_some((playhead_x, 0.0)), set_extent);
+        elements.loop_range.update(loop_range, set_extent);
+        elements.event_ring.update(event_ring, set_position);
+    }
+
+    /// Returns the position of the highlighted event, if it is on a monitor's lane and in view.
+    fn highlighted_event_position(&self, layout: &Strip<'_>, run: &RunHandle) -> Option<(f32, f32)> {
+        let (id, _) = self.highlight.as_ref()?;
+        let (at, mon) = run.with_player(|player| player.known_event(*id).map(|event| (event.at, event.mon)))?;
+        let x = layout.x(at);
+        let y = layout.heights().lane(mon?);
+        let is_in_view = x > -MARKER_OVERHANG_PX && x < self.width() + MARKER_OVERHANG_PX;
+        is_in_view.then_some((x, y))
     }
 
     fn paint(&mut self, source: &dyn Source, is_playing: bool) {
-        let canvas = &self.elements.lanes;
-        if canvas.size.0 <= 0.0 {
+        let width = self.width();
+        if width <= 0.0 {
             return;
         }
+
+        let canvas = &self.elements.lanes;
         let layout = self.layout(source);
         let key = PaintKey {
             viewport: self.viewport,
@@ -354,27 +412,11 @@ impl TimelineRenderer {
             highlight: self.highlight.as_ref().map(|(id, _)| *id),
             style: self.style(),
         };
-        let width = canvas.size.0;
-        let repaint_from_x = match &self.last_paint {
-            Some(last_paint) if *last_paint == key => width,
-            Some(last_paint) => {
-                let extended_key = PaintKey { last_event: key.last_event, run_end: key.run_end, ..last_paint.clone() };
-                let (old_end_x, new_end_x) = (layout.x(last_paint.run_end), layout.x(key.run_end));
-                if extended_key != key || !is_playing {
-                    0.0
-                } else if new_end_x - old_end_x < GROWTH_STEP_PX && last_paint.last_event + 40 > key.last_event {
-                    width
-                } else if self.has_fixed_axis() {
-                    0.0
-                } else {
-                    layout.live_from(last_paint.run_end) - REPAINT_MARGIN_PX
-                }
-            }
-            None => 0.0,
-        };
+        let repaint_from_x = self.outdated_from_x(&key, &layout);
         if repaint_from_x >= width {
             return;
         }
+
         let repaint_from_x = repaint_from_x.max(0.0);
         let mut shapes = layout.draw(repaint_from_x, width, self.highlight.is_some());
         if let Some((_, related_events)) = &self.highlight {
@@ -384,44 +426,74 @@ impl TimelineRenderer {
         self.last_paint = Some(key);
     }
 
+    /// Returns the x coordinate from which the painted lanes are out of date, or the width if they need no repaint.
+    fn outdated_from_x(&self, key: &PaintKey, layout: &Strip<'_>) -> f32 {
+        let Some(last_paint) = &self.last_paint else { return 0.0 };
+        if last_paint == key {
+            return self.width();
+        }
+
+        let extended_key = PaintKey { last_event: key.last_event, run_end: key.run_end, ..last_paint.clone() };
+        let has_only_grown = extended_key == *key;
+        if !has_only_grown || !key.is_playing {
+            return 0.0;
+        }
+
+        let growth_px = layout.x(key.run_end) - layout.x(last_paint.run_end);
+        if growth_px < GROWTH_STEP_PX && key.last_event < last_paint.last_event + GROWTH_STEP_EVENTS {
+            return self.width();
+        }
+        if self.has_fixed_axis() {
+            return 0.0;
+        }
+        layout.live_from(last_paint.run_end) - REPAINT_MARGIN_PX
+    }
+
     /// Paints the whole run to scale on the minimap, and outlines the visible range.
     fn paint_minimap(&mut self, source: &dyn Source) {
         let canvas = &self.elements.minimap;
-        if canvas.size.0 <= 0.0 {
+        let (width, height) = canvas.size;
+        if width <= 0.0 {
             return;
         }
-        // Round the duration up, so that the minimap is not rescaled for every event.
-        let end_us = source.end().0.max(1_000_000);
-        let rounding_us = end_us.next_power_of_two() / 16;
-        let is_recorded = self.data.is_recorded();
-        let duration = Time(if is_recorded { end_us } else { end_us.next_multiple_of(rounding_us.max(1_000_000)) });
-        let (width, height) = canvas.size;
+
+        let end = source.end().max(Time::ZERO + Span::SECOND);
+        let duration = if self.data.is_recorded() { end } else { round_up_duration(end) };
         let scale = minimap_scale(&self.data, width, duration);
         let time_to_x = |at| scale.x(at) as f32 / SUB as f32;
-        let key = (duration, canvas.size, time_to_x(Time(end_us)) as i32);
+
+        // Only the end of the run changes, so paint just the new pixels.
+        let end_x = time_to_x(end) as i32;
         let painted_until_x = match self.last_minimap_paint {
-            Some(last_paint) if (last_paint.0, last_paint.1) == (key.0, key.1) => last_paint.2,
+            Some(last_paint) if last_paint.duration == duration && last_paint.size == canvas.size => last_paint.end_x,
             _ => i32::MIN,
         };
-        // Only the end of the run changes, so paint just the new pixels.
-        if painted_until_x != key.2 {
+        if painted_until_x != end_x {
             let bounds = Room { width, height, text: self.text_scale, bare: true };
             let layout = Strip::new(source, &self.data, scale, 0, bounds, self.lang);
-            let repaint_from_x = (painted_until_x.max(2) - 2) as f32;
+            let repaint_from_x = painted_until_x.saturating_sub(MINIMAP_OVERLAP_PX).max(0) as f32;
             let shapes = layout.picture(repaint_from_x, width).shapes(false);
             canvas.paint(&shapes, (repaint_from_x, width));
-            self.last_minimap_paint = Some(key);
+            self.last_minimap_paint = Some(MinimapPaint { duration, size: canvas.size, end_x });
         }
+
         let layout = self.layout(source);
-        let (from, to) = (layout.time(0.0), layout.time(self.width()));
-        let visible_range = (time_to_x(from), (time_to_x(to) - time_to_x(from)).max(4.0));
+        let left = time_to_x(layout.time(0.0));
+        let right = time_to_x(layout.time(self.width()));
+        let visible_range = (left, (right - left).max(MIN_OUTLINE_WIDTH_PX));
         self.elements.viewport_outline.update(Some(visible_range), set_extent);
     }
 
     pub(super) fn minimap_time(&self, x: f32) -> Option<Time> {
-        let (duration, (width, _), _) = self.last_minimap_paint?;
+        let MinimapPaint { duration, size: (width, _), .. } = self.last_minimap_paint?;
         Some(minimap_scale(&self.data, width, duration).time((x * SUB as f32) as i64))
     }
+}
+
+/// Rounds the end of a growing run up, so that the minimap is not rescaled for every event.
+fn round_up_duration(end: Time) -> Time {
+    let step = Span(end.as_micros().next_power_of_two() / 16);
+    end.round_up(step.max(Span::SECOND))
 }
 
 fn minimap_scale(data: &Facts, width: f32, end: Time) -> Scale<'_> {

@@ -1,6 +1,6 @@
 //! The marker for the first difference between two compared runs.
 
-use monscope_core::mon::Span;
+use monscope_core::mon::Time;
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -14,23 +14,27 @@ use crate::page::state::{use_page, use_run};
 pub(super) fn DifferenceMarker() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
-    let (node, run) = (use_node_ref(), &page.run);
+    let node = use_node_ref();
+    let run = &page.run;
     let difference = run.comparison(|comparison| Some((comparison.first_difference()?, comparison.end()))).flatten();
     // While questions are unanswered, hide a future difference, because it could reveal an answer.
     let difference = difference.filter(|(at, _)| *at <= run.now() || !run.story().has_unanswered_questions());
     use_element(&node, difference, move |marker: Element| {
         let (at, end) = difference?;
         let style = marker.unchecked_into::<HtmlElement>().style();
-        style.set_property("--per-mille", &(at.0 * 1_000 / end.0.max(1)).to_string()).ok()
+        let per_mille = at.as_micros() * 1_000 / end.as_micros().max(1);
+        style.set_property("--per-mille", &per_mille.to_string()).ok()
     });
     let Some((at, _)) = difference else {
         return Html::default();
     };
+
     let onclick = page.callback(move |page, _| {
         page.run.set_playing(false);
         page.run.go_to(at);
     });
-    let label = Phrase::CompareMarker.with("at", page.lang.span_left(Span(at.0)));
+    let label = Phrase::CompareMarker.with("at", page.lang.span_left(at.since(Time::ZERO)));
+
     html! {
         <div class="first-difference" ref={node}>
             if !run.is_second() {

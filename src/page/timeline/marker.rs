@@ -17,11 +17,14 @@ impl Marker {
     /// Calls `apply` if the position has changed. A position of `None` hides the element.
     pub(super) fn update(&mut self, position: Option<(f32, f32)>, apply: fn(&HtmlElement, f32, f32)) {
         let position = position.map(|(x, y)| (x as i32, y as i32));
-        if std::mem::replace(&mut self.position, position) != position {
-            self.element.set_hidden(position.is_none());
-            if let Some((x, y)) = position {
-                apply(&self.element, x as f32, y as f32);
-            }
+        if position == self.position {
+            return;
+        }
+
+        self.position = position;
+        self.element.set_hidden(position.is_none());
+        if let Some((x, y)) = position {
+            apply(&self.element, x as f32, y as f32);
         }
     }
 }

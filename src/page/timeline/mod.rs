@@ -12,14 +12,13 @@ mod viewport;
 use std::rc::Rc;
 
 use monscope_core::internal::lane_count;
-use monscope_core::mon::MonId;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::view::MonScene;
 use monscope_core::view::log::short_name;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::state::{Axis, PageHandle, View, use_page, use_run};
+use super::state::{Axis, PageHandle, RunHandle, View, use_page, use_run};
 use difference::DifferenceMarker;
 use pointer::{Observers, TimelineController};
 
@@ -40,35 +39,19 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let page = use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let root = use_node_ref();
-    let controller = use_mut_ref(|| None::<(Rc<TimelineController>, Observers)>);
-    {
-        let (page, root, headline) = (page.clone(), root.clone(), props.headline.clone());
-        use_effect(move || {
-            let mut controller = controller.borrow_mut();
-            if controller.is_none() {
-                *controller =
-                    root.cast().and_then(|root| TimelineController::attach(&root, page.run.clone(), page.ui.clone()));
-            }
-            if let Some((controller, _)) = &*controller {
-                controller.update(page.ui.clone(), &headline);
-            }
-        });
-    }
-    let revision = page.run.revision();
-    let monitor_count = page.run.scene().monitors.iter().filter(|mon| mon.exists()).count();
-    let lane_total =
-        if page.run.is_recorded() { page.run.scene().monitors.len() } else { page.run.with_player(lane_count) };
-    let name_labels = use_memo((revision.loads, revision.sources, page.selected, monitor_count, lane_total), |_| {
-        lane_labels(&page, lane_total)
-    });
-    let (run_label, is_second) = (page.run_label(), page.run.is_second());
+    use_controller(&page, &root, &props.headline);
+    let name_labels = use_lane_labels(&page);
+
+    let run_label = page.run_label();
     let label = match &run_label {
         Some(run) => Phrase::CompareTimeline.with("timeline", Phrase::StripLabel).with("run", run),
         None => Phrase::StripLabel.into(),
     };
+    let class =
+        classes!("strip", page.run.is_second().then_some("second"), (!page.run.is_recorded()).then_some("simulated"));
+
     html! {
-        <div class={classes!("strip", is_second.then_some("second"),
-            (!page.run.is_recorded()).then_some("simulated"))} ref={root}>
+        <div {class} ref={root}>
             if let Some(run) = &run_label {
                 <span class="run-name" aria-hidden="true">{ run }</span>
             }
@@ -92,6 +75,37 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
+/// Attaches a [`TimelineController`] to `root` once it is mounted, and updates it after every render.
+#[hook]
+fn use_controller(page: &PageHandle, root: &NodeRef, headline: &str) {
+    let controller = use_mut_ref(|| None::<(Rc<TimelineController>, Observers)>);
+    let page = page.clone();
+    let root = root.clone();
+    let headline = headline.to_owned();
+    use_effect(move || {
+        let mut controller = controller.borrow_mut();
+        if controller.is_none()
+            && let Some(root) = root.cast()
+        {
+            *controller = TimelineController::attach(&root, page.run.clone(), page.ui.clone());
+        }
+        if let Some((controller, _)) = &*controller {
+            controller.update(page.ui.clone(), &headline);
+        }
+    });
+}
+
+/// Returns the names beside the lanes, which are rendered again only when the monitors or the selection change.
+#[hook]
+fn use_lane_labels(page: &PageHandle) -> Rc<Html> {
+    let run = &page.run;
+    let revision = run.revision();
+    let monitor_count = run.scene().monitors.iter().filter(|mon| mon.exists()).count();
+    let lane_total = if run.is_recorded() { run.scene().monitors.len() } else { run.with_player(lane_count) };
+    let cache_key = (revision.loads, revision.sources, page.selected, monitor_count, lane_total);
+    use_memo(cache_key, |_| lane_labels(page, lane_total))
+}
+
 /// Whether the phase bar is the timeline's axis.
 pub fn has_phase_axis(page: &PageHandle) -> bool {
     page.axis != Axis::Compressed && has_episode_row(page)
@@ -105,15 +119,20 @@ pub fn has_episode_row(page: &PageHandle) -> bool {
 
 fn lane_labels(page: &PageHandle, lane_total: usize) -> Html {
     let scene = page.run.scene();
-    let label_text = |id: MonId, name: &str| match name.len() {
-        ..=MAX_FULL_NAME_CHARS => ["mon.", name].concat(),
-        _ if page.run.is_recorded() => name.to_owned(),
-        _ => page.run.with_player(|player| short_name(player, id)),
-    };
-    let monitors = scene.monitors.iter().take(lane_total).filter(|_| lane_total <= MAX_LABELED_LANES);
+    let label_count = if lane_total <= MAX_LABELED_LANES { lane_total } else { 0 };
     let render_label = |mon: &MonScene| {
         let class = (page.selected == Some(mon.id)).then_some("sel");
-        html! { <li {class}>{ mon.exists().then(|| label_text(mon.id, &mon.name)) }</li> }
+        html! { <li {class}>{ mon.exists().then(|| lane_name(&page.run, mon)) }</li> }
     };
-    monitors.map(render_label).collect()
+    scene.monitors.iter().take(label_count).map(render_label).collect()
+}
+
+fn lane_name(run: &RunHandle, mon: &MonScene) -> String {
+    if mon.name.len() <= MAX_FULL_NAME_CHARS {
+        ["mon.", &mon.name].concat()
+    } else if run.is_recorded() {
+        mon.name.clone()
+    } else {
+        run.with_player(|player| short_name(player, mon.id))
+    }
 }

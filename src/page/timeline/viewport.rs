@@ -7,6 +7,19 @@ use monscope_core::view::timeline::scale::{SUB, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
 
 use super::canvas::{FIT_STEP_PX, TimelineRenderer};
 
+/// The space that stays empty after the end of a run that is zoomed to fit.
+const END_MARGIN_PX: i64 = 8;
+
+// Positions of the playhead, as fractions of the width.
+/// The position past which the view scrolls while a simulation is playing.
+const SCROLL_THRESHOLD: f32 = 0.92;
+/// Where scrolling normally puts the playhead.
+const DEFAULT_POSITION: f32 = 0.6;
+/// Where the playhead lands after moving back out of view.
+const POSITION_AFTER_REWIND: f32 = 0.5;
+/// Where the playhead of a paused run lands after moving forward out of view, except in a story.
+const POSITION_AFTER_STEP: f32 = 0.85;
+
 impl TimelineRenderer {
     /// Switches between linear and compressed time. A switch resets the zoom and scrolls to the playhead.
     pub(super) fn set_to_scale(&mut self, source: &dyn Source, is_to_scale: bool) {
@@ -14,7 +27,7 @@ impl TimelineRenderer {
             self.viewport.is_to_scale = is_to_scale;
             self.viewport.zoom = ZOOM_ONE;
             self.is_zoomed_to_fit = self.data.is_recorded();
-            self.scroll_to(source, source.now(), 0.6);
+            self.scroll_to(source, source.now(), DEFAULT_POSITION);
         }
     }
 
@@ -22,8 +35,10 @@ impl TimelineRenderer {
     pub(super) fn zoom(&mut self, source: &dyn Source, x: f32, factor_milli: u64) {
         let at = self.layout(source).time(x);
         let min_zoom = self.fit_zoom(source);
-        self.viewport.zoom = (self.viewport.zoom * factor_milli).div_ceil(1_000).min(ZOOM_MAX).max(min_zoom);
+        let requested_zoom = (self.viewport.zoom * factor_milli).div_ceil(1_000);
+        self.viewport.zoom = requested_zoom.min(ZOOM_MAX).max(min_zoom);
         self.is_zoomed_to_fit = self.data.is_recorded() && self.viewport.zoom == min_zoom;
+
         self.viewport.scroll_x = self.scale(source).x(at) - (x * SUB as f32) as i64;
         self.clamp_scroll(source);
     }
@@ -36,9 +51,14 @@ impl TimelineRenderer {
     }
 
     fn fit_zoom(&self, source: &dyn Source) -> u64 {
-        let (is_compressed, run_end) = (!self.viewport.is_to_scale, source.end());
+        let is_compressed = !self.viewport.is_to_scale;
         let compute_zoom = if self.data.is_recorded() { Scale::filling } else { Scale::fitting };
-        compute_zoom(self.data.folding(), is_compressed, self.width() - 8.0, run_end)
+        compute_zoom(self.data.folding(), is_compressed, self.fit_width(), source.end())
+    }
+
+    /// The width that a run may take when it is zoomed to fit.
+    fn fit_width(&self) -> f32 {
+        self.width() - END_MARGIN_PX as f32
     }
 
     pub(super) fn pan(&mut self, source: &dyn Source, offset_px: f32) {
@@ -55,7 +75,8 @@ impl TimelineRenderer {
     fn clamp_scroll(&mut self, source: &dyn Source) {
         let end_x = self.scale(source).x(source.end());
         let viewport_width = (self.width() * SUB as f32) as i64;
-        let min_visible_width = if self.data.is_recorded() { viewport_width - 8 * SUB } else { viewport_width / 2 };
+        let min_visible_width =
+            if self.data.is_recorded() { viewport_width - END_MARGIN_PX * SUB } else { viewport_width / 2 };
         self.viewport.scroll_x = self.viewport.scroll_x.min(end_x - min_visible_width).max(0);
     }
 
@@ -73,17 +94,16 @@ impl TimelineRenderer {
 
     /// Keeps the playhead visible. Scrolls in jumps, to avoid a full repaint in every frame.
     pub(super) fn auto_scroll(&mut self, source: &dyn Source, is_playing: bool) {
-        let width = self.width();
-        if width <= 0.0 || self.has_fixed_axis() {
+        if self.width() <= 0.0 || self.has_fixed_axis() {
             return;
         }
-        let now = source.now();
         if let Some(end) = self.mode.comparison_end {
-            self.viewport.zoom = Scale::filling(self.data.folding(), false, width - 8.0, end);
+            self.viewport.zoom = Scale::filling(self.data.folding(), false, self.fit_width(), end);
             self.viewport.scroll_x = 0;
             return;
         }
-        if self.is_zoomed_to_fit || self.is_lanes_only() && self.data.is_recorded() {
+
+        if self.is_zoomed_to_fit || (self.is_lanes_only() && self.data.is_recorded()) {
             self.zoom_to_fit(source);
         } else if self.is_overview() {
             if !self.mode.is_dragged {
@@ -91,41 +111,59 @@ impl TimelineRenderer {
             }
             return;
         }
+
         // Record the playhead's time only after the early returns. It then counts as having moved when a comparison or
         // an overview ends, and the view scrolls to it.
-        let has_moved = std::mem::replace(&mut self.last_playhead_time, now) != now;
-        let x = self.layout(source).x(now);
+        let has_moved = self.last_playhead_time != source.now();
+        self.last_playhead_time = source.now();
         if self.follows_playhead && has_moved {
-            let max_x = if is_playing && !self.data.is_recorded() { width * 0.92 } else { width };
-            if x > max_x || x < 0.0 {
-                let fraction = match x {
-                    x if x < 0.0 => 0.5,
-                    _ if is_playing || self.mode.is_in_story => 0.6,
-                    _ => 0.85,
-                };
-                self.scroll_to(source, now, fraction);
-            }
-            if !self.mode.is_dragged {
-                self.viewport.scroll_x = self.viewport.scroll_x.max(self.scale(source).x(self.start_time(now)));
-            }
+            self.reveal_playhead(source, is_playing);
+        }
+    }
+
+    fn reveal_playhead(&mut self, source: &dyn Source, is_playing: bool) {
+        let now = source.now();
+        let x = self.layout(source).x(now);
+        let max_x = if is_playing && !self.data.is_recorded() { self.width() * SCROLL_THRESHOLD } else { self.width() };
+        if x < 0.0 {
+            self.scroll_to(source, now, POSITION_AFTER_REWIND);
+        } else if x > max_x {
+            let fraction = if is_playing || self.mode.is_in_story { DEFAULT_POSITION } else { POSITION_AFTER_STEP };
+            self.scroll_to(source, now, fraction);
+        }
+
+        if !self.mode.is_dragged {
+            let min_scroll_x = self.scale(source).x(self.start_time(now));
+            self.viewport.scroll_x = self.viewport.scroll_x.max(min_scroll_x);
         }
     }
 
     /// Returns the earliest time to show. In a story, the startup election is hidden once playback reaches a later
     /// marked event.
     fn start_time(&self, now: Time) -> Time {
-        let has_later_mark = |end: &Time| self.data.marks().iter().any(|mark| mark.at > *end && mark.at <= now);
-        self.data.startup_end().filter(|end| self.mode.is_in_story && has_later_mark(end)).unwrap_or_default()
+        if self.mode.is_in_story
+            && let Some(startup_end) = self.data.startup_end()
+            && self.data.marks().iter().any(|mark| mark.at > startup_end && mark.at <= now)
+        {
+            return startup_end;
+        }
+        Time::ZERO
     }
 
     /// Zooms so that the whole run fits, including the deadline of a timeout that is still pending.
     fn fit_overview(&mut self, source: &dyn Source) {
-        let (from, wait_end) = (self.start_time(source.now()), self.data.waits().last().map(|wait| wait.to));
-        let (to, width) = (source.end().max(wait_end.unwrap_or_default()), self.width() - 8.0);
+        let from = self.start_time(source.now());
+        let wait_end = self.data.waits().last().map_or(Time::ZERO, |wait| wait.to);
+        let to = source.end().max(wait_end);
+
+        // Measure the run at zoom 1.
         self.viewport.zoom = ZOOM_ONE;
         let scale = self.scale(source);
-        let needed_width = ((scale.x(to) - scale.x(from)) / SUB / FIT_STEP_PX + 1) * FIT_STEP_PX;
-        self.viewport.zoom = (width.max(1.0) as u64 * ZOOM_ONE / needed_width.max(1) as u64).clamp(ZOOM_MIN, ZOOM_ONE);
+        let run_width = (scale.x(to) - scale.x(from)) / SUB;
+        let needed_width = (run_width / FIT_STEP_PX + 1) * FIT_STEP_PX;
+
+        let zoom = self.fit_width().max(1.0) as u64 * ZOOM_ONE / needed_width.max(1) as u64;
+        self.viewport.zoom = zoom.clamp(ZOOM_MIN, ZOOM_ONE);
         self.viewport.scroll_x = self.scale(source).x(from);
     }
 }

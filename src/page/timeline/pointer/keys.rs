@@ -10,10 +10,19 @@ use crate::page::timeline::canvas::TimelineRenderer;
 /// A key press pans the view by this fraction of its width.
 const PAN_FRACTION: f32 = 0.25;
 
+/// A key press multiplies the zoom by one of these factors, in thousandths.
+const ZOOM_IN_MILLI: u64 = 1_500;
+const ZOOM_OUT_MILLI: u64 = 667;
+
 impl TimelineController {
     pub(super) fn on_key(&self, event: &KeyboardEvent) {
         let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
-        if !has_modifier && self.handle_key(&event.key(), event.shift_key()) {
+        if has_modifier {
+            return;
+        }
+
+        let is_handled = self.handle_key(&event.key(), event.shift_key());
+        if is_handled {
             event.prevent_default();
             event.stop_propagation();
         }
@@ -23,28 +32,34 @@ impl TimelineController {
     fn handle_key(&self, key: &str, has_shift: bool) -> bool {
         let run = &self.run;
         self.renderer.borrow_mut().follow_playhead();
-        let pan =
-            |fraction: f32| self.change_view(|renderer, source| renderer.pan(source, fraction * renderer.width()));
+
         match key {
-            "ArrowLeft" if has_shift => pan(-PAN_FRACTION),
-            "ArrowRight" if has_shift => pan(PAN_FRACTION),
+            "ArrowLeft" if has_shift => self.pan_by(-PAN_FRACTION),
+            "ArrowRight" if has_shift => self.pan_by(PAN_FRACTION),
             "ArrowLeft" | "ArrowDown" => run.skip(Stride::Event, Direction::Back),
             "ArrowRight" | "ArrowUp" => run.skip(Stride::Event, Direction::Forward),
             "PageDown" => run.skip_step(Direction::Back),
             "PageUp" => run.skip_step(Direction::Forward),
             "Home" => run.restart(),
             "End" => run.go_to(run.with_source(|source| source.end())),
-            "+" | "=" => self.zoom_at_playhead(1_500),
-            "-" => self.zoom_at_playhead(667),
+            "+" | "=" => self.zoom_at_playhead(ZOOM_IN_MILLI),
+            "-" => self.zoom_at_playhead(ZOOM_OUT_MILLI),
             "0" => self.change_view(TimelineRenderer::zoom_to_fit),
-            "Enter" if !run.is_recorded() => {
-                let last_event = run.with_player(|player| player.events().last().map(|event| event.id));
-                self.ui.borrow().dispatch(Change::InspectSecond(run.is_second()));
-                PageHandle::new(run, &self.ui.borrow()).select_event(last_event);
-            }
+            "Enter" if !run.is_recorded() => self.select_last_event(),
             _ => return false,
         }
         true
+    }
+
+    fn select_last_event(&self) {
+        let run = &self.run;
+        let last_event = run.with_player(|player| player.events().last().map(|event| event.id));
+        self.ui.borrow().dispatch(Change::InspectSecond(run.is_second()));
+        PageHandle::new(run, &self.ui.borrow()).select_event(last_event);
+    }
+
+    fn pan_by(&self, width_fraction: f32) {
+        self.change_view(|renderer, source| renderer.pan(source, width_fraction * renderer.width()));
     }
 
     fn zoom_at_playhead(&self, factor_milli: u64) {

@@ -9,6 +9,7 @@ use gloo_events::EventListener;
 use monscope_core::experiment::Comparison;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_core::sim::EventId;
 use monscope_core::view::Source;
 use monscope_core::view::log::line as log_line;
 use monscope_core::view::timeline::{Found, Strip};
@@ -20,7 +21,6 @@ use web_sys::{Element, Event, HtmlCanvasElement, HtmlElement, KeyboardEvent, Poi
 use yew::prelude::*;
 
 use super::canvas::{DrawMode, TimelineElements, TimelineRenderer};
-
 use super::has_phase_axis;
 use super::marker::Marker;
 use super::pinch::PinchTracker;
@@ -30,6 +30,19 @@ use crate::page::state::{Axis, PageHandle, RunHandle, Subscription, Theme, UiHan
 
 /// The distance at which a press becomes a drag instead of a click.
 const DRAG_THRESHOLD_PX: f32 = 4.0;
+
+/// A wheel event multiplies the zoom by one of these factors, in thousandths.
+const WHEEL_ZOOM_IN_MILLI: u64 = 1_200;
+const WHEEL_ZOOM_OUT_MILLI: u64 = 833;
+
+/// The horizontal distance between the pointer and the tooltip.
+const TOOLTIP_GAP_PX: f32 = 14.0;
+/// The height of the tooltip's top edge above the pointer.
+const TOOLTIP_RISE_PX: f32 = 10.0;
+
+// Values of `MouseEvent::button`.
+const LEFT_BUTTON: i16 = 0;
+const MIDDLE_BUTTON: i16 = 1;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Gesture {
@@ -49,7 +62,6 @@ pub(super) struct TimelineController {
     renderer: RefCell<TimelineRenderer>,
     hovered_event: Cell<Option<Found>>,
     gesture: Cell<Option<Gesture>>,
-
     pinch_tracker: Cell<PinchTracker>,
     /// The theme and color revision of the last paint. They cannot be read from the previous `UiHandle`, because a
     /// handle always returns the latest state.
@@ -86,6 +98,7 @@ impl TimelineController {
             |selector: &str| -> Option<HtmlElement> { root.query_selector(selector).ok()??.dyn_into().ok() };
         let find_canvas = |selector: &str| Canvas::new(find_element(selector)?.dyn_ref::<HtmlCanvasElement>()?);
         let find_marker = |selector: &str| find_element(selector).map(Marker::new);
+
         let renderer = TimelineRenderer::new(
             ui.lang,
             TimelineElements {
@@ -100,13 +113,13 @@ impl TimelineController {
                 viewport_outline: find_marker(".frame")?,
             },
         );
+
         let controller = Rc::new(Self {
             run,
             renderer: RefCell::new(renderer),
             ui: RefCell::new(ui),
             hovered_event: Cell::new(None),
             gesture: Cell::new(None),
-
             pinch_tracker: Cell::default(),
             painted_theme: Cell::default(),
             aria_version: Cell::new(0),
@@ -120,8 +133,10 @@ impl TimelineController {
     }
 
     fn observe(self: &Rc<Self>) -> Observers {
-        let (paint_controller, resize_controller) = (self.clone(), self.clone());
-        let (lanes_controller, minimap_controller) = (self.clone(), self.clone());
+        let paint_controller = self.clone();
+        let resize_controller = self.clone();
+        let lanes_controller = self.clone();
+        let minimap_controller = self.clone();
         Observers {
             _subscription: self.run.subscribe(UpdateRate::Countdown, move || paint_controller.paint()),
             _size_observer: SizeObserver::new(&self.lanes, move || resize_controller.update_sizes()),
@@ -137,19 +152,24 @@ impl TimelineController {
         let previous_ui = self.ui.replace(ui);
         let ui = self.ui.borrow().clone();
         let theme = (ui.theme, ui.color_revision);
-        if self.painted_theme.replace(theme) != theme {
+        if self.painted_theme.get() != theme {
+            self.painted_theme.set(theme);
             self.reload_palette();
         }
+
         self.run.with_source(|source| {
             self.renderer.borrow_mut().set_to_scale(source, ui.axis == Axis::ToScale);
-            // Screen readers announce every change of a focused slider, so update a focused one only while paused.
+
             let version =
                 if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged_event.into() };
-            let has_changed = self.aria_version.replace(version) != version;
-            if !self.run.is_playing() || has_changed && !self.has_focus() {
+            let has_changed = self.aria_version.get() != version;
+            self.aria_version.set(version);
+            // Screen readers announce every change of a focused slider, so update a focused one only while paused.
+            if !self.run.is_playing() || (has_changed && !self.has_focus()) {
                 self.update_aria_values(source, ui.lang, headline);
             }
         });
+
         // During playback, the subscription triggers the repaints.
         if !self.run.is_playing() || previous_ui != ui {
             self.paint();
@@ -161,12 +181,14 @@ impl TimelineController {
     }
 
     fn update_aria_values(&self, source: &dyn Source, lang: Lang, headline: &str) {
-        let format_ms = |at: Time| decimal(at.0 / 1_000);
+        let format_ms = |at: Time| decimal(at.as_micros() / 1_000);
         set_attr(&self.lanes, "aria-valuemax", &format_ms(source.end()));
         set_attr(&self.lanes, "aria-valuenow", &format_ms(source.now()));
-        let value_text = match self.run.first().is_recorded() {
-            true => Phrase::RecordedPosition.with("clock", source.clock_text(lang)),
-            false => Phrase::StripNow.with("at", thousandths(source.now().0)),
+
+        let value_text = if self.run.first().is_recorded() {
+            Phrase::RecordedPosition.with("clock", source.clock_text(lang))
+        } else {
+            Phrase::StripNow.with("at", thousandths(source.now().as_micros()))
         };
         set_attr(&self.lanes, "aria-valuetext", &value_text.with("verdict", headline).text(lang));
     }
@@ -184,33 +206,46 @@ impl TimelineController {
 
     fn paint(&self) {
         let mut renderer = self.renderer.borrow_mut();
-        renderer.set_mode(DrawMode {
-            is_presenting: self.ui.borrow().is_presenting,
-            is_in_story: !self.run.is_recorded() && self.run.story().is_followed(),
-            is_dragged: matches!(self.gesture.get(), Some(Gesture::Scrubbing(_))),
-            comparison_end: self.run.comparison(Comparison::end).filter(|_| self.ui.borrow().view == View::Run),
-            is_second_run: self.run.is_second(),
-            has_phase_axis: has_phase_axis(&PageHandle::new(&self.run, &self.ui.borrow())),
-        });
+        renderer.set_mode(self.draw_mode());
         let highlighted_event = self.hovered_event.get().map(|hit| hit.event).or(self.ui.borrow().selected_event);
         self.run.with_player(|player| renderer.set_highlight(player, highlighted_event));
         renderer.update(&self.run);
     }
 
+    fn draw_mode(&self) -> DrawMode {
+        let is_run_view = self.ui.borrow().view == View::Run;
+        DrawMode {
+            is_presenting: self.ui.borrow().is_presenting,
+            is_in_story: !self.run.is_recorded() && self.run.story().is_followed(),
+            is_dragged: matches!(self.gesture.get(), Some(Gesture::Scrubbing(_))),
+            comparison_end: if is_run_view { self.run.comparison(Comparison::end) } else { None },
+            is_second_run: self.run.is_second(),
+            has_phase_axis: has_phase_axis(&PageHandle::new(&self.run, &self.ui.borrow())),
+        }
+    }
+
     fn on_lane_event(&self, event: &Event) {
+        // Seeking or selecting could reveal the answer.
         if self.run.story().is_question_open() {
-            return self.end_gesture();
+            self.end_gesture();
+            return;
         }
         if let Some(key_event) = event.dyn_ref::<KeyboardEvent>() {
-            return self.on_key(key_event);
+            self.on_key(key_event);
+            return;
         }
         let Some(mouse_event) = event.dyn_ref::<MouseEvent>() else {
             return;
         };
+
         let (x, y) = local_position(&self.lanes, mouse_event);
-        if event.dyn_ref().is_some_and(|pointer| self.on_touch(pointer, x)) {
-            return;
+        if let Some(pointer_event) = event.dyn_ref::<PointerEvent>() {
+            let is_pinch = self.on_touch(pointer_event, x);
+            if is_pinch {
+                return;
+            }
         }
+
         match event.type_().as_str() {
             "pointerdown" => self.on_pointer_down(event, mouse_event, (x, y)),
             "pointermove" => self.on_pointer_move(x, y),
@@ -231,20 +266,18 @@ impl TimelineController {
         if event.pointer_type() != "touch" {
             return false;
         }
-        let (id, mut pinch_tracker) = (event.pointer_id(), self.pinch_tracker.get());
+
+        let id = event.pointer_id();
+        let mut pinch_tracker = self.pinch_tracker.get();
         let was_pinching = pinch_tracker.is_pinching();
-        let pinch = match event.type_().as_str() {
-            "pointerdown" => {
-                pinch_tracker.on_down(id, x);
-                None
-            }
-            "pointermove" => pinch_tracker.on_move(id, x),
-            _ => {
-                pinch_tracker.on_up(id);
-                None
-            }
-        };
+        let mut pinch = None;
+        match event.type_().as_str() {
+            "pointerdown" => pinch_tracker.on_down(id, x),
+            "pointermove" => pinch = pinch_tracker.on_move(id, x),
+            _ => pinch_tracker.on_up(id),
+        }
         self.pinch_tracker.set(pinch_tracker);
+
         if let Some(pinch) = pinch {
             self.change_view(|renderer, source| {
                 renderer.pan(source, pinch.pan_px);
@@ -258,23 +291,27 @@ impl TimelineController {
     }
 
     fn on_pointer_down(&self, event: &Event, mouse_event: &MouseEvent, (x, y): (f32, f32)) {
-        if !matches!(mouse_event.button(), 0 | 1) {
+        if !matches!(mouse_event.button(), LEFT_BUTTON | MIDDLE_BUTTON) {
             return;
         }
         capture_and_focus(&self.lanes, event);
         event.prevent_default();
-        if mouse_event.button() == 1 || mouse_event.shift_key() {
+
+        if mouse_event.button() == MIDDLE_BUTTON || mouse_event.shift_key() {
             self.gesture.set(Some(Gesture::Panning(x)));
             return;
         }
         if mouse_event.alt_key() {
             let from = self.time_at(x);
-            return self.gesture.set(Some(Gesture::SelectingLoop(from)));
+            self.gesture.set(Some(Gesture::SelectingLoop(from)));
+            return;
         }
+
         self.gesture.set(Some(Gesture::Pressed(x)));
         // Start scrubbing immediately where there is nothing to select.
         let bottom = self.run.with_source(|source| self.renderer.borrow().layout(source).heights().bottom);
-        if !self.renderer.borrow().has_selectable_events() || y > bottom + 2.0 {
+        let is_below_lanes = y > bottom + 2.0;
+        if !self.renderer.borrow().has_selectable_events() || is_below_lanes {
             self.scrub_to(x);
         }
     }
@@ -301,21 +338,27 @@ impl TimelineController {
 
     fn hit_test(&self, test: impl FnOnce(Strip<'_>) -> Option<Found>) -> Option<Found> {
         let renderer = self.renderer.borrow();
-        self.run.with_source(|source| test(renderer.layout(source))).filter(|_| renderer.has_selectable_events())
+        if !renderer.has_selectable_events() {
+            return None;
+        }
+        self.run.with_source(|source| test(renderer.layout(source)))
     }
 
     /// Selects the mark or message at a point, or else moves the playhead there.
     fn on_click(&self, x: f32, y: f32) {
         let event = self.hit_test(|layout| layout.hit_mark(x, y)).map(|hit| hit.event);
-        if event.is_none() {
-            self.scrub_to(x);
-        }
-        // A long run discards old events, so seek to a discarded event to simulate it again.
-        let is_retained = |id: u32| self.run.with_player(|player| !player.known_between(id - 1, id).is_empty());
-        if let Some(event) = event.filter(|event| !is_retained(event.get())) {
-            self.run.go_to_event(event);
+        match event {
+            None => self.scrub_to(x),
+            // A long run discards old events, so seek to a discarded event to simulate it again.
+            Some(event) if !self.is_retained(event) => self.run.go_to_event(event),
+            Some(_) => {}
         }
         PageHandle::new(&self.run, &self.ui.borrow()).select_event(event);
+    }
+
+    fn is_retained(&self, event: EventId) -> bool {
+        let id = event.get();
+        self.run.with_player(|player| !player.known_between(id - 1, id).is_empty())
     }
 
     fn end_gesture(&self) {
@@ -327,20 +370,28 @@ impl TimelineController {
 
     /// Shows a tooltip for the hovered event, and highlights its causes and effects.
     fn set_hover(&self, hit: Option<Found>, x: f32, y: f32) {
-        if self.hovered_event.replace(hit) == hit {
+        if self.hovered_event.get() == hit {
             return;
         }
+        self.hovered_event.set(hit);
+
         let text = hit.and_then(|hit| self.run.with_player(|player| self.tooltip_text(player, hit)));
-        let tooltip = &self.tooltip;
-        tooltip.set_hidden(text.is_none());
-        tooltip.set_text_content(text.as_deref());
-        let track = self.lanes.parent_element().and_then(|track| track.dyn_into::<HtmlElement>().ok());
-        let (left, width) = (track.map_or(0, |track| track.offset_left()) as f32, self.lanes.offset_width() as f32);
-        let tooltip_width = tooltip.offset_width() as f32;
-        // Flip the tooltip to the left if it would overflow.
-        let offset = if x + 14.0 + tooltip_width > width { -14.0 - tooltip_width } else { 14.0 };
-        set_position(tooltip, left + x + offset, y - 10.0);
+        self.tooltip.set_hidden(text.is_none());
+        self.tooltip.set_text_content(text.as_deref());
+        self.place_tooltip(x, y);
         self.paint();
+    }
+
+    /// Positions the tooltip beside a point on the lanes.
+    fn place_tooltip(&self, x: f32, y: f32) {
+        let track = self.lanes.parent_element().and_then(|track| track.dyn_into::<HtmlElement>().ok());
+        let lanes_left = track.map_or(0, |track| track.offset_left()) as f32;
+        let lanes_width = self.lanes.offset_width() as f32;
+        let tooltip_width = self.tooltip.offset_width() as f32;
+
+        let overflows_right = x + TOOLTIP_GAP_PX + tooltip_width > lanes_width;
+        let offset = if overflows_right { -TOOLTIP_GAP_PX - tooltip_width } else { TOOLTIP_GAP_PX };
+        set_position(&self.tooltip, lanes_left + x + offset, y - TOOLTIP_RISE_PX);
     }
 
     fn tooltip_text(&self, player: &Player, hit: Found) -> Option<String> {
@@ -358,6 +409,7 @@ impl TimelineController {
             self.run.set_playing(false);
             self.set_hover(None, x, 0.0);
         }
+
         self.renderer.borrow_mut().follow_playhead();
         let to = self.time_at(x);
         if to != self.run.now() {
@@ -375,13 +427,14 @@ impl TimelineController {
         } else if mouse_event.buttons() == 0 {
             return;
         }
+
         let (x, _) = local_position(&self.minimap, mouse_event);
         let Some(at) = self.renderer.borrow().minimap_time(x) else { return };
-        if !self.renderer.borrow().has_fixed_axis() {
-            self.change_view(|renderer, source| renderer.scroll_to(source, at, 0.5));
-        } else {
+        if self.renderer.borrow().has_fixed_axis() {
             // The phase bar always shows the current election round and cannot scroll, so seek instead.
             self.run.go_to(at.min(self.run.with_source(|source| source.end())));
+        } else {
+            self.change_view(|renderer, source| renderer.scroll_to(source, at, 0.5));
         }
     }
 
@@ -389,24 +442,24 @@ impl TimelineController {
         let Some(wheel) = event.dyn_ref::<WheelEvent>() else {
             return;
         };
-        let lanes = &self.lanes;
         // On a scrollable page, leave the wheel to the page until the timeline is focused or Ctrl is held.
-        if !self.has_focus() && !mouse_event.ctrl_key() && is_page_scrollable(lanes)
-            || self.renderer.borrow().has_fixed_axis()
-        {
+        let scrolls_page = !self.has_focus() && !mouse_event.ctrl_key() && is_page_scrollable(&self.lanes);
+        if scrolls_page || self.renderer.borrow().has_fixed_axis() {
             return;
         }
+
         event.prevent_default();
         let (dx, dy) = (wheel.delta_x() as f32, wheel.delta_y() as f32);
         self.change_view(|renderer, source| {
             if mouse_event.shift_key() || dx.abs() > dy.abs() {
                 renderer.pan(source, if dx == 0.0 { dy } else { dx });
             } else {
-                renderer.zoom(source, x, if dy < 0.0 { 1_200 } else { 833 });
+                renderer.zoom(source, x, if dy < 0.0 { WHEEL_ZOOM_IN_MILLI } else { WHEEL_ZOOM_OUT_MILLI });
             }
         });
     }
 
+    /// Zooms or scrolls with `change`, and repaints. Does nothing if the axis is fixed.
     fn change_view(&self, change: impl FnOnce(&mut TimelineRenderer, &dyn Source)) {
         if self.renderer.borrow().has_fixed_axis() {
             return;
@@ -426,6 +479,7 @@ fn capture_and_focus(element: &HtmlElement, event: &Event) {
         // Fails only if the pointer is no longer active.
         let _ = element.set_pointer_capture(pointer.pointer_id());
     }
+
     // Blur first, or the timeline would inherit the previous element's focus ring, which a pointer user does not need.
     let root = element.get_root_node().dyn_into::<ShadowRoot>().ok();
     if let Some(focused) = root.and_then(|root| root.active_element()) {
