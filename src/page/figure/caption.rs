@@ -28,11 +28,13 @@ pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html 
     use_element(&progress_bar_ref, pause_ms, move |progress_bar: HtmlElement| {
         let _ = progress_bar.style().set_property("animation-duration", &format!("{}ms", pause_ms.unwrap_or(0)));
     });
+
     // Pass the longest note to the style sheet, which reserves room for it so that the layout does not shift when the
     // caption changes.
     let scenario = &controller.spec.scenario;
     let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, controller.lang));
     let longest_note = notes.max_by_key(|text| text.len()).map(str::to_owned);
+
     html! {
         <div class="caption" part="caption" data-longest={longest_note}>
             if let Some(error) = error {

@@ -22,7 +22,10 @@ pub(super) struct CodeProps {
 
 #[component]
 pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html {
-    let (run, lang, mon, pane) = (&controller.run, controller.lang, code.mon, use_node_ref());
+    let run = &controller.run;
+    let lang = controller.lang;
+    let mon = code.mon;
+    let pane = use_node_ref();
     let (event, is_up) = use_run_at(UpdateRate::Text, run, {
         let controller = controller.clone();
         move |run| {
@@ -31,10 +34,12 @@ pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html
         }
     });
     use_element(&pane, event, |pane: Element| reveal_deciding_line(&pane));
+
     // Printing does not wait for yew, so the printed listing is rendered in advance.
-    let subject_id = use_controller(controller, |it| it.printed_subject().map(|it| it.player.moment()));
+    let printed_moment =
+        use_controller(controller, |controller| controller.printed_subject().map(|subject| subject.player.moment()));
     let function = code.function.clone().map(AttrValue::from);
-    let printed_listing = use_memo(subject_id, |_| {
+    let printed_listing = use_memo(printed_moment, |_| {
         let player = controller.printed_subject()?.player.clone();
         let event = code.latest_call(listings, &player).or_else(|| player.latest_decision(mon));
         Some(html! {
@@ -44,8 +49,10 @@ pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html
             </div>
         })
     });
+
     let controller = controller.clone();
     let on_step = move |decision| controller.step_to(&decision);
+
     html! {
         <div class={classes!("figure-code", printed_listing.is_some().then_some("prints-subject"))} part="code">
             <div class="code-tools"><DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} /></div>
@@ -63,7 +70,9 @@ fn reveal_deciding_line(pane: &Element) -> Option<()> {
     pane.set_scroll_top(0);
     let listing = [".pseudocode", ".listing"].into_iter().find_map(|selector| pane.query_selector(selector).ok()?)?;
     let lines = listing.query_selector_all("[aria-current] > :first-child").ok()?;
-    let line: Element = lines.item(lines.length().checked_sub(1)?)?.unchecked_into();
+    let last_index = lines.length().checked_sub(1)?;
+    let line: Element = lines.item(last_index)?.unchecked_into();
+
     let overflow = line.get_bounding_client_rect().bottom() - pane.get_bounding_client_rect().bottom();
     pane.set_scroll_top((overflow as f32 / rendered_scale(pane)) as i32);
     Some(())

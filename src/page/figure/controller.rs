@@ -32,6 +32,13 @@ enum Playback {
 /// A value that changes with every action, including actions applied through the JavaScript API.
 type ScriptVersion = (u32, u32, usize);
 
+/// The range that the figure plays.
+struct CachedClip {
+    /// The version that the clip was built for, or `None` while a link is changing the run.
+    version: Option<ScriptVersion>,
+    clip: Rc<Clip>,
+}
+
 /// Plays, pauses and seeks the run that a figure shows.
 pub struct Controller {
     pub run: RunHandle,
@@ -42,15 +49,13 @@ pub struct Controller {
     /// The decision that a code figure opened on, stopped on or stepped to.
     selection: Cell<Option<Followed>>,
     weak_self: Weak<Self>,
-    /// The cached clip (the range that the figure plays), and the version that it was built for. It has no version
-    /// while a link is changing the run.
-    cached_clip: RefCell<(Option<ScriptVersion>, Rc<Clip>)>,
+    cached_clip: RefCell<CachedClip>,
     playback: Cell<Option<Playback>>,
     /// Whether playback starts when the figure comes into view.
     awaits_autoplay: Cell<bool>,
     /// The links that control playback, in document order.
     links: RefCell<Vec<LinkAttributes>>,
-    /// Found on first use, and again after the links have changed.
+    /// The moment to print. It is found on first use, and again after the links have changed.
     subject: RefCell<OnceCell<Option<Rc<Subject>>>>,
     /// The index of the link that was followed last.
     link_index: Cell<Option<usize>>,
@@ -75,6 +80,16 @@ fn script_version(run: &RunHandle) -> ScriptVersion {
     run.with_player(|player| (run.revision().loads, player.forks(), player.script().len()))
 }
 
+/// Returns a callback that calls `handler` if the controller still exists.
+fn weak_callback(controller: &Weak<Controller>, handler: fn(&Controller)) -> impl Fn() + use<> {
+    let controller = controller.clone();
+    move || {
+        if let Some(controller) = controller.upgrade() {
+            handler(&controller);
+        }
+    }
+}
+
 impl Controller {
     pub fn new(
         run: RunHandle,
@@ -83,12 +98,13 @@ impl Controller {
         lang: Lang,
         on_error: Callback<DocError>,
     ) -> Rc<Self> {
+        let cached_clip = CachedClip {
+            version: Some(script_version(&run)),
+            clip: Rc::new(run.with_player(|player| Clip::new(&spec, player))),
+        };
         let controller = Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
             weak_self: weak_self.clone(),
-            cached_clip: RefCell::new((
-                Some(script_version(&run)),
-                Rc::new(run.with_player(|player| Clip::new(&spec, player))),
-            )),
+            cached_clip: RefCell::new(cached_clip),
             playback: Cell::new(None),
             awaits_autoplay: Cell::new(spec.autoplay && !prefers_reduced_motion()),
             links: RefCell::default(),
@@ -99,10 +115,7 @@ impl Controller {
             has_reader_acted: Cell::new(false),
             on_error,
             error: RefCell::new(None),
-            _subscription: run.subscribe(UpdateRate::ClusterRedraw, {
-                let weak_self = weak_self.clone();
-                move || weak_self.upgrade().iter().for_each(|controller| controller.on_run_change())
-            }),
+            _subscription: run.subscribe(UpdateRate::ClusterRedraw, weak_callback(weak_self, Self::on_run_change)),
             run,
             spec,
             listings,
@@ -113,18 +126,22 @@ impl Controller {
         controller
     }
 
+    /// Returns the range that the figure plays. It is rebuilt after every action.
     pub fn clip(&self) -> Rc<Clip> {
-        let (mut cache, version) = (self.cached_clip.borrow_mut(), script_version(&self.run));
-        if cache.0.is_some_and(|cached_version| cached_version != version) {
-            *cache = (Some(version), Rc::new(self.run.with_player(|player| Clip::new(&self.spec, player))));
+        let mut cache = self.cached_clip.borrow_mut();
+        let version = script_version(&self.run);
+        if cache.version.is_some_and(|cached_version| cached_version != version) {
+            cache.clip = Rc::new(self.run.with_player(|player| Clip::new(&self.spec, player)));
+            cache.version = Some(version);
         }
-        cache.1.clone()
+        cache.clip.clone()
     }
 
     /// Returns the index of the scrubber segment to highlight. When a link has played a phase to its end, that phase
     /// stays highlighted instead of the next one.
     pub fn current_segment_index(&self) -> usize {
-        let (clip, now) = (self.clip(), self.run.now());
+        let clip = self.clip();
+        let now = self.run.now();
         let linked_segment = self.cue().and_then(|cue| cue.phase).filter(|segment| segment.end == now);
         clip.segments()
             .iter()
@@ -140,15 +157,21 @@ impl Controller {
 
     /// Returns the index of the link whose run the figure is showing, unless the reader has scrubbed past its end.
     pub fn current_link(&self) -> Option<usize> {
-        self.cue().filter(|cue| self.run.now() <= cue.stop).and(self.link_index.get())
+        let cue = self.cue()?;
+        if self.run.now() > cue.stop {
+            return None;
+        }
+        self.link_index.get()
     }
 
     /// Replaces the links that control playback. Returns whether they have changed.
     pub fn set_links(&self, links: &[LinkAttributes]) -> bool {
         let previous_links = self.links.replace(links.to_vec());
+        // Forget the link that was followed last if it, or any link before it, has changed.
         if self.link_index.get().is_some_and(|index| previous_links.get(..=index) != links.get(..=index)) {
-            self.link_index.take();
+            self.link_index.set(None);
         }
+
         let has_changed = previous_links != links;
         if has_changed {
             self.subject.take();
@@ -159,13 +182,16 @@ impl Controller {
 
     /// Returns the moment to print instead of the current one, unless the reader or a script has chosen that.
     pub fn printed_subject(&self) -> Option<Rc<Subject>> {
-        let is_untouched = match self.spec.autoplay {
-            true => self.is_unmodified() || self.cue().is_some(),
-            false => self.is_unmodified() && self.run.now() == self.spec.from,
+        let is_untouched = if self.spec.autoplay {
+            // Autoplay itself moves the clock and follows links.
+            self.is_unmodified() || self.cue().is_some()
+        } else {
+            self.is_unmodified() && self.run.now() == self.spec.from
         };
         if self.has_reader_acted() || !is_untouched {
             return None;
         }
+
         let find = || Subject::find(&self.spec, &self.links.borrow(), self.listings).map(Rc::new);
         self.subject.borrow().get_or_init(find).clone()
     }
@@ -196,12 +222,16 @@ impl Controller {
         self.stop();
         self.error.replace(Some(first_error.text(self.lang)));
         self.run.refresh();
-        errors.into_iter().for_each(|error| self.on_error.emit(error));
+
+        for error in errors {
+            self.on_error.emit(error);
+        }
     }
 
     pub fn set_visible(&self, is_visible: bool) {
         self.run.set_visible(is_visible);
-        if is_visible && self.awaits_autoplay.take() {
+        if is_visible && self.awaits_autoplay.get() {
+            self.awaits_autoplay.set(false);
             self.play_after_note();
         }
     }
@@ -233,8 +263,10 @@ impl Controller {
         if decision.at > clip.end().max(self.run.now()) {
             return false;
         }
+
         if decision.at < clip.start() {
-            self.cached_clip.borrow_mut().1 = Rc::new(self.run.with_player(|it| clip.starting_at(it, decision.at)));
+            let extended_clip = self.run.with_player(|player| clip.starting_at(player, decision.at));
+            self.cached_clip.borrow_mut().clip = Rc::new(extended_clip);
         }
         self.run.go_to_decision(decision);
         self.select(Some(decision.id));
@@ -244,7 +276,7 @@ impl Controller {
     /// Discards the reader's actions, and plays the original scenario or its first step.
     pub fn replay(&self) {
         self.pause();
-        self.link_index.take();
+        self.link_index.set(None);
         self.load(self.spec.scenario.clone(), self.spec.from);
         self.play_next();
     }
@@ -266,17 +298,23 @@ impl Controller {
     /// Finishes the current step or the reader's action, or else plays the next step. Without steps, plays the clip.
     fn play_next(&self) {
         let step_count = if self.spec.has_steps { self.links.borrow().len() } else { 0 };
-        let (now, clip) = (self.run.now(), self.clip());
-        match self.cue() {
-            _ if step_count == 0 => {
-                if now >= clip.end() {
-                    self.seek(clip.start());
-                }
-                self.start(Playback::Clip);
+        let now = self.run.now();
+        let clip = self.clip();
+        if step_count == 0 {
+            if now >= clip.end() {
+                self.seek(clip.start());
             }
+            self.start(Playback::Clip);
+            return;
+        }
+
+        match self.cue() {
             Some(cue) if now < cue.stop => self.start(Playback::Step),
             None if now < clip.end() && !self.is_unmodified() => self.start(Playback::Clip),
-            _ => self.play_link(self.link_index.get().map_or(0, |index| (index + 1) % step_count), Playback::Step),
+            _ => {
+                let next_index = self.link_index.get().map_or(0, |index| (index + 1) % step_count);
+                self.play_link(next_index, Playback::Step);
+            }
         }
     }
 
@@ -306,10 +344,12 @@ impl Controller {
         }
     }
 
+    /// Brings the run to the start of the link at `index`, with its actions applied, and stores its cue.
     fn prepare_link(&self, index: usize) -> Result<(), DocError> {
         let mut cue = self.run.with_player(|player| Cue::new(&self.spec, &self.links.borrow(), index, player))?;
+
         // Each change below notifies the components, which would otherwise compute a clip for every passing state.
-        self.cached_clip.replace((None, Rc::new(cue.clip.clone())));
+        self.cached_clip.replace(CachedClip { version: None, clip: Rc::new(cue.clip.clone()) });
         if let Some((scenario, at)) = cue.restore.take() {
             self.load(scenario, at);
         }
@@ -317,17 +357,21 @@ impl Controller {
         if self.run.now() != cue.start {
             self.seek(cue.start);
         }
+
         let version = script_version(&self.run);
-        self.cached_clip.borrow_mut().0 = Some(version);
+        self.cached_clip.borrow_mut().version = Some(version);
         self.cue.replace(Some((version, Rc::new(cue))));
         result
     }
 
     fn apply(&self, actions: &[Action]) -> Result<(), DocError> {
-        let result = actions.iter().try_for_each(|action| self.run.apply(action.clone()));
-        result.map_err(|reason| DocError::new(Place::NOWHERE, reason))
+        for action in actions {
+            self.run.apply(action.clone()).map_err(|reason| DocError::new(Place::NOWHERE, reason))?;
+        }
+        Ok(())
     }
 
+    /// Whether the run has only the scenario's own actions.
     fn is_unmodified(&self) -> bool {
         self.run.with_player(Player::by_hand) == 0
     }
@@ -350,7 +394,9 @@ impl Controller {
     }
 
     fn select_latest_call(&self) {
-        if let Some((code, listings)) = self.spec.code().zip(self.listings) {
+        if let Some(code) = self.spec.code()
+            && let Some(listings) = self.listings
+        {
             self.select(self.run.with_player(|player| code.latest_call(listings, player)));
         }
     }
@@ -366,24 +412,33 @@ impl Controller {
         let _never_fails = self.run.handle_call(Call::Seek(at));
     }
 
+    /// Returns the cue that `playback` follows. The clip plays without one.
+    fn cue_of(&self, playback: Playback) -> Option<Rc<Cue>> {
+        if playback == Playback::Clip { None } else { self.cue() }
+    }
+
     fn end_of(&self, playback: Playback) -> Time {
-        self.cue().filter(|_| playback != Playback::Clip).map_or_else(|| self.clip().end(), |cue| cue.stop)
+        self.cue_of(playback).map_or_else(|| self.clip().end(), |cue| cue.stop)
     }
 
     fn start(&self, playback: Playback) {
-        let (clip, end) = (self.clip(), self.end_of(playback));
-        self.run.set_time_lapse(match playback {
+        let clip = self.clip();
+        let end = self.end_of(playback);
+        let time_lapse = if playback == Playback::Clip && self.is_unmodified() {
             // The whole scenario may have many elections that its author wants to show.
-            Playback::Clip if self.is_unmodified() => TimeLapse::default(),
-            _ => self.run.with_player(|player| clip.time_lapse(player, end, self.lang)),
-        });
+            TimeLapse::default()
+        } else {
+            self.run.with_player(|player| clip.time_lapse(player, end, self.lang))
+        };
+
+        self.run.set_time_lapse(time_lapse);
         self.playback.set(Some(playback));
         self.resume();
     }
 
     fn stop(&self) {
-        self.playback.take();
-        self.awaits_autoplay.take();
+        self.playback.set(None);
+        self.awaits_autoplay.set(false);
         self.auto_pause.take();
         self.error.take();
         self.run.set_playing(false);
@@ -399,27 +454,44 @@ impl Controller {
     /// If the run is playing, schedules a stop at the next note or at the end. If it has stopped at a note,
     /// resumes after a reading delay. If it has reached the end, loops or finishes.
     fn on_run_change(&self) {
-        let Some(playback) = self.playback.get().filter(|_| self.auto_pause_ms().is_none()) else { return };
-        let cue = self.cue().filter(|_| playback != Playback::Clip);
-        let (now, end, clip) = (self.run.now(), self.end_of(playback), self.clip());
-        let is_unmodified = self.is_unmodified();
-        let mut note_times = self.run.with_player(|player| clip.note_times(player)).into_iter();
-        if self.run.is_playing() {
-            return self.run.stop_at(note_times.find(|at| *at > now).map_or(end, |at| at.min(end)));
-        }
-        if now < end && note_times.any(|at| at == now) {
-            return self.auto_pause_for(self.reading_time_ms(), Self::resume);
-        }
-        self.playback.take();
-        if now < end {
+        let Some(playback) = self.playback.get() else { return };
+        if self.auto_pause_ms().is_some() {
             return;
         }
-        if let Some(cue) = cue.as_ref().filter(|_| self.spec.has_steps) {
-            cue.false_claims.iter().for_each(|error| self.on_error.emit(error.clone()));
+
+        let now = self.run.now();
+        let end = self.end_of(playback);
+        let clip = self.clip();
+        let mut note_times = self.run.with_player(|player| clip.note_times(player)).into_iter();
+        if self.run.is_playing() {
+            let next_stop = note_times.find(|at| *at > now).map_or(end, |at| at.min(end));
+            self.run.stop_at(next_stop);
+        } else if now >= end {
+            self.finish(playback);
+        } else if note_times.any(|at| at == now) {
+            self.auto_pause_for(self.reading_time_ms(), Self::resume);
+        } else {
+            self.playback.set(None);
+        }
+    }
+
+    /// Ends a playback that has reached its end. A looping figure continues after a pause.
+    fn finish(&self, playback: Playback) {
+        let cue = self.cue_of(playback);
+        let is_unmodified = self.is_unmodified();
+        self.playback.set(None);
+
+        if self.spec.has_steps
+            && let Some(cue) = &cue
+        {
+            for error in &cue.false_claims {
+                self.on_error.emit(error.clone());
+            }
         }
         if cue.is_some() || is_unmodified {
             self.select_latest_call();
         }
+
         let repeat = match playback {
             Playback::Clip if is_unmodified => Self::repeat_clip,
             Playback::Step if cue.is_some() => Self::play_next,
@@ -431,10 +503,7 @@ impl Controller {
     }
 
     fn auto_pause_for(&self, duration_ms: u32, on_elapsed: fn(&Self)) {
-        let weak_self = self.weak_self.clone();
-        self.auto_pause.replace(Some((
-            duration_ms,
-            Timeout::new(duration_ms, move || weak_self.upgrade().iter().for_each(|controller| on_elapsed(controller))),
-        )));
+        let timer = Timeout::new(duration_ms, weak_callback(&self.weak_self, on_elapsed));
+        self.auto_pause.replace(Some((duration_ms, timer)));
     }
 }

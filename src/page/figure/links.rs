@@ -8,6 +8,7 @@ use std::rc::{Rc, Weak};
 use monscope_core::internal::{LinkAttributes, ProseLink, badge_colors};
 use monscope_core::mon::{Rank, State};
 use monscope_core::scenario::DocError;
+use monscope_core::view::MonScene;
 use monscope_core::view::draw::{HUES, Palette};
 use web_sys::HtmlElement;
 
@@ -22,9 +23,16 @@ pub struct ProseLinks {
     palette_colors: RefCell<Vec<String>>,
     /// The state and rank that each monitor's badges currently show.
     badge_states: RefCell<Vec<(Option<State>, Option<Rank>)>>,
-    /// The index of the marked link among the controller's, and whether it is playing.
-    mark: Cell<Option<(usize, bool)>>,
+    mark: Cell<Option<Mark>>,
     _subscription: Subscription,
+}
+
+/// The link whose run the figure is showing.
+#[derive(Clone, Copy, PartialEq)]
+struct Mark {
+    /// The index among the links that control playback.
+    index: usize,
+    is_playing: bool,
 }
 
 impl PartialEq for ProseLinks {
@@ -44,7 +52,11 @@ impl ProseLinks {
         Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
             _subscription: controller.run.subscribe(UpdateRate::ClusterRedraw, {
                 let weak_self = weak_self.clone();
-                move || weak_self.upgrade().iter().for_each(|links| links.update())
+                move || {
+                    if let Some(links) = weak_self.upgrade() {
+                        links.update();
+                    }
+                }
             }),
             controller,
             elements: RefCell::default(),
@@ -62,7 +74,10 @@ impl ProseLinks {
     pub fn set_elements(&self, elements: Vec<HtmlElement>) -> bool {
         self.set_mark(None);
         self.elements.replace(elements);
-        let has_changed = self.controller.set_links(&Vec::from_iter(self.steps().iter().map(Self::attributes)));
+
+        let steps: Vec<LinkAttributes> = self.steps().iter().map(Self::attributes).collect();
+        let has_changed = self.controller.set_links(&steps);
+
         self.badge_states.take();
         self.update();
         has_changed
@@ -88,18 +103,22 @@ impl ProseLinks {
         self.update_badges();
     }
 
+    /// Returns the links that control playback.
     fn steps(&self) -> Vec<HtmlElement> {
         self.elements.borrow().iter().filter(|link| Self::attributes(link).is_step()).cloned().collect()
     }
 
-    fn set_mark(&self, mark: Option<(usize, bool)>) {
-        if self.mark.replace(mark) == mark {
+    fn set_mark(&self, mark: Option<Mark>) {
+        if self.mark.get() == mark {
             return;
         }
-        let marked_link = mark.and_then(|(index, _)| self.steps().into_iter().nth(index));
+        self.mark.set(mark);
+
+        let marked_link = mark.and_then(|mark| self.steps().into_iter().nth(mark.index));
+        let is_playing = mark.is_some_and(|mark| mark.is_playing);
         for link in self.elements.borrow().iter() {
             let is_marked = marked_link.as_ref() == Some(link);
-            let _ = link.toggle_attribute_with_force("data-active", is_marked && matches!(mark, Some((_, true))));
+            let _ = link.toggle_attribute_with_force("data-active", is_marked && is_playing);
             if self.controller.spec.has_steps {
                 let _ = if is_marked {
                     link.set_attribute("aria-current", "step")
@@ -111,28 +130,38 @@ impl ProseLinks {
     }
 
     fn update(&self) {
-        self.set_mark(self.controller.current_link().map(|index| (index, self.controller.is_playing_link())));
-        let states = self.controller.run.scene().monitors.iter().map(|mon| (mon.state, mon.rank)).collect();
-        if self.badge_states.replace(states) != *self.badge_states.borrow() {
+        let is_playing = self.controller.is_playing_link();
+        self.set_mark(self.controller.current_link().map(|index| Mark { index, is_playing }));
+
+        let states: Vec<_> = self.controller.run.scene().monitors.iter().map(|mon| (mon.state, mon.rank)).collect();
+        let has_changed = states != *self.badge_states.borrow();
+        if has_changed {
+            self.badge_states.replace(states);
             self.update_badges();
         }
     }
 
     fn update_badges(&self) {
-        let (scene, palette_colors) = (self.controller.run.scene(), self.palette_colors.borrow());
+        let scene = self.controller.run.scene();
         for link in self.elements.borrow().iter().filter(|link| link.has_attribute("data-mon")) {
-            let monitor = self.parse(link).ok().and_then(|link| scene.mon(link.monitor?));
-            let Some((monitor, state)) = monitor.and_then(|monitor| Some((monitor, monitor.state?))) else { continue };
-            let rank = monitor.rank.map(|rank| rank.0.to_string()).unwrap_or_default();
-            let title = self.controller.lang.state(state);
-            for (name, value) in [("data-state", state.name()), ("data-rank", &rank), ("title", title)] {
-                let _ = link.set_attribute(name, value);
+            if let Some(monitor) = self.parse(link).ok().and_then(|link| scene.mon(link.monitor?)) {
+                self.update_badge(link, monitor);
             }
-            for (name, color) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_colors(monitor)) {
-                let color =
-                    HUES.iter().position(|candidate| *candidate == color).and_then(|index| palette_colors.get(index));
-                let _ = link.style().set_property(name, color.map_or("", String::as_str));
-            }
+        }
+    }
+
+    fn update_badge(&self, link: &HtmlElement, monitor: &MonScene) {
+        let Some(state) = monitor.state else { return };
+        let rank = monitor.rank.map(|rank| rank.0.to_string()).unwrap_or_default();
+        let title = self.controller.lang.state(state);
+        for (name, value) in [("data-state", state.name()), ("data-rank", &rank), ("title", title)] {
+            let _ = link.set_attribute(name, value);
+        }
+
+        let palette_colors = self.palette_colors.borrow();
+        for (property, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_colors(monitor)) {
+            let color = HUES.iter().position(|name| *name == hue).and_then(|index| palette_colors.get(index));
+            let _ = link.style().set_property(property, color.map_or("", String::as_str));
         }
     }
 }

@@ -20,7 +20,7 @@ use super::sequence::{ColumnHighlight, SequenceDiagram};
 use super::stage::canvas::read_palette;
 use super::stage::ring::Ring;
 use super::stage::verdict::rules_notice;
-use super::state::{UpdateRate, use_run_at};
+use super::state::{RunHandle, UpdateRate, use_run_at};
 use super::widgets::{icon_button, page_link};
 use caption::Caption;
 use code::Code;
@@ -28,6 +28,9 @@ pub use controller::Controller;
 pub use links::ProseLinks;
 use print::{Part, Printed};
 use scrubber::Scrubber;
+
+/// The lightness, from 0 to 1, above which the text color implies a dark background.
+const LIGHT_TEXT_THRESHOLD: f64 = 0.58;
 
 #[derive(PartialEq, Properties)]
 pub struct FigureProps {
@@ -49,19 +52,20 @@ struct ControllerProps {
 
 #[component]
 pub fn Figure(FigureProps { controller, links, ring, column, container, page_url }: &FigureProps) -> Html {
-    let (run, lang, root) = (&controller.run, controller.lang, use_node_ref());
+    let root = use_node_ref();
     let rerender = use_force_update();
-    use_element(&root, (), {
-        let (controller, rerender) = (controller.clone(), rerender.clone());
-        move |root: Element| {
-            VisibilityObserver::new(&root, move |is_visible| {
-                controller.set_visible(is_visible);
-                // A figure in a hidden tab or a closed `<details>` misses changes of the theme and the scale.
-                if is_visible {
-                    rerender.force_update();
-                }
-            })
-        }
+    use_visibility(&root, controller, &rerender);
+    use_host_style(&root, ring.as_ref(), links);
+
+    let run = &controller.run;
+    let lang = controller.lang;
+    let title = controller.spec.scenario.title_in(lang);
+    let label = if title.is_empty() { lang.say(Phrase::FigureLabel) } else { title };
+    let full_page_link = page_url.clone().map(|url| {
+        let controller = controller.clone();
+        page_link(url, Phrase::FigureOpen, lang, move || {
+            controller.run.with_player(|player| Shared::from_figure(&controller.spec, player).options())
+        })
     });
 
     // Render again when the host page's theme changes. There is no DOM event for a color change, so the style sheet
@@ -71,26 +75,11 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
             rerender.force_update();
         }
     };
-    use_effect({
-        let (root, ring, links) = (root.clone(), ring.clone(), links.clone());
-        move || {
-            ring.iter().for_each(Ring::update_size);
-            ring.iter().for_each(Ring::reload_palette);
-            root.cast().and_then(|root| read_palette(&root)).into_iter().for_each(|palette| links.set_palette(palette));
-        }
-    });
 
-    let title = Some(controller.spec.scenario.title_in(lang)).filter(|title| !title.is_empty());
-    let full_page_link = page_url.clone().map(|url| {
-        let controller = controller.clone();
-        page_link(url, Phrase::FigureOpen, lang, move || {
-            controller.run.with_player(|player| Shared::from_figure(&controller.spec, player).options())
-        })
-    });
     html! {
         <div class="scheme" {ontransitionend}>
             <figure class="monscope" ref={root} lang={lang.tag()} data-theme={color_scheme(container)}
-                aria-label={title.unwrap_or(lang.say(Phrase::FigureLabel)).to_owned()}>
+                aria-label={label.to_owned()}>
                 <div class="stage" part="stage">
                     <Printed {controller} part={Part::Clock} />
                     <Clock {controller} />
@@ -117,11 +106,45 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
     }
 }
 
+/// Tells the controller whether the figure is in view, and renders the figure again when it appears.
+#[hook]
+fn use_visibility(root: &NodeRef, controller: &Rc<Controller>, rerender: &UseForceUpdateHandle) {
+    let controller = controller.clone();
+    let rerender = rerender.clone();
+    use_element(root, (), move |root: Element| {
+        VisibilityObserver::new(&root, move |is_visible| {
+            controller.set_visible(is_visible);
+            // A figure in a hidden tab or a closed `<details>` misses changes of the theme and the scale.
+            if is_visible {
+                rerender.force_update();
+            }
+        })
+    });
+}
+
+/// Passes the current size and colors to the ring and the links after every render.
+#[hook]
+fn use_host_style(root: &NodeRef, ring: Option<&Ring>, links: &Rc<ProseLinks>) {
+    let root = root.clone();
+    let ring = ring.cloned();
+    let links = links.clone();
+    use_effect(move || {
+        if let Some(ring) = ring {
+            ring.update_size();
+            ring.reload_palette();
+        }
+        if let Some(palette) = root.cast().and_then(|root| read_palette(&root)) {
+            links.set_palette(palette);
+        }
+    });
+}
+
 /// Infers the color scheme from the text color, because many documentation themes do not set `color-scheme`.
 fn color_scheme(container: &Element) -> Option<&'static str> {
     let color = window()?.get_computed_style(container).ok()??.get_property_value("color").ok()?;
     let (color_space, components) = color.split_once('(')?;
     let mut components = components.split([',', ' ', ')']).map(js_sys::parse_float).filter(|value| value.is_finite());
+
     let lightness = match color_space {
         "rgb" | "rgba" => components.take(3).sum::<f64>() / (3.0 * 255.0),
         "color" => components.take(3).sum::<f64>() / 3.0,
@@ -129,7 +152,7 @@ fn color_scheme(container: &Element) -> Option<&'static str> {
         "oklab" | "oklch" => components.next()?,
         _ => return None,
     };
-    Some(if lightness > 0.58 { "dark" } else { "light" })
+    Some(if lightness > LIGHT_TEXT_THRESHOLD { "dark" } else { "light" })
 }
 
 /// Returns `select(controller)`, and renders the component again when a change to the run alters that value.
@@ -151,19 +174,10 @@ fn callback<E>(controller: &Rc<Controller>, handler: impl Fn(&Controller, E) + '
 fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
     let (time_text, is_fast_forward) = use_controller(controller, |controller| {
         let run = &controller.run;
-        let is_fast_forward = run.is_in_time_lapse()
-            || run.phases(|phases, player| {
-                let phase = phases.all()[phases.current_index(player)];
-                if phases.is_idle(player) {
-                    return run.clock().hurries;
-                }
-                phase
-                    .end
-                    .zip(phases.screen_time_us(player))
-                    .is_some_and(|(end, screen_us)| end.since(phase.start).0 > screen_us)
-            });
-        (run.with_source(|source| source.clock_text(controller.lang)), is_fast_forward && run.is_playing())
+        let is_fast_forward = is_fast_forward(run) && run.is_playing();
+        (run.with_source(|source| source.clock_text(controller.lang)), is_fast_forward)
     });
+
     html! {
         <div class="figure-clock">
             <b role="timer" aria-label={controller.lang.say(Phrase::TimeNow)}>{ time_text }</b>
@@ -176,20 +190,39 @@ fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
     }
 }
 
+/// Whether playback passes the current moment faster than real time.
+fn is_fast_forward(run: &RunHandle) -> bool {
+    if run.is_in_time_lapse() {
+        return true;
+    }
+
+    run.phases(|phases, player| {
+        let phase = phases.all()[phases.current_index(player)];
+        if phases.is_idle(player) {
+            return run.clock().hurries;
+        }
+        let Some(end) = phase.end else { return false };
+        phases.screen_time_us(player).is_some_and(|screen_us| end.since(phase.start).as_micros() > screen_us)
+    })
+}
+
 #[component]
 fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
+    let is_playing = use_controller(controller, Controller::is_playing);
+
     let lang = controller.lang;
-    let (label, button_icon, toggle): (_, _, fn(&Controller)) = match use_controller(controller, Controller::is_playing)
-    {
-        true => (Phrase::TimePause, icon::PAUSE, Controller::pause),
-        false => (Phrase::TimePlay, icon::PLAY, Controller::play),
-    };
+    let (label, button_icon) =
+        if is_playing { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
+    let toggle = if is_playing { Controller::pause } else { Controller::play };
+    let on_toggle = callback(controller, move |controller, _| toggle(controller));
+    let on_replay = callback(controller, |controller, _| controller.replay());
+
     html! {
         <div class="figure-playback" part="time">
             <button type="button" class="solid" aria-label={lang.say(label)} title={lang.say(label)}
-                onclick={callback(controller, move |controller, _| toggle(controller))}>{ button_icon.view() }</button>
+                onclick={on_toggle}>{ button_icon.view() }</button>
             <Scrubber {controller} />
-            { icon_button(icon::REPLAY, lang.say(Phrase::FigureReplay), callback(controller, |it, _| it.replay())) }
+            { icon_button(icon::REPLAY, lang.say(Phrase::FigureReplay), on_replay) }
         </div>
     }
 }
@@ -199,6 +232,7 @@ fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
     let is_redundant_by_action: Vec<bool> = use_controller(controller, |Controller { run, spec, .. }| {
         run.with_player(|player| spec.actions.iter().map(|action| player.world().is_redundant(action)).collect())
     });
+
     let render_button = |(action, is_redundant): (&Action, bool)| {
         let actions = [action.clone()];
         let onclick =
@@ -210,6 +244,7 @@ fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
             </button>
         }
     };
+
     html! {
         <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.say(Phrase::FigureActions)}>
             { for controller.spec.actions.iter().zip(is_redundant_by_action).map(render_button) }

@@ -6,6 +6,7 @@ use monscope_core::internal::{
     FigureView, Phases, Sequence, SequenceLayout, SequenceOptions, SequenceRounds, escape_xml, figure_layout,
 };
 use monscope_core::player::Player;
+use monscope_core::text::Lang;
 use monscope_core::view::{Moving, Room, Scene, Source, StagePicture};
 use web_sys::Element;
 use yew::prelude::*;
@@ -36,8 +37,13 @@ pub(super) struct PrintedProps {
 /// Is printed instead of the next element, unless it is empty.
 #[component]
 pub(super) fn Printed(PrintedProps { controller, part }: &PrintedProps) -> Html {
-    let (node, controller, part) = (use_node_ref(), controller.clone(), *part);
-    use_element(&node, (), move |it: Element| fill_while_printing(it, move |it| render(&controller, part, it)));
+    let node = use_node_ref();
+    let controller = controller.clone();
+    let part = *part;
+    use_element(&node, (), move |element: Element| {
+        fill_while_printing(element, move |container| render(&controller, part, container))
+    });
+
     html! { <div class={classes!("printed", (part == Part::View).then_some("printed-view"))} ref={node}></div> }
 }
 
@@ -45,8 +51,10 @@ fn render(controller: &Controller, part: Part, container: &Element) -> String {
     let lang = controller.lang;
     let images = |phases: &Phases, player: &Player| render_images(controller, phases, player, container);
     let Some(subject) = controller.printed_subject() else {
+        // The live clock and caption are printed as they are.
         return if part == Part::View { controller.run.phases(images) } else { String::new() };
     };
+
     let player = &subject.player;
     match part {
         Part::Clock => format!(r#"<b class="figure-clock">{}</b>"#, escape_xml(&player.clock_text(lang))),
@@ -64,21 +72,34 @@ fn render_images(controller: &Controller, phases: &Phases, player: &Player, cont
     let text_scale = read_palette(container).map_or(1.0, |palette| measure_text_scale(&palette.font));
     let render_image = |(class, width)| match controller.spec.view {
         FigureView::Cluster | FigureView::Code(_) => {
-            let scene = Scene { focus: phases.focus(player), ..player.scene() };
             let room = Room { width, height: CLUSTER_HEIGHT, text: text_scale, clear: Vec::new() };
-            let (layout, mut moving) = (figure_layout(&room, &scene, lang), Moving::default());
-            moving.update(&scene, &layout, scene.now, false);
-            let shapes = StagePicture::with_provenance(&scene, &player.provenance(), &layout, lang).shapes(&moving);
-            Some(scalable_svg(class, &shapes, (layout.width, layout.height)))
+            Some(cluster_image(class, phases, player, &room, lang))
         }
         FigureView::Sequence => {
-            let sequence = Some(Sequence::new(player, phases, &SequenceRounds::current(phases, player)))
-                .filter(|sequence| !sequence.is_empty())?;
             let options = SequenceOptions { width, text_scale, lang, is_touch: false, expanded_rows: None };
-            let mut layout = SequenceLayout::new(&sequence, &options);
-            layout.body.append(&mut layout.header);
-            Some(scalable_svg(class, &layout.body, layout.size))
+            sequence_image(class, phases, player, &options)
         }
     };
     COLUMNS.into_iter().filter_map(render_image).collect()
+}
+
+fn cluster_image(class: &str, phases: &Phases, player: &Player, room: &Room, lang: Lang) -> String {
+    let scene = Scene { focus: phases.focus(player), ..player.scene() };
+    let layout = figure_layout(room, &scene, lang);
+    let mut moving = Moving::default();
+    moving.update(&scene, &layout, scene.now, false);
+
+    let shapes = StagePicture::with_provenance(&scene, &player.provenance(), &layout, lang).shapes(&moving);
+    scalable_svg(class, &shapes, (layout.width, layout.height))
+}
+
+fn sequence_image(class: &str, phases: &Phases, player: &Player, options: &SequenceOptions) -> Option<String> {
+    let sequence = Sequence::new(player, phases, &SequenceRounds::current(phases, player));
+    if sequence.is_empty() {
+        return None;
+    }
+
+    let mut layout = SequenceLayout::new(&sequence, options);
+    layout.body.append(&mut layout.header);
+    Some(scalable_svg(class, &layout.body, layout.size))
 }

@@ -1,13 +1,16 @@
 //! The playback slider of `<mon-figure>`. Its track has one segment for each election phase.
 
-use monscope_core::internal::ClipSegment;
+use std::rc::Rc;
+
+use monscope_core::internal::{Clip, ClipSegment};
+use monscope_core::mon::Time;
 use monscope_core::text::Phrase;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::{Controller, ControllerProps, callback, use_controller};
 use crate::page::browser::use_element;
-use crate::page::state::UpdateRate;
+use crate::page::state::{RunHandle, UpdateRate};
 
 /// The number of positions on the slider.
 const SLIDER_STEPS: u32 = 1_000;
@@ -19,30 +22,16 @@ const MAX_SPACED_SEGMENTS: usize = 32;
 
 #[component]
 pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html {
-    let lang = controller.lang;
     let (clip, current_index, paused_time_text) = use_controller(controller, |controller| {
-        let format_time = || controller.lang.span(controller.run.now().since(Default::default()));
+        let format_time = || controller.lang.span(controller.run.now().since(Time::ZERO));
         // Include the time only while paused, because a screen reader would announce every change.
         (controller.clip(), controller.current_segment_index(), (!controller.is_playing()).then(format_time))
     });
-    let (root, slider) = (use_node_ref(), use_node_ref());
-    use_element(&root, clip.clone(), {
-        let (run, clip, slider) = (controller.run.clone(), clip.clone(), slider.clone());
-        move |root: HtmlElement| {
-            let columns: String =
-                clip.segments().iter().map(|segment| format!("minmax(0, {}fr) ", segment.weight())).collect();
-            let _ = root.style().set_property("--columns", &columns);
-            let watched_run = run.clone();
-            let move_thumb = move || {
-                let position =
-                    ((clip.position(watched_run.now()) * f64::from(SLIDER_STEPS)).round() as u32).to_string();
-                let _ = root.style().set_property("--played", &format!("calc({position} / {SLIDER_STEPS})"));
-                slider.cast::<HtmlInputElement>().iter().for_each(|slider| slider.set_value(&position));
-            };
-            move_thumb();
-            run.subscribe(UpdateRate::Frame, move_thumb)
-        }
-    });
+    let root = use_node_ref();
+    let slider = use_node_ref();
+    use_track(&root, &slider, &controller.run, &clip);
+
+    let lang = controller.lang;
     let label_of = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.say(kind.label()));
     let phase_label = label_of(&clip.segments()[current_index]);
     let value_text = match paused_time_text {
@@ -58,6 +47,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
         (segment_count <= MAX_LABELED_SEGMENTS).then_some("with-names"),
         (segment_count <= MAX_SPACED_SEGMENTS).then_some("with-gaps")
     );
+
     html! {
         <div {class} ref={root}>
             <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(render_item) }</ol>
@@ -65,6 +55,32 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
                 aria-valuetext={value_text} oninput={callback(controller, on_input)}
                 onkeydown={callback(controller, on_key)} />
         </div>
+    }
+}
+
+/// Sizes the segments of the track, and moves the thumb in every frame, without a yew render.
+#[hook]
+fn use_track(root: &NodeRef, slider: &NodeRef, run: &RunHandle, clip: &Rc<Clip>) {
+    let run = run.clone();
+    let clip = clip.clone();
+    let slider = slider.clone();
+    use_element(root, clip.clone(), move |root: HtmlElement| {
+        let columns: String =
+            clip.segments().iter().map(|segment| format!("minmax(0, {}fr) ", segment.weight())).collect();
+        let _ = root.style().set_property("--columns", &columns);
+
+        let watched_run = run.clone();
+        let update_thumb = move || move_thumb(&root, &slider, clip.position(watched_run.now()));
+        update_thumb();
+        run.subscribe(UpdateRate::Frame, update_thumb)
+    });
+}
+
+fn move_thumb(root: &HtmlElement, slider: &NodeRef, played_fraction: f64) {
+    let position = ((played_fraction * f64::from(SLIDER_STEPS)).round() as u32).to_string();
+    let _ = root.style().set_property("--played", &format!("calc({position} / {SLIDER_STEPS})"));
+    if let Some(slider) = slider.cast::<HtmlInputElement>() {
+        slider.set_value(&position);
     }
 }
 
@@ -76,10 +92,14 @@ fn on_input(controller: &Controller, event: InputEvent) {
 
 /// Seeks to the previous or next phase when an arrow key is pressed.
 fn on_key(controller: &Controller, event: KeyboardEvent) {
-    let (clip, now) = (controller.clip(), controller.run.now());
+    if event.alt_key() || event.meta_key() {
+        return;
+    }
+
+    let clip = controller.clip();
+    let now = controller.run.now();
     let mut segment_starts = clip.segments().iter().map(|segment| segment.start);
     let target_time = match event.key().as_str() {
-        _ if event.alt_key() || event.meta_key() => return,
         "ArrowRight" | "ArrowUp" => segment_starts.find(|start| *start > now).unwrap_or(clip.end()),
         "ArrowLeft" | "ArrowDown" => segment_starts.rfind(|start| *start < now).unwrap_or(clip.start()),
         _ => return,
