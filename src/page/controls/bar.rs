@@ -51,30 +51,30 @@ pub struct TopBarProps {
 pub fn TopBar(props: &TopBarProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
+
     let lang = page.lang;
+    let shows_title = page.view == View::Run && !props.in_story;
     let shows_settings_button = page.view == View::Run && (!props.in_story || page.shows_all_tools);
     let shows_simulation = page.view == View::Run && !page.run.is_recorded();
     let shows_experiments = shows_simulation && !props.in_story && page.parts.has_all();
-    let toggle_experiments = page.on_click(Change::Experiment(page.experiment.is_none().then_some(Experiment::WhatIf)));
     let (theme_label, theme_icon) = theme_label_and_icon(page.theme);
-    let cycle_theme = page.on_click(Change::Theme(page.next_theme()));
-    let (help, open_help) = (lang.say(Phrase::PageHelp), page.on_click(Change::Dialog(Dialog::Help)));
+    let help = lang.say(Phrase::PageHelp);
     let other_lang_tag = lang.say(Phrase::PageSwitchTag);
+
+    let toggle_experiments = page.on_click(Change::Experiment(page.experiment.is_none().then_some(Experiment::WhatIf)));
+    let cycle_theme = page.on_click(Change::Theme(page.next_theme()));
+    let open_help = page.on_click(Change::Dialog(Dialog::Help));
     let switch_language = page.callback(move |page, _: MouseEvent| {
         spawn_local(navigation::switch_language(page.clone(), other_lang_tag, share::reload_url(page)));
     });
-    let resume_item = props.last_run.clone().map(|saved_run| {
-        let label = Phrase::NavLastRun.with("title", title(&saved_run.scenario, lang)).text(lang);
-        (label, page.callback(move |page, _: MouseEvent| navigation::restore_saved_run(page, &saved_run, "")))
-    });
-    let home_url = share::page_url(props.standalone, &PageUrl::default());
-    let go_home = page.callback(|page, ()| navigation::go_home(page));
-    let brand = html! { <>{ icon::logo() }<span>{ lang.say(Phrase::PageName) }</span></> };
+    let resume_item = props.last_run.clone().map(|saved_run| resume_label_and_callback(page, saved_run));
+
+    // On a narrow screen, the More menu replaces the controls that have the class `wide`.
     html! {
         <header class="bar" part="bar">
-            <span class="brand">{ link(home_url, None, go_home, brand) }</span>
+            <span class="brand">{ home_link(page, props.standalone) }</span>
             { mode_links(page, props.standalone) }
-            if page.view == View::Run && !props.in_story {
+            if shows_title {
                 <b class="title">{ page.run.with_player(|player| title(player.scenario(), lang).to_owned()) }</b>
             }
             if shows_settings_button {
@@ -129,6 +129,19 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     }
 }
 
+fn resume_label_and_callback(page: &PageHandle, saved_run: Rc<SavedRun>) -> (String, Callback<MouseEvent>) {
+    let label = Phrase::NavLastRun.with("title", title(&saved_run.scenario, page.lang)).text(page.lang);
+    let onclick = page.callback(move |page, _| navigation::restore_saved_run(page, &saved_run, ""));
+    (label, onclick)
+}
+
+fn home_link(page: &PageHandle, standalone: bool) -> Html {
+    let url = share::page_url(standalone, &PageUrl::default());
+    let go_home = page.callback(|page, ()| navigation::go_home(page));
+    let brand = html! { <>{ icon::logo() }<span>{ page.lang.say(Phrase::PageName) }</span></> };
+    link(url, None, go_home, brand)
+}
+
 fn mode_links(page: &PageHandle, standalone: bool) -> Html {
     let current_mode = navigation::current_mode(page);
     let render_link = |mode: Mode| {
@@ -140,6 +153,7 @@ fn mode_links(page: &PageHandle, standalone: bool) -> Html {
         }
     };
     let items = html! { <ul class="modes">{ for Mode::ALL.map(render_link) }</ul> };
+
     // Use `<nav>` only on the standalone page: an embedded element must not add a landmark to its host page.
     if standalone {
         html! { <nav aria-label={page.lang.say(Phrase::NavLabel)}>{ items }</nav> }

@@ -1,6 +1,7 @@
 //! The form for setting breakpoints and the loop range.
 
 use monscope_core::mon::Time;
+use monscope_core::player::Player;
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -48,16 +49,20 @@ pub fn breakpoint_label(run: &RunHandle, lang: Lang, condition: &str) -> String 
     if let Some((phrase, _)) = PRESETS.iter().find(|(_, preset)| *preset == condition) {
         return lang.owned(*phrase);
     }
-    let mon_name = run.with_player(|player| {
-        let rank = condition.strip_prefix(ANY_BRANCH_PREFIX)?;
-        let mut monitors = player.world().monitors().iter();
-        let monitor = monitors.find(|monitor| player.starting_rank(monitor.id).to_string() == rank)?;
-        Some(player.scenario().monitors.get(monitor.id.index())?.name.clone())
-    });
+
+    let mon_name = run.with_player(|player| watched_monitor_name(player, condition));
     match mon_name {
         Some(mon_name) => Phrase::StopDecides.with("mon", &mon_name).text(lang),
         None => condition.to_owned(),
     }
+}
+
+/// If `condition` matches any decision by one monitor, returns that monitor's name.
+fn watched_monitor_name(player: &Player, condition: &str) -> Option<String> {
+    let rank = condition.strip_prefix(ANY_BRANCH_PREFIX)?;
+    let mut monitors = player.world().monitors().iter();
+    let monitor = monitors.find(|monitor| player.starting_rank(monitor.id).to_string() == rank)?;
+    Some(player.scenario().monitors.get(monitor.id.index())?.name.clone())
 }
 
 /// Returns the conditions of the preset breakpoints, including one for the selected monitor.
@@ -95,38 +100,16 @@ fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
 /// Renders the breakpoint form.
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let onsubmit = page.callback(|page, event: SubmitEvent| {
-        event.prevent_default();
-        let form = event.target_dyn_into::<Element>();
-        let input = form.and_then(|form| form.query_selector("input").ok()?);
-        if let Some(input) = input {
-            // The cast is safe, because the selector matches only `input` elements.
-            let input = input.unchecked_into::<HtmlInputElement>();
-            if page.add_breakpoint(&input.value()) {
-                input.set_value("");
-            }
-        }
-    });
-    let render_item = |index: usize, condition: &str| {
-        let remove_label = [lang.say(Phrase::StopRemove), " ", condition].concat();
-        let on_remove = page.callback(move |page, _| page.run.remove_breakpoint(index));
-        let label = breakpoint_label(&page.run, lang, condition);
-        html! { <li class="chip"><code>{ label }</code>{ icon_button(icon::CROSS, &remove_label, on_remove) }</li> }
-    };
     let presets = preset_conditions(page);
-    let custom_items = page.run.with_player(|player| {
-        let breakpoints = player.stops().iter().enumerate();
-        breakpoints
-            .filter(|(_, breakpoint)| !presets.contains(&breakpoint.words))
-            .map(|(index, breakpoint)| render_item(index, &breakpoint.words))
-            .collect::<Html>()
-    });
-    let loop_bound_button = |label: Phrase, hint: Phrase, is_start: bool| {
+    let custom_items = custom_items(page, &presets);
+    let onsubmit = page.callback(on_submit);
+    let loop_bound_button = |label: Phrase, hint: Phrase, set_bound: fn(&RunHandle)| {
         html! {
             <button type="button" title={lang.say(hint)}
-                onclick={page.callback(move |page, _| set_loop_bound(&page.run, is_start))}>{ lang.say(label) }</button>
+                onclick={page.callback(move |page, _| set_bound(&page.run))}>{ lang.say(label) }</button>
         }
     };
+
     html! {
         <form class="stops" {onsubmit}>
             { preset_buttons(page, &presets) }
@@ -140,21 +123,61 @@ pub fn view(page: &PageHandle) -> Html {
             <span class="loop" role="group" aria-label={lang.say(Phrase::TimeLoop)}>
                 { lang.say(Phrase::TimeLoop) }
                 <span class="choice">
-                    { loop_bound_button(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, true) }
-                    { loop_bound_button(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, false) }
+                    { loop_bound_button(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, set_loop_start) }
+                    { loop_bound_button(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, set_loop_end) }
                 </span>
             </span>
         </form>
     }
 }
 
-/// Moves the start or the end of the loop to the playhead. The other bound is kept if it is still valid.
-fn set_loop_bound(run: &RunHandle, is_start: bool) {
-    let (now, end) = run.with_source(|source| (source.now(), source.end()));
-    let (from, to) = run.loop_range().unwrap_or((Time::ZERO, end));
-    run.set_loop_range(Some(if is_start {
-        (now, if to > now { to } else { end })
-    } else {
-        (if from < now { from } else { Time::ZERO }, now)
-    }));
+/// Renders each breakpoint that is not one of the `presets`, with a button that removes it.
+fn custom_items(page: &PageHandle, presets: &[String]) -> Html {
+    let render_item = |index: usize, condition: &str| {
+        let remove_label = [page.lang.say(Phrase::StopRemove), " ", condition].concat();
+        let on_remove = page.callback(move |page, _| page.run.remove_breakpoint(index));
+        let label = breakpoint_label(&page.run, page.lang, condition);
+        html! { <li class="chip"><code>{ label }</code>{ icon_button(icon::CROSS, &remove_label, on_remove) }</li> }
+    };
+    page.run.with_player(|player| {
+        let breakpoints = player.stops().iter().enumerate();
+        breakpoints
+            .filter(|(_, breakpoint)| !presets.contains(&breakpoint.words))
+            .map(|(index, breakpoint)| render_item(index, &breakpoint.words))
+            .collect()
+    })
+}
+
+/// Adds the typed condition as a breakpoint, and clears the field if it is accepted.
+fn on_submit(page: &PageHandle, event: SubmitEvent) {
+    event.prevent_default();
+    let Some(form) = event.target_dyn_into::<Element>() else { return };
+    let Ok(Some(input)) = form.query_selector("input") else { return };
+
+    // The cast is safe, because the selector matches only `input` elements.
+    let input = input.unchecked_into::<HtmlInputElement>();
+    let is_added = page.add_breakpoint(&input.value());
+    if is_added {
+        input.set_value("");
+    }
+}
+
+/// Moves the start of the loop to the playhead. The end is kept if it is still valid.
+fn set_loop_start(run: &RunHandle) {
+    let now = run.now();
+    let to = match run.loop_range() {
+        Some((_, to)) if to > now => to,
+        _ => run.with_source(|source| source.end()),
+    };
+    run.set_loop_range(Some((now, to)));
+}
+
+/// Moves the end of the loop to the playhead. The start is kept if it is still valid.
+fn set_loop_end(run: &RunHandle) {
+    let now = run.now();
+    let from = match run.loop_range() {
+        Some((from, _)) if from < now => from,
+        _ => Time::ZERO,
+    };
+    run.set_loop_range(Some((from, now)));
 }

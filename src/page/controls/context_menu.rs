@@ -4,6 +4,7 @@
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Action;
 use monscope_core::sim::EventId;
+use monscope_core::view::Direction;
 use monscope_core::view::inspect::flight::{self, Coming};
 use monscope_core::view::menu::{self, Does, Group, Item};
 use monscope_core::view::wording::Phrase;
@@ -50,10 +51,11 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
         Menu::Selection(..) if any_missing(&page.picked_mons) => None,
         Menu::Monitor(id) | Menu::MonitorMore(id) => {
             let mut menu = menu::monitor(player, id, lang)?;
-            menu.groups.retain_mut(|group| {
-                group.items.retain(|item| belongs_in_submenu(item) == (target == Menu::MonitorMore(id)));
-                !group.items.is_empty()
-            });
+            let is_submenu = matches!(target, Menu::MonitorMore(_));
+            for group in &mut menu.groups {
+                group.items.retain(|item| belongs_in_submenu(item) == is_submenu);
+            }
+            menu.groups.retain(|group| !group.items.is_empty());
             Some(menu)
         }
         Menu::Link(a, b, _) => Some(menu::link(player, a, b, lang)),
@@ -76,103 +78,31 @@ fn belongs_in_submenu(item: &Item) -> bool {
 #[component]
 pub fn ContextMenu(props: &ContextMenuProps) -> Html {
     let page = &use_page();
-    let (ring, target, lang) = (&props.ring, props.menu, page.lang);
-    let (card, highlight_ref) = (use_node_ref(), use_node_ref());
+    let ring = &props.ring;
+    let target = props.menu;
+    let card = use_node_ref();
+    let highlight_ref = use_node_ref();
     let hovered_message_id = use_state(|| None::<u32>);
-    use_popup_focus(&card, target, "[role^=menuitem]");
-    let run = page.run.clone();
-    use_element(&card, (), move |_: Element| run.suspend());
-    {
-        let ring = ring.clone();
-        use_effect_with(target, move |_| {
-            let link = link_element(&ring, target);
-            let set_open = move |is_open| {
-                if let Some(link) = &link {
-                    // Ignore the result, because the call fails only for an invalid attribute name.
-                    let _ = link.toggle_attribute_with_force("data-open", is_open);
-                }
-            };
-            set_open(true);
-            move || set_open(false)
-        });
-    }
-    use_effect_with(target, {
-        let page = page.clone();
-        move |target| {
-            if let Menu::Message(id) = *target
-                && let Ok(send_event) = id.try_into()
-            {
-                page.select_decision(EventId(send_event));
-            }
-        }
-    });
     let highlighted_message_id = match target {
         Menu::Message(id) => Some(id),
         Menu::MessageList => *hovered_message_id,
         _ => None,
     };
-    {
-        let (card, highlight_ref, ring) = (card.clone(), highlight_ref.clone(), ring.clone());
-        use_effect_with((target, highlighted_message_id), move |_| {
-            let ring_element = ring.element().clone();
-            let reposition = move || {
-                if let Some(card) = card.cast::<HtmlElement>() {
-                    position_menu(&card, &ring, target);
-                }
-                if let Some(highlight_element) = highlight_ref.cast::<HtmlElement>() {
-                    highlight_message(&highlight_element, &ring, highlighted_message_id);
-                }
-            };
-            reposition();
-            // Reposition the menu when the cluster view is resized, because its target moves.
-            let observer = SizeObserver::new(&ring_element, reposition);
-            move || drop(observer)
-        });
-    }
-    let (menu_label, header, items) = if target == Menu::MessageList {
-        let menu_label = lang.say(Phrase::MenuFlights);
-        let (messages, hidden_count) = page.run.with_player(|player| flight::coming(player, MAX_LISTED_MESSAGES, lang));
-        let header = html! {
-            <>
-                <h2><span><b>{ menu_label }</b></span></h2>
-                if messages.is_empty() { <p>{ lang.say(Phrase::FlightNone) }</p> }
-            </>
-        };
-        (menu_label.to_owned(), header, message_list(page, &messages, hidden_count, &hovered_message_id))
-    } else if let Menu::Votes(id) = target {
-        let (title, rows) = page.run.with_player(|player| match player.current_round(id) {
-            Some(round) => (round.title(player, lang), round.rows(player, lang)),
-            None => (lang.owned(Phrase::VotesRoundOver), Vec::new()),
-        });
-        (title.clone(), html! { <h2><b>{ title }</b></h2> }, vote_buttons(page, &rows, true))
-    } else if let Some(menu) = build_menu(page, target) {
-        let header = html! {
-            <>
-                <h2>{ menu.icon.map(|icon| glyph(icon, "14")) }<span>{ line(&menu.title) }</span></h2>
-                if !menu.about.is_empty() {
-                    <p>{ &menu.about }</p>
-                }
-            </>
-        };
-        let items = html! {
-            <>
-                { render_groups(page, &menu.groups) }
-                if let Menu::Monitor(id) = target {
-                    <div role="group">
-                        if has_votes(page, id) {
-                            { submenu_button(page, Phrase::VotesLabel, Menu::Votes(id)) }
-                        }
-                        { submenu_button(page, Phrase::NavMore, Menu::MonitorMore(id)) }
-                    </div>
-                }
-            </>
-        };
-        (menu.name, header, items)
-    } else {
-        let header = html! { <p>{ lang.say(Phrase::FlightGone) }</p> };
-        (String::new(), header, Html::default())
+    use_popup_focus(&card, target, "[role^=menuitem]");
+    let run = page.run.clone();
+    use_element(&card, (), move |_: Element| run.suspend());
+    use_open_link_mark(ring, target);
+    use_message_selection(page, target);
+    use_positioning(&card, &highlight_ref, props, highlighted_message_id);
+
+    let lang = page.lang;
+    let Content { label, header, items } = match target {
+        Menu::MessageList => message_list_content(page, &hovered_message_id),
+        Menu::Votes(id) => votes_content(page, id),
+        _ => actions_content(page, target),
     };
     let list_class = (target == Menu::MessageList).then_some("flights");
+
     html! {
         <>
             <div class="spot" hidden=true ref={highlight_ref}></div>
@@ -184,11 +114,131 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                         onclick={page.on_click(Change::CloseMenu)}>{ icon::CROSS.view() }</button>
                 </header>
                 if items != Html::default() {
-                    <div role="menu" aria-label={menu_label} aria-describedby="menu-about">{ items }</div>
+                    <div role="menu" aria-label={label} aria-describedby="menu-about">{ items }</div>
                 }
             </div>
         </>
     }
+}
+
+/// Marks a link with `data-open` while its menu is open.
+#[hook]
+fn use_open_link_mark(ring: &Ring, target: Menu) {
+    let ring = ring.clone();
+    use_effect_with(target, move |_| {
+        let link = link_element(&ring, target);
+        let set_open = move |is_open| {
+            if let Some(link) = &link {
+                // Ignore the result, because the call fails only for an invalid attribute name.
+                let _ = link.toggle_attribute_with_force("data-open", is_open);
+            }
+        };
+        set_open(true);
+        move || set_open(false)
+    });
+}
+
+/// Selects the decision that sent a message when its menu opens.
+#[hook]
+fn use_message_selection(page: &PageHandle, target: Menu) {
+    let page = page.clone();
+    use_effect_with(target, move |target| {
+        if let Menu::Message(id) = *target
+            && let Ok(send_event) = id.try_into()
+        {
+            page.select_decision(EventId(send_event));
+        }
+    });
+}
+
+/// Keeps `card` beside the menu's target, and `highlight` on the highlighted message.
+#[hook]
+fn use_positioning(card: &NodeRef, highlight: &NodeRef, props: &ContextMenuProps, highlighted_message_id: Option<u32>) {
+    let card = card.clone();
+    let highlight = highlight.clone();
+    let ring = props.ring.clone();
+    let target = props.menu;
+    use_effect_with((target, highlighted_message_id), move |_| {
+        let ring_element = ring.element().clone();
+        let reposition = move || {
+            if let Some(card) = card.cast::<HtmlElement>() {
+                position_menu(&card, &ring, target);
+            }
+            if let Some(highlight) = highlight.cast::<HtmlElement>() {
+                highlight_message(&highlight, &ring, highlighted_message_id);
+            }
+        };
+        reposition();
+
+        // Reposition the menu when the cluster view is resized, because its target moves.
+        let observer = SizeObserver::new(&ring_element, reposition);
+        move || drop(observer)
+    });
+}
+
+/// The parts of the card that depend on the menu's target.
+struct Content {
+    /// The accessible name of the list of items.
+    label: String,
+    header: Html,
+    items: Html,
+}
+
+fn message_list_content(page: &PageHandle, hovered_message_id: &UseStateHandle<Option<u32>>) -> Content {
+    let lang = page.lang;
+    let label = lang.say(Phrase::MenuFlights);
+    let (messages, hidden_count) = page.run.with_player(|player| flight::coming(player, MAX_LISTED_MESSAGES, lang));
+    let header = html! {
+        <>
+            <h2><span><b>{ label }</b></span></h2>
+            if messages.is_empty() { <p>{ lang.say(Phrase::FlightNone) }</p> }
+        </>
+    };
+    Content { label: label.to_owned(), header, items: message_list(page, &messages, hidden_count, hovered_message_id) }
+}
+
+fn votes_content(page: &PageHandle, candidate: MonId) -> Content {
+    let lang = page.lang;
+    let (title, rows) = page.run.with_player(|player| match player.current_round(candidate) {
+        Some(round) => (round.title(player, lang), round.rows(player, lang)),
+        None => (lang.owned(Phrase::VotesRoundOver), Vec::new()),
+    });
+    Content {
+        label: title.clone(),
+        header: html! { <h2><b>{ title }</b></h2> },
+        items: vote_buttons(page, &rows, true),
+    }
+}
+
+/// Returns the actions for a monitor, link, message or selection, or a notice if the target no longer exists.
+fn actions_content(page: &PageHandle, target: Menu) -> Content {
+    let Some(menu) = build_menu(page, target) else {
+        let header = html! { <p>{ page.lang.say(Phrase::FlightGone) }</p> };
+        return Content { label: String::new(), header, items: Html::default() };
+    };
+
+    let header = html! {
+        <>
+            <h2>{ menu.icon.map(|icon| glyph(icon, "14")) }<span>{ line(&menu.title) }</span></h2>
+            if !menu.about.is_empty() {
+                <p>{ &menu.about }</p>
+            }
+        </>
+    };
+    let items = html! {
+        <>
+            { render_groups(page, &menu.groups) }
+            if let Menu::Monitor(id) = target {
+                <div role="group">
+                    if has_votes(page, id) {
+                        { submenu_button(page, Phrase::VotesLabel, Menu::Votes(id)) }
+                    }
+                    { submenu_button(page, Phrase::NavMore, Menu::MonitorMore(id)) }
+                </div>
+            }
+        </>
+    };
+    Content { label: menu.name, header, items }
 }
 
 /// Whether the monitor is a candidate. Its votes are hidden during a question, because they could give the answer.
@@ -208,56 +258,54 @@ fn submenu_button(page: &PageHandle, label: Phrase, submenu: Menu) -> Html {
 
 /// Renders the menu items. Each reason for disabling an item is shown once, in the first group that it applies to.
 /// Reasons are matched by their text, because the released `Item` cannot gain a field.
-fn render_groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
-    let mut disabled_reasons: Vec<&str> = Vec::new();
+fn render_groups(page: &PageHandle, groups: &[Group]) -> Html {
     // Hide the "What if" items unless the full interface is shown, because they open a panel that exists only then.
-    let is_what_if = |group: &Group| {
-        let mut items = group.items.iter();
-        items.any(|item| matches!(item.does, Does::WhatIf(_)))
-    };
+    let is_what_if = |group: &Group| group.items.iter().any(|item| matches!(item.does, Does::WhatIf(_)));
     let visible_groups = groups.iter().filter(|group| page.parts.has_all() || !is_what_if(group));
-    let render_group = |group: &'a Group| {
-        let shown_reason_count = disabled_reasons.len();
-        for item in &group.items {
-            let reason = item.refused.as_str();
-            if !reason.is_empty() && !disabled_reasons.contains(&reason) {
-                disabled_reasons.push(reason);
-            }
-        }
-        let reason_id = |reason: &str| {
-            let index = disabled_reasons.iter().position(|existing| *existing == reason)?;
-            Some(format!("menu-why-{index}"))
-        };
-        let label = (!group.title.is_empty()).then_some(group.title);
-        html! {
-            <div role="group" aria-label={label}>
-                if let Some(title) = label {
-                    <span aria-hidden="true">{ title }</span>
-                }
-                { for group.items.iter().map(|item| item_button(page, group, item, reason_id(&item.refused))) }
-                { for disabled_reasons[shown_reason_count..].iter().map(|reason| html! {
-                    <span class="reason" id={reason_id(reason)}>{ *reason }</span>
-                }) }
-            </div>
-        }
-    };
-    visible_groups.map(render_group).collect()
+
+    let mut disabled_reasons = Vec::new();
+    visible_groups.map(|group| render_group(page, group, &mut disabled_reasons)).collect()
 }
 
-fn item_button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<String>) -> Html {
-    let (item_action, is_disabled) = (item.does.clone(), reason_id.is_some());
-    let onclick = page.callback(move |page, event: MouseEvent| match &item_action {
-        _ if is_disabled => {}
-        Does::Link(a, b) => switch_menu(page, &event, Menu::Link(*a, *b, None)),
-        Does::Act(action) => {
-            page.dispatch(Change::CloseMenu);
-            page.apply(action.clone());
+/// Renders a group's items, followed by the reasons that are not yet in `disabled_reasons`, and adds those to it.
+fn render_group<'a>(page: &PageHandle, group: &'a Group, disabled_reasons: &mut Vec<&'a str>) -> Html {
+    let shown_reason_count = disabled_reasons.len();
+    for item in &group.items {
+        let reason = item.refused.as_str();
+        if !reason.is_empty() && !disabled_reasons.contains(&reason) {
+            disabled_reasons.push(reason);
         }
-        Does::WhatIf(what_if_case) => {
-            page.dispatch(Change::CloseMenu);
-            what_if::show_case(page, what_if_case.clone());
+    }
+    let new_reasons = &disabled_reasons[shown_reason_count..];
+
+    let reason_id = |reason: &str| {
+        let index = disabled_reasons.iter().position(|existing| *existing == reason)?;
+        Some(format!("menu-why-{index}"))
+    };
+    let label = (!group.title.is_empty()).then_some(group.title);
+    html! {
+        <div role="group" aria-label={label}>
+            if let Some(title) = label {
+                <span aria-hidden="true">{ title }</span>
+            }
+            { for group.items.iter().map(|item| item_button(page, group, item, reason_id(&item.refused))) }
+            { for new_reasons.iter().map(|reason| html! {
+                <span class="reason" id={reason_id(reason)}>{ *reason }</span>
+            }) }
+        </div>
+    }
+}
+
+/// Renders a menu item. A disabled item has `reason_id`, the id of the element that gives the reason.
+fn item_button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<String>) -> Html {
+    let is_disabled = reason_id.is_some();
+    let item_action = item.does.clone();
+    let onclick = page.callback(move |page, event: MouseEvent| {
+        if !is_disabled {
+            activate_item(page, &event, &item_action);
         }
     });
+
     let aria_label = (!group.title.is_empty()).then(|| [group.title, " ", &item.words].concat());
     let (role, checked) =
         if group.choice { ("menuitemradio", Some(item.in_force.to_string())) } else { ("menuitem", None) };
@@ -266,6 +314,20 @@ fn item_button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<
             aria-disabled={is_disabled.then_some("true")} aria-describedby={reason_id} {onclick}>
             { &item.words }
         </button>
+    }
+}
+
+fn activate_item(page: &PageHandle, event: &MouseEvent, item_action: &Does) {
+    match item_action {
+        Does::Link(a, b) => switch_menu(page, event, Menu::Link(*a, *b, None)),
+        Does::Act(action) => {
+            page.dispatch(Change::CloseMenu);
+            page.apply(action.clone());
+        }
+        Does::WhatIf(what_if_case) => {
+            page.dispatch(Change::CloseMenu);
+            what_if::show_case(page, what_if_case.clone());
+        }
     }
 }
 
@@ -289,13 +351,15 @@ fn message_list(
         let onclick = page.callback(move |page, event: MouseEvent| switch_menu(page, &event, Menu::Message(id)));
         let hovered_message_id = hovered_message_id.setter();
         let on_hover = Callback::from(move |()| hovered_message_id.set(Some(id)));
-        let (onfocus, onmouseenter) = (on_hover.reform(|_: FocusEvent| ()), on_hover.reform(|_: MouseEvent| ()));
+        let onfocus = on_hover.reform(|_: FocusEvent| ());
+        let onmouseenter = on_hover.reform(|_: MouseEvent| ());
         html! {
             <button type="button" role="menuitem" tabindex="-1" {onclick} {onfocus} {onmouseenter}>
                 { glyph(message.icon, "14") }<span>{ line(&message.words) }</span><span>{ &message.due }</span>
             </button>
         }
     };
+
     html! {
         <>
             { for messages.iter().map(render_row) }
@@ -312,6 +376,7 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
     let key = event.key();
     let should_close = matches!(key.as_str(), "Escape" | "Tab");
     let next_item = event.target_dyn_into().and_then(|current_item: Element| item_for_key(&current_item, &key));
+
     if should_close || next_item.is_some() {
         event.prevent_default();
     }
@@ -326,28 +391,32 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
 fn item_for_key(current_item: &Element, key: &str) -> Option<Element> {
     let (items, current_index) = sibling_buttons(current_item)?;
     let count = items.len();
-    // Detect rows from the rendered positions: items in the same row have the same top coordinate.
-    let top_left_of = |i: usize| {
-        let bounds = items[i].get_bounding_client_rect();
-        (bounds.top() as i32, bounds.left() as i32)
-    };
-    let (top, left) = top_left_of(current_index);
-    // Finds the nearest item in the adjacent row. A `step` of `count - 1` searches backward.
-    let find_in_adjacent_row = |step: usize| {
-        let candidates = (1..count).map(|i| (current_index + i * step) % count);
-        let mut candidates = candidates.skip_while(|i| top_left_of(*i).0 == top).peekable();
-        let row_top = top_left_of(*candidates.peek()?).0;
-        let row_items = candidates.take_while(|i| top_left_of(*i).0 == row_top);
-        row_items.min_by_key(|i| (top_left_of(*i).1 - left).abs())
-    };
     let next_index = match key {
         "ArrowRight" => (current_index + 1) % count,
         "ArrowLeft" => (current_index + count - 1) % count,
-        "ArrowDown" => find_in_adjacent_row(1)?,
-        "ArrowUp" => find_in_adjacent_row(count - 1)?,
+        "ArrowDown" => nearest_in_adjacent_row(&items, current_index, Direction::Forward)?,
+        "ArrowUp" => nearest_in_adjacent_row(&items, current_index, Direction::Back)?,
         "Home" => 0,
         "End" => count - 1,
         _ => return None,
     };
     items.into_iter().nth(next_index)
+}
+
+/// Returns the index of the horizontally nearest item in the next or previous row. The rows wrap around.
+fn nearest_in_adjacent_row(items: &[Element], current_index: usize, direction: Direction) -> Option<usize> {
+    // Detect rows from the rendered positions: items in the same row have the same top coordinate.
+    let top_of = |index: usize| items[index].get_bounding_client_rect().top() as i32;
+    let left_of = |index: usize| items[index].get_bounding_client_rect().left() as i32;
+    let (top, left) = (top_of(current_index), left_of(current_index));
+
+    let count = items.len();
+    let other_items = (1..count).map(|distance| match direction {
+        Direction::Forward => (current_index + distance) % count,
+        Direction::Back => (current_index + count - distance) % count,
+    });
+    let mut other_rows = other_items.skip_while(|index| top_of(*index) == top).peekable();
+    let row_top = top_of(*other_rows.peek()?);
+    let adjacent_row = other_rows.take_while(|index| top_of(*index) == row_top);
+    adjacent_row.min_by_key(|index| (left_of(*index) - left).abs())
 }

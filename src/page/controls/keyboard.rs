@@ -3,6 +3,7 @@
 use monscope_core::internal::Mode;
 use monscope_core::scenario::Action;
 use monscope_core::view::{Direction, Stride};
+use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
@@ -12,31 +13,27 @@ use crate::page::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
 use crate::page::navigation::open_mode;
 use crate::page::panels;
 use crate::page::stage::monitor_at;
-use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool, View};
+use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, View};
 use crate::page::story;
 use crate::page::widgets::focus;
 
+/// Runs the shortcut for a key press. `is_keyboard_focus` says whether the user moved the focus with the keyboard.
 pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) {
     let key = event.key();
     let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
     let is_undo = !event.alt_key() && !event.shift_key() && key == "z";
-    if event.default_prevented() || has_modifier && !is_undo {
+    if event.default_prevented() || (has_modifier && !is_undo) {
         return;
     }
     let Some(target) = event.target_dyn_into::<Element>() else {
         return;
     };
-    let tag = target.tag_name();
-    let input = event.target_dyn_into::<HtmlInputElement>();
-    let is_typing = matches!(tag.as_str(), "TEXTAREA" | "SELECT")
-        || input.is_some_and(|input| matches!(input.type_().as_str(), "text" | "search"));
-    // Check the DOM, because `page.dialog` stays set briefly after the browser has closed a dialog.
-    let in_dialog = target.closest("dialog").is_ok_and(|dialog| dialog.is_some());
-    if is_typing && key != "Escape" || in_dialog || is_timeline_key(&target, &key) {
+    if is_key_for_target(&target, &key) {
         return;
     }
+
     // In views without a cluster, handle only `?` and Escape, so that the browser can scroll with the other keys.
-    if page.view == View::Lessons || page.view == View::Troubleshoot && !page.case.has_cluster() {
+    if page.view == View::Lessons || (page.view == View::Troubleshoot && !page.case.has_cluster()) {
         match key.as_str() {
             "?" => page.dispatch(Change::Dialog(Dialog::Help)),
             "Escape" => page.dispatch(Change::Escape),
@@ -44,6 +41,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
         }
         return;
     }
+
     if let Some(direction) = step_direction(page, &target, &key) {
         event.prevent_default();
         // A held key would reveal one answer after another.
@@ -54,35 +52,63 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
     }
     if page.is_presenting && key.eq_ignore_ascii_case("b") {
         event.prevent_default();
-        return page.dispatch(Change::BlankScreen(!page.is_screen_blank));
-    }
-    // While a lesson's question is unanswered, ignore the keys that could reveal the answer.
-    if page.run.story().is_question_open() && !matches!(key.as_str(), "Escape" | "?" | "v" | "V" | "o" | "O") {
+        page.dispatch(Change::BlankScreen(!page.is_screen_blank));
         return;
     }
-    match key.as_str() {
+
+    // While a lesson's question is unanswered, ignore the keys that could reveal the answer.
+    if page.run.story().is_question_open() && !is_allowed_during_question(&key) {
+        return;
+    }
+
+    let press = KeyPress { key: &key, target: &target, has_shift: event.shift_key(), is_keyboard_focus };
+    let is_handled = handle_key(page, &press);
+    if is_handled {
+        event.prevent_default();
+    }
+}
+
+struct KeyPress<'a> {
+    key: &'a str,
+    target: &'a Element,
+    has_shift: bool,
+    /// Whether the user moved the focus to `target` with the keyboard.
+    is_keyboard_focus: bool,
+}
+
+/// Whether the focused element needs `key` itself: it is a text field, part of a dialog, or the timeline.
+fn is_key_for_target(target: &Element, key: &str) -> bool {
+    let input = target.dyn_ref::<HtmlInputElement>();
+    let is_typing = matches!(target.tag_name().as_str(), "TEXTAREA" | "SELECT")
+        || input.is_some_and(|input| matches!(input.type_().as_str(), "text" | "search"));
+    // Check the DOM, because `page.dialog` stays set briefly after the browser has closed a dialog.
+    let in_dialog = target.closest("dialog").is_ok_and(|dialog| dialog.is_some());
+    (is_typing && key != "Escape") || in_dialog || is_timeline_key(target, key)
+}
+
+fn is_allowed_during_question(key: &str) -> bool {
+    matches!(key, "Escape" | "?") || key.eq_ignore_ascii_case(PRESENTER_MODE_KEY) || key.eq_ignore_ascii_case(PASTE_KEY)
+}
+
+/// Runs the shortcut for a key. Returns whether the key was handled.
+fn handle_key(page: &PageHandle, press: &KeyPress<'_>) -> bool {
+    let is_on_control = || press.target.matches("button, summary, input:not([type=range])") == Ok(true);
+    match press.key {
         // Space activates a control only if the user moved to it with the keyboard. After a click, it pauses or plays.
-        " " if is_keyboard_focus && target.matches("button, summary, input:not([type=range])") == Ok(true) => return,
+        " " if press.is_keyboard_focus && is_on_control() => return false,
         " " => toggle_playback(&page.run),
-        "Home" if tag != "INPUT" => page.run.restart(),
+        "Home" if press.target.tag_name() != "INPUT" => page.run.restart(),
         "." => page.run.skip(Stride::Event, Direction::Forward),
         "," => page.run.skip(Stride::Event, Direction::Back),
         // If there is nothing to close, let Escape reach any dialog of the host page that contains this element.
-        "Escape" if !page.handles_escape() => return,
+        "Escape" if !page.handles_escape() => return false,
         "Escape" => page.dispatch(Change::Escape),
         "?" => page.dispatch(Change::Dialog(Dialog::Help)),
-        "+" | "=" => change_speed(page, SPEEDS_MILLI.iter().find(|speed| **speed > page.run.clock().speed_milli())),
-        "-" => {
-            let mut descending_speeds = SPEEDS_MILLI.iter().rev();
-            change_speed(page, descending_speeds.find(|speed| **speed < page.run.clock().speed_milli()));
-        }
-        key => {
-            if !handle_letter_key(page, &target, &key.to_ascii_uppercase(), event.shift_key(), is_keyboard_focus) {
-                return;
-            }
-        }
+        "+" | "=" => change_speed(&page.run, Direction::Forward),
+        "-" => change_speed(&page.run, Direction::Back),
+        _ => return handle_letter_key(page, press),
     }
-    event.prevent_default();
+    true
 }
 
 /// Returns the direction in which `key` turns the steps of the text column, unless the browser needs the key.
@@ -93,8 +119,11 @@ fn step_direction(page: &PageHandle, target: &Element, key: &str) -> Option<Dire
     } else {
         page.run.story().is_followed() || page.run.story().is_task_open() || page.run.is_practicing()
     };
+    if page.view != View::Run || !(turns_steps || page.is_presenting) {
+        return None;
+    }
+
     match key {
-        _ if page.view != View::Run || !turns_steps && !page.is_presenting => None,
         // A student may mean to move to the next choice, and a revealed answer cannot be hidden again.
         "ArrowRight" if !page.is_presenting && story::is_asking(page) => None,
         "ArrowRight" | "PageDown" => Some(Direction::Forward),
@@ -109,19 +138,21 @@ fn is_timeline_key(target: &Element, key: &str) -> bool {
     target.matches(".lanes").unwrap_or_default() && (TIMELINE_KEYS.contains(&key) || key.starts_with("Arrow"))
 }
 
-/// Runs the shortcut for an uppercase `letter`. Returns whether the key was handled.
-fn handle_letter_key(
-    page: &PageHandle,
-    target: &Element,
-    letter: &str,
-    has_shift: bool,
-    is_keyboard_focus: bool,
-) -> bool {
-    match letter {
+/// Runs the shortcut for a letter in either case. Returns whether the key was handled.
+fn handle_letter_key(page: &PageHandle, press: &KeyPress<'_>) -> bool {
+    let letter = press.key.to_ascii_uppercase();
+    match letter.as_str() {
         "N" => page.run.skip_step(Direction::Forward),
         "B" => page.run.skip_step(Direction::Back),
         // The remaining shortcuts act on the simulation, so they apply only in the run view.
-        _ if page.view != View::Run => return false,
+        letter => return page.view == View::Run && handle_run_letter(page, press, letter),
+    }
+    true
+}
+
+/// Runs the run view's shortcut for an uppercase `letter`. Returns whether there is one.
+fn handle_run_letter(page: &PageHandle, press: &KeyPress<'_>, letter: &str) -> bool {
+    match letter {
         PRESENTER_MODE_KEY => page.dispatch(Change::SetPresenting(!page.is_presenting)),
         HEAL_KEY => page.apply(Action::Heal(None)),
         PASTE_KEY => open_mode(page, Mode::Troubleshoot),
@@ -130,40 +161,60 @@ fn handle_letter_key(
         _ => {
             if let Some(panel) = panels::available_panels(page).find(|panel| panel.shortcut_key == letter) {
                 page.dispatch(Change::Tab(panel.id));
-                return true;
-            }
-            let shifted_tool = TOOLS.iter().find(|(.., key)| has_shift && key.strip_prefix("Shift+") == Some(letter));
-            let Some((tool, ..)) = shifted_tool.or_else(|| TOOLS.iter().find(|(.., key)| *key == letter)) else {
+            } else if let Some(tool) = tool_for_letter(letter, press.has_shift) {
+                on_tool_key(page, press, tool);
+            } else {
                 return false;
-            };
-            on_tool_key(page, target, *tool, is_keyboard_focus);
+            }
         }
     }
     true
 }
 
+/// Returns the tool for an uppercase `letter`. Shift is ignored if no tool has that combination.
+fn tool_for_letter(letter: &str, has_shift: bool) -> Option<Tool> {
+    if has_shift && let Some((tool, ..)) = TOOLS.iter().find(|(.., key)| key.strip_prefix("Shift+") == Some(letter)) {
+        return Some(*tool);
+    }
+    TOOLS.iter().find(|(.., key)| *key == letter).map(|(tool, ..)| *tool)
+}
+
 /// Applies a tool to the focused monitor. Otherwise activates it, and focuses a monitor for Enter to choose.
-fn on_tool_key(page: &PageHandle, target: &Element, tool: Tool, is_keyboard_focus: bool) {
+fn on_tool_key(page: &PageHandle, press: &KeyPress<'_>, tool: Tool) {
     // The previous tool's key may have placed the focus, so it does not show which monitor the user means.
-    let is_switching = page.tool != Tool::Select && is_keyboard_focus;
+    let is_switching = page.tool != Tool::Select && press.is_keyboard_focus;
     let takes_one_monitor = !matches!(tool, Tool::Select | Tool::Cut | Tool::Partition);
-    match monitor_at(target) {
-        Some(mon) if !is_switching && takes_one_monitor && page.selected == Some(mon) => {
-            page.apply_to_monitor(tool, mon);
-        }
-        // Without the row of tools, nothing would show that a tool is active.
-        _ if !page.parts.has_all() => {}
-        focused_mon => {
-            let activates_tool = ![Tool::Select, page.tool].contains(&tool);
-            page.dispatch(Change::Tool(tool));
-            if activates_tool && focused_mon.is_none() {
-                let root = target.closest(".monscope").ok().flatten();
-                focus(root.and_then(|root| root.query_selector(".disc-button[tabindex='0']").ok()?));
-            }
-        }
+    let focused_mon = monitor_at(press.target);
+    if let Some(mon) = focused_mon
+        && !is_switching
+        && takes_one_monitor
+        && page.selected == Some(mon)
+    {
+        page.apply_to_monitor(tool, mon);
+        return;
+    }
+
+    // Without the row of tools, nothing would show that a tool is active.
+    if !page.parts.has_all() {
+        return;
+    }
+
+    let activates_tool = tool != Tool::Select && tool != page.tool;
+    page.dispatch(Change::Tool(tool));
+    if activates_tool && focused_mon.is_none() {
+        let root = press.target.closest(".monscope").ok().flatten();
+        focus(root.and_then(|root| root.query_selector(".disc-button[tabindex='0']").ok()?));
     }
 }
 
-fn change_speed(page: &PageHandle, new_speed: Option<&u32>) {
-    new_speed.into_iter().for_each(|speed| page.run.set_clock(|clock| clock.set_speed_milli(*speed)));
+/// Changes the speed to the next one in [`SPEEDS_MILLI`], if there is one. Forward is faster.
+fn change_speed(run: &RunHandle, direction: Direction) {
+    let current_speed = run.clock().speed_milli();
+    let new_speed = match direction {
+        Direction::Forward => SPEEDS_MILLI.iter().find(|speed| **speed > current_speed),
+        Direction::Back => SPEEDS_MILLI.iter().rfind(|speed| **speed < current_speed),
+    };
+    if let Some(speed) = new_speed {
+        run.set_clock(|clock| clock.set_speed_milli(*speed));
+    }
 }

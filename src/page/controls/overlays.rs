@@ -9,8 +9,9 @@ use crate::page::state::PageHandle;
 
 /// Renders a checkbox for each overlay. Toggling one leaves the menu open, so that overlays can be compared.
 pub fn menu_items(page: &PageHandle) -> Html {
-    let (enabled_overlays, edition) =
-        page.run.with_player(|player| (player.scenario().overlays, player.scenario().edition));
+    let enabled_overlays = page.run.with_player(|player| player.scenario().overlays);
+    let edition = page.run.with_player(|player| player.scenario().edition);
+
     let render_checkbox = |overlay: Overlay| {
         let is_available = overlay != Overlay::Scores || edition == Edition::Modern;
         let label = match overlay {

@@ -1,5 +1,6 @@
 //! Controls for the timeline's scale, breakpoints and loop, and for returning to an abandoned run.
 
+use monscope_core::mon::Time;
 use monscope_core::view::wording::{Phrase, tenths};
 use yew::prelude::*;
 
@@ -10,6 +11,7 @@ use crate::page::state::{Axis, Change, PageHandle};
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let is_recorded = page.run.is_recorded();
+    // A recording has no phases, and only a recording offers the linear scale.
     let current_axis = match page.axis {
         Axis::Phases if is_recorded => Axis::Compressed,
         Axis::ToScale if !is_recorded => Axis::Phases,
@@ -22,6 +24,7 @@ pub fn view(page: &PageHandle) -> Html {
                 onclick={page.on_click(Change::Axis(axis))}>{ lang.say(phrase) }</button>
         }
     };
+
     html! {
         <>
             if !is_recorded { { breakpoints::toggle_button(page) } }
@@ -40,30 +43,31 @@ pub fn view(page: &PageHandle) -> Html {
 /// Renders the buttons in the timeline's corner: one stops looping, and the other returns to the run that the user
 /// abandoned.
 pub fn corner_buttons(page: &PageHandle) -> Html {
-    let (lang, recording) = (page.lang, page.run.recording());
-    let end_loop_button = page.run.loop_range().map(|(from, to)| {
-        let range_label = match &recording {
-            Some(recording) => {
-                Phrase::RecordedSection.with("from", recording.clock(from)).with("to", recording.clock(to))
-            }
-            None => Phrase::TimeSection.with("from", tenths(from.0)).with("to", tenths(to.0)),
-        };
-        html! {
-            <button type="button" class="chip" title={lang.say(Phrase::TimeSectionEnd)}
-                onclick={page.callback(|page, _| page.run.set_loop_range(None))}>
-                { range_label.text(lang) }
-                { icon::CROSS.view() }
-            </button>
-        }
-    });
+    let can_return = !page.run.is_recorded() && page.run.with_player(|player| player.has_left());
+    let end_loop_button = page.run.loop_range().map(|(from, to)| end_loop_button(page, from, to));
+
     html! {
         <div class="asides">
             { for end_loop_button }
-            if recording.is_none() && page.run.with_player(|player| player.has_left()) {
+            if can_return {
                 <button type="button" class="chip"
                     onclick={page.callback(|page, _| page.run.return_to_abandoned_run())}>
-                    { lang.say(Phrase::TimeLeft) }</button>
+                    { page.lang.say(Phrase::TimeLeft) }</button>
             }
         </div>
+    }
+}
+
+fn end_loop_button(page: &PageHandle, from: Time, to: Time) -> Html {
+    let range_label = match page.run.recording() {
+        Some(recording) => Phrase::RecordedSection.with("from", recording.clock(from)).with("to", recording.clock(to)),
+        None => Phrase::TimeSection.with("from", tenths(from.as_micros())).with("to", tenths(to.as_micros())),
+    };
+    html! {
+        <button type="button" class="chip" title={page.lang.say(Phrase::TimeSectionEnd)}
+            onclick={page.callback(|page, _| page.run.set_loop_range(None))}>
+            { range_label.text(page.lang) }
+            { icon::CROSS.view() }
+        </button>
     }
 }

@@ -54,20 +54,13 @@ pub struct ToolbarProps {
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
+
     let lang = page.lang;
-    let undo_text = undo_description(page);
-    let undo_aria_label = match &undo_text {
-        Some(description) => Phrase::ToolUndoWhat.with("what", description).text(lang),
-        None => lang.owned(Phrase::ToolUndo),
-    };
-    let undo_tooltip = if undo_text.is_some() {
-        with_shortcut(lang, &undo_aria_label, UNDO_KEY)
-    } else {
-        tooltip_text(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
-    };
     let (common_tools, extra_tools) = TOOLS.split_at(COMMON_TOOL_COUNT);
     // Make only one button reachable with Tab. The arrow keys move between the buttons.
     let tabbable_tool = if common_tools.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
+    let shows_undo = !props.in_story || page.shows_all_tools || page.last_action().is_some();
+
     let on_key = |event: KeyboardEvent| focus(arrow_key_target(&event));
     // Moving the focus would close a monitor's menu before the tool could take that monitor.
     let onmousedown = page.menu.and_then(Menu::monitor).map(|_| Callback::from(keep_focus));
@@ -87,6 +80,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             </button>
         }
     };
+
     html! {
         <div class="tools" part="tools" role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
             { render_hint(page) }
@@ -100,36 +94,66 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 if page.shows_all_tools {
                     <div class="more-tools">
                         { for extra_tools.iter().filter(|(tool, ..)| *tool != Tool::Select).map(tool_button) }
-                        <button type="button" class="line" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
-                            title={tooltip_text(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
-                            onclick={page.callback(|page, _| page.apply(Action::Heal(None)))}>
-                            { lang.say(Phrase::ToolHeal) }
-                        </button>
-                        <button type="button" class="line" tabindex="-1" aria-haspopup="menu"
-                            aria-keyshortcuts={MESSAGE_LIST_KEY}
-                            title={tooltip_text(lang, Phrase::MenuFlights, MESSAGE_LIST_KEY, Phrase::HintFlights)}
-                            onclick={page.on_click(Change::OpenMenu(Menu::MessageList))}>
-                            { lang.say(Phrase::MenuFlights) }
-                        </button>
+                        { heal_button(page) }
+                        { message_list_button(page) }
                     </div>
                 }
-                if !props.in_story || page.shows_all_tools || page.last_action().is_some() {
-                    <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
-                        aria-label={undo_aria_label} title={undo_tooltip} disabled={undo_text.is_none()}
-                        onclick={page.callback(|page, _| page.undo())}>
-                        { icon::UNDO.view() }<span>{ lang.say(Phrase::ToolUndo) }</span>
-                    </button>
+                if shows_undo {
+                    { undo_button(page) }
                 }
             </div>
         </div>
     }
 }
 
+fn heal_button(page: &PageHandle) -> Html {
+    html! {
+        <button type="button" class="line" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
+            title={tooltip_text(page.lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
+            onclick={page.callback(|page, _| page.apply(Action::Heal(None)))}>
+            { page.lang.say(Phrase::ToolHeal) }
+        </button>
+    }
+}
+
+fn message_list_button(page: &PageHandle) -> Html {
+    html! {
+        <button type="button" class="line" tabindex="-1" aria-haspopup="menu" aria-keyshortcuts={MESSAGE_LIST_KEY}
+            title={tooltip_text(page.lang, Phrase::MenuFlights, MESSAGE_LIST_KEY, Phrase::HintFlights)}
+            onclick={page.on_click(Change::OpenMenu(Menu::MessageList))}>
+            { page.lang.say(Phrase::MenuFlights) }
+        </button>
+    }
+}
+
+fn undo_button(page: &PageHandle) -> Html {
+    let lang = page.lang;
+    let description = undo_description(page);
+    let aria_label = match &description {
+        Some(description) => Phrase::ToolUndoWhat.with("what", description).text(lang),
+        None => lang.owned(Phrase::ToolUndo),
+    };
+    let tooltip = if description.is_some() {
+        with_shortcut(lang, &aria_label, UNDO_KEY)
+    } else {
+        tooltip_text(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
+    };
+
+    html! {
+        <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
+            aria-label={aria_label} title={tooltip} disabled={description.is_none()}
+            onclick={page.callback(|page, _| page.undo())}>
+            { icon::UNDO.view() }<span>{ lang.say(Phrase::ToolUndo) }</span>
+        </button>
+    }
+}
+
 /// Describes what Undo would do, if anything.
 fn undo_description(page: &PageHandle) -> Option<String> {
     let Some(last_action) = page.last_action() else {
-        return page.previous_run_label().filter(|_| !page.is_editing());
+        return if page.is_editing() { None } else { page.previous_run_label() };
     };
+
     let scene = page.run.scene();
     let name_of = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
     Some(describe_action(&last_action, &name_of, Telling::Command, page.lang))
@@ -137,7 +161,8 @@ fn undo_description(page: &PageHandle) -> Option<String> {
 
 /// Renders the instructions for the active tool.
 fn render_hint(page: &PageHandle) -> Html {
-    let (lang, tool) = (page.lang, page.tool);
+    let lang = page.lang;
+    let tool = page.tool;
     let picked_names: Vec<String> = page.picked_mons.iter().map(|id| page.for_inspected_run().full_name(*id)).collect();
     let fill_names = |phrase: Phrase| phrase.with("mons", lang.list(&picked_names)).line(lang);
     let text = match tool {
@@ -145,8 +170,11 @@ fn render_hint(page: &PageHandle) -> Html {
         Tool::Partition if !picked_names.is_empty() => fill_names(Phrase::HintPartitionSome),
         tool => lang.plain(default_hint(tool)),
     };
+
     let monitor_count = page.run.scene().monitors.len();
+    // Each side of a partition needs at least one monitor.
     let can_partition = tool == Tool::Partition && (1..monitor_count).contains(&picked_names.len());
+
     html! {
         <div class="hint">
             <span role="status">{ (tool != Tool::Select).then(|| svg::line(&text)) }</span>

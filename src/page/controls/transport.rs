@@ -34,7 +34,9 @@ pub struct TransportProps {
 pub fn Transport(props: &TransportProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
-    let (lang, is_recorded) = (page.lang, page.run.is_recorded());
+
+    let lang = page.lang;
+    let is_recorded = page.run.is_recorded();
     let (play_label, play_icon) =
         if page.run.is_playing() { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
     let play_button = playback_button(page, "solid", play_label, "Space", play_icon, toggle_playback);
@@ -49,6 +51,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             }
         </div>
     };
+
     html! {
         <div class="playback" role="group" aria-label={lang.say(Phrase::TimeLabel)}>
             if is_recorded {
@@ -68,11 +71,13 @@ pub fn Transport(props: &TransportProps) -> Html {
 
 /// Renders the less common controls. They stay open while the user steps or adjusts the speed.
 fn time_menu(page: &PageHandle) -> Html {
-    let (lang, is_real_time) = (page.lang, page.run.real_time_speed().is_some());
+    let lang = page.lang;
+    let is_real_time = page.run.real_time_speed().is_some();
     let toggle_real_time = page.callback(move |page, _| {
         page.run.set_real_time_speed((!is_real_time).then_some(REAL_TIME_SPEED_MILLI));
         page.run.set_clock(|clock| clock.slow_down = false);
     });
+
     html! {
         <div class="time-menu" role="group" aria-label={lang.say(Phrase::RecordedControls)}>
             <div>
@@ -122,9 +127,11 @@ fn playback_button(
 }
 
 fn phase_row(page: &PageHandle, play_button: Html, caption: Option<Html>, clock: Html) -> Html {
-    let (lang, speed_milli) = (page.lang, page.run.clock().speed_milli());
+    let lang = page.lang;
+    let speed_milli = page.run.clock().speed_milli();
     let skip_back = |run: &RunHandle| run.skip_step(Direction::Back);
     let skip_forward = |run: &RunHandle| run.skip_step(Direction::Forward);
+
     html! {
         <div class="phase-row">
             <div class="moves">
@@ -203,60 +210,83 @@ pub fn playback_status(run: &RunHandle, lang: Lang) -> Option<String> {
     if run.is_recorded() {
         return Some(lang.owned(Phrase::RecordedChip));
     }
-    let hit_breakpoint = run.with_player(|player| Some(breakpoint_label(run, lang, &player.stopped()?.words)));
+    // Do not report the end in a story with questions, where the player may just be waiting for an answer.
+    if !run.story().has_questions() && run.with_player(|player| player.next_at().is_none()) {
+        return Some(lang.owned(Phrase::TimeEnd));
+    }
+
     // Do not name the breakpoint during a lesson task, because the task reports its own result. The breakpoint's
     // condition would also be confusing, because it uses ranks instead of names.
-    let hit_breakpoint = hit_breakpoint.filter(|_| !run.story().is_task_open());
-    let (slowdown, speedup) = (run.clock().stretch(), run.clock().haste());
-    Some(match () {
-        // Do not report the end in a story with questions, where the player may just be waiting for an answer.
-        () if !run.story().has_questions() && run.with_player(|player| player.next_at().is_none()) => {
-            lang.owned(Phrase::TimeEnd)
-        }
-        () if hit_breakpoint.is_some() => {
-            Phrase::TimeStopped.with("what", hit_breakpoint.as_deref().unwrap_or_default()).text(lang)
-        }
-        () if !run.is_playing() => lang.owned(Phrase::TimePaused),
-        () if run.is_suspended() => lang.owned(Phrase::TimeHeld),
-        () if prefers_reduced_motion() => lang.owned(Phrase::TimeInSteps),
-        // Show no speed status during playback by phase, because the phase bar already shows the pace.
-        () if run.real_time_speed().is_none() => return None,
-        () if slowdown > 1 => Phrase::TimeSlowed.with("n", slowdown).text(lang),
-        () if speedup > 1 => Phrase::TimeHurried.with("n", speedup).text(lang),
-        () => return None,
-    })
+    let hit_breakpoint = run.with_player(|player| Some(breakpoint_label(run, lang, &player.stopped()?.words)));
+    if let Some(label) = hit_breakpoint
+        && !run.story().is_task_open()
+    {
+        return Some(Phrase::TimeStopped.with("what", label.as_str()).text(lang));
+    }
+
+    if !run.is_playing() {
+        return Some(lang.owned(Phrase::TimePaused));
+    }
+    if run.is_suspended() {
+        return Some(lang.owned(Phrase::TimeHeld));
+    }
+    if prefers_reduced_motion() {
+        return Some(lang.owned(Phrase::TimeInSteps));
+    }
+    // Show no speed status during playback by phase, because the phase bar already shows the pace.
+    if run.real_time_speed().is_some() { speed_status(run, lang) } else { None }
+}
+
+/// Describes the slow motion or fast-forward that is in effect, if any.
+fn speed_status(run: &RunHandle, lang: Lang) -> Option<String> {
+    let slowdown = run.clock().stretch();
+    if slowdown > 1 {
+        return Some(Phrase::TimeSlowed.with("n", slowdown).text(lang));
+    }
+    let speedup = run.clock().haste();
+    if speedup > 1 {
+        return Some(Phrase::TimeHurried.with("n", speedup).text(lang));
+    }
+    None
 }
 
 /// Updates the text of the `clock` element directly, without a yew render. `is_mounted` says whether that element
 /// exists.
 #[hook]
 pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool) {
-    let (run, clock) = (run.clone(), clock.clone());
+    let run = run.clone();
+    let clock = clock.clone();
     // Rerun when `is_recorded` changes: recordings use a different clock element.
     use_effect_with((is_mounted, run.is_recorded()), move |_| {
         let observed_run = run.clone();
-        let update_clock_text = move || {
-            if let Some(element) = clock.cast::<Element>() {
-                let text = observed_run.with_source(|source| source.clock_text(lang));
-                // Reuse the existing text node, which is cheaper than replacing it.
-                match element.first_child() {
-                    Some(node) => node.set_node_value(Some(&text)),
-                    None => element.set_text_content(Some(&text)),
-                }
-            }
-        };
+        let update_clock_text = move || write_clock(&clock, &observed_run, lang);
         update_clock_text();
         let subscription = run.subscribe(UpdateRate::ClusterRedraw, update_clock_text);
         move || drop(subscription)
     });
 }
 
+fn write_clock(clock: &NodeRef, run: &RunHandle, lang: Lang) {
+    let Some(element) = clock.cast::<Element>() else { return };
+    let text = run.with_source(|source| source.clock_text(lang));
+    // Reuse the existing text node, which is cheaper than replacing it.
+    match element.first_child() {
+        Some(node) => node.set_node_value(Some(&text)),
+        None => element.set_text_content(Some(&text)),
+    }
+}
+
 /// Renders the speed slider, with a tick at each power of ten.
 fn speed_slider(page: &PageHandle) -> Html {
-    let (lang, speed) = (page.lang, page.run.clock().speed_milli());
+    let lang = page.lang;
+    let speed = page.run.clock().speed_milli();
     let speed_index = SPEEDS_MILLI.iter().position(|preset| *preset >= speed);
     let speed_index = speed_index.unwrap_or(SPEEDS_MILLI.len() - 1);
     let speed_label = format_speed(speed);
+    let is_real_time = page.run.is_recorded() || page.run.real_time_speed().is_some();
+    let value_phrase = if is_real_time { Phrase::TimeSpeedIs } else { Phrase::PhasesSpeedIs };
+    let value_text = value_phrase.with("n", &speed_label).text(lang);
+
     let oninput = page.callback(|page, event: InputEvent| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let index = input.and_then(|input| input.value().parse::<usize>().ok());
@@ -264,9 +294,7 @@ fn speed_slider(page: &PageHandle) -> Html {
             page.run.set_clock(|clock| clock.set_speed_milli(*speed));
         }
     });
-    let is_real_time = page.run.is_recorded() || page.run.real_time_speed().is_some();
-    let value_text =
-        if is_real_time { Phrase::TimeSpeedIs } else { Phrase::PhasesSpeedIs }.with("n", &speed_label).text(lang);
+
     html! {
         <label class="speed">
             <span>{ lang.say(Phrase::TimeSpeedLabel) }<b>{ speed_label }</b></span>
