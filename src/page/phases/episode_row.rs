@@ -12,17 +12,17 @@ use crate::page::state::{EDITOR_TAB, UpdateRate, use_page, use_run_at};
 #[component]
 pub fn EpisodeRow() -> Html {
     let page = &use_page();
-    let (lang, has_notes) = (page.lang, page.tab == EDITOR_TAB);
+    let lang = page.lang;
+    let has_notes = page.tab == EDITOR_TAB;
     let chips = use_run_at(UpdateRate::Text, &page.run, move |run| {
         run.phases(|phases, player| phases.episodes.row(player, has_notes, lang))
     });
     let root = use_node_ref();
     use_element(&root, chips.clone(), |row: Element| {
         let current: HtmlElement = row.query_selector("[aria-current]").ok()??.unchecked_into();
-        SizeObserver::new(&row.clone(), move || {
-            row.set_scroll_left(current.offset_left() - (row.client_width() - current.offset_width()).max(0) / 2);
-        })
+        SizeObserver::new(&row.clone(), move || center_chip(&row, &current))
     });
+
     let button = |&EpisodeChip { at, kind, ref label }: &EpisodeChip| {
         html! {
             <button type="button" class={(kind == ChipKind::Past).then_some("past")}
@@ -30,6 +30,7 @@ pub fn EpisodeRow() -> Html {
                 onclick={page.on_single_click(move |page| page.run.pause_at(at))}>{ label }</button>
         }
     };
+
     html! {
         // A lone "Start" would look like the button that starts the run.
         <div class="episode-row" ref={root} role="group" hidden={chips.len() < 2}
@@ -37,4 +38,10 @@ pub fn EpisodeRow() -> Html {
             { for chips.iter().map(button) }
         </div>
     }
+}
+
+/// Scrolls `row` so that `chip` is in the middle, or at the left edge if it is too wide.
+fn center_chip(row: &Element, chip: &HtmlElement) {
+    let spare_width = (row.client_width() - chip.offset_width()).max(0);
+    row.set_scroll_left(chip.offset_left() - spare_width / 2);
 }

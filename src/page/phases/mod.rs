@@ -44,36 +44,47 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let bar =
         use_run_at(UpdateRate::ClusterRedraw, run, |run| run.phases(|phases, player| PhaseBar::new(player, phases)));
     let root = use_node_ref();
+    // Only the ratios of the widths matter, so they are scaled to whole numbers.
     let columns: String =
         bar.segments.iter().map(|segment| format!("minmax(0, {}fr) ", (segment.width_fraction * 1e4) as u32)).collect();
     // Set the columns through the DOM, because the content security policy forbids a `style` attribute.
     use_element(&root, columns.clone(), move |root: Element| {
         let _ = root.unchecked_into::<HtmlElement>().style().set_property("grid-template-columns", &columns);
     });
-    let phase_button = |(index, &segment): (usize, &PhaseSegment)| {
-        if bar.segments.len() == 1 {
-            return html! { <p key={index}>{ segment.kind.label(*lang) }</p> };
-        }
-        let run = run.clone();
-        let (is_past, is_current) = (index < bar.current_index, index == bar.current_index);
-        let is_outcome = matches!(segment.kind, SegmentKind::Rest(_));
-        let has_icon = matches!(segment.kind, SegmentKind::Phase(kind) if !kind.is_steady());
-        let class =
-            classes!(is_past.then_some("past"), is_outcome.then_some("final"), (!has_icon).then_some("no-icon"));
-        let color = main_message(segment.kind).filter(|_| is_current).map(|kind| ["k-", glyph::of(kind).hue].concat());
-        let duration_text = bar.duration(index).map(|span| lang.span_fine(span));
-        html! {
-            <button key={index} type="button" {class}
-                aria-current={is_current.then_some("step")}
-                onclick={move |_| run.go_to_phase(segment)}>
-                { phase_icon(segment.kind) }<b class={color}>{ segment.kind.label(*lang) }</b>
-                if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }
-            </button>
-        }
-    };
+
+    let render_segment = |(index, &segment): (usize, &PhaseSegment)| phase_button(run, &bar, index, segment, *lang);
     html! {
-        <div class="phase-bar" ref={root} role="group"
-            aria-label={lang.say(Phrase::PhasesLabel)}>{ for bar.segments.iter().enumerate().map(phase_button) }</div>
+        <div class="phase-bar" ref={root} role="group" aria-label={lang.say(Phrase::PhasesLabel)}>
+            { for bar.segments.iter().enumerate().map(render_segment) }
+        </div>
+    }
+}
+
+/// Renders the segment at `index` of the bar. A lone segment is only a label.
+fn phase_button(run: &RunHandle, bar: &PhaseBar, index: usize, segment: PhaseSegment, lang: Lang) -> Html {
+    if bar.segments.len() == 1 {
+        return html! { <p key={index}>{ segment.kind.label(lang) }</p> };
+    }
+
+    let is_past = index < bar.current_index;
+    let is_current = index == bar.current_index;
+    let is_outcome = matches!(segment.kind, SegmentKind::Rest(_));
+    let has_icon = matches!(segment.kind, SegmentKind::Phase(kind) if !kind.is_steady());
+    let class = classes!(is_past.then_some("past"), is_outcome.then_some("final"), (!has_icon).then_some("no-icon"));
+    let color = match main_message(segment.kind) {
+        Some(kind) if is_current => Some(["k-", glyph::of(kind).hue].concat()),
+        _ => None,
+    };
+    let duration_text = bar.duration(index).map(|span| lang.span_fine(span));
+
+    let run = run.clone();
+    html! {
+        <button key={index} type="button" {class}
+            aria-current={is_current.then_some("step")}
+            onclick={move |_| run.go_to_phase(segment)}>
+            { phase_icon(segment.kind) }<b class={color}>{ segment.kind.label(lang) }</b>
+            if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }
+        </button>
     }
 }
 

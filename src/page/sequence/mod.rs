@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use monscope_core::internal::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds};
+use monscope_core::mon::Time;
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::Shape;
@@ -36,11 +37,14 @@ struct Drawing {
 impl Drawing {
     fn new(sequence: &Sequence, options: &SequenceOptions) -> Self {
         let layout = SequenceLayout::new(sequence, options);
-        let ((width, height), header_height) = (layout.size, layout.header_height);
+        let (width, height) = layout.size;
+        let header_height = layout.header_height;
         let view_box = |top, height| [0.0, top, width, height].map(tenths).join(" ");
         let header_view_box = view_box(0.0, header_height);
         let body_view_box = view_box(header_height, height - header_height);
-        let (header, body) = (render_svg(&layout.header, &header_view_box), render_svg(&layout.body, &body_view_box));
+
+        let header = render_svg(&layout.header, &header_view_box);
+        let body = render_svg(&layout.body, &body_view_box);
         Self { layout, header, body, header_view_box, body_view_box: body_view_box.into() }
     }
 }
@@ -64,68 +68,34 @@ pub struct SequenceProps {
 
 #[component]
 pub fn SequenceDiagram(props: &SequenceProps) -> Html {
-    let (run, lang) = (&props.run, props.lang);
+    let run = &props.run;
+    let lang = props.lang;
     let node = use_node_ref();
     let (width, text_scale) = use_measurements(&node);
-
-    let cache_key = use_run(run, |run| {
-        let revision = run.revision();
-        (revision.loads, revision.history, run.phases(SequenceRounds::current))
-    });
-    let sequence = use_memo(cache_key, |_| current_sequence(run));
+    let sequence = use_current_sequence(run);
     let is_touch = *use_memo((), |()| has_coarse_pointer());
     let expanded_events = use_state(BTreeSet::new);
     let options =
         SequenceOptions { width, text_scale, lang, is_touch, expanded_rows: Some((*expanded_events).clone()) };
-    let drawing =
-        use_memo((SharedSequence(sequence.clone()), options), |(sequence, options)| Drawing::new(&sequence.0, options));
+    let drawing = use_memo((SharedSequence(sequence.clone()), options), |(SharedSequence(sequence), options)| {
+        Drawing::new(sequence, options)
+    });
 
-    let position = |run: &RunHandle| (run.revision().loads, run.target_moment());
-    let moment = use_run(run, position);
-    let current_row = run.phases(|phases, player| sequence.current_row(phases, player));
-    // Remember the clicked row, so that it is the one highlighted when several rows share an instant.
-    let last_click = use_state(|| None);
     let row_areas = &drawing.layout.areas;
-    let current_area_index = last_click
-        .filter(|(_, at)| *at == moment)
-        .and_then(|(area_index, _)| Some(area_index).filter(|area_index| *area_index < row_areas.len()))
-        .or_else(|| row_areas.iter().position(|area| Some(area.row) == current_row));
+    let (current_area_index, last_click) = use_current_area(run, &sequence, row_areas);
     use_element(&node, (current_area_index, drawing.layout.size), |scroller: Element| reveal_current_row(&scroller));
-
     let highlighted_monitor = use_highlighted_monitor(props.highlight.clone());
+
     let render_highlight = |view_box: &str| {
         let shapes = drawing.layout.column_highlight(highlighted_monitor?)?;
         Some(html! { <div class="sequence-highlight">{ render_svg(&shapes, view_box) }</div> })
     };
+    let (diagram_width, _) = drawing.layout.size;
     let row_rect = |(index, area): (usize, &SequenceArea)| {
-        let (run, expanded_events, last_click) = (run.clone(), expanded_events.clone(), last_click.setter());
-        let SequenceArea { target, is_expanded, .. } = *area;
-        let on_select = props.on_select.clone();
-        let activate = Callback::from(move |()| {
-            if is_expanded.is_some() {
-                expanded_events.set(&*expanded_events ^ &BTreeSet::from([target.event]));
-            }
-            run.set_playing(false);
-            run.go_to_moment(target.at, (!target.is_gap).then_some(target.event));
-            if let Ok(event) = target.event.try_into() {
-                on_select.emit(EventId(event));
-            }
-            last_click.set(Some((index, position(&run))));
-        });
-        let onclick = activate.reform(|_: MouseEvent| ());
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if matches!(event.key().as_str(), "Enter" | " ") {
-                event.prevent_default();
-                activate.emit(());
-            }
-        });
-        html! {
-            <rect x="1" y={tenths(area.top)} width={tenths(drawing.layout.size.0 - 2.0)} height={tenths(area.height)}
-                rx="4" role="button" tabindex="0" aria-label={area.description.clone()}
-                aria-expanded={is_expanded.map(|is_expanded| is_expanded.to_string())}
-                aria-current={(current_area_index == Some(index)).then_some("step")} {onclick} {onkeydown} />
-        }
+        let on_activate = on_row_activate(props, index, area, &expanded_events, &last_click);
+        render_row(area, diagram_width, current_area_index == Some(index), on_activate)
     };
+
     html! {
         <div class="sequence" ref={node}>
             if sequence.is_empty() {
@@ -145,6 +115,95 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
                 { for drawing.layout.footnotes.iter().map(|note| html! { <p class="sequence-note">{ note }</p> }) }
             }
         </div>
+    }
+}
+
+/// Returns [`current_sequence`], which is rebuilt only when the run's history or the shown rounds change.
+#[hook]
+fn use_current_sequence(run: &RunHandle) -> Rc<Sequence> {
+    let cache_key = use_run(run, |run| {
+        let revision = run.revision();
+        (revision.loads, revision.history, run.phases(SequenceRounds::current))
+    });
+    use_memo(cache_key, |_| current_sequence(run))
+}
+
+/// The number of loaded scenarios, and the moment that the run is at or is seeking.
+type RunPosition = (u32, (Time, Option<u32>));
+
+fn run_position(run: &RunHandle) -> RunPosition {
+    (run.revision().loads, run.target_moment())
+}
+
+/// A click on a row, and the position that it moved the run to.
+struct RowClick {
+    area_index: usize,
+    position: RunPosition,
+}
+
+/// Returns the index of the area to highlight, and a setter for the latest click.
+#[hook]
+fn use_current_area(
+    run: &RunHandle,
+    sequence: &Sequence,
+    areas: &[SequenceArea],
+) -> (Option<usize>, UseStateSetter<Option<RowClick>>) {
+    let position = use_run(run, run_position);
+    let current_row = run.phases(|phases, player| sequence.current_row(phases, player));
+    // Remember the clicked row, so that it is the one highlighted when several rows share an instant.
+    let last_click = use_state(|| None::<RowClick>);
+
+    let area_index = match &*last_click {
+        Some(click) if click.position == position && click.area_index < areas.len() => Some(click.area_index),
+        _ => areas.iter().position(|area| Some(area.row) == current_row),
+    };
+    (area_index, last_click.setter())
+}
+
+/// Returns the callback that seeks to a row. It also expands or collapses the row, if it is expandable.
+fn on_row_activate(
+    props: &SequenceProps,
+    area_index: usize,
+    area: &SequenceArea,
+    expanded_events: &UseStateHandle<BTreeSet<u32>>,
+    last_click: &UseStateSetter<Option<RowClick>>,
+) -> Callback<()> {
+    let run = props.run.clone();
+    let on_select = props.on_select.clone();
+    let expanded_events = expanded_events.clone();
+    let last_click = last_click.clone();
+    let target = area.target;
+    let is_expandable = area.is_expanded.is_some();
+    Callback::from(move |()| {
+        if is_expandable {
+            let toggled_events = &*expanded_events ^ &BTreeSet::from([target.event]);
+            expanded_events.set(toggled_events);
+        }
+
+        run.set_playing(false);
+        run.go_to_moment(target.at, (!target.is_gap).then_some(target.event));
+        if let Ok(event) = target.event.try_into() {
+            on_select.emit(EventId(event));
+        }
+        last_click.set(Some(RowClick { area_index, position: run_position(&run) }));
+    })
+}
+
+/// Renders the button that covers a row of a diagram that is `width` pixels wide.
+fn render_row(area: &SequenceArea, width: f32, is_current: bool, on_activate: Callback<()>) -> Html {
+    let onclick = on_activate.reform(|_: MouseEvent| ());
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            on_activate.emit(());
+        }
+    });
+
+    html! {
+        <rect x="1" y={tenths(area.top)} width={tenths(width - 2.0)} height={tenths(area.height)}
+            rx="4" role="button" tabindex="0" aria-label={area.description.clone()}
+            aria-expanded={area.is_expanded.map(|is_expanded| is_expanded.to_string())}
+            aria-current={is_current.then_some("step")} {onclick} {onkeydown} />
     }
 }
 
@@ -173,11 +232,15 @@ fn use_measurements(node: &NodeRef) -> (f32, f32) {
 /// Scrolls the current row into view. Avoids `scrollIntoView`, which would also scroll the host page.
 fn reveal_current_row(scroller: &Element) -> Option<()> {
     let row = scroller.query_selector("[aria-current]").ok()??.get_bounding_client_rect();
-    let (header, viewport) = (scroller.first_element_child()?, scroller.get_bounding_client_rect());
-    let (top, bottom) = (header.get_bounding_client_rect().bottom().max(viewport.top()), viewport.bottom());
+    let header = scroller.first_element_child()?.get_bounding_client_rect();
+    let viewport = scroller.get_bounding_client_rect();
+
+    // The header is usually sticky, and then covers the top of the viewport.
+    let top = header.bottom().max(viewport.top());
+    let bottom = viewport.bottom();
     if row.top() < top || row.bottom() > bottom {
-        let distance = (row.top() + row.bottom() - top - bottom) / 2.0;
-        scroller.scroll_by_with_x_and_y(0.0, distance / f64::from(rendered_scale(scroller)));
+        let offset_from_center = (row.top() + row.bottom() - top - bottom) / 2.0;
+        scroller.scroll_by_with_x_and_y(0.0, offset_from_center / f64::from(rendered_scale(scroller)));
     }
     Some(())
 }
