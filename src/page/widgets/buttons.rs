@@ -1,6 +1,5 @@
 //! Buttons, links, dropdowns and their tooltips.
 
-use crate::page::state::PageHandle;
 use monscope_core::internal::PageUrl;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::wording::{Lang, Phrase};
@@ -8,6 +7,7 @@ use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::page::browser::{Icon, icon, scroll_into_view};
+use crate::page::state::PageHandle;
 
 /// Whether the event belongs to the second or a later click of a double click.
 pub fn is_repeated_click(event: &MouseEvent) -> bool {
@@ -28,8 +28,12 @@ impl PageHandle {
 /// Makes a button also scroll to the cluster view, which a phone cannot show together with a panel or a report.
 pub fn with_stage_in_view(onclick: Callback<MouseEvent>) -> Callback<MouseEvent> {
     onclick.reform(|event: MouseEvent| {
-        let root = event.target_dyn_into::<Element>().and_then(|button| button.closest(".monscope").ok()?);
-        root.and_then(|root| root.query_selector(".stage").ok()?).inspect(scroll_into_view);
+        if let Some(button) = event.target_dyn_into::<Element>()
+            && let Ok(Some(root)) = button.closest(".monscope")
+            && let Ok(Some(stage)) = root.query_selector(".stage")
+        {
+            scroll_into_view(&stage);
+        }
         event
     })
 }
@@ -48,11 +52,11 @@ pub fn toggle_group<T: Copy + PartialEq + 'static>(
     selected: T,
     on_select: &Callback<T>,
 ) -> Html {
-    let render_option = |(value, label): &(T, &'static str)| {
-        let (value, is_selected) = (*value, *value == selected);
+    let render_option = |&(value, label): &(T, &'static str)| {
+        let is_selected = value == selected;
         html! {
             <button type="button" class={is_selected.then_some("on")} aria-pressed={is_selected.to_string()}
-                onclick={on_select.reform(move |_: MouseEvent| value)}>{ *label }</button>
+                onclick={on_select.reform(move |_: MouseEvent| value)}>{ label }</button>
         }
     };
     html! { <span class="choice" role="group">{ for options.iter().map(render_option) }</span> }
@@ -77,6 +81,7 @@ pub fn select(
         let is_selected = index == selected_index;
         html! { <option key={2 * index + usize::from(is_selected)} selected={is_selected}>{ label }</option> }
     };
+
     html! {
         <select class={class.into()} aria-label={accessible_name} title={accessible_name} {onchange}>
             { for options.into_iter().enumerate().map(render_option) }
@@ -86,8 +91,7 @@ pub fn select(
 
 /// Formats a tool's tooltip from its name, shortcut and description.
 pub fn tooltip_text(lang: Lang, tool: Phrase, key: &str, description: Phrase) -> String {
-    let (tool, description) = (lang.say(tool), lang.say(description));
-    Phrase::ToolTip.with("tool", tool).with("key", key).with("what", description).text(lang)
+    Phrase::ToolTip.with("tool", lang.say(tool)).with("key", key).with("what", lang.say(description)).text(lang)
 }
 
 /// Appends a keyboard shortcut to a control's description.
@@ -102,6 +106,7 @@ pub fn link(url: Option<String>, aria_current: Option<&'static str>, on_open: Ca
         let onclick = on_open.reform(|_| ());
         return html! { <button type="button" aria-current={aria_current} {onclick}>{ content }</button> };
     };
+
     let onclick = Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
             event.prevent_default();
@@ -113,14 +118,17 @@ pub fn link(url: Option<String>, aria_current: Option<&'static str>, on_open: Ca
 
 /// Renders a link that opens the current run in the standalone page at `url`.
 pub fn page_link(url: String, label: Phrase, lang: Lang, current_options: impl Fn() -> PageOptions + 'static) -> Html {
-    let (href, label) = (url.clone(), lang.say(label));
+    let href = url.clone();
+    let label = lang.say(label);
+
     // The run changes in every frame, so the URL is completed only when the link is pressed.
     let update_href = Callback::from(move |event: Event| {
-        if let Some(link) = event.target_dyn_into::<Element>().and_then(|target| target.closest("a").ok()?) {
-            let fragment = PageUrl { lang: Some(lang), ..current_options().into() }.to_fragment(None);
-            let _ = link.set_attribute("href", &format!("{url}{fragment}"));
-        }
+        let Some(target) = event.target_dyn_into::<Element>() else { return };
+        let Ok(Some(link)) = target.closest("a") else { return };
+        let fragment = PageUrl { lang: Some(lang), ..current_options().into() }.to_fragment(None);
+        let _ = link.set_attribute("href", &format!("{url}{fragment}"));
     });
+
     html! {
         <a class="out" {href} target="_blank" rel="noopener" aria-label={label} title={label}
             onclick={update_href.reform(|event: MouseEvent| event.into())}

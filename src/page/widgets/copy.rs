@@ -16,17 +16,27 @@ pub struct CopyHandle {
 
 #[hook]
 pub fn use_copy(text: AttrValue) -> CopyHandle {
+    // The text of the last attempt, and whether it succeeded.
     let result = use_state(|| None::<(AttrValue, bool)>);
-    let current_result = result.as_ref().filter(|(copied_text, was_copied)| *copied_text == text || !was_copied);
-    let (was_copied, setter) = (current_result.map(|(_, was_copied)| *was_copied), result.setter());
+
+    let was_copied = match &*result {
+        Some((copied_text, true)) if *copied_text != text => None,
+        Some((_, was_copied)) => Some(*was_copied),
+        None => None,
+    };
+
+    let setter = result.setter();
     let copy = Callback::from(move |()| {
-        let (text, setter) = (text.clone(), setter.clone());
+        let text = text.clone();
+        let setter = setter.clone();
         spawn_local(async move {
             let was_copied = write_to_clipboard(&text).await;
             setter.set(Some((text, was_copied)));
         });
     });
-    CopyHandle { was_copied, copy, reset: Callback::from(move |_| result.set(None)) }
+    let reset = Callback::from(move |_| result.set(None));
+
+    CopyHandle { was_copied, copy, reset }
 }
 
 #[derive(PartialEq, Properties)]
@@ -42,6 +52,7 @@ pub struct CopyButtonProps {
 pub fn CopyButton(props: &CopyButtonProps) -> Html {
     let lang = use_page().lang;
     let CopyHandle { was_copied, copy, reset } = use_copy(props.text.clone());
+
     let label = match was_copied {
         Some(true) => Phrase::CephCopied,
         Some(false) => Phrase::CaseCopyFailed,

@@ -45,6 +45,7 @@ pub fn arrow_key_target(event: &KeyboardEvent) -> Option<Element> {
         "End" => items.len() - 1,
         _ => return None,
     };
+
     event.prevent_default();
     Some(items[target_index % items.len()].clone())
 }
@@ -61,31 +62,37 @@ pub fn on_tab_list_key(event: KeyboardEvent) {
 /// previous focus on unmount.
 #[hook]
 pub fn use_popup_focus<T: PartialEq + 'static>(node: &NodeRef, deps: T, selector: &'static str) {
+    // The element that had the focus before the popup. It is recorded only once, even if no element had the focus.
     let opener = use_mut_ref(|| None::<Option<Element>>);
-    let (node, opener_slot) = (node.clone(), Rc::clone(&opener));
-    let popup = node.clone();
+
     // Use a memo, not an effect: on a slow machine, yew yields before running effects, so the next key press could
     // reach the previously focused element.
-    use_memo(deps, move |_| {
-        spawn_local(async move {
-            if let Some(element) = node.cast::<Element>() {
-                opener_slot.borrow_mut().get_or_insert_with(|| active_element(&element));
-                focus(element.query_selector(selector).ok().flatten().or(Some(element)));
-            }
-        });
-    });
-    // Restore the focus manually, because browsers before 2023 restore it after a `<dialog>` closes even if it has
-    // moved elsewhere.
-    use_effect_with((), move |()| {
-        move || {
-            let opener = opener.take().flatten();
-            let focused = opener.as_ref().and_then(|opener| active_element(opener));
-            let is_in_popup = |focused: &Element| popup.get().is_some_and(|node| node.contains(Some(focused)));
-            if focused.as_ref().is_none_or(is_in_popup) {
-                focus(opener);
-            }
+    use_memo(deps, {
+        let node = node.clone();
+        let opener = Rc::clone(&opener);
+        move |_| {
+            spawn_local(async move {
+                let Some(popup) = node.cast::<Element>() else { return };
+                opener.borrow_mut().get_or_insert_with(|| active_element(&popup));
+                let first_match = popup.query_selector(selector).ok().flatten();
+                focus(first_match.or(Some(popup)));
+            });
         }
     });
+
+    // Restore the focus manually, because browsers before 2023 restore it after a `<dialog>` closes even if it has
+    // moved elsewhere.
+    let node = node.clone();
+    use_effect_with((), move |()| move || restore_focus(opener.take().flatten(), &node));
+}
+
+/// Focuses `opener`, unless the focus has already moved to an element outside `popup`.
+fn restore_focus(opener: Option<Element>, popup: &NodeRef) {
+    let Some(opener) = opener else { return };
+    let is_in_popup = |focused: Element| popup.get().is_some_and(|popup| popup.contains(Some(&focused)));
+    if active_element(&opener).is_none_or(is_in_popup) {
+        focus(Some(opener));
+    }
 }
 
 /// A `mousedown` handler that keeps the click from moving the focus.

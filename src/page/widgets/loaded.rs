@@ -17,15 +17,20 @@ where
     let loaded = use_state(|| None::<(K, T)>);
     let setter = loaded.setter();
     use_effect_with(key.clone(), move |key| {
-        let (key, is_current) = (key.clone(), Rc::new(Cell::new(true)));
-        let is_wanted = is_current.clone();
-        spawn_local(async move {
-            let value = load(key.clone()).await;
-            if is_wanted.get() {
-                setter.set(Some((key, value)));
+        // The cleanup clears this flag, so that a slow load cannot overwrite the result for a newer key.
+        let is_current = Rc::new(Cell::new(true));
+        spawn_local({
+            let key = key.clone();
+            let is_current = is_current.clone();
+            async move {
+                let value = load(key.clone()).await;
+                if is_current.get() {
+                    setter.set(Some((key, value)));
+                }
             }
         });
         move || is_current.set(false)
     });
+
     loaded.as_ref().filter(|(loaded_key, _)| *loaded_key == key).map(|(_, value)| value.clone())
 }

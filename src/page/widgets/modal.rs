@@ -1,12 +1,12 @@
 //! The modal dialog component.
 
+use monscope_core::view::wording::Phrase;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::buttons::icon_button;
 use crate::page::browser::icon;
 use crate::page::state::{Change, use_page};
-use monscope_core::view::wording::Phrase;
 
 #[derive(PartialEq, Properties)]
 pub struct ModalProps {
@@ -20,27 +20,19 @@ pub struct ModalProps {
 #[component]
 pub fn Modal(props: &ModalProps) -> Html {
     let page = &use_page();
-    let ModalProps { title, is_sticky, .. } = props;
+    let ModalProps { title, is_sticky, .. } = *props;
     let node = use_node_ref();
     let was_backdrop_pressed = use_mut_ref(|| false);
-    {
-        let node = node.clone();
-        use_effect_with((), move |()| {
-            let dialog = node.cast::<HtmlDialogElement>();
-            // Fails only if the dialog is already open or is not in the document.
-            let _ = dialog.as_ref().map(HtmlDialogElement::show_modal);
-            // Closing the dialog restores the previous focus.
-            move || dialog.iter().for_each(HtmlDialogElement::close)
-        });
-    }
+    use_open_dialog(&node);
+
     // A text selection that ends on the backdrop must not count as a click on it.
     let onmousedown = {
         let was_backdrop_pressed = was_backdrop_pressed.clone();
         Callback::from(move |event: MouseEvent| *was_backdrop_pressed.borrow_mut() = is_on_backdrop(&event))
     };
-    let is_sticky = *is_sticky;
     let onclick = page.callback(move |page, event: MouseEvent| {
-        if was_backdrop_pressed.take() && is_on_backdrop(&event) && !is_sticky {
+        let began_on_backdrop = was_backdrop_pressed.take();
+        if began_on_backdrop && is_on_backdrop(&event) && !is_sticky {
             page.dispatch(Change::CloseDialog);
         }
     });
@@ -51,16 +43,37 @@ pub fn Modal(props: &ModalProps) -> Html {
             page.dispatch(Change::CloseDialog);
         }
     });
+    let onclose = page.callback(|page, _: Event| page.dispatch(Change::CloseDialog));
+
     html! {
-        <dialog ref={node} aria-label={*title} {onmousedown} {onclick} {oncancel}
-            onclose={page.callback(|page, _: Event| page.dispatch(Change::CloseDialog))}>
+        <dialog ref={node} aria-label={title} {onmousedown} {onclick} {oncancel} {onclose}>
             <div class="head">
-                <h2>{ *title }</h2>
+                <h2>{ title }</h2>
                 { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), page.on_click(Change::CloseDialog)) }
             </div>
             { props.children.clone() }
         </dialog>
     }
+}
+
+/// Opens the `<dialog>` on mount, and closes it on unmount.
+#[hook]
+fn use_open_dialog(node: &NodeRef) {
+    let node = node.clone();
+    use_effect_with((), move |()| {
+        let dialog = node.cast::<HtmlDialogElement>();
+        if let Some(dialog) = &dialog {
+            // Fails only if the dialog is already open or is not in the document.
+            let _ = dialog.show_modal();
+        }
+
+        move || {
+            // Closing the dialog restores the previous focus.
+            if let Some(dialog) = &dialog {
+                dialog.close();
+            }
+        }
+    });
 }
 
 /// Whether the event occurred on the dialog's backdrop.
@@ -70,5 +83,6 @@ fn is_on_backdrop(event: &MouseEvent) -> bool {
     };
     let bounds = dialog.get_bounding_client_rect();
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-    !(bounds.left()..bounds.right()).contains(&x) || !(bounds.top()..bounds.bottom()).contains(&y)
+    let is_inside = (bounds.left()..bounds.right()).contains(&x) && (bounds.top()..bounds.bottom()).contains(&y);
+    !is_inside
 }

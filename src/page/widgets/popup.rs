@@ -8,6 +8,9 @@ use super::focus::{arrow_key_target, focus, keep_focus, use_popup_focus};
 use crate::page::browser::{Icon, set_position, use_element};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
 
+/// The minimum distance between a popup and the edges of its container.
+const EDGE_MARGIN_PX: f32 = 4.0;
+
 #[derive(PartialEq, Properties)]
 struct MenuListProps {
     pub name: &'static str,
@@ -21,6 +24,7 @@ fn MenuList(props: &MenuListProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
     use_popup_focus(&node, (), "button");
+
     html! {
         <div class="menu" role="menu" aria-label={props.name} ref={node} onkeydown={page.callback(on_key)}
             onfocusout={close_on_blur(page, "[role=menu]")} onmousedown={Callback::from(keep_focus)}
@@ -45,19 +49,24 @@ pub struct MenuButtonProps {
 #[component]
 pub fn MenuButton(props: &MenuButtonProps) -> Html {
     let page = &use_page();
-    let (name, is_open) = (props.name, page.menu == Some(props.menu));
-    let toggle_change = if is_open { Change::CloseMenu } else { Change::OpenMenu(props.menu) };
     let button = use_node_ref();
+
+    let name = props.name;
+    let is_open = page.menu == Some(props.menu);
+    let toggle_change = if is_open { Change::CloseMenu } else { Change::OpenMenu(props.menu) };
+
+    // Keep the focus in an open menu. Otherwise the menu would close on blur, and the click would open it again.
+    let onmousedown = is_open.then(|| Callback::from(keep_focus));
     // Focus the button when an item is clicked, so that a dialog opened by the item can return the focus there.
     let onclick = {
         let button = button.clone();
         Callback::from(move |_: MouseEvent| focus(button.cast()))
     };
+
     html! {
         <div class={classes!("dropdown", props.class.clone())}>
             <button type="button" ref={button} aria-haspopup="menu" aria-expanded={is_open.to_string()}
-                aria-label={name}
-                onclick={page.on_click(toggle_change)} onmousedown={is_open.then(|| Callback::from(keep_focus))}>
+                aria-label={name} onclick={page.on_click(toggle_change)} {onmousedown}>
                 { props.icon.view() }<span>{ name }</span>
             </button>
             if is_open {
@@ -85,15 +94,13 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
 /// focus.
 pub fn close_on_blur(page: &PageHandle, selector: &'static str) -> Callback<FocusEvent> {
     page.callback(move |page, event: FocusEvent| {
-        let new_focus = event.related_target();
-        let new_focus = new_focus.and_then(|new_focus| new_focus.dyn_into::<Node>().ok());
-        let item = event.target_dyn_into::<Element>();
-        let Some(menu) = item.and_then(|item| item.closest(selector).ok()?) else {
-            return;
-        };
-        let document = menu.owner_document();
-        let window_has_focus = document.is_some_and(|document| document.has_focus() == Ok(true));
-        if !menu.contains(new_focus.as_ref()) && (new_focus.is_some() || window_has_focus) {
+        let Some(item) = event.target_dyn_into::<Element>() else { return };
+        let Ok(Some(menu)) = item.closest(selector) else { return };
+
+        let new_focus = event.related_target().and_then(|target| target.dyn_into::<Node>().ok());
+        let window_has_focus = menu.owner_document().is_some_and(|document| document.has_focus() == Ok(true));
+        let has_left_window = new_focus.is_none() && !window_has_focus;
+        if !menu.contains(new_focus.as_ref()) && !has_left_window {
             page.dispatch(Change::CloseMenu);
         }
     })
@@ -125,12 +132,13 @@ pub fn position_popup(popup: &HtmlElement, anchor: (f32, f32, f32)) {
 pub fn position_beside(popup: &HtmlElement, container: &Element, (x, y, gap): (f32, f32, f32), top: f32) {
     let (popup_width, popup_height) = (popup.offset_width() as f32, popup.offset_height() as f32);
     let (width, height) = (container.client_width() as f32, container.client_height() as f32);
-    let preferred_left = x + gap;
-    let left = if preferred_left + popup_width + 4.0 <= width { preferred_left } else { x - gap - popup_width };
-    let popup_top = (y - popup_height / 2.0).max(top + 4.0);
-    set_position(
-        popup,
-        left.min(width - popup_width - 4.0).max(4.0),
-        popup_top.min(height - popup_height - 4.0).max(4.0),
-    );
+
+    let fits_on_right = x + gap + popup_width + EDGE_MARGIN_PX <= width;
+    let preferred_left = if fits_on_right { x + gap } else { x - gap - popup_width };
+    let preferred_top = (y - popup_height / 2.0).max(top + EDGE_MARGIN_PX);
+
+    // If the popup is larger than the container, its left and top edges stay visible.
+    let popup_left = preferred_left.min(width - popup_width - EDGE_MARGIN_PX).max(EDGE_MARGIN_PX);
+    let popup_top = preferred_top.min(height - popup_height - EDGE_MARGIN_PX).max(EDGE_MARGIN_PX);
+    set_position(popup, popup_left, popup_top);
 }

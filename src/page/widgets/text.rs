@@ -11,7 +11,8 @@ use crate::page::browser::scripts::asset_url;
 /// Splits a text at its backticks, and marks the parts that are code. Unpaired backticks are ordinary text.
 pub fn code_spans(text: &str) -> impl Iterator<Item = (&str, bool)> {
     let is_balanced = text.matches('`').count().is_multiple_of(2);
-    text.split(move |c| c == '`' && is_balanced).zip([false, true].into_iter().cycle())
+    let parts = text.split(move |c| c == '`' && is_balanced);
+    parts.enumerate().map(|(index, part)| (part, index % 2 == 1))
 }
 
 /// Renders `text`, with spans in backticks as `<code>` elements.
@@ -41,5 +42,7 @@ pub fn render_blocks(blocks: &[Block]) -> Html {
 
 /// Fetches the sections of `docs/CHAPTER.md`, which are not part of the page's initial download.
 pub async fn load_chapter((chapter, lang): (&'static str, Lang)) -> Option<Vec<Section>> {
-    Section::parse_chapter(&fetch_text(&asset_url(&format!("sections.{}.txt", lang.tag()))).await.ok()?, chapter)
+    let url = asset_url(&format!("sections.{}.txt", lang.tag()));
+    let text = fetch_text(&url).await.ok()?;
+    Section::parse_chapter(&text, chapter)
 }
