@@ -7,6 +7,7 @@ use monscope_core::mon::MonId;
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::sim::{Event, EventId};
 use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::Direction;
 use monscope_core::view::inspect::fields::{Names, Story};
 use yew::prelude::*;
 
@@ -38,6 +39,7 @@ pub fn DecisionView(props: &DecisionProps) -> Html {
     let decision = use_memo((event, history, lang), |_| {
         run.with_player(|player| DecisionCode::new(listings, player, event?, lang))
     });
+
     let Some(decision) = &*decision else {
         return html! { <p class="decision dim">{ about_monitor(Phrase::CodeNoDecision, run, mon, lang) }</p> };
     };
@@ -45,6 +47,7 @@ pub fn DecisionView(props: &DecisionProps) -> Html {
         let key = format!("{event:?} {index}");
         html! { <CallStack {key} root={root.clone()} function={function.clone()} {lang} on_story={on_story.clone()} /> }
     };
+
     html! {
         <div class="decision">
             <p class="decision-head">{ svg::headline(&decision.head) }</p>
@@ -61,6 +64,7 @@ pub fn variable_table(variables: &[Story]) -> Html {
     html! { <dl class="variables">{ for variables.iter().map(render_row) }</dl> }
 }
 
+/// Formats `phrase` with the name of `mon`.
 pub fn about_monitor(phrase: Phrase, run: &RunHandle, mon: MonId, lang: Lang) -> String {
     phrase.with("mon", run.with_player(|player| Names { player, lang }.mon(mon))).text(lang)
 }
@@ -76,11 +80,15 @@ struct CallStackProps {
 /// Shows the function that decided, with a button for its caller.
 #[component]
 fn CallStack(CallStackProps { root, function, lang, on_story }: &CallStackProps) -> Html {
-    let stack = root.call_stack(function.as_deref()).or_else(|| root.call_stack(None)).unwrap_or_else(|| vec![root]);
+    // The innermost function is shown until the user chooses another.
     let chosen_depth = use_state(|| usize::MAX);
+
+    let stack = calls_to_show(root, function.as_deref());
     let shown_depth = (*chosen_depth).min(stack.len() - 1);
+    let caller_depth = shown_depth.saturating_sub(1);
     let render_frame = |(depth, function): (usize, &&CodeFunction)| {
-        let (chosen_depth, is_shown) = (chosen_depth.setter(), depth == shown_depth);
+        let is_shown = depth == shown_depth;
+        let chosen_depth = chosen_depth.setter();
         html! {
             <button key={depth} type="button" aria-pressed={is_shown.to_string()}
                 onclick={move |_| chosen_depth.set(depth)}>
@@ -88,11 +96,12 @@ fn CallStack(CallStackProps { root, function, lang, on_story }: &CallStackProps)
             </button>
         }
     };
+
     html! {
         <>
             <p class="call-stack" role="group" aria-label={lang.say(Phrase::CodeCallStack)}>
                 if stack.len() > 1 {
-                    { for stack.iter().enumerate().skip(shown_depth.saturating_sub(1)).map(render_frame) }
+                    { for stack.iter().enumerate().skip(caller_depth).map(render_frame) }
                 } else {
                     <b>{ &root.signature }</b>
                 }
@@ -101,6 +110,14 @@ fn CallStack(CallStackProps { root, function, lang, on_story }: &CallStackProps)
             <Listing key={shown_depth} function={stack[shown_depth].clone()} lang={*lang} on_story={on_story.clone()} />
         </>
     }
+}
+
+/// Returns the calls from `root` to the function `name`, if it ran, or else to the deciding line. It is never empty.
+fn calls_to_show<'a>(root: &'a CodeFunction, name: Option<&str>) -> Vec<&'a CodeFunction> {
+    if let Some(stack) = root.call_stack(name) {
+        return stack;
+    }
+    root.call_stack(None).unwrap_or_else(|| vec![root])
 }
 
 #[derive(PartialEq, Properties)]
@@ -118,35 +135,45 @@ pub struct DecisionButtonsProps {
 #[component]
 pub fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
     let &DecisionButtonsProps { ref run, mon, event, lang, ref on_step } = props;
-    let position = (mon, event, use_run(run, |run| run.revision().history));
+    let history = use_run(run, |run| run.revision().history);
+    // The position at which a button found no decision, and the message to show until the position changes.
     let failure = use_state(|| None);
     let announcement = use_state(String::new);
-    let step = |is_forward: bool| {
-        let (run, on_step, failure, announcement) =
-            (run.clone(), on_step.clone(), failure.setter(), announcement.setter());
+
+    let position = (mon, event, history);
+    let current_failure = failure.filter(|(failed_at, _)| *failed_at == position);
+
+    let step = |direction: Direction| {
+        let run = run.clone();
+        let on_step = on_step.clone();
+        let failure = failure.setter();
+        let announcement = announcement.setter();
         Callback::from(move |_: MouseEvent| {
-            let target = run.with_player(|player| match is_forward {
-                true => player.decision_after(mon, event),
-                false => player.decision_before(mon, event),
+            let (target, failure_message) = run.with_player(|player| match direction {
+                Direction::Forward => (player.decision_after(mon, event), Phrase::CodeNoNext),
+                Direction::Back => (player.decision_before(mon, event), Phrase::CodeNoPrevious),
             });
-            match target.filter(|target| on_step.emit(*target)) {
-                Some(target) => {
-                    announcement.set(run.with_player(|player| DecisionCode::summary(player, &target, lang)))
-                }
-                None => {
-                    failure.set(Some((position, if is_forward { Phrase::CodeNoNext } else { Phrase::CodeNoPrevious })))
-                }
+            if let Some(target) = target
+                && on_step.emit(target)
+            {
+                let summary = run.with_player(|player| DecisionCode::summary(player, &target, lang));
+                announcement.set(summary);
+            } else {
+                failure.set(Some((position, failure_message)));
             }
         })
     };
+    let on_previous = step(Direction::Back);
+    let on_next = step(Direction::Forward);
+
     html! {
         <>
             <span class="decision-buttons">
-                { icon_button(icon::BACK, lang.say(Phrase::CodePrevious), step(false)) }
-                <button type="button" class="line" onclick={step(true)}>{ lang.say(Phrase::CodeNext) }</button>
+                { icon_button(icon::BACK, lang.say(Phrase::CodePrevious), on_previous) }
+                <button type="button" class="line" onclick={on_next}>{ lang.say(Phrase::CodeNext) }</button>
             </span>
             <p class="decision-status" aria-live="polite">
-                if let Some((_, phrase)) = failure.filter(|(at, _)| *at == position) {
+                if let Some((_, phrase)) = current_failure {
                     { about_monitor(phrase, run, mon, lang) }
                 }
                 <small>{ &*announcement }</small>
