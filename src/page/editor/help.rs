@@ -38,6 +38,7 @@ pub(super) fn SyntaxHelp(&HelpProps { lang }: &HelpProps) -> Html {
             </>
         }
     };
+
     html! {
         <div class="syntax" role="group" aria-label={lang.say(Phrase::EditorSyntax)} tabindex="0">
             <p>{ with_code(lang.say(Phrase::EditorHelpIntro)) }</p>

@@ -38,54 +38,74 @@ pub(super) fn build_lines(
     if text.len() > MAX_HIGHLIGHTED_BYTES || text.lines().count() > MAX_HIGHLIGHTED_LINES {
         return None;
     }
-    let (analysis, mut parsed_lines, mut next_line_start) = (draft.analysis(), draft.text().split('\n'), 0);
-    let build_line = |(index, text): (usize, &str)| {
-        let (unmarked_line, line_start) =
-            (LineProps { text: text.to_owned().into(), ..LineProps::default() }, next_line_start);
-        if parsed_lines.next().inspect(|line| next_line_start += line.len() + 1) != Some(text) {
-            return unmarked_line;
+
+    let mut lines = Vec::new();
+    let mut parsed_lines = draft.text().split('\n');
+    // The byte offset of the line in the parsed text, to which the ranges of problems refer.
+    let mut line_start = 0;
+    for (index, line_text) in text.split('\n').enumerate() {
+        let parsed_line = parsed_lines.next();
+        let mut line = LineProps { text: line_text.to_owned().into(), ..LineProps::default() };
+        if parsed_line == Some(line_text) {
+            line.error_range = error_range_in_line(draft, index, line_start);
+            line.mark = line_mark(draft, checks, index).map(|(class, label)| (class, lang.say(label)));
+            line.is_current = current_line == Some(index);
         }
-        let problem = analysis.problems.iter().find(|problem| problem.line == Some(index));
-        let mark = match checks.results.iter().find(|(line_index, _)| *line_index == index) {
-            Some((_, Met::Yes)) => Some(("holds", Phrase::EditorHolds)),
-            Some((_, Met::No)) => Some(("fails", Phrase::EditorFails)),
-            _ => analysis.skipped_lines.contains(&index).then_some(("skipped", Phrase::EditorSkipped)),
-        };
-        LineProps {
-            error_range: problem
-                .map_or(0..0, |problem| problem.range.start - line_start..problem.range.end - line_start),
-            mark: mark.map(|(class, label)| (class, lang.say(label))),
-            is_current: current_line == Some(index),
-            ..unmarked_line
+        lines.push(line);
+
+        if let Some(parsed_line) = parsed_line {
+            line_start += parsed_line.len() + 1;
         }
-    };
-    Some(text.split('\n').enumerate().map(build_line).collect())
+    }
+    Some(lines)
+}
+
+/// Returns the range of a line's first problem, relative to `line_start`.
+fn error_range_in_line(draft: &Draft, line_index: usize, line_start: usize) -> Range<usize> {
+    match draft.analysis().problems.iter().find(|problem| problem.line == Some(line_index)) {
+        Some(problem) => problem.range.start - line_start..problem.range.end - line_start,
+        None => 0..0,
+    }
+}
+
+/// Returns the CSS class and the label of a line's status marker.
+fn line_mark(draft: &Draft, checks: &CheckResults, line_index: usize) -> Option<(&'static str, Phrase)> {
+    match checks.results.iter().find(|(index, _)| *index == line_index) {
+        Some((_, Met::Yes)) => Some(("holds", Phrase::EditorHolds)),
+        Some((_, Met::No)) => Some(("fails", Phrase::EditorFails)),
+        _ => draft.analysis().skipped_lines.contains(&line_index).then_some(("skipped", Phrase::EditorSkipped)),
+    }
+}
+
+/// Returns the CSS class that colors a token, or `None` for plain text.
+const fn token_class(role: TokenRole) -> Option<&'static str> {
+    match role {
+        TokenRole::Keyword => Some("t-keyword"),
+        TokenRole::Name => Some("t-name"),
+        TokenRole::Monitor => Some("t-monitor"),
+        TokenRole::Text => Some("t-text"),
+        TokenRole::Comment => Some("t-comment"),
+        TokenRole::Value => None,
+    }
 }
 
 #[component]
 pub(super) fn CodeLine(props: &LineProps) -> Html {
     let LineProps { text, error_range, mark, is_current, suggestion_list } = props;
+    let (mark_class, mark_label) = mark.unzip();
+    let class = classes!(mark_class, is_current.then_some("latest"), suggestion_list.is_some().then_some("completing"));
     let render_token = |(range, role): (Range<usize>, TokenRole)| {
-        let class = match role {
-            _ if error_range.contains(&range.start) => "t-error",
-            TokenRole::Keyword => "t-keyword",
-            TokenRole::Name => "t-name",
-            TokenRole::Monitor => "t-monitor",
-            TokenRole::Text => "t-text",
-            TokenRole::Comment => "t-comment",
-            TokenRole::Value => return text[range].into(),
-        };
-        html! { <span {class}>{ &text[range] }</span> }
+        let class = if error_range.contains(&range.start) { Some("t-error") } else { token_class(role) };
+        match class {
+            Some(class) => html! { <span {class}>{ &text[range] }</span> },
+            None => text[range].into(),
+        }
     };
-    let class = classes!(
-        mark.map(|mark| mark.0),
-        is_current.then_some("latest"),
-        suggestion_list.is_some().then_some("completing")
-    );
+
     html! {
         <div {class}>
             // Hide this copy from screen readers, which read the text box and the messages below it instead.
-            <p aria-hidden="true" data-mark={mark.map(|mark| mark.1)}>
+            <p aria-hidden="true" data-mark={mark_label}>
                 { for highlight(text).into_iter().map(render_token) }
             </p>
             { suggestion_list.clone() }
@@ -93,16 +113,22 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
     }
 }
 
-pub(super) fn reveal_line(text_area: &Element, line_index: usize) -> Option<()> {
-    scroll_into_view(text_area, &format!(".code-lines > :nth-child({})", line_index + 1))
+pub(super) fn reveal_line(text_area: &Element, line_index: usize) {
+    scroll_into_view(text_area, &format!(".code-lines > :nth-child({})", line_index + 1));
 }
 
 /// Scrolls the editor, but not the page, just enough to show the element that matches `selector`.
-pub(super) fn scroll_into_view(text_area: &Element, selector: &str) -> Option<()> {
-    let scroller = text_area.closest(".code").ok()??;
-    let target_rect = scroller.query_selector(selector).ok()??.get_bounding_client_rect();
+pub(super) fn scroll_into_view(text_area: &Element, selector: &str) {
+    let Ok(Some(scroller)) = text_area.closest(".code") else { return };
+    let Ok(Some(target)) = scroller.query_selector(selector) else { return };
+    let target_rect = target.get_bounding_client_rect();
     let viewport = scroller.get_bounding_client_rect();
-    let (top_delta, bottom_delta) = (target_rect.top() - viewport.top(), target_rect.bottom() - viewport.bottom());
-    scroller.scroll_by_with_x_and_y(0.0, top_delta.min(bottom_delta).max(0.0) + top_delta.max(bottom_delta).min(0.0));
-    Some(())
+
+    // The scroll distances that would align the top edges, and the bottom edges. Take the shorter one if they have the
+    // same sign. Otherwise the target is inside the viewport or covers it.
+    let top_delta = target_rect.top() - viewport.top();
+    let bottom_delta = target_rect.bottom() - viewport.bottom();
+    let downward = top_delta.min(bottom_delta).max(0.0);
+    let upward = top_delta.max(bottom_delta).min(0.0);
+    scroller.scroll_by_with_x_and_y(0.0, downward + upward);
 }

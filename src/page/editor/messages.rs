@@ -24,14 +24,7 @@ pub(super) fn view(
 ) -> Html {
     let lang = page.lang;
     let render_messages = |draft: &Draft| {
-        let analysis = draft.analysis();
-        let problems = analysis.problems.iter().cloned().chain(unmet_expectations(draft, checks));
-        let storage_warning = page.editor.storage_warning().map(Said::from);
-        let render_warning =
-            |message: &Said| html! { <li class="warning"><span>{ with_code(&message.text(lang)) }</span></li> };
-        let warnings = storage_warning.iter().chain(&checks.warnings).chain(&analysis.warnings);
-        let warnings = warnings.take(MAX_MESSAGES).map(render_warning);
-        let items: Vec<Html> = problems.map(|problem| render_problem(page, field, problem)).chain(warnings).collect();
+        let items = message_items(page, field, draft, checks);
         html! {
             <>
                 if !items.is_empty() {
@@ -45,6 +38,23 @@ pub(super) fn view(
         }
     };
     page.with_draft(render_messages).unwrap_or_default()
+}
+
+/// Renders the errors, then the failed expectations, and then the warnings.
+fn message_items(page: &PageHandle, field: &Rc<EditorField>, draft: &Draft, checks: &CheckResults) -> Vec<Html> {
+    let analysis = draft.analysis();
+    let problems = analysis.problems.iter().cloned().chain(unmet_expectations(draft, checks));
+    let problem_items = problems.map(|problem| render_problem(page, field, problem));
+
+    let storage_warning = page.editor.storage_warning().map(Said::from);
+    let warnings = storage_warning.iter().chain(&checks.warnings).chain(&analysis.warnings);
+    let warning_items = warnings.take(MAX_MESSAGES).map(|warning| render_warning(warning, page.lang));
+
+    problem_items.chain(warning_items).collect()
+}
+
+fn render_warning(warning: &Said, lang: Lang) -> Html {
+    html! { <li class="warning"><span>{ with_code(&warning.text(lang)) }</span></li> }
 }
 
 fn unmet_expectations(draft: &Draft, checks: &CheckResults) -> Vec<EditorProblem> {
@@ -72,11 +82,16 @@ fn render_problem(
 ) -> Html {
     let lang = page.lang;
     let line_number = line.map(|index| index as u64 + 1);
-    let (field_for_select, field_for_fix) = (field.clone(), field.clone());
+
+    let field_for_fix = field.clone();
+    let field = field.clone();
     let on_select = move |_| {
-        field_for_select.select(&range);
-        field_for_select.node.cast().zip(line).and_then(|(text_area, line)| reveal_line(&text_area, line));
+        field.select(&range);
+        if let (Some(text_area), Some(line)) = (field.node.cast(), line) {
+            reveal_line(&text_area, line);
+        }
     };
+
     html! {
         <li>
             if let Some(number) = line_number {
@@ -102,17 +117,25 @@ fn summary_text(draft: &Draft, checks: &CheckResults, lang: Lang) -> String {
     if analysis.scenario.is_none() {
         return lang.owned(Phrase::EditorCannotRun);
     }
+
     let mut sentences = vec![match analysis.problems.len() {
         0 => Phrase::EditorNoErrors.into(),
         1 => Phrase::EditorOneError.into(),
         count => Phrase::EditorErrors.with("count", count as u64),
     }];
     sentences.extend(draft.omission());
-    let met_count = checks.results.iter().filter(|(_, result)| *result == Met::Yes).count() as u64;
-    sentences.extend(match checks.results.len() {
-        0 => None,
-        _ if checks.is_running => Some(Phrase::EditorChecking.into()),
-        total => Some(Phrase::EditorExpectations.with("count", met_count).with("all", total as u64)),
-    });
+    sentences.extend(expectations_summary(checks));
     sentences.iter().map(|sentence| sentence.text(lang)).collect::<Vec<_>>().join(" ")
+}
+
+fn expectations_summary(checks: &CheckResults) -> Option<Said> {
+    if checks.results.is_empty() {
+        return None;
+    }
+    if checks.is_running {
+        return Some(Phrase::EditorChecking.into());
+    }
+
+    let met_count = checks.results.iter().filter(|(_, result)| *result == Met::Yes).count();
+    Some(Phrase::EditorExpectations.with("count", met_count as u64).with("all", checks.results.len() as u64))
 }

@@ -27,22 +27,32 @@ use text_box::TextBox;
 /// saves the run.
 #[hook]
 pub fn use_editor(page: &PageHandle) {
-    let (page_for_sync, page_for_unload, page_for_storage) = (page.clone(), page.clone(), page.clone());
-    use_effect(move || page_for_sync.sync_editor());
-    use_effect_with((), move |()| {
-        let on_storage = move |_: &Event| {
-            if page_for_storage.editor.refresh_drafts() {
-                page_for_storage.run.first().refresh();
-            }
-        };
-        let listeners = window().map(|window| {
-            [
-                EventListener::new(&window, "pagehide", move |_| page_for_unload.finish_typing()),
-                EventListener::new(&window, "storage", on_storage),
-            ]
-        });
-        move || drop(listeners)
+    use_effect({
+        let page = page.clone();
+        move || page.sync_editor()
     });
+    use_effect_with((), {
+        let page = page.clone();
+        move |()| {
+            let listeners = listen_to_window(page);
+            move || drop(listeners)
+        }
+    });
+}
+
+/// Finishes the pending edit when the page is left, and reloads the saved drafts when another tab changes them.
+fn listen_to_window(page: PageHandle) -> Option<[EventListener; 2]> {
+    let window = window()?;
+    let on_page_hide = {
+        let page = page.clone();
+        move |_: &Event| page.finish_typing()
+    };
+    let on_storage = move |_: &Event| {
+        if page.editor.refresh_drafts() {
+            page.run.first().refresh();
+        }
+    };
+    Some([EventListener::new(&window, "pagehide", on_page_hide), EventListener::new(&window, "storage", on_storage)])
 }
 
 #[component]
@@ -56,19 +66,24 @@ pub fn EditorPanel() -> Html {
     });
     let checks = checks::use_checks(page);
     let field = use_memo((), |()| EditorField::default());
-    let (caret, shows_help) = (use_state(|| None), use_state(|| false));
+    let caret = use_state(|| None);
+    let shows_help = use_state(|| false);
+
     let Some(parsed_text) = page.with_draft(|draft| Rc::<str>::from(draft.text())) else { return Html::default() };
     let text = page.editor.pending_text().unwrap_or(parsed_text);
     let lines = page.with_draft(|draft| layer::build_lines(&text, draft, current_line, &checks, page.lang)).flatten();
     let caret_time = caret.and_then(|caret| time_at_caret(&text, caret));
-    let on_caret = Callback::from(move |offset| caret.set(Some(offset)));
     let is_help_open = *shows_help;
+
+    let on_caret = Callback::from(move |offset| caret.set(Some(offset)));
+    let on_toggle_help = move |_| shows_help.set(!is_help_open);
+
     html! {
         <div class="editor">
             <div class="editor-bar">
                 { draft_picker(page, field.clone()) }
                 <button type="button" class="unfold" aria-expanded={is_help_open.to_string()}
-                    onclick={move |_| shows_help.set(!is_help_open)}>{ page.lang.say(Phrase::EditorSyntax) }</button>
+                    onclick={on_toggle_help}>{ page.lang.say(Phrase::EditorSyntax) }</button>
                 <>{ caret_time.map(|at| go_to_button(page, at)) }</>
             </div>
             if is_help_open {
@@ -82,9 +97,9 @@ pub fn EditorPanel() -> Html {
 }
 
 fn go_to_button(page: &PageHandle, at: Time) -> Html {
-    let seconds_text = thousandths(at.0);
-    let label =
-        Phrase::EditorGoTo.with("time", seconds_text.trim_end_matches('0').trim_end_matches('.')).text(page.lang);
+    let seconds_text = thousandths(at.as_micros());
+    let short_seconds = seconds_text.trim_end_matches('0').trim_end_matches('.');
+    let label = Phrase::EditorGoTo.with("time", short_seconds).text(page.lang);
     html! {
         <button type="button" class="end" onclick={page.callback(move |page, _| page.run.go_to(at))}>{ label }</button>
     }
@@ -99,18 +114,23 @@ fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
         let name = name.with("count", draft.content.text.lines().count() as u64).text(lang);
         html! { <option value={draft.id.to_string()}>{ name }</option> }
     });
+
     let onchange = page.callback(move |page, event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        let chosen_draft =
-            select.value().parse().ok().and_then(|id: u64| page.editor.find_draft(|draft| draft.id == id));
+        let chosen_id: Option<u64> = select.value().parse().ok();
+        let chosen_draft = chosen_id.and_then(|id| page.editor.find_draft(|draft| draft.id == id));
+        // The first option is the menu's title.
         select.set_selected_index(0);
-        chosen_draft.iter().for_each(|draft| page.open_draft(Some(draft)));
+        if let Some(draft) = &chosen_draft {
+            page.open_draft(Some(draft));
+        }
     });
     let on_new = page.callback(move |page, _| {
         page.open_draft(None);
         // With the focus on the button, pasted text would open as a new run instead.
         field.select(&(0..0));
     });
+
     html! {
         <>
             <button type="button" onclick={on_new}>{ lang.say(Phrase::EditorNew) }</button>
@@ -124,31 +144,50 @@ fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
     }
 }
 
+fn add_note(page: &PageHandle, field: &EditorField) {
+    page.run.set_playing(false);
+    let note_time = page.seek_to_rounded_time();
+    let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.say(Phrase::EditorNoteText)));
+    if let Some(edit) = edit {
+        field.apply_edit(page, &edit);
+    }
+}
+
+fn delete_if_confirmed(page: &PageHandle, field: &EditorField) {
+    let question = page.lang.say(Phrase::EditorDeleteQuestion);
+    let is_confirmed = window().is_some_and(|window| window.confirm_with_message(question) == Ok(true));
+    if is_confirmed {
+        page.delete_draft();
+        // The button is about to be disabled, so it cannot keep the focus.
+        field.select(&(0..0));
+    }
+}
+
+/// Whether to offer saving the draft as a web page, which requires notes or questions.
+fn offers_web_page(page: &PageHandle) -> bool {
+    let has_text = |scenario: &Scenario| !scenario.notes.is_empty() || !scenario.asks.is_empty();
+    site::IS_PACKED
+        && site::app_url().is_some()
+        && page.with_draft(|draft| draft.analysis().scenario.as_ref().is_some_and(has_text)) == Some(true)
+}
+
 fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
     let can_run = page.with_draft(|draft| draft.analysis().scenario.is_some()) == Some(true);
-    let (field, field_for_focus) = (field.clone(), field.clone());
-    let on_add_note = page.callback(move |page, _| {
-        page.run.set_playing(false);
-        let note_time = page.seek_to_rounded_time();
-        let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.say(Phrase::EditorNoteText)));
-        edit.iter().for_each(|edit| field.apply_edit(page, edit));
-    });
     let can_delete = page.editor.has_draft() && page.with_draft(|draft| !draft.text().is_empty()) == Some(true);
-    let on_delete = page.callback(move |page, _| {
-        let question = page.lang.say(Phrase::EditorDeleteQuestion);
-        if window().is_some_and(|window| window.confirm_with_message(question) == Ok(true)) {
-            page.delete_draft();
-            // The button is about to be disabled, so it cannot keep the focus.
-            field_for_focus.select(&(0..0));
-        }
-    });
+    let offers_web_page = offers_web_page(page);
+
+    let on_add_note = {
+        let field = field.clone();
+        page.callback(move |page, _| add_note(page, &field))
+    };
+    let on_delete = {
+        let field = field.clone();
+        page.callback(move |page, _| delete_if_confirmed(page, &field))
+    };
     let render_button = |class: &'static str, label: Phrase, onclick: Callback<MouseEvent>| {
         html! { <button type="button" {class} disabled={!can_run} {onclick}>{ page.lang.say(label) }</button> }
     };
-    let has_text = |scenario: &Scenario| !scenario.notes.is_empty() || !scenario.asks.is_empty();
-    let offers_web_page = site::IS_PACKED
-        && site::app_url().is_some()
-        && page.with_draft(|draft| draft.analysis().scenario.iter().any(has_text)) == Some(true);
+
     html! {
         <div class="editor-bar">
             { render_button("line", Phrase::EditorAddNote, on_add_note) }

@@ -40,7 +40,35 @@ impl Suggestions {
     /// Returns the index of the suggestion that Tab accepts. Returns `None` until the user types a prefix or chooses a
     /// suggestion, so that Tab still moves the focus.
     fn selected_index(&self) -> Option<usize> {
-        self.chosen_index.or((!self.completion.range.is_empty()).then_some(0))
+        if self.chosen_index.is_some() {
+            return self.chosen_index;
+        }
+        let has_prefix = !self.completion.range.is_empty();
+        has_prefix.then_some(0)
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum HistoryStep {
+    Undo,
+    Redo,
+}
+
+impl HistoryStep {
+    /// Recognizes Ctrl+Z or Cmd+Z as undo, and the same with Shift, or Ctrl+Y, as redo.
+    fn for_shortcut(event: &KeyboardEvent) -> Option<Self> {
+        let has_command_key = event.ctrl_key() || event.meta_key();
+        if !has_command_key || event.alt_key() {
+            return None;
+        }
+
+        // Unlike `key`, the key code is a Latin letter on every keyboard layout.
+        match char::from_u32(event.key_code())? {
+            'Z' if event.shift_key() => Some(Self::Redo),
+            'Z' => Some(Self::Undo),
+            'Y' if event.ctrl_key() => Some(Self::Redo),
+            _ => None,
+        }
     }
 }
 
@@ -63,6 +91,7 @@ impl Controller {
     fn on_input(&self, event: InputEvent) {
         self.field.on_input(&self.page, &event);
         self.report_caret();
+
         let is_typing = match event.input_type().as_str() {
             "insertText" => event.data().is_some_and(|data| data.len() == 1 && data != "\n"),
             // Treat IME composition as typing on touch screens, because Android keyboards use it for every word.
@@ -78,10 +107,14 @@ impl Controller {
     }
 
     fn update_suggestions(&self, should_show: bool) {
-        let completion = (should_show && self.can_suggest).then(|| self.field.text()).and_then(|text| {
-            self.page.with_draft(|draft| Completion::at_caret(&text, self.field.caret_offset(&text), draft.run()))?
-        });
+        let completion = if should_show && self.can_suggest { self.completion_at_caret() } else { None };
         self.suggestions.set(completion.map(|completion| Suggestions { completion, chosen_index: None }));
+    }
+
+    fn completion_at_caret(&self) -> Option<Completion> {
+        let text = self.field.text();
+        let caret = self.field.caret_offset(&text);
+        self.page.with_draft(|draft| Completion::at_caret(&text, caret, draft.run())).flatten()
     }
 
     fn accept_suggestion(&self, index: usize) {
@@ -95,31 +128,37 @@ impl Controller {
     fn on_key_down(&self, event: KeyboardEvent) {
         // During IME composition, leave all keys to the input method.
         if event.is_composing() {
-            return event.stop_propagation();
+            event.stop_propagation();
+            return;
         }
-        let has_no_modifier = !(event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key());
-        // Unlike `key`, the key code is a Latin letter on every keyboard layout.
-        let shortcut =
-            char::from_u32(event.key_code()).filter(|_| (event.ctrl_key() || event.meta_key()) && !event.alt_key());
-        match (event.key().as_str(), (*self.suggestions).clone().filter(|_| has_no_modifier)) {
-            _ if shortcut == Some('Z') || shortcut == Some('Y') && event.ctrl_key() => {
-                self.update_suggestions(false);
-                self.field.undo_or_redo(&self.page, event.shift_key() || shortcut == Some('Y'));
-            }
-            (" ", _) if event.ctrl_key() => self.update_suggestions(true),
-            (key @ ("ArrowDown" | "ArrowUp"), Some(popup)) => {
+        if let Some(step) = HistoryStep::for_shortcut(&event) {
+            self.update_suggestions(false);
+            self.field.undo_or_redo(&self.page, step == HistoryStep::Redo);
+            event.prevent_default();
+            return;
+        }
+
+        // The list handles only keys without a modifier.
+        let has_modifier = event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key();
+        let popup = if has_modifier { None } else { (*self.suggestions).clone() };
+        let selected_index = popup.as_ref().and_then(Suggestions::selected_index);
+        match (event.key().as_str(), popup, selected_index) {
+            (" ", ..) if event.ctrl_key() => self.update_suggestions(true),
+            (key @ ("ArrowDown" | "ArrowUp"), Some(popup), _) => {
                 let count = popup.completion.words.len();
                 let step = if key == "ArrowDown" { 1 } else { count - 1 };
-                let chosen_index = Some(popup.selected_index().map_or(0, |index| (index + step) % count));
+                let chosen_index = Some(selected_index.map_or(0, |index| (index + step) % count));
                 self.suggestions.set(Some(Suggestions { chosen_index, ..popup }));
             }
-            ("Tab", Some(popup)) if popup.selected_index().is_some() => {
-                self.accept_suggestion(popup.selected_index().unwrap_or_default())
+            ("Tab", _, Some(index)) => self.accept_suggestion(index),
+            ("Enter", Some(Suggestions { chosen_index: Some(index), .. }), _) => self.accept_suggestion(index),
+            ("Escape", Some(_), _) => self.update_suggestions(false),
+            // The list stays open, and the input event updates it.
+            ("Backspace", ..) => return,
+            _ => {
+                self.update_suggestions(false);
+                return;
             }
-            ("Enter", Some(Suggestions { chosen_index: Some(index), .. })) => self.accept_suggestion(index),
-            ("Escape", Some(_)) => self.update_suggestions(false),
-            ("Backspace", _) => return,
-            _ => return self.update_suggestions(false),
         }
         event.prevent_default();
     }
@@ -146,9 +185,72 @@ fn option_id(index: usize) -> String {
     format!("suggestion-{index}")
 }
 
+/// Copies `text` into the `textarea` when it changes, or when another draft is opened.
+#[hook]
+fn use_text_sync(controller: &Controller, text: &Rc<str>) {
+    let shown_draft_id = use_mut_ref(|| None);
+    let controller = controller.clone();
+    use_effect_with((text.clone(), controller.page.editor.draft_id()), move |(text, draft_id)| {
+        let previous_draft_id = shown_draft_id.replace(Some(*draft_id));
+        let is_same_draft = previous_draft_id == Some(*draft_id);
+        controller.field.sync_text(text, is_same_draft);
+
+        // A fix or a completion moves the caret without an input event.
+        let text_area = controller.field.node.cast::<Element>();
+        if text_area.is_some_and(|text_area| text_area.matches(":focus") == Ok(true)) {
+            controller.report_caret();
+        }
+    });
+}
+
+#[hook]
+fn use_before_input(page: &PageHandle, field: &Rc<EditorField>) {
+    let on_before_input = {
+        let page = page.clone();
+        let field = field.clone();
+        move |event: &Event| field.on_before_input(&page, event.unchecked_ref())
+    };
+    use_element(&field.node, page.clone(), |text_area: Element| listen(&text_area, &["beforeinput"], on_before_input));
+}
+
+/// Scrolls to the line that playback has reached, to the caret and to the suggestions.
+#[hook]
+fn use_auto_scroll(props: &TextBoxProps, popup: Option<Suggestions>) {
+    let &TextBoxProps { ref page, ref field, ref text, current_line, .. } = props;
+
+    // Follow playback only while the user is not editing.
+    use_element(&field.node, current_line, move |text_area: Element| {
+        if let Some(line) = current_line
+            && text_area.matches(":focus") == Ok(false)
+        {
+            reveal_line(&text_area, line);
+        }
+    });
+
+    // Keep the caret's line in view, because a new error message shrinks the text box.
+    use_element(&field.node, (text.clone(), page.editor.pending_text().is_some()), {
+        let text = text.clone();
+        let field = field.clone();
+        move |text_area: Element| {
+            if text_area.matches(":focus") == Ok(true) {
+                let caret_line = text[..field.caret_offset(&text)].matches('\n').count();
+                reveal_line(&text_area, caret_line);
+            }
+        }
+    });
+
+    // Scroll to the suggestion list, the edited line and the selected suggestion, in that order. If they do not all
+    // fit, the later ones stay visible.
+    use_element(&field.node, popup, |text_area: Element| {
+        for selector in ["[role=listbox]", ".completing", "[aria-selected=true]"] {
+            scroll_into_view(&text_area, selector);
+        }
+    });
+}
+
 #[component]
 pub(super) fn TextBox(props: &TextBoxProps) -> Html {
-    let TextBoxProps { page, field, text, lines, current_line, on_caret } = props;
+    let TextBoxProps { page, field, text, lines, on_caret, .. } = props;
     let controller = Controller {
         page: page.clone(),
         field: field.clone(),
@@ -157,44 +259,19 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         can_suggest: lines.is_some(),
     };
     let popup = (*controller.suggestions).clone();
-    let (shown_draft_id, controller_for_sync) = (use_mut_ref(|| None), controller.clone());
-    use_effect_with((text.clone(), page.editor.draft_id()), move |(text, draft_id)| {
-        controller_for_sync.field.sync_text(text, shown_draft_id.replace(Some(*draft_id)) == Some(*draft_id));
-        // A fix or a completion moves the caret without an input event.
-        let text_area = controller_for_sync.field.node.cast::<Element>();
-        if text_area.is_some_and(|text_area| text_area.matches(":focus") == Ok(true)) {
-            controller_for_sync.report_caret();
-        }
-    });
-    let (input_page, input_field) = (page.clone(), field.clone());
-    use_element(&field.node, page.clone(), move |text_area: Element| {
-        listen(&text_area, &["beforeinput"], move |event| {
-            input_field.on_before_input(&input_page, event.unchecked_ref())
-        })
-    });
-    let current_line = *current_line;
-    use_element(&field.node, current_line, move |text_area: Element| {
-        current_line.filter(|_| text_area.matches(":focus") == Ok(false)).map(|line| reveal_line(&text_area, line))
-    });
-    let (latest_text, field_for_scroll) = (text.clone(), field.clone());
-    // Keep the caret's line in view, because a new error message shrinks the text box.
-    use_element(&field.node, (text.clone(), page.editor.pending_text().is_some()), move |text_area: Element| {
-        let caret_line = latest_text[..field_for_scroll.caret_offset(&latest_text)].matches('\n').count();
-        (text_area.matches(":focus") == Ok(true)).then(|| reveal_line(&text_area, caret_line))
-    });
-    use_element(&field.node, popup.clone(), |text_area: Element| {
-        // Scroll to the suggestion list, the edited line and the selected suggestion, in that order. If they do not all
-        // fit, the later ones stay visible.
-        ["[role=listbox]", ".completing", "[aria-selected=true]"].map(|selector| scroll_into_view(&text_area, selector))
-    });
+    use_text_sync(&controller, text);
+    use_before_input(page, field);
+    use_auto_scroll(props, popup.clone());
+
+    let has_errors = page.with_draft(|draft| !draft.analysis().problems.is_empty()) == Some(true);
     let render_line = |(index, line): (usize, &LineProps)| {
-        let suggestion_list = popup
-            .as_ref()
-            .filter(|popup| popup.completion.line == index)
-            .map(|popup| controller.render_suggestions(popup));
+        let suggestion_list = match &popup {
+            Some(popup) if popup.completion.line == index => Some(controller.render_suggestions(popup)),
+            _ => None,
+        };
         html! { <CodeLine key={index} {suggestion_list} ..line.clone() /> }
     };
-    let has_errors = page.with_draft(|draft| !draft.analysis().problems.is_empty()) == Some(true);
+
     let onblur = controller.on(|controller, _| {
         controller.update_suggestions(false);
         controller.page.finish_typing();
@@ -203,6 +280,7 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         controller.update_suggestions(false);
         controller.report_caret();
     });
+
     html! {
         <div class={classes!("code", lines.is_some().then_some("highlighted"))}>
             <div>
