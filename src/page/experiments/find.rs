@@ -49,15 +49,17 @@ impl FindForm {
         }
     }
 
+    /// Resets the limits to those of `preset`, and keeps the custom condition.
     fn select_preset(&mut self, preset: Option<GoalPreset>) {
-        *self =
-            Self { condition: std::mem::take(&mut self.condition), is_negated: self.is_negated, ..Self::new(preset) };
+        let condition = std::mem::take(&mut self.condition);
+        *self = Self { condition, is_negated: self.is_negated, ..Self::new(preset) };
     }
 
     fn toggle_fault_kind(&mut self, kind: FaultKind) {
-        match self.fault_kinds.iter().position(|enabled_kind| *enabled_kind == kind) {
-            Some(index) => drop(self.fault_kinds.remove(index)),
-            None => self.fault_kinds.push(kind),
+        if let Some(index) = self.fault_kinds.iter().position(|enabled_kind| *enabled_kind == kind) {
+            self.fault_kinds.remove(index);
+        } else {
+            self.fault_kinds.push(kind);
         }
     }
 
@@ -74,9 +76,11 @@ impl FindForm {
     }
 
     fn goal_label(&self) -> Said {
+        if let Some(preset) = self.preset {
+            return preset.label().into();
+        }
         let custom_label = if self.is_negated { Phrase::FindViolated } else { Phrase::FindHolds };
-        self.preset
-            .map_or_else(|| custom_label.with("condition", self.condition.trim()), |preset| preset.label().into())
+        custom_label.with("condition", self.condition.trim())
     }
 }
 
@@ -99,10 +103,9 @@ impl JobResults for FindResults {
         match response {
             Response::Scanned(runs) => self.finished_runs = runs,
             Response::Searched(report) => {
-                let caveat_for =
-                    |found: &FoundRun| clock_jump_caveat(&scenario::parse(&found.scenario).ok()?, found.at);
-                self.release_caveat = report.found.as_ref().ok().and_then(caveat_for);
-                (self.finished_runs, self.report) = (report.runs, Some(report));
+                self.release_caveat = release_caveat(&report);
+                self.finished_runs = report.runs;
+                self.report = Some(report);
             }
             _ => {}
         }
@@ -121,9 +124,17 @@ impl JobResults for FindResults {
     }
 }
 
+fn release_caveat(report: &SearchReport) -> Option<Phrase> {
+    let found_run = report.found.as_ref().ok()?;
+    let scenario = scenario::parse(&found_run.scenario).ok()?;
+    clock_jump_caveat(&scenario, found_run.at)
+}
+
 fn start_search(handle: &FindHandle) -> Result<(), Said> {
-    let (spec, goal) = (handle.state().form.parse_spec()?, handle.state().form.goal_label());
+    let spec = handle.state().form.parse_spec()?;
+    let goal = handle.state().form.goal_label();
     let preset = handle.state().form.preset;
+
     let scenario = handle.page.run.with_player(Player::as_made);
     let is_comparison = !scenario.compare.is_empty();
     let needs_majority = !scenario.rules_off.contains(ElectionRule::Majority);
@@ -137,6 +148,7 @@ fn start_search(handle: &FindHandle) -> Result<(), Said> {
         release_caveat: None,
         report: None,
     };
+
     // Leave validation of the condition and limits to the worker, to keep the search code out of the page's wasm
     // module.
     handle.start(&scenario, Job::Find { scenario: scenario.to_text(), spec }, results);
@@ -161,6 +173,7 @@ fn goal_fields(handle: &FindHandle, form: &FindForm) -> Html {
         let on_select = handle.edit(move |form, _| form.is_negated = is_negated);
         choice_input(Some("sense"), lang.say(label), form.is_negated == is_negated, on_select)
     };
+
     html! {
         <>
             <fieldset>
@@ -188,6 +201,7 @@ fn limit_fields(handle: &FindHandle, form: &FindForm) -> Html {
     let render_field = |label: Phrase, value: &str, set_value: fn(&mut FindForm, String)| {
         text_field(lang.say(label), value, None, handle.edit(set_value))
     };
+
     html! {
         <details>
             <summary>{ lang.say(Phrase::FindOptions) }</summary>
@@ -221,11 +235,13 @@ const fn kind_label(kind: FaultKind) -> Phrase {
 }
 
 fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
-    let (lang, report) = (handle.page.lang, results.report.as_ref()?);
+    let lang = handle.page.lang;
+    let report = results.report.as_ref()?;
     let outcome = match &report.found {
         Ok(found_run) => render_found_run(handle, found_run, &results.goal),
         Err(explanation) => html! { <p>{ with_code(explanation) }</p> },
     };
+
     Some(html! {
         <>
             { outcome }
@@ -252,7 +268,9 @@ fn render_found_run(handle: &FindHandle, found_run: &FoundRun, goal: &Said) -> H
         let time = Phrase::FindAt.with("time", format_seconds(at)).text(lang);
         html! { <li><span>{ time }</span>{ " " }<span>{ with_code(text) }</span></li> }
     };
-    let (scenario_text, goal_time) = (found_run.scenario.clone(), found_run.at);
+
+    let scenario_text = found_run.scenario.clone();
+    let goal_time = found_run.at;
     let onclick = handle.callback(move |handle, _| match scenario::parse(&scenario_text) {
         Ok(scenario) => {
             handle.open_result(scenario, goal_time);
@@ -261,6 +279,7 @@ fn render_found_run(handle: &FindHandle, found_run: &FoundRun, goal: &Said) -> H
         }
         Err(error) => handle.update(|state| state.error = Some(error.text(lang))),
     });
+
     html! {
         <>
             <ol class="found-steps">

@@ -4,7 +4,7 @@ use std::num::{IntErrorKind, ParseIntError};
 use std::str::FromStr;
 
 use monscope_core::internal::parse_time_with_default_unit;
-use monscope_core::mon::Time;
+use monscope_core::mon::{Span, Time};
 use monscope_core::scenario::syntax::value::Number;
 use monscope_core::text::{Lang, Phrase, Said};
 use wasm_bindgen::JsCast;
@@ -14,6 +14,9 @@ use yew::prelude::*;
 use super::job::{JobHandle, JobResults, JobStatus, StartedJob};
 use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::widgets::with_code;
+
+/// The space that stays visible above the form's buttons when the results appear.
+const BUTTON_MARGIN_PX: i32 = 8;
 
 pub fn text_field(
     label: &'static str,
@@ -49,11 +52,12 @@ pub fn parse_integer<T: FromStr<Err = ParseIntError>>(text: &str, field_label: P
 }
 
 pub fn parse_end_time(text: &str) -> Result<Time, Said> {
-    parse_time_with_default_unit(text, 1_000_000).map(Time).ok_or_else(|| Phrase::ExperimentBadTime.into())
+    let micros = parse_time_with_default_unit(text, Span::SECOND.as_micros());
+    micros.map(Time).ok_or_else(|| Phrase::ExperimentBadTime.into())
 }
 
 pub fn format_seconds(time: Time) -> String {
-    Number::millionths(time.0).to_string()
+    Number::millionths(time.as_micros()).to_string()
 }
 
 /// Formats a number with thousands separators, such as `10,000`.
@@ -76,16 +80,20 @@ pub struct JobLayout<F, R> {
 
 impl<F: 'static, R: JobResults> JobLayout<F, R> {
     pub fn view(self, handle: &JobHandle<F, R>) -> Html {
-        let (lang, state, start) = (handle.page.lang, handle.state(), self.start);
+        let lang = handle.page.lang;
+        let state = handle.state();
+        // Hide the previous job's summary while an error is shown, because the two would seem contradictory.
+        let last_job = if state.error.is_none() { state.job.as_ref() } else { None };
+        let running_job = state.job.as_ref().filter(|job| job.status == JobStatus::Running);
+
+        let start = self.start;
         let onsubmit = handle.callback(move |handle, event: SubmitEvent| {
             event.prevent_default();
             if let Err(error) = start(handle) {
                 handle.update(|state| state.error = Some(error.text(lang)));
             }
         });
-        // Hide the previous job's summary while an error is shown, because the two would seem contradictory.
-        let last_job = state.job.as_ref().filter(|_| state.error.is_none());
-        let running_job = state.job.as_ref().filter(|job| job.status == JobStatus::Running);
+
         html! {
             <>
                 <form {onsubmit} novalidate=true>
@@ -124,6 +132,7 @@ fn progress_bar((done, total): (u32, u32), lang: Lang) -> Html {
         _ => Phrase::ExperimentProgress.with("done", format_count(done)).with("total", format_count(total)),
     };
     let label = label.text(lang);
+
     html! {
         <div>
             <span aria-hidden="true">{ &label }</span>
@@ -172,12 +181,15 @@ struct ResultsProps {
 #[component]
 fn ResultsView(props: &ResultsProps) -> Html {
     let node = use_node_ref();
-    use_element(&node, (), |results_element: Element| {
-        let panel = results_element.parent_element()?;
-        let button_row: HtmlElement = panel.query_selector(".actions").ok()??.unchecked_into();
-        // Set the scroll position directly, because `scrollIntoView` would also scroll the host page.
-        panel.set_scroll_top(button_row.offset_top() - 8);
-        Some(())
-    });
+    use_element(&node, (), scroll_to_buttons);
+
     html! { <div class="results" ref={node}><h2>{ &props.title }</h2>{ props.children.clone() }</div> }
+}
+
+fn scroll_to_buttons(results: Element) {
+    let Some(panel) = results.parent_element() else { return };
+    let Ok(Some(button_row)) = panel.query_selector(".actions") else { return };
+
+    // Set the scroll position directly, because `scrollIntoView` would also scroll the host page.
+    panel.set_scroll_top(button_row.unchecked_into::<HtmlElement>().offset_top() - BUTTON_MARGIN_PX);
 }

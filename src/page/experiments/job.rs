@@ -67,19 +67,26 @@ impl<F, R> ExperimentState<F, R> {
         self.job.as_ref().is_some_and(|job| job.status == JobStatus::Running)
     }
 
+    /// Handles a response to the job. `None` means that the worker could not run it.
     fn receive(&mut self, response: Option<Response>, status: JobStatus, lang: Lang)
     where
         R: JobResults,
     {
-        match (response, &mut self.job) {
-            (None, _) => (self.job, self.error) = (None, Some(lang.owned(Phrase::ExperimentNoWorker))),
-            (Some(Response::Failed(error)), _) => (self.job, self.error) = (None, Some(error)),
-            (Some(response), Some(job)) => {
-                job.results.receive(response);
-                job.status = status;
+        match response {
+            None => self.fail(lang.owned(Phrase::ExperimentNoWorker)),
+            Some(Response::Failed(error)) => self.fail(error),
+            Some(response) => {
+                if let Some(job) = &mut self.job {
+                    job.results.receive(response);
+                    job.status = status;
+                }
             }
-            (Some(_), None) => {}
         }
+    }
+
+    fn fail(&mut self, error: String) {
+        self.job = None;
+        self.error = Some(error);
     }
 }
 
@@ -94,12 +101,14 @@ pub struct FormUi {
 impl FormUi {
     fn update(&self, is_running: bool) {
         // Move the focus off the Cancel button, which is about to be removed.
-        if !is_running
-            && self.cancel_button.cast::<Element>().is_some_and(|button| button.matches(":focus") == Ok(true))
-        {
+        if !is_running && self.is_cancel_focused() {
             focus(self.start_button.cast());
         }
         self.rerender.force_update();
+    }
+
+    fn is_cancel_focused(&self) -> bool {
+        self.cancel_button.cast::<Element>().is_some_and(|button| button.matches(":focus") == Ok(true))
     }
 }
 
@@ -145,7 +154,7 @@ impl<F: 'static, R: JobResults> JobHandle<F, R> {
     /// Starts `job` in the worker, and aborts the previous job.
     pub fn start(&self, scenario: &Scenario, job: Job, results: R) {
         let Ok(abort_controller) = AbortController::new() else { return };
-        let (lang, signal) = (self.page.lang, abort_controller.signal());
+        let lang = self.page.lang;
         let title = title(scenario, lang).to_owned();
         let started_job = StartedJob {
             results,
@@ -154,19 +163,30 @@ impl<F: 'static, R: JobResults> JobHandle<F, R> {
             result_load_count: None,
             abort_controller: abort_controller.clone(),
         };
-        self.update(|state| (state.job, state.error) = (Some(started_job), None));
+        self.update(|state| {
+            state.job = Some(started_job);
+            state.error = None;
+        });
+
         // Hold the state weakly, so that removing the element drops the state and aborts the job.
-        let (state, ui) = (Rc::downgrade(&self.state), self.ui.clone());
+        let state = Rc::downgrade(&self.state);
+        let ui = self.ui.clone();
+        let signal = abort_controller.signal();
         let handle_response = move |response: Option<Response>, status: JobStatus| {
-            let Some(state) = state.upgrade().filter(|_| !signal.aborted()) else { return };
+            let Some(state) = state.upgrade() else { return };
+            if signal.aborted() {
+                return;
+            }
             state.borrow_mut().receive(response, status, lang);
             let is_running = state.borrow().is_running();
             ui.update(is_running);
         };
+
         let handle_progress = handle_response.clone();
         spawn_local(async move {
             let on_progress = move |response| handle_progress(Some(response), JobStatus::Running);
-            handle_response(run_job(job, Vec::new(), lang, &abort_controller, on_progress).await, JobStatus::Finished);
+            let last_response = run_job(job, Vec::new(), lang, &abort_controller, on_progress).await;
+            handle_response(last_response, JobStatus::Finished);
         });
     }
 
@@ -182,10 +202,16 @@ impl<F: 'static, R: JobResults> JobHandle<F, R> {
 
     /// Plays a scenario from the results. The Experiments sheet stays open unless it covers the cluster view.
     pub fn open_result(&self, scenario: Scenario, at: Time) {
-        let tab_to_keep_open = self.page.experiment.filter(|_| super::is_beside_cluster(&self.ui.start_button));
+        let stays_open = super::is_beside_cluster(&self.ui.start_button);
+        let tab_to_keep_open = if stays_open { self.page.experiment } else { None };
         self.page.open_playing(scenario, at);
+
         let load_count = self.page.run.revision().loads;
-        self.update(|state| state.job.iter_mut().for_each(|job| job.result_load_count = Some(load_count)));
+        self.update(|state| {
+            if let Some(job) = &mut state.job {
+                job.result_load_count = Some(load_count);
+            }
+        });
         self.page.dispatch(Change::Experiment(tab_to_keep_open));
     }
 

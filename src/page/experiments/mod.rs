@@ -16,7 +16,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::icon;
-use super::state::{Change, Experiment, use_page, use_run};
+use super::state::{Change, Experiment, PageHandle, use_page, use_run};
 use super::widgets::{icon_button, on_tab_list_key, use_popup_focus};
 use compare::CompareForm;
 use job::use_job;
@@ -35,18 +35,14 @@ fn is_beside_cluster(node: &NodeRef) -> bool {
 #[component]
 pub fn Experiments() -> Html {
     let page = use_page();
-    let (sweep_job, find_job) = (use_job(), use_job());
-    let revision = use_run(&page.run, |run| (run.revision().loads, run.revision().history));
-    // Rebuild the `Subject` only when the scenario changes, because building it runs a simulation. The revision alone
-    // would be a poor cache key, because every seek changes it.
-    let form_tab = page.experiment.filter(|tab| *tab != Experiment::WhatIf);
-    let scenario =
-        use_memo(form_tab.map(|_| revision), |revision| revision.map(|_| page.run.with_player(Player::as_made)));
-    let subject = use_memo(scenario, |scenario| scenario.is_some().then(|| Rc::new(Subject::from_page(&page))));
+    let sweep_job = use_job();
+    let find_job = use_job();
+    let subject = use_subject(&page);
+
     let Some(tab) = page.experiment else {
         return Html::default();
     };
-    let content = match (tab, (*subject).clone()) {
+    let content = match (tab, subject) {
         (Experiment::WhatIf, _) | (_, None) => what_if::view(&page),
         // Change the key to reset the form when the scenario gains a fault of its own. The form's values may refer to a
         // suggested fault that is no longer added.
@@ -58,7 +54,22 @@ pub fn Experiments() -> Html {
         (Experiment::Find, _) => find::view(&find_job),
     };
     let is_wide = tab == Experiment::Sweep && sweep_job.state().job.is_some() && !sweep_job.is_result_loaded();
+
     html! { <Sheet {tab} {is_wide}>{ content }</Sheet> }
+}
+
+/// Returns the scenario that the open tab examines, or `None` if the sheet is closed or shows What if.
+#[hook]
+fn use_subject(page: &PageHandle) -> Option<Rc<Subject>> {
+    let revision = use_run(&page.run, |run| (run.revision().loads, run.revision().history));
+    let shows_form = page.experiment.is_some_and(|tab| tab != Experiment::WhatIf);
+
+    // Rebuild the `Subject` only when the scenario changes, because building it runs a simulation. The revision alone
+    // would be a poor cache key, because every seek changes it.
+    let scenario =
+        use_memo(shows_form.then_some(revision), |_| shows_form.then(|| page.run.with_player(Player::as_made)));
+    let subject = use_memo(scenario, |_| shows_form.then(|| Rc::new(Subject::from_page(page))));
+    (*subject).clone()
 }
 
 #[derive(PartialEq, Properties)]
@@ -73,8 +84,14 @@ struct SheetProps {
 #[component]
 fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
     let page = &use_page();
-    let (lang, node) = (page.lang, use_node_ref());
+    let node = use_node_ref();
     use_popup_focus(&node, tab, "[role=tab].on");
+
+    let lang = page.lang;
+    let label = lang.say(Phrase::ExperimentsTitle);
+    // In a story, only a monitor's menu opens the sheet. The other experiments could reveal a lesson's answers.
+    let tabs = Experiment::ALL.into_iter().filter(|experiment| *experiment == tab || !page.run.story().is_shown());
+
     let onkeydown = page.callback(|page, event: KeyboardEvent| {
         // Space still pauses the run beside the sheet.
         if event.key() != " " {
@@ -95,9 +112,7 @@ fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
             </button>
         }
     };
-    // In a story, only a monitor's menu opens the sheet. The other experiments could reveal a lesson's answers.
-    let tabs = Experiment::ALL.into_iter().filter(|experiment| *experiment == tab || !page.run.story().is_shown());
-    let label = lang.say(Phrase::ExperimentsTitle);
+
     html! {
         <section class="settings experiments" data-wide={is_wide.then_some("")} aria-label={label} ref={node}
             {onkeydown}>

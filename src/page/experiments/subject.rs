@@ -1,7 +1,7 @@
 //! The scenario that Compare and Sweep run, and the form field for adding a fault if the scenario has none.
 
 use monscope_core::internal::{FaultQuestion, FaultQuestionKind};
-use monscope_core::mon::{MonId, Span};
+use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Origin, Scenario, Scripted};
 use monscope_core::text::{Lang, Phrase};
@@ -70,31 +70,35 @@ impl Subject {
 
     /// Renders a radio button for each question, and a sentence describing the fault that the experiment uses.
     pub fn view(&self, fault_kind: Option<FaultQuestionKind>, on_select: &Callback<Option<FaultQuestionKind>>) -> Html {
-        let (lang, selected_question) = (self.lang, self.question(fault_kind));
-        let describe_fault = |phrase: Phrase, fault: &Scripted| {
-            let text = phrase.with("action", self.action_text(fault)).with("at", lang.span_left(Span(fault.at.0)));
-            html! { <p>{ text.text(lang) }</p> }
-        };
         if self.questions.is_empty() {
-            return self.scripted_fault().map(|fault| describe_fault(Phrase::AskOwnFault, fault)).unwrap_or_default();
+            return match self.scripted_fault() {
+                Some(fault) => self.describe_fault(Phrase::AskOwnFault, fault),
+                None => Html::default(),
+            };
         }
-        let radio = |fault_kind: Option<FaultQuestionKind>, label: &str| {
-            choice_input(
-                Some("question"),
-                label,
-                selected_question.map(|question| question.topic) == fault_kind,
-                on_select.reform(move |_| fault_kind),
-            )
+
+        let lang = self.lang;
+        let selected_question = self.question(fault_kind);
+        let selected_kind = selected_question.map(|question| question.topic);
+        let radio = |kind: Option<FaultQuestionKind>, label: &str| {
+            choice_input(Some("question"), label, kind == selected_kind, on_select.reform(move |_| kind))
         };
+
         html! {
             <fieldset>
                 <legend>{ lang.say(Phrase::AskLegend) }</legend>
                 <>{ for self.questions.iter().map(|choice| radio(Some(choice.topic), &choice.text.text(lang))) }</>
                 { radio(None, lang.say(Phrase::AskNoFault)) }
                 if let Some(question) = selected_question {
-                    { describe_fault(Phrase::AskAddedFault, &question.fault) }
+                    { self.describe_fault(Phrase::AskAddedFault, &question.fault) }
                 }
             </fieldset>
         }
+    }
+
+    fn describe_fault(&self, phrase: Phrase, fault: &Scripted) -> Html {
+        let at = self.lang.span_left(fault.at.since(Time::ZERO));
+        let text = phrase.with("action", self.action_text(fault)).with("at", at).text(self.lang);
+        html! { <p>{ text }</p> }
     }
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use gloo_render::{AnimationFrame, request_animation_frame};
 use monscope_core::experiment::{Answer, Case, WhatIf};
-use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::mon::{MonId, Span};
 use monscope_core::scenario::Origin;
 use monscope_core::view::wording::{Lang, Phrase, tenths};
 use web_sys::Element;
@@ -78,15 +78,6 @@ fn WhatIfView() -> Html {
     let analysis = use_memo(cache_key, |_| RefCell::new(page.run.with_player(WhatIf::at)));
     use_background_analysis(&analysis, cache_key);
     let panel = use_node_ref();
-    let on_open = {
-        let (analysis, panel) = (analysis.clone(), panel.clone());
-        page.callback(move |page, failed_mons: Vec<MonId>| {
-            open_run(page, &analysis, &failed_mons);
-            if is_beside_cluster(&panel) {
-                show_case(page, failed_mons);
-            }
-        })
-    };
     let what_if = &*analysis.borrow();
     // Depend on `is_empty`, so that the selected case is scrolled into view once the cases have been rendered.
     let is_empty = what_if.cases().is_empty();
@@ -96,12 +87,24 @@ fn WhatIfView() -> Html {
             scroll_into_view(&current_case);
         }
     });
+
+    let on_open = {
+        let analysis = analysis.clone();
+        let panel = panel.clone();
+        page.callback(move |page, failed_mons: Vec<MonId>| {
+            open_run(page, &analysis, &failed_mons);
+            if is_beside_cluster(&panel) {
+                show_case(page, failed_mons);
+            }
+        })
+    };
+
     let view = ResultsView { page, what_if, lang: page.lang, on_open: &on_open };
     html! {
         <div class="what-if" ref={panel}>
             { inspected_run_selector(page, page.run.story().is_shown()) }
             { view.summary() }
-            if !what_if.cases().is_empty() {
+            if !is_empty {
                 { view.single_failures_table() }
                 { view.pairs_table() }
                 <p class="dim">{ view.lang.say(Phrase::WhatIfNote) }</p>
@@ -114,7 +117,8 @@ fn WhatIfView() -> Html {
 #[hook]
 fn use_background_analysis(analysis: &Rc<AnalysisCell>, cache_key: CacheKey) {
     let progress = use_state(|| 0_usize);
-    let (analysis, set_progress) = (analysis.clone(), progress.setter());
+    let analysis = analysis.clone();
+    let set_progress = progress.setter();
     use_effect_with(cache_key, move |_| {
         let frame_request = Rc::new(RefCell::new(None));
         let last_progress = Rc::new(Cell::new(usize::MAX));
@@ -124,25 +128,22 @@ fn use_background_analysis(analysis: &Rc<AnalysisCell>, cache_key: CacheKey) {
     });
 }
 
+/// Requests a frame that continues the analysis, and that requests another one if work remains.
 fn schedule_slice(
     frame_request: &Rc<RefCell<Option<AnimationFrame>>>,
     analysis: &Rc<AnalysisCell>,
     last_progress: Rc<Cell<usize>>,
     set_progress: UseStateSetter<usize>,
 ) {
-    let (weak_frame, analysis) = (Rc::downgrade(frame_request), analysis.clone());
+    let weak_frame = Rc::downgrade(frame_request);
+    let analysis = analysis.clone();
     let request = request_animation_frame(move |_| {
         let Some(frame_request) = weak_frame.upgrade() else { return };
-        let start_ms = now_ms();
-        let mut has_more = true;
-        let progress = {
-            let mut what_if = analysis.borrow_mut();
-            while has_more && now_ms() - start_ms < FRAME_BUDGET_MS {
-                has_more = what_if.work(EVENTS_PER_DEADLINE_CHECK);
-            }
-            what_if.answered() + what_if.cases().len() + usize::from(what_if.is_hopeless())
-        };
-        if last_progress.replace(progress) != progress {
+        let has_more = work_for_one_frame(&mut analysis.borrow_mut());
+
+        let progress = progress_count(&analysis.borrow());
+        if progress != last_progress.get() {
+            last_progress.set(progress);
             set_progress.set(progress);
         }
         if has_more {
@@ -152,23 +153,46 @@ fn schedule_slice(
     *frame_request.borrow_mut() = Some(request);
 }
 
+/// Continues the analysis until the frame's budget is used up. Returns whether work remains.
+fn work_for_one_frame(what_if: &mut WhatIf) -> bool {
+    let start_ms = now_ms();
+    let mut has_more = true;
+    while has_more && now_ms() - start_ms < FRAME_BUDGET_MS {
+        has_more = what_if.work(EVENTS_PER_DEADLINE_CHECK);
+    }
+    has_more
+}
+
+/// Returns a number that changes whenever the analysis has something new to show.
+fn progress_count(what_if: &WhatIf) -> usize {
+    what_if.answered() + what_if.cases().len() + usize::from(what_if.is_hopeless())
+}
+
 /// Opens the representative run of a case, shortly before the failure.
 fn open_run(page: &PageHandle, analysis: &AnalysisCell, failed_mons: &[MonId]) {
     let what_if = analysis.borrow();
-    let case_run = what_if.cases().iter().find(|case| case.lost == failed_mons).and_then(|case| {
-        let answer_run = case.answer().map(|answer| answer.run);
-        let run = answer_run.or_else(|| what_if.bare_run())?;
-        Some((what_if.document(case, &run), run.at))
-    });
-    if let Some((mut scenario, at)) = case_run {
-        if scenario.origin == Origin::Written {
-            // The author's title no longer describes the run.
-            let names: Vec<String> = failed_mons.iter().map(|mon| page.full_name(*mon)).collect();
-            let mons = page.lang.list(&names);
-            scenario.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
-        }
-        page.open_playing(scenario, Time(at.0.saturating_sub(LEAD_IN.0)));
+    let Some(case) = what_if.cases().iter().find(|case| case.lost == failed_mons) else { return };
+    // A case that leaves no majority is not simulated, and so has no answer.
+    let Some(run) = case.answer().map(|answer| answer.run).or_else(|| what_if.bare_run()) else { return };
+
+    let mut scenario = what_if.document(case, &run);
+    if scenario.origin == Origin::Written {
+        // The author's title no longer describes the run.
+        let mons = format_names(page, failed_mons);
+        scenario.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
     }
+    page.open_playing(scenario, run.at - LEAD_IN);
+}
+
+/// Formats a list of monitors, such as `mon.a and mon.b`.
+fn format_names(page: &PageHandle, mons: &[MonId]) -> String {
+    let names: Vec<String> = mons.iter().map(|mon| page.full_name(*mon)).collect();
+    page.lang.list(&names)
+}
+
+/// Returns the x coordinate of an outage on the axis.
+fn axis_x(outage: Span) -> String {
+    (outage.min(AXIS_SPAN).as_micros() * AXIS_WIDTH_PX / AXIS_SPAN.as_micros()).to_string()
 }
 
 struct ResultsView<'a> {
@@ -179,12 +203,6 @@ struct ResultsView<'a> {
 }
 
 impl ResultsView<'_> {
-    /// Formats a list of monitors, such as `mon.a and mon.b`.
-    fn format_names(&self, mons: &[MonId]) -> String {
-        let names: Vec<String> = mons.iter().map(|mon| self.page.full_name(*mon)).collect();
-        self.lang.list(&names)
-    }
-
     /// Returns the cases in which `failure_count` monitors fail.
     fn cases_with_failures(&self, failure_count: usize) -> impl Iterator<Item = &Case> {
         let cases = self.what_if.cases().iter();
@@ -200,17 +218,19 @@ impl ResultsView<'_> {
         if self.what_if.cases().is_empty() {
             return html! { <p class="say">{ lang.say(Phrase::WhatIfSettles) }</p> };
         }
-        let tolerated_failures = self.what_if.spare();
-        let with_values = |phrase: Phrase| {
-            phrase.with("spare", tolerated_failures as u64).with("fatal", tolerated_failures as u64 + 1)
+
+        let tolerated_failures = self.what_if.spare() as u64;
+        let phrase = match tolerated_failures {
+            0 => Phrase::WhatIfNoSpare,
+            1 => Phrase::WhatIfSpareOne,
+            _ => Phrase::WhatIfSpare,
         };
-        let line = match tolerated_failures {
-            0 => with_values(Phrase::WhatIfNoSpare).line(lang),
-            1 => with_values(Phrase::WhatIfSpareOne).line(lang),
-            _ => with_values(Phrase::WhatIfSpare).line(lang),
-        };
-        let (finished_count, total) = (self.what_if.answered(), self.what_if.cases().len());
+        let line = phrase.with("spare", tolerated_failures).with("fatal", tolerated_failures + 1).line(lang);
+
+        let finished_count = self.what_if.answered();
+        let total = self.what_if.cases().len();
         let progress = Phrase::WhatIfProgress.with("n", finished_count as u64).with("all", total as u64).text(lang);
+
         html! {
             <p class="say">{ svg::line(&line) }if finished_count < total { <small>{ progress }</small> }</p>
         }
@@ -235,16 +255,15 @@ impl ResultsView<'_> {
         let is_selected = self.page.failed_mons == case.lost;
         let content = match (case.survives(), case.answer()) {
             (Some(true), Some(answer)) => self.outcome_cells(&answer),
-            (None, _) => {
-                html! { <td colspan="3" class="dim">{ lang.say(Phrase::WhatIfWaits) }</td> }
-            }
+            (None, _) => html! { <td colspan="3" class="dim">{ lang.say(Phrase::WhatIfWaits) }</td> },
             _ => html! { <td colspan="3">{ self.no_leader_text(case) }</td> },
         };
         let label = html! { <>{ icon::OPEN.view() }<span>{ lang.say(Phrase::WhatIfOpen) }</span></> };
+
         html! {
             <tr class={is_selected.then_some("here")}>
                 <th scope="row">
-                    { self.format_names(&case.lost) }
+                    { format_names(self.page, &case.lost) }
                     if self.what_if.leader() == case.lost.first().copied() {
                         <small>{ lang.say(Phrase::StateLeader) }</small>
                     }
@@ -265,12 +284,12 @@ impl ResultsView<'_> {
             }
             None => (String::new(), String::new()),
         };
-        let to_px = |span: Span| (span.0.min(AXIS_SPAN.0) * AXIS_WIDTH_PX / AXIS_SPAN.0).to_string();
         let outage_text = self.lang.span_left(answer.run.outage);
         let title = Phrase::WhatIfRange
-            .with("least", tenths(answer.least.0))
-            .with("most", tenths(answer.most.0))
+            .with("least", tenths(answer.least.as_micros()))
+            .with("most", tenths(answer.most.as_micros()))
             .text(self.lang);
+
         html! {
             <>
                 <td>{ leader }</td>
@@ -278,8 +297,8 @@ impl ResultsView<'_> {
                 <td class="seconds" title={title}>
                     <svg width={AXIS_WIDTH_PX.to_string()} height="12" aria-hidden="true">
                         <line class="axis" x1="0" x2={AXIS_WIDTH_PX.to_string()} y1="6" y2="6" />
-                        <line class="range" x1={to_px(answer.least)} x2={to_px(answer.most)} y1="6" y2="6" />
-                        <line class="middle" x1={to_px(answer.run.outage)} x2={to_px(answer.run.outage)}
+                        <line class="range" x1={axis_x(answer.least)} x2={axis_x(answer.most)} y1="6" y2="6" />
+                        <line class="middle" x1={axis_x(answer.run.outage)} x2={axis_x(answer.run.outage)}
                             y1="0" y2="12" />
                     </svg>
                     <b>{ outage_text }</b>
@@ -291,53 +310,53 @@ impl ResultsView<'_> {
     /// Explains why no quorum lasts, with the remaining and required numbers of monitors.
     fn no_leader_text(&self, case: &Case) -> Html {
         let total = self.what_if.monmap_size();
-        let phrase = if case.left < self.what_if.needed() { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
-        svg::line(
-            &phrase
-                .with("left", case.left as u64)
-                .with("all", total as u64)
-                .with("need", self.what_if.needed() as u64)
-                .line(self.lang),
-        )
+        let needed = self.what_if.needed();
+        let phrase = if case.left < needed { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
+        let text = phrase.with("left", case.left as u64).with("all", total as u64).with("need", needed as u64);
+        svg::line(&text.line(self.lang))
     }
 
     fn open_button(&self, case: &Case, content: Html, class: &'static str) -> Html {
-        let (on_open, failed_mons) = (self.on_open.clone(), case.lost.clone());
+        let description = self.describe_case(case);
+        let is_selected = self.page.failed_mons == case.lost;
+
+        let on_open = self.on_open.clone();
+        let failed_mons = case.lost.clone();
         let onclick = Callback::from(move |_: MouseEvent| on_open.emit(failed_mons.clone()));
-        let names = self.format_names(&case.lost);
-        let description = match (case.survives(), case.answer()) {
-            (Some(true), Some(answer)) => {
-                let (leader, _) = answer.run.leads.unzip();
-                let leader = leader.map(|leader| self.format_names(&[leader])).unwrap_or_default();
-                Phrase::WhatIfOpenSays
-                    .with("mons", &names)
-                    .with("leader", &leader)
-                    .with("span", self.lang.span_left(answer.run.outage))
-                    .text(self.lang)
-            }
-            _ => {
-                let phrase = if case.runs.is_empty() { Phrase::WhatIfOpenNobody } else { Phrase::WhatIfOpenUnstable };
-                phrase.with("mons", &names).with("left", case.left as u64).text(self.lang)
-            }
-        };
+
         html! {
             <button type="button" {class} title={description.clone()} aria-label={description}
-                aria-current={(self.page.failed_mons == case.lost).then_some("true")} disabled={!case.done}
-                {onclick}>{ content }</button>
+                aria-current={is_selected.then_some("true")} disabled={!case.done} {onclick}>{ content }</button>
         }
+    }
+
+    fn describe_case(&self, case: &Case) -> String {
+        let names = format_names(self.page, &case.lost);
+        let (Some(true), Some(answer)) = (case.survives(), case.answer()) else {
+            let phrase = if case.runs.is_empty() { Phrase::WhatIfOpenNobody } else { Phrase::WhatIfOpenUnstable };
+            return phrase.with("mons", &names).with("left", case.left as u64).text(self.lang);
+        };
+
+        let leader = answer.run.leads.map(|(leader, _)| format_names(self.page, &[leader])).unwrap_or_default();
+        Phrase::WhatIfOpenSays
+            .with("mons", &names)
+            .with("leader", &leader)
+            .with("span", self.lang.span_left(answer.run.outage))
+            .text(self.lang)
     }
 
     /// Renders a triangular table with a cell for each pair of monitors.
     fn pairs_table(&self) -> Html {
         let lang = self.lang;
         let pairs: Vec<&Case> = self.cases_with_failures(2).collect();
-        let live_mons: Vec<MonId> = self.cases_with_failures(1).filter_map(|case| case.lost.first().copied()).collect();
         if pairs.is_empty() {
             return Html::default();
         }
+
+        let live_mons: Vec<MonId> = self.cases_with_failures(1).filter_map(|case| case.lost.first().copied()).collect();
         let has_labels = live_mons.len() <= MAX_LABELED_MONITORS;
-        let cell_for = |a: MonId, b: MonId| {
-            let pair = pairs.iter().find(|case| case.lost == [b, a]);
+        let cell_for = |row_mon: MonId, column_mon: MonId| {
+            let pair = pairs.iter().find(|case| case.lost == [column_mon, row_mon]);
             pair.map(|case| self.pair_button(case, has_labels))
         };
         let render_row = |(index, mon): (usize, &MonId)| {
@@ -348,12 +367,15 @@ impl ResultsView<'_> {
                 </tr>
             }
         };
+        // A row pairs its monitor with the earlier ones, so the first monitor has no row and the last has no column.
+        let rows = live_mons.iter().enumerate().skip(1);
         let columns = live_mons[..live_mons.len() - 1].iter();
+
         html! {
             <section class="sect">
                 <h2>{ lang.say(Phrase::WhatIfPairs) }</h2>
                 <table class={classes!("pairs", (!has_labels).then_some("dense"))}>
-                    <tbody>{ for live_mons.iter().enumerate().skip(1).map(render_row) }</tbody>
+                    <tbody>{ for rows.map(render_row) }</tbody>
                     <tfoot><tr><td></td>
                         { for columns.map(|mon| html! { <th scope="col">{ self.page.name(*mon) }</th> }) }
                     </tr></tfoot>

@@ -35,8 +35,10 @@ impl ChangeKind {
 
     /// Returns the kind of change most likely to affect the run. The strategy matters only if a link fails.
     fn suggest(subject: &Subject) -> Self {
+        if !subject.scenario_with_fault(None).rules_off.is_empty() {
+            return Self::Rule;
+        }
         match subject.scripted_fault().map(|fault| &fault.action) {
-            _ if !subject.scenario_with_fault(None).rules_off.is_empty() => Self::Rule,
             None | Some(Action::Cut { .. }) => Self::Strategy,
             Some(_) => Self::Option,
         }
@@ -99,6 +101,7 @@ impl Draft {
     }
 
     pub fn with_fault_kind(&self, fault_kind: Option<FaultQuestionKind>, subject: &Subject) -> Self {
+        // The action to replace may be the added fault, so it has to be suggested again.
         let draft =
             if self.kind == ChangeKind::Action { Self::suggest(self.kind, fault_kind, subject) } else { self.clone() };
         Self { fault_kind, is_fault_chosen: true, ..draft }
@@ -108,7 +111,6 @@ impl Draft {
     fn suggest(kind: ChangeKind, fault_kind: Option<FaultQuestionKind>, subject: &Subject) -> Self {
         let scenario = &subject.scenario_with_fault(fault_kind).plain();
         let option_index = OPTIONS.iter().position(|option| option.name == "mon_lease").unwrap_or_default();
-        let time = "10s".to_owned();
         let draft = Self {
             kind,
             fault_kind,
@@ -116,9 +118,10 @@ impl Draft {
             option_index,
             rule: scenario.rules_off.iter().next().unwrap_or(ElectionRule::WaitForAll),
             replaced_action: None,
-            time,
+            time: "10s".to_owned(),
             value: String::new(),
         };
+
         let value = match kind {
             ChangeKind::Strategy if scenario.strategy == Strategy::Connectivity => Strategy::Classic.name().to_owned(),
             ChangeKind::Strategy => Strategy::Connectivity.name().to_owned(),
@@ -128,12 +131,15 @@ impl Draft {
             ChangeKind::Option => "2s".to_owned(),
             ChangeKind::Rule => return draft.with_rule(draft.rule, scenario),
             ChangeKind::Action => {
-                return draft.with_replaced_action(replaceable_actions(scenario).into_iter().next(), scenario);
+                let first_action = replaceable_actions(scenario).into_iter().next();
+                return draft.with_replaced_action(first_action, scenario);
             }
         };
         Self { value, ..draft }
     }
 
+    /// Selects the action to replace. Suggests a quorum exit instead of a kill and the reverse, and a kill of the
+    /// lowest rank as an added action.
     pub fn with_replaced_action(&self, replaced_action: Option<Scripted>, scenario: &Scenario) -> Self {
         let suggestion = match replaced_action.as_ref().map(|scripted| &scripted.action) {
             Some(Action::Kill(mons)) if mons.len() == 1 => Some(("quorum exit", mons[0])),
@@ -152,7 +158,8 @@ impl Draft {
 
     /// Selects a rule, with the state that the first run does not have.
     pub fn with_rule(&self, rule: ElectionRule, scenario: &Scenario) -> Self {
-        Self { rule, value: if scenario.rules_off.contains(rule) { "on" } else { "off" }.to_owned(), ..self.clone() }
+        let value = if scenario.rules_off.contains(rule) { "on" } else { "off" };
+        Self { rule, value: value.to_owned(), ..self.clone() }
     }
 
     /// Returns the first run's value of the compared setting, or `None` if the comparison changes an action.
@@ -165,6 +172,8 @@ impl Draft {
             ChangeKind::Rule => Change::RuleOff(self.rule, scenario.rules_off.contains(self.rule)),
             ChangeKind::Action => return None,
         };
+
+        // The value is the last word, as in `strategy classic`.
         scenario.change_words(&current_setting).rsplit(' ').next().map(str::to_owned)
     }
 
@@ -174,6 +183,7 @@ impl Draft {
         let compare = self.parse_changes(scenario)?;
         let base_scenario = scenario.prepared_for(&compare)?;
         let first_run = Scenario { compare, ..base_scenario };
+
         let has_same_script = first_run.second_run()?.timeline() == first_run.timeline();
         if has_same_script && first_run.compare.iter().all(|change| is_unchanged(change, &first_run)) {
             return Err(Phrase::CompareNoDifference.into());
@@ -192,8 +202,12 @@ impl Draft {
             (ChangeKind::Rule, _) => format!("rule {} {value}", self.rule.name()),
             (ChangeKind::Action, None) => format!("at {} {value}", self.time.replace(' ', "")),
             (ChangeKind::Action, Some(Scripted { at, action, .. })) => {
-                let replacement = (!value.is_empty()).then(|| parse_line(format!("at {at}s {value}"))).transpose()?;
-                return Ok([Change::Without(*at, action.clone())].into_iter().chain(replacement).collect());
+                let removal = Change::Without(*at, action.clone());
+                if value.is_empty() {
+                    return Ok(vec![removal]);
+                }
+                let replacement = parse_line(format!("at {at}s {value}"))?;
+                return Ok(vec![removal, replacement]);
             }
         };
         Ok(vec![parse_line(line)?])
@@ -208,6 +222,8 @@ fn is_unchanged(change: &Change, scenario: &Scenario) -> bool {
 pub fn replaceable_actions(scenario: &Scenario) -> Vec<Scripted> {
     /// The maximum number of actions in the drop-down menu, beyond which it would be unusable.
     const MAX_ACTIONS: usize = 200;
-    let actions = scenario.timeline().into_iter().filter(|scripted| scripted.action != Action::Boot(Vec::new()));
+
+    let boot_all = Action::Boot(Vec::new());
+    let actions = scenario.timeline().into_iter().filter(|scripted| scripted.action != boot_all);
     actions.take(MAX_ACTIONS).collect()
 }

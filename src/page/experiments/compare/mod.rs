@@ -5,7 +5,7 @@ mod draft;
 use std::rc::Rc;
 
 use monscope_core::mon::release::options::OPTIONS;
-use monscope_core::mon::{ElectionRule, Span};
+use monscope_core::mon::{ElectionRule, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::settings::Setting;
 use monscope_core::scenario::{Edition, Scenario, Scripted};
@@ -29,21 +29,25 @@ pub struct CompareProps {
 #[component]
 pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     let page = &use_page();
-    let lang = page.lang;
     let draft = use_state(|| Draft::new(subject));
-    let scenario = Rc::new(subject.scenario_with_fault(draft.fault_kind).plain());
     let error = use_state(|| None::<Said>);
+
+    let lang = page.lang;
+    let scenario = Rc::new(subject.scenario_with_fault(draft.fault_kind).plain());
+    let opening_time = subject.question(draft.fault_kind).map(|question| question.fault.at + OPEN_DELAY_AFTER_FAULT);
+
     let set_draft = {
-        let (draft, error) = (draft.clone(), error.clone());
+        let draft = draft.clone();
+        let error = error.clone();
         Callback::from(move |new_draft: Draft| {
             draft.set(new_draft);
             error.set(None);
         })
     };
     let onsubmit = {
-        let (scenario, draft, error) = (scenario.clone(), draft.clone(), error.clone());
-        let opening_time =
-            subject.question(draft.fault_kind).map(|question| question.fault.at + OPEN_DELAY_AFTER_FAULT);
+        let scenario = scenario.clone();
+        let draft = draft.clone();
+        let error = error.clone();
         page.callback(move |page, event: SubmitEvent| {
             event.prevent_default();
             match draft.build_comparison(&scenario) {
@@ -52,6 +56,7 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
             }
         })
     };
+
     let form = Form { page, subject, scenario: &scenario, draft: &draft, set_draft: &set_draft };
     html! {
         <>
@@ -78,13 +83,17 @@ fn open_run_buttons(page: &PageHandle) -> Html {
     let Some(second_page) = page.for_second_run() else {
         return Html::default();
     };
+
     let render_button = |run_page: &PageHandle| {
         let label = Phrase::CompareOpenAlone.with("run", run_page.run_label().unwrap_or_default()).text(page.lang);
         let run = run_page.run.clone();
-        let onclick =
-            page.callback(move |page, _| page.open_playing(run.with_player(Player::as_made).plain(), page.run.now()));
+        let onclick = page.callback(move |page, _| {
+            let scenario = run.with_player(Player::as_made).plain();
+            page.open_playing(scenario, page.run.now());
+        });
         html! { <button type="button" class="line" {onclick}>{ label }</button> }
     };
+
     html! {
         <section>
             <h3>{ page.lang.say(Phrase::CompareCurrent) }</h3>
@@ -106,7 +115,8 @@ struct Form<'a> {
 
 impl Form<'_> {
     fn on_edit<T: 'static>(&self, apply_edit: impl Fn(&Draft, &Scenario, T) -> Draft + 'static) -> Callback<T> {
-        let (draft, scenario) = (self.draft.clone(), self.scenario.clone());
+        let draft = self.draft.clone();
+        let scenario = self.scenario.clone();
         self.set_draft.reform(move |value| apply_edit(&draft, &scenario, value))
     }
 
@@ -130,10 +140,8 @@ impl Form<'_> {
 
     fn fault_field(&self) -> Html {
         let subject = self.subject.clone();
-        self.subject.view(
-            self.draft.fault_kind,
-            &self.on_edit(move |draft, _, fault_kind| draft.with_fault_kind(fault_kind, &subject)),
-        )
+        let on_select = self.on_edit(move |draft, _, fault_kind| draft.with_fault_kind(fault_kind, &subject));
+        self.subject.view(self.draft.fault_kind, &on_select)
     }
 
     fn kind_field(&self) -> Html {
@@ -143,43 +151,48 @@ impl Form<'_> {
         self.select_field(Phrase::CompareWhat, titles, self.draft.kind as usize, on_select)
     }
 
+    fn option_field(&self) -> Html {
+        let names = OPTIONS.iter().map(|option| option.name.to_owned()).collect();
+        let on_select = self.on_edit(|draft, scenario, index| draft.with_option(index, scenario));
+        self.select_field(Phrase::CompareOptionName, names, self.draft.option_index, on_select)
+    }
+
+    fn rule_field(&self) -> Html {
+        let names = ElectionRule::NAMES.map(str::to_owned).to_vec();
+        let on_select =
+            self.on_edit(|draft, scenario, index: usize| draft.with_rule(ElectionRule::ALL[index], scenario));
+        self.select_field(Phrase::CompareRuleName, names, self.draft.rule as usize, on_select)
+    }
+
+    fn second_value_field(&self) -> Html {
+        let choices = self.draft.kind.choices();
+        if choices.is_empty() {
+            return self.value_field(Phrase::CompareSecondValue);
+        }
+
+        let labels = self.draft.kind.choice_labels(self.scenario);
+        let selected_index = choices.iter().position(|choice| *choice == self.draft.value).unwrap_or_default();
+        let on_select =
+            self.on_edit(|draft, _, index: usize| Draft { value: choices[index].to_owned(), ..draft.clone() });
+        self.select_field(Phrase::CompareSecondValue, labels, selected_index, on_select)
+    }
+
     fn setting_fields(&self) -> Html {
-        let (lang, draft, choices) = (self.page.lang, self.draft, self.draft.kind.choices());
+        let lang = self.page.lang;
+        let draft = self.draft;
         let can_upgrade = self.scenario.edition == Edition::Luminous && self.scenario.rules_off.is_empty();
         let first_value = draft.first_run_value(self.scenario).unwrap_or_default();
-        let second_value_field = if choices.is_empty() {
-            self.value_field(Phrase::CompareSecondValue)
-        } else {
-            let selected_index = choices.iter().position(|choice| *choice == draft.value).unwrap_or_default();
-            let on_select =
-                self.on_edit(|draft, _, index: usize| Draft { value: choices[index].to_owned(), ..draft.clone() });
-            self.select_field(
-                Phrase::CompareSecondValue,
-                draft.kind.choice_labels(self.scenario),
-                selected_index,
-                on_select,
-            )
-        };
+
         html! {
             <>
                 if draft.kind == ChangeKind::Option {
-                    { self.select_field(
-                        Phrase::CompareOptionName,
-                        OPTIONS.iter().map(|option| option.name.to_owned()).collect(),
-                        draft.option_index,
-                        self.on_edit(|draft, scenario, index| draft.with_option(index, scenario)),
-                    ) }
+                    { self.option_field() }
                 } else if draft.kind == ChangeKind::Rule {
-                    { self.select_field(
-                        Phrase::CompareRuleName,
-                        ElectionRule::NAMES.map(str::to_owned).to_vec(),
-                        draft.rule as usize,
-                        self.on_edit(|draft, it, index: usize| draft.with_rule(ElectionRule::ALL[index], it)),
-                    ) }
+                    { self.rule_field() }
                     <p>{ lang.setting_does(Setting::Rule(draft.rule)) }</p>
                 }
                 <p>{ Phrase::CompareFirstValue.with("value", first_value).text(lang) }</p>
-                <key={format!("{} {}", draft.kind as u8, draft.rule.name())}>{ second_value_field }</>
+                <key={format!("{} {}", draft.kind as u8, draft.rule.name())}>{ self.second_value_field() }</>
                 if draft.kind == ChangeKind::Strategy && can_upgrade {
                     <p>{ Phrase::CompareUsesModern.with("release", self.scenario.release_for_strategies().title())
                         .text(lang) }</p>
@@ -190,22 +203,32 @@ impl Form<'_> {
         }
     }
 
-    fn action_fields(&self) -> Html {
-        let (lang, draft) = (self.page.lang, self.draft);
+    /// Renders the menu of actions to replace. Its last item adds an action instead.
+    fn replaced_action_field(&self) -> Html {
+        let lang = self.page.lang;
         let actions = replaceable_actions(self.scenario);
-        let describe_action =
-            |action: &Scripted| format!("{} · {}", lang.span_left(Span(action.at.0)), self.subject.action_text(action));
+        let describe_action = |action: &Scripted| {
+            format!("{} · {}", lang.span_left(action.at.since(Time::ZERO)), self.subject.action_text(action))
+        };
         let items = actions.iter().map(describe_action).chain([lang.owned(Phrase::CompareAddAction)]).collect();
-        let selected_index =
-            actions.iter().position(|action| Some(action) == draft.replaced_action.as_ref()).unwrap_or(actions.len());
+        let replaced_action = self.draft.replaced_action.as_ref();
+        let selected_index = actions.iter().position(|action| Some(action) == replaced_action).unwrap_or(actions.len());
+
         let on_select = self.on_edit(move |draft, scenario, index: usize| {
             draft.with_replaced_action(actions.get(index).cloned(), scenario)
         });
+        self.select_field(Phrase::CompareFirstAction, items, selected_index, on_select)
+    }
+
+    fn action_fields(&self) -> Html {
+        let lang = self.page.lang;
+        let draft = self.draft;
         let set_time = self.on_edit(|draft, _, time| Draft { time, ..draft.clone() });
+
         html! {
             <>
                 <key={draft.fault_kind.map_or(u8::MAX, |fault_kind| fault_kind as u8)}>
-                    { self.select_field(Phrase::CompareFirstAction, items, selected_index, on_select) }
+                    { self.replaced_action_field() }
                 </>
                 <div class="fields">
                     { self.value_field(Phrase::CompareSecondAction) }

@@ -63,13 +63,16 @@ impl SweepForm {
             let (name, values) = varied_settings.next().unwrap_or_default();
             *axis = Axis { name: name.to_owned(), values: values.to_owned() };
         }
-        (self.run_count, self.end_time) = (spec.runs.to_string(), spec.until.map(format_seconds).unwrap_or_default());
+
+        self.run_count = spec.runs.to_string();
+        self.end_time = spec.until.map(format_seconds).unwrap_or_default();
         self.preset_fill_count += 1;
     }
 
     /// Returns the axes to show. The second appears only once a setting is chosen.
     fn shown_axes(&self) -> &[Axis] {
-        &self.axes[..if self.axes.iter().all(|axis| axis.name.is_empty()) { 1 } else { 2 }]
+        let has_setting = self.axes.iter().any(|axis| !axis.name.is_empty());
+        if has_setting { &self.axes } else { &self.axes[..1] }
     }
 
     fn parse_spec(&self) -> Result<SweepSpec, Said> {
@@ -77,7 +80,7 @@ impl SweepForm {
         Ok(SweepSpec {
             vary: used_axes.map(|Axis { name, values }| format!("{name}={values}")).collect(),
             runs: parse_integer(&self.run_count, Phrase::SweepRuns)?,
-            until: (!self.end_time.trim().is_empty()).then(|| parse_end_time(&self.end_time)).transpose()?,
+            until: if self.end_time.trim().is_empty() { None } else { Some(parse_end_time(&self.end_time)?) },
         })
     }
 }
@@ -87,11 +90,13 @@ fn swept_scenario(handle: &SweepHandle) -> Scenario {
 }
 
 fn start_sweep(handle: &SweepHandle) -> Result<(), Said> {
-    let (scenario, spec) = (swept_scenario(handle), handle.state().form.parse_spec()?);
+    let scenario = swept_scenario(handle);
+    let spec = handle.state().form.parse_spec()?;
     let is_preset = {
         let (preset, preset_spec) = shorter_lease(handle.page.lang);
         preset == scenario && preset_spec.vary == spec.vary
     };
+
     let results = SweepResults::new(Sweep::new(&scenario, &spec)?, &scenario, is_preset);
     handle.start(&scenario, Job::Sweep { scenario: scenario.to_text(), spec }, results);
     Ok(())
@@ -104,13 +109,16 @@ fn start_preset(handle: &SweepHandle) {
     handle.page.open_paused(scenario);
     handle.page.run.go_to(start_time);
     handle.page.dispatch(Change::Experiment(Some(Experiment::Sweep)));
+
     handle.update(|state| state.form.fill_from_spec(&spec));
     let _always_ok = start_sweep(handle);
 }
 
 pub fn view(handle: &SweepHandle, subject: &Subject) -> Html {
-    let (lang, state) = (handle.page.lang, handle.state());
+    let lang = handle.page.lang;
+    let state = handle.state();
     let form = &state.form;
+
     let fields = html! {
         <>
             { subject.view(form.fault_kind, &handle.edit(|form, kind| form.fault_kind = kind)) }
@@ -129,20 +137,28 @@ pub fn view(handle: &SweepHandle, subject: &Subject) -> Html {
         </button>
     };
     let results = state.job.as_ref().and_then(|job| results::view(handle, job));
+
     JobLayout { fields, start_label: Phrase::SweepStart, start: start_sweep, extra_buttons, results }.view(handle)
 }
 
+/// Returns the choices of an axis's setting selector. The first is empty, and leaves the axis unused.
+fn setting_names() -> impl Iterator<Item = &'static str> {
+    [""].into_iter().chain(settings::names())
+}
+
 fn axis_fields(handle: &SweepHandle, index: usize, axis: &Axis) -> Html {
-    let (lang, (setting_label, values_label)) = (handle.page.lang, AXIS_LABELS[index]);
-    let setting_names = || [""].into_iter().chain(settings::names());
+    let lang = handle.page.lang;
+    let (setting_label, values_label) = AXIS_LABELS[index];
     let options =
         setting_names().map(|name| if name.is_empty() { lang.owned(Phrase::SweepNothing) } else { name.to_owned() });
     let selected_index = setting_names().position(|name| name == axis.name).unwrap_or_default();
+
     let on_select = handle.callback(move |handle, setting_index: usize| {
         let name = setting_names().nth(setting_index).unwrap_or_default();
         let values = settings::example_values(name, &swept_scenario(handle));
         handle.update(|state| state.form.axes[index] = Axis { name: name.to_owned(), values });
     });
+
     html! {
         <div class="fields" key={format!("{index} {}", handle.state().form.preset_fill_count)}>
             <label class="field">

@@ -28,20 +28,7 @@ pub struct SweepResults {
 
 impl SweepResults {
     pub fn new(sweep: Sweep, original: &Scenario, is_preset: bool) -> Self {
-        let any_variant =
-            |predicate: &dyn Fn(&Scenario) -> bool| sweep.variants().iter().any(|variant| predicate(&variant.scenario));
-        let varies_strategy =
-            sweep.variants().iter().flat_map(|variant| &variant.values).any(|(name, _)| name == "strategy");
-        let notes = [
-            (is_preset, Phrase::SweepPresetHint),
-            (varies_strategy && original.edition != Edition::Modern, Phrase::SweepUsesModern),
-            (any_variant(&|scenario| scenario.network.session != original.network.session), Phrase::SweepUsesMessenger),
-            (!any_variant(&|scenario| first_fault_time(scenario).is_some()), Phrase::SweepNoFaults),
-            (sweep.ends_early(), Phrase::SweepEndsEarly),
-            (sweep.omits_compared_changes(), Phrase::SweepFirstRunOnly),
-        ];
-        let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| Said::from(note));
-        let notes = notes.chain([sweep.release_note()]).chain(sweep.warnings().iter().cloned()).collect();
+        let notes = setup_notes(&sweep, original, is_preset);
         Self { tallies: vec![Tally::default(); sweep.variants().len()], sweep, notes }
     }
 
@@ -50,22 +37,45 @@ impl SweepResults {
     }
 }
 
+/// Returns the notes that follow from how the sweep is set up, and not from its results.
+fn setup_notes(sweep: &Sweep, original: &Scenario, is_preset: bool) -> Vec<Said> {
+    let variants = sweep.variants();
+    let varies_strategy = variants.iter().flat_map(|variant| &variant.values).any(|(name, _)| name == "strategy");
+    let changes_session = variants.iter().any(|variant| variant.scenario.network.session != original.network.session);
+    let has_faults = variants.iter().any(|variant| first_fault_time(&variant.scenario).is_some());
+
+    let notes = [
+        (is_preset, Phrase::SweepPresetHint),
+        (varies_strategy && original.edition != Edition::Modern, Phrase::SweepUsesModern),
+        (changes_session, Phrase::SweepUsesMessenger),
+        (!has_faults, Phrase::SweepNoFaults),
+        (sweep.ends_early(), Phrase::SweepEndsEarly),
+        (sweep.omits_compared_changes(), Phrase::SweepFirstRunOnly),
+    ];
+    let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| Said::from(note));
+    notes.chain([sweep.release_note()]).chain(sweep.warnings().iter().cloned()).collect()
+}
+
 impl JobResults for SweepResults {
     const CANCELED_MESSAGE: Phrase = Phrase::SweepCanceled;
 
     fn receive(&mut self, response: Response) {
-        if let Response::Swept(new_tallies) = response {
-            self.tallies.iter_mut().zip(&new_tallies).for_each(|(tally, new_tally)| tally.merge(new_tally));
+        let Response::Swept(new_tallies) = response else { return };
+        for (tally, new_tally) in self.tallies.iter_mut().zip(&new_tallies) {
+            tally.merge(new_tally);
         }
     }
 
     fn progress(&self) -> (u32, u32) {
-        (self.tallies.iter().map(|tally| tally.runs).sum(), self.sweep.runs() * self.tallies.len() as u32)
+        let finished_runs = self.tallies.iter().map(|tally| tally.runs).sum();
+        let total_runs = self.sweep.runs() * self.tallies.len() as u32;
+        (finished_runs, total_runs)
     }
 
     fn summary(&self, lang: Lang) -> String {
+        let (_, total_runs) = self.progress();
         Phrase::SweepDone
-            .with("total", format_count(self.progress().1))
+            .with("total", format_count(total_runs))
             .with("until", format_seconds(self.sweep.until()))
             .text(lang)
     }
@@ -99,6 +109,7 @@ fn scenario_with_run_title(
         .with("title", shorten(&job.title))
         .with("variant", shorten(&label))
         .with("run", format_count(run_index + 1));
+
     let mut scenario = sweep.scenario(variant_index, run_index);
     scenario.title = title.text(lang);
     // Clear the translations of the old title, which would override the new one.
@@ -115,22 +126,27 @@ fn variant_label(variant: &Variant, separator: &str, lang: Lang) -> String {
 }
 
 pub fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Option<Html> {
-    let (lang, results) = (handle.page.lang, &job.results);
-    if results.progress().0 == 0 {
+    let results = &job.results;
+    let (finished_runs, _) = results.progress();
+    if finished_runs == 0 {
         return None;
     }
+
+    let lang = handle.page.lang;
     let series: Vec<(String, &Tally)> =
         results.rows().map(|(variant, tally)| (variant_label(variant, " ", lang), tally)).collect();
-    let on_open_run = handle.callback(open_run);
     let blocked_time_columns =
         [Phrase::SweepColumnMin, Phrase::SweepColumnMedian, Phrase::SweepColumnP95, Phrase::SweepColumnMax];
     let outcome_columns = [Phrase::SweepColumnElections, Phrase::SweepColumnLeader, Phrase::SweepColumnUnrecovered];
     let warnings = results.sweep.result_warnings(&results.tallies);
     let notes = results.notes.iter().chain(&warnings).map(|note| html! { <p>{ with_code(&note.text(lang)) }</p> });
+    let has_lower_bounds = results.tallies.iter().any(|tally| tally.unwritable_ms.lower_bound_flags().contains(&true));
+    let on_open_run = handle.callback(open_run);
+
     Some(html! {
         <>
             <>{ for notes }</>
-            if results.tallies.iter().any(|tally| tally.unwritable_ms.lower_bound_flags().contains(&true)) {
+            if has_lower_bounds {
                 <p class="aside">{ lang.say(Phrase::SweepLowerBound) }{ " " }{ lang.say(Phrase::SweepHollowBars) }</p>
             }
             <p class="aside">{ lang.say(Phrase::SweepChartHint) }</p>
@@ -160,6 +176,7 @@ fn outcome_cells(variant: &Variant, tally: &Tally, lang: Lang) -> Option<Vec<Str
     } else {
         format!("{} ({}–{})", election_counts.median, election_counts.min, election_counts.max)
     };
+
     let describe_leader = |(mon, run_count): (MonId, u32)| {
         let name = variant.scenario.monitors.get(mon.index()).map_or("?", |mon| &mon.name);
         Phrase::SweepLeaderRuns
@@ -169,6 +186,7 @@ fn outcome_cells(variant: &Variant, tally: &Tally, lang: Lang) -> Option<Vec<Str
     };
     let leaders: Vec<String> = tally.leaders().map(describe_leader).collect();
     let leaders_text = if leaders.is_empty() { lang.owned(Phrase::SweepNothing) } else { leaders.join("\n") };
+
     Some(vec![elections_text, leaders_text, format_count(tally.unrecovered())])
 }
 
@@ -180,14 +198,16 @@ fn render_table(
     lang: Lang,
 ) -> Html {
     let render_row = |(variant, tally): (&Variant, &Tally)| {
+        let cells = format_row(variant, tally, lang)?;
         Some(html! {
             <tr>
                 <th scope="row">{ variant_label(variant, "\n", lang) }</th>
-                { for format_row(variant, tally, lang)?.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
+                { for cells.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
             </tr>
         })
     };
     let columns = [Phrase::SweepColumnVariant].iter().chain(columns);
+
     html! {
         <table>
             <caption>{ lang.say(caption) }</caption>

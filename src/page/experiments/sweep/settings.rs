@@ -1,6 +1,7 @@
 //! The settings that the Sweep form offers, and example values for them.
 
 use monscope_core::mon::ElectionRule;
+use monscope_core::mon::rank::MONITORS_MAX;
 use monscope_core::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use monscope_core::scenario::syntax::value::Number;
 use monscope_core::scenario::{Change, Scenario};
@@ -20,17 +21,16 @@ pub fn example_values(name: &str, scenario: &Scenario) -> String {
         "latency" => "1ms,100ms,1s".to_owned(),
         "loss" => "0%,1%,10%".to_owned(),
         _ if ElectionRule::NAMES.contains(&name) => "on,off".to_owned(),
-        _ => OPTIONS
-            .iter()
-            .find(|option| option.name == name)
-            .map(|option| example_option_values(option, scenario))
-            .unwrap_or_default(),
+        _ => match OPTIONS.iter().find(|option| option.name == name) {
+            Some(option) => example_option_values(option, scenario),
+            None => String::new(),
+        },
     }
 }
 
 /// Returns the three smallest odd cluster sizes that include every monitor named in the script.
 fn example_monitor_counts(scenario: &Scenario) -> Vec<String> {
-    let counts = (3..32).step_by(2).filter(|count| scenario.variant(&[Change::Monitors(*count)]).is_ok());
+    let counts = (3..=MONITORS_MAX).step_by(2).filter(|count| scenario.variant(&[Change::Monitors(*count)]).is_ok());
     counts.take(3).map(|count| count.to_string()).collect()
 }
 
@@ -39,6 +39,7 @@ fn example_option_values(option: &OptionInfo, scenario: &Scenario) -> String {
     let value = option.get(&scenario.options);
     let mut values = vec![value.div_ceil(2), value, value.saturating_mul(2)];
     values.dedup();
+
     let format_value = |value: u64| match option.unit {
         Unit::Seconds => format!("{}s", Number::millionths(value)),
         Unit::Factor => Number::thousandths(value).to_string(),
