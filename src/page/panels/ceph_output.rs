@@ -11,7 +11,8 @@ use crate::page::widgets::{CopyButton, select};
 
 pub(super) fn ceph_output(
     page: &PageHandle,
-    (mon, view): (MonId, &Inspect),
+    mon: MonId,
+    view: &Inspect,
     selected_command: &UseStateHandle<Option<Command>>,
 ) -> Html {
     let lang = page.lang;
@@ -19,19 +20,14 @@ pub(super) fn ceph_output(
     let Some(lines) = page.run.with_player(|player| print(player, mon, command)) else {
         return html! { <p class="say">{ Phrase::CephNobody.with("mon", view.name.as_str()).text(lang) }</p> };
     };
+
     let output_text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
-    let command_setter = selected_command.setter();
-    let on_select = Callback::from(move |index: usize| command_setter.set(Command::ALL.get(index).copied()));
     let selected_index = Command::ALL.iter().position(|candidate| *candidate == command);
     let command_names = Command::ALL.map(|command| command.name().to_owned());
-    let render_line = |line: &Printed| {
-        let (indent, text) = line.text.split_at(line.text.len() - line.text.trim_start().len());
-        if line.strong {
-            html! { <>{ indent }<b>{ text }</b>{ "\n" }</> }
-        } else {
-            html! { <>{ &line.text }{ "\n" }</> }
-        }
-    };
+
+    let command_setter = selected_command.setter();
+    let on_select = Callback::from(move |index: usize| command_setter.set(Command::ALL.get(index).copied()));
+
     html! {
         <>
             <div class="prompt">
@@ -43,4 +39,14 @@ pub(super) fn ceph_output(
             <p class="dim">{ lang.say(Phrase::CephNote) }</p>
         </>
     }
+}
+
+fn render_line(line: &Printed) -> Html {
+    if !line.strong {
+        return html! { <>{ &line.text }{ "\n" }</> };
+    }
+
+    let indent_len = line.text.len() - line.text.trim_start().len();
+    let (indent, text) = line.text.split_at(indent_len);
+    html! { <>{ indent }<b>{ text }</b>{ "\n" }</> }
 }

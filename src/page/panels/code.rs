@@ -3,7 +3,7 @@
 use monscope_core::internal::Listings;
 use monscope_core::mon::{Branch, MonId};
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::sim::Event;
+use monscope_core::sim::{Event, EventId};
 use monscope_core::text::Phrase;
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use super::PanelEntry;
 use super::event_details::breakpoint_button;
 use super::inspect::inspected_monitor;
 use crate::page::code::{DecisionButtons, DecisionView};
-use crate::page::state::{CODE_TAB, Change, Dialog, Followed, PageHandle, UpdateRate, use_page, use_run_at};
+use crate::page::state::{CODE_TAB, Change, Dialog, Followed, PageHandle, RunHandle, UpdateRate, use_page, use_run_at};
 use crate::page::widgets::select;
 
 pub const PANEL: PanelEntry =
@@ -20,24 +20,51 @@ pub const PANEL: PanelEntry =
 /// Returns what the tab follows. Until the reader chooses, that is the event or the monitor in the URL.
 fn followed(page: &PageHandle) -> Followed {
     let monitor_count = page.run.with_player(|player| player.world().monitors().len());
-    let chosen = page.followed.filter(|followed| followed.mon.index() < monitor_count);
-    chosen
-        .or_else(|| Followed::event(&page.run, page.selected_event?))
-        .unwrap_or_else(|| Followed::monitor(inspected_monitor(page)))
+    if let Some(chosen) = page.followed
+        && chosen.mon.index() < monitor_count
+    {
+        return chosen;
+    }
+    if let Some(event) = page.selected_event
+        && let Some(followed) = Followed::event(&page.run, event)
+    {
+        return followed;
+    }
+    Followed::monitor(inspected_monitor(page))
+}
+
+/// The part of the run that the tab depends on.
+#[derive(Clone, Copy, PartialEq)]
+struct CodeState {
+    mon: MonId,
+    /// The selected decision, or else the monitor's latest one.
+    event: Option<EventId>,
+    is_up: bool,
+    is_seeking: bool,
+}
+
+impl CodeState {
+    fn new(page: &PageHandle, run: &RunHandle) -> Self {
+        let followed = followed(page);
+        let mon = followed.mon;
+        Self {
+            mon,
+            event: followed.decision(run).or_else(|| run.with_player(|player| player.latest_decision(mon))),
+            is_up: run.with_player(|player| player.world().process(mon).up),
+            is_seeking: run.seek_progress().is_some(),
+        }
+    }
 }
 
 #[component]
 fn CodeView() -> Html {
     let page = &use_page();
-    let (run, lang) = (&page.run, page.lang);
-    let (mon, event, is_up, is_seeking) = use_run_at(UpdateRate::Text, run, {
+    let run = &page.run;
+    let CodeState { mon, event, is_up, is_seeking } = use_run_at(UpdateRate::Text, run, {
         let page = page.clone();
-        move |run| {
-            let followed @ Followed { mon, .. } = followed(&page);
-            let event = followed.decision(run).or_else(|| run.with_player(|player| player.latest_decision(mon)));
-            (mon, event, run.with_player(|player| player.world().process(mon).up), run.seek_progress().is_some())
-        }
+        move |run| CodeState::new(&page, run)
     });
+    // Make the shown monitor the selected one, once the run has reached its position.
     use_effect_with((mon, page.followed.is_some(), is_seeking), {
         let page = page.clone();
         move |_| {
@@ -46,6 +73,11 @@ fn CodeView() -> Html {
             }
         }
     });
+
+    let lang = page.lang;
+    let decision = run.with_player(|player| player.known_event(event?).copied());
+    let can_practice = run.with_player(|player| player.scenario().rules_off.is_empty());
+
     let on_select = page.callback(|page, index| page.dispatch(Change::Select(Some(MonId(index as u8)))));
     let on_step = {
         let page = page.clone();
@@ -63,13 +95,13 @@ fn CodeView() -> Html {
     });
     let on_practice = page.on_single_click(move |page| page.start_practice(Some(mon), page.run.now()));
     let on_story = page.callback(|page, story| page.open_built_in(story));
-    let decision = run.with_player(|player| player.known_event(event?).copied());
+
     html! {
         <div class="panel">
             <div class="code-tools">
                 { select("line", lang.say(Phrase::CodeMonitor), page.full_names(), mon.index(), on_select) }
                 <DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} />
-                if run.with_player(|player| player.scenario().rules_off.is_empty()) {
+                if can_practice {
                     <button type="button" class="line start-practice" onclick={on_practice}>
                         { lang.say(Phrase::PracticeTitle) }
                     </button>

@@ -18,9 +18,13 @@ const EARLIEST_CAUSE_COUNT: usize = 2;
 /// Returns the event to explain: the selected one, or else the latest relevant one.
 pub fn explained_event(page: &PageHandle) -> Option<EventId> {
     page.run.with_player(|player| {
-        let selected_event = page.selected_event.filter(|id| player.known_event(*id).is_some());
+        if let Some(selected_event) = page.selected_event
+            && player.known_event(selected_event).is_some()
+        {
+            return Some(selected_event);
+        }
         let latest_event = || player.latest_of_interest().map(|event| event.id);
-        selected_event.or_else(|| page.run.revision().explained_event).or_else(latest_event)
+        page.run.revision().explained_event.or_else(latest_event)
     })
 }
 
@@ -40,7 +44,8 @@ pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html 
     use_run(&page.run, |run| run.revision().redraws);
     let event = explained_event(page);
     let why = {
-        let (run, lang) = (page.run.clone(), page.lang);
+        let run = page.run.clone();
+        let lang = page.lang;
         use_memo((event, page.run.revision().history), move |(event, _)| {
             run.with_player(|player| explain(player, (*event)?, lang))
         })
@@ -56,14 +61,17 @@ pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html 
             on_close.emit(());
         }
     });
+
     let Some(why) = &*why else { return Html::default() };
     let is_expanded = *expanded_event == Some(why.event);
+    let effects = page.run.with_player(|player| effects(player, why.event, page.lang));
+
     let on_expand = {
         let event = why.event;
         Callback::from(move |_: MouseEvent| expanded_event.set(Some(event)))
     };
     let on_jump = page.callback(jump_to_event);
-    let effects = page.run.with_player(|player| effects(player, why.event, page.lang));
+
     html! {
         <div class="panel why">
             <button type="button" class="line way-back" onclick={on_close.reform(|_| ())}>
@@ -76,7 +84,7 @@ pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html 
                 <p class="say">{ with_terms(&why.story.text()) }</p>
             }
             { code_button(page, why.event) }
-            { render_causes(page, &why.causes, is_expanded, (on_expand, &on_jump)) }
+            { render_causes(page, &why.causes, is_expanded, on_expand, &on_jump) }
             <section class="sect">
                 <h3>
                     { page.lang.say(Phrase::WhyEffects) }
@@ -89,7 +97,11 @@ pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html 
 }
 
 fn code_button(page: &PageHandle, event: EventId) -> Option<Html> {
-    page.run.with_player(|player| player.decision_of(event).map(drop))?;
+    let has_decision = page.run.with_player(|player| player.decision_of(event).is_some());
+    if !has_decision {
+        return None;
+    }
+
     let onclick = page.on_single_click(move |page| {
         page.select_decision(event);
         page.dispatch(Change::Tab(super::code::PANEL.id));
@@ -113,17 +125,16 @@ pub fn jump_to_event(page: &PageHandle, target_event: EventId) {
 
 fn back_button(page: &PageHandle) -> Html {
     let Some((&last_jump, earlier_jumps)) = jumps(page).split_last() else { return Html::default() };
+    let label = Phrase::WhyReturn.with("at", tenths(last_jump.previous_time.as_micros())).text(page.lang);
+
     let earlier_jumps = earlier_jumps.to_vec();
     let onclick = page.callback(move |page, _: MouseEvent| {
         page.dispatch(Change::Jumps(earlier_jumps.clone()));
         page.run.go_to(last_jump.previous_time);
         page.select_event(last_jump.previous_event);
     });
-    html! {
-        <button type="button" class="line way-back" {onclick}>
-            { icon::BACK.view() }{ Phrase::WhyReturn.with("at", tenths(last_jump.previous_time.0)).text(page.lang) }
-        </button>
-    }
+
+    html! { <button type="button" class="line way-back" {onclick}>{ icon::BACK.view() }{ label }</button> }
 }
 
 /// Renders a button that sets a breakpoint on the monitor and the final branch of `event`.
@@ -132,19 +143,24 @@ pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'sta
     if page.run.is_second() {
         return Html::default();
     }
+
     let lang = page.lang;
     let breakpoint = page.run.with_player(|player| {
         let event = player.known_event(event?)?;
-        let (mon, branch) = (event.mon?, event.branch()?);
+        let mon = event.mon?;
+        let branch = event.branch()?;
         Some((mon, branch.id(), player.starting_rank(mon).0))
     });
     let title = breakpoint.map(|(mon, ..)| Phrase::WhyStopTitle.with("mon", page.full_name(mon)).text(lang));
+
     let onclick = page.callback(move |page, _: MouseEvent| {
-        let condition = breakpoint.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
-        if condition.is_some_and(|condition| page.add_breakpoint(&condition)) {
+        let Some((_, branch_id, rank)) = breakpoint else { return };
+        let was_added = page.add_breakpoint(&format!("branch {branch_id} mon {rank}"));
+        if was_added {
             page.dispatch(Change::ShowBreakpoints(true));
         }
     });
+
     html! {
         <button type="button" {class} {title} disabled={breakpoint.is_none()} {onclick}>
             { lang.say(Phrase::WhyStop) }
@@ -156,23 +172,29 @@ fn render_causes(
     page: &PageHandle,
     causes: &[Cause],
     is_expanded: bool,
-    (on_expand, on_jump): (Callback<MouseEvent>, &Callback<EventId>),
+    on_expand: Callback<MouseEvent>,
+    on_jump: &Callback<EventId>,
 ) -> Html {
     if causes.is_empty() {
         return Html::default();
     }
+
     let lang = page.lang;
     let count_label = match causes.len() {
         1 => lang.owned(Phrase::WhyCause),
         n => Phrase::WhyCauses.with("n", n as u64).text(lang),
     };
+
     // Collapse the middle, because the latest and the earliest causes are the most informative.
     let (leading_count, hidden_count) = if is_expanded || causes.len() <= MAX_COLLAPSED_CAUSES {
         (causes.len(), 0)
     } else {
-        (MAX_COLLAPSED_CAUSES - 1 - EARLIEST_CAUSE_COUNT, causes.len() + 1 - MAX_COLLAPSED_CAUSES)
+        // The button that expands the list takes one row.
+        let shown_count = MAX_COLLAPSED_CAUSES - 1;
+        (shown_count - EARLIEST_CAUSE_COUNT, causes.len() - shown_count)
     };
     let render_cause = |cause: &Cause| cause_line(page, cause, on_jump);
+
     html! {
         <section class="sect">
             <h3>{ lang.say(Phrase::WhyBecause) }<span>{ count_label }</span></h3>
@@ -190,11 +212,14 @@ fn render_causes(
 }
 
 fn cause_line(page: &PageHandle, cause: &Cause, on_jump: &Callback<EventId>) -> Html {
-    let (event, on_jump) = (cause.event, on_jump.clone());
     let class = classes!(cause.missing.then_some("miss"), cause.by_hand.then_some("root"));
+    let event = cause.event;
+    let on_jump = on_jump.clone();
+    let onclick = Callback::from(move |_: MouseEvent| on_jump.emit(event));
+
     html! {
         <li {class}>
-            <button type="button" onclick={Callback::from(move |_: MouseEvent| on_jump.emit(event))}>
+            <button type="button" {onclick}>
                 <span class="dim">{ &cause.at }</span>
                 if let Some(icon) = cause.icon {
                     { svg::glyph(icon, "13") }
@@ -208,7 +233,6 @@ fn cause_line(page: &PageHandle, cause: &Cause, on_jump: &Callback<EventId>) -> 
                     }
                 </span>
             </button>
-
         </li>
     }
 }

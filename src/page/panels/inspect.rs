@@ -30,10 +30,13 @@ pub(super) const MAX_LABELED_MONITORS: usize = 6;
 pub(super) fn inspected_monitor(page: &PageHandle) -> MonId {
     let event = explained_event(page);
     page.run.with_player(|player| {
-        let selected_mon = page.selected_monitor();
-        let event_mon = event.and_then(|event| player.known_event(event)?.mon);
-        let event_mon = event_mon.filter(|mon| player.world().process(*mon).up);
-        selected_mon.or(event_mon).unwrap_or_else(|| first(player))
+        if let Some(selected_mon) = page.selected_monitor() {
+            return selected_mon;
+        }
+        match event.and_then(|event| player.known_event(event)?.mon) {
+            Some(mon) if player.world().process(mon).up => mon,
+            _ => first(player),
+        }
     })
 }
 
@@ -52,28 +55,31 @@ fn InspectView() -> Html {
             run.with_player(|player| Before::of(player, (*latest_event)?, lang))
         })
     };
-    let view = page.run.with_player(|player| inspect(player, mon, previous_state.as_ref().as_ref(), lang));
+
+    let view = page.run.with_player(|player| inspect(player, mon, (*previous_state).as_ref(), lang));
+    let formats = [(false, lang.say(Phrase::InspectFields)), (true, lang.say(Phrase::InspectCeph))];
+
     let on_select_format = {
         let selected_command = selected_command.setter();
         Callback::from(move |shows_ceph_output: bool| {
             selected_command.set(shows_ceph_output.then_some(Command::MonStatus))
         })
     };
-    let formats = [(false, lang.say(Phrase::InspectFields)), (true, lang.say(Phrase::InspectCeph))];
     let on_select_monitor = page.callback(|page, index| page.dispatch(Change::Select(Some(MonId(index as u8)))));
-    let (select_label, monitor_names) = (lang.say(Phrase::InspectMonitor), page.full_names());
+
     html! {
         <div class="panel inspect">
             <div class="who">
                 { monitor_icon(&view) }
                 <div>
-                    { select("name", select_label, monitor_names, mon.index(), on_select_monitor) }
+                    { select("name", lang.say(Phrase::InspectMonitor), page.full_names(), mon.index(),
+                        on_select_monitor) }
                     <p>{ svg::line(&view.about) }</p>
                 </div>
             </div>
             { toggle_group(&formats, selected_command.is_some(), &on_select_format) }
             if selected_command.is_some() {
-                { ceph_output(page, (mon, &view), &selected_command) }
+                { ceph_output(page, mon, &view, &selected_command) }
             } else {
                 { fields_view(page, &view) }
             }
@@ -107,6 +113,7 @@ fn fields_view(page: &PageHandle, view: &Inspect) -> Html {
         None => (Html::default(), Html::default()),
     };
     let is_up = view.state != StateName::Down;
+
     html! {
         <>
             { belief_table(page, view, lang) }
@@ -136,8 +143,9 @@ fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     if view.beliefs.is_empty() {
         return html! { <p class="say">{ Phrase::InspectDown.with("mon", view.name.as_str()).text(lang) }</p> };
     }
+
     let belief_heading = Phrase::InspectBelieves.with("mon", &view.name).text(lang);
-    let truth_heading = Phrase::InspectTruth.with("at", thousandths(page.run.now().0)).text(lang);
+    let truth_heading = Phrase::InspectTruth.with("at", thousandths(page.run.now().as_micros())).text(lang);
     let render_row = |belief: &Belief| {
         html! {
             <tr>
@@ -147,6 +155,7 @@ fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
             </tr>
         }
     };
+
     html! {
         <table class="beliefs">
             <thead>
@@ -174,6 +183,7 @@ fn field_list(fields: &[Known], title: Phrase, note: Phrase, lang: Lang) -> Html
             </div>
         }
     };
+
     let rows = html! { <dl class="known">{ for fields.iter().map(render_row) }</dl> };
     section(lang, title, lang.say(note), rows)
 }
@@ -199,6 +209,7 @@ fn timer_list(timers: &[Countdown], lang: Lang) -> Html {
             </div>
         }
     };
+
     let rows = html! { <dl class="known">{ for timers.iter().map(render_row) }</dl> };
     let note = lang.say(Phrase::InspectTimersNote);
     section(lang, Phrase::InspectTimers, note, rows)
@@ -210,16 +221,17 @@ fn message_list(page: &PageHandle, view: &Inspect) -> Html {
         let placeholder = html! { <p class="dim">{ lang.say(Phrase::InspectQuiet) }</p> };
         return section(lang, Phrase::InspectWire, "", placeholder);
     }
+
     let render_row = |message: &Coming| {
         html! {
             <li>
                 { svg::glyph(message.icon, "14") }
                 <span>{ &message.words }</span>
-
                 <span class="due">{ &message.due }</span>
             </li>
         }
     };
+
     let hidden_count = view.wire.len().saturating_sub(MAX_LISTED_MESSAGES);
     let rows = html! {
         <ul class="coming">

@@ -1,6 +1,9 @@
 //! The Log panel, with one line per event. The list is virtualized: only the visible rows are rendered.
 
+use std::ops::Range;
+
 use monscope_core::mon::MonId;
+use monscope_core::player::Player;
 use monscope_core::sim::EventId;
 use monscope_core::view::log::{Filter, Kinds, Log, LogLine, LogRow, line};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -24,6 +27,9 @@ fn row_height() -> usize {
 
 /// The number of extra rows rendered above and below the viewport.
 const OVERSCAN_ROWS: usize = 8;
+
+/// The sum of the list's top and bottom padding. Must match the style sheet.
+const LIST_PADDING_PX: i32 = 8;
 
 /// The log's rows, and the run's counters `(loads, forks)` when they were built. A change in either invalidates the
 /// rows.
@@ -54,54 +60,50 @@ struct Viewport {
     row_count: usize,
 }
 
+impl Viewport {
+    /// Returns the visible rows of a list of `total_rows`, and the overscan around them.
+    fn rendered_rows(self, total_rows: usize) -> Range<usize> {
+        let last_start = total_rows.saturating_sub(self.row_count);
+        let start = self.first_row.saturating_sub(OVERSCAN_ROWS).min(last_start);
+        let end = (start + self.row_count + 2 * OVERSCAN_ROWS).min(total_rows);
+        start..end
+    }
+}
+
 #[component]
 fn LogView() -> Html {
     let page = &use_page();
     let (last_logged, _) = use_run(&page.run, |run| (run.revision().last_logged_event, run.revision().history));
-    let lang = page.lang;
-    let (follow_state, filter) = (use_state(|| true), use_state(Filter::default));
+    let follow_state = use_state(|| true);
+    let filter = use_state(Filter::default);
     let keyboard_cursor = use_state(|| None::<usize>);
     let viewport = use_state(|| Viewport { first_row: 0, row_count: 40 });
     let list = use_node_ref();
     let cache = use_mut_ref(LogCache::default);
     let mut cache = cache.borrow_mut();
     cache.update(&page.run, &filter);
-    let row_count = cache.log.rows().len();
+    let rows = cache.log.rows();
+    let row_count = rows.len();
     let past_row_count = cache.log.rows_upto(last_logged);
-    // Track the list's height, which changes when the style sheet loads late or the window is resized.
-    let height = use_state(|| 0);
-    let set_height = height.setter();
-    use_element(&list, (), move |list: Element| {
-        let observed_list = list.clone();
-        SizeObserver::new(&list, move || set_height.set(observed_list.client_height()))
-    });
-    let (is_following, viewport_handle) = (*follow_state, viewport.clone());
-    let deps = (past_row_count, row_count, is_following, *height);
-    use_element(&list, deps, move |list: Element| {
-        if is_following {
-            let bottom = (past_row_count * row_height()) as i32 + 8;
-            list.set_scroll_top((bottom - list.client_height()).max(0));
-        }
-        update_viewport(&list, &viewport_handle);
-    });
-    let onscroll = {
-        let (list, viewport) = (list.clone(), viewport.clone());
-        Callback::from(move |_: Event| {
-            if let Some(list) = list.cast::<Element>() {
-                update_viewport(&list, &viewport);
-            }
-        })
+    use_scroll_position(&list, &viewport, past_row_count, row_count, *follow_state);
+
+    let lang = page.lang;
+    let follow_options = [(true, lang.say(Phrase::LogFollow)), (false, lang.say(Phrase::LogHold))];
+    let cursor = keyboard_cursor.unwrap_or_else(|| default_cursor(rows, page.selected_event, past_row_count));
+    let has_chosen_row = page.selected_event.is_some() || keyboard_cursor.is_some();
+    let cursor_event = match rows.get(cursor) {
+        Some(row @ LogRow::Event(_)) if has_chosen_row => row.event(),
+        _ => None,
     };
-    // Stop following new events when the user scrolls up.
-    let on_user_scroll = {
-        let (follow_state, list) = (follow_state.setter(), list.clone());
-        Callback::from(move |is_upward: bool| {
-            let list = list.cast::<Element>().filter(|_| is_upward);
-            if list.is_some_and(|list| list.scroll_height() > list.client_height()) {
-                follow_state.set(false);
-            }
-        })
-    };
+    let rendered = viewport.rendered_rows(row_count);
+    let row_view = RowView { page, cursor, past_row_count, last_logged };
+    let visible_rows = page.run.with_player(|player| {
+        let indexed_rows = rendered.clone().zip(&rows[rendered.clone()]);
+        indexed_rows.map(|(index, row)| row_view.render(player, index, row)).collect::<Html>()
+    });
+
+    let onscroll = on_scroll(&list, &viewport);
+    let on_user_scroll = stop_following_on_scroll(&list, follow_state.setter());
     let on_select = {
         let follow_state = follow_state.setter();
         page.callback(move |page, event: EventId| {
@@ -109,56 +111,11 @@ fn LogView() -> Html {
             select_event(page, event);
         })
     };
-    let rows = cache.log.rows();
-    let cursor = keyboard_cursor.unwrap_or_else(|| {
-        let selected_row = page.selected_event.map(|event| LogRow::Event(event.get() - 1));
-        let index = selected_row.and_then(|event| rows.iter().position(|row| *row == event));
-        index.unwrap_or(past_row_count.saturating_sub(1))
-    });
-    let cursor_event = match rows.get(cursor) {
-        Some(row @ LogRow::Event(_)) if page.selected_event.is_some() || keyboard_cursor.is_some() => row.event(),
-        _ => None,
-    };
-    let start_row = viewport.first_row.saturating_sub(OVERSCAN_ROWS);
-    let start_row = start_row.min(row_count.saturating_sub(viewport.row_count));
-    let end_row = (start_row + viewport.row_count + 2 * OVERSCAN_ROWS).min(row_count);
-    let visible_rows = page.run.with_player(|player| {
-        // Keying rows by index lets yew reuse those that stay visible.
-        let render_row = |(index, row): (usize, &LogRow)| {
-            let cursor_class = (index == cursor).then_some("at");
-            let event = row.event();
-            match row {
-                LogRow::Quiet(span) => {
-                    let future_class = (index >= past_row_count).then_some("later");
-                    html! {
-                        <li key={index} class={classes!("quiet", future_class)} aria-hidden="true">
-                            <span>{ lang.span_left(*span) }</span>
-                        </li>
-                    }
-                }
-                LogRow::Earlier(_) => html! {
-                    <li key={index} class={classes!("quiet", cursor_class)} role="option" id={row_id(index)}
-                        data-event={event.map(|event| event.get().to_string())}>
-                        <span>{ lang.say(Phrase::LogEarlier) }</span>
-                    </li>
-                },
-                LogRow::Event(_) => {
-                    let Some(event) = event.and_then(|event| player.known_event(event)) else {
-                        return Html::default();
-                    };
-                    let future_class = (event.id.get() > last_logged).then_some("later");
-                    let is_selected = page.selected_event == Some(event.id);
-                    log_row(index, &line(player, event, lang), is_selected, classes!(future_class, cursor_class))
-                }
-            }
-        };
-        (start_row..end_row).zip(&rows[start_row..end_row]).map(render_row).collect::<Html>()
-    });
-    let follow_options = [(true, lang.say(Phrase::LogFollow)), (false, lang.say(Phrase::LogHold))];
     let set_follow = {
         let follow_state = follow_state.setter();
-        Callback::from(move |value| follow_state.set(value))
+        Callback::from(move |is_following| follow_state.set(is_following))
     };
+
     html! {
         <div class="log">
             <div class="logtools">
@@ -172,15 +129,92 @@ fn LogView() -> Html {
                 onwheel={on_user_scroll.reform(|event: WheelEvent| event.delta_y() < 0.0)}
                 ontouchmove={on_user_scroll.reform(|_: TouchEvent| true)}
                 tabindex="0" role="listbox" aria-label={lang.say(Phrase::LogTitle)}
-                aria-activedescendant={(start_row..end_row).contains(&cursor).then(|| row_id(cursor))}>
+                aria-activedescendant={rendered.contains(&cursor).then(|| row_id(cursor))}>
                 if row_count == 0 {
                     <p class="dim">{ lang.say(empty_message(&cache.log)) }</p>
                 }
-                { spacer("above", start_row) }
+                { spacer("above", rendered.start) }
                 <ol role="presentation">{ visible_rows }</ol>
                 { spacer("extent", row_count) }
             </div>
         </div>
+    }
+}
+
+/// Updates `viewport` when the rows or the list's height change. If `is_following`, first scrolls the latest past row
+/// to the bottom of the list.
+#[hook]
+fn use_scroll_position(
+    list: &NodeRef,
+    viewport: &UseStateHandle<Viewport>,
+    past_row_count: usize,
+    row_count: usize,
+    is_following: bool,
+) {
+    // Track the list's height, which changes when the style sheet loads late or the window is resized.
+    let height = use_state(|| 0);
+    let set_height = height.setter();
+    use_element(list, (), move |list: Element| {
+        let observed_list = list.clone();
+        SizeObserver::new(&list, move || set_height.set(observed_list.client_height()))
+    });
+
+    let viewport = viewport.clone();
+    use_element(list, (past_row_count, row_count, is_following, *height), move |list: Element| {
+        if is_following {
+            let bottom = (past_row_count * row_height()) as i32 + LIST_PADDING_PX;
+            list.set_scroll_top((bottom - list.client_height()).max(0));
+        }
+        update_viewport(&list, &viewport);
+    });
+}
+
+/// Returns the cursor's row until a key moves it: that of the selected event, or else the latest past row.
+fn default_cursor(rows: &[LogRow], selected_event: Option<EventId>, past_row_count: usize) -> usize {
+    // Event ids start at 1, but a row holds a zero-based index.
+    let selected_row = selected_event.map(|event| LogRow::Event(event.get() - 1));
+    let selected_index = selected_row.and_then(|selected_row| rows.iter().position(|row| *row == selected_row));
+    selected_index.unwrap_or(past_row_count.saturating_sub(1))
+}
+
+/// The state that determines how a row looks.
+struct RowView<'a> {
+    page: &'a PageHandle,
+    cursor: usize,
+    past_row_count: usize,
+    /// The id of the latest event that is shown as having happened. It can lag behind playback.
+    last_logged: u32,
+}
+
+impl RowView<'_> {
+    /// Renders a row. Keying rows by index lets yew reuse those that stay visible.
+    fn render(&self, player: &Player, index: usize, row: &LogRow) -> Html {
+        let lang = self.page.lang;
+        let cursor_class = (index == self.cursor).then_some("at");
+        match row {
+            LogRow::Quiet(span) => {
+                let future_class = (index >= self.past_row_count).then_some("later");
+                html! {
+                    <li key={index} class={classes!("quiet", future_class)} aria-hidden="true">
+                        <span>{ lang.span_left(*span) }</span>
+                    </li>
+                }
+            }
+            LogRow::Earlier(_) => html! {
+                <li key={index} class={classes!("quiet", cursor_class)} role="option" id={row_id(index)}
+                    data-event={row.event().map(|event| event.get().to_string())}>
+                    <span>{ lang.say(Phrase::LogEarlier) }</span>
+                </li>
+            },
+            LogRow::Event(_) => {
+                let Some(event) = row.event().and_then(|event| player.known_event(event)) else {
+                    return Html::default();
+                };
+                let future_class = (event.id.get() > self.last_logged).then_some("later");
+                let is_selected = self.page.selected_event == Some(event.id);
+                log_row(index, &line(player, event, lang), is_selected, classes!(future_class, cursor_class))
+            }
+        }
     }
 }
 
@@ -195,14 +229,36 @@ fn row_id(index: usize) -> String {
 
 /// Formats the line count as `127 lines`, or as `33 of 127` when filtered.
 fn count_text(log: &Log, lang: Lang) -> String {
-    let (count, total) = (log.lines(), log.all());
-    if count == total {
-        return match count {
-            1 => lang.owned(Phrase::LogLine),
-            count => Phrase::LogLines.with("n", u64::from(count)).text(lang),
-        };
+    let count = log.lines();
+    let total = log.all();
+    if count != total {
+        return Phrase::LogSome.with("n", u64::from(count)).with("all", u64::from(total)).text(lang);
     }
-    Phrase::LogSome.with("n", u64::from(count)).with("all", u64::from(total)).text(lang)
+    match count {
+        1 => lang.owned(Phrase::LogLine),
+        count => Phrase::LogLines.with("n", u64::from(count)).text(lang),
+    }
+}
+
+fn on_scroll(list: &NodeRef, viewport: &UseStateHandle<Viewport>) -> Callback<Event> {
+    let list = list.clone();
+    let viewport = viewport.clone();
+    Callback::from(move |_| {
+        if let Some(list) = list.cast::<Element>() {
+            update_viewport(&list, &viewport);
+        }
+    })
+}
+
+/// Returns a handler that stops following new events when the user scrolls up.
+fn stop_following_on_scroll(list: &NodeRef, follow_state: UseStateSetter<bool>) -> Callback<bool> {
+    let list = list.clone();
+    Callback::from(move |is_upward: bool| {
+        let Some(list) = list.cast::<Element>() else { return };
+        if is_upward && list.scroll_height() > list.client_height() {
+            follow_state.set(false);
+        }
+    })
 }
 
 /// Returns a handler that selects the event of the clicked line.
@@ -226,45 +282,58 @@ fn on_key(
     list: &NodeRef,
     on_select: &Callback<EventId>,
 ) -> Callback<KeyboardEvent> {
-    let move_by = |from: usize, offset: isize| {
-        let last_index = rows.len().saturating_sub(1);
-        let mut target_row = from.saturating_add_signed(offset).min(last_index);
-        while let Some(LogRow::Quiet(_)) = rows.get(target_row) {
-            target_row = target_row.saturating_add_signed(offset.signum()).min(last_index);
-        }
-        target_row
+    let rows_per_page = match list.cast::<Element>() {
+        Some(list) => list.client_height() as isize / row_height() as isize - 1,
+        None => 10,
     };
-    let rows_per_page =
-        list.cast::<Element>().map_or(10, |list| list.client_height() as isize / row_height() as isize - 1);
     let target_by_key = [
-        ("ArrowUp", move_by(cursor, -1)),
-        ("ArrowDown", move_by(cursor, 1)),
-        ("PageUp", move_by(cursor, -rows_per_page)),
-        ("PageDown", move_by(cursor, rows_per_page)),
-        ("Home", move_by(0, 0)),
-        ("End", move_by(rows.len(), 0)),
+        ("ArrowUp", move_cursor(rows, cursor, -1)),
+        ("ArrowDown", move_cursor(rows, cursor, 1)),
+        ("PageUp", move_cursor(rows, cursor, -rows_per_page)),
+        ("PageDown", move_cursor(rows, cursor, rows_per_page)),
+        ("Home", move_cursor(rows, 0, 0)),
+        ("End", move_cursor(rows, rows.len(), 0)),
     ];
-    let event = rows.get(cursor).and_then(LogRow::event);
-    let (keyboard_cursor, list, on_select) = (keyboard_cursor.clone(), list.clone(), on_select.clone());
+    let cursor_event = rows.get(cursor).and_then(LogRow::event);
+
+    let keyboard_cursor = keyboard_cursor.clone();
+    let list = list.clone();
+    let on_select = on_select.clone();
     Callback::from(move |key_event: KeyboardEvent| {
         let key_name = key_event.key();
-        if let Some((_, target_row)) = target_by_key.iter().find(|(name, _)| *name == key_name) {
-            keyboard_cursor.set(Some(*target_row));
-            if let Some(list) = list.cast::<Element>() {
-                let (top, height) = ((target_row * row_height()) as i32, list.client_height());
-                if top < list.scroll_top() {
-                    list.set_scroll_top(top);
-                } else if top + 2 * row_height() as i32 > list.scroll_top() + height {
-                    list.set_scroll_top(top + 2 * row_height() as i32 - height);
-                }
-            }
-        } else if let ("Enter" | " ", Some(event)) = (key_name.as_str(), event) {
+        if let Some(&(_, target_row)) = target_by_key.iter().find(|(name, _)| *name == key_name) {
+            keyboard_cursor.set(Some(target_row));
+            reveal_row(&list, target_row);
+            key_event.prevent_default();
+        } else if let ("Enter" | " ", Some(event)) = (key_name.as_str(), cursor_event) {
             on_select.emit(event);
-        } else {
-            return;
+            key_event.prevent_default();
         }
-        key_event.prevent_default();
     })
+}
+
+/// Returns the row that is `offset` rows away from `from`. If that is a gap, continues in the same direction.
+fn move_cursor(rows: &[LogRow], from: usize, offset: isize) -> usize {
+    let last_index = rows.len().saturating_sub(1);
+    let mut target_row = from.saturating_add_signed(offset).min(last_index);
+    while let Some(LogRow::Quiet(_)) = rows.get(target_row) {
+        target_row = target_row.saturating_add_signed(offset.signum()).min(last_index);
+    }
+    target_row
+}
+
+/// Scrolls just enough to show the row at `index` and the one below it.
+fn reveal_row(list: &NodeRef, index: usize) {
+    let Some(list) = list.cast::<Element>() else { return };
+    let top = (index * row_height()) as i32;
+    let bottom = top + 2 * row_height() as i32;
+    let list_height = list.client_height();
+
+    if top < list.scroll_top() {
+        list.set_scroll_top(top);
+    } else if bottom > list.scroll_top() + list_height {
+        list.set_scroll_top(bottom - list_height);
+    }
 }
 
 /// Updates `viewport` if the list was resized or has scrolled far enough to need new rows.
@@ -285,40 +354,34 @@ fn spacer(class: &'static str, row_count: usize) -> Html {
 /// Renders the filters for event kind, monitor and branch.
 fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
     let lang = page.lang;
-    let filter_callback = |change: fn(&mut Filter, usize)| {
-        let filter = filter.clone();
-        Callback::from(move |index| {
-            let mut new_filter = (*filter).clone();
-            change(&mut new_filter, index);
-            filter.set(new_filter);
-        })
-    };
+    let kind_labels = Kinds::ALL.map(|kinds| lang.say(kinds.phrase()).to_owned());
+    let kind_index = Kinds::ALL.iter().position(|kinds| *kinds == filter.kinds);
+    let on_kind = on_filter_select(filter, |filter, index| {
+        filter.kinds = Kinds::ALL.get(index).copied().unwrap_or_default();
+    });
+
+    let mut monitors = page.full_names();
+    monitors.insert(0, lang.owned(Phrase::LogAllMonitors));
+    let monitor_index = filter.mon.map_or(0, |mon| mon.index() + 1);
+    let on_monitor = on_filter_select(filter, |filter, index| {
+        filter.mon = index.checked_sub(1).map(|mon| MonId(mon as u8));
+    });
+
+    let branch_label = lang.say(Phrase::LogBranch);
     let on_branch_input = {
         let filter = filter.clone();
         Callback::from(move |event: InputEvent| {
             if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
                 let branch = input.value().trim().to_owned();
-                let (kinds, mon) = (filter.kinds, filter.mon);
-                filter.set(Filter { kinds, mon, branch });
+                filter.set(Filter { kinds: filter.kinds, mon: filter.mon, branch });
             }
         })
     };
+
     let chip_classes = |is_active: bool| classes!("chip", is_active.then_some("act"));
     let dropdown = |name: Phrase, options: Vec<String>, selected_index: usize, on_select| {
         select(chip_classes(selected_index > 0), lang.say(name), options, selected_index, on_select)
     };
-    let kind_labels = Kinds::ALL.map(|kinds| lang.say(kinds.phrase()).to_owned());
-    let kind_index = Kinds::ALL.iter().position(|kinds| *kinds == filter.kinds);
-    let on_kind = filter_callback(|filter, index| {
-        filter.kinds = Kinds::ALL.get(index).copied().unwrap_or_default();
-    });
-    let mut monitors = page.full_names();
-    monitors.insert(0, lang.owned(Phrase::LogAllMonitors));
-    let monitor_index = filter.mon.map_or(0, |mon| mon.index() + 1);
-    let on_monitor = filter_callback(|filter, index| {
-        filter.mon = index.checked_sub(1).map(|mon| MonId(mon as u8));
-    });
-    let branch_label = lang.say(Phrase::LogBranch);
     html! {
         <div class="filters">
             { dropdown(Phrase::LogKinds, kind_labels.to_vec(), kind_index.unwrap_or(0), on_kind) }
@@ -330,9 +393,21 @@ fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
     }
 }
 
+/// Returns a dropdown's handler, which calls `change` with the filter and the index of the chosen option.
+fn on_filter_select(filter: &UseStateHandle<Filter>, change: fn(&mut Filter, usize)) -> Callback<usize> {
+    let filter = filter.clone();
+    Callback::from(move |index| {
+        let mut new_filter = (*filter).clone();
+        change(&mut new_filter, index);
+        filter.set(new_filter);
+    })
+}
+
 fn log_row(index: usize, line: &LogLine, is_selected: bool, extra_classes: Classes) -> Html {
     let dot_class = line.mon.as_ref().and_then(|(_, state)| state.map(svg::state_class));
-    let (user_class, selected_class) = (line.by_hand.then_some("user"), is_selected.then_some("sel"));
+    let user_class = line.by_hand.then_some("user");
+    let selected_class = is_selected.then_some("sel");
+
     html! {
         <li key={index} class={classes!(user_class, selected_class, extra_classes)} role="option" id={row_id(index)}
             aria-selected={is_selected.to_string()} data-event={line.event.get().to_string()}>
@@ -347,7 +422,6 @@ fn log_row(index: usize, line: &LogLine, is_selected: bool, extra_classes: Class
                 <i></i>
             }
             <span class="said">{ svg::line(&line.words) }</span>
-
         </li>
     }
 }

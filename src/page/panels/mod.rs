@@ -43,10 +43,18 @@ pub fn url_panel_for_id(id: &str) -> Option<Panel> {
 
 /// Returns the panels that the page currently offers.
 pub fn available_panels(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
-    let panels = PANELS.into_iter().filter(|panel| panel.id != editor::PANEL.id || !page.run.story().is_shown());
+    PANELS.into_iter().filter(|panel| is_available(page, panel))
+}
+
+fn is_available(page: &PageHandle, panel: &PanelEntry) -> bool {
+    if panel.id == editor::PANEL.id && page.run.story().is_shown() {
+        return false;
+    }
+    let Some(part) = url_panel_for_id(panel.id) else { return false };
+
     // Why links to the code, even where `show` does not list it.
-    let is_linked = |part| part == Panel::Code && page.tab == code::PANEL.id && page.parts.has(Panel::Why);
-    panels.filter(move |panel| url_panel_for_id(panel.id).is_some_and(|part| page.parts.has(part) || is_linked(part)))
+    let is_linked = part == Panel::Code && page.tab == code::PANEL.id && page.parts.has(Panel::Why);
+    page.parts.has(part) || is_linked
 }
 
 #[derive(PartialEq, Properties)]
@@ -59,13 +67,18 @@ pub struct PanelsProps {
 pub fn Panels(&PanelsProps { in_story }: &PanelsProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
+
     let panels: Vec<&PanelEntry> = available_panels(page).collect();
     let Some(open_panel) = panels.iter().find(|panel| panel.id == page.tab).or(panels.first()) else {
         return Html::default();
     };
     let is_collapsible = in_story && (page.run.story().is_followed() || page.run.story().is_task_open());
     let is_closed = is_collapsible && !is_expanded(page);
-    let render_tab = |&&PanelEntry { id, title, shortcut_key, .. }: &&PanelEntry| {
+    let has_collapse_button =
+        is_collapsible && !is_closed && (page.parts.has(Panel::Why) || page.tab == code::PANEL.id);
+
+    let render_tab = |panel: &PanelEntry| {
+        let PanelEntry { id, title, shortcut_key, .. } = *panel;
         let is_selected = id == open_panel.id;
         html! {
             <button type="button" role="tab" id={["tab-", id].concat()} aria-controls={["panel-", id].concat()}
@@ -75,14 +88,15 @@ pub fn Panels(&PanelsProps { in_story }: &PanelsProps) -> Html {
                 { page.lang.say(title) }</button>
         }
     };
+
     html! {
         <aside>
             <div class={classes!("tabs", is_closed.then_some("closed"))} part="tabs">
                 <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)}
                     onkeydown={Callback::from(on_tab_list_key)}>
-                    { for panels.iter().map(render_tab) }
+                    { for panels.iter().copied().map(render_tab) }
                 </div>
-                if is_collapsible && !is_closed && (page.parts.has(Panel::Why) || page.tab == code::PANEL.id) {
+                if has_collapse_button {
                     <span class="fold">
                         { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse),
                             page.on_click(Change::CollapseWhy)) }
@@ -125,6 +139,7 @@ pub fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
         let text = Phrase::CompareInspectedIs.with("run", page.run_label().unwrap_or_default()).text(page.lang);
         return html! { <p class="inspected-run">{ text }</p> };
     }
+
     let render_button = |target: PageHandle| {
         let is_selected = target.run == page.run;
         html! {

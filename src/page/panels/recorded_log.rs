@@ -15,34 +15,42 @@ const MAX_ROWS: usize = 160;
 #[component]
 pub fn RecordedLog() -> Html {
     let page = &use_page();
-    let (lang, list) = (page.lang, use_node_ref());
+    let lang = page.lang;
+    let list = use_node_ref();
     // Rerender as often as the timeline does, so that the highlighted row keeps up with the playhead.
     use_run_at(UpdateRate::Countdown, &page.run, |run| {
         (run.revision().sources, run.with_source(|source| source.version()))
     });
     let (rows, past_row_count) = page.run.with_source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
     let current_index = past_row_count.checked_sub(1);
-    {
+    let current_at_ms = current_index.map(|index| rows[index].at_ms);
+    use_effect_with((current_index, current_at_ms, page.selected), {
         let list = list.clone();
-        use_effect_with((current_index, current_index.map(|index| rows[index].at_ms), page.selected), move |_| {
-            reveal_current_row(&list)
-        });
-    }
+        move |_| reveal_current_row(&list)
+    });
+
+    let scene = page.run.scene();
+    // A stable key keeps the focus and open details on their row while the list moves. It consists of the event's time
+    // and its position among the events of that millisecond.
+    let mut previous_at_ms = None;
+    let mut position = 0;
+    let render_row = |(index, event): (usize, &Told)| {
+        position = if previous_at_ms == Some(event.at_ms) { position + 1 } else { 0 };
+        previous_at_ms = Some(event.at_ms);
+        event_row(page, event, format!("{}-{position}", event.at_ms), current_index == Some(index))
+    };
+
     let clear_filter = {
         let list = list.clone();
         page.callback(move |page, _: MouseEvent| {
             // Move the focus to the list, because the clicked button is about to be removed.
-            let _ = list.cast::<HtmlElement>().map(|list| list.focus());
+            if let Some(list) = list.cast::<HtmlElement>() {
+                let _ = list.focus();
+            }
             page.dispatch(Change::Select(None));
         })
     };
-    let scene = page.run.scene();
-    let mut last_key = (u64::MAX, 0);
-    let render_row = |(index, event): (usize, &Told)| {
-        // A stable key keeps the focus and open details on their row while the list moves.
-        last_key = (event.at_ms, if last_key.0 == event.at_ms { last_key.1 + 1 } else { 0 });
-        event_row(page, event, format!("{}-{}", last_key.0, last_key.1), current_index == Some(index))
-    };
+
     html! {
         <div class="recorded-log">
             if let Some(mon) = page.selected.and_then(|id| scene.mon(id)) {
@@ -65,8 +73,13 @@ pub fn RecordedLog() -> Html {
 fn reveal_current_row(list: &NodeRef) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     let Some(row) = list.query_selector("[aria-current]").ok().flatten() else { return };
-    let (list_bounds, row_bounds) = (list.get_bounding_client_rect(), row.get_bounding_client_rect());
-    let offset = (row_bounds.bottom() - list_bounds.bottom()).max(0.0).min(row_bounds.top() - list_bounds.top());
+    let list_bounds = list.get_bounding_client_rect();
+    let row_bounds = row.get_bounding_client_rect();
+
+    let overflow_below = (row_bounds.bottom() - list_bounds.bottom()).max(0.0);
+    // This is negative if the row starts above the visible part of the list, which then scrolls up.
+    let space_above = row_bounds.top() - list_bounds.top();
+    let offset = overflow_below.min(space_above);
     list.set_scroll_top(list.scroll_top() + offset as i32);
 }
 
@@ -81,6 +94,7 @@ fn event_row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> 
         html! { <p><span>{ format!("{file}:{number}") }</span>{ " " }<code>{ text.clone() }</code></p> }
     };
     let count_phrase = if event.lines.len() == 1 { Phrase::RecordedLine } else { Phrase::RecordedLines };
+
     html! {
         <li {key} aria-current={is_current.then_some("time")}>
             { provenance_mark(event.known, Some(lang.say(event.known.phrase()))) }

@@ -6,7 +6,7 @@ use monscope_core::mon::branches::{BRANCHES, Procedure};
 use monscope_core::scenario::parse;
 use monscope_core::view::manual::{Section, Topic};
 use monscope_core::view::why::ids_of;
-use monscope_core::view::wording::Phrase;
+use monscope_core::view::wording::{Lang, Phrase};
 use yew::prelude::*;
 
 use crate::page::code::Listing;
@@ -21,35 +21,24 @@ pub struct ReferenceProps {
 #[component]
 pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
     let page = &use_page();
-    let (current_branch, lang) = (props.branch, page.lang);
-    let section = use_loaded(("election", lang), load_chapter)
-        .map(|sections| sections?.into_iter().nth(Topic::of(current_branch.procedure()) as usize));
-    let mut procedures = vec![current_branch.procedure()];
-    for branch in BRANCHES {
-        if !procedures.contains(&branch.procedure()) {
-            procedures.push(branch.procedure());
-        }
-    }
-    let branch_entry = |branch: Branch, class: Option<&'static str>| {
-        html! { <div {class}><dt>{ branch.id() }</dt><dd>{ lang.branch(branch).sentence }</dd></div> }
-    };
-    let procedure_section = |procedure: &Procedure| {
-        html! {
-            <section>
-                <h4>{ procedure.name() }<code>{ procedure.ceph_function() }</code></h4>
-                <dl>{ for ids_of(*procedure).into_iter().map(|branch| branch_entry(branch, None)) }</dl>
-            </section>
-        }
-    };
+    let lang = page.lang;
+    let current_branch = props.branch;
+    let chapter = use_loaded(("election", lang), load_chapter);
+
+    // The chapter has one section for each topic, in the same order.
+    let section_index = Topic::of(current_branch.procedure()) as usize;
+    let section = chapter.map(|sections| sections?.into_iter().nth(section_index));
     let explanation = match &section {
         Some(Some(section)) => section_view(page, section),
         Some(None) => html! { <p role="alert">{ lang.say(Phrase::ManualUnavailable) }</p> },
         None => html! { <p role="status">{ lang.say(Phrase::ManualLoading) }</p> },
     };
     let has_rule_off = page.run.with_player(|player| !player.scenario().rules_off.is_empty());
+    let procedures = procedures_starting_with(current_branch.procedure());
+
     let children = html! {
         <div class="reference" tabindex="0">
-            <dl>{ branch_entry(current_branch, Some("here")) }</dl>
+            <dl>{ branch_entry(current_branch, Some("here"), lang) }</dl>
             { listing_view(page, current_branch) }
             if has_rule_off {
                 <p>{ lang.say(Phrase::ReferenceDescribesCeph) }</p>
@@ -57,10 +46,34 @@ pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
             <div class="manual">{ explanation }</div>
             <h3>{ lang.say(Phrase::ReferenceTitle) }</h3>
             <p>{ lang.say(Phrase::ReferenceHint) }</p>
-            { for procedures.iter().map(procedure_section) }
+            { for procedures.iter().map(|procedure| procedure_section(*procedure, lang)) }
         </div>
     };
     html! { <Modal title={lang.say(Phrase::ManualTitle)} is_sticky=false>{ children }</Modal> }
+}
+
+/// Lists every procedure once, with `first` at the front.
+fn procedures_starting_with(first: Procedure) -> Vec<Procedure> {
+    let mut procedures = vec![first];
+    for branch in BRANCHES {
+        if !procedures.contains(&branch.procedure()) {
+            procedures.push(branch.procedure());
+        }
+    }
+    procedures
+}
+
+fn procedure_section(procedure: Procedure, lang: Lang) -> Html {
+    html! {
+        <section>
+            <h4>{ procedure.name() }<code>{ procedure.ceph_function() }</code></h4>
+            <dl>{ for ids_of(procedure).into_iter().map(|branch| branch_entry(branch, None, lang)) }</dl>
+        </section>
+    }
+}
+
+fn branch_entry(branch: Branch, class: Option<&'static str>, lang: Lang) -> Html {
+    html! { <div {class}><dt>{ branch.id() }</dt><dd>{ lang.branch(branch).sentence }</dd></div> }
 }
 
 /// Shows the function that contains `branch`, with the branch's lines highlighted.
@@ -69,7 +82,10 @@ fn listing_view(page: &PageHandle, branch: Branch) -> Option<Html> {
     let (edition, rules_off) = page.run.with_player(|player| (player.scenario().edition, player.scenario().rules_off));
     let name = listings.functions(edition).find(|function| function.branches().any(|other| other == branch))?.name();
     let mut function = listings.function(edition, rules_off, name)?;
-    function.lines.iter_mut().for_each(|line| line.is_deciding = line.branches.contains(&branch));
+    for line in &mut function.lines {
+        line.is_deciding = line.branches.contains(&branch);
+    }
+
     Some(html! {
         <>
             <p class="call-stack">
@@ -87,6 +103,7 @@ fn section_view(page: &PageHandle, section: &Section) -> Html {
         page.dispatch(Change::CloseDialog);
         page.open_paused(scenario);
     });
+
     html! {
         <>
             <h3>{ with_code(&section.title) }</h3>

@@ -8,7 +8,8 @@ use super::event_details::jump_to_event;
 use super::why;
 use crate::page::state::{CODE_TAB, Change, PageHandle};
 
-/// Renders a button for each row, which leads to the row's event.
+/// Renders a button for each row, which leads to the row's event. In a menu, the button also opens a panel that
+/// explains the event.
 pub fn vote_buttons(page: &PageHandle, rows: &[VoteRow], is_in_menu: bool) -> Html {
     let button = |row: &VoteRow| {
         let event = row.event;
@@ -16,9 +17,11 @@ pub fn vote_buttons(page: &PageHandle, rows: &[VoteRow], is_in_menu: bool) -> Ht
             page.dispatch(Change::CloseMenu);
             jump_to_event(page, event);
             if is_in_menu && page.tab != CODE_TAB {
-                page.dispatch(Change::Tab(if page.parts.has(Panel::Why) { why::PANEL.id } else { CODE_TAB }));
+                let tab = if page.parts.has(Panel::Why) { why::PANEL.id } else { CODE_TAB };
+                page.dispatch(Change::Tab(tab));
             }
         });
+
         html! {
             <button type="button" class={classes!("vote", (row.result == VoteResult::Counted).then_some("counted"))}
                 role={is_in_menu.then_some("menuitem")} tabindex={is_in_menu.then_some("-1")}

@@ -24,7 +24,10 @@ const EARLIER_EPISODES: usize = 3;
 /// Rerenders the component together with the cluster view when the episode advances, and when its numbers change.
 #[hook]
 pub fn use_refresh(page: &PageHandle) {
-    use_run(&page.run, |run| (run.revision().commands, run.now().0.div_ceil(Span::from_secs(1).0)));
+    use_run(&page.run, |run| {
+        let whole_seconds = run.now().as_micros().div_ceil(Span::SECOND.as_micros());
+        (run.revision().commands, whole_seconds)
+    });
     use_run_at(UpdateRate::ClusterRedraw, &page.run, |run| {
         run.phases(|phases, player| {
             let episode = phases.episodes.current(player)?;
@@ -38,6 +41,17 @@ fn WhyView() -> Html {
     let page = &use_page();
     use_refresh(page);
     let follows_events = use_state_eq(|| false);
+    let shows_details = *follows_events || page.selected_event.is_some();
+    let mut episodes = recent_episodes(page);
+    let current = episodes.pop();
+    let root = use_node_ref();
+    // Keep the latest text in view. Only the panel scrolls, because on a phone the cluster is above it.
+    let progress = current.as_ref().map(|episode| (episode.start, episode.steps.len(), episode.conclusion.is_some()));
+    use_element(&root, (progress, repair_label(page), shows_details), |root: Element| {
+        // Observe the parent, because opening an earlier episode can add a scrollbar, which resizes the panel.
+        SizeObserver::new(&root.parent_element()?, move || root.set_scroll_top(root.scroll_height()))
+    });
+
     let set_following = |is_following: bool| {
         let follows_events = follows_events.setter();
         page.callback(move |page, ()| {
@@ -45,38 +59,24 @@ fn WhyView() -> Html {
             page.dispatch(Change::SelectEvent(None));
         })
     };
-    let mut episodes: Vec<EpisodeText> = page.run.phases(|phases, player| {
-        let recent = phases.episodes.begun(player).rev().take(EARLIER_EPISODES + 1).rev();
-        recent.map(|episode| episode.text(player, page.lang)).collect()
-    });
-    let current = episodes.pop();
-    let root = use_node_ref();
-    // Keep the latest text in view. Only the panel scrolls, because on a phone the cluster is above it.
-    let progress = current.as_ref().map(|it| (it.start, it.steps.len(), it.conclusion.is_some()));
-    let shows_details = *follows_events || page.selected_event.is_some();
-    use_element(&root, (progress, repair_label(page), shows_details), |root: Element| {
-        // Observe the parent, because opening an earlier episode can add a scrollbar, which resizes the panel.
-        SizeObserver::new(&root.parent_element()?, move || root.set_scroll_top(root.scroll_height()))
-    });
-
     if shows_details {
         return html! { <EventDetails on_close={set_following(false)} /> };
     }
     let Some(EpisodeText { start, title, steps, conclusion }) = &current else {
         return html! { <div class="panel why"><p class="dim">{ page.lang.say(Phrase::WhyNothing) }</p></div> };
     };
+
+    let episodes_after_startup = episodes.iter().filter(|episode| episode.start > Time::ZERO);
     let is_latest = |index: usize| index + 1 == steps.len() && conclusion.is_none();
-    // The sandbox opens after the startup, so the user has not seen it.
-    let is_untouched = page.parts.has_all()
-        && !page.run.story().is_shown()
-        && page.run.now() >= SANDBOX_START
-        && page.run.phases(|phases, player| phases.episodes.is_uneventful(player));
+    let is_untouched = is_untouched_sandbox(page);
     let has_story_buttons = page.run.first().story().is_followed() || page.run.story().is_task_open();
-    let replay_from = (!steps.is_empty() && !has_story_buttons).then_some(*start);
+    let can_replay = !steps.is_empty() && !has_story_buttons;
+    let replay_from = can_replay.then_some(*start);
+
     html! {
         <>
             <div class="panel why episodes" ref={root}>
-                { for episodes.iter().filter(|it| it.start > Time::ZERO).map(|it| earlier_episode(page, it)) }
+                { for episodes_after_startup.map(|episode| earlier_episode(page, episode)) }
                 if is_untouched {
                     <h2>{ translatable(page.lang.say(Phrase::EpisodeInviteTitle)) }</h2>
                     <p class="answer">{ translatable(page.lang.say(Phrase::EpisodeInvite)) }</p>
@@ -100,11 +100,32 @@ fn WhyView() -> Html {
     }
 }
 
+/// Returns the current episode and the few before it, oldest first.
+fn recent_episodes(page: &PageHandle) -> Vec<EpisodeText> {
+    page.run.phases(|phases, player| {
+        let recent = phases.episodes.begun(player).rev().take(EARLIER_EPISODES + 1).rev();
+        recent.map(|episode| episode.text(player, page.lang)).collect()
+    })
+}
+
+/// Whether the user has seen nothing happen yet. The sandbox opens after the startup, so that does not count.
+fn is_untouched_sandbox(page: &PageHandle) -> bool {
+    page.parts.has_all()
+        && !page.run.story().is_shown()
+        && page.run.now() >= SANDBOX_START
+        && page.run.phases(|phases, player| phases.episodes.is_uneventful(player))
+}
+
 fn footer(page: &PageHandle) -> Html {
+    let can_go_back = page.run.now() > Time::ZERO;
+    // After the last step, Continue resumes playback.
+    let can_continue = has_next_step(page) || !page.run.is_playing();
+
     let on_turn = |direction| with_stage_in_view(page.callback(move |page, _| turn_step(page, direction)));
-    let on_back = (page.run.now() > Time::ZERO).then(|| on_turn(Direction::Back));
-    let on_next = (has_next_step(page) || !page.run.is_playing()).then(|| on_turn(Direction::Forward));
+    let on_back = can_go_back.then(|| on_turn(Direction::Back));
+    let on_next = can_continue.then(|| on_turn(Direction::Forward));
     let main = (page.lang.owned(Phrase::StoryContinue), on_next);
+
     html! {
         <div class={classes!("why-foot", page.run.is_stepping().then_some("stepping"))}>
             { step_buttons(page.lang, on_back, Some(main), Html::default()) }
@@ -137,17 +158,21 @@ fn earlier_episode(page: &PageHandle, episode: &EpisodeText) -> Html {
 
 fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
     let StepText { event, at, moment, .. } = *step;
+    // List the votes only if the cluster view does not already show what became of each.
+    let lists_votes = is_latest && step.votes.iter().any(|row| !row.result.is_visible());
+
     let on_select = page.on_single_click(move |page| {
         page.run.pause_at(moment);
         page.select_decision(event);
     });
+
     html! {
         <li aria-current={is_latest.then_some("step")}>
             <button type="button" onclick={on_select}>
-                <span class="dim">{ page.lang.span_left(Span(at.0)) }</span>{ " " }
+                <span class="dim">{ page.lang.span_left(at.since(Time::ZERO)) }</span>{ " " }
                 { translatable(svg::line(&step.text)) }
             </button>
-            if is_latest && step.votes.iter().any(|row| !row.result.is_visible()) {
+            if lists_votes {
                 <div role="group" aria-label={page.lang.say(Phrase::VotesLabel)}>
                     { vote_buttons(page, &step.votes, false) }
                 </div>
@@ -165,25 +190,35 @@ fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
 /// Returns the text of the repair button. A repair would solve a task, and is not tested on both runs of a comparison.
 fn repair_label(page: &PageHandle) -> Option<String> {
     let is_offered = !page.run.story().is_task_open() && page.run.first().second().is_none();
-    page.run.phases(|phases, player| phases.episodes.repair_label(player, page.lang)).filter(|_| is_offered)
+    let label = page.run.phases(|phases, player| phases.episodes.repair_label(player, page.lang));
+    if is_offered { label } else { None }
 }
 
+fn apply_repair(page: &PageHandle) {
+    let actions = page.run.phases(|phases, player| phases.episodes.repair(player).to_vec());
+    for action in actions {
+        page.apply(action);
+    }
+    page.run.set_playing(true);
+}
+
+/// Renders how an episode ends, with buttons that repair the cluster and that replay the episode from `replay_from`.
 pub fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: Option<Time>) -> Html {
-    let (lang, scene, repair) = (page.lang, page.run.scene(), repair_label(page));
+    let lang = page.lang;
+    let scene = page.run.scene();
+    let repair = repair_label(page);
     let is_stuck = conclusion.outcome.is_stuck();
-    let netsplit_warning = (!is_stuck && !scene.splits.is_empty()).then(|| verdict(&scene, scene.now, lang).since);
-    let on_repair = page.on_single_click(|page| {
-        for action in page.run.phases(|phases, player| phases.episodes.repair(player).to_vec()) {
-            page.apply(action);
-        }
-        page.run.set_playing(true);
-    });
+    let warns_of_netsplit = !is_stuck && !scene.splits.is_empty();
+    let netsplit_warning = warns_of_netsplit.then(|| verdict(&scene, scene.now, lang).since);
+
+    let on_repair = page.on_single_click(apply_repair);
     let on_replay = replay_from.map(|start| {
         with_stage_in_view(page.on_single_click(move |page| {
             page.run.pause_at(start);
             page.run.skip_step(Direction::Forward);
         }))
     });
+
     html! {
         <div class={classes!("conclusion", is_stuck.then_some("stuck"))}>
             <p class="answer">{ prose::with_terms(&conclusion.summary) }</p>

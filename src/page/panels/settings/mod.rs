@@ -22,6 +22,9 @@ use view::SettingsForm;
 /// The maximum number of dropped script actions that a notice lists.
 const MAX_LISTED_ACTIONS: usize = 3;
 
+/// The name of the checkbox that replays the user's actions in the new run.
+const KEEP_ACTIONS_FIELD: &str = "deeds";
+
 /// Edited settings that have not been applied yet. They are kept while the sheet is closed.
 struct SettingsDraft {
     /// The run's load count when the draft was created.
@@ -46,8 +49,9 @@ impl SettingsDraft {
         }
     }
 
+    /// Copies an input's value into the draft. A setting's input is named by the setting's index.
     fn read_field(&mut self, field: &HtmlInputElement) {
-        if field.name() == "deeds" {
+        if field.name() == KEEP_ACTIONS_FIELD {
             self.keeps_actions = field.checked();
         } else if let Some(setting) = field.name().parse().ok().and_then(Setting::at) {
             let text = match field.type_().as_str() {
@@ -66,15 +70,17 @@ pub fn SettingsView() -> Html {
         use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.by_hand())));
     let draft = use_mut_ref(|| SettingsDraft::new(page, None));
     let rerender = use_force_update();
+
     if draft.borrow().load_count != load_count {
         *draft.borrow_mut() = SettingsDraft::new(page, None);
     }
     if !page.shows_settings {
         return Html::default();
     }
+
     let controller = FormController { page: page.clone(), draft: draft.clone(), rerender };
-    let view = SettingsForm { lang: page.lang, draft: &draft.borrow(), controller: &controller };
-    html! { <SettingsSheet>{ view.render(user_action_count) }</SettingsSheet> }
+    let form = SettingsForm { lang: page.lang, draft: &draft.borrow(), controller: &controller };
+    html! { <SettingsSheet>{ form.render(user_action_count) }</SettingsSheet> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -88,6 +94,7 @@ fn SettingsSheet(props: &SettingsSheetProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
     use_popup_focus(&node, (), "h2");
+
     let onkeydown = page.callback(|page, event: KeyboardEvent| {
         // Space still pauses the run beside the sheet.
         if event.key() != " " {
@@ -97,6 +104,7 @@ fn SettingsSheet(props: &SettingsSheetProps) -> Html {
             page.dispatch(Change::ShowSettings(false));
         }
     });
+
     html! {
         <section class="settings" aria-label={page.lang.say(Phrase::SetTitle)} ref={node} {onkeydown}>
             { props.children.clone() }
@@ -134,17 +142,11 @@ impl FormController {
             let draft = self.draft.borrow();
             apply_settings(&self.page, &draft.settings, draft.keeps_actions)
         };
+
         if is_applied {
-            return self.after_restart(previous_run);
-        }
-        let invalid_field = sheet.and_then(|sheet| sheet.query_selector("[aria-invalid=true]").ok()?);
-        if let Some(invalid_field) =
-            invalid_field.and_then(|invalid_field| invalid_field.dyn_into::<HtmlElement>().ok())
-        {
-            if let Ok(Some(closed_group)) = invalid_field.closest("details:not([open])") {
-                let _ = closed_group.set_attribute("open", "");
-            }
-            let _ = invalid_field.focus();
+            self.after_restart(previous_run);
+        } else if let Some(sheet) = sheet {
+            focus_invalid_field(&sheet);
         }
     }
 
@@ -161,10 +163,21 @@ impl FormController {
     /// Resets the draft after a restart, and closes the sheet, which covers the panels that explain the new run.
     fn after_restart(&self, previous_run: Scenario) {
         let keeps_actions = self.draft.borrow().keeps_actions;
-        *self.draft.borrow_mut() =
-            SettingsDraft { keeps_actions, ..SettingsDraft::new(&self.page, Some(previous_run)) };
+        let new_draft = SettingsDraft::new(&self.page, Some(previous_run));
+        *self.draft.borrow_mut() = SettingsDraft { keeps_actions, ..new_draft };
         self.page.dispatch(Change::ShowSettings(false));
     }
+}
+
+/// Focuses the first invalid field, and expands its group if necessary.
+fn focus_invalid_field(sheet: &Element) {
+    let Ok(Some(field)) = sheet.query_selector("[aria-invalid=true]") else { return };
+    let Ok(field) = field.dyn_into::<HtmlElement>() else { return };
+
+    if let Ok(Some(closed_group)) = field.closest("details:not([open])") {
+        let _ = closed_group.set_attribute("open", "");
+    }
+    let _ = field.focus();
 }
 
 /// Restarts the run with these settings, and reports what had to be left out. Returns false if they are invalid.
@@ -173,21 +186,28 @@ fn apply_settings(page: &PageHandle, settings: &Settings, keeps_actions: bool) -
     let Some((scenario, dropped_parts)) = result else {
         return false;
     };
+
     let mut lines = describe_dropped(page, &dropped_parts);
-    lines.extend(settings.restores_rules().then(|| page.lang.plain(Phrase::SetRulesRestored)));
+    if settings.restores_rules() {
+        lines.push(page.lang.plain(Phrase::SetRulesRestored));
+    }
     // Skip the notice while editing: the editor drops no lines, and marks the invalid ones itself.
-    let notice = (!lines.is_empty() && !page.is_editing()).then_some(Notice { is_error: false, lines });
+    let shows_notice = !lines.is_empty() && !page.is_editing();
+
     restart(page, scenario);
-    notice.into_iter().for_each(|notice| page.dispatch(Change::Notice(Some(notice))));
+    if shows_notice {
+        page.dispatch(Change::Notice(Some(Notice { is_error: false, lines })));
+    }
     true
 }
 
 fn restart(page: &PageHandle, scenario: Scenario) {
     if page.is_editing() {
-        return page.write_settings(&scenario);
+        page.write_settings(&scenario);
+    } else {
+        let at = opening_time(&scenario);
+        page.open_playing(scenario, at);
     }
-    let at = opening_time(&scenario);
-    page.open_playing(scenario, at);
 }
 
 /// Describes the parts of the scenario that were dropped because of the new settings.
@@ -200,6 +220,7 @@ fn describe_dropped(page: &PageHandle, dropped_parts: &Left) -> Vec<Line> {
         let listed_actions = dropped_parts.script.iter().take(MAX_LISTED_ACTIONS);
         let mut actions: Vec<String> =
             listed_actions.map(|step| describe_action(&step.action, &monitor_name, Telling::Command, lang)).collect();
+
         let hidden_count = dropped_parts.script.len() - actions.len();
         if hidden_count > 0 {
             actions.push(Phrase::SetLeftMore.with("n", hidden_count as u64).text(lang));
@@ -207,12 +228,16 @@ fn describe_dropped(page: &PageHandle, dropped_parts: &Left) -> Vec<Line> {
         let actions = lang.list(&actions);
         lines.push(Phrase::SetLeftScript.with("deeds", &actions).line(lang));
     }
+
     let other_parts = [
         (dropped_parts.rules, Phrase::SetLeftRules),
         (dropped_parts.tiebreaker, Phrase::SetLeftTiebreaker),
         (dropped_parts.story, Phrase::SetLeftStory),
     ];
-    let other_parts = other_parts.into_iter().filter(|(is_dropped, _)| *is_dropped);
-    lines.extend(other_parts.map(|(_, phrase)| lang.plain(phrase)));
+    for (is_dropped, phrase) in other_parts {
+        if is_dropped {
+            lines.push(lang.plain(phrase));
+        }
+    }
     lines
 }

@@ -2,13 +2,13 @@
 
 use monscope_core::mon::Edition;
 use monscope_core::scenario::Session;
-use monscope_core::scenario::settings::{Group, Kind, Setting, Settings, Wrong};
+use monscope_core::scenario::settings::{Group, Kind, Setting, Wrong};
 use monscope_core::view::wording::template::decimal;
 use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{FormController, SettingsDraft};
+use super::{FormController, KEEP_ACTIONS_FIELD, SettingsDraft};
 use crate::page::browser::icon;
 use crate::page::state::Change;
 use crate::page::widgets::{icon_button, select};
@@ -38,6 +38,7 @@ impl SettingsForm<'_> {
             controller.submit(event.target_dyn_into());
         });
         let on_close = self.controller.page.on_click(Change::ShowSettings(false));
+
         html! {
             <form {oninput} {onsubmit} novalidate=true>
                 <div class="head">
@@ -79,10 +80,12 @@ impl SettingsForm<'_> {
         let mut reseeded_settings = self.draft.settings.clone();
         reseeded_settings.another_seed();
         let title = Phrase::SetAnother.with("seed", reseeded_settings.text(Setting::Seed)).text(self.lang);
+
         let onclick = self.controller.callback(|controller, event: MouseEvent| {
             controller.update_draft(|draft| draft.settings.another_seed());
             controller.submit(event.target_dyn_into());
         });
+
         html! {
             <button type="button" class="line" title={title.clone()} aria-label={title} {onclick}>
                 { icon::DICE.view() }{ self.lang.say(Phrase::SetAnotherShort) }</button>
@@ -95,7 +98,8 @@ impl SettingsForm<'_> {
             _ => Phrase::SetByHand.with("n", user_action_count as u64).text(self.lang),
         };
         html! {
-            <label class="check"><input type="checkbox" name="deeds" checked={self.draft.keeps_actions} />
+            <label class="check">
+                <input type="checkbox" name={KEEP_ACTIONS_FIELD} checked={self.draft.keeps_actions} />
                 { label }
             </label>
         }
@@ -104,26 +108,28 @@ impl SettingsForm<'_> {
     /// Renders a collapsible group. The three main groups, and any with non-default values, start expanded.
     fn render_group(&self, group: Group) -> Html {
         let settings = group.settings();
-        let count_changed = |settings: &Settings| {
-            let is_changed = |setting: &&Setting| {
-                let default_value = setting.usual();
-                default_value.is_some_and(|default_value| default_value != settings.text(**setting))
-            };
-            group.settings().iter().filter(is_changed).count()
+        let is_main_group = matches!(group, Group::Cluster | Group::Network | Group::Elections);
+        let is_open = is_main_group || settings.iter().any(|setting| self.has_custom_value(*setting));
+        // The hint says that the group does not apply to the chosen release.
+        let hint = if self.is_luminous() && group.is_modern() {
+            self.lang.say(Phrase::SetModern)
+        } else if !self.is_luminous() && group == Group::Rules {
+            self.lang.say(Phrase::SetLuminousOnly)
+        } else {
+            ""
         };
-        let is_open = matches!(group, Group::Cluster | Group::Network | Group::Elections)
-            || count_changed(&self.draft.applied_settings) > 0;
-        let hint = match self.is_luminous() {
-            true if group.is_modern() => self.lang.say(Phrase::SetModern),
-            false if group == Group::Rules => self.lang.say(Phrase::SetLuminousOnly),
-            _ => "",
-        };
+
         html! {
             <details open={is_open}>
                 <summary>{ self.lang.settings_group(group) }<span>{ hint }</span></summary>
                 { for settings.into_iter().map(|setting| self.setting_row(setting)) }
             </details>
         }
+    }
+
+    /// Whether the current run's value of `setting` differs from the default.
+    fn has_custom_value(&self, setting: Setting) -> bool {
+        setting.usual().is_some_and(|default_value| default_value != self.draft.applied_settings.text(setting))
     }
 
     fn setting_row(&self, setting: Setting) -> Html {
@@ -135,24 +141,18 @@ impl SettingsForm<'_> {
             Setting::Edition => return self.release_row(),
             _ => None,
         };
-        let label = lang.setting(setting);
-        let label = match (setting.option(), setting.kind()) {
-            (_, Kind::Flag) => {
-                html! { <label class="flag"><code>{ label }</code>{ self.render_field(setting) }</label> }
-            }
-            (Some(_), _) => html! { <label for={id(setting, "")}><code>{ label }</code></label> },
-            (_, Kind::Choice(_)) => html! { <span id={id(setting, "")}>{ label }</span> },
-            _ => html! { <label for={id(setting, "")}>{ label }</label> },
+        let class = if setting == Setting::Seed {
+            "set long"
+        } else if setting.kind() == Kind::Words {
+            "set wide"
+        } else {
+            "set"
         };
-        let class = match setting {
-            Setting::Seed => "set long",
-            _ if setting.kind() == Kind::Words => "set wide",
-            _ => "set",
-        };
+
         html! {
             <div {class}>
                 <div>
-                    { label }
+                    { self.render_label(setting) }
                     if setting.kind() != Kind::Flag { { self.render_field(setting) } }
                     if let Some(paired_setting) = paired_setting {
                         <label class="to" for={id(paired_setting, "")}>{ lang.setting(paired_setting) }</label>
@@ -163,18 +163,36 @@ impl SettingsForm<'_> {
                     <p id={id(setting, "does")}>{ lang.setting_does(setting) }</p>
                     { self.default_hint(setting, paired_setting) }
                 </div>
-                { for [Some(setting), paired_setting].into_iter().flatten().map(|setting| self.error_message(setting)) }
+                { for row_settings(setting, paired_setting).map(|setting| self.error_message(setting)) }
             </div>
         }
     }
 
+    /// Renders a setting's label. The label of a flag contains its checkbox.
+    fn render_label(&self, setting: Setting) -> Html {
+        let label = self.lang.setting(setting);
+        if setting.kind() == Kind::Flag {
+            html! { <label class="flag"><code>{ label }</code>{ self.render_field(setting) }</label> }
+        } else if setting.option().is_some() {
+            html! { <label for={id(setting, "")}><code>{ label }</code></label> }
+        } else if matches!(setting.kind(), Kind::Choice(_)) {
+            // The radio group refers to this element with `aria-labelledby`.
+            html! { <span id={id(setting, "")}>{ label }</span> }
+        } else {
+            html! { <label for={id(setting, "")}>{ label }</label> }
+        }
+    }
+
     fn release_row(&self) -> Html {
-        let (label, settings) = (self.lang.setting(Setting::Edition), &self.draft.settings);
+        let label = self.lang.setting(Setting::Edition);
+        let settings = &self.draft.settings;
         let names = settings.release_choices();
         let selected_index = names.iter().position(|name| *name == settings.release_name()).unwrap_or_default();
+
         let on_select = self.controller.callback(|controller, index: usize| {
             controller.update_draft(|draft| draft.settings.select_release(&draft.settings.release_choices()[index]));
         });
+
         html! {
             <div class="set">
                 <div><span>{ label }</span>{ select("", label, names, selected_index, on_select) }</div>
@@ -200,11 +218,9 @@ impl SettingsForm<'_> {
         let text = self.draft.settings.text(setting).to_owned();
         let name = decimal(setting.place() as u64);
         let is_invalid = self.draft.settings.wrong(setting).is_some();
-        let row_setting = if setting == Setting::Longest { Setting::Shortest } else { setting };
-        let description_id = id(row_setting, "does");
-        let described_by =
-            if is_invalid { [&id(setting, "wrong"), " ", &description_id].concat() } else { description_id };
+        let described_by = description_ids(setting, is_invalid);
         let field_id = id(setting, "");
+
         match setting.kind() {
             Kind::Choice(options) => {
                 let radio_button = |option: &&'static str| {
@@ -239,20 +255,22 @@ impl SettingsForm<'_> {
     /// resets to the current run's value.
     fn default_hint(&self, setting: Setting, paired_setting: Option<Setting>) -> Html {
         let lang = self.lang;
-        let row_settings = [Some(setting), paired_setting];
-        let row_settings = || row_settings.into_iter().flatten();
-        let reset_value = |setting: Setting| {
-            let current_value = || self.draft.applied_settings.text(setting).to_owned();
-            setting.usual().unwrap_or_else(current_value)
-        };
-        let is_unchanged = row_settings().all(|setting| reset_value(setting) == self.draft.settings.text(setting));
-        let is_number = setting.kind() == Kind::Number && setting.usual().is_some();
-        if is_unchanged && !is_number || matches!(setting, Setting::Rule(_)) {
+        if matches!(setting, Setting::Rule(_)) {
             return Html::default();
         }
-        let values: Vec<String> = row_settings().map(reset_value).collect();
-        let value = [&values.join("–"), " ", lang.setting_unit(setting)].concat();
+
+        // A number shows its default even while it has that value.
+        let is_number_with_default = setting.kind() == Kind::Number && setting.usual().is_some();
+        let is_unchanged = row_settings(setting, paired_setting)
+            .all(|setting| self.reset_value(setting) == self.draft.settings.text(setting));
+        if is_unchanged && !is_number_with_default {
+            return Html::default();
+        }
+
+        let values: Vec<String> =
+            row_settings(setting, paired_setting).map(|setting| self.reset_value(setting)).collect();
         let label = if setting.usual().is_some_and(|default_value| !default_value.is_empty()) {
+            let value = [&values.join("–"), " ", lang.setting_unit(setting)].concat();
             Phrase::SetUsual.with("value", value.trim()).text(lang)
         } else {
             lang.owned(Phrase::SetBack)
@@ -260,8 +278,9 @@ impl SettingsForm<'_> {
         if is_unchanged {
             return html! { <small>{ label }</small> };
         }
+
         let aria_label = [lang.setting(setting), ": ", &label].concat();
-        let values: Vec<(Setting, String)> = row_settings().zip(values).collect();
+        let values: Vec<(Setting, String)> = row_settings(setting, paired_setting).zip(values).collect();
         let on_reset = self.controller.change_callback(move |draft| {
             for (setting, value) in &values {
                 draft.settings.set(*setting, value);
@@ -270,12 +289,18 @@ impl SettingsForm<'_> {
         html! { <button type="button" class="quiet" aria-label={aria_label} onclick={on_reset}>{ label }</button> }
     }
 
+    fn reset_value(&self, setting: Setting) -> String {
+        setting.usual().unwrap_or_else(|| self.draft.applied_settings.text(setting).to_owned())
+    }
+
+    /// Renders buttons that switch to a session model in which the rejected value is valid.
     fn fix_buttons(&self, error: &Wrong) -> Html {
         let session_button = |session: Session, phrase| {
             let apply = move |draft: &mut SettingsDraft| draft.settings.set(Setting::Session, session.name());
             self.text_button(phrase, self.controller.change_callback(apply))
         };
         let lossy_button = || session_button(Session::Lossy, Phrase::SetUseLossy);
+
         match error {
             Wrong::LosesNothing => {
                 html! { <>{ session_button(Session::Messenger, Phrase::SetUseMessenger) }{ lossy_button() }</> }
@@ -286,8 +311,24 @@ impl SettingsForm<'_> {
     }
 }
 
+/// Returns the one or two settings of a row.
+fn row_settings(setting: Setting, paired_setting: Option<Setting>) -> impl Iterator<Item = Setting> {
+    [Some(setting), paired_setting].into_iter().flatten()
+}
+
+/// Returns a field's `aria-describedby`: the id of its error message, if any, and that of its row's description.
+fn description_ids(setting: Setting, is_invalid: bool) -> String {
+    // The maximum latency is in the row of the minimum.
+    let row_setting = if setting == Setting::Longest { Setting::Shortest } else { setting };
+    let description_id = id(row_setting, "does");
+    if is_invalid { [&id(setting, "wrong"), " ", &description_id].concat() } else { description_id }
+}
+
 /// Lists the election rules directly after the election's timers.
 fn groups_in_order() -> impl Iterator<Item = Group> {
     let groups = Group::ALL.into_iter().filter(|group| *group != Group::Rules);
-    groups.flat_map(|group| std::iter::once(group).chain((group == Group::Elections).then_some(Group::Rules)))
+    groups.flat_map(|group| {
+        let rules = (group == Group::Elections).then_some(Group::Rules);
+        std::iter::once(group).chain(rules)
+    })
 }
