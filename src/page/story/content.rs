@@ -2,7 +2,7 @@
 
 use monscope_core::internal::task_summary;
 use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Verdict, answer_labels};
-use monscope_core::mon::Rank;
+use monscope_core::mon::{Rank, Time};
 use monscope_core::scenario::gallery::{self, Entry};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
@@ -17,11 +17,18 @@ use crate::page::widgets::{translatable, with_code};
 /// Maximum length of a short answer. If all of a question's answers are short, they are arranged in a grid.
 const MAX_SHORT_ANSWER_BYTES: usize = 16;
 
+/// Whether the learner can still choose an answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Choices {
+    Open,
+    Locked,
+}
+
 pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
     match &position.phase {
         Phase::Note if position.is_in_transition => render_transition(page),
         Phase::Note => render_note(page, position),
-        Phase::Question(ask_index) => render_question(page, *ask_index, true),
+        Phase::Question(ask_index) => render_question(page, *ask_index, Choices::Open),
         Phase::Answered(ask_index) => render_answered_question(page, position, *ask_index),
         Phase::Task(ask_index, status) => render_task(page, *ask_index, status),
         Phase::Left => render_departure(page),
@@ -30,11 +37,13 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
 
 /// Explains what has become of the story now that the user has acted.
 fn render_departure(page: &PageHandle) -> Html {
-    let (is_on_hold, hides_second_run) =
-        page.run.with_player(|player| (player.takeover_time().is_some(), player.is_comparison_on_hold()));
+    let is_on_hold = page.run.with_player(|player| player.takeover_time().is_some());
+    let hides_second_run = page.run.with_player(|player| player.is_comparison_on_hold());
+    let explanation = if is_on_hold { Phrase::StoryLeft } else { Phrase::StoryChanged };
+
     html! {
         <p>
-            { translatable(page.lang.say(if is_on_hold { Phrase::StoryLeft } else { Phrase::StoryChanged })) }
+            { translatable(page.lang.say(explanation)) }
             if hides_second_run {
                 { " " }{ translatable(page.lang.say(Phrase::StoryComparisonOnHold)) }
             }
@@ -52,34 +61,48 @@ pub(super) fn note_text(page: &PageHandle) -> Option<String> {
 
 /// The stories that the gallery suggests after this one.
 pub(super) fn related_stories(page: &PageHandle) -> Vec<&'static Entry> {
-    let entry = page.run.with_player(|player| player.built_in());
-    entry.iter().flat_map(|entry| entry.next.iter()).filter_map(|slug| gallery::find(slug)).collect()
+    let Some(entry) = page.run.with_player(|player| player.built_in()) else { return Vec::new() };
+    entry.next.iter().filter_map(|slug| gallery::find(slug)).collect()
+}
+
+/// The text of a screen that has no note of its own.
+fn text_without_note(page: &PageHandle, position: &StoryPosition) -> String {
+    page.run.with_player(|player| {
+        // Before the first step, show the introductory note that `skip_startup` moved to that step.
+        if position.step_index.is_none()
+            && let Some(introduction) = player.note_in(page.lang)
+        {
+            return introduction.to_owned();
+        }
+        player.scenario().title_in(page.lang).to_owned()
+    })
 }
 
 fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
-    let text = note_text(page).unwrap_or_else(|| {
-        page.run.with_player(|player| {
-            // Before the first step, show the introductory note that `skip_startup` moved to that step.
-            let introduction = player.note_in(page.lang).filter(|_| position.step_index.is_none());
-            introduction.unwrap_or_else(|| player.scenario().title_in(page.lang)).to_owned()
-        })
-    });
+    let text = note_text(page).unwrap_or_else(|| text_without_note(page, position));
     // Mark the note as past while playing toward the next step, because it may no longer be true.
-    let is_past = position.is_advancing && position.step_index > Some(0);
-    let answers = &position.screen.answers;
-    let (verdicts, other_explanations) = match answers[..] {
+    let is_past = position.is_advancing && position.is_after_first_step();
+
+    // The earlier questions whose answers this note reveals.
+    let answered_questions = &position.screen.answers;
+    let (verdicts, other_explanations) = match answered_questions[..] {
         // The notes of the built-in lessons name their subject, and leave no room for the question.
-        [only] if built_in_src(page).is_some() => render_verdict(page, only),
-        _ => (answers.iter().map(|index| question_with_verdict(page, *index, false)).collect(), Html::default()),
+        [ask_index] if built_in_src(page).is_some() => render_verdict(page, ask_index),
+        _ => {
+            let verdicts = answered_questions.iter().map(|ask_index| earlier_question_with_verdict(page, *ask_index));
+            (verdicts.collect(), Html::default())
+        }
     };
+    let is_takeaway = position.is_at_end() && answered_questions.is_empty() && !tasks(page).is_empty();
+
     html! {
         <>
-            if position.is_at_end() && answers.is_empty() && !tasks(page).is_empty() {
+            if is_takeaway {
                 <p class="story-label">{ page.lang.say(Phrase::LessonTakeaway) }</p>
             }
             { verdicts }
             <p class={classes!("note", is_past.then_some("past"))}>{ prose::view(page, &text) }</p>
-            if !answers.is_empty() {
+            if !answered_questions.is_empty() {
                 <div class="follow-up">
                     <button type="button" class="text-button" onclick={command_callback(page, Command::Replay)}>
                         { page.lang.say(Phrase::LessonReplay) }
@@ -94,24 +117,37 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
 
 /// Captions each run on the way to the next step, with the action that it is reacting to.
 pub(super) fn render_transition(page: &PageHandle) -> Html {
-    let (lang, step_time) = (page.lang, page.run.story().step_time());
-    let render_caption = |page: PageHandle| {
-        let action = page.run.phases(|phases, player| {
-            let episode = phases.episodes.current(player).filter(|episode| Some(episode.start) >= step_time)?;
-            // Until the monitors react, the caption itself names the action.
-            let caption = current_caption(&page.run, lang).text();
-            Some(episode.text(player, lang).title).filter(|title| !caption.starts_with(title))
-        });
-        let heading: Vec<String> = page.run_label().into_iter().chain(action).collect();
-        html! {
-            <div class="transition" aria-live="off">
-                <p class="story-hint">{ translatable(heading.join(" · ")) }</p>
-                <PhaseSentence run={page.run} {lang} />
-            </div>
-        }
-    };
+    let step_time = page.run.story().step_time();
     let second_run = page.for_second_run().filter(|second| !second.run.is_recorded());
-    std::iter::once(page.clone()).chain(second_run).map(render_caption).collect()
+    std::iter::once(page.clone()).chain(second_run).map(|page| render_caption(page, step_time)).collect()
+}
+
+fn render_caption(page: PageHandle, step_time: Option<Time>) -> Html {
+    let lang = page.lang;
+    let action = action_since(&page, step_time);
+    let heading: Vec<String> = page.run_label().into_iter().chain(action).collect();
+
+    html! {
+        <div class="transition" aria-live="off">
+            <p class="story-hint">{ translatable(heading.join(" · ")) }</p>
+            <PhaseSentence run={page.run} {lang} />
+        </div>
+    }
+}
+
+/// The title of the action that the run is reacting to, unless that action precedes the step at `step_time`.
+fn action_since(page: &PageHandle, step_time: Option<Time>) -> Option<String> {
+    page.run.phases(|phases, player| {
+        let episode = phases.episodes.current(player)?;
+        if step_time.is_some_and(|step_time| episode.start < step_time) {
+            return None;
+        }
+
+        // Until the monitors react, the caption itself names the action.
+        let caption = current_caption(&page.run, page.lang).text();
+        let title = episode.text(player, page.lang).title;
+        if caption.starts_with(&title) { None } else { Some(title) }
+    })
 }
 
 /// While a question is open, the page's headline is hidden, so the text column has the `h1`.
@@ -124,22 +160,30 @@ fn question_heading(page: &PageHandle, ask_index: usize) -> Html {
     html! { <@{heading_tag(page)} class="question" tabindex="-1">{ prose::view(page, &text) }</@> }
 }
 
-fn render_question(page: &PageHandle, ask_index: usize, is_open: bool) -> Html {
+fn render_question(page: &PageHandle, ask_index: usize, choices: Choices) -> Html {
+    let is_open = choices == Choices::Open;
     let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask_index, page.lang));
     let are_answers_short =
         labels.iter().all(|label| label.range.is_some() || label.text.len() <= MAX_SHORT_ANSWER_BYTES);
     let has_hint = is_open && !page.is_presenting && labels.iter().any(|label| label.monitor.is_some());
-    let (scene, chosen) = (page.run.scene(), page.run.story().with_lesson(|lesson, _| lesson.chosen(ask_index)));
+
+    let scene = page.run.scene();
+    let chosen = page.run.story().with_lesson(|lesson, _| lesson.chosen(ask_index));
     let render_answer = |(index, label): (usize, &AnswerLabel)| {
-        let rank = label.monitor.and_then(|mon| scene.mon(mon)?.rank);
+        // In presenter mode, the choice's letter takes the place of the rank.
+        let rank = match label.monitor {
+            Some(mon) if !page.is_presenting => scene.mon(mon).and_then(|monitor| monitor.rank),
+            _ => None,
+        };
         let onclick = is_open.then(|| command_callback(page, Command::Answer(index)));
         html! {
             // Keyed, so that the focus does not stay on an answer when the next question follows at once.
             <li key={format!("{ask_index}.{index}")} aria-current={(chosen == Some(index)).then_some("true")}>
-                { answer_button(&label.text, rank.filter(|_| !page.is_presenting), onclick) }
+                { answer_button(&label.text, rank, onclick) }
             </li>
         }
     };
+
     html! {
         <>
             if let Some(text) = note_text(page) {
@@ -156,6 +200,7 @@ fn render_question(page: &PageHandle, ask_index: usize, is_open: bool) -> Html {
     }
 }
 
+/// Renders one answer. Without `onclick`, the button is disabled.
 pub(super) fn answer_button(text: &str, rank: Option<Rank>, onclick: Option<Callback<MouseEvent>>) -> Html {
     html! {
         <button type="button" class="line" disabled={onclick.is_none()} {onclick}>
@@ -171,12 +216,20 @@ fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_ind
     if !due_questions.is_empty() {
         // No note follows, so the verdict is shown at once.
         // The latest comes first, so that a long quiz does not push it out of view.
-        let verdicts = due_questions.iter().rev().map(|index| question_with_verdict(page, *index, *index == ask_index));
+        let verdicts = due_questions.iter().rev().map(|&index| {
+            if index == ask_index {
+                question_with_verdict(page, index, question_heading(page, index))
+            } else {
+                earlier_question_with_verdict(page, index)
+            }
+        });
         return html! { <><>{ for verdicts }</>{ final_step_links(page, position) }</> };
     }
+
     if !position.is_advancing && !position.is_in_transition {
-        return render_question(page, ask_index, false);
+        return render_question(page, ask_index, Choices::Locked);
     }
+
     let status = page.run.story().with_lesson(|lesson, player| {
         let labels = answer_labels(player.scenario(), ask_index, page.lang);
         match lesson.chosen(ask_index) {
@@ -187,13 +240,12 @@ fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_ind
     html! { <><p>{ translatable(with_code(&status.text(page.lang))) }</p>{ render_transition(page) }</> }
 }
 
-fn question_with_verdict(page: &PageHandle, ask_index: usize, is_current: bool) -> Html {
+fn earlier_question_with_verdict(page: &PageHandle, ask_index: usize) -> Html {
     let text = page.run.with_player(|player| with_code(player.scenario().question_in(ask_index, page.lang)));
-    let question = if is_current {
-        question_heading(page, ask_index)
-    } else {
-        html! { <p>{ translatable(text) }</p> }
-    };
+    question_with_verdict(page, ask_index, html! { <p>{ translatable(text) }</p> })
+}
+
+fn question_with_verdict(page: &PageHandle, ask_index: usize, question: Html) -> Html {
     let (verdict, other_explanations) = render_verdict(page, ask_index);
     html! { <>{ question }{ verdict }{ other_explanations }</> }
 }
@@ -230,6 +282,7 @@ pub(super) fn folded(page: &PageHandle, summary: Phrase, content: Html) -> Html 
     html! { <details {ontoggle}><summary>{ translatable(page.lang.say(summary)) }</summary>{ content }</details> }
 }
 
+/// Returns each task's index in the scenario's `asks`, and its text without the backticks of code spans.
 pub(super) fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
     page.run.with_player(|player| {
         let scenario = player.scenario();
@@ -243,24 +296,11 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
     if !position.is_at_end() {
         return Html::default();
     }
+
     let tasks = tasks(page);
-    let task_button = |(ask_index, text): (usize, String)| {
-        html! {
-            <li>
-                <button type="button" class="line" onclick={command_callback(page, Command::StartTask(ask_index))}>
-                    { translatable(text) }{ " " }<b>{ page.lang.say(Phrase::TaskStart) }</b>
-                </button>
-            </li>
-        }
-    };
-    let related_story_button = |entry: &'static Entry| {
-        html! {
-            <button type="button" class="text-button related"
-                onclick={page.callback(move |page, _| page.open_built_in(entry))}>
-                { Phrase::StoryAlso.with("title", page.lang.told(entry.headline())).text(page.lang) }
-            </button>
-        }
-    };
+    // The first related story is left to the primary button.
+    let other_stories = related_stories(page).into_iter().skip(1);
+
     html! {
         <>
             if let Some(score) = final_score(page) {
@@ -269,34 +309,46 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
             if !tasks.is_empty() {
                 <div class="tasks">
                     <h2 class="story-label">{ page.lang.say(Phrase::TaskList) }</h2>
-                    <ul>{ for tasks.into_iter().map(task_button) }</ul>
+                    <ul>{ for tasks.into_iter().map(|(ask_index, text)| task_button(page, ask_index, text)) }</ul>
                 </div>
             }
-            { for related_stories(page).into_iter().skip(1).map(related_story_button) }
+            { for other_stories.map(|entry| related_story_button(page, entry)) }
         </>
+    }
+}
+
+fn task_button(page: &PageHandle, ask_index: usize, text: String) -> Html {
+    html! {
+        <li>
+            <button type="button" class="line" onclick={command_callback(page, Command::StartTask(ask_index))}>
+                { translatable(text) }{ " " }<b>{ page.lang.say(Phrase::TaskStart) }</b>
+            </button>
+        </li>
+    }
+}
+
+fn related_story_button(page: &PageHandle, entry: &'static Entry) -> Html {
+    let onclick = page.callback(move |page, _| page.open_built_in(entry));
+    html! {
+        <button type="button" class="text-button related" {onclick}>
+            { Phrase::StoryAlso.with("title", page.lang.told(entry.headline())).text(page.lang) }
+        </button>
     }
 }
 
 fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html {
     let lang = page.lang;
-    let hint = page.run.with_player(|player| player.scenario().because_in(ask_index, 0, lang).map(str::to_owned));
-    let hint = hint.filter(|_| *status != TaskStatus::Solved);
+    // A task stores its hint as the explanation of answer 0.
+    let hint = match status {
+        TaskStatus::Solved => None,
+        _ => page.run.with_player(|player| player.scenario().because_in(ask_index, 0, lang).map(str::to_owned)),
+    };
     let status = match status {
-        TaskStatus::Open => html! {
-            <>
-                if page.run.with_player(|player| player.by_hand() > 0) {
-                    <button type="button" class="line skip" onclick={command_callback(page, Command::Next)}>
-                        { lang.say(Phrase::StorySkip) }
-                    </button>
-                    { latest_statement(page) }
-                } else {
-                    <p>{ translatable(lang.say(Phrase::TaskHelp)) }</p>
-                }
-            </>
-        },
+        TaskStatus::Open => render_open_task(page),
         TaskStatus::Solved => render_solved_task(page),
         TaskStatus::Failed(reason) => html! { <p class="outcome-box">{ prose::view(page, &reason.text(lang)) }</p> },
     };
+
     html! {
         <>
             { question_heading(page, ask_index) }
@@ -308,10 +360,28 @@ fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html
     }
 }
 
+fn render_open_task(page: &PageHandle) -> Html {
+    let has_acted = page.run.with_player(|player| player.by_hand() > 0);
+    html! {
+        <>
+            if has_acted {
+                <button type="button" class="line skip" onclick={command_callback(page, Command::Next)}>
+                    { page.lang.say(Phrase::StorySkip) }
+                </button>
+                { latest_statement(page) }
+            } else {
+                <p>{ translatable(page.lang.say(Phrase::TaskHelp)) }</p>
+            }
+        </>
+    }
+}
+
 fn render_solved_task(page: &PageHandle) -> Html {
-    let (lang, scene) = (page.lang, page.run.scene());
+    let lang = page.lang;
+    let scene = page.run.scene();
     let summary = page.run.story().with_lesson(|lesson, _| task_summary(lesson, &scene, lang));
     let feedback = html! { <><b>{ lang.say(Phrase::TaskSolved) }</b>{ " " }{ summary }</> };
+
     html! {
         <>
             <p class="outcome-box right">{ translatable(feedback) }</p>

@@ -21,6 +21,7 @@ pub(super) struct CoursePosition {
     pub(super) next_title: Option<String>,
 }
 
+/// Returns the position of the open lesson in its course, once that has been fetched.
 #[hook]
 pub(super) fn use_placement(page: &PageHandle) -> Option<CoursePosition> {
     use_loaded((current_lesson(page), page.lang), fetch_placement).flatten()
@@ -30,16 +31,22 @@ async fn fetch_placement((path, lang): (Option<LessonPath>, Lang)) -> Option<Cou
     let path = path?;
     let lessons = fetch_index(&path).await.ok()?;
     let index = lessons.iter().position(|lesson| *lesson == path)?;
+
     let next_title = match lessons.get(index + 1) {
-        // Ignore a load error here. The button for the next lesson reports it when clicked.
-        Some(next_lesson) => Some(lesson_title(next_lesson, fetch_lesson(next_lesson, lang).await.ok().as_ref(), lang)),
+        Some(next_lesson) => {
+            // Ignore a load error here. The button for the next lesson reports it when clicked.
+            let scenario = fetch_lesson(next_lesson, lang).await.ok();
+            Some(lesson_title(next_lesson, scenario.as_ref(), lang))
+        }
         None => None,
     };
     Some(CoursePosition { index, lesson_count: lessons.len(), next_title })
 }
 
+/// Returns the lesson's title, or its file name if it has no title or could not be loaded.
 pub(super) fn lesson_title(path: &LessonPath, scenario: Option<&Scenario>, lang: Lang) -> String {
-    scenario.map(|scenario| scenario.title_in(lang)).filter(|title| !title.is_empty()).unwrap_or(&path.name).to_owned()
+    let title = scenario.map_or("", |scenario| scenario.title_in(lang));
+    if title.is_empty() { path.name.clone() } else { title.to_owned() }
 }
 
 pub(super) fn current_lesson(page: &PageHandle) -> Option<LessonPath> {
@@ -48,8 +55,10 @@ pub(super) fn current_lesson(page: &PageHandle) -> Option<LessonPath> {
 
 /// Returns the id of the open lesson or built-in story in the Learn list.
 pub(super) fn entry_id(page: &PageHandle) -> Option<String> {
-    let story_slug = || page.run.with_player(|player| Some(player.built_in()?.slug.to_owned()));
-    current_lesson(page).map(|path| path.url()).or_else(story_slug)
+    match current_lesson(page) {
+        Some(path) => Some(path.url()),
+        None => page.run.with_player(|player| Some(player.built_in()?.slug.to_owned())),
+    }
 }
 
 fn absolute_url(url: &str) -> Option<String> {
@@ -59,16 +68,21 @@ fn absolute_url(url: &str) -> Option<String> {
 
 /// The built-in course, as a path without a lesson name. It is relative to the document where possible.
 pub(super) fn built_in_path(lang: Lang) -> Option<LessonPath> {
-    let (folder, document_folder) = (site::asset_prefix()?, absolute_url("./").unwrap_or_default());
-    let course = format!("{}course/", folder.strip_prefix(&document_folder).unwrap_or(&folder));
+    let folder = site::asset_prefix()?;
+    let document_folder = absolute_url("./").unwrap_or_default();
+    let relative_folder = folder.strip_prefix(&document_folder).unwrap_or(&folder);
+    let course = format!("{relative_folder}course/");
     Some(LessonPath { course, name: String::new(), language: lang.tag().to_owned() })
 }
 
 /// The path of the open lesson in the page's own folder, if it belongs to the built-in course.
 pub fn built_in_src(page: &PageHandle) -> Option<String> {
-    let (lesson, course) = (current_lesson(page)?, built_in_path(page.lang)?.course);
-    (absolute_url(&lesson.course) == absolute_url(&course))
-        .then(|| LessonPath { course: "course/".to_owned(), ..lesson }.url())
+    let lesson = current_lesson(page)?;
+    let built_in_course = built_in_path(page.lang)?.course;
+    if absolute_url(&lesson.course) != absolute_url(&built_in_course) {
+        return None;
+    }
+    Some(LessonPath { course: "course/".to_owned(), ..lesson }.url())
 }
 
 /// The URL of the standalone page with this lesson.
@@ -94,8 +108,12 @@ pub(super) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenar
 /// Fetches and opens a lesson, or reports why that failed. Another run that is opened meanwhile takes precedence.
 pub async fn open_lesson(page: PageHandle, path: LessonPath) {
     let load_count = page.run.revision().loads;
-    match fetch_lesson(&path, page.lang).await {
-        _ if page.run.revision().loads != load_count => {}
+    let result = fetch_lesson(&path, page.lang).await;
+    if page.run.revision().loads != load_count {
+        return;
+    }
+
+    match result {
         Ok(scenario) => page.open_story(scenario, Some(&path.url())),
         Err(error) => page.notify(true, Phrase::CourseFailed.with("error", error).line(page.lang)),
     }
@@ -103,11 +121,14 @@ pub async fn open_lesson(page: PageHandle, path: LessonPath) {
 
 /// Opens the lesson after the current one, if there is one.
 pub(super) fn open_next(page: &PageHandle) {
-    let (page, Some(path)) = (page.clone(), current_lesson(page)) else { return };
+    let Some(path) = current_lesson(page) else { return };
+    let page = page.clone();
     spawn_local(async move {
         let lessons = fetch_index(&path).await.unwrap_or_default();
-        let next_lesson = lessons.into_iter().skip_while(|lesson| *lesson != path).nth(1);
-        if let Some(next_lesson) = next_lesson.filter(|_| current_lesson(&page).as_ref() == Some(&path)) {
+        let Some(next_lesson) = lessons.into_iter().skip_while(|lesson| *lesson != path).nth(1) else { return };
+
+        // The user may have opened something else while the index was loading.
+        if current_lesson(&page).as_ref() == Some(&path) {
             open_lesson(page, next_lesson).await;
         }
     });
@@ -116,5 +137,6 @@ pub(super) fn open_next(page: &PageHandle) {
 /// Returns the URL of the lesson at `src` in the language `tag`, if that translation exists.
 pub async fn translated_src(src: &str, tag: &str) -> Option<String> {
     let url = LessonPath { language: tag.to_owned(), ..LessonPath::parse(src)? }.url();
-    fetch_text(&url).await.ok().map(|_| url)
+    let exists = fetch_text(&url).await.is_ok();
+    exists.then_some(url)
 }

@@ -1,45 +1,52 @@
 //! The row of buttons at the bottom of the story. The primary button is one element that never moves.
 
-use monscope_core::lesson::{Command, Phase, TaskStatus};
+use monscope_core::lesson::{Command, Phase};
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::view::wording::{Phrase, Said};
 use yew::prelude::*;
 
 use super::course::{self, CoursePosition};
 use super::storage::ProgressRecorder;
-use super::{StoryPosition, command_callback, content, hides_controls};
-use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
+use super::{StoryPosition, command_callback, content, hides_controls, on_show_list};
+use crate::page::state::{Change, PageHandle, SANDBOX_START, sandbox_scenario};
 use crate::page::widgets::step_buttons;
 
 pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePosition>) -> Html {
     let lang = page.lang;
     let extra = html! { <>{ secondary_control(page, position) }<ProgressRecorder position={position.clone()} /></> };
+
     if position.follows_script() {
-        let can_go_back = position.step_index > Some(0) || position.is_in_transition;
+        let can_go_back = position.is_after_first_step() || position.is_in_transition;
+        let on_back = can_go_back.then(|| command_callback(page, Command::Back));
         let main = primary_action(page, position, placement).map(|(label, onclick)| (label.text(lang), Some(onclick)));
-        return step_buttons(lang, can_go_back.then(|| command_callback(page, Command::Back)), main, extra);
+        return step_buttons(lang, on_back, main, extra);
     }
+
     let label = if position.phase == Phase::Left { Phrase::StoryReturn } else { Phrase::TaskLeave };
-    let is_solved = matches!(position.phase, Phase::Task(_, TaskStatus::Solved));
+    let style = if position.is_task_solved() { "solid" } else { "line" };
     html! {
         <div class="story-foot">
-            <button type="button" class={classes!("primary", if is_solved { "solid" } else { "line" })}
+            <button type="button" class={classes!("primary", style)}
                 onclick={command_callback(page, Command::Return)}>{ lang.say(label) }</button>
             { extra }
         </div>
     }
 }
 
+/// Returns the label and handler of the primary button, if there is one.
 fn primary_action(
     page: &PageHandle,
     position: &StoryPosition,
     placement: Option<&CoursePosition>,
 ) -> Option<(Said, Callback<MouseEvent>)> {
+    if position.is_at_end() {
+        return Some(final_step_action(page, placement));
+    }
+
     let phrase = match position.phase {
         Phase::Question(_) if page.is_presenting => Phrase::QuestionReveal,
         // Show no button at a question, so that a late click meant for "Skip ahead" cannot reveal the answer.
         Phase::Question(_) => return None,
-        _ if position.is_at_end() => return Some(final_step_action(page, placement)),
         _ if position.is_advancing => Phrase::StorySkip,
         _ => Phrase::StoryContinue,
     };
@@ -48,68 +55,95 @@ fn primary_action(
 
 /// Returns the label and handler of the primary button on the last step.
 fn final_step_action(page: &PageHandle, placement: Option<&CoursePosition>) -> (Said, Callback<MouseEvent>) {
-    let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
     if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {
-        (Phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)))
-    } else if can_navigate(page) && (placement.is_some() || is_last_story) {
+        return (Phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)));
+    }
+
+    // Since no lesson follows, a lesson that has a place in a course is its last.
+    let is_last_lesson = placement.is_some();
+    let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
+    if can_navigate(page) && (is_last_lesson || is_last_story) {
         let label = Phrase::LessonNext.with("title", page.lang.say(Phrase::NavSandbox));
-        (label, page.callback(|page, _| page.open(sandbox_scenario(), SANDBOX_START)))
-    } else if let Some(entry) = content::related_stories(page).first().copied() {
+        return (label, page.callback(|page, _| page.open(sandbox_scenario(), SANDBOX_START)));
+    }
+
+    if let Some(entry) = content::related_stories(page).first().copied() {
         let label = Phrase::StoryNextTitle.with("title", page.lang.told(entry.headline()));
-        (label, page.callback(move |page, _| page.open_built_in(entry)))
-    } else if can_navigate(page) {
+        return (label, page.callback(move |page, _| page.open_built_in(entry)));
+    }
+
+    if can_navigate(page) {
         (Phrase::LearnAll.into(), on_show_list(page))
     } else {
         (Phrase::StoryRestart.into(), command_callback(page, Command::GoTo(0)))
     }
 }
 
+/// Whether the footer may lead to another mode of the page.
 fn can_navigate(page: &PageHandle) -> bool {
     page.parts.has_top_bar() && !page.is_presenting
 }
 
-fn on_show_list(page: &PageHandle) -> Callback<MouseEvent> {
-    page.callback(|page, _| {
-        page.run.set_playing(false);
-        page.dispatch(Change::View(View::Lessons));
-    })
-}
-
+/// Renders the control that follows the primary button, if there is one.
 fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
-    let render_button = |phrase: Phrase, onclick: Callback<MouseEvent>| {
-        html! { <button type="button" class="text-button" {onclick}>{ page.lang.say(phrase) }</button> }
-    };
+    if let Phase::Task(ask_index, _) = position.phase {
+        return text_button(page, Phrase::TaskRetry, command_callback(page, Command::StartTask(ask_index)));
+    }
+    if page.is_presenting || position.phase == Phase::Left {
+        return Html::default();
+    }
+    if let Phase::Question(ask_index) = position.phase {
+        return skip_question_control(page, ask_index);
+    }
+
+    let story = page.run.story();
+    let is_note = position.phase == Phase::Note;
+    if is_note && story.is_question_open() {
+        // The next question is at this instant, and the controls would reveal its answer.
+        return Html::default();
+    }
+
     // The tasks take the place of exploring.
     let offers_tasks = position.is_at_end() && !content::tasks(page).is_empty();
-    match position.phase {
-        Phase::Task(index, _) => render_button(Phrase::TaskRetry, command_callback(page, Command::StartTask(index))),
-        _ if page.is_presenting => Html::default(),
-        Phase::Question(index) => html! {
-            // The key keeps yew from reusing a focused button for a different command.
-            <key={index}>
-                if index == 0 { <span class="story-hint">{ page.lang.say(Phrase::QuestionNoPenalty) }</span> }
-                { render_button(Phrase::QuestionSkip, command_callback(page, Command::Next)) }
-            </>
-        },
-        // The next question is at this instant, and the controls would reveal its answer.
-        Phase::Note if page.run.story().is_question_open() => Html::default(),
-        Phase::Note | Phase::Answered(_)
-            if page.run.story().has_questions() && page.parts.has_all() && !offers_tasks =>
-        {
-            let is_hidden = hides_controls(page);
-            let label = if is_hidden { Phrase::LessonExplore } else { Phrase::LessonHideTools };
-            render_button(label, page.on_click(Change::Explore(is_hidden)))
-        }
-        Phase::Note if !page.run.story().has_questions() && !position.is_at_end() => html! {
-            <label class="check">
-                <input type="checkbox" checked={page.auto_advance}
-                    onclick={page.on_click(Change::AutoAdvance(!page.auto_advance))} />
-                { page.lang.say(Phrase::StoryByItself) }
-            </label>
-        },
-        Phase::Note if position.is_at_end() && can_navigate(page) && !content::related_stories(page).is_empty() => {
-            render_button(Phrase::LearnAll, on_show_list(page))
-        }
-        _ => Html::default(),
+    if story.has_questions() && page.parts.has_all() && !offers_tasks {
+        return explore_button(page);
     }
+    if is_note && !story.has_questions() && !position.is_at_end() {
+        return auto_advance_checkbox(page);
+    }
+    if is_note && position.is_at_end() && can_navigate(page) && !content::related_stories(page).is_empty() {
+        return text_button(page, Phrase::LearnAll, on_show_list(page));
+    }
+    Html::default()
+}
+
+fn skip_question_control(page: &PageHandle, ask_index: usize) -> Html {
+    html! {
+        // The key keeps yew from reusing a focused button for a different command.
+        <key={ask_index}>
+            if ask_index == 0 { <span class="story-hint">{ page.lang.say(Phrase::QuestionNoPenalty) }</span> }
+            { text_button(page, Phrase::QuestionSkip, command_callback(page, Command::Next)) }
+        </>
+    }
+}
+
+/// Renders the button that shows or hides the controls that a lesson leaves out.
+fn explore_button(page: &PageHandle) -> Html {
+    let is_hidden = hides_controls(page);
+    let label = if is_hidden { Phrase::LessonExplore } else { Phrase::LessonHideTools };
+    text_button(page, label, page.on_click(Change::Explore(is_hidden)))
+}
+
+fn auto_advance_checkbox(page: &PageHandle) -> Html {
+    html! {
+        <label class="check">
+            <input type="checkbox" checked={page.auto_advance}
+                onclick={page.on_click(Change::AutoAdvance(!page.auto_advance))} />
+            { page.lang.say(Phrase::StoryByItself) }
+        </label>
+    }
+}
+
+fn text_button(page: &PageHandle, label: Phrase, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="text-button" {onclick}>{ page.lang.say(label) }</button> }
 }

@@ -11,11 +11,11 @@ mod presenter;
 mod storage;
 
 use monscope_core::internal::Screen;
-use monscope_core::lesson::{Command, Lesson, Phase, answer_labels};
+use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus, answer_labels};
 use monscope_core::mon::MonId;
 use monscope_core::view::Direction;
 use monscope_core::view::still::title;
-use monscope_core::view::wording::Phrase;
+use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -59,9 +59,26 @@ impl StoryPosition {
         !matches!(self.phase, Phase::Task(..) | Phase::Left)
     }
 
+    const fn is_task_solved(&self) -> bool {
+        matches!(self.phase, Phase::Task(_, TaskStatus::Solved))
+    }
+
+    const fn is_note_or_answered(&self) -> bool {
+        matches!(self.phase, Phase::Note | Phase::Answered(_))
+    }
+
+    fn is_after_first_step(&self) -> bool {
+        self.step_index.is_some_and(|step| step > 0)
+    }
+
+    /// Whether this is the last step, and its question, if any, has been answered.
     fn is_at_end(&self) -> bool {
-        self.step_index.map(|step| step + 1) == Some(self.step_count)
-            && matches!(self.phase, Phase::Note | Phase::Answered(_))
+        self.step_index.is_some_and(|step| step + 1 == self.step_count) && self.is_note_or_answered()
+    }
+
+    /// Whether another step follows, and the story can go there without an answer from the learner.
+    fn can_continue(&self) -> bool {
+        self.is_note_or_answered() && !self.is_at_end()
     }
 }
 
@@ -76,7 +93,8 @@ pub fn hides_controls(page: &PageHandle) -> bool {
 pub fn Story() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
-    let (section_ref, text_ref) = (use_node_ref(), use_node_ref());
+    let section_ref = use_node_ref();
+    let text_ref = use_node_ref();
     let position = StoryPosition::from_page(page);
     let placement = use_placement(page);
     effects::use_playback(page, &position);
@@ -84,11 +102,13 @@ pub fn Story() -> Html {
     effects::use_lesson_attribute(page, &section_ref);
     effects::use_step_focus(page, &section_ref, &position);
     effects::use_scrolling(&text_ref, (position.step_index, position.phase.clone(), page.run.revision().loads));
+
     let class = classes!(
         "story",
         page.run.story().has_questions().then_some("lesson"),
         if position.phase == Phase::Left { "left" } else { "stepped" },
     );
+
     html! {
         <section {class} part="story" aria-label={page.lang.say(Phrase::StoryTitle)} ref={section_ref}>
             { render_header(page, &position, placement.as_ref()) }
@@ -104,9 +124,40 @@ pub fn Story() -> Html {
 fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePosition>) -> Html {
     let lang = page.lang;
     let story_title = page.run.with_player(|player| title(player.scenario(), lang).to_owned());
-    let format_counter = |phrase: Phrase, index: usize, total: usize| {
-        phrase.with("n", index as u64 + 1).with("all", total as u64).text(lang)
-    };
+    let is_draft = page.is_previewing_draft();
+    let can_edit = is_draft || (page.parts.has_all() && page.parts.has_top_bar());
+    let has_course = page.run.story().has_questions() && (placement.is_some() || course::built_in_path(lang).is_some());
+
+    html! {
+        <div class="story-head">
+            <div class="story-title">
+                <b>{ story_title }</b>
+                if let Some(placement) = placement {
+                    { " " }
+                    <span>{ format_counter(Phrase::LessonPlace, placement.index, placement.lesson_count, lang) }</span>
+                }
+            </div>
+            <div class="story-links">
+                if can_edit {
+                    <button type="button" class="text-button" title={lang.say(Phrase::EditorOpen)}
+                        onclick={page.callback(|page, _| page.edit_story())}>
+                        { lang.say(if is_draft { Phrase::EditorReturn } else { Phrase::EditorEdit }) }</button>
+                }
+                if has_course && !is_draft {
+                    <button type="button" class="text-button" onclick={on_show_list(page)}>
+                        { lang.say(Phrase::LessonAll) }</button>
+                }
+            </div>
+            if position.follows_script() {
+                { render_steps_bar(page, position) }
+            }
+        </div>
+    }
+}
+
+/// Renders one dot per step, the slider that selects a step, and the number of the current step.
+fn render_steps_bar(page: &PageHandle, position: &StoryPosition) -> Html {
+    let lang = page.lang;
     let current_step = position.step_index.unwrap_or(0);
     // Use the longer label in presenter mode, which hides the step dots that explain the bare numbers.
     let step_phrase = if page.is_presenting { Phrase::StoryStep } else { Phrase::StoryPlace };
@@ -114,66 +165,60 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
         let class = classes!((step < current_step).then_some("been"), (step == current_step).then_some("current"));
         html! { <li {class}></li> }
     };
+
     let oninput = page.callback(|page, event: InputEvent| {
         if let Some(slider) = event.target_dyn_into::<HtmlInputElement>() {
-            send_command(page, Command::GoTo((slider.value_as_number() as usize).saturating_sub(1)));
+            // The slider counts from 1.
+            let step_index = (slider.value_as_number() as usize).saturating_sub(1);
+            send_command(page, Command::GoTo(step_index));
         }
     });
-    let has_course = page.run.story().has_questions() && (placement.is_some() || course::built_in_path(lang).is_some());
-    let is_draft = page.is_previewing_draft();
-    let show_lesson_list = page.callback(|page, _: MouseEvent| {
-        page.run.set_playing(false);
-        page.dispatch(Change::View(View::Lessons));
-    });
+
     html! {
-        <div class="story-head">
-            <div class="story-title">
-                <b>{ story_title }</b>
-                if let Some(placement) = placement {
-                    { " " }<span>{ format_counter(Phrase::LessonPlace, placement.index, placement.lesson_count) }</span>
-                }
+        <div class="steps-bar">
+            <div class="dots">
+                <ol aria-hidden="true">{ for (0..position.step_count).map(render_step_dot) }</ol>
+                <input type="range" min="1" max={position.step_count.to_string()} {oninput}
+                    value={(current_step + 1).to_string()} aria-label={lang.say(Phrase::StorySteps)}
+                    aria-valuetext={format_counter(Phrase::StoryStep, current_step, position.step_count, lang)} />
             </div>
-            <div class="story-links">
-                if is_draft || page.parts.has_all() && page.parts.has_top_bar() {
-                    <button type="button" class="text-button" title={lang.say(Phrase::EditorOpen)}
-                        onclick={page.callback(|page, _| page.edit_story())}>
-                        { lang.say(if is_draft { Phrase::EditorReturn } else { Phrase::EditorEdit }) }</button>
-                }
-                if has_course && !is_draft {
-                    <button type="button" class="text-button" onclick={show_lesson_list}>
-                        { lang.say(Phrase::LessonAll) }</button>
-                }
-            </div>
-            if position.follows_script() {
-                <div class="steps-bar">
-                    <div class="dots">
-                        <ol aria-hidden="true">{ for (0..position.step_count).map(render_step_dot) }</ol>
-                        <input type="range" min="1" max={position.step_count.to_string()} {oninput}
-                            value={(current_step + 1).to_string()} aria-label={lang.say(Phrase::StorySteps)}
-                            aria-valuetext={format_counter(Phrase::StoryStep, current_step, position.step_count)} />
-                    </div>
-                    <span>{ format_counter(step_phrase, current_step, position.step_count) }</span>
-                </div>
-            }
+            <span>{ format_counter(step_phrase, current_step, position.step_count, lang) }</span>
         </div>
     }
 }
 
+/// Formats a position such as "2 of 5". `index` counts from 0.
+fn format_counter(phrase: Phrase, index: usize, total: usize, lang: Lang) -> String {
+    phrase.with("n", index as u64 + 1).with("all", total as u64).text(lang)
+}
+
+/// Returns a click handler that pauses the run and shows the Learn list.
+fn on_show_list(page: &PageHandle) -> Callback<MouseEvent> {
+    page.callback(|page, _| {
+        page.run.set_playing(false);
+        page.dispatch(Change::View(View::Lessons));
+    })
+}
+
 fn send_command(page: &PageHandle, command: Command) {
-    if let (Command::Answer(answer_index), Phase::Question(ask_index)) =
-        (command, page.run.story().with_lesson(Lesson::screen_phase))
-    {
-        let mut progress = storage::load();
-        page.run.with_player(|player| {
-            progress.record(player.scenario(), page.run.src().as_deref(), ask_index, answer_index)
-        });
-        storage::save(&progress);
+    if let Command::Answer(answer_index) = command {
+        record_answer(page, answer_index);
     }
     page.run.story().send(command);
     if matches!(command, Command::StartTask(_) | Command::Return) {
         // Reset the selected monitor, event and tool, which belonged to the previous run.
         page.dispatch(Change::RunLoaded);
     }
+}
+
+/// Saves an answer to the question on screen in the learner's progress.
+fn record_answer(page: &PageHandle, answer_index: usize) {
+    let Phase::Question(ask_index) = page.run.story().with_lesson(Lesson::screen_phase) else { return };
+
+    let mut progress = storage::load();
+    let src = page.run.src();
+    page.run.with_player(|player| progress.record(player.scenario(), src.as_deref(), ask_index, answer_index));
+    storage::save(&progress);
 }
 
 fn command_callback(page: &PageHandle, command: Command) -> Callback<MouseEvent> {
@@ -198,24 +243,42 @@ pub fn final_score(page: &PageHandle) -> Option<String> {
     // Revealed answers are not recorded, so a presented lesson has no score of its own.
     let is_shown =
         page.run.story().has_questions() && !page.is_presenting && StoryPosition::from_page(page).is_at_end();
-    let (progress, src) = (is_shown.then(storage::load)?, page.run.src());
-    let scores = page.run.with_player(|player| progress.scores(player.scenario(), src.as_deref(), true));
-    (!scores.is_empty()).then(|| Vec::from_iter(scores.iter().map(|score| score.text(page.lang))).join(" · "))
+    if !is_shown {
+        return None;
+    }
+
+    let progress = storage::load();
+    let src = page.run.src();
+    let is_finished = true;
+    let scores = page.run.with_player(|player| progress.scores(player.scenario(), src.as_deref(), is_finished));
+    if scores.is_empty() {
+        return None;
+    }
+
+    let labels: Vec<String> = scores.iter().map(|score| score.text(page.lang)).collect();
+    Some(labels.join(" · "))
 }
 
 /// Whether the text column is showing choices that the learner has not answered.
 pub fn is_asking(page: &PageHandle) -> bool {
-    let in_practice = page.run.practice(|practice, _| !practice.is_answered());
-    in_practice.unwrap_or_else(|| matches!(page.run.story().with_lesson(Lesson::screen_phase), Phase::Question(_)))
+    match page.run.practice(|practice, _| practice.is_answered()) {
+        Some(is_answered) => !is_answered,
+        None => matches!(page.run.story().with_lesson(Lesson::screen_phase), Phase::Question(_)),
+    }
 }
 
 /// Goes back or continues in whatever the text column shows. `source` is the element that received the key.
 pub fn turn_step(page: &PageHandle, source: &Element, direction: Direction) {
     let story = page.run.story();
-    match direction {
-        _ if page.run.is_practicing() => practice::turn_step(page, source, direction),
-        _ if !story.is_followed() && !story.is_task_open() => panels::why::turn_step(page, direction),
-        Direction::Back => send_command(page, Command::Back),
-        Direction::Forward => send_command(page, Command::Next),
+    if page.run.is_practicing() {
+        practice::turn_step(page, source, direction);
+    } else if story.is_followed() || story.is_task_open() {
+        let command = match direction {
+            Direction::Back => Command::Back,
+            Direction::Forward => Command::Next,
+        };
+        send_command(page, command);
+    } else {
+        panels::why::turn_step(page, direction);
     }
 }

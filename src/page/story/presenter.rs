@@ -12,14 +12,18 @@ use crate::page::widgets::translatable;
 pub fn PresenterText() -> Html {
     let page = &use_page();
     use_refresh(page);
+
     let conclusion = page.run.phases(|phases, player| {
         let text = phases.episodes.current(player)?.text(player, page.lang);
         Some((text.title, text.conclusion?))
     });
+    let is_comparing = page.for_second_run().is_some();
+    let conclusion = if is_comparing { None } else { conclusion };
+
     html! {
         <div class="story presenter-text">
             <div class="story-text">
-                if let Some((title, conclusion)) = conclusion.filter(|_| page.for_second_run().is_none()) {
+                if let Some((title, conclusion)) = conclusion {
                     <p>{ translatable(title) }</p>
                     { conclusion_box(page, &conclusion, None) }
                 } else {

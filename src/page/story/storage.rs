@@ -7,7 +7,7 @@ use web_sys::{Storage, window};
 use yew::prelude::*;
 
 use super::{StoryPosition, course};
-use crate::page::state::use_page;
+use crate::page::state::{PageHandle, use_page};
 
 const PROGRESS_KEY: &str = "monscope-guesses";
 
@@ -21,18 +21,24 @@ fn storage() -> Option<Storage> {
 }
 
 pub(super) fn load() -> Progress {
-    let stored = || storage()?.get_item(PROGRESS_KEY).ok()?.map(|json| Progress::parse(&json));
-    UNSTORED.with_borrow(Clone::clone).or_else(stored).unwrap_or_default()
+    UNSTORED.with_borrow(Clone::clone).or_else(read_stored).unwrap_or_default()
+}
+
+fn read_stored() -> Option<Progress> {
+    let json = storage()?.get_item(PROGRESS_KEY).ok().flatten()?;
+    Some(Progress::parse(&json))
 }
 
 pub(super) fn save(progress: &Progress) {
     let is_stored = storage().is_some_and(|storage| storage.set_item(PROGRESS_KEY, &progress.to_json()).is_ok());
-    UNSTORED.set((!is_stored).then(|| progress.clone()));
+    UNSTORED.set(if is_stored { None } else { Some(progress.clone()) });
 }
 
 pub(super) fn clear() {
-    UNSTORED.take();
-    let _ = storage().map(|storage| storage.remove_item(PROGRESS_KEY));
+    UNSTORED.set(None);
+    if let Some(storage) = storage() {
+        let _ = storage.remove_item(PROGRESS_KEY);
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -44,20 +50,26 @@ pub(super) struct ProgressRecorderProps {
 #[component]
 pub(super) fn ProgressRecorder(ProgressRecorderProps { position }: &ProgressRecorderProps) -> Html {
     let page = use_page();
-    use_effect_with(position.clone(), move |position| {
-        let mut progress = load();
-        if let Phase::Task(ask_index, TaskStatus::Solved) = position.phase {
-            let src = page.run.src();
-            page.run.with_player(|player| progress.record_solved(player.scenario(), src.as_deref(), ask_index));
-            save(&progress);
-        } else if position.is_at_end()
-            // An embedded story with no link to the Learn list stores nothing on the host site.
-            && (page.parts.has_top_bar() || page.run.story().has_questions())
-            && let Some(id) = course::entry_id(&page)
-        {
-            progress.record_finished(&id);
-            save(&progress);
-        }
-    });
+    use_effect_with(position.clone(), move |position| record_progress(&page, position));
     Html::default()
+}
+
+fn record_progress(page: &PageHandle, position: &StoryPosition) {
+    let mut progress = load();
+    if let Phase::Task(ask_index, TaskStatus::Solved) = position.phase {
+        let src = page.run.src();
+        page.run.with_player(|player| progress.record_solved(player.scenario(), src.as_deref(), ask_index));
+        save(&progress);
+        return;
+    }
+
+    // An embedded story with no link to the Learn list stores nothing on the host site.
+    let may_store = page.parts.has_top_bar() || page.run.story().has_questions();
+    if position.is_at_end()
+        && may_store
+        && let Some(id) = course::entry_id(page)
+    {
+        progress.record_finished(&id);
+        save(&progress);
+    }
 }

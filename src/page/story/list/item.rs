@@ -12,11 +12,13 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::thumbnail::Thumbnail;
-use crate::page::browser::icon;
-use crate::page::browser::site;
+use crate::page::browser::{icon, site};
 use crate::page::state::PageHandle;
 use crate::page::story::course;
 use crate::page::widgets::link;
+
+/// The seed with which the list opens the exercise "Be a monitor".
+const FIRST_EXERCISE_SEED: u64 = 1;
 
 pub(super) struct ItemContext<'a> {
     pub(super) page: &'a PageHandle,
@@ -27,61 +29,95 @@ pub(super) struct ItemContext<'a> {
     pub(super) current_id: Option<String>,
 }
 
-/// Renders an entry with its stories. A nested story is a single line, without a thumbnail or summary.
-pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: bool) -> Html {
-    let ItemContext { page, page_url, on_home, progress, current_id } = context;
-    let (lang, id) = (page.lang, entry.id());
-    let (class, title, url) = match entry {
-        LearnEntry::Lesson(lesson) => {
-            let title =
-                lesson.scenario.as_deref().map(|scenario| course::lesson_title(&lesson.path, Some(scenario), lang));
-            (Some("with-questions"), title.unwrap_or_else(|| "…".to_owned()), course::page_url(&lesson.path, lang))
-        }
-        LearnEntry::Story(story) => {
-            (None, lang.told(story.headline()).to_owned(), page_url.emit(PageUrl::for_story(story.slug)))
-        }
-        LearnEntry::Exercise => {
-            let url = PageUrl { opens_practice: true, ..PageUrl::default() };
-            (None, lang.owned(Phrase::PracticeExercise), page_url.emit(url))
-        }
-        LearnEntry::Exported { scenario, .. } => {
-            let class = (!scenario.asks.is_empty()).then_some("with-questions");
-            (class, title(scenario, lang).to_owned(), page_url.emit(PageUrl::default()))
-        }
+/// Where an entry is in the list.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Level {
+    Top,
+    /// A story under another entry. It is a single line, without a thumbnail or summary.
+    Nested,
+}
+
+/// Renders an entry with its stories.
+pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, level: Level) -> Html {
+    let page = context.page;
+    let id = entry.id();
+    let class = has_questions(entry).then_some("with-questions");
+    let url = entry_url(context, entry);
+    let aria_current = (context.current_id.as_ref() == Some(&id)).then_some("true");
+    let content = link_content(entry, level, context.progress, page.lang);
+    let stories = entry.stories(&page.query);
+
+    let on_open = {
+        let entry = entry.clone();
+        let on_home = context.on_home.clone();
+        page.callback(move |page, ()| open(page, &entry, &on_home))
     };
-    let finished_label = entry.is_finished(progress).then(|| Phrase::LearnFinished.into());
-    let is_finished = finished_label.is_some();
+
+    html! {
+        <li key={id} {class}>
+            { link(url, aria_current, on_open, content) }
+            if !stories.is_empty() {
+                <ul class="stories">{ for stories.iter().map(|story| view(context, story, Level::Nested)) }</ul>
+            }
+        </li>
+    }
+}
+
+fn has_questions(entry: &LearnEntry) -> bool {
+    match entry {
+        LearnEntry::Lesson(_) => true,
+        LearnEntry::Story(_) | LearnEntry::Exercise => false,
+        LearnEntry::Exported { scenario, .. } => !scenario.asks.is_empty(),
+    }
+}
+
+/// Returns the URL that opens the entry on the standalone page.
+fn entry_url(context: &ItemContext<'_>, entry: &LearnEntry) -> Option<String> {
+    match entry {
+        LearnEntry::Lesson(lesson) => course::page_url(&lesson.path, context.page.lang),
+        LearnEntry::Story(story) => context.page_url.emit(PageUrl::for_story(story.slug)),
+        LearnEntry::Exercise => context.page_url.emit(PageUrl { opens_practice: true, ..PageUrl::default() }),
+        LearnEntry::Exported { .. } => context.page_url.emit(PageUrl::default()),
+    }
+}
+
+fn entry_title(entry: &LearnEntry, lang: Lang) -> String {
+    match entry {
+        LearnEntry::Lesson(lesson) => match lesson.scenario.as_deref() {
+            Some(scenario) => course::lesson_title(&lesson.path, Some(scenario), lang),
+            // The script has not been loaded.
+            None => "…".to_owned(),
+        },
+        LearnEntry::Story(story) => lang.told(story.headline()).to_owned(),
+        LearnEntry::Exercise => lang.owned(Phrase::PracticeExercise),
+        LearnEntry::Exported { scenario, .. } => title(scenario, lang).to_owned(),
+    }
+}
+
+fn link_content(entry: &LearnEntry, level: Level, progress: &Progress, lang: Lang) -> Html {
+    let is_finished = entry.is_finished(progress);
+    let finished_label = is_finished.then(|| Phrase::LearnFinished.into());
     let status_labels = [entry.kind_label()].into_iter().chain(finished_label).chain(entry.scores(progress));
-    let content = html! {
+
+    html! {
         <>
-            if !is_nested { <Thumbnail entry={entry.clone()} /> }
+            if level == Level::Top { <Thumbnail entry={entry.clone()} /> }
             <span class="grow">
-                <b>{ title }</b>{ " " }
-                if !is_nested { <small>{ entry.summary(lang) }</small>{ " " } }
+                <b>{ entry_title(entry, lang) }</b>{ " " }
+                if level == Level::Top { <small>{ entry.summary(lang) }</small>{ " " } }
                 <small class="progress">
                     { for status_labels.map(|label| html! { <span>{ label.text(lang) }</span> }) }
                 </small>
             </span>
             { is_finished.then(|| icon::CHECK.view()) }
         </>
-    };
-    let stories = entry.stories(&page.query);
-    let (aria_current, entry) = ((current_id.as_ref() == Some(&id)).then_some("true"), entry.clone());
-    let on_home = (*on_home).clone();
-    html! {
-        <li key={id} {class}>
-            { link(url, aria_current, page.callback(move |page, ()| open(page, &entry, &on_home)), content) }
-            if !stories.is_empty() {
-                <ul class="stories">{ for stories.iter().map(|story| view(context, story, true)) }</ul>
-            }
-        </li>
     }
 }
 
 pub(super) fn open(page: &PageHandle, entry: &LearnEntry, on_home: &Callback<()>) {
     match entry {
         LearnEntry::Story(story) => page.open_built_in(story),
-        LearnEntry::Exercise => page.open_practice(Practice::exercise(1), None, Time::ZERO),
+        LearnEntry::Exercise => page.open_practice(Practice::exercise(FIRST_EXERCISE_SEED), None, Time::ZERO),
         LearnEntry::Exported { .. } => on_home.emit(()),
         LearnEntry::Lesson(lesson) => match &lesson.scenario {
             Some(scenario) => page.open_story(Scenario::clone(scenario), Some(&lesson.path.url())),

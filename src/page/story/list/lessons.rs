@@ -29,6 +29,7 @@ pub(super) fn use_lessons(page: &PageHandle, attempt: u32) -> LessonList {
     let state =
         use_memo(key.clone(), |_| RefCell::new(LessonList { is_loading: true, lessons: Vec::new(), error: None }));
     let lessons = state.borrow().clone();
+
     use_effect_with(key, move |(open_lesson, lang, _)| {
         spawn_local(load_lessons(open_lesson.clone(), *lang, state, redraw))
     });
@@ -50,14 +51,17 @@ async fn load_lessons(
         Some(path) => fetch_text(&format!("{}topics.txt", path.course)).await.unwrap_or_default(),
         None => String::new(),
     };
+
     state.replace(LessonList {
         is_loading: false,
         lessons: ListedLesson::list(paths.clone(), &topics_text, lang),
         error,
     });
     redraw.force_update();
+
     for (index, path) in paths.into_iter().enumerate() {
-        let (state, redraw) = (state.clone(), redraw.clone());
+        let state = state.clone();
+        let redraw = redraw.clone();
         spawn_local(async move {
             match course::fetch_lesson(&path, lang).await {
                 Ok(scenario) => state.borrow_mut().lessons[index].scenario = Some(Rc::new(scenario)),
@@ -77,6 +81,7 @@ async fn fetch_paths(open_lesson: Option<LessonPath>, lang: Lang) -> Result<Vec<
     {
         return Ok(lessons);
     }
+
     let Some(built_in_course) = course::built_in_path(lang) else { return Ok(Vec::new()) };
     course::fetch_index(&built_in_course).await
 }

@@ -4,8 +4,8 @@ mod item;
 mod lessons;
 mod thumbnail;
 
-use monscope_core::internal::{LearnEntry, PageUrl};
-use monscope_core::view::wording::Phrase;
+use monscope_core::internal::{Article, LearnEntry, PageUrl};
+use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement};
@@ -14,8 +14,9 @@ use yew::prelude::*;
 use super::effects::{focus_story, shadow_root};
 use super::storage;
 use crate::page::browser::has_coarse_pointer;
-use crate::page::state::{Change, PageHandle, View, use_page};
+use crate::page::state::{Change, PageHandle, RunHandle, View, use_page};
 use crate::page::widgets::focus;
+use item::{ItemContext, Level};
 
 #[derive(PartialEq, Properties)]
 pub struct CourseProps {
@@ -25,25 +26,38 @@ pub struct CourseProps {
     pub on_home: Callback<()>,
 }
 
+/// The Learn list.
 #[component]
 pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
     let page = &use_page();
-    let (lang, heading, search_field) = (page.lang, use_node_ref(), use_node_ref());
-    let (progress, retry_count) = (use_state(storage::load), use_state(|| 0_u32));
+    let lang = page.lang;
+    let heading = use_node_ref();
+    let search_field = use_node_ref();
+    let progress = use_state(storage::load);
+    let retry_count = use_state(|| 0_u32);
     let course = lessons::use_lessons(page, *retry_count);
     use_list_focus(page, &heading, &search_field);
+    let exported_entry = use_memo((), |()| item::exported_entry());
+
+    let mut topics = Vec::new();
+    if let Some(entry) = &*exported_entry
+        && entry.matches(&page.query, lang)
+    {
+        topics.push((Phrase::LearnThisFile, vec![entry.clone()]));
+    }
     // Wait for the lessons, or the stories would shift under the pointer when they arrive.
     let is_waiting = course.is_loading && page.query.is_empty();
-    let exported = use_memo((), |()| item::exported_entry());
-    let exported = exported.iter().filter(|entry| entry.matches(&page.query, lang));
-    let mut topics = Vec::from_iter(exported.map(|entry| (Phrase::LearnThisFile, vec![entry.clone()])));
     if !is_waiting {
         topics.extend(LearnEntry::by_topic(&course.lessons, &page.query, lang));
     }
+
     let articles = item::find_articles(page);
-    let status =
-        if course.is_loading { Some(Phrase::CourseLoading) } else { articles.is_empty().then_some(Phrase::LearnNone) };
-    let status = status.filter(|_| topics.is_empty());
+    let status = if topics.is_empty() { empty_list_status(&course, &articles) } else { None };
+    let first_entry = topics.first().and_then(|(_, entries)| entries.first()).cloned();
+    let first_article_url = if is_waiting { None } else { articles.first().map(|(_, url)| url.clone()) };
+    let article_list = render_articles(articles, lang);
+    let current_id = super::course::entry_id(page);
+    let context = ItemContext { page, page_url, on_home, progress: &progress, current_id };
 
     let on_retry = {
         let heading = heading.clone();
@@ -53,7 +67,8 @@ pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
         }
     };
     let clear_progress = {
-        let (heading, progress) = (heading.clone(), progress.clone());
+        let heading = heading.clone();
+        let progress = progress.clone();
         move |_| {
             focus(heading.cast());
             storage::clear();
@@ -65,38 +80,8 @@ pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
             page.dispatch(Change::Search(search_field.value()));
         }
     });
-    let first_entry = topics.first().and_then(|(_, entries)| entries.first()).cloned();
-    let first_article = articles.first().cloned().filter(|_| !is_waiting);
-    let open_home = on_home.clone();
-    let onsubmit = page.callback(move |page, event: SubmitEvent| {
-        event.prevent_default();
-        if let Some(entry) = &first_entry {
-            item::open(page, entry, &open_home);
-        } else if let (Some((_, url)), Some(window)) = (&first_article, web_sys::window()) {
-            drop(window.location().assign(url));
-        }
-    });
-    let article_list = (!articles.is_empty()).then(|| {
-        let links = articles.into_iter().map(|article| item::article_link(article, lang));
-        html! { <div class="articles"><ul>{ for links }</ul></div> }
-    });
-    let current_id = super::course::entry_id(page);
-    let context = item::ItemContext { page, page_url, on_home, progress: &progress, current_id };
-    let render_topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
-        let stories: Vec<_> = entries.iter().flat_map(|entry| entry.stories(&page.query)).collect();
-        let finished_count = entries.iter().chain(&stories).filter(|entry| entry.is_finished(&progress)).count();
-        let count_label = Phrase::LearnFinishedCount
-            .with("n", finished_count as u64)
-            .with("all", (entries.len() + stories.len()) as u64);
-        html! {
-            <div key={title.id()}>
-                <h2>
-                    { lang.say(*title) }{ " " }<small>{ (finished_count > 0).then(|| count_label.text(lang)) }</small>
-                </h2>
-                <ul>{ for entries.iter().map(|entry| item::view(&context, entry, false)) }</ul>
-            </div>
-        }
-    };
+    let onsubmit = open_first_result(page, first_entry, first_article_url, on_home.clone());
+
     html! {
         <section class="learn" aria-label={lang.say(Phrase::NavLearn)} onkeydown={on_key}>
             <form {onsubmit}>
@@ -122,7 +107,7 @@ pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
                 </p>
             }
             <p role="status">{ status.map(|status| lang.say(status)) }</p>
-            <div>{ for topics.iter().map(render_topic) }</div>
+            <div>{ for topics.iter().map(|(title, entries)| render_topic(&context, *title, entries)) }</div>
             // A search lists articles last, because many common words are part of a function's name.
             if !page.query.is_empty() { { article_list } }
             if !progress.is_empty() && !topics.is_empty() {
@@ -137,48 +122,123 @@ pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
     }
 }
 
+/// Returns the message to show in place of the lessons and stories, if any.
+fn empty_list_status(course: &lessons::LessonList, articles: &[(Article, String)]) -> Option<Phrase> {
+    if course.is_loading {
+        return Some(Phrase::CourseLoading);
+    }
+    articles.is_empty().then_some(Phrase::LearnNone)
+}
+
+/// Returns the handler of the search form, which opens the first lesson or story, or else the first article.
+fn open_first_result(
+    page: &PageHandle,
+    entry: Option<LearnEntry>,
+    article_url: Option<String>,
+    on_home: Callback<()>,
+) -> Callback<SubmitEvent> {
+    page.callback(move |page, event: SubmitEvent| {
+        event.prevent_default();
+        if let Some(entry) = &entry {
+            item::open(page, entry, &on_home);
+        } else if let Some(url) = &article_url
+            && let Some(window) = web_sys::window()
+        {
+            let _ = window.location().assign(url);
+        }
+    })
+}
+
+fn render_articles(articles: Vec<(Article, String)>, lang: Lang) -> Option<Html> {
+    if articles.is_empty() {
+        return None;
+    }
+    let links = articles.into_iter().map(|article| item::article_link(article, lang));
+    Some(html! { <div class="articles"><ul>{ for links }</ul></div> })
+}
+
+fn render_topic(context: &ItemContext<'_>, title: Phrase, entries: &[LearnEntry]) -> Html {
+    let ItemContext { page, progress, .. } = context;
+    let lang = page.lang;
+    let stories: Vec<_> = entries.iter().flat_map(|entry| entry.stories(&page.query)).collect();
+    let total_count = entries.len() + stories.len();
+    let finished_count = entries.iter().chain(&stories).filter(|entry| entry.is_finished(progress)).count();
+    let count_label = Phrase::LearnFinishedCount.with("n", finished_count as u64).with("all", total_count as u64);
+
+    html! {
+        <div key={title.id()}>
+            <h2>{ lang.say(title) }{ " " }<small>{ (finished_count > 0).then(|| count_label.text(lang)) }</small></h2>
+            <ul>{ for entries.iter().map(|entry| item::view(context, entry, Level::Top)) }</ul>
+        </div>
+    }
+}
+
 /// Restores and focuses the search field. When a lesson replaces the list, moves the focus to that lesson.
 #[hook]
 fn use_list_focus(page: &PageHandle, heading: &NodeRef, search_field: &NodeRef) {
-    let (run, query, heading, search_field) =
-        (page.run.clone(), page.query.clone(), heading.clone(), search_field.clone());
+    let run = page.run.clone();
+    let query = page.query.clone();
+    let heading = heading.clone();
+    let search_field = search_field.clone();
     use_effect_with((), move |()| {
         let search_field = search_field.cast::<HtmlInputElement>();
         let root = search_field.as_ref().and_then(|search_field| search_field.closest(".monscope").ok()?);
-        search_field.iter().for_each(|search_field| search_field.set_value(&query));
+        if let Some(search_field) = &search_field {
+            search_field.set_value(&query);
+        }
+
         // Do not focus the field on a touchscreen, where the on-screen keyboard would cover the list.
-        if let Some(search_field) = search_field.filter(|_| !has_coarse_pointer()) {
+        if let Some(search_field) = search_field
+            && !has_coarse_pointer()
+        {
             search_field.select();
             focus(Some(search_field.into()));
         } else {
             focus(heading.cast());
         }
-        let can_take_focus = move |root: &Element| {
-            let focused = shadow_root(root).and_then(|shadow| shadow.active_element());
-            run.story().has_questions() && focused.is_none_or(|focused| focused == *root)
-        };
-        move || spawn_local(async move { root.filter(can_take_focus).iter().for_each(focus_story) })
+
+        move || spawn_local(async move { focus_lesson(&run, root) })
     });
+}
+
+/// Focuses the open lesson, unless a control inside the page's `root` has the focus.
+fn focus_lesson(run: &RunHandle, root: Option<Element>) {
+    let Some(root) = root else { return };
+    let focused = shadow_root(&root).and_then(|shadow| shadow.active_element());
+    if run.story().has_questions() && focused.is_none_or(|focused| focused == root) {
+        focus_story(&root);
+    }
 }
 
 /// Up and Down move between the search field and the entries. Typing anywhere searches.
 fn on_key(event: KeyboardEvent) {
     let Some(target) = event.target_dyn_into::<Element>() else { return };
-    let focusable_nodes =
-        target.closest(".learn").ok().flatten().and_then(|list| list.query_selector_all("input, li > :not(ul)").ok());
-    let Some(focusable_nodes) = focusable_nodes else { return };
+    let Ok(Some(list)) = target.closest(".learn") else { return };
+    // The search field comes first, and then the link of each entry.
+    let Ok(focusable_nodes) = list.query_selector_all("input, li > :not(ul)") else { return };
     let focusable_at = |index: u32| focusable_nodes.item(index)?.dyn_into::<Element>().ok();
     let focused_index =
         (0..focusable_nodes.length()).find(|index| focusable_at(*index).as_ref() == Some(&target)).unwrap_or(0);
+
     match event.key().as_str() {
-        key @ ("ArrowDown" | "ArrowUp") => {
+        "ArrowDown" => {
             event.prevent_default();
-            focus(focusable_at(if key == "ArrowDown" { focused_index + 1 } else { focused_index.saturating_sub(1) }));
+            focus(focusable_at(focused_index + 1));
         }
-        key if key.chars().count() == 1 && key != " " && !event.ctrl_key() && !event.meta_key() => {
+        "ArrowUp" => {
+            event.prevent_default();
+            focus(focusable_at(focused_index.saturating_sub(1)));
+        }
+        key if is_visible_character(key) && !event.ctrl_key() && !event.meta_key() => {
+            // Keep the key from the page's shortcuts.
             event.stop_propagation();
             focus(focusable_at(0));
         }
         _ => {}
     }
+}
+
+/// Whether `key` is a character other than a space. Other keys have longer names, such as `Enter`.
+fn is_visible_character(key: &str) -> bool {
+    key.chars().count() == 1 && key != " "
 }
