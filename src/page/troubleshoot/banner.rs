@@ -7,7 +7,7 @@ use monscope_core::view::wording::Phrase;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::lifecycle::diagnose_run;
+use super::lifecycle::{diagnose_run, is_run_imported};
 use crate::page::browser::use_element;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, PageHandle, View, use_page};
@@ -25,17 +25,19 @@ pub fn is_real_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
 
 /// Whether the loaded scenario was derived from the open case.
 pub fn run_belongs_to_case(page: &PageHandle) -> bool {
-    page.case.open.as_ref().is_some_and(|open_case| {
-        let key = page.run.with_player(|player| cluster_key(player.scenario()));
-        [&open_case.case.named, &open_case.case.anonymous].iter().any(|variant| variant.keys.contains(&key))
-    })
+    let Some(open_case) = &page.case.open else { return false };
+    let key = page.run.with_player(|player| cluster_key(player.scenario()));
+    open_case.case.named.keys.contains(&key) || open_case.case.anonymous.keys.contains(&key)
 }
 
+/// Opens and plays one of the report's simulations.
 pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
     let Ok(scenario) = parse(&simulation.scenario) else { return };
     page.run.show_recording(None);
     page.open_playing(scenario, Time::from_ms(simulation.at_ms));
-    page.dispatch(Change::Case(CaseChange::SimulationStarted(simulation.label.clone(), page.run.revision().loads)));
+
+    let load_count = page.run.revision().loads;
+    page.dispatch(Change::Case(CaseChange::SimulationStarted(simulation.label.clone(), load_count)));
 }
 
 /// Labels the run as a simulation of the user's cluster, and links back to the report.
@@ -47,19 +49,26 @@ pub fn SimulationBanner() -> Html {
     let label = page.case.simulation_label(load_count);
     let button = use_node_ref();
     let takes_focus = label.is_some();
-    use_element(&button, (takes_focus, load_count), move |button: Element| focus(takes_focus.then_some(button)));
+    use_element(&button, (takes_focus, load_count), move |button: Element| {
+        if takes_focus {
+            focus(Some(button));
+        }
+    });
+
     let title = match label {
         Some(label) => Phrase::CaseSimulationOf.with("label", label).text(lang),
         None => lang.owned(Phrase::CaseSimulation),
     };
-    let report = page.case.report().filter(|_| run_belongs_to_case(page));
+    let report = if run_belongs_to_case(page) { page.case.report() } else { None };
+
     let on_back = page.callback(|page, _: MouseEvent| {
-        let is_imported = page.run.with_player(|player| player.scenario().origin != Origin::Written);
-        if is_imported && !run_belongs_to_case(page) && !page.case.is_busy() {
+        let needs_own_case = is_run_imported(page) && !run_belongs_to_case(page);
+        if needs_own_case && !page.case.is_busy() {
             diagnose_run(page, None);
         }
         page.dispatch(Change::View(View::Troubleshoot));
     });
+
     html! {
         <section class="story simulation" part="diagnosis" aria-label={lang.say(Phrase::DiagnosisTitle)}>
             <p class="simulation-title">{ title }</p>

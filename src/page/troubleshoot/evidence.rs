@@ -5,8 +5,7 @@ use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::intake::{collect_files, open_files, open_text};
-use crate::page::browser::site;
-use crate::page::browser::use_element;
+use crate::page::browser::{site, use_element};
 use crate::page::state::case::{CaseChange, OpenCase, Submission, SubmissionCause};
 use crate::page::state::{Change, PageHandle, use_page};
 
@@ -25,11 +24,13 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
     {
         let submitted_text = submitted_text.clone();
         use_element(&field, page.case.open.clone(), move |field: HtmlTextAreaElement| {
-            if field.value() == submitted_text.take() {
+            let accepted_text = submitted_text.take();
+            if field.value() == accepted_text {
                 field.set_value("");
             }
         });
     }
+
     let onsubmit = {
         let field = field.clone();
         page.callback(move |page, event: SubmitEvent| {
@@ -46,6 +47,7 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
             input.set_value("");
         }
     });
+
     html! {
         <form class="case-form" {onsubmit}>
             <textarea ref={field} rows={props.rows.to_string()} aria-label={lang.say(Phrase::PasteLabel)}
@@ -62,25 +64,28 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
     }
 }
 
+/// Renders the case's files, and the form for adding more.
 pub(super) fn render_section(page: &PageHandle, open_case: &OpenCase) -> Html {
     let evidence = &open_case.evidence;
+    let files = &evidence.files;
     // Hide the files of an anonymized report, because their names can identify a cluster.
     let shows_files = evidence.is_from_user() && !page.case.is_anonymous;
-    let files = evidence.files.iter().enumerate().filter(|_| shows_files);
-    let (title, hint) = match evidence.is_from_user() {
-        true => (Phrase::CaseEvidence, Phrase::CaseEvidenceHint),
-        false => (Phrase::CaseOwnEvidence, Phrase::CaseOwnEvidenceHint),
+    let (title, hint) = if evidence.is_from_user() {
+        (Phrase::CaseEvidence, Phrase::CaseEvidenceHint)
+    } else {
+        (Phrase::CaseOwnEvidence, Phrase::CaseOwnEvidenceHint)
     };
+
     html! {
         <div class="case-evidence">
             <h3>{ page.lang.say(title) }</h3>
             if shows_files {
-                <ul>{ for files.map(|(index, file)| file_row(page, &evidence.files, index, file)) }</ul>
+                <ul>{ for files.iter().enumerate().map(|(index, file)| file_row(page, files, index, file)) }</ul>
             }
             <p class="dim">{ page.lang.say(hint) }</p>
             if open_case.is_unsaved && !site::is_on_disk() {
                 <p class="dim">{ page.lang.say(Phrase::CaseUnsaved) }</p>
-            } else if open_case.is_unsaved && page.case.example().is_none() && !open_case.evidence.is_automatic() {
+            } else if open_case.is_unsaved && page.case.example().is_none() && !evidence.is_automatic() {
                 <p class="dim">{ page.lang.say(Phrase::CaseUnsavedOnDisk) }</p>
             }
             <EvidenceForm rows={3} />
@@ -100,6 +105,7 @@ fn file_row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Htm
         };
         page.dispatch(Change::Case(change));
     });
+
     let label = Phrase::CaseRemoveFile.with("file", file.name()).text(page.lang);
     html! {
         <li class="case-row">
@@ -113,23 +119,31 @@ fn file_row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Htm
 
 /// Renders a note on whether the latest evidence was added to the case or started a new one.
 pub(super) fn submission_note(page: &PageHandle, open_case: &OpenCase) -> Html {
-    let (evidence, lang) = (&open_case.evidence, page.lang);
+    let lang = page.lang;
+    let evidence = &open_case.evidence;
     let is_mergeable = evidence.starts_case() && page.case.example().is_none();
-    let previous_files = page.case.previous.as_ref().filter(|_| is_mergeable).map_or(&[][..], |case| &case.files);
+    let previous_files: &[File] = match &page.case.previous {
+        Some(previous_case) if is_mergeable => &previous_case.files,
+        _ => &[],
+    };
+    let can_merge = !previous_files.is_empty();
     let phrase = match evidence.cause {
         SubmissionCause::Example(_) => Phrase::CaseIsExample,
         SubmissionCause::FilesAdded(_) => Phrase::CaseAdded,
-        _ if !previous_files.is_empty() => Phrase::CaseStarted,
+        _ if can_merge => Phrase::CaseStarted,
         _ => return Html::default(),
     };
-    let files = [previous_files, &evidence.files].concat();
+
+    let merged_files = [previous_files, &evidence.files].concat();
     let on_merge = page.callback(move |page, _: MouseEvent| {
-        page.dispatch(Change::Case(Submission::new(SubmissionCause::FilesAdded(0), files.clone()).into()));
+        let submission = Submission::new(SubmissionCause::FilesAdded(0), merged_files.clone());
+        page.dispatch(Change::Case(submission.into()));
     });
+
     html! {
         <>
             <b>{ lang.say(phrase) }</b>{ " " }
-            if !previous_files.is_empty() {
+            if can_merge {
                 <button type="button" class="link" onclick={on_merge}>{ lang.say(Phrase::CaseMerge) }</button>{ " " }
             }
         </>

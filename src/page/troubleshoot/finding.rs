@@ -3,6 +3,7 @@
 use monscope_core::diagnosis::{Confidence, LearnMore, Quote, Severity};
 use monscope_core::internal::PageUrl;
 use monscope_core::lesson::LessonPath;
+use monscope_core::mon::Time;
 use monscope_core::scenario::gallery;
 use monscope_core::view::Known;
 use monscope_core::view::case::Entry;
@@ -47,19 +48,15 @@ fn render_entry(page: &PageHandle, entry: &Entry) -> Html {
         Confidence::Inferred => Known::Concluded,
         _ => Known::Unknown,
     };
-    let show_button = entry.at().map(|at| {
-        let onclick = with_stage_in_view(page.callback(move |page, _| {
-            page.run.set_playing(false);
-            page.run.go_to(at);
-        }));
-        html! { <button type="button" class="link" {onclick}>{ lang.say(Phrase::DiagnosisShow) }</button> }
-    });
+    let title_class = entry.severity.is_some().then_some("strong");
+    let links = entry.learn_more.as_ref().and_then(|links| learn_more_links(links, lang));
+
     html! {
         <li>
             <div class="finding-title">
                 { provenance_mark(provenance, None) }
-                <p class={entry.severity.map(|_| "strong")}>{ with_code(&entry.title) }</p>
-                { show_button }
+                <p class={title_class}>{ with_code(&entry.title) }</p>
+                { entry.at().map(|at| show_button(page, at)) }
             </div>
             <p class="dim">
                 { severity_label(entry, lang) }{ entry.confidence.label(lang) }
@@ -70,9 +67,18 @@ fn render_entry(page: &PageHandle, entry: &Entry) -> Html {
             }
             { render_quotes(entry, lang) }
             { render_steps(&entry.next) }
-            { entry.learn_more.as_ref().and_then(|links| learn_more_links(links, lang)).unwrap_or_default() }
+            { links.unwrap_or_default() }
         </li>
     }
+}
+
+/// Renders the button that pauses the cluster view at the time of a finding or event.
+fn show_button(page: &PageHandle, at: Time) -> Html {
+    let onclick = with_stage_in_view(page.callback(move |page, _| {
+        page.run.set_playing(false);
+        page.run.go_to(at);
+    }));
+    html! { <button type="button" class="link" {onclick}>{ page.lang.say(Phrase::DiagnosisShow) }</button> }
 }
 
 /// Renders links to the related story and lesson, which open in a new tab so that the report stays open. Returns `None`
@@ -86,6 +92,7 @@ fn learn_more_links(links: &LearnMore, lang: Lang) -> Option<Html> {
         let href = app_url.clone() + &PageUrl { lang: Some(lang), ..url }.to_fragment(None);
         html! { <a {href} target="_blank" rel="noopener">{ lang.say(label) }</a> }
     };
+
     Some(html! {
         <p class={site::is_on_disk().then_some("local-links")}>
             { render_link(PageUrl::for_story(story.slug), Phrase::CaseWatchStory) }
@@ -103,6 +110,7 @@ fn render_quotes(entry: &Entry, lang: Lang) -> Html {
             <li><small>{ quote.location() }{ " " }{ quote.repetitions(lang) }</small><code>{ &quote.text }</code></li>
         }
     };
+
     html! {
         <details class="quotes">
             <summary>

@@ -13,7 +13,7 @@ use super::intake::{prepare_document, text_file};
 use super::worker::use_worker;
 use super::{local_files, storage};
 use crate::page::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
-use crate::page::state::{Change, PageHandle, UpdateRate, View};
+use crate::page::state::{Change, PageHandle, Subscription, UpdateRate, View};
 
 /// Keeps the case in sync with the rest of the page. Called once, by `App`.
 #[hook]
@@ -21,56 +21,84 @@ pub fn use_case(page: &PageHandle, standalone: bool) {
     use_automatic_cases(page, standalone);
     use_worker(page, standalone);
     use_case_recording(page);
-    let state = &page.case;
+    use_saved_options(page, standalone);
+}
+
+/// Saves the options of the standalone page's case, and deletes the saved case when it is closed.
+#[hook]
+fn use_saved_options(page: &PageHandle, standalone: bool) {
     let was_open = use_mut_ref(|| false);
-    use_effect_with(
-        (state.open.clone(), state.chosen_method, state.is_anonymous),
-        move |(open_case, method, is_anonymous)| match (was_open.replace(open_case.is_some()), open_case) {
-            (_, Some(_)) if standalone => storage::save_options(*method, *is_anonymous),
-            (true, None) if standalone => storage::clear(),
-            _ => {}
-        },
-    );
+    let dependencies = (page.case.open.clone(), page.case.chosen_method, page.case.is_anonymous);
+    use_effect_with(dependencies, move |(open_case, method, is_anonymous)| {
+        let is_open = open_case.is_some();
+        let was_open = was_open.replace(is_open);
+        if !standalone {
+            return;
+        }
+
+        if is_open {
+            storage::save_options(*method, *is_anonymous);
+        } else if was_open {
+            storage::clear();
+        }
+    });
 }
 
 /// Opens a case without user input: for files passed to the CLI, for an imported document, or to restore one after a
 /// reload.
 #[hook]
 fn use_automatic_cases(page: &PageHandle, standalone: bool) {
-    let token = use_memo((), |()| standalone.then(local_files::token_from_url).flatten());
+    let token = use_memo((), |()| if standalone { local_files::token_from_url() } else { None });
     let is_first_render = use_mut_ref(|| true);
     let page = page.clone();
-    use_effect_with((page.view == View::Troubleshoot, page.case.unexamined_document), move |(is_shown, document)| {
+    let dependencies = (page.view == View::Troubleshoot, page.case.unexamined_document);
+    use_effect_with(dependencies, move |&(is_troubleshooting, unexamined_document)| {
         let is_first_render = is_first_render.replace(false);
         // Read the text first, because `DocumentExamined` clears it.
         let text = page.case.document_text.clone();
-        if document.is_some() {
+        if unexamined_document.is_some() {
             page.dispatch(Change::Case(CaseChange::DocumentExamined));
         }
-        if let Some(token) = token.as_ref().clone().filter(|_| is_first_render) {
-            return local_files::open(&page, token);
-        }
-        let is_imported = page.run.with_player(|player| player.scenario().origin != Origin::Written);
-        let stays_in_run_view = document.filter(|_| is_imported);
-        let key = page.run.with_player(|player| cluster_key(player.scenario()));
-        let is_idle = page.case.open.is_none() && !page.case.is_busy();
-        let saved_case = (standalone && is_idle && (is_first_render || *is_shown)).then(storage::load).flatten();
-        // Restore the saved case only if no document was imported: the saved evidence may be outdated, even for the
-        // same cluster.
-        let saved_case = saved_case
-            .filter(|saved_case| stays_in_run_view.is_none() && (*is_shown || saved_case.keys.contains(&key)));
-        if let Some(saved_case) = saved_case {
-            saved_case.restore(&page);
-        } else if let Some(stays_in_run_view) = stays_in_run_view {
+
+        if is_first_render && let Some(token) = &*token {
+            local_files::open(&page, token.clone());
+        } else if let Some(stays_in_run_view) = unexamined_document
+            && is_run_imported(&page)
+        {
             diagnose_run(&page, text);
-            if !stays_in_run_view
-                && page.parts.has_all()
-                && page.run.with_player(|player| opens_report(player.scenario()))
-            {
-                page.dispatch(Change::View(View::Troubleshoot));
+            if !stays_in_run_view {
+                switch_to_report_if_suitable(&page);
             }
+        } else if standalone && (is_first_render || is_troubleshooting) {
+            // Restore the saved case only if no document was imported: the saved evidence may be outdated, even for
+            // the same cluster.
+            restore_saved_case(&page);
         }
     });
+}
+
+fn switch_to_report_if_suitable(page: &PageHandle) {
+    if page.parts.has_all() && page.run.with_player(|player| opens_report(player.scenario())) {
+        page.dispatch(Change::View(View::Troubleshoot));
+    }
+}
+
+/// Restores the case from before a reload, if Troubleshoot is shown or the loaded scenario was derived from that case.
+fn restore_saved_case(page: &PageHandle) {
+    if page.case.open.is_some() || page.case.is_busy() {
+        return;
+    }
+    let Some(saved_case) = storage::load() else { return };
+
+    let key = page.run.with_player(|player| cluster_key(player.scenario()));
+    if page.view == View::Troubleshoot || saved_case.keys.contains(&key) {
+        saved_case.restore(page);
+    }
+}
+
+/// Whether the loaded scenario was imported from a real cluster.
+pub(super) fn is_run_imported(page: &PageHandle) -> bool {
+    page.run.with_player(|player| player.scenario().origin != Origin::Written)
 }
 
 /// Whether a scenario opens as a diagnosis report: it was imported from a real cluster, and has no added actions or
@@ -86,6 +114,7 @@ pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
     let saved_run_text =
         || page.run.with_player(|player| Scenario { engine: Some(ENGINE), ..player.scenario().clone() }.to_text());
     let text = text.unwrap_or_else(|| saved_run_text().into());
+
     let files = text_file(page.lang.say(Phrase::CaseDocument), &text).into_iter().collect();
     page.dispatch(Change::Case(Submission::new(SubmissionCause::Document, files).into()));
 }
@@ -97,20 +126,18 @@ fn use_case_recording(page: &PageHandle) {
     let shown_case = use_mut_ref(|| None::<Shared<OpenCase>>);
     let playback_position = use_memo(page.case.open.clone(), |_| Cell::new(None::<Time>));
     let page = page.clone();
-    let open_case = page.case.open.clone().filter(|_| page.view == View::Troubleshoot);
+    let open_case = if page.view == View::Troubleshoot { page.case.open.clone() } else { None };
     use_effect_with((open_case, page.case.is_anonymous), move |(open_case, _)| {
-        let run = page.run.clone();
-        let position_tracker = open_case.as_ref().map(|open_case| {
-            let is_new_case = shown_case.replace(Some(open_case.clone())).as_ref() != Some(open_case);
-            load_scenario(&page, is_new_case && !open_case.evidence.is_automatic() || page.case.simulation.is_some());
-            run.show_recording(page.case.recording().cloned());
-            playback_position.get().filter(|_| run.is_recorded()).into_iter().for_each(|at| run.go_to(at));
-            // Save the position continuously, because other code may hide the recording before this effect's cleanup
-            // runs.
-            page.run.subscribe(UpdateRate::Countdown, move || {
-                playback_position.set(run.is_recorded().then(|| run.now()).or(playback_position.get()))
-            })
-        });
+        let mut position_tracker = None;
+        if let Some(open_case) = open_case {
+            let previous_case = shown_case.replace(Some(open_case.clone()));
+            let is_newly_submitted = previous_case.as_ref() != Some(open_case) && !open_case.evidence.is_automatic();
+            // Otherwise Share could link to an earlier case, or to a simulated fix.
+            let is_outdated = is_newly_submitted || page.case.simulation.is_some();
+            load_scenario(&page, is_outdated);
+            position_tracker = Some(resume_recording(&page, playback_position));
+        }
+
         move || {
             if position_tracker.is_some() {
                 drop(position_tracker);
@@ -120,12 +147,35 @@ fn use_case_recording(page: &PageHandle) {
     });
 }
 
+/// Shows the case's recording at `position`, and keeps `position` up to date until the subscription is dropped.
+fn resume_recording(page: &PageHandle, position: Rc<Cell<Option<Time>>>) -> Subscription {
+    let run = page.run.clone();
+    run.show_recording(page.case.recording().cloned());
+    if let Some(at) = position.get()
+        && run.is_recorded()
+    {
+        run.go_to(at);
+    }
+
+    // Save the position continuously, because other code may hide the recording before the effect's cleanup runs.
+    page.run.subscribe(UpdateRate::Countdown, move || {
+        if run.is_recorded() {
+            position.set(Some(run.now()));
+        }
+    })
+}
+
 /// Loads the report's cluster into the player, for use by the Share dialog and by `cluster` in the JavaScript API.
+/// Keeps a scenario that was derived from the case, unless `is_outdated` is set.
 fn load_scenario(page: &PageHandle, is_outdated: bool) {
     let Some(variant) = page.case.variant() else { return };
-    let is_loaded = variant.keys.contains(&page.run.with_player(|player| cluster_key(player.scenario())));
-    let text = variant.scenario.as_ref().filter(|_| is_outdated || !is_loaded);
-    if let Some(mut scenario) = text.and_then(|text| parse(text).ok()) {
+    let key = page.run.with_player(|player| cluster_key(player.scenario()));
+    let needs_loading = is_outdated || !variant.keys.contains(&key);
+
+    if needs_loading
+        && let Some(text) = &variant.scenario
+        && let Ok(mut scenario) = parse(text)
+    {
         let (at, _) = prepare_document(&mut scenario, page.lang);
         page.run.replace(scenario);
         page.run.go_to(at);

@@ -17,9 +17,11 @@ const TOKEN_LENGTH: usize = 32;
 /// URL.
 pub(super) fn token_from_url() -> Option<String> {
     let token = address::current_url().open_token?;
-    (token.len() == TOKEN_LENGTH && token.bytes().all(|byte| byte.is_ascii_hexdigit())).then_some(token)
+    let is_valid = token.len() == TOKEN_LENGTH && token.bytes().all(|byte| byte.is_ascii_hexdigit());
+    is_valid.then_some(token)
 }
 
+/// Downloads the files that `token` refers to, and opens them.
 pub(super) fn open(page: &PageHandle, token: String) {
     page.dispatch(Change::Case(CaseChange::DownloadStarted));
     let page = page.clone();
@@ -36,17 +38,26 @@ pub(super) fn open(page: &PageHandle, token: String) {
 }
 
 async fn download(token: &str) -> Result<Vec<File>, JsValue> {
-    let names: Array = JsFuture::from(fetch(&format!("open/{token}/")).await?.json()?).await?.dyn_into()?;
+    let listing = fetch(&format!("open/{token}/")).await?;
+    let names: Array = JsFuture::from(listing.json()?).await?.dyn_into()?;
+
     let mut files = Vec::new();
     for (index, name) in names.iter().enumerate() {
-        let blob = JsFuture::from(fetch(&format!("open/{token}/{index}")).await?.blob()?).await?;
-        files.push(File::new_with_blob_sequence(&Array::of1(&blob), &name.as_string().unwrap_or_default())?);
+        let response = fetch(&format!("open/{token}/{index}")).await?;
+        let blob = JsFuture::from(response.blob()?).await?;
+        let name = name.as_string().unwrap_or_default();
+        files.push(File::new_with_blob_sequence(&Array::of1(&blob), &name)?);
     }
     Ok(files)
 }
 
 /// Fetches `url`. On an HTTP error, returns the server's message as the error.
 async fn fetch(url: &str) -> Result<Response, JsValue> {
-    let response: Response = JsFuture::from(window().ok_or(JsValue::NULL)?.fetch_with_str(url)).await?.dyn_into()?;
-    if response.ok() { Ok(response) } else { Err(JsFuture::from(response.text()?).await?) }
+    let request = window().ok_or(JsValue::NULL)?.fetch_with_str(url);
+    let response: Response = JsFuture::from(request).await?.dyn_into()?;
+    if !response.ok() {
+        let message = JsFuture::from(response.text()?).await?;
+        return Err(message);
+    }
+    Ok(response)
 }

@@ -20,27 +20,24 @@ use yew::prelude::*;
 use super::browser::{icon, use_element};
 use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, View, use_page};
-use super::widgets::{focus, icon_button};
-use crate::page::widgets::with_code;
+use super::widgets::{focus, icon_button, with_code};
 pub use banner::{SimulationBanner, is_real_cluster, is_simulating, run_belongs_to_case};
 pub use intake::{open_transfer, prepare_document};
 pub use lifecycle::{opens_report, use_case};
+
+const BYTES_PER_MB: u64 = 1_000_000;
 
 /// The text column of Troubleshoot mode: the start screen, or the report once a case is open.
 #[component]
 pub fn Troubleshoot() -> Html {
     let page = &use_page();
+    let root = use_node_ref();
+    use_focus_after_closing(page, &root);
+
     // Hide the start screen while a case loads automatically, or it would flash briefly.
     let is_loading =
         page.case.is_downloading || page.case.pending.as_ref().is_some_and(|submission| submission.is_automatic());
-    let (root, has_open_case) = (use_node_ref(), page.case.open.is_some());
-    let had_open_case = use_mut_ref(|| has_open_case);
-    use_element(&root, has_open_case, move |root: Element| {
-        if had_open_case.replace(has_open_case) && !has_open_case {
-            // Deferred until the page has moved the focus out of the closed report.
-            spawn_local(async move { focus(root.query_selector("h2").ok().flatten()) });
-        }
-    });
+
     html! {
         <div class="troubleshoot" ref={root}>
             if !page.parts.has_top_bar() {
@@ -61,6 +58,20 @@ pub fn Troubleshoot() -> Html {
     }
 }
 
+/// Focuses the heading of the start screen when the case is closed.
+#[hook]
+fn use_focus_after_closing(page: &PageHandle, root: &NodeRef) {
+    let has_open_case = page.case.open.is_some();
+    let had_open_case = use_mut_ref(|| has_open_case);
+    use_element(root, has_open_case, move |root: Element| {
+        let had_open_case = had_open_case.replace(has_open_case);
+        if had_open_case && !has_open_case {
+            // Deferred until the page has moved the focus out of the closed report.
+            spawn_local(async move { focus(root.query_selector("h2").ok().flatten()) });
+        }
+    });
+}
+
 fn progress_notice(page: &PageHandle) -> Html {
     if !page.case.is_busy() {
         return Html::default();
@@ -68,7 +79,9 @@ fn progress_notice(page: &PageHandle) -> Html {
     let Some(progress) = &page.case.progress else {
         return html! { <div class="case-notice">{ page.lang.say(Phrase::CaseReading) }</div> };
     };
-    let [read_mb, total_mb] = [progress.bytes_read, progress.bytes_total].map(|bytes| bytes / 1_000_000);
+
+    let read_mb = progress.bytes_read / BYTES_PER_MB;
+    let total_mb = progress.bytes_total / BYTES_PER_MB;
     let text = Phrase::CaseProgress.with("name", &progress.file).with("done", read_mb).with("total", total_mb);
     html! {
         // Do not announce progress, because the frequent updates would interrupt a screen reader's other output.
@@ -85,6 +98,7 @@ fn error_notice(page: &PageHandle) -> Html {
     if page.case.errors.is_empty() {
         return Html::default();
     }
+
     let on_dismiss = page.on_click(Change::Case(CaseChange::DismissErrors));
     html! {
         <div class="case-notice failed">

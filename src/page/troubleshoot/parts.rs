@@ -10,8 +10,12 @@ use crate::page::state::{Change, PageHandle};
 use crate::page::widgets::{CopyButton, copyable_command, select, with_code};
 
 pub(super) fn render_steps(steps: &[NextStep]) -> Html {
-    let step = |step: &NextStep| html! { <li><p>{ with_code(&step.text) }</p>{ commands(&step.commands) }</li> };
-    html! { if !steps.is_empty() { <ol class="next-steps">{ for steps.iter().map(step) }</ol> } }
+    let render_step = |step: &NextStep| html! { <li><p>{ with_code(&step.text) }</p>{ commands(&step.commands) }</li> };
+    html! {
+        if !steps.is_empty() {
+            <ol class="next-steps">{ for steps.iter().map(render_step) }</ol>
+        }
+    }
 }
 
 /// Renders commands with one Copy button each, because they may have to run on different hosts.
@@ -21,11 +25,13 @@ fn commands(commands: &[String]) -> Html {
 
 /// Renders the script that collects evidence, for the chosen deployment method.
 pub(super) fn collection_section(page: &PageHandle) -> Html {
-    let (lang, mut install) = (page.lang, Install::default());
+    let lang = page.lang;
+    let mut install = Install::default();
     install.method = page.case.method();
     install.namespace = page.case.variant().and_then(Variant::rook_namespace);
     let script = install.collection_script();
     let usage = if install.method == Method::Rook { Phrase::CaseCollectOnce } else { Phrase::CaseCollectOnHosts };
+
     html! {
         <div class="collection">
             <p>{ with_code(lang.say(usage)) }</p>
@@ -50,10 +56,12 @@ pub(super) fn method_selector(page: &PageHandle) -> Html {
         Method::Proxmox => "Proxmox",
         _ => page.lang.say(Phrase::DiagnosisPackages),
     };
+    let names = Method::ALL.map(|method| method_name(method).to_owned());
     let selected_index = Method::ALL.iter().position(|method| *method == page.case.method()).unwrap_or_default();
+    let label = page.lang.say(Phrase::CaseMethod);
+
     let on_select =
         page.callback(|page, index: usize| page.dispatch(Change::Case(CaseChange::SetMethod(Method::ALL[index]))));
-    let label = page.lang.say(Phrase::CaseMethod);
-    let names = Method::ALL.map(|method| method_name(method).to_owned());
+
     html! { <label class="method">{ label }{ select("", label, names, selected_index, on_select) }</label> }
 }

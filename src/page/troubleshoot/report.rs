@@ -24,43 +24,25 @@ pub(super) fn Report() -> Html {
     let lang = page.lang;
     let root = use_node_ref();
     let shows_log = use_state_eq(|| false);
-    {
-        let shows_log = shows_log.setter();
-        use_effect_with((page.selected, page.case.open.clone()), move |(selected, _)| {
-            if selected.is_some() {
-                shows_log.set(true);
-            }
-        });
-    }
-    {
-        let (shows_log, open_case) = (shows_log.setter(), page.case.open.clone());
-        let is_user_submitted = open_case.as_ref().is_some_and(|open_case| !open_case.evidence.is_automatic());
-        use_element(&root, open_case, move |root: Element| {
-            shows_log.set(false);
-            // An embedded element must not take the focus from its host page.
-            if is_user_submitted || root.closest(".monscope:focus-within").is_ok_and(|page| page.is_some()) {
-                // Defer scrolling and focusing, because the report may be hidden until the next render.
-                spawn_local(async move {
-                    root.query_selector(".case-head").ok().flatten().iter().for_each(scroll_into_view);
-                    focus(root.query_selector("h2").ok().flatten());
-                });
-            }
-        });
-    }
+    use_log_on_selection(page, shows_log.setter());
+    use_reset_on_new_case(page, &root, shows_log.setter());
     use_element(&root, (), |root: Element| open_quotes_for_printing(&root));
-    let (Some(open_case), Some(variant), Some(report)) = (&page.case.open, page.case.variant(), page.case.report())
-    else {
-        return Html::default();
-    };
+
+    let Some(open_case) = &page.case.open else { return Html::default() };
+    let Some(variant) = page.case.variant() else { return Html::default() };
+    let Some(report) = page.case.report() else { return Html::default() };
+
     let has_log = page.case.recording().is_some_and(|recording| recording.has_duration());
     let is_log_shown = has_log && *shows_log;
     let tabs = [(false, lang.say(Phrase::CaseReportTab)), (true, lang.say(Phrase::CaseLogTab))];
+
     let on_select_tab = page.callback(move |page, wants_log: bool| {
         shows_log.set(wants_log);
         if !wants_log {
             page.dispatch(Change::Select(None));
         }
     });
+
     html! {
         <section class="case" part="diagnosis" aria-label={lang.say(Phrase::DiagnosisTitle)} ref={root.clone()}>
             <div class="case-head">
@@ -80,22 +62,64 @@ pub(super) fn Report() -> Html {
     }
 }
 
+/// Switches to the log when a monitor is selected.
+#[hook]
+fn use_log_on_selection(page: &PageHandle, shows_log: UseStateSetter<bool>) {
+    use_effect_with((page.selected, page.case.open.clone()), move |(selected, _)| {
+        if selected.is_some() {
+            shows_log.set(true);
+        }
+    });
+}
+
+/// Returns to the start of the report whenever another case is opened.
+#[hook]
+fn use_reset_on_new_case(page: &PageHandle, root: &NodeRef, shows_log: UseStateSetter<bool>) {
+    let is_user_submitted = page.case.open.as_ref().is_some_and(|open_case| !open_case.evidence.is_automatic());
+    use_element(root, page.case.open.clone(), move |root: Element| {
+        shows_log.set(false);
+        // An embedded element must not take the focus from its host page.
+        if is_user_submitted || page_has_focus(&root) {
+            // Defer scrolling and focusing, because the report may be hidden until the next render.
+            spawn_local(async move {
+                scroll_to_descendant(&root, ".case-head");
+                focus(root.query_selector("h2").ok().flatten());
+            });
+        }
+    });
+}
+
+/// Whether the focus is in the monscope page that contains `element`.
+fn page_has_focus(element: &Element) -> bool {
+    matches!(element.closest(".monscope:focus-within"), Ok(Some(_)))
+}
+
+fn scroll_to_descendant(root: &Element, selector: &str) {
+    if let Ok(Some(descendant)) = root.query_selector(selector) {
+        scroll_into_view(&descendant);
+    }
+}
+
 fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, report: &CaseReport) -> Html {
     let lang = page.lang;
     let render_heading = |phrase| html! { <h3>{ lang.say(phrase) }</h3> };
-    let render_paragraphs = |texts: &[String], class: &'static str| -> Html {
-        texts.iter().map(|text| html! { <p {class}>{ with_code(text) }</p> }).collect()
-    };
-    let has_findings_first = report.findings_come_first() && !report.findings.is_empty();
+    let has_findings = !report.findings.is_empty();
+    let needs_more_evidence = !report.next.is_empty();
+    let has_findings_first = report.findings_come_first() && has_findings;
     // A single finding needs no summary, because its details start with the same line.
     let has_summary = has_findings_first || report.findings.len() > 1;
-    let first_heading = match report.restart_plan {
-        _ if has_summary => Phrase::CaseDetails,
-        _ if !report.findings.is_empty() => Phrase::CaseFindings,
-        Some(_) => Phrase::ReportRestartPlan,
-        None => Phrase::CaseNextSteps,
+    // This heading shares a row with the method selector. Without findings, it also heads the steps that follow.
+    let first_heading = if has_summary {
+        Phrase::CaseDetails
+    } else if has_findings {
+        Phrase::CaseFindings
+    } else if report.restart_plan.is_some() {
+        Phrase::ReportRestartPlan
+    } else {
+        Phrase::CaseNextSteps
     };
     let detail = with_code(report.detail.as_deref().unwrap_or_default());
+
     html! {
         <>
             <h2 tabindex="-1">
@@ -114,15 +138,15 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
                 { method_selector(page) }
             </div>
             { finding::render_list(page, &report.findings) }
-            if !report.next.is_empty() {
-                if !report.findings.is_empty() { { render_heading(Phrase::CaseCollectTitle) } }
+            if needs_more_evidence {
+                if has_findings { { render_heading(Phrase::CaseCollectTitle) } }
                 { collection_section(page) }
             }
             if let Some(plan) = &report.restart_plan {
-                if !report.findings.is_empty() { { render_heading(Phrase::ReportRestartPlan) } }
+                if has_findings { { render_heading(Phrase::ReportRestartPlan) } }
                 <p>{ &plan.text }</p>
                 { render_steps(&plan.steps) }
-            } else if report.findings.is_empty() && report.next.is_empty() {
+            } else if !has_findings && !needs_more_evidence {
                 <p>{ lang.say(Phrase::CaseNothingToDo) }</p>
             }
             { simulations_section(page, variant, report) }
@@ -147,6 +171,10 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
     }
 }
 
+fn render_paragraphs(texts: &[String], class: &'static str) -> Html {
+    texts.iter().map(|text| html! { <p {class}>{ with_code(text) }</p> }).collect()
+}
+
 fn monitor_row(monitor: &MonitorStatus) -> Html {
     html! {
         <>
@@ -164,25 +192,31 @@ fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport
     if variant.simulations.is_empty() && predictions.is_empty() {
         return Html::default();
     }
-    let render_row = |simulation: &Simulation| {
-        let (text, label) = button_text(simulation, lang);
-        let clicked_simulation = simulation.clone();
-        html! {
-            <li class="case-row">
-                <p><b>{ &simulation.label }</b><br />{ simulation.result.clone() }</p>
-                <button type="button" class={if simulation.kind == SimulationKind::Fix { "solid" } else { "line" }}
-                    aria-label={label}
-                    onclick={page.callback(move |page, _| simulate(page, &clicked_simulation))}>{ text }</button>
-            </li>
-        }
-    };
+
+    let rows = variant.simulations.iter().map(|simulation| simulation_row(page, simulation));
     html! {
         <>
             <h3>{ lang.say(Phrase::CaseSimulations) }</h3>
             { for predictions.iter().map(|text| html! { <p>{ text }</p> }) }
-            <ul class="simulations">{ for variant.simulations.iter().map(render_row) }</ul>
+            <ul class="simulations">{ for rows }</ul>
             { for variant.assumptions.iter().map(|text| html! { <p class="dim">{ with_code(text) }</p> }) }
         </>
+    }
+}
+
+fn simulation_row(page: &PageHandle, simulation: &Simulation) -> Html {
+    let (text, label) = button_text(simulation, page.lang);
+    let class = if simulation.kind == SimulationKind::Fix { "solid" } else { "line" };
+    let onclick = {
+        let simulation = simulation.clone();
+        page.callback(move |page, _| simulate(page, &simulation))
+    };
+
+    html! {
+        <li class="case-row">
+            <p><b>{ &simulation.label }</b><br />{ simulation.result.clone() }</p>
+            <button type="button" {class} aria-label={label} {onclick}>{ text }</button>
+        </li>
     }
 }
 
@@ -207,10 +241,13 @@ fn Guides(GuidesProps { guides, lang }: &GuidesProps) -> Html {
     let sections = match use_loaded(("troubleshooting", *lang), load_chapter) {
         Some(Some(sections)) => sections,
         Some(None) => return html! { <p>{ lang.say(Phrase::GuidesUnavailable) }</p> },
+        // The titles are shown while the text is loading.
         None => Vec::new(),
     };
+
     let render_guide = |guide: &Guide| {
-        let text = sections.iter().find(|section| section.title == guide.title).map(|it| render_blocks(&it.blocks));
+        let section = sections.iter().find(|section| section.title == guide.title);
+        let text = section.map(|section| render_blocks(&section.blocks));
         html! { <details><summary>{ &guide.title }</summary>{ text }</details> }
     };
     guides.iter().map(render_guide).collect()
@@ -219,24 +256,27 @@ fn Guides(GuidesProps { guides, lang }: &GuidesProps) -> Html {
 fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
     let lang = page.lang;
     let is_anonymous = page.case.is_anonymous;
-    let form_root = root.clone();
-    let focus_form = move |_| focus(form_root.cast::<Element>().and_then(|root| root.query_selector("textarea").ok()?));
-    // Show the real names in a notice, which is neither copied nor printed with the report.
-    let report_root = root.clone();
-    let show_names = page.callback(move |page, _: MouseEvent| {
-        let names = page.case.open.as_ref().map_or("", |open_case| open_case.case.real_names());
-        page.notify(false, Phrase::RealNames.with("names", names).line(page.lang));
-        // On a phone, notices are above the report. Scroll there once the notice has been rendered.
-        let page_root = report_root.cast::<Element>().and_then(|root| root.closest(".monscope").ok()?);
-        spawn_local(async move {
-            page_root.and_then(|page_root| page_root.query_selector(".notices").ok()?).iter().for_each(scroll_into_view)
-        });
-    });
-    let has_real_names = page.case.open.as_ref().is_some_and(|open_case| !open_case.case.real_names().is_empty());
-    let on_print = |_| window().iter().for_each(|window| _ = window.print());
+    let open_case = page.case.open.as_ref();
+    let can_add_evidence = open_case.is_some_and(|open_case| open_case.evidence.is_from_user());
+    let has_real_names = open_case.is_some_and(|open_case| !open_case.case.real_names().is_empty());
+
+    let focus_form = {
+        let root = root.clone();
+        move |_| focus(root.cast::<Element>().and_then(|root| root.query_selector("textarea").ok()?))
+    };
+    let show_names = {
+        let root = root.clone();
+        page.callback(move |page, _: MouseEvent| show_real_names(page, &root))
+    };
+    let on_print = |_| {
+        if let Some(window) = window() {
+            let _ = window.print();
+        }
+    };
+
     html! {
         <div class="case-actions">
-            if page.case.open.as_ref().is_some_and(|open_case| open_case.evidence.is_from_user()) {
+            if can_add_evidence {
                 <button type="button" class="line" onclick={focus_form}>{ lang.say(Phrase::CaseAddEvidence) }</button>
             }
             <CopyButton text={report.markdown.clone()} label={Phrase::CaseCopyMarkdown} class="line" />
@@ -256,19 +296,42 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
     }
 }
 
+/// Shows the real names in a notice, which is neither copied nor printed with the report.
+fn show_real_names(page: &PageHandle, report_root: &NodeRef) {
+    let names = page.case.open.as_ref().map_or("", |open_case| open_case.case.real_names());
+    page.notify(false, Phrase::RealNames.with("names", names).line(page.lang));
+
+    // On a phone, notices are above the report. Scroll there once the notice has been rendered.
+    if let Some(report_root) = report_root.cast::<Element>()
+        && let Ok(Some(page_root)) = report_root.closest(".monscope")
+    {
+        spawn_local(async move { scroll_to_descendant(&page_root, ".notices") });
+    }
+}
+
 /// Expands the quotes while printing, because browsers do not print the contents of a closed `<details>`.
 fn open_quotes_for_printing(root: &Element) -> Option<[EventListener; 2]> {
     let window = window()?;
-    let listen = |event: &'static str, selector: &'static str, is_open: bool| {
+    let listen = |event: &'static str, handler: fn(&Element)| {
         let root = root.clone();
-        EventListener::new(&window, event, move |_| {
-            let Ok(nodes) = root.query_selector_all(selector) else { return };
-            for details in (0..nodes.length()).filter_map(|index| nodes.item(index)?.dyn_into::<Element>().ok()) {
-                ["open", "data-printing"]
-                    .iter()
-                    .for_each(|name| _ = details.toggle_attribute_with_force(name, is_open));
-            }
-        })
+        EventListener::new(&window, event, move |_| handler(&root))
     };
-    Some([listen("beforeprint", ".quotes:not([open])", true), listen("afterprint", "[data-printing]", false)])
+    Some([listen("beforeprint", open_closed_quotes), listen("afterprint", close_printed_quotes)])
+}
+
+/// Opens the closed quotes, and marks them, so that only those are closed after printing.
+fn open_closed_quotes(root: &Element) {
+    set_open_for_printing(root, ".quotes:not([open])", true);
+}
+
+fn close_printed_quotes(root: &Element) {
+    set_open_for_printing(root, "[data-printing]", false);
+}
+
+fn set_open_for_printing(root: &Element, selector: &str, is_open: bool) {
+    let Ok(nodes) = root.query_selector_all(selector) else { return };
+    for details in (0..nodes.length()).filter_map(|index| nodes.item(index)?.dyn_into::<Element>().ok()) {
+        let _ = details.toggle_attribute_with_force("open", is_open);
+        let _ = details.toggle_attribute_with_force("data-printing", is_open);
+    }
 }

@@ -15,6 +15,7 @@ pub(super) fn StartScreen() -> Html {
     let page = &use_page();
     let lang = page.lang;
     let on_reopen = page.on_click(Change::Case(CaseChange::Reopen));
+
     html! {
         <section class="case-start" aria-label={lang.say(Phrase::TroubleshootTitle)}>
             <h2 tabindex="-1">{ lang.say(Phrase::CaseStartTitle) }</h2>
@@ -29,7 +30,7 @@ pub(super) fn StartScreen() -> Html {
             <h3>{ lang.say(Phrase::CaseStartPaste) }</h3>
             <EvidenceForm rows={7} />
             <h3>{ lang.say(Phrase::CaseExamples) }</h3>
-            <ul class="symptoms">{ for Symptom::ALL.map(|it| symptom_button(page, it)) }</ul>
+            <ul class="symptoms">{ for Symptom::ALL.map(|symptom| symptom_button(page, symptom)) }</ul>
         </section>
     }
 }
@@ -39,8 +40,10 @@ fn symptom_button(page: &PageHandle, symptom: Symptom) -> Html {
     let title = lang.say(symptom.title());
     let label = Phrase::CaseExampleOf.with("symptom", title.replace('`', "")).text(lang);
     let onclick = page.callback(move |page, _: MouseEvent| {
-        page.dispatch(Change::Case(Submission::new(SubmissionCause::Example(symptom), Vec::new()).into()));
+        let submission = Submission::new(SubmissionCause::Example(symptom), Vec::new());
+        page.dispatch(Change::Case(submission.into()));
     });
+
     html! {
         <li>
             <button type="button" class="line" aria-label={label} {onclick}><span>{ with_code(title) }</span></button>

@@ -34,29 +34,36 @@ pub(super) struct SavedCase {
 }
 
 impl SavedCase {
+    /// Submits the saved evidence again, with the saved options. Reports an error if it was too large to save.
     pub fn restore(self, page: &PageHandle) {
         let dispatch = |change| page.dispatch(Change::Case(change));
         if self.files.is_empty() && self.example.is_none() {
             clear();
-            return dispatch(CaseChange::FinishReading(vec![page.lang.owned(Phrase::CaseLost)]));
+            dispatch(CaseChange::FinishReading(vec![page.lang.owned(Phrase::CaseLost)]));
+            return;
         }
+
         let cause = if self.is_document {
             SubmissionCause::Document
         } else {
             self.example.map_or(SubmissionCause::NewCase, SubmissionCause::Example)
         };
-        let to_file = |(name, modified_ms, bytes): &(String, f64, Vec<u8>)| {
-            let options = FilePropertyBag::new();
-            options.set_last_modified(*modified_ms);
-            File::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(&bytes[..])), name, &options)
-                .ok()
-        };
-        let files = self.files.iter().filter_map(to_file).collect();
+        let files = self.files.iter().filter_map(restore_file).collect();
         dispatch(Submission { is_restored: true, ..Submission::new(cause, files) }.into());
+
         let (method, is_anonymous): (Option<Method>, bool) = read(OPTIONS_KEY).unwrap_or_default();
-        method.into_iter().for_each(|method| dispatch(CaseChange::SetMethod(method)));
+        if let Some(method) = method {
+            dispatch(CaseChange::SetMethod(method));
+        }
         dispatch(CaseChange::Anonymize(is_anonymous));
     }
+}
+
+fn restore_file((name, modified_ms, bytes): &(String, f64, Vec<u8>)) -> Option<File> {
+    let options = FilePropertyBag::new();
+    options.set_last_modified(*modified_ms);
+    let parts = Array::of1(&Uint8Array::from(&bytes[..]));
+    File::new_with_u8_array_sequence_and_options(&parts, name, &options).ok()
 }
 
 pub(super) fn load() -> Option<SavedCase> {
@@ -67,18 +74,26 @@ pub(super) fn load() -> Option<SavedCase> {
 pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<bool>) -> bool {
     let example = if let SubmissionCause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
     let keys = [&case.named.keys[..], &case.anonymous.keys].concat();
-    let mut saved_case =
-        SavedCase { keys, example, is_document: evidence.cause == SubmissionCause::Document, files: Vec::new() };
+    let is_document = evidence.cause == SubmissionCause::Document;
+    let mut saved_case = SavedCase { keys, example, is_document, files: Vec::new() };
     // Write once without the files, so that the previous case is replaced even if they do not fit.
     write(EVIDENCE_KEY, &saved_case);
+
+    // Evidence that contains secret keys is stored only as masked copies. There are none if they would be too large.
     if let Some(masked_copies) = case.masked_files() {
-        let mtime_of = |name: &str| evidence.files.iter().find(|file| file.name() == name).map(File::last_modified);
-        saved_case.files.extend(
-            masked_copies.iter().map(|(name, text)| (name.clone(), mtime_of(name).unwrap_or(0.0), text.clone())),
-        );
-        return !masked_copies.is_empty() && write(EVIDENCE_KEY, &saved_case);
+        if masked_copies.is_empty() {
+            return false;
+        }
+        for (name, bytes) in masked_copies {
+            let original = evidence.files.iter().find(|file| file.name() == *name);
+            let modified_ms = original.map_or(0.0, File::last_modified);
+            saved_case.files.push((name.clone(), modified_ms, bytes.clone()));
+        }
+        return write(EVIDENCE_KEY, &saved_case);
     }
-    if evidence.files.iter().map(|file| file.size()).sum::<f64>() > MAX_SAVED_BYTES as f64 {
+
+    let total_bytes: f64 = evidence.files.iter().map(|file| file.size()).sum();
+    if total_bytes > MAX_SAVED_BYTES as f64 {
         return false;
     }
     for file in &evidence.files {
@@ -87,6 +102,7 @@ pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<b
             saved_case.files.push((file.name(), file.last_modified(), Uint8Array::new(&buffer).to_vec()));
         }
     }
+
     // The user may have discarded the case while its files were being read.
     is_current.get() && write(EVIDENCE_KEY, &saved_case)
 }
@@ -96,16 +112,17 @@ pub(super) fn save_options(method: Option<Method>, is_anonymous: bool) {
 }
 
 pub(super) fn clear() {
-    storage()
-        .iter()
-        .for_each(|storage| [EVIDENCE_KEY, OPTIONS_KEY].iter().for_each(|key| _ = storage.remove_item(key)));
+    if let Some(storage) = storage() {
+        let _ = storage.remove_item(EVIDENCE_KEY);
+        let _ = storage.remove_item(OPTIONS_KEY);
+    }
 }
 
 /// Stores `value` as text, with one character per serialized byte. Returns whether it succeeded.
 fn write(key: &str, value: &impl Serialize) -> bool {
-    let encode = |bytes: Vec<u8>| VERSION_PREFIX.chars().chain(bytes.into_iter().map(char::from)).collect::<String>();
-    let text = postcard::to_allocvec(value).map(encode);
-    text.ok().zip(storage()).is_some_and(|(text, storage)| storage.set_item(key, &text).is_ok())
+    let Ok(bytes) = postcard::to_allocvec(value) else { return false };
+    let text: String = VERSION_PREFIX.chars().chain(bytes.into_iter().map(char::from)).collect();
+    storage().is_some_and(|storage| storage.set_item(key, &text).is_ok())
 }
 
 fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
@@ -119,5 +136,8 @@ fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
 fn storage() -> Option<Storage> {
     let window = window()?;
     let is_top_level = JsValue::from(window.top().ok()??) == JsValue::from(window.clone());
-    window.session_storage().ok()?.filter(|_| is_top_level && !site::is_on_disk())
+    if !is_top_level || site::is_on_disk() {
+        return None;
+    }
+    window.session_storage().ok()?
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use monscope_core::scenario::parse;
 use monscope_core::view::case::Outcome;
-use monscope_core::view::job::{Job, Response};
+use monscope_core::view::job::{Job, Progress, Response};
 use monscope_core::view::wording::{Line, Phrase, Role, Run};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::AbortController;
@@ -26,24 +26,31 @@ pub(super) fn use_worker(page: &PageHandle, standalone: bool) {
     // The page's state can change while a job runs, so the job reads the latest handle.
     let latest_page = use_mut_ref(|| page.clone());
     latest_page.replace(page.clone());
+
     let abort_controller = use_memo(page.case.pending.clone(), |_| AbortController::new().ok());
     {
         let abort_controller = abort_controller.clone();
         use_effect_with(page.case.is_stopping, move |is_stopping| {
-            abort_controller.iter().filter(|_| *is_stopping).for_each(AbortController::abort);
+            if *is_stopping && let Some(abort_controller) = &*abort_controller {
+                abort_controller.abort();
+            }
         });
     }
+
     use_effect_with(page.case.pending.clone(), move |pending| {
         let is_current = Rc::new(Cell::new(true));
-        if let Some((submission, abort_controller)) = pending.clone().zip(abort_controller.as_ref().clone()) {
-            spawn_local(
-                DiagnosisTask { page: latest_page, submission, is_current: is_current.clone(), standalone }
-                    .run(abort_controller),
-            );
+        if let Some(submission) = pending.clone()
+            && let Some(abort_controller) = &*abort_controller
+        {
+            let task = DiagnosisTask { page: latest_page, submission, is_current: is_current.clone(), standalone };
+            spawn_local(task.run(abort_controller.clone()));
         }
+
         move || {
             is_current.set(false);
-            abort_controller.iter().for_each(AbortController::abort);
+            if let Some(abort_controller) = &*abort_controller {
+                abort_controller.abort();
+            }
         }
     });
 }
@@ -64,29 +71,43 @@ impl DiagnosisTask {
 
     async fn run(self, abort_controller: AbortController) {
         let Some(page) = self.page_if_current() else { return };
-        if page.view != View::Troubleshoot && !self.submission.is_automatic() {
+        if self.needs_view_switch(&page) {
             page.notify(false, page.lang.plain(Phrase::CaseReading));
         }
+
         let job = match self.submission.cause {
             SubmissionCause::Example(symptom) => Job::Example(symptom),
             SubmissionCause::FilesAdded(known_files) => Job::Diagnose { known_files },
             _ => Job::Diagnose { known_files: 0 },
         };
-        let (task, last_progress_ms) = (self.clone(), Cell::new(None));
+        let task = self.clone();
+        let last_progress_ms = Cell::new(None);
         let on_progress = move |response| {
-            let Response::Progress(progress) = response else { return };
-            let is_due = last_progress_ms.get().is_none_or(|last_ms| now_ms() - last_ms >= PROGRESS_INTERVAL_MS);
-            let Some(page) = task.page_if_current().filter(|_| is_due) else { return };
-            if last_progress_ms.replace(Some(now_ms())).is_none() {
-                // Switch to the view that has the Stop button.
-                task.show_report(&page);
+            if let Response::Progress(progress) = response {
+                task.show_progress(progress, &last_progress_ms);
             }
-            page.dispatch(Change::Case(CaseChange::Progress(progress)));
         };
+
         match scripts::run_job(job, self.submission.files.clone(), page.lang, &abort_controller, on_progress).await {
             Some(Response::Diagnosed(outcome)) => self.finish(outcome).await,
             _ => self.reject(vec![page.lang.owned(Phrase::CaseNoWorker)]),
         }
+    }
+
+    /// Shows the progress at most once per [`PROGRESS_INTERVAL_MS`]. `last_shown_ms` is when it was last shown.
+    fn show_progress(&self, progress: Progress, last_shown_ms: &Cell<Option<f64>>) {
+        let Some(page) = self.page_if_current() else { return };
+        let previous_ms = last_shown_ms.get();
+        if previous_ms.is_some_and(|previous_ms| now_ms() - previous_ms < PROGRESS_INTERVAL_MS) {
+            return;
+        }
+
+        last_shown_ms.set(Some(now_ms()));
+        if previous_ms.is_none() {
+            // Switch to the view that has the Stop button.
+            self.show_report(&page);
+        }
+        page.dispatch(Change::Case(CaseChange::Progress(progress)));
     }
 
     async fn finish(&self, outcome: Outcome) {
@@ -94,12 +115,10 @@ impl DiagnosisTask {
         match outcome {
             Outcome::Case(case) => {
                 let is_unsaved = self.standalone && !storage::save(&self.submission, &case, &self.is_current).await;
+                // The task may have been replaced, or the page's state may have changed, during the save.
                 let Some(page) = self.page_if_current() else { return };
-                page.dispatch(Change::Case(CaseChange::Open(OpenCase::new(
-                    self.submission.clone(),
-                    *case,
-                    is_unsaved,
-                ))));
+                let open_case = OpenCase::new(self.submission.clone(), *case, is_unsaved);
+                page.dispatch(Change::Case(CaseChange::Open(open_case)));
                 self.show_report(&page);
             }
             Outcome::Scenario { text, remarks } => match parse(&text) {
@@ -110,8 +129,13 @@ impl DiagnosisTask {
         }
     }
 
+    /// Whether the user submitted the evidence, and the page is not yet showing Troubleshoot.
+    fn needs_view_switch(&self, page: &PageHandle) -> bool {
+        page.view != View::Troubleshoot && !self.submission.is_automatic()
+    }
+
     fn show_report(&self, page: &PageHandle) {
-        if page.view != View::Troubleshoot && !self.submission.is_automatic() {
+        if self.needs_view_switch(page) {
             page.dispatch(Change::Notice(None));
             page.dispatch(Change::View(View::Troubleshoot));
         }
@@ -121,8 +145,10 @@ impl DiagnosisTask {
     fn reject(&self, errors: Vec<String>) {
         let Some(page) = self.page_if_current() else { return };
         if page.view == View::Troubleshoot {
-            return page.dispatch(Change::Case(CaseChange::FinishReading(errors)));
+            page.dispatch(Change::Case(CaseChange::FinishReading(errors)));
+            return;
         }
+
         let lines = errors.iter().map(|error| code_spans_to_bold(error)).chain([page.lang.plain(Phrase::NoticeBad)]);
         page.dispatch(Change::Notice(Some(Notice { is_error: true, lines: lines.collect() })));
         page.dispatch(Change::Case(CaseChange::FinishReading(Vec::new())));
