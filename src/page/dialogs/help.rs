@@ -5,8 +5,7 @@ use monscope_core::text::glossary::TERMS;
 use monscope_core::view::wording::{Lang, Phrase};
 use yew::prelude::*;
 
-use crate::page::browser::icon;
-use crate::page::browser::site;
+use crate::page::browser::{icon, site};
 use crate::page::panels::PANELS;
 use crate::page::state::PageHandle;
 use crate::page::widgets::Modal;
@@ -36,6 +35,7 @@ pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let panel_shortcuts = PANELS.iter().map(|panel| (panel.shortcut_key, panel.title));
     let shortcuts = SHORTCUTS.into_iter().chain(panel_shortcuts);
+
     let children = html! {
         <div class="help" tabindex="0">
             // Link to the manual only if it is deployed. A bundle and an exported web page leave it out.
@@ -50,10 +50,7 @@ pub fn view(page: &PageHandle) -> Html {
             <Legend {lang} />
             <p>{ lang.say(Phrase::HintSelect) }</p>
             <h3>{ lang.say(Phrase::HelpKeys) }</h3>
-            <dl>{ for shortcuts.map(|(key, phrase)| html! {
-                <><dt>{ for key.split(' ').map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
-                <dd>{ lang.say(phrase) }</dd></>
-            }) }</dl>
+            <dl>{ for shortcuts.map(|(keys, description)| render_shortcut(keys, lang.say(description))) }</dl>
             <p>{ lang.say(Phrase::HelpFocused) }</p>
             <p>{ lang.say(Phrase::HelpStrip) }</p>
             <h3>{ lang.say(Phrase::HelpWords) }</h3>
@@ -63,6 +60,16 @@ pub fn view(page: &PageHandle) -> Html {
         </div>
     };
     html! { <Modal title={lang.say(Phrase::HelpTitle)} is_sticky=false>{ children }</Modal> }
+}
+
+/// Renders one row of the list of shortcuts. `keys` are separated by spaces.
+fn render_shortcut(keys: &str, description: &'static str) -> Html {
+    html! {
+        <>
+            <dt>{ for keys.split(' ').map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
+            <dd>{ description }</dd>
+        </>
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -77,6 +84,7 @@ fn Legend(LegendProps { lang }: &LegendProps) -> Html {
     let render_section = |LegendSection { title, entries }| {
         html! { <><h4>{ lang.say(title) }</h4><ul>{ for entries.into_iter().map(render_entry) }</ul></> }
     };
+
     html! {
         <>
             <div class="symbols">{ for LegendSection::all(*lang).map(render_section) }</div>

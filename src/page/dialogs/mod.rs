@@ -3,5 +3,4 @@
 pub mod export;
 pub mod help;
 pub mod notifications;
-
 pub mod share;

@@ -7,23 +7,23 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::browser::{icon, listen, use_element};
-
 use crate::page::stage::svg::line;
 use crate::page::state::{Change, PageHandle};
 use crate::page::widgets::icon_button;
 
 pub fn view(page: &PageHandle) -> Html {
-    let notice = page.notice.as_ref();
-    let (is_error, dismissal) = (notice.is_some_and(|notice| notice.is_error), Change::Notice(None));
+    let is_error = page.notice.as_ref().is_some_and(|notice| notice.is_error);
+    let shown_notice = if page.dialog.is_none() { page.notice.as_ref() } else { None };
+
     html! {
         // Screen readers announce changes only in a live region that already exists, so always render it.
         <div class="notices" role={if is_error { "alert" } else { "status" }}>
             { seek_progress(page) }
             { export_progress(page) }
-            if let Some(notice) = notice.filter(|_| page.dialog.is_none()) {
+            if let Some(notice) = shown_notice {
                 <div class={classes!("notice", is_error.then_some("bad"))}>
                     <div>{ for notice.lines.iter().map(|text| html! { <p>{ line(text) }</p> }) }</div>
-                    { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), page.on_click(dismissal)) }
+                    { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), page.on_click(Change::Notice(None))) }
                 </div>
             }
         </div>
@@ -38,12 +38,14 @@ fn seek_progress(page: &PageHandle) -> Html {
     let target_label = format_time(target_time, page.lang);
     let text = Phrase::WayTo.with("to", &target_label).with("percent", u64::from(percent)).text(page.lang);
     let key = target_label.clone();
+
     let on_cancel = page.callback(move |page, ()| {
         if page.run.cancel_seek() {
             let stopped_at = format_time(page.run.now(), page.lang);
             page.notify(false, Phrase::WayStopped.with("at", &stopped_at).with("to", &target_label).line(page.lang));
         }
     });
+
     html! { <Progress {key} {text} {percent} cancel_label={page.lang.say(Phrase::WayStop)} {on_cancel} /> }
 }
 
@@ -59,12 +61,14 @@ fn export_progress(page: &PageHandle) -> Html {
 
 /// Formats a time as `4 h 1 min`, `2 min 5 s` or `12.5 s`.
 fn format_time(time: Time, lang: Lang) -> String {
-    let seconds = time.0 / 1_000_000;
-    let (hours, minutes) = (seconds / 3_600, seconds / 60 % 60);
+    let elapsed = time.since(Time::ZERO);
+    let seconds = elapsed.as_micros() / Span::SECOND.as_micros();
+    let hours = seconds / 3_600;
+    let minutes = seconds / 60 % 60;
     match seconds {
         3_600.. => Phrase::LongHours.with("h", hours).with("min", minutes).text(lang),
         60.. => Phrase::LongMinutes.with("min", minutes).with("s", seconds % 60).text(lang),
-        _ => lang.span_whole(Span(time.0)),
+        _ => lang.span_whole(elapsed),
     }
 }
 
@@ -92,6 +96,7 @@ fn Progress(props: &ProgressProps) -> Html {
             }
         }))
     });
+
     html! {
         // Keep screen readers from announcing every update.
         <div class="notice" aria-live="off" ref={node}>

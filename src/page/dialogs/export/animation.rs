@@ -16,27 +16,34 @@ use crate::page::dialogs::share;
 use crate::page::stage::canvas::{measure_text_scale, read_palette};
 use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
-/// Downloads the run as an animated SVG, or as a ZIP archive with one PNG per step. Returns `None` on failure.
-/// Otherwise clears the progress notice, or replaces it with a warning if the file is incomplete.
-pub(super) async fn save(run: &RunHandle, ui: &UiHandle, is_animated: bool, page_root: &Element) -> Option<()> {
+#[derive(Clone, Copy)]
+pub(super) enum Format {
+    /// An animated SVG.
+    Animation,
+    /// A ZIP archive with one PNG per step.
+    Slides,
+}
+
+/// Downloads the run. Returns `None` on failure. Otherwise clears the progress notice, or replaces it with a warning if
+/// the file is incomplete.
+pub(super) async fn save(run: &RunHandle, ui: &UiHandle, format: Format, page_root: &Element) -> Option<()> {
     let shared = share::shared(&PageHandle::new(run, ui), Opening::Replay);
     let file_stem = scenario_name(&shared.scenario, ui.lang);
     let palette = read_palette(page_root)?;
-    let render_input =
-        Drawing { scenario: shared.text, text_scale: measure_text_scale(&palette.font), font: palette.font };
-    let (job, extension, media_type) = if is_animated {
-        (
-            Job::Animation {
-                run: render_input,
-                light: read_scheme_colors(page_root, "light")?,
-                dark: read_scheme_colors(page_root, "dark")?,
-            },
-            "svg",
-            "image/svg+xml",
-        )
-    } else {
-        (Job::Slides { run: render_input, colours: palette.colours, name: file_stem.clone() }, "zip", "application/zip")
+    let drawing = Drawing { scenario: shared.text, text_scale: measure_text_scale(&palette.font), font: palette.font };
+    let (job, extension, media_type) = match format {
+        Format::Animation => {
+            let light = read_scheme_colors(page_root, "light")?;
+            let dark = read_scheme_colors(page_root, "dark")?;
+            (Job::Animation { run: drawing, light, dark }, "svg", "image/svg+xml")
+        }
+        Format::Slides => {
+            let job = Job::Slides { run: drawing, colours: palette.colours, name: file_stem.clone() };
+            (job, "zip", "application/zip")
+        }
     };
+
+    // The worker sends a warning as a progress report.
     let warning = Rc::new(Cell::new(None));
     let reported_warning = warning.clone();
     let on_progress = move |progress| {
@@ -46,11 +53,15 @@ pub(super) async fn save(run: &RunHandle, ui: &UiHandle, is_animated: bool, page
     };
     let response = scripts::run_job(job, Vec::new(), ui.lang, &AbortController::new().ok()?, on_progress).await?;
     let Response::File(bytes) = response else { return None };
+
     ui.dispatch(Change::Notice(warning.take()));
+    file::save_blob(&to_blob(&bytes, media_type)?, &format!("{file_stem}.{extension}"))
+}
+
+fn to_blob(bytes: &[u8], media_type: &str) -> Option<Blob> {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
-    let blob = Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(&bytes[..])), &options);
-    file::save_blob(&blob.ok()?, &format!("{file_stem}.{extension}"))
+    Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(bytes)), &options).ok()
 }
 
 /// Returns the colors that the page would have in the given color scheme.
@@ -58,6 +69,7 @@ fn read_scheme_colors(page_root: &Element, scheme: &str) -> Option<Vec<String>> 
     let temp_element: HtmlElement = page_root.owner_document()?.create_element("i").ok()?.unchecked_into();
     temp_element.set_hidden(true);
     temp_element.style().set_property("color-scheme", scheme).ok()?;
+
     page_root.append_child(&temp_element).ok()?;
     let palette = read_palette(&temp_element);
     temp_element.remove();

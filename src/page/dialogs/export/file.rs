@@ -12,8 +12,8 @@ const URL_LIFETIME_MS: i32 = 20_000;
 pub(super) fn save_text(text: String, media_type: &str, file_name: &str) -> bool {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
-    Blob::new_with_str_sequence_and_options(&Array::of1(&text.into()), &options)
-        .is_ok_and(|blob| save_blob(&blob, file_name).is_some())
+    let Ok(blob) = Blob::new_with_str_sequence_and_options(&Array::of1(&text.into()), &options) else { return false };
+    save_blob(&blob, file_name).is_some()
 }
 
 /// Downloads the canvas as a PNG. Returns whether the download was started.
@@ -22,10 +22,12 @@ pub(super) async fn save_canvas(canvas: &HtmlCanvasElement, file_name: &str) -> 
         // If `to_blob` throws, the promise never resolves and no error is shown.
         let _ = canvas.to_blob(&resolve);
     });
-    let blob = JsFuture::from(promise).await.ok().and_then(|blob| blob.dyn_into::<Blob>().ok());
-    blob.is_some_and(|blob| save_blob(&blob, file_name).is_some())
+    let Ok(result) = JsFuture::from(promise).await else { return false };
+    let Ok(blob) = result.dyn_into::<Blob>() else { return false };
+    save_blob(&blob, file_name).is_some()
 }
 
+/// Downloads `blob` as a file. Returns `None` if the download could not be started.
 pub(super) fn save_blob(blob: &Blob, file_name: &str) -> Option<()> {
     let url = Url::create_object_url_with_blob(blob).ok()?;
     let link = window()?.document()?.create_element("a").ok()?;
@@ -33,6 +35,7 @@ pub(super) fn save_blob(blob: &Blob, file_name: &str) -> Option<()> {
     link.set_href(&url);
     link.set_download(file_name);
     link.click();
+
     spawn_local(async move {
         sleep(URL_LIFETIME_MS).await;
         // Ignore the result, because the call fails only for an invalid URL.
@@ -44,7 +47,9 @@ pub(super) fn save_blob(blob: &Blob, file_name: &str) -> Option<()> {
 /// Yields to the event loop for at least `ms` milliseconds.
 pub(super) async fn sleep(ms: i32) {
     let timeout = Promise::new(&mut |resolve, _| {
-        window().map(|window| window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms));
+        if let Some(window) = window() {
+            let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms);
+        }
     });
     let _result = JsFuture::from(timeout).await;
 }

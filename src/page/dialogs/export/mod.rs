@@ -20,6 +20,7 @@ use crate::page::sequence::current_sequence;
 use crate::page::stage::canvas::{measure_text_scale, rasterize, read_palette};
 use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
+use animation::Format;
 pub use print::PrintSheet;
 use trace::ExportOutcome;
 pub use web_page::save_web_page;
@@ -49,96 +50,107 @@ const EXPORTS: [(ExportAction, Phrase); 9] = [
     (ExportAction::CopyTrace, Phrase::ExportCopyTrace),
 ];
 
+/// The message to show after an export: optional on success, and required on failure.
+type ExportResult = Result<Option<Phrase>, Phrase>;
+
+/// Renders the buttons of the Export dialog.
 pub fn buttons(run: &RunHandle, ui: &UiHandle) -> Html {
-    let render_item = |(action, phrase): &(ExportAction, Phrase)| {
-        let (run, ui, action) = (run.clone(), ui.clone(), *action);
-        let label = ui.lang.say(*phrase);
-        let onclick = Callback::from(move |event: MouseEvent| {
-            let clicked_item = event.target_dyn_into::<Element>();
-            let page_root = clicked_item.and_then(|item| item.closest(".monscope").ok()?);
-            if let Some(page_root) = page_root {
-                spawn_local(export(run.clone(), ui.clone(), action, page_root));
+    // A recording can be exported only as SVG or PNG. The other formats need a scenario to replay.
+    let is_available = |action| !run.is_recorded() || matches!(action, ExportAction::Svg | ExportAction::Png);
+    let web_page_button = web_page::button(&PageHandle::new(run, ui));
+    let other_buttons = EXPORTS
+        .iter()
+        .filter(|(action, _)| is_available(*action))
+        .map(|&(action, label)| export_button(run, ui, action, label));
+    [web_page_button].into_iter().chain(other_buttons).collect()
+}
+
+fn export_button(run: &RunHandle, ui: &UiHandle, action: ExportAction, label: Phrase) -> Html {
+    let onclick = {
+        let run = run.clone();
+        let ui = ui.clone();
+        Callback::from(move |event: MouseEvent| {
+            if let Some(button) = event.target_dyn_into::<Element>()
+                && let Ok(Some(page_root)) = button.closest(".monscope")
+            {
+                spawn_local(export_and_notify(run.clone(), ui.clone(), action, page_root));
             }
             ui.dispatch(Change::CloseDialog);
-        });
-        html! { <button type="button" class="line" {onclick}>{ label }</button> }
+        })
     };
-    // A recording can be exported only as SVG or PNG. The other formats need a scenario to replay.
-    let is_available = |(action, _): &&(ExportAction, Phrase)| {
-        !run.is_recorded() || matches!(action, ExportAction::Svg | ExportAction::Png)
-    };
-    let web_page_button = web_page::button(&PageHandle::new(run, ui));
-    [web_page_button].into_iter().chain(EXPORTS.iter().filter(is_available).map(render_item)).collect()
+    html! { <button type="button" class="line" {onclick}>{ ui.lang.say(label) }</button> }
 }
 
 /// Runs an export, and reports its outcome in a notification if necessary.
-async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page_root: Element) {
-    let page = PageHandle::new(&run, &ui);
+async fn export_and_notify(run: RunHandle, ui: UiHandle, action: ExportAction, page_root: Element) {
+    match export(&run, &ui, action, &page_root).await {
+        Ok(None) => {}
+        Ok(Some(message)) => notify(&ui, message, false),
+        Err(message) => notify(&ui, message, true),
+    }
+}
+
+async fn export(run: &RunHandle, ui: &UiHandle, action: ExportAction, page_root: &Element) -> ExportResult {
+    let page = PageHandle::new(run, ui);
     let file_name = |extension| run.with_source(|source| source.file_name(extension, ui.lang));
-    let to_result = |is_saved: bool| if is_saved { Ok(None) } else { Err(Phrase::ExportFailed) };
-    let result = match action {
+    match action {
         ExportAction::Svg => {
-            let (picture, palette) = current_picture(&run, &ui, &page_root);
+            let (picture, palette) = current_picture(run, ui, page_root);
             let svg_text = svg::file(&picture.shapes, picture.size, &picture.title, &palette);
-            to_result(file::save_text(svg_text, "image/svg+xml", &file_name("svg")))
+            download_result(file::save_text(svg_text, "image/svg+xml", &file_name("svg")))
         }
         ExportAction::Png => {
-            let (picture, palette) = current_picture(&run, &ui, &page_root);
-            match rasterize(&picture.shapes, picture.size, &palette, PNG_PIXEL_RATIO) {
-                Some(canvas) => to_result(file::save_canvas(&canvas, &file_name("png")).await),
-                None => to_result(false),
-            }
+            let (picture, palette) = current_picture(run, ui, page_root);
+            let canvas =
+                rasterize(&picture.shapes, picture.size, &palette, PNG_PIXEL_RATIO).ok_or(Phrase::ExportFailed)?;
+            download_result(file::save_canvas(&canvas, &file_name("png")).await)
         }
-        ExportAction::SequenceDiagram => save_sequence_diagram(&run, &ui, &page_root).and_then(to_result),
+        ExportAction::SequenceDiagram => save_sequence_diagram(run, ui, page_root),
         ExportAction::Animation | ExportAction::Slides => {
-            notify(&ui, Phrase::ExportDrawing, false);
-            let is_saved = animation::save(&run, &ui, action == ExportAction::Animation, &page_root).await.is_some();
-            to_result(is_saved)
+            notify(ui, Phrase::ExportDrawing, false);
+            let format = if action == ExportAction::Animation { Format::Animation } else { Format::Slides };
+            download_result(animation::save(run, ui, format, page_root).await.is_some())
         }
         ExportAction::Scenario => {
             let shared = share::shared(&page, Opening::FirstStep);
-            to_result(file::save_text(
-                shared.text,
-                "text/plain",
-                &file_name_at(&shared.scenario, run.now(), "txt", ui.lang),
-            ))
+            let name = file_name_at(&shared.scenario, run.now(), "txt", ui.lang);
+            download_result(file::save_text(shared.text, "text/plain", &name))
         }
         ExportAction::CopyScenario => {
             let is_copied = write_to_clipboard(&share::shared(&page, Opening::FirstStep).text).await;
-            to_result(is_copied).map(|_| Some(Phrase::ExportCopied))
+            if is_copied { Ok(Some(Phrase::ExportCopied)) } else { Err(Phrase::ExportFailed) }
         }
         // Ignore the request if a trace export is already running.
         ExportAction::Trace | ExportAction::CopyTrace if run.export_progress().is_some() => Ok(None),
-        ExportAction::Trace | ExportAction::CopyTrace => {
-            let (outcome, success_message) = if action == ExportAction::Trace {
-                (trace::save(&run, &file_name("jsonl")).await, None)
-            } else {
-                (trace::copy(&run).await, Some(Phrase::ExportCopied))
-            };
-            match outcome {
-                ExportOutcome::Done => Ok(success_message),
-                ExportOutcome::Canceled => Ok(Some(Phrase::ExportStopped)),
-                ExportOutcome::TimedOut => Err(Phrase::ExportTooLong),
-                ExportOutcome::Failed => Err(Phrase::ExportFailed),
-            }
-        }
-    };
-    match result {
-        Ok(phrase) => phrase.into_iter().for_each(|phrase| notify(&ui, phrase, false)),
-        Err(phrase) => notify(&ui, phrase, true),
+        ExportAction::Trace => trace_result(trace::save(run, &file_name("jsonl")).await, None),
+        ExportAction::CopyTrace => trace_result(trace::copy(run).await, Some(Phrase::ExportCopied)),
+    }
+}
+
+const fn download_result(is_started: bool) -> ExportResult {
+    if is_started { Ok(None) } else { Err(Phrase::ExportFailed) }
+}
+
+const fn trace_result(outcome: ExportOutcome, success_message: Option<Phrase>) -> ExportResult {
+    match outcome {
+        ExportOutcome::Done => Ok(success_message),
+        ExportOutcome::Canceled => Ok(Some(Phrase::ExportStopped)),
+        ExportOutcome::TimedOut => Err(Phrase::ExportTooLong),
+        ExportOutcome::Failed => Err(Phrase::ExportFailed),
     }
 }
 
 const SEQUENCE_DIAGRAM_WIDTH_PX: f32 = 700.0;
 
-/// Downloads the sequence diagram of the current election. Returns whether the download was started, or an error if the
-/// diagram is empty.
-fn save_sequence_diagram(run: &RunHandle, ui: &UiHandle, page_root: &Element) -> Result<bool, Phrase> {
+/// Downloads the sequence diagram of the current election. Fails if the diagram is empty.
+fn save_sequence_diagram(run: &RunHandle, ui: &UiHandle, page_root: &Element) -> ExportResult {
     let sequence = current_sequence(run);
     if sequence.is_empty() {
         return Err(Phrase::SequenceEmpty);
     }
-    let (palette, lang) = (read_palette(page_root).unwrap_or_default(), ui.lang);
+
+    let lang = ui.lang;
+    let palette = read_palette(page_root).unwrap_or_default();
     let options = SequenceOptions {
         width: SEQUENCE_DIAGRAM_WIDTH_PX,
         text_scale: measure_text_scale(&palette.font),
@@ -147,9 +159,10 @@ fn save_sequence_diagram(run: &RunHandle, ui: &UiHandle, page_root: &Element) ->
         expanded_rows: None,
     };
     let layout = SequenceLayout::new(&sequence, &options);
-    let (svg_text, file_stem) = run
-        .with_player(|player| (layout.to_svg(title(player.scenario(), lang), lang, &palette), run_name(player, lang)));
-    Ok(file::save_text(svg_text, "image/svg+xml", &format!("{file_stem}-sequence.svg")))
+
+    let svg_text = run.with_player(|player| layout.to_svg(title(player.scenario(), lang), lang, &palette));
+    let file_stem = run.with_player(|player| run_name(player, lang));
+    download_result(file::save_text(svg_text, "image/svg+xml", &format!("{file_stem}-sequence.svg")))
 }
 
 fn notify(ui: &UiHandle, phrase: Phrase, is_error: bool) {
@@ -160,6 +173,10 @@ fn notify(ui: &UiHandle, phrase: Phrase, is_error: bool) {
 /// The width of an exported image if the on-screen timeline's width is unavailable.
 const DEFAULT_WIDTH_PX: f32 = 1280.0;
 
+/// The height of the cluster view in an exported image, as a fraction of its width.
+const STAGE_HEIGHT_RATIO: f32 = 0.42;
+const MAX_STAGE_HEIGHT_PX: f32 = 720.0;
+
 /// Image pixels per CSS pixel, so that a PNG is sharp on high-density screens and in print.
 const PNG_PIXEL_RATIO: f32 = 2.0;
 
@@ -169,7 +186,7 @@ fn current_picture(run: &RunHandle, ui: &UiHandle, page_root: &Element) -> (Pict
     let (timeline_window, width) = run.timeline_view().unwrap_or((Window::default(), DEFAULT_WIDTH_PX));
     let options = Still {
         width,
-        height: (width * 0.42).min(720.0).floor(),
+        height: (width * STAGE_HEIGHT_RATIO).min(MAX_STAGE_HEIGHT_PX).floor(),
         text: measure_text_scale(&palette.font),
         window: timeline_window,
         calm: prefers_reduced_motion(),

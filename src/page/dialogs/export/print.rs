@@ -1,7 +1,7 @@
 //! The print layout: a handout that shows the run at the current playback position.
 
 use monscope_core::internal::escape_xml;
-use monscope_core::text::Phrase;
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::still::{Still, Window};
 use web_sys::Element;
 use yew::prelude::*;
@@ -28,29 +28,40 @@ pub struct PrintSheetProps {
 /// The printed page, which is empty until the browser is about to print.
 #[component]
 pub fn PrintSheet(props: &PrintSheetProps) -> Html {
-    let (page, standalone, sheet_ref) = (use_page(), props.standalone, use_node_ref());
+    let page = use_page();
+    let standalone = props.standalone;
+    let sheet_ref = use_node_ref();
     use_element(&sheet_ref, (page.clone(), standalone), move |sheet: Element| {
         fill_while_printing(sheet, move |sheet| sheet_markup(&page, sheet, standalone))
     });
+
     html! { <div class="sheet" ref={sheet_ref}></div> }
 }
 
 fn sheet_markup(page: &PageHandle, element: &Element, standalone: bool) -> String {
-    let font_scale = read_palette(element).map_or(1.0, |theme| measure_text_scale(&theme.font));
+    let (title, _) = page.run.with_source(|source| source.caption(page.lang));
+    let link = if page.run.is_recorded() { None } else { share::short_link(page, standalone) };
+    let link = link.map(|link| link_markup(&link, page.lang));
+    let paragraphs = prose::current_note(page).into_iter().chain(story::final_score(page));
+    let note: String = paragraphs.map(|text| format!(r#"<p class="said">{}</p>"#, escape_xml(&text))).collect();
+    let images = images_markup(page, element);
+
+    format!("<h1>{}</h1>{note}{images}{}", escape_xml(&title), link.unwrap_or_default())
+}
+
+fn link_markup(url: &str, lang: Lang) -> String {
+    let warning = if share::is_local_url(url) { lang.say(Phrase::ShareLocal) } else { "" };
+    format!(r#"<p><a href="{0}">{0}</a> <small>{1}</small></p>"#, escape_xml(url), escape_xml(warning))
+}
+
+/// Returns an image of the current instant for each of the [`LAYOUTS`].
+fn images_markup(page: &PageHandle, element: &Element) -> String {
+    let font_scale = read_palette(element).map_or(1.0, |palette| measure_text_scale(&palette.font));
     let render_image = |(class, width, height): (&'static str, f32, f32)| {
         let options =
             Still { width, height, text: font_scale, window: Window::default(), calm: false, lang: page.lang };
         let picture = super::render_picture(&page.run, &options);
         scalable_svg(class, &picture.shapes, picture.size)
     };
-    let (title, _) = page.run.with_source(|source| source.caption(page.lang));
-    let link = if page.run.is_recorded() { None } else { share::short_link(page, standalone) };
-    let paragraphs = prose::current_note(page).into_iter().chain(story::final_score(page));
-    let note: String = paragraphs.map(|text| format!(r#"<p class="said">{}</p>"#, escape_xml(&text))).collect();
-    let link = link.map(|link| {
-        let warning = if share::is_local_url(&link) { page.lang.say(Phrase::ShareLocal) } else { "" };
-        format!(r#"<p><a href="{0}">{0}</a> <small>{1}</small></p>"#, escape_xml(&link), escape_xml(warning))
-    });
-    let images = LAYOUTS.map(render_image).concat();
-    format!("<h1>{}</h1>{note}{images}{}", escape_xml(&title), link.unwrap_or_default())
+    LAYOUTS.map(render_image).concat()
 }

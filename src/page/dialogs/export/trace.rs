@@ -28,20 +28,24 @@ pub(super) enum ExportOutcome {
 
 /// Downloads the run's trace as a JSON Lines file.
 pub(super) async fn save(run: &RunHandle, file_name: &str) -> ExportOutcome {
-    let options = BlobPropertyBag::new();
-    options.set_type("application/jsonl");
     let chunk_blobs = Array::new();
     // Move each chunk into a blob, which is stored outside the limited wasm memory.
     let write_chunk = |text: String| {
-        let blob = Blob::new_with_str_sequence(&Array::of1(&text.into()));
-        blob.map(|blob| chunk_blobs.push(&blob)).is_ok()
+        let Ok(blob) = Blob::new_with_str_sequence(&Array::of1(&text.into())) else { return false };
+        chunk_blobs.push(&blob);
+        true
     };
     let outcome = stream_trace(run, f64::INFINITY, write_chunk).await;
     if outcome != ExportOutcome::Done {
         return outcome;
     }
-    let file = Blob::new_with_blob_sequence_and_options(&chunk_blobs, &options);
-    match file.ok().and_then(|blob| save_blob(&blob, file_name)) {
+
+    let options = BlobPropertyBag::new();
+    options.set_type("application/jsonl");
+    let Ok(file) = Blob::new_with_blob_sequence_and_options(&chunk_blobs, &options) else {
+        return ExportOutcome::Failed;
+    };
+    match save_blob(&file, file_name) {
         Some(()) => ExportOutcome::Done,
         None => ExportOutcome::Failed,
     }
@@ -54,10 +58,13 @@ pub(super) async fn copy(run: &RunHandle) -> ExportOutcome {
         trace.push_str(&text);
         true
     };
-    match stream_trace(run, now_ms() + CLIPBOARD_TIMEOUT_MS, write_chunk).await {
-        ExportOutcome::Done if !write_to_clipboard(&trace).await => ExportOutcome::Failed,
-        outcome => outcome,
+    let outcome = stream_trace(run, now_ms() + CLIPBOARD_TIMEOUT_MS, write_chunk).await;
+    if outcome != ExportOutcome::Done {
+        return outcome;
     }
+
+    let is_copied = write_to_clipboard(&trace).await;
+    if is_copied { ExportOutcome::Done } else { ExportOutcome::Failed }
 }
 
 /// Passes the trace to `write_chunk` in chunks. Fails if `write_chunk` returns `false` or the deadline passes.
@@ -69,6 +76,7 @@ async fn stream_trace(run: &RunHandle, deadline_ms: f64, mut write_chunk: impl F
             run.set_export_progress(None);
             return ExportOutcome::Failed;
         }
+
         let now = now_ms();
         if now < slice_end_ms {
             continue;
@@ -77,6 +85,7 @@ async fn stream_trace(run: &RunHandle, deadline_ms: f64, mut write_chunk: impl F
             run.set_export_progress(None);
             return ExportOutcome::TimedOut;
         }
+
         run.set_export_progress(Some(lines.percent()));
         sleep(0).await;
         // The Cancel button clears the progress while this task sleeps.
@@ -85,6 +94,7 @@ async fn stream_trace(run: &RunHandle, deadline_ms: f64, mut write_chunk: impl F
         }
         slice_end_ms = now_ms() + TIME_SLICE_MS;
     }
+
     run.set_export_progress(None);
     ExportOutcome::Done
 }

@@ -42,43 +42,63 @@ struct Content {
     omissions: Vec<Said>,
 }
 
+/// Closes the menu and dialog, and downloads the current view as a web page.
 pub fn save_web_page(page: &PageHandle) {
     page.finish_typing();
-    let (page, lang) = (page.clone(), page.lang);
-    let mut content = match share::mode_url(&page) {
-        // The run behind the Learn list stays out of the file, because the user cannot see what it is.
-        Some(start) => {
-            let title = lang.owned(current_mode(&page).label());
-            Content { title, file_stem: "monscope".to_owned(), start, ..Content::default() }
-        }
-        None => run_content(&page),
-    };
-    if lang != Lang::En {
-        content.start.lang = Some(lang);
-    }
+    let content = current_content(page);
+
     page.dispatch(Change::CloseMenu);
     page.dispatch(Change::CloseDialog);
-    page.notify(false, lang.plain(Phrase::ExportWebPageBusy));
-    spawn_local(async move {
-        let name = format!("{}.html", content.file_stem);
-        match render(&content, lang).await.map(|html| file::save_text(html, "text/html", &name)) {
-            Ok(true) => {
-                let sentences = [Phrase::ExportSaved.with("name", name)].into_iter().chain(content.omissions);
-                let lines = sentences.map(|sentence| sentence.line(lang)).collect();
-                page.dispatch(Change::Notice(Some(Notice { is_error: false, lines })));
-            }
-            Ok(false) => page.notify(true, lang.plain(Phrase::ExportFailed)),
-            Err(error) => page.notify(true, Phrase::ExportWebPageFailed.with("error", error).line(lang)),
+    page.notify(false, page.lang.plain(Phrase::ExportWebPageBusy));
+    spawn_local(download(page.clone(), content));
+}
+
+/// Builds and downloads the file, and reports the outcome in a notification.
+async fn download(page: PageHandle, content: Content) {
+    let lang = page.lang;
+    let html = match render(&content, lang).await {
+        Ok(html) => html,
+        Err(error) => {
+            page.notify(true, Phrase::ExportWebPageFailed.with("error", error).line(lang));
+            return;
         }
-    });
+    };
+
+    let name = format!("{}.html", content.file_stem);
+    let is_started = file::save_text(html, "text/html", &name);
+    if is_started {
+        let sentences = [Phrase::ExportSaved.with("name", name)].into_iter().chain(content.omissions);
+        let lines = sentences.map(|sentence| sentence.line(lang)).collect();
+        page.dispatch(Change::Notice(Some(Notice { is_error: false, lines })));
+    } else {
+        page.notify(true, lang.plain(Phrase::ExportFailed));
+    }
+}
+
+fn current_content(page: &PageHandle) -> Content {
+    let mut content = match share::mode_url(page) {
+        // The run behind the Learn list stays out of the file, because the user cannot see what it is.
+        Some(start) => {
+            let title = page.lang.owned(current_mode(page).label());
+            Content { title, file_stem: "monscope".to_owned(), start, ..Content::default() }
+        }
+        None => run_content(page),
+    };
+    if page.lang != Lang::En {
+        content.start.lang = Some(page.lang);
+    }
+    content
 }
 
 fn run_content(page: &PageHandle) -> Content {
-    let opening = match () {
-        () if page.run.is_practicing() => Opening::Replay,
-        () if page.run.story().is_shown() || page.is_editing() => Opening::FirstStep,
-        () => Opening::Now,
+    let opening = if page.run.is_practicing() {
+        Opening::Replay
+    } else if page.run.story().is_shown() || page.is_editing() {
+        Opening::FirstStep
+    } else {
+        Opening::Now
     };
+
     let shared = share::shared(page, opening);
     Content {
         title: title(&shared.scenario, page.lang).to_owned(),
@@ -89,31 +109,43 @@ fn run_content(page: &PageHandle) -> Content {
     }
 }
 
+/// Returns the URL with which the file opens `shared`.
 fn start_url(page: &PageHandle, shared: &Shared) -> PageUrl {
     let is_whole_story = shared.scenario.has_steps() && shared.moment.is_none();
-    let mut url = match share::practice_url(page) {
-        Some(url) => url,
-        None if page.view == View::Troubleshoot => {
-            PageUrl { src: Some(SCENARIO_FILE.to_owned()), mode: page.view.mode(), ..PageUrl::default() }
-        }
-        None if is_whole_story => shared.options().into(),
-        None => share::link_options(page, shared).into(),
+    let mut url = if let Some(practice_url) = share::practice_url(page) {
+        practice_url
+    } else if page.view == View::Troubleshoot {
+        PageUrl { src: Some(SCENARIO_FILE.to_owned()), mode: page.view.mode(), ..PageUrl::default() }
+    } else if is_whole_story {
+        shared.options().into()
+    } else {
+        share::link_options(page, shared).into()
     };
-    if url.options.text.take().is_some() {
+
+    // The file contains the scenario, so the URL refers to it instead of repeating its text.
+    if url.options.text.is_some() {
         // A lesson of the course keeps its path, and so its translations and its place in the course.
         let course_src = if is_whole_story { story::built_in_src(page) } else { None };
         url.src = Some(course_src.unwrap_or_else(|| SCENARIO_FILE.to_owned()));
+        url.options.text = None;
     }
+
+    // The file opens as the whole page, with the editor closed.
     url.options.show = None;
-    url.options.panel.take_if(|panel| *panel == Panel::Editor);
+    if url.options.panel == Some(Panel::Editor) {
+        url.options.panel = None;
+    }
     url
 }
 
+/// Returns the HTML of the file, or an error if one of the application's files could not be fetched.
 async fn render(Content { title, scenario, start, .. }: &Content, lang: Lang) -> Result<String, String> {
     let pack = fetch_asset("monscope-offline-app.js").await?;
     let loader = fetch_asset("monscope-offline.js").await?;
-    let (style, icon) = (fetch_asset("page.css").await?, fetch_asset("icon.svg").await?);
+    let style = fetch_asset("page.css").await?;
+    let icon = fetch_asset("icon.svg").await?;
     let licenses = fetch_asset("THIRD-PARTY-NOTICES.txt").await?;
+
     Ok(format!(
         include_str!("web_page.html"),
         lang = lang.tag(),
@@ -136,5 +168,6 @@ async fn fetch_asset(name: &str) -> Result<String, String> {
     // A cached copy could be from an earlier release, which may not understand the scenario.
     let text = fetch_text_with_cache(&url, "no-cache").await?;
     // Some servers respond with their home page if a file is missing.
-    if text.trim_start().starts_with('<') && !name.ends_with(".svg") { Err(url) } else { Ok(text) }
+    let is_home_page = text.trim_start().starts_with('<') && !name.ends_with(".svg");
+    if is_home_page { Err(url) } else { Ok(text) }
 }

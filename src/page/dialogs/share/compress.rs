@@ -11,6 +11,7 @@ pub(super) async fn deflate(text: &str) -> Option<Vec<u8>> {
     let constructor = Reflect::get(&global(), &"CompressionStream".into()).ok()?;
     let constructor: Function = constructor.dyn_into().ok()?;
     let compressor = Reflect::construct(&constructor, &Array::of1(&"deflate".into())).ok()?;
+
     let blob = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok()?;
     // The cast to `ReadableWritablePair` is valid: a `CompressionStream` has `readable` and `writable` properties.
     let compressed_stream = blob.stream().pipe_through(compressor.unchecked_ref());

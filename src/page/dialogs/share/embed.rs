@@ -27,13 +27,14 @@ const HOSTS: [(Host, Phrase, Phrase); 4] = [
 /// Returns the options for an element that starts at the current moment, and plays if this run is playing.
 fn element_options(page: &PageHandle, shared: &Shared) -> PageOptions {
     let options = link_options(page, shared);
+    let opens_at_first_step = shared.moment.is_none() && shared.scenario.has_steps();
     PageOptions {
         // Embedded elements start paused by default, so set `autoplay` only to turn it on.
-        autoplay: (page.run.is_playing() && (shared.moment.is_some() || !shared.scenario.has_steps())).then_some(true),
+        autoplay: (page.run.is_playing() && !opens_at_first_step).then_some(true),
         // The host page has its own text, so default to a minimal layout.
         show: options.show.or_else(|| Some(vec![Panel::Stage, Panel::Transport])),
         // Omit the start time while editing, so that the whole draft is embedded regardless of the playhead.
-        at: options.at.filter(|_| !page.is_editing()),
+        at: if page.is_editing() { None } else { options.at },
         panel: None,
         mon: None,
         event: None,
@@ -48,8 +49,25 @@ fn figure_options(page: &PageHandle, shared: &Shared) -> PageOptions {
     let is_election_over = page.run.phases(|phases, player| {
         phases.all()[phases.current_index(player)].kind.is_steady() && player.last_deed().is_some()
     });
-    let options = element_options(page, shared);
-    PageOptions { at: options.at.filter(|_| !is_election_over), ..options }
+
+    let mut options = element_options(page, shared);
+    if is_election_over {
+        options.at = None;
+    }
+    options
+}
+
+/// Returns the URL for an `<iframe>` that shows the same as an element with `options`.
+fn frame_url(options: &PageOptions) -> PageUrl {
+    PageUrl::from(PageOptions { embed: true, autoplay: Some(options.autoplay.is_some()), ..options.clone() })
+}
+
+/// Whether `<mon-figure>` is an option. It is not for an `<iframe>`, a report, a lesson or a comparison.
+fn supports_figure(page: &PageHandle, shared: &Shared, host: Host) -> bool {
+    host != Host::Frame
+        && page.view == View::Run
+        && shared.scenario.asks.is_empty()
+        && shared.scenario.compare.is_empty()
 }
 
 /// The DOM events that `<mon-scope>` dispatches to the page that embeds it.
@@ -65,6 +83,7 @@ fn use_event_isolation(node: &NodeRef) {
 fn render_preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
     let (tag_name, attributes) =
         if is_figure { ("mon-figure", options.figure_attributes()) } else { ("mon-scope", options.told()) };
+
     let mut tag = VTag::new(tag_name);
     tag.add_attribute("lang", lang.tag());
     for (name, value) in attributes {
@@ -80,7 +99,9 @@ fn render_preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
 fn render_instructions(host: Host, is_figure: bool, is_local: bool, lang: Lang) -> Html {
     let has_urls = matches!(host, Host::Html | Host::Frame);
     let host_hint = HOSTS.iter().find(|(candidate, ..)| *candidate == host).map(|(.., hint)| *hint);
-    let hints = host_hint.into_iter().chain((is_local && has_urls).then_some(Phrase::EmbedLocalHint));
+    let local_hint = (is_local && has_urls).then_some(Phrase::EmbedLocalHint);
+    let hints = host_hint.into_iter().chain(local_hint);
+
     html! {
         <div>
             { for hints.map(|hint| html! { <p>{ hint.with("folder", EMBED_FOLDER).text(lang) }</p> }) }
@@ -99,41 +120,46 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     // Anonymizing loads another run.
     let load_count = use_run(&page.run, |run| run.revision().loads);
     let shared = use_memo(load_count, |_| shared(page, Opening::Now));
-    let options = use_memo(load_count, |_| element_options(page, &shared));
-    let iframe_url = use_memo(load_count, |_| {
-        PageUrl::from(PageOptions { embed: true, autoplay: Some(options.autoplay.is_some()), ..(*options).clone() })
-    });
+    let element_options = use_memo(load_count, |_| element_options(page, &shared));
+    let frame_url = use_memo(load_count, |_| frame_url(&element_options));
+
+    // If this site works only on this computer, the snippet refers to a copy of monscope's files next to the host page.
     let folder_url = site::folder_url().unwrap_or_default();
     let is_local = is_local_url(&folder_url);
-    let (assets_url, page_url) = match is_local {
-        true => (format!("{EMBED_FOLDER}/"), format!("{EMBED_FOLDER}/index.html")),
-        false => (folder_url.clone(), base_url(props.standalone)),
+    let (assets_url, page_url) = if is_local {
+        (format!("{EMBED_FOLDER}/"), format!("{EMBED_FOLDER}/index.html"))
+    } else {
+        (folder_url.clone(), base_url(props.standalone))
     };
-    let link = use_link(&iframe_url, &page_url);
+    let link = use_link(&frame_url, &page_url);
+
     let host = use_state(Host::default);
-    let supports_figure = *host != Host::Frame
-        && page.view == View::Run
-        && shared.scenario.asks.is_empty()
-        && shared.scenario.compare.is_empty();
     let prefers_figure = use_state(|| true);
-    let is_figure = supports_figure && *prefers_figure;
-    let element_choices = [(true, lang.say(Phrase::EmbedFigure)), (false, lang.say(Phrase::EmbedApplication))];
-    let on_choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
     let figure_options = use_memo(load_count, |_| figure_options(page, &shared));
-    let options = if is_figure { figure_options } else { options };
-    let embed_code = match is_figure {
+    let supports_figure = supports_figure(page, &shared, *host);
+    let is_figure = supports_figure && *prefers_figure;
+    let options = if is_figure { figure_options } else { element_options };
+    let embed_code = if is_figure {
         // `monscope embed --figures` writes no preview images.
-        true => host.figure_snippet(&assets_url, &options, !is_local),
-        false => snippet(*host, &assets_url, &link, &options),
+        let has_previews = !is_local;
+        host.figure_snippet(&assets_url, &options, has_previews)
+    } else {
+        snippet(*host, &assets_url, &link, &options)
     };
+
     let copy_button = use_copy_button(page, &embed_code);
+    let preview_node = use_node_ref();
+    use_event_isolation(&preview_node);
+
+    let host_choices = HOSTS.map(|(host, name, _)| (host, lang.say(name)));
+    let element_choices = [(true, lang.say(Phrase::EmbedFigure)), (false, lang.say(Phrase::EmbedApplication))];
+
     let on_choose_host = {
         let host = host.setter();
         Callback::from(move |new_host| host.set(new_host))
     };
-    let host_choices = HOSTS.map(|(host, name, _)| (host, lang.say(name)));
-    let preview_node = use_node_ref();
-    use_event_isolation(&preview_node);
+    let on_choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
+
     let children = html! {
         <div class="paste embed">
             <div class="embed-choices">

@@ -3,6 +3,7 @@
 use std::num::NonZeroU32;
 
 use monscope_core::internal::{Opening, PageUrl, Shared, is_local_hostname};
+use monscope_core::mon::MonId;
 use monscope_core::player::Player;
 use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
 use monscope_core::sim::EventId;
@@ -22,7 +23,8 @@ pub fn reload_url(page: &PageHandle) -> PageUrl {
     if url.options.text.is_some() && !page.is_editing() {
         // Unlike a recipient, the user keeps the story. The lesson's bookmark restores their answers.
         let read_scenario = if page.run.story().is_shown() { Player::as_made } else { Player::document };
-        url.options.text = Some(page.run.with_player(read_scenario).to_text());
+        let scenario = page.run.with_player(read_scenario);
+        url.options.text = Some(scenario.to_text());
     }
     url
 }
@@ -35,7 +37,7 @@ pub fn practice_url(page: &PageHandle) -> Option<PageUrl> {
             at: Some(practice.start),
             events: None,
             event: None,
-            mon: practice.mon.map(|mon| Named::Rank(player.starting_rank(mon).0)),
+            mon: practice.mon.map(|mon| name_in_link(player, mon)),
             ..link_options(page, &shared(page, Opening::Replay))
         },
     })?;
@@ -44,41 +46,53 @@ pub fn practice_url(page: &PageHandle) -> Option<PageUrl> {
 
 /// Returns a link that opens `url` on the standalone page, or `None` if that page is not deployed.
 pub fn page_url(standalone: bool, url: &PageUrl) -> Option<String> {
-    (standalone || site::app_url().is_some()).then(|| base_url(standalone) + &url.to_fragment(None))
+    let is_deployed = standalone || site::app_url().is_some();
+    is_deployed.then(|| base_url(standalone) + &url.to_fragment(None))
 }
 
 /// Returns the options that open `shared` with the sender's panels and selection.
 pub fn link_options(page: &PageHandle, shared: &Shared) -> PageOptions {
     page.run.with_player(|player| {
-        let (mon, event) = match page.followed.filter(|_| page.tab == CODE_TAB) {
-            Some(followed) => (
-                Some(followed.mon).filter(|mon| mon.index() < player.world().monitors().len()),
-                followed.decision(&page.run),
-            ),
-            None => (page.selected_monitor(), page.selected_event),
-        };
         // The selection belongs to the sender's moment.
-        let (mon, event) =
-            if shared.moment.is_none() && shared.scenario.has_steps() { (None, None) } else { (mon, event) };
-        let to_rank = |mon| Named::Rank(player.starting_rank(mon).0);
+        let opens_at_first_step = shared.moment.is_none() && shared.scenario.has_steps();
+        let (mon, event) = if opens_at_first_step { (None, None) } else { selection(page, player) };
+        let is_default_panel = page.tab == panels::PANELS[0].id;
+        // When two runs are compared, links can refer only to events of the first run.
+        let inspects_second_run = page.for_inspected_run().run.is_second();
+
         PageOptions {
             speed_milli: page.run.real_time_speed(),
             show: page.parts.requested_panels.clone(),
-            // Omit the first panel from the link, because it opens by default.
-            panel: panels::url_panel_for_id(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
-            mon: mon.filter(|_| page.view == View::Run).map(to_rank),
-            // When two runs are compared, omit an event of the second: links can refer only to the first run.
-            event: event.filter(|_| !page.for_inspected_run().run.is_second()).map(EventId::get),
+            panel: if is_default_panel { None } else { panels::url_panel_for_id(page.tab) },
+            mon: if page.view == View::Run { mon.map(|mon| name_in_link(player, mon)) } else { None },
+            event: if inspects_second_run { None } else { event.map(EventId::get) },
             theme: page.theme,
             ..shared.options()
         }
     })
 }
 
+/// Returns the selected monitor and event or, in the Code tab, the followed monitor and its decision.
+fn selection(page: &PageHandle, player: &Player) -> (Option<MonId>, Option<EventId>) {
+    match page.followed {
+        Some(followed) if page.tab == CODE_TAB => {
+            let is_in_run = followed.mon.index() < player.world().monitors().len();
+            (is_in_run.then_some(followed.mon), followed.decision(&page.run))
+        }
+        _ => (page.selected_monitor(), page.selected_event),
+    }
+}
+
+/// A link refers to a monitor by its starting rank, which never changes.
+fn name_in_link(player: &Player, mon: MonId) -> Named {
+    Named::Rank(player.starting_rank(mon).0)
+}
+
 /// Opens the panel and selects the monitor and event that a link names. Shows an error for an unknown monitor.
 pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState) {
     let panel = PANELS.iter().find(|(_, panel)| Some(*panel) == options.panel);
     ui.tab = panel.map_or("", |(id, _)| id);
+
     run.with_player(|player| {
         let mon_lookup = options.mon.as_ref().map(|mon| mon.find(player.scenario()));
         match mon_lookup.transpose() {
@@ -89,6 +103,7 @@ pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState)
                 notice.lines.push(Line::plain(error.text(ui.lang)));
             }
         }
+
         let event = options.event.and_then(NonZeroU32::new).map(EventId);
         ui.selected_event = event.filter(|event| player.event(*event).is_some());
     });
@@ -109,6 +124,7 @@ pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
     let shared = shared(page, Opening::Now);
     let PageOptions { text, scenario, seed, at, .. } = shared.options();
     let mut url = PageUrl::from(PageOptions { text, scenario, seed, at, ..PageOptions::default() });
+
     let is_unchanged_file = standalone && page.run.src().is_some() && page.run.with_player(Player::by_hand) == 0;
     if is_unchanged_file {
         url.src = page.run.src().map(|src| src.to_string());
@@ -118,24 +134,33 @@ pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
         // Print no link for a quiz, because the scenario text in the URL would reveal the answers.
         return None;
     }
+
     if site::is_on_disk() { None } else { page_url(standalone, &url) }
+}
+
+/// The scenario text of a link, and its compressed form.
+struct Compressed {
+    text: Option<String>,
+    bytes: Vec<u8>,
 }
 
 /// Returns a link that opens `url`. The scenario text in the link is uncompressed at first. The component renders again
 /// with a shorter link when compression finishes.
 #[hook]
 pub(super) fn use_link(url: &PageUrl, base_url: &str) -> String {
-    let compression_result = use_state(|| None::<(Option<String>, Vec<u8>)>);
+    let compressed = use_state(|| None::<Compressed>);
     {
-        let compression_result = compression_result.setter();
+        let compressed = compressed.setter();
         use_effect_with(url.options.text.clone(), move |text| {
             let text = text.clone();
             spawn_local(async move {
                 let bytes = compress::deflate(text.as_deref().unwrap_or_default()).await;
-                compression_result.set(bytes.map(|bytes| (text, bytes)));
+                compressed.set(bytes.map(|bytes| Compressed { text, bytes }));
             });
         });
     }
-    let compression_result = compression_result.as_ref().filter(|(text, _)| *text == url.options.text);
-    base_url.to_owned() + &url.to_fragment(compression_result.map(|(_, bytes)| &bytes[..]))
+
+    // The latest result may be that of an earlier text.
+    let compressed = compressed.as_ref().filter(|compressed| compressed.text == url.options.text);
+    base_url.to_owned() + &url.to_fragment(compressed.map(|compressed| &compressed.bytes[..]))
 }

@@ -30,11 +30,14 @@ pub fn shared(page: &PageHandle, opening: Opening) -> Shared {
     let is_course_lesson = story::built_in_src(page).is_some();
     page.run.story().with_lesson(|lesson, player| {
         let share = |draft: Option<&Draft>| Shared::new(&Sender { player, lesson, draft, is_course_lesson }, opening);
-        let share_draft = |draft: &Draft| share(Some(draft));
         // Practice and animations are about the run on screen, even if that is a trial of a draft.
-        let of_draft = (opening != Opening::Replay)
-            .then(|| page.with_draft(share_draft).or_else(|| page.with_previewed_draft(share_draft)));
-        of_draft.flatten().unwrap_or_else(|| share(None))
+        if opening == Opening::Replay {
+            return share(None);
+        }
+
+        let share_draft = |draft: &Draft| share(Some(draft));
+        let shared_draft = page.with_draft(share_draft).or_else(|| page.with_previewed_draft(share_draft));
+        shared_draft.unwrap_or_else(|| share(None))
     })
 }
 
@@ -60,6 +63,7 @@ pub fn menu(page: &PageHandle) -> Html {
     } else {
         (Phrase::ShareLinkItem, Dialog::Share)
     };
+
     html! {
         <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
             if page.menu == Some(Menu::Share) {
@@ -79,9 +83,9 @@ pub fn menu(page: &PageHandle) -> Html {
     }
 }
 
-/// A real cluster has an equivalent scenario only if it was imported from status output.
+/// Whether the view has a scenario to share. A real cluster has one only if it was imported from status output.
 fn has_scenario(page: &PageHandle) -> bool {
-    page.view != View::Troubleshoot || is_imported_from_ceph(page) && troubleshoot::run_belongs_to_case(page)
+    page.view != View::Troubleshoot || (is_imported_from_ceph(page) && troubleshoot::run_belongs_to_case(page))
 }
 
 fn shows_real_cluster(page: &PageHandle) -> bool {
@@ -95,7 +99,10 @@ pub fn can_share(page: &PageHandle) -> bool {
 
 /// Returns the URL of a view that needs no scenario, such as the Learn list.
 pub fn mode_url(page: &PageHandle) -> Option<PageUrl> {
-    (page.view != View::Run && !shows_real_cluster(page)).then(|| navigation::with_mode(PageUrl::default(), page))
+    if page.view == View::Run || shows_real_cluster(page) {
+        return None;
+    }
+    Some(navigation::with_mode(PageUrl::default(), page))
 }
 
 /// Saves a web page as soon as it is rendered. The editor, which cannot depend on the dialogs, requests that too.
@@ -129,8 +136,13 @@ pub fn export_dialog(page: &PageHandle) -> Html {
 
 /// Renders a link that opens the current moment on the standalone page. Shown only if the top bar is hidden.
 pub fn standalone_link(page: &PageHandle) -> Html {
-    let Some(url) = site::app_url().filter(|_| !page.parts.has_top_bar()) else { return Html::default() };
-    let (lang, page) = (page.lang, page.clone());
+    if page.parts.has_top_bar() {
+        return Html::default();
+    }
+    let Some(url) = site::app_url() else { return Html::default() };
+
+    let lang = page.lang;
+    let page = page.clone();
     page_link(url, Phrase::ShareOpen, lang, move || PageOptions {
         show: None,
         ..link_options(&page, &shared(&page, Opening::Now))
@@ -151,12 +163,17 @@ fn use_copy_button(page: &PageHandle, text: &str) -> Html {
             copy.emit(());
         }
     });
+
     let onclick = handle.copy.reform(|_| ());
-    let status =
-        handle.was_copied.map(|was_copied| if was_copied { Phrase::ExportCopied } else { Phrase::ExportFailed });
+    let status = match handle.was_copied {
+        Some(true) => page.lang.say(Phrase::ExportCopied),
+        Some(false) => page.lang.say(Phrase::ExportFailed),
+        None => "",
+    };
+
     html! {
         <div class="row">
-            <span class="grow" role="status">{ status.map_or("", |phrase| page.lang.say(phrase)) }</span>
+            <span class="grow" role="status">{ status }</span>
             <button type="button" class="solid" {onclick}>{ page.lang.say(Phrase::ShareCopy) }</button>
         </div>
     }
@@ -164,15 +181,12 @@ fn use_copy_button(page: &PageHandle, text: &str) -> Html {
 
 /// Selects all the text in an `input` or `textarea`. Selects backward, so that the start stays visible.
 fn select_all(field: &Element) {
-    let (selection_end, direction) = (u32::MAX, "backward");
     // Ignore errors, which occur only for input types that do not support selection.
-    let _ = if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
-        input.set_selection_range_with_direction(0, selection_end, direction)
+    if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
+        let _ = input.set_selection_range_with_direction(0, u32::MAX, "backward");
     } else if let Some(text_area) = field.dyn_ref::<HtmlTextAreaElement>() {
-        text_area.set_selection_range_with_direction(0, selection_end, direction)
-    } else {
-        Ok(())
-    };
+        let _ = text_area.set_selection_range_with_direction(0, u32::MAX, "backward");
+    }
     field.set_scroll_left(0);
 }
 
@@ -195,7 +209,9 @@ fn anonymize(page: &PageHandle, dialog: Dialog) {
     if page.view == View::Troubleshoot {
         return;
     }
-    let (scenario, (at, events)) = page.run.with_player(|player| (player.document().without_names(), player.moment()));
+
+    let scenario = page.run.with_player(|player| player.document().without_names());
+    let (at, events) = page.run.with_player(|player| player.moment());
     page.run.replace(scenario);
     page.run.go_to_moment(at, events);
     page.run.set_playing(false);
@@ -208,6 +224,7 @@ fn anonymize_button(page: &PageHandle, dialog: Dialog) -> Html {
     if !is_imported_from_ceph(page) {
         return Html::default();
     }
+
     let on_anonymize = page.callback(move |page, _: MouseEvent| anonymize(page, dialog.clone()));
     html! {
         <>
@@ -231,16 +248,19 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let load_count = page.run.revision().loads;
-    let is_real_cluster = shows_real_cluster(page);
-    let shares_run = mode_url(page).is_none();
     let is_practicing = page.run.is_practicing();
-    let shared = use_memo(load_count, |_| shared(page, if is_practicing { Opening::Replay } else { Opening::Now }));
+    let opening = if is_practicing { Opening::Replay } else { Opening::Now };
+    let shared = use_memo(load_count, |_| shared(page, opening));
     let url = use_memo(load_count, |_| shared_url(page, &shared));
     let link = use_link(&url, &base_url(props.standalone));
     let copy_button = use_copy_button(page, &link);
     let input_ref = use_node_ref();
     use_element(&input_ref, link.clone(), |field: Element| select_all(&field));
-    let start_time_text = thousandths(url.options.at.unwrap_or(Time::ZERO).0);
+
+    let is_real_cluster = shows_real_cluster(page);
+    let shares_run = mode_url(page).is_none();
+    let start_time_text = thousandths(url.options.at.unwrap_or(Time::ZERO).as_micros());
+
     let children = html! {
         <div class="paste">
             if is_real_cluster {
