@@ -16,6 +16,7 @@ const CHUNK_BYTES: u64 = 4 << 20;
 /// The input size above which progress is reported. Smaller inputs are read too quickly to need it.
 const MIN_PROGRESS_BYTES: u64 = 4_000_000;
 
+/// Diagnoses `files`, of which an earlier request has already diagnosed the first `known_file_count`.
 pub async fn files(files: &[File], known_file_count: usize, host: &Host, lang: Lang) -> Outcome {
     let mut session = new_session(lang);
     let bytes_total = files.iter().map(file_size).sum();
@@ -23,19 +24,23 @@ pub async fn files(files: &[File], known_file_count: usize, host: &Host, lang: L
         if index == known_file_count {
             session.begin_new_files();
         }
-        let is_complete = match feed_file(file, &mut session, bytes_total, host).await {
-            Ok(is_complete) => is_complete,
+
+        let is_interrupted = match feed_file(file, &mut session, bytes_total, host).await {
+            Ok(is_complete) => !is_complete,
             // Only warn: the unreadable entry may be a dropped folder, which looks like a file until it is read.
             Err(_) => {
                 session.warn(Phrase::CaseUnreadable.with("file", file.name()));
-                true
+                false
             }
         };
-        if !is_complete || host.is_cancelled() && index + 1 < files.len() {
+
+        let has_more_files = index + 1 < files.len();
+        if is_interrupted || (has_more_files && host.is_cancelled()) {
             session.warn(Phrase::CaseStopped);
             break;
         }
     }
+
     // The page fetches the text of the guides.
     session.finish(|_| Vec::new())
 }
@@ -56,30 +61,35 @@ fn new_session(lang: Lang) -> Session {
 /// Feeds a file to the session. Returns `false` if the job was canceled before the end of the file.
 async fn feed_file(file: &File, session: &mut Session, bytes_total: u64, host: &Host) -> Result<bool, JsValue> {
     let mut chunk = JsFuture::from(read_chunk(file, 0)?).await?;
-    let reader = session.reader();
-    reader.begin(&file.name());
-    // Returns whether the rest of the file is needed.
-    let mut feed_chunk = |chunk: &JsValue| {
-        reader.feed(&Uint8Array::new(chunk).to_vec());
-        if bytes_total > MIN_PROGRESS_BYTES {
-            let progress = Progress { file: file.name(), bytes_read: reader.progress().bytes, bytes_total };
-            host.report_progress(&Response::Progress(progress));
-        }
-        !reader.is_file_refused()
-    };
+    session.reader().begin(&file.name());
+
     for offset in (CHUNK_BYTES..file_size(file)).step_by(CHUNK_BYTES as usize) {
         // The browser reads the next chunk while this one is parsed.
         let next_chunk = read_chunk(file, offset)?;
-        if !feed_chunk(&chunk) {
+        feed_chunk(&chunk, file, session, bytes_total, host);
+        if session.reader().is_file_refused() {
+            // The rest of the file is not needed.
             return Ok(true);
         }
+
         chunk = JsFuture::from(next_chunk).await?;
         if host.is_cancelled() {
             return Ok(false);
         }
     }
-    feed_chunk(&chunk);
+
+    feed_chunk(&chunk, file, session, bytes_total, host);
     Ok(true)
+}
+
+/// Feeds one chunk of `file` to the session, and reports the progress if the input is large.
+fn feed_chunk(chunk: &JsValue, file: &File, session: &mut Session, bytes_total: u64, host: &Host) {
+    let reader = session.reader();
+    reader.feed(&Uint8Array::new(chunk).to_vec());
+    if bytes_total > MIN_PROGRESS_BYTES {
+        let progress = Progress { file: file.name(), bytes_read: reader.progress().bytes, bytes_total };
+        host.report_progress(&Response::Progress(progress));
+    }
 }
 
 fn read_chunk(file: &File, offset: u64) -> Result<Promise, JsValue> {

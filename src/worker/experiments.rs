@@ -39,51 +39,66 @@ impl<'a> TimeSlicer<'a> {
         if now < self.slice_end_ms {
             return true;
         }
+
         if now >= self.next_report_ms {
             self.next_report_ms = now + REPORT_INTERVAL_MS;
             self.host.report_progress(&make_progress());
         }
+
         let _never_rejected = JsFuture::from(self.host.next_task()).await;
         self.slice_end_ms = now_ms() + SLICE_MS;
         !self.host.is_cancelled()
     }
 }
 
+/// Runs a sweep. Each progress report, and then the result, has the tallies of the runs since the previous report.
 pub async fn sweep(scenario_text: &str, spec: &SweepSpec, host: &Host, lang: Lang) -> Result<Response, String> {
     let scenario = scenario::parse(scenario_text).map_err(|error| error.text(lang))?;
     let sweep = Sweep::new(&scenario, spec).map_err(|error| error.text(lang))?;
+
     let variant_count = sweep.variants().len();
     let mut unsent_tallies = vec![Tally::default(); variant_count];
     let mut slicer = TimeSlicer::new(host);
     // Interleave the variants, so that partial results cover all of them equally.
-    for (run_index, variant_index) in
-        (0..sweep.runs()).flat_map(|run_index| (0..variant_count).map(move |variant_index| (run_index, variant_index)))
-    {
-        unsent_tallies[variant_index]
-            .merge(&sweep.measure(variant_index, run_index..run_index + 1).map_err(|error| error.text(lang))?);
-        if !slicer.yield_if_due(|| Response::Swept(unsent_tallies.iter_mut().map(std::mem::take).collect())).await {
-            break;
+    'runs: for run_index in 0..sweep.runs() {
+        for variant_index in 0..variant_count {
+            let tally = sweep.measure(variant_index, run_index..run_index + 1).map_err(|error| error.text(lang))?;
+            unsent_tallies[variant_index].merge(&tally);
+
+            let take_tallies = || Response::Swept(unsent_tallies.iter_mut().map(std::mem::take).collect());
+            let is_canceled = !slicer.yield_if_due(take_tallies).await;
+            if is_canceled {
+                break 'runs;
+            }
         }
     }
     Ok(Response::Swept(unsent_tallies))
 }
 
+/// Searches for the first run that matches `spec`, and shrinks it.
 pub async fn find(scenario_text: &str, spec: &SearchSpec, host: &Host, lang: Lang) -> Result<Response, String> {
     let scenario = scenario::parse(scenario_text).map_err(|error| error.text(lang))?;
     let search = Search::new(&scenario, spec).map_err(|error| error.text(lang))?;
-    let (mut scan, mut slicer) = (Scan::default(), TimeSlicer::new(host));
+
+    let mut scan = Scan::default();
+    let mut slicer = TimeSlicer::new(host);
     for run_index in 0..spec.runs {
         scan = scan.then(search.scan(run_index..run_index + 1));
-        if scan.hit.is_some() || !slicer.yield_if_due(|| Response::Scanned(scan.runs)).await {
+        if scan.hit.is_some() {
+            break;
+        }
+
+        let is_canceled = !slicer.yield_if_due(|| Response::Scanned(scan.runs)).await;
+        if is_canceled {
             break;
         }
     }
-    let found_run = scan.hit.and_then(|run_index| search.shrink(run_index, lang));
-    Ok(Response::Searched(SearchReport {
-        runs: scan.runs,
-        ignored_actions: search.ignored_actions(),
-        found: found_run.map(|found| describe_found_run(&found, lang)).ok_or_else(|| search.not_found(scan, lang)),
-    }))
+
+    let found = match scan.hit.and_then(|run_index| search.shrink(run_index, lang)) {
+        Some(found) => Ok(describe_found_run(&found, lang)),
+        None => Err(search.not_found(scan, lang)),
+    };
+    Ok(Response::Searched(SearchReport { runs: scan.runs, ignored_actions: search.ignored_actions(), found }))
 }
 
 fn describe_found_run(Found { scenario, faults, at }: &Found, lang: Lang) -> FoundRun {

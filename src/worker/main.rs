@@ -48,6 +48,7 @@ pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u
     install_embedded_catalogs();
     let Request { lang, job } = postcard::from_bytes(&request)?;
     let lang = Lang::from_tag(&lang).unwrap_or_default();
+
     let file_response = |file: Result<Vec<u8>, String>| file.map_or_else(Response::Failed, Response::File);
     let response = match job {
         Job::Diagnose { known_files } => Response::Diagnosed(diagnose::files(&files, known_files, &host, lang).await),

@@ -11,7 +11,6 @@ use monscope_core::view::draw::canvas::Commands;
 use monscope_core::view::draw::film::{Colours, svg};
 use monscope_core::view::film::{Shot, busiest, film, whole_story};
 use monscope_core::view::job::{Drawing, Response};
-
 use monscope_core::view::wording::Lang;
 use wasm_bindgen_futures::JsFuture;
 use zip::write::SimpleFileOptions;
@@ -55,9 +54,10 @@ pub fn render_animation(
     lang: Lang,
 ) -> Result<Vec<u8>, String> {
     let (scenario, export_options) = prepare_export(drawing, whole_story, lang)?;
-    let [light_palette, dark_palette] =
-        [light_colors, dark_colors].map(|colours| Palette { colours, font: drawing.font.clone() });
-    Ok(svg(&film(&scenario, &export_options), Colours::Own(&light_palette, Some(&dark_palette))).into_bytes())
+    let light_palette = Palette { colours: light_colors, font: drawing.font.clone() };
+    let dark_palette = Palette { colours: dark_colors, font: drawing.font.clone() };
+    let animation = film(&scenario, &export_options);
+    Ok(svg(&animation, Colours::Own(&light_palette, Some(&dark_palette))).into_bytes())
 }
 
 /// Renders a ZIP file with one PNG for each step of the run.
@@ -69,19 +69,23 @@ pub async fn render_slide_archive(
     lang: Lang,
 ) -> Result<Vec<u8>, String> {
     let (scenario, export_options) = prepare_export(drawing, SlideDeck::default_period, lang)?;
-    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
-    // PNG files are already compressed.
-    let zip_options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
     let deck = SlideDeck::new(&scenario, &export_options);
     if let Some(warning) = &deck.warning {
         host.report_progress(&Response::Failed(warning.text(lang)));
     }
+
+    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+    // PNG files are already compressed.
+    let zip_options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
     for (number, slide) in deck.numbered() {
-        let mut commands = Commands::new(slide.size, SLIDE_SCALE, (0.0, slide.size.0));
+        let (width, _) = slide.size;
+        let repainted_x_range = (0.0, width);
+        let mut commands = Commands::new(slide.size, SLIDE_SCALE, repainted_x_range);
         commands.add(&slide.shapes);
         let promise =
             host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colors.to_vec(), &drawing.font);
         let png = JsFuture::from(promise).await.map_err(|error| format!("{error:?}"))?;
+
         archive.start_file(format!("{file_stem}-{number}.png"), zip_options).map_err(|error| error.to_string())?;
         archive.write_all(&Uint8Array::new(&png).to_vec()).map_err(|error| error.to_string())?;
     }
