@@ -38,24 +38,36 @@ impl Section {
     #[doc(hidden)]
     pub fn parse_chapter(text: &str, chapter: &str) -> Option<Vec<Self>> {
         let mut lines = text.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
-        lines.next().filter(|line| *line == ("monscope-sections", "1"))?;
+        if lines.next() != Some(("monscope-sections", "1")) {
+            return None;
+        }
+        // Skip the earlier chapters.
         lines.find(|line| *line == ("chapter", chapter))?;
-        let mut sections = Vec::new();
+
+        let mut sections: Vec<Self> = Vec::new();
         for (tag, text) in lines.take_while(|(tag, _)| *tag != "chapter") {
             if tag == "section" {
-                sections.push(Self::default());
-            }
-            let Self { title, blocks, scenario } = sections.last_mut()?;
-            match (tag, blocks.last_mut()) {
-                ("section", _) => *title = text.into(),
-                ("p", _) => blocks.push(Block::Paragraph(text.into())),
-                ("ol" | "ul", _) => blocks.push(Block::List { is_numbered: tag == "ol", items: Vec::new() }),
-                ("li", Some(Block::List { items, .. })) => items.push(text.into()),
-                ("scenario", _) => scenario.extend([text, "\n"]),
-                _ => return None,
+                sections.push(Self { title: text.into(), ..Self::default() });
+            } else {
+                sections.last_mut()?.add_line(tag, text)?;
             }
         }
         Some(sections)
+    }
+
+    /// Adds one line of the section's content. Returns `None` if the tag is unknown, or is an item outside a list.
+    fn add_line(&mut self, tag: &str, text: &str) -> Option<()> {
+        match tag {
+            "p" => self.blocks.push(Block::Paragraph(text.into())),
+            "ol" | "ul" => self.blocks.push(Block::List { is_numbered: tag == "ol", items: Vec::new() }),
+            "li" => {
+                let Some(Block::List { items, .. }) = self.blocks.last_mut() else { return None };
+                items.push(text.into());
+            }
+            "scenario" => self.scenario.extend([text, "\n"]),
+            _ => return None,
+        }
+        Some(())
     }
 }
 

@@ -3,7 +3,7 @@
 use super::comparison::{ComparisonSummary, Leader, MIN_BLOCKED_DIFFERENCE, RunResult, labels};
 use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
-use crate::mon::Span;
+use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::scenario::Scenario;
 use crate::text::{Lang, Phrase};
@@ -18,32 +18,50 @@ impl ComparisonSummary {
                 RunResult { label: real_label, leader: Leader::Unknown, elections: 0, blocked: Span::ZERO };
             return Self { sentence: lang.owned(Phrase::RealUnreadable), rows: [simulated_row, unknown_row] };
         }
-        let Outcome { leader, elections, blocked, .. } = real_run.outcome(player.now());
-        let blocked_time_gap = Span(blocked.0.abs_diff(simulated_row.blocked.0));
-        let has_had_real_leader =
-            real_run.periods(|_, state| state.serving_leader().is_some()).iter().any(|(from, _)| *from <= player.now());
-        let real_state = real_run.state_at(player.now());
-        let states_differ =
-            player.world().monitors().iter().any(|monitor| monitor.state != real_state.monitor(monitor.id).state);
-        let sentence = match (player.world().serving(), leader) {
-            _ if !has_had_real_leader => Phrase::RealStarting,
-            _ if blocked_time_gap >= MIN_BLOCKED_DIFFERENCE && blocked > simulated_row.blocked => {
-                Phrase::RealBlockedLonger
-            }
-            _ if blocked_time_gap >= MIN_BLOCKED_DIFFERENCE => Phrase::RealBlockedShorter,
-            (Some(_), None) => Phrase::RealOnlySimulatedLeader,
-            (None, Some(_)) => Phrase::RealOnlyRealLeader,
-            (simulated_leader, real_leader) if simulated_leader != real_leader => Phrase::RealLeadersDiffer,
-            _ if elections != simulated_row.elections => Phrase::RealElectionsDiffer,
-            _ if states_differ => Phrase::RealStatesDiffer,
-            _ => Phrase::CompareSame,
+
+        let real = real_run.outcome(player.now());
+        let blocked_time_gap = Span(real.blocked.as_micros().abs_diff(simulated_row.blocked.as_micros()));
+        let sentence = if !has_had_leader(real_run, player.now()) {
+            Phrase::RealStarting
+        } else if blocked_time_gap < MIN_BLOCKED_DIFFERENCE {
+            compare_elections(player, &simulated_row, real_run, &real)
+        } else if real.blocked > simulated_row.blocked {
+            Phrase::RealBlockedLonger
+        } else {
+            Phrase::RealBlockedShorter
         };
-        let rows = [
-            simulated_row,
-            RunResult { label: real_label, leader: Leader::new(player.scenario(), leader), elections, blocked },
-        ];
-        Self { sentence: sentence.with("span", lang.span_left(blocked_time_gap)).text(lang), rows }
+
+        let real_row = RunResult {
+            label: real_label,
+            leader: Leader::new(player.scenario(), real.leader),
+            elections: real.elections,
+            blocked: real.blocked,
+        };
+        let sentence = sentence.with("span", lang.span_left(blocked_time_gap)).text(lang);
+        Self { sentence, rows: [simulated_row, real_row] }
     }
+}
+
+fn has_had_leader(real_run: &RealRun, now: Time) -> bool {
+    real_run.periods(|_, state| state.serving_leader().is_some()).iter().any(|(from, _)| *from <= now)
+}
+
+/// Names the first difference, in this order: the leader, the number of elections, and the monitors' states.
+fn compare_elections(player: &Player, simulated: &RunResult, real_run: &RealRun, real: &Outcome) -> Phrase {
+    match (player.world().serving(), real.leader) {
+        (Some(_), None) => return Phrase::RealOnlySimulatedLeader,
+        (None, Some(_)) => return Phrase::RealOnlyRealLeader,
+        (simulated_leader, real_leader) if simulated_leader != real_leader => return Phrase::RealLeadersDiffer,
+        _ => {}
+    }
+    if real.elections != simulated.elections {
+        return Phrase::RealElectionsDiffer;
+    }
+
+    let real_state = real_run.state_at(player.now());
+    let states_differ =
+        player.world().monitors().iter().any(|monitor| monitor.state != real_state.monitor(monitor.id).state);
+    if states_differ { Phrase::RealStatesDiffer } else { Phrase::CompareSame }
 }
 
 /// Returns a caption prefix that labels an exported image as simulated. Returns `None` unless the scenario is compared

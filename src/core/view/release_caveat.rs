@@ -23,20 +23,26 @@ pub fn release_caveat(player: &Player, lang: Lang) -> Option<String> {
 
 /// Returns the caveat for a search result in which a clock jump causes an election by `until`.
 pub fn clock_jump_caveat(scenario: &Scenario, until: Time) -> Option<Phrase> {
-    scenario.script.iter().find(|entry| matches!(entry.action, Action::Clock { .. }))?;
+    let changes_clock = scenario.script.iter().any(|entry| matches!(entry.action, Action::Clock { .. }));
+    if !changes_clock {
+        return None;
+    }
+
     let mut player = Player::new(scenario.clone());
     player.advance_to(until);
     player.outage_causes().any(|cause| is_clock_jump(&player, cause)).then_some(Phrase::CaveatClockJump)
 }
 
+/// Whether `action` sets the clock of a monitor whose timers move with it, as they do before Quincy.
 fn is_clock_jump(player: &Player, action: Option<&Action>) -> bool {
     matches!(action, Some(Action::Clock { mon, .. }) if player.world().monitor(*mon).has_wall_clock_timers())
 }
 
 /// Whether the `connectivity` strategy elected the current leader after a link failed.
 fn is_elected_by_scores(player: &Player) -> bool {
-    let (world, cause) = (player.world(), player.outage_causes().next_back().flatten());
-    matches!(cause, Some(Action::Cut { .. } | Action::Partition { .. }))
+    let world = player.world();
+    let latest_cause = player.outage_causes().next_back().flatten();
+    matches!(latest_cause, Some(Action::Cut { .. } | Action::Partition { .. }))
         && world.serving().is_some_and(|leader| world.monitor(leader).monmap.rules.strategy == Strategy::Connectivity)
 }
 
@@ -45,10 +51,14 @@ fn leader_by_address(player: &Player) -> Option<MonId> {
     let world = player.world();
     let leader = world.monitor(world.serving()?);
     // Every release ranks the members of a cluster's first monmap by address.
-    if leader.edition != Edition::Luminous || leader.monmap.epoch <= player.scenario().monmap_epoch.max(1) {
+    let first_monmap_epoch = player.scenario().monmap_epoch.max(1);
+    if leader.edition != Edition::Luminous || leader.monmap.epoch <= first_monmap_epoch {
         return None;
     }
-    let added_at = time_added(player, leader.id)?;
+
+    let leader_added_at = time_added(player, leader.id)?;
+    // A monitor that the script never added has been a member from the start.
+    let was_added_earlier = |mon| time_added(player, mon).is_none_or(|added_at| added_at < leader_added_at);
     let mut members = leader.quorum.iter().filter_map(|rank| world.owner(leader.monmap.addr(rank)?));
-    members.any(|mon| time_added(player, mon) < Some(added_at)).then_some(leader.id)
+    members.any(was_added_earlier).then_some(leader.id)
 }

@@ -50,8 +50,10 @@ impl Provenance {
     /// Returns the label for a monitor whose exact state is unknown: out of quorum, in quorum (observed), or running
     /// (inferred).
     pub(super) const fn partial_state_label(self, state: Option<State>) -> Option<Phrase> {
+        if self.is_only_out {
+            return Some(Phrase::RecordedOut);
+        }
         match (state, self.known) {
-            _ if self.is_only_out => Some(Phrase::RecordedOut),
             (None, Known::InLog) => Some(Phrase::StatusInQuorum),
             (None, Known::Concluded) => Some(Phrase::RecordedRunning),
             _ => None,
@@ -214,7 +216,7 @@ impl Source for Player {
     }
 
     fn clock_text(&self, lang: Lang) -> String {
-        Phrase::Seconds.with("n", thousandths(Self::now(self).0)).text(lang)
+        Phrase::Seconds.with("n", thousandths(Self::now(self).as_micros())).text(lang)
     }
 
     fn new_facts(&self) -> Facts {
@@ -226,31 +228,36 @@ impl Source for Player {
     }
 
     fn log_rows(&self, mon: Option<MonId>, count: usize, lang: Lang) -> (Vec<Told>, usize) {
+        let known_events = self.known();
+        let first_future_index = known_events.partition_point(|event| event.id.get() <= self.world().last_event());
+        let (past, future) = known_events.split_at(first_future_index);
+
         let matches_filter = |event: &&Event| is_mark(event) && mon.is_none_or(|mon| event.mon == Some(mon));
-        let (past, future) =
-            self.known().split_at(self.known().partition_point(|event| event.id.get() <= self.world().last_event()));
         let (events, past_count) =
             window_around_now(past.iter().filter(matches_filter), future.iter().filter(matches_filter), count);
-        let to_row = |event: &Event| {
-            let log_line = log::line(self, event, lang);
-            Told {
-                at_ms: event.at.0 / 1_000,
-                clock: Phrase::Seconds.with("n", log_line.at).text(lang),
-                known: Known::InLog,
-                text: log_line.words.text(),
-                because: Vec::new(),
-                lines: Vec::new(),
-            }
-        };
-        (events.into_iter().map(to_row).collect(), past_count)
+        let rows = events.into_iter().map(|event| simulated_log_row(self, event, lang)).collect();
+        (rows, past_count)
     }
 
     fn caption(&self, lang: Lang) -> (String, String) {
         let prefix = simulated_caption_prefix(self.scenario(), lang).unwrap_or_default();
-        (still::title(self.scenario(), lang).to_owned(), prefix + &still::facts(self.scenario(), lang).join(" · "))
+        let details = prefix + &still::facts(self.scenario(), lang).join(" · ");
+        (still::title(self.scenario(), lang).to_owned(), details)
     }
 
     fn file_name(&self, extension: &str, lang: Lang) -> String {
         still::file_name(self, extension, lang)
+    }
+}
+
+fn simulated_log_row(player: &Player, event: &Event, lang: Lang) -> Told {
+    let log_line = log::line(player, event, lang);
+    Told {
+        at_ms: event.at.as_micros() / 1_000,
+        clock: Phrase::Seconds.with("n", log_line.at).text(lang),
+        known: Known::InLog,
+        text: log_line.words.text(),
+        because: Vec::new(),
+        lines: Vec::new(),
     }
 }
