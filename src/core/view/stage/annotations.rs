@@ -12,6 +12,7 @@ use crate::view::wording::{Lang, Line, Phrase, Said};
 pub struct Annotations {
     /// The members of the newest monmap that have a site or may not lead.
     pub members: Vec<MemberAnnotation>,
+    /// The leaders that have lost their majority to a later epoch.
     pub(in crate::view) outdated_leaders: Vec<MonId>,
     /// The winners whose voters are already following another leader of the same epoch.
     pub(in crate::view) rival_leaders: Vec<MonId>,
@@ -37,9 +38,10 @@ pub struct MemberAnnotation {
 impl Annotations {
     pub(super) fn from_player(player: &Player) -> Self {
         let world = player.world();
-        let leaders = world.monitors().iter().filter(|monitor| has_lost_majority(world, monitor, true));
-        let is_outdated = |id: &MonId| has_lost_majority(world, world.monitor(*id), false);
-        let (outdated_leaders, rival_leaders) = leaders.map(|monitor| monitor.id).partition(is_outdated);
+        let leaders = world.monitors().iter().filter(|monitor| is_outdated_or_rival(world, monitor));
+        let (outdated_leaders, rival_leaders) =
+            leaders.map(|monitor| monitor.id).partition(|id| is_outdated_leader(world, world.monitor(*id)));
+
         Self {
             members: annotate_members(world),
             outdated_leaders,
@@ -91,10 +93,12 @@ impl Annotations {
 
 impl MemberAnnotation {
     fn role_line(&self, detail: Detail, lang: Lang) -> Line {
-        let role = match detail {
-            _ if self.is_tiebreaker => Phrase::MemberTiebreaker,
-            Detail::Full => Phrase::MemberDisallowed,
-            _ => Phrase::MemberDisallowedTerse,
+        let role = if self.is_tiebreaker {
+            Phrase::MemberTiebreaker
+        } else if detail == Detail::Full {
+            Phrase::MemberDisallowed
+        } else {
+            Phrase::MemberDisallowedTerse
         };
         Phrase::MemberRole.with("role", lang.say(role)).line(lang)
     }
@@ -104,7 +108,7 @@ fn annotate_members(world: &World) -> Vec<MemberAnnotation> {
     let Some(map) = world.newest_map() else { return Vec::new() };
     let disallowed_ranks = map.disallowed_leaders();
     let annotations = world.members(map).map(|(rank, mon)| {
-        let member = &map.members[usize::from(rank.0)];
+        let member = &map.members[rank.index()];
         MemberAnnotation {
             mon,
             site: member.site.and_then(|site| world.location(site)).map(str::to_owned),
@@ -116,18 +120,28 @@ fn annotate_members(world: &World) -> Vec<MemberAnnotation> {
     annotations.filter(|member| member.site.is_some() || member.is_tiebreaker || member.is_disallowed).collect()
 }
 
-/// Whether a leader has lost its majority to a later epoch or, with `counts_rivals`, to another leader. A voter that
-/// has not received the victory yet is in an earlier epoch, so it still counts for the winner.
-fn has_lost_majority(world: &World, leader: &Monitor, counts_rivals: bool) -> bool {
+/// Whether a leader has lost its majority to a later epoch. A voter that has not received the victory yet is in an
+/// earlier epoch, so it still counts for the winner.
+fn is_outdated_leader(world: &World, leader: &Monitor) -> bool {
+    has_lost_majority(world, leader, &|member| member.elector.epoch() > leader.elector.epoch())
+}
+
+/// Like [`is_outdated_leader`], but also counts the members that follow another leader of the same epoch as lost.
+fn is_outdated_or_rival(world: &World, leader: &Monitor) -> bool {
     let epoch = leader.elector.epoch();
-    let has_left = |member: &Monitor| {
-        member.elector.epoch() > epoch
-            || counts_rivals
-                && member.elector.epoch() == epoch
-                && member.state.in_quorum()
-                && member.leader != leader.leader
+    let follows_rival = |member: &Monitor| {
+        member.elector.epoch() == epoch && member.state.in_quorum() && member.leader != leader.leader
     };
+    has_lost_majority(world, leader, &|member| member.elector.epoch() > epoch || follows_rival(member))
+}
+
+fn has_lost_majority(world: &World, leader: &Monitor, has_left: &dyn Fn(&Monitor) -> bool) -> bool {
+    if leader.state != State::Leader {
+        return false;
+    }
+
     let members = world.members(&leader.monmap);
     let remaining = members.filter(|(rank, mon)| leader.quorum.contains(*rank) && !has_left(world.monitor(*mon)));
-    leader.state == State::Leader && remaining.count() < leader.monmap.majority().min(leader.quorum.len())
+    // Without the majority rule, a quorum can be smaller than a majority from the start.
+    remaining.count() < leader.monmap.majority().min(leader.quorum.len())
 }

@@ -8,10 +8,10 @@ use super::label_drawing::label_shapes;
 use super::layout::{Layout, Place, Spot};
 use super::links::INTACT_LINK_PEN;
 use super::overlay_drawing::{footer_shapes, gauge_shapes, overlay_lines};
-use super::partition::partition_shapes;
+use super::partition::{QuorumStatus, partition_shapes};
 use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
-use crate::mon::{MonId, Rank};
+use crate::mon::MonId;
 use crate::scenario::StateName;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Pen, Point, Shape, Type, glyph};
@@ -79,16 +79,19 @@ pub enum Look {
 
 impl Look {
     pub(crate) fn from_monitor(mon: &MonScene) -> Self {
-        match mon.state {
-            None => Self::Unknown,
-            Some(StateName::Down) => Self::Down,
-            _ if mon.rank.is_none() => Self::Outside,
-            Some(StateName::Electing) if !mon.participating => Self::Exited,
-            Some(StateName::Electing) => Self::Electing,
-            Some(StateName::Probing) => Self::Probing,
-            Some(StateName::Synchronizing) => Self::Synchronizing,
-            Some(StateName::Leader) => Self::Leader,
-            Some(StateName::Peon) => Self::Peon,
+        let Some(state) = mon.state else { return Self::Unknown };
+        if mon.rank.is_none() && state != StateName::Down {
+            return Self::Outside;
+        }
+
+        match state {
+            StateName::Down => Self::Down,
+            StateName::Electing if !mon.participating => Self::Exited,
+            StateName::Electing => Self::Electing,
+            StateName::Probing => Self::Probing,
+            StateName::Synchronizing => Self::Synchronizing,
+            StateName::Leader => Self::Leader,
+            StateName::Peon => Self::Peon,
         }
     }
 
@@ -127,17 +130,10 @@ impl Look {
 impl StagePicture {
     pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Self {
         let painter = StagePainter { scene, layout, lang };
-        let rings = layout.partition_sides.iter().map(|side| (side.center, side.radius));
-        let rings = rings.chain(layout.partition_sides.is_empty().then_some((layout.middle, layout.radius)));
-        let rings = rings.filter(|_| layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS);
-        let mut background = quorum_regions(scene, layout);
-        background.extend_from_slice(&layout.sites.regions);
-        background.extend(rings.map(|(center, radius)| Shape::circle(INTACT_LINK_PEN, center, radius)));
-        background.extend(group_outlines(scene, layout).into_iter().chain(footer_shapes(scene, layout, lang)));
         Self {
-            back: background,
+            back: painter.draw_background(),
             links: painter.draw_links(),
-            follows: painter.shapes_above_links(false),
+            follows: painter.shapes_above_links(QuorumStatus::Shown),
             discs: painter.draw_monitors(),
         }
     }
@@ -145,7 +141,7 @@ impl StagePicture {
     /// Removes the details that would give away the answer to an open question.
     pub fn conceal_for_question(&mut self, scene: &Scene, layout: &Layout, lang: Lang) {
         let context = Around { scene, usual_epoch: most_common_epoch(scene), lang };
-        self.follows = StagePainter { scene, layout, lang }.shapes_above_links(true);
+        self.follows = StagePainter { scene, layout, lang }.shapes_above_links(QuorumStatus::Hidden);
         for monitor in &mut self.discs {
             let Some(mon) = scene.mon(monitor.id) else { continue };
             monitor.label = label_for_question(mon, layout.detail, context);
@@ -184,16 +180,32 @@ pub(super) struct StagePainter<'a> {
 }
 
 impl StagePainter<'_> {
-    fn monitor_by_rank(&self, rank: Rank) -> Option<&MonScene> {
-        self.scene.monitors.iter().find(|mon| mon.rank == Some(rank))
+    fn draw_background(&self) -> Vec<Shape> {
+        let Self { scene, layout, lang } = *self;
+        let mut shapes = quorum_regions(scene, layout);
+        shapes.extend_from_slice(&layout.sites.regions);
+
+        // In a large cluster, one circle per ring replaces the intact links.
+        if layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS {
+            if layout.partition_sides.is_empty() {
+                shapes.push(Shape::circle(INTACT_LINK_PEN, layout.middle, layout.radius));
+            }
+            for side in &layout.partition_sides {
+                shapes.push(Shape::circle(INTACT_LINK_PEN, side.center, side.radius));
+            }
+        }
+
+        shapes.extend(group_outlines(scene, layout));
+        shapes.extend(footer_shapes(scene, layout, lang));
+        shapes
     }
 
-    fn shapes_above_links(&self, is_question_open: bool) -> Vec<Shape> {
+    fn shapes_above_links(&self, quorum_status: QuorumStatus) -> Vec<Shape> {
         let Self { scene, layout, lang } = *self;
         let arrows = scene.monitors.iter().filter_map(|mon| self.leader_arrow(mon));
         let mut shapes: Vec<Shape> = arrows.chain(self.draw_link_scores()).flatten().collect();
         shapes.extend_from_slice(&layout.sites.names);
-        shapes.extend(partition_shapes(scene, layout, is_question_open, lang));
+        shapes.extend(partition_shapes(scene, layout, quorum_status, lang));
         shapes
     }
 
@@ -206,7 +218,8 @@ impl StagePainter<'_> {
             }
             _ => return None,
         };
-        let target = self.monitor_by_rank(rank).filter(|other| other.id != mon.id)?;
+        let target = self.scene.mon_with_rank(rank).filter(|other| other.id != mon.id)?;
+
         // On a cut link, the arrow would cover the icon and could be mistaken for the working direction.
         if self.scene.has_cut_icon(mon.id, target.id) {
             return None;
@@ -217,151 +230,191 @@ impl StagePainter<'_> {
         if is_ack && !is_vote_counted && Look::from_monitor(target) == Look::Electing {
             return None;
         }
+
         let (tail, tip) = self.layout.way(mon.id, target.id, 0.0, 3.0)?;
         let (dx, dy) = (tip.0 - tail.0, tip.1 - tail.1);
         let distance = vector_length(dx, dy).max(1.0);
         let (unit_x, unit_y) = (dx / distance, dy / distance);
+        // End the shaft at the base of the arrowhead.
         let shaft_end = (tip.0 - unit_x * 7.0, tip.1 - unit_y * 7.0);
-        let shaft_pen = match is_ack {
-            true => Pen::line("electing", 4.0).dashed(8.0, 4.0),
-            false => Pen::line("peon", 4.0),
-        };
+
+        let shaft_pen = if is_ack { Pen::line("electing", 4.0).dashed(8.0, 4.0) } else { Pen::line("peon", 4.0) };
         // Fade arrows that cross a partition wall, so that the sides still look separate.
         let opacity = if self.layout.are_separated(mon.id, target.id) { 0.12 } else { 0.26 };
         Some([Shape::line(shaft_pen.opacity(opacity), tail, shaft_end), arrowhead(shaft_pen.stroke, tail, tip)])
     }
 
     fn draw_monitors(&self) -> Vec<Disc> {
-        let (scene, layout) = (self.scene, self.layout);
-        let context = Around { scene, usual_epoch: most_common_epoch(scene), lang: self.lang };
-        let draw_monitor = |position: &Spot| {
-            let mon = scene.mon(position.id)?;
-            let label = label(mon, layout.detail, context);
-            let label_position = layout.label_place(position, scene);
-            let mut text_shapes = label_shapes(&label, label_position, layout, scene);
-            text_shapes.extend(gauge_shapes(mon, &label, label_position, layout.detail, context));
-            text_shapes.extend(inner_ring_shapes(mon, layout, context));
-            Some(Disc {
-                id: mon.id,
-                at: (position.x, position.y),
-                r: layout.disc,
-                look: Look::from_monitor(mon),
-                name: self.accessible_name(mon, state_word(mon, self.lang), true),
-                shapes: monitor_shapes(mon, (position.x, position.y), scene, layout),
-                words: text_shapes,
-                label,
-                place: label_position,
-            })
-        };
-        layout.spots.iter().filter_map(draw_monitor).collect()
+        let context = Around { scene: self.scene, usual_epoch: most_common_epoch(self.scene), lang: self.lang };
+        self.layout.spots.iter().filter_map(|position| self.draw_monitor(position, context)).collect()
+    }
+
+    fn draw_monitor(&self, position: &Spot, context: Around<'_>) -> Option<Disc> {
+        let Self { scene, layout, lang } = *self;
+        let mon = scene.mon(position.id)?;
+
+        let label = label(mon, layout.detail, context);
+        let label_position = layout.label_place(position, scene);
+        let mut text_shapes = label_shapes(&label, label_position, layout, scene);
+        text_shapes.extend(gauge_shapes(mon, &label, label_position, layout.detail, context));
+        text_shapes.extend(inner_ring_shapes(mon, layout, context));
+
+        let is_rank_known = true;
+        Some(Disc {
+            id: mon.id,
+            at: (position.x, position.y),
+            r: layout.disc,
+            look: Look::from_monitor(mon),
+            name: self.accessible_name(mon, state_word(mon, lang), is_rank_known),
+            shapes: monitor_shapes(mon, (position.x, position.y), scene, layout),
+            words: text_shapes,
+            label,
+            place: label_position,
+        })
     }
 
     /// Describes a monitor in one sentence, for screen readers.
     pub(super) fn accessible_name(&self, mon: &MonScene, state_text: &str, is_rank_known: bool) -> String {
-        let lang = self.lang;
-        let quorum_names = self.scene.names_of(mon.quorum);
-        let acked_peer = mon.leader_acked.and_then(|rank| self.monitor_by_rank(rank));
-        // A monitor that has just started has not read its epoch from the store yet.
-        let omits_epoch = mon.state == Some(StateName::Down) || matches!(mon.epoch, None | Some(0));
-        let mut phrases = vec![match mon.rank {
-            Some(_) if !is_rank_known && omits_epoch => Phrase::PageMonitorUnrankedDown,
-            Some(_) if !is_rank_known => Phrase::PageMonitorUnranked,
-            Some(_) if omits_epoch => Phrase::PageMonitorDown,
-            Some(_) => Phrase::PageMonitor,
-            None if omits_epoch => Phrase::RecordedMonitorOutside,
-            None => Phrase::PageMonitorOutside,
-        }];
+        let Self { scene, lang, .. } = *self;
+        let quorum_names = scene.names_of(mon.quorum);
+        let acked_peer = mon.leader_acked.and_then(|rank| scene.mon_with_rank(rank));
+
+        let mut phrases = vec![opening_phrase(mon, is_rank_known)];
         if mon.state == Some(StateName::Leader) && !mon.quorum.is_empty() {
             phrases.push(Phrase::PageMonitorQuorum);
         }
         if mon.state == Some(StateName::Electing) && !mon.electing_me && acked_peer.is_some() {
             phrases.push(Phrase::PageMonitorAcked);
         }
-        if self.scene.annotations.is_outdated(mon.id) {
+        if scene.annotations.is_outdated(mon.id) {
             phrases.push(Phrase::OutdatedInName);
-        } else if self.scene.annotations.is_rival(mon.id) {
+        } else if scene.annotations.is_rival(mon.id) {
             phrases.push(Phrase::RivalInName);
         }
         if mon.paused {
             phrases.push(Phrase::PageMonitorPaused);
         }
-        let context = Around { scene: self.scene, usual_epoch: 0, lang };
+
+        let format_phrase = |phrase: Phrase| {
+            phrase
+                .with("mon", &mon.name)
+                .with("rank", mon.rank.map_or(0, |rank| rank.0.into()))
+                .with("state", state_text)
+                .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
+                .with("quorum", &quorum_names)
+                .with("peer", acked_peer.map_or("", |peer| &peer.name))
+                .text(lang)
+        };
+        phrases.into_iter().map(format_phrase).chain(self.site_and_overlay_clauses(mon)).collect()
+    }
+
+    /// Returns the last clauses of a monitor's accessible name.
+    fn site_and_overlay_clauses(&self, mon: &MonScene) -> impl Iterator<Item = String> {
+        let Self { scene, lang, .. } = *self;
+        let site = scene.annotations.site(mon.id).map(|site| Phrase::MemberSite.with("site", site).line(lang));
         // Use `Detail::Short` to omit countdowns, which a screen reader would announce on every change.
-        let lines = overlay_lines(mon, Detail::Short, context).into_iter().map(|(line, _)| line);
-        let site = self.scene.annotations.site(mon.id).map(|site| Phrase::MemberSite.with("site", site).line(lang));
-        let overlay_texts =
-            site.into_iter().chain(lines).map(|line| Phrase::OverlayInName.with("detail", line.text()).text(lang));
-        phrases
-            .into_iter()
-            .map(|phrase| {
-                phrase
-                    .with("mon", &mon.name)
-                    .with("rank", mon.rank.map_or(0, |rank| rank.0.into()))
-                    .with("state", state_text)
-                    .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
-                    .with("quorum", &quorum_names)
-                    .with("peer", acked_peer.map_or("", |peer| &peer.name))
-                    .text(lang)
-            })
-            .chain(overlay_texts)
-            .collect()
+        let overlays = overlay_lines(mon, Detail::Short, Around { scene, usual_epoch: 0, lang });
+
+        let lines = site.into_iter().chain(overlays.into_iter().map(|(line, _)| line));
+        lines.map(move |line| Phrase::OverlayInName.with("detail", line.text()).text(lang))
+    }
+}
+
+/// Chooses the start of a monitor's accessible name: its name and state, with its rank and epoch if it has them.
+fn opening_phrase(mon: &MonScene, is_rank_known: bool) -> Phrase {
+    // A monitor that has just started has not read its epoch from the store yet.
+    let omits_epoch = mon.state == Some(StateName::Down) || matches!(mon.epoch, None | Some(0));
+    match mon.rank {
+        Some(_) if !is_rank_known && omits_epoch => Phrase::PageMonitorUnrankedDown,
+        Some(_) if !is_rank_known => Phrase::PageMonitorUnranked,
+        Some(_) if omits_epoch => Phrase::PageMonitorDown,
+        Some(_) => Phrase::PageMonitor,
+        None if omits_epoch => Phrase::RecordedMonitorOutside,
+        None => Phrase::PageMonitorOutside,
     }
 }
 
 /// Draws a monitor's circle, rank numeral, crown and state badge.
-fn monitor_shapes(mon: &MonScene, (x, y): Point, scene: &Scene, layout: &Layout) -> Vec<Shape> {
-    let (style, radius, is_small) = (Look::from_monitor(mon), layout.disc, layout.small());
-    let is_outdated = scene.annotations.is_outdated(mon.id);
-    let lacks_majority = is_outdated || scene.annotations.is_rival(mon.id);
+fn monitor_shapes(mon: &MonScene, center: Point, scene: &Scene, layout: &Layout) -> Vec<Shape> {
+    let look = Look::from_monitor(mon);
+    let radius = layout.disc;
+    let lacks_majority = scene.annotations.is_outdated(mon.id) || scene.annotations.is_rival(mon.id);
+    let [_, numeral_color, _] = look.hues();
     let (pen, text_color) =
-        if lacks_majority { (OUTDATED_LEADER_PEN, "leader-ink") } else { (style.pen(is_small), style.hues()[1]) };
-    let mut shapes = vec![Shape::circle(pen, (x, y), radius)];
-    if style == Look::Synchronizing {
-        let radius = tenths(radius);
-        let lower_half_path = ["M-", &radius, " 0A", &radius, " ", &radius, " 0 0 0 ", &radius, " 0Z"].concat();
-        let pen = Pen::fill("sync").opacity(0.28);
-        shapes.push(Shape::path(pen, lower_half_path, [x, y, 0.0, 1.0]));
+        if lacks_majority { (OUTDATED_LEADER_PEN, "leader-ink") } else { (look.pen(layout.small()), numeral_color) };
+
+    let mut shapes = vec![Shape::circle(pen, center, radius)];
+    if look == Look::Synchronizing {
+        shapes.push(lower_half_circle(Pen::fill("sync").opacity(0.28), center, radius));
     }
-    // Without a label, show the name instead of the rank, because explanations refer to monitors by name.
-    let name = (layout.detail == Detail::Bare).then(|| name_in_circle(mon, scene)).flatten();
-    let circle_text = name.unwrap_or_else(|| match mon.rank {
-        _ if style == Look::Unknown => String::from("?"),
-        Some(rank) => rank.0.to_string(),
-        None => String::from("–"),
-    });
+
+    let (x, y) = center;
     let font_size = (radius * 0.74).clamp(11.0, 28.0);
-    let font = Type::new(text_color, font_size.floor()).weight(700);
-    let font = font.anchor(Anchor::Middle);
-    let position = (x, y + font_size * 0.36);
-    shapes.push(Shape::text(Line::plain(circle_text), position, font));
-    if style == Look::Leader {
-        let gap = if mon.timer.is_some() && !is_small { 10.0 } else { 4.0 };
-        let crown_transform = [x, y - radius - gap, 0.0, (radius / 34.0).clamp(0.55, 1.0)];
-        let pen = if is_outdated {
-            Pen::fill("bg").edged("ink-3", 1.5).round()
-        } else {
-            Pen::fill("leader").edged("bg", 1.0)
-        };
-        shapes.push(Shape::path(pen, glyph::CROWN, crown_transform));
-        shapes
-            .extend(is_outdated.then(|| Shape::path(Pen::line("fault", 3.0).round(), "M-17 2L17-16", crown_transform)));
+    let font = Type::new(text_color, font_size.floor()).weight(700).anchor(Anchor::Middle);
+    let baseline = y + font_size * 0.36;
+    shapes.push(Shape::text(Line::plain(text_in_circle(mon, scene, layout.detail)), (x, baseline), font));
+
+    if look == Look::Leader {
+        add_crown(&mut shapes, mon, center, scene, layout);
     }
-    let (icon_path, edge_color, icon_color) = match mon.down {
-        Some(down) if style == Look::Down && down.killed => (glyph::KILLED, "fault", "fault"),
-        _ if style == Look::Down => return shapes,
-        _ if mon.paused => (glyph::PAUSED, "ink-2", "ink"),
-        _ if !mon.participating => (glyph::EXITED, "ink-2", "ink"),
-        _ => return shapes,
-    };
-    let (x, y, radius) = (x + radius * 0.74, y - radius * 0.74, (radius * 0.27).clamp(6.5, 9.0));
-    shapes.extend(icon_badge(
-        icon_path,
-        (x, y),
-        radius,
-        Pen::fill("bg").edged(edge_color, 1.25),
-        Pen::line(icon_color, 1.75),
-    ));
+    if let Some(badge) = state_badge(mon, center, radius) {
+        shapes.extend(badge);
+    }
     shapes
+}
+
+fn lower_half_circle(pen: Pen, (x, y): Point, radius: f32) -> Shape {
+    let radius = tenths(radius);
+    let path = ["M-", &radius, " 0A", &radius, " ", &radius, " 0 0 0 ", &radius, " 0Z"].concat();
+    Shape::path(pen, path, [x, y, 0.0, 1.0])
+}
+
+/// Draws a leader's crown, which is hollow and struck through if the leader is outdated.
+fn add_crown(shapes: &mut Vec<Shape>, leader: &MonScene, (x, y): Point, scene: &Scene, layout: &Layout) {
+    const STRIKE_PATH: &str = "M-17 2L17-16";
+    let has_wide_timer_arc = leader.timer.is_some() && !layout.small();
+    let gap = if has_wide_timer_arc { 10.0 } else { 4.0 };
+    let scale = (layout.disc / 34.0).clamp(0.55, 1.0);
+    let placement = [x, y - layout.disc - gap, 0.0, scale];
+
+    if scene.annotations.is_outdated(leader.id) {
+        shapes.push(Shape::path(Pen::fill("bg").edged("ink-3", 1.5).round(), glyph::CROWN, placement));
+        shapes.push(Shape::path(Pen::line("fault", 3.0).round(), STRIKE_PATH, placement));
+    } else {
+        shapes.push(Shape::path(Pen::fill("leader").edged("bg", 1.0), glyph::CROWN, placement));
+    }
+}
+
+/// Draws the badge at the upper right of a monitor that was killed, is paused, or left with `quorum exit`.
+fn state_badge(mon: &MonScene, (x, y): Point, radius: f32) -> Option<[Shape; 2]> {
+    let is_down = mon.state == Some(StateName::Down);
+    let (icon_path, edge_color, icon_color) = if is_down && mon.down.is_some_and(|down| down.killed) {
+        (glyph::KILLED, "fault", "fault")
+    } else if !is_down && mon.paused {
+        (glyph::PAUSED, "ink-2", "ink")
+    } else if !is_down && !mon.participating {
+        (glyph::EXITED, "ink-2", "ink")
+    } else {
+        return None;
+    };
+
+    let center = (x + radius * 0.74, y - radius * 0.74);
+    let badge_radius = (radius * 0.27).clamp(6.5, 9.0);
+    let background_pen = Pen::fill("bg").edged(edge_color, 1.25);
+    Some(icon_badge(icon_path, center, badge_radius, background_pen, Pen::line(icon_color, 1.75)))
+}
+
+fn text_in_circle(mon: &MonScene, scene: &Scene, detail: Detail) -> String {
+    // Without a label, show the name instead of the rank, because explanations refer to monitors by name.
+    if detail == Detail::Bare
+        && let Some(name) = name_in_circle(mon, scene)
+    {
+        return name;
+    }
+    if mon.state.is_none() {
+        return String::from("?");
+    }
+    mon.rank.map_or_else(|| String::from("–"), |rank| rank.0.to_string())
 }
 
 /// Returns a name that fits in a monitor's circle: `a`, or `…2` for `node2` if all names start with `node`.

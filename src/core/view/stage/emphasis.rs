@@ -21,23 +21,20 @@ pub(in crate::view) enum Emphasis {
 
 impl Emphasis {
     pub(super) fn for_message(flight: &FlightScene, focus: &Focus) -> Self {
-        let Some(phase) = focus.phase.filter(|_| flight.due.is_some()) else { return Self::Normal };
+        let Some(phase) = focus.phase else { return Self::Normal };
+        let is_held = flight.due.is_none();
+        if is_held {
+            return Self::Normal;
+        }
+
         let is_leading_candidate = |mon| focus.candidate == Some(mon) && flight.epoch == Some(focus.epoch);
-        let is_relevant = match flight.kind {
-            Kind::Victory => return Self::Strong,
-            Kind::Propose if is_leading_candidate(flight.from) => return Self::Strong,
-            Kind::Ack if is_leading_candidate(flight.to) => return Self::Strong,
-            // Never dim a nak, because it makes its receiver shut down.
-            Kind::Nak => true,
-            // Dim nothing while no election is in progress.
-            _ if phase.is_steady() || phase == PhaseKind::Detect => true,
-            Kind::Propose | Kind::Ack | Kind::Ping => false,
-            Kind::Probe | Kind::ProbeReply | Kind::Sync | Kind::Join => {
-                matches!(phase, PhaseKind::Probe | PhaseKind::Wait)
-            }
-            _ => matches!(phase, PhaseKind::Recover | PhaseKind::Commit),
-        };
-        if is_relevant { Self::Normal } else { Self::Dimmed }
+        match flight.kind {
+            Kind::Victory => Self::Strong,
+            Kind::Propose if is_leading_candidate(flight.from) => Self::Strong,
+            Kind::Ack if is_leading_candidate(flight.to) => Self::Strong,
+            kind if is_relevant(kind, phase) => Self::Normal,
+            _ => Self::Dimmed,
+        }
     }
 
     pub(in crate::view) const fn pen(self, kind: Kind) -> Pen {
@@ -50,6 +47,22 @@ impl Emphasis {
             Self::Normal => 1.0,
             Self::Strong => 1.3,
         }
+    }
+}
+
+/// Whether a message that does not stand out is still relevant to the phase, so that it is not dimmed.
+fn is_relevant(kind: Kind, phase: PhaseKind) -> bool {
+    // Dim nothing while no election is in progress.
+    if phase.is_steady() || phase == PhaseKind::Detect {
+        return true;
+    }
+
+    match kind {
+        // Never dim a nak, because it makes its receiver shut down.
+        Kind::Nak => true,
+        Kind::Propose | Kind::Ack | Kind::Ping => false,
+        Kind::Probe | Kind::ProbeReply | Kind::Sync | Kind::Join => matches!(phase, PhaseKind::Probe | PhaseKind::Wait),
+        _ => matches!(phase, PhaseKind::Recover | PhaseKind::Commit),
     }
 }
 
@@ -66,11 +79,7 @@ impl Scene {
 pub fn picture_with_phases(player: &Player, phases: &Phases, image_options: &Still) -> Picture {
     let phase_bar = (image_options.window == Window::default()).then(|| PhaseBar::new(player, phases));
     let caption = phases.caption(player, image_options.lang).text();
-    render_scene(
-        player,
-        &Scene { focus: phases.focus(player), ..gather(player) },
-        phase_bar.as_ref(),
-        &caption,
-        image_options,
-    )
+
+    let scene = Scene { focus: phases.focus(player), ..gather(player) };
+    render_scene(player, &scene, phase_bar.as_ref(), &caption, image_options)
 }

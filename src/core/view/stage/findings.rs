@@ -34,11 +34,13 @@ fn dedup_by_label<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a F
 
 fn finding_line(mark: &FindingMark, omitted_count: usize, lang: Lang) -> Line {
     let mut line = Line::default();
-    match mark.symbol {
-        _ if mark.is_possible => line = Phrase::MarkPossible.with("label", &mark.label).line(lang),
-        MarkSymbol::Note => line.push(Role::Plain, &mark.label),
-        _ => line.push(Role::Tone(Tone::Fault), &mark.label),
+    if mark.is_possible {
+        line = Phrase::MarkPossible.with("label", &mark.label).line(lang);
+    } else {
+        let role = if mark.symbol == MarkSymbol::Note { Role::Plain } else { Role::Tone(Tone::Fault) };
+        line.push(role, &mark.label);
     }
+
     if omitted_count > 0 {
         line.push(Role::Dim, &format!(" +{omitted_count}"));
     }
@@ -54,10 +56,16 @@ pub(super) fn reserve_label_space(
     context: Around<'_>,
     text_scale: f32,
 ) {
-    let marks = dedup_by_label(marks_for_monitor(context.scene, id).filter(|_| detail <= Detail::Name));
+    if detail > Detail::Name {
+        return;
+    }
+    let marks = dedup_by_label(marks_for_monitor(context.scene, id));
+    let omitted_count = marks.len().saturating_sub(MAX_FINDING_LINES);
+
+    // Any finding may be listed, so all count toward the width, but only the first few toward the height.
     let mut label = Label::default();
     for mark in &marks {
-        label.add_line(false, finding_line(mark, marks.len().saturating_sub(MAX_FINDING_LINES), context.lang));
+        label.add_line(false, finding_line(mark, omitted_count, context.lang));
         if label.lines.len() <= MAX_FINDING_LINES {
             extent.highest = extent.highest.max(extent.usual + f32::from(label.height));
         }
@@ -72,17 +80,18 @@ pub(super) fn add_monitor_findings(monitor: &mut Disc, scene: &Scene, layout: &L
         let phrase = if mark.is_possible { Phrase::MarkPossibleInName } else { Phrase::OverlayInName };
         monitor.name += &phrase.with("detail", &mark.label).text(lang);
         if line_number <= MAX_FINDING_LINES && layout.detail <= Detail::Name {
-            monitor.label.add_line(
-                false,
-                finding_line(mark, if line_number == MAX_FINDING_LINES { marks.len() - line_number } else { 0 }, lang),
-            );
+            let omitted_count = if line_number == MAX_FINDING_LINES { marks.len() - line_number } else { 0 };
+            monitor.label.add_line(false, finding_line(mark, omitted_count, lang));
         }
     }
+
     let Some(mark) = marks.iter().find(|mark| !matches!(mark.symbol, MarkSymbol::Link(_) | MarkSymbol::Note)) else {
         return;
     };
+
     // Use the upper left, because the state badge occupies the upper right.
-    let center = (monitor.at.0 - monitor.r * 0.78, monitor.at.1 - monitor.r * 0.78);
+    let (x, y) = monitor.at;
+    let center = (x - monitor.r * 0.78, y - monitor.r * 0.78);
     monitor.shapes.extend(finding_icon(mark, center, (monitor.r * 0.36).clamp(7.5, 14.0)));
 }
 
@@ -92,20 +101,26 @@ pub(super) fn mark_suspected_link(link: &mut Link, scene: &Scene, lang: Lang) {
     let mark =
         marks_for_monitor(scene, link.a).find(|mark| mark.is_active && mark.symbol == MarkSymbol::Link(link.b.0));
     let Some(mark) = mark.filter(|mark| mark.is_possible) else { return };
+
     let middle = (link.from.0.midpoint(link.to.0), link.from.1.midpoint(link.to.1));
     link.shapes = vec![Shape::line(Pen::line("fault", 1.75).dotted(5.0), link.from, link.to)];
     link.shapes.extend(finding_icon(mark, middle, 11.0));
+
     let name_of = |id| scene.mon(id).map_or("?", |mon| mon.name.as_str());
     link.name = Phrase::MarkPossibleLink.with("mon", name_of(link.a)).with("peer", name_of(link.b)).text(lang);
 }
 
 fn finding_icon(mark: &FindingMark, center: Point, radius: f32) -> [Shape; 2] {
     let background_pen = Pen::fill("bg").edged("fault", 1.5);
-    let (path, background_pen) = match mark.symbol {
-        _ if mark.is_possible => (QUESTION_ICON_PATH, background_pen.dashed(3.0, 3.0)),
-        MarkSymbol::Clock => (CLOCK_ICON_PATH, background_pen),
-        MarkSymbol::Disk => (DISK_ICON_PATH, background_pen),
-        _ => (EXCLAMATION_ICON_PATH, background_pen),
+    let icon_pen = Pen::line("fault", 1.4);
+    if mark.is_possible {
+        return icon_badge(QUESTION_ICON_PATH, center, radius, background_pen.dashed(3.0, 3.0), icon_pen);
+    }
+
+    let path = match mark.symbol {
+        MarkSymbol::Clock => CLOCK_ICON_PATH,
+        MarkSymbol::Disk => DISK_ICON_PATH,
+        _ => EXCLAMATION_ICON_PATH,
     };
-    icon_badge(path, center, radius, background_pen, Pen::line("fault", 1.4))
+    icon_badge(path, center, radius, background_pen, icon_pen)
 }

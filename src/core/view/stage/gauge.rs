@@ -10,6 +10,7 @@ use crate::view::wording::Line;
 const LEASE_BAR_WIDTH: f32 = 60.0;
 /// The distance between the left edges of adjacent version blocks, in pixels.
 const BLOCK_SPACING: f32 = 19.0;
+const BLOCK_GAP: f32 = 2.0;
 const MAX_VERSION_BLOCKS: u64 = 4;
 /// The highest version that is printed inside a block, which has room for two digits.
 const MAX_NUMBERED_VERSION: u64 = 99;
@@ -37,7 +38,8 @@ impl Gauge {
         };
         match self {
             Self::Lease(LeaseStatus::Valid(Some(expiry))) => {
-                let remaining_fraction = (expiry.since(now).0 as f32 / FULL_LEASE_DURATION.0 as f32).min(1.0);
+                let remaining_us = expiry.since(now).as_micros();
+                let remaining_fraction = (remaining_us as f32 / FULL_LEASE_DURATION.as_micros() as f32).min(1.0);
                 vec![
                     draw_bar(Pen::line("peon", 1.0), LEASE_BAR_WIDTH),
                     draw_bar(Pen::fill("peon"), (remaining_fraction * LEASE_BAR_WIDTH).ceil()),
@@ -56,13 +58,17 @@ impl Gauge {
 fn version_blocks(PaxosVersions { committed, accepted }: PaxosVersions, position: Place) -> Vec<Shape> {
     let last_version = accepted.unwrap_or(committed);
     let block_count = last_version.min(MAX_VERSION_BLOCKS);
-    let (left, width) = (position.left_edge(block_count as f32 * BLOCK_SPACING - 2.0), BLOCK_SPACING - 2.0);
+    let left = position.left_edge(block_count as f32 * BLOCK_SPACING - BLOCK_GAP);
+    let width = BLOCK_SPACING - BLOCK_GAP;
+
     let mut shapes = Vec::new();
     for index in 0..block_count {
-        let (version, x) = (last_version - block_count + index + 1, left + index as f32 * BLOCK_SPACING);
-        let (pen, text_color) = match version <= committed {
-            true => (Pen::fill("ink-2"), "panel"),
-            false => (Pen::line("electing", 1.25).dashed(3.0, 2.0), "electing-ink"),
+        let version = last_version - block_count + index + 1;
+        let x = left + index as f32 * BLOCK_SPACING;
+        let (pen, text_color) = if version <= committed {
+            (Pen::fill("ink-2"), "panel")
+        } else {
+            (Pen::line("electing", 1.25).dashed(3.0, 2.0), "electing-ink")
         };
         shapes.push(Shape::new(Form::Boxes(2.0), pen, vec![[x, position.y, width, 14.0]]));
         if last_version <= MAX_NUMBERED_VERSION {

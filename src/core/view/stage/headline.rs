@@ -1,7 +1,7 @@
 //! Builds the headline above the cluster view: the cluster's condition, and the faults in force.
 
 use super::scene::{MonScene, Scene};
-use crate::mon::{Span, State, Time};
+use crate::mon::{State, Time};
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::fault::Fault;
 use crate::player::phases::PhaseKind;
@@ -31,7 +31,7 @@ fn stop_verdict(limit: Limit, at: Time, lang: Lang) -> Verdict {
         Limit::Events => Phrase::VerdictEventLimit,
     };
     Verdict {
-        headline: Phrase::VerdictStopped.with("at", lang.span_left(Span(at.0))).line(lang),
+        headline: Phrase::VerdictStopped.with("at", lang.span_left(at.since(Time::ZERO))).line(lang),
         line: reason.with("limit", limit.value()).line(lang),
         ..Verdict::default()
     }
@@ -42,42 +42,53 @@ fn episode_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     if scene.focus.phase.is_none() {
         return verdict;
     }
+
+    let faults = faults_line(scene, lang);
+    if scene.focus.outcome == Outcome::RepeatedElections {
+        let headline = Said::from(Phrase::HeadlineRepeated).line(lang);
+        return Verdict { headline, line: faults, ..Verdict::default() };
+    }
+    if scene.focus.outcome == Outcome::NoQuorum {
+        // A filter can block updates without ending the quorum.
+        let headline =
+            if scene.filters.is_empty() { Said::from(Phrase::VerdictNoQuorum).line(lang) } else { verdict.headline };
+        return Verdict { headline, count: verdict.count, line: faults, since: Line::default() };
+    }
+    if scene.annotations.working_leaders.len() > 1 {
+        return Verdict { since: faults, ..verdict };
+    }
+    if let Some(leader) = scene.leader.and_then(|leader| scene.mon(leader)) {
+        return verdict_with_leader(verdict, faults, leader, scene, lang);
+    }
+    if let Some(headline) = election_headline(scene, lang) {
+        // The election takes the headline, so the outage moves to the second line.
+        let mut outage = verdict.headline;
+        outage.append(&verdict.count);
+        return Verdict { headline, count: Line::default(), line: outage, since: faults };
+    }
+    Verdict { line: faults, since: Line::default(), ..verdict }
+}
+
+fn faults_line(scene: &Scene, lang: Lang) -> Line {
     let name_of = |mon| scene.mon(mon).map_or("?", |mon| mon.name.as_str());
     let mut sentences = vec![describe_faults(&scene.focus.faults, &name_of, lang)];
-    sentences.extend(scene.focus.has_recurring_faults.then(|| lang.owned(Phrase::EndRecurring)));
-    let faults = Line::plain(join_sentences(&sentences));
-    let with_faults = |headline, count| Verdict { headline, count, line: faults.clone(), since: Line::default() };
-    match (scene.focus.outcome, scene.leader.and_then(|leader| scene.mon(leader))) {
-        (Outcome::RepeatedElections, _) => {
-            with_faults(Said::from(Phrase::HeadlineRepeated).line(lang), Line::default())
-        }
-        // A filter can block updates without ending the quorum.
-        (Outcome::NoQuorum, _) if !scene.filters.is_empty() => with_faults(verdict.headline, verdict.count),
-        (Outcome::NoQuorum, _) => with_faults(Said::from(Phrase::VerdictNoQuorum).line(lang), verdict.count),
-        _ if scene.annotations.working_leaders.len() > 1 => Verdict { since: faults, ..verdict },
-        (outcome, Some(leader)) => {
-            let membership = membership_line(scene, leader, lang);
-            let (headline, line) = match outcome {
-                Outcome::Quorum => (leader_headline(leader, lang), membership.clone()),
-                _ => (verdict.headline, verdict.line),
-            };
-            let is_repeated = line == membership && faults_only_name_absent_monitors(scene, leader);
-            Verdict {
-                headline,
-                count: Line::default(),
-                line,
-                since: if is_repeated { Line::default() } else { faults },
-            }
-        }
-        (_, None) => match election_headline(scene, lang) {
-            Some(headline) => {
-                let mut outage = verdict.headline;
-                outage.append(&verdict.count);
-                Verdict { headline, count: Line::default(), line: outage, since: faults }
-            }
-            None => with_faults(verdict.headline, verdict.count),
-        },
+    if scene.focus.has_recurring_faults {
+        sentences.push(lang.owned(Phrase::EndRecurring));
     }
+    Line::plain(join_sentences(&sentences))
+}
+
+/// Adapts `verdict` for a cluster with one working leader. Omits the faults if they would repeat the second line.
+fn verdict_with_leader(verdict: Verdict, faults: Line, leader: &MonScene, scene: &Scene, lang: Lang) -> Verdict {
+    let membership = membership_line(scene, leader, lang);
+    let (headline, line) = match scene.focus.outcome {
+        Outcome::Quorum => (leader_headline(leader, lang), membership.clone()),
+        _ => (verdict.headline, verdict.line),
+    };
+
+    let are_faults_redundant = line == membership && faults_only_name_absent_monitors(scene, leader);
+    let since = if are_faults_redundant { Line::default() } else { faults };
+    Verdict { headline, count: Line::default(), line, since }
 }
 
 /// Whether each fault is the state of a monitor that is out of quorum. Its label already shows that state.
@@ -90,10 +101,12 @@ fn faults_only_name_absent_monitors(scene: &Scene, leader: &MonScene) -> bool {
 
 fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     let is_election = (PhaseKind::Propose..=PhaseKind::Recover).contains(&scene.focus.phase?);
+    let is_starting_up = scene.unwritable_since.is_none_or(|since| since == Time::ZERO);
     // Keep the default headline if the cluster is starting up, or the majority is lost.
-    if !is_election || scene.unwritable_since <= Some(Time::ZERO) || lacks_majority(scene) {
+    if !is_election || is_starting_up || lacks_majority(scene) {
         return None;
     }
+
     let side = &scene.focus.side;
     let monitors = scene.monitors.iter().filter(|mon| (side.is_empty() || side.contains(&mon.id)) && !mon.paused);
     let participants = monitors.filter(|mon| match mon.state {
@@ -101,6 +114,7 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
         Some(State::Leader) => scene.focus.phase >= Some(PhaseKind::Victory),
         _ => false,
     });
+
     // The newest epoch decides, so that an outdated victory is not reported as the result.
     let (epoch, state) = participants.filter_map(|mon| mon.epoch.zip(mon.state)).max_by_key(|(epoch, _)| *epoch)?;
     let phrase = if state == State::Leader { Phrase::HeadlineDecided } else { Phrase::HeadlineElection };

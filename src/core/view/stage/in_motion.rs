@@ -7,9 +7,10 @@ use super::emphasis::Emphasis;
 use super::label::Detail;
 use super::layout::{Layout, Rect};
 use super::lease_pulse::{LeasePulse, lease_pulses};
+use super::ring_layout::SMALL_NODE_RADIUS;
 use super::scene::{FlightScene, Scene};
 use super::scene_of_player::MAX_HELD_PER_LINK;
-use crate::mon::{Kind, MonId, Time};
+use crate::mon::{Kind, MonId, Span, Time};
 use crate::view::draw::glyph::{self, shows_epoch};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
@@ -35,6 +36,18 @@ pub struct FlyingMessage {
     pub(in crate::view) queue_size: QueueSize,
 }
 
+impl FlyingMessage {
+    fn traveled_path(&self) -> [f32; 4] {
+        let (start_x, start_y) = self.path_start;
+        [start_x, start_y, self.x, self.y]
+    }
+
+    fn remaining_path(&self) -> [f32; 4] {
+        let (end_x, end_y) = self.path_end;
+        [self.x, self.y, end_x, end_y]
+    }
+}
+
 /// The text beside a message: `propose 5` if it is emphasized, or else only the epoch.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(in crate::view) struct MessageLabel {
@@ -55,7 +68,8 @@ impl MessageLabel {
     }
 
     fn bounds(self, (x, y): Point, layout: &Layout) -> Rect {
-        let (half_width, half_height) = (self.half_width(layout), self.font_size / 2.0);
+        let half_width = self.half_width(layout);
+        let half_height = self.font_size / 2.0;
         Rect { left: x - half_width, top: y - half_height, right: x + half_width, bottom: y + half_height }
             .translated(self.offset.0, self.offset.1)
     }
@@ -85,17 +99,30 @@ pub(in crate::view) struct QueueSize {
 impl QueueSize {
     /// Returns the area that a message at the origin and its label occupy.
     fn bounds(self, scale: f32) -> Rect {
-        let (radius, label_width) = (10.5 * scale, if self.length > 1 { 28.0 } else { 0.0 });
+        let radius = HALO_RADIUS * scale;
+        let label_width = if self.length > 1 { 28.0 } else { 0.0 };
         Rect { left: -radius, top: -radius, right: radius + label_width, bottom: radius }
     }
 
     /// Draws the queue length beside a message at `(x, y)`. Returns `None` unless several messages are queued.
     pub(in crate::view) fn label(self, (x, y): Point, scale: f32) -> Option<Shape> {
-        let text = || Line::plain(format!("×{}{}", self.length, if self.has_more { "+" } else { "" }));
+        if self.length <= 1 {
+            return None;
+        }
+
+        let text = Line::plain(format!("×{}{}", self.length, if self.has_more { "+" } else { "" }));
         let pen = Pen::fill("ink").edged("bg", 4.0).round();
         let text_placement = [x + 8.0 * scale, y + 4.0, 11.0, 0.0];
-        (self.length > 1).then(|| Shape::new(Form::Text(text(), 600, Anchor::Start), pen, vec![text_placement]))
+        Some(Shape::new(Form::Text(text, 600, Anchor::Start), pen, vec![text_placement]))
     }
+}
+
+/// The messages that are stuck on one link, in either direction. Only the oldest is drawn.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct HeldQueue {
+    link: (MonId, MonId),
+    oldest_id: u32,
+    size: QueueSize,
 }
 
 /// An arc around a monitor that shrinks as its timer runs down.
@@ -120,9 +147,12 @@ pub struct Moving {
     trail_style: Option<(f32, f32)>,
     /// The scale factor of the message glyphs.
     pub(in crate::view) scale: f32,
-    /// One entry per link with stuck messages, sorted by link: `(endpoints, ID of the oldest message, queue size)`.
-    held_queues: Vec<((MonId, MonId), u32, QueueSize)>,
+    /// One entry per link with stuck messages, sorted by link.
+    held_queues: Vec<HeldQueue>,
 }
+
+/// The radius of the background circle behind a message glyph of scale 1.
+pub(in crate::view) const HALO_RADIUS: f32 = 10.5;
 
 /// The distance of queued messages from the end of a link that has no cut icon, as a fraction of its length.
 const QUEUE_OFFSET_FRACTION: f32 = 0.26;
@@ -138,16 +168,31 @@ const MAX_MONITORS_WITH_ALL_LABELS: usize = 5;
 /// Returns the messages to draw. Messages blocked by a partition are excluded, because the partition's dividing line
 /// shows their count.
 fn visible_flights<'a>(scene: &'a Scene, layout: &'a Layout) -> impl Iterator<Item = (&'a FlightScene, Emphasis)> {
-    let flights =
-        scene.flights.iter().filter(|flight| flight.due.is_some() || !layout.are_separated(flight.from, flight.to));
-    let flights = flights.map(|flight| (flight, Emphasis::for_message(flight, &scene.focus)));
-    flights.filter(|(_, emphasis)| {
-        *emphasis != Emphasis::Dimmed || layout.spots.len() <= MAX_MONITORS_WITH_DIMMED_MESSAGES
-    })
+    let shows_dimmed = layout.spots.len() <= MAX_MONITORS_WITH_DIMMED_MESSAGES;
+    scene
+        .flights
+        .iter()
+        .filter(|flight| flight.due.is_some() || !layout.are_separated(flight.from, flight.to))
+        .map(|flight| (flight, Emphasis::for_message(flight, &scene.focus)))
+        .filter(move |(_, emphasis)| *emphasis != Emphasis::Dimmed || shows_dimmed)
 }
 
+/// Returns the ends of a message's link, in the same order for both directions.
 fn link_of(flight: &FlightScene) -> (MonId, MonId) {
     (flight.from.min(flight.to), flight.from.max(flight.to))
+}
+
+/// Returns the scale factor of the message glyphs, which shrink with the monitors and when there are very many.
+fn glyph_scale(node_radius: f32, message_count: usize) -> f32 {
+    if message_count > 600 {
+        return 0.5;
+    }
+    match node_radius {
+        ..10.0 => 0.5,
+        ..SMALL_NODE_RADIUS => 0.7,
+        ..26.0 => 0.85,
+        _ => 1.0,
+    }
 }
 
 impl Moving {
@@ -155,85 +200,79 @@ impl Moving {
     ///
     /// With `reduced_motion`, messages stay at the midpoint of their path.
     pub fn update(&mut self, scene: &Scene, layout: &Layout, now: Time, reduced_motion: bool) {
+        self.update_messages(scene, layout, now, reduced_motion);
+
+        self.lease_pulses.clear();
+        self.lease_pulses.extend(lease_pulses(scene, layout, now, reduced_motion));
+
+        self.update_timer_arcs(scene, layout, now);
+    }
+
+    fn update_messages(&mut self, scene: &Scene, layout: &Layout, now: Time, reduced_motion: bool) {
         self.rebuild_held_queues(scene, layout);
-        let message_count =
-            visible_flights(scene, layout).filter(|(flight, _)| flight.due.is_some()).count() + self.held_queues.len();
+        let flying_count = visible_flights(scene, layout).filter(|(flight, _)| flight.due.is_some()).count();
+        let message_count = flying_count + self.held_queues.len();
         self.trail_style = match message_count {
             ..=20 => Some((2.0, 0.45)),
             21..=150 => Some((1.25, 0.26)),
             _ => None,
         };
-        self.scale = match layout.disc {
-            radius if message_count > 600 || radius < 10.0 => 0.5,
-            radius if radius < 18.0 => 0.7,
-            radius if radius < 26.0 => 0.85,
-            _ => 1.0,
-        };
-        self.arc_radius = layout.arc();
+        self.scale = glyph_scale(layout.disc, message_count);
+
         let show_epochs = message_count <= 20 && layout.detail <= Detail::Short;
+        let placer = MessagePlacer { scene, layout, scale: self.scale, show_epochs };
         self.marks.clear();
         for (flight, emphasis) in visible_flights(scene, layout) {
             let progress = flight_progress(flight, now, reduced_motion);
-            let has_count = || layout.ring_of(flight.from).1 >= MIN_RING_RADIUS_FOR_COUNTS;
-            let shown_size = |queue_size| if has_count() { queue_size } else { QueueSize::default() };
-            match self.queue_of(flight) {
-                Some((id, queue_size)) if id == flight.id && scene.has_cut_icon(flight.from, flight.to) => {
-                    let queue_size = shown_size(queue_size);
-                    let position = layout.queue_position(link_of(flight), queue_size.bounds(self.scale), scene);
-                    let message = place_message(flight, emphasis, layout, progress, false).zip(position);
-                    self.marks.extend(message.map(|(message, (x, y))| FlyingMessage { x, y, queue_size, ..message }));
+            let message = match self.queue_of(flight) {
+                None => placer.place_message(flight, emphasis, progress),
+                Some(queue) if queue.oldest_id == flight.id => {
+                    placer.place_queue(flight, emphasis, progress, queue.size)
                 }
-                None | Some((_, QueueSize { length: 1, .. })) => {
-                    self.marks.extend(place_message(flight, emphasis, layout, progress, show_epochs))
-                }
-                Some((id, queue_size)) if id == flight.id => {
-                    let progress = if progress < 0.5 { QUEUE_OFFSET_FRACTION } else { 1.0 - QUEUE_OFFSET_FRACTION };
-                    let message = place_message(flight, emphasis, layout, progress, false);
-                    self.marks
-                        .extend(message.map(|message| FlyingMessage { queue_size: shown_size(queue_size), ..message }));
-                }
-                Some(_) => {}
-            }
+                Some(_) => None,
+            };
+            self.marks.extend(message);
         }
-        self.omit_overlapping_labels(layout, scene.focus.candidate.and_then(|mon| vote_card_bounds(mon, layout)));
-        self.lease_pulses.clear();
-        self.lease_pulses.extend(lease_pulses(scene, layout, now, reduced_motion));
+
+        let vote_card_area = scene.focus.candidate.and_then(|mon| vote_card_bounds(mon, layout));
+        self.omit_overlapping_labels(layout, vote_card_area);
+    }
+
+    fn update_timer_arcs(&mut self, scene: &Scene, layout: &Layout, now: Time) {
+        self.arc_radius = layout.arc();
         self.timer_arcs.clear();
         for mon in &scene.monitors {
-            let (Some(timer), Some(position)) = (mon.timer, layout.spot(mon.id)) else {
-                continue;
-            };
+            let Some(timer) = mon.timer else { continue };
             let Some(deadline) = timer.at else { continue };
-            let remaining_fraction = deadline.since(now).0 as f32 / timer.length.0.max(1) as f32;
+            let Some(position) = layout.spot(mon.id) else { continue };
             self.timer_arcs.push(TimerArc {
                 center: (position.x, position.y),
-                remaining_fraction: remaining_fraction.min(1.0),
+                remaining_fraction: fraction_of(deadline.since(now), timer.length),
                 color: mon.state.map_or("edge", |state| Tone::of(state).name()),
             });
         }
     }
 
     fn omit_overlapping_labels(&mut self, layout: &Layout, vote_card_area: Option<Rect>) {
-        let mut kept_labels: Vec<(Kind, Rect)> = Vec::new();
         let mut emphasized_indices: Vec<_> =
             (0..self.marks.len()).filter(|index| self.marks[*index].emphasis == Emphasis::Strong).collect();
         // Acks are rarer than proposals, so their labels take precedence.
         emphasized_indices.sort_by_cached_key(|index| u64::from(self.marks[*index].kind == Kind::Propose));
+
+        let is_crowded = layout.spots.len() > MAX_MONITORS_WITH_ALL_LABELS;
+        let mut kept_labels: Vec<(Kind, Rect)> = Vec::new();
         for index in emphasized_indices {
             let message = self.marks[index];
             let Some(label) = message.label else { continue };
             let bounds = label.bounds((message.x, message.y), layout);
-            let is_crowded = layout.spots.len() > MAX_MONITORS_WITH_ALL_LABELS;
-            let label_covers = |other: &FlyingMessage| {
-                other.emphasis == Emphasis::Strong
-                    && other.id != message.id
-                    && bounds.meets_disc((other.x, other.y), 6.0)
-            };
-            if kept_labels.iter().any(|(kind, other)| other.meets(bounds) || is_crowded && *kind == message.kind)
+
+            let conflicts_with =
+                |(kind, other): &(Kind, Rect)| other.meets(bounds) || (is_crowded && *kind == message.kind);
+            let must_omit = kept_labels.iter().any(conflicts_with)
                 || layout.spots.iter().any(|position| bounds.meets_disc((position.x, position.y), layout.disc))
                 || vote_card_area.is_some_and(|card| card.meets(bounds))
-                || !is_crowded && self.marks.iter().any(label_covers)
-            {
+                || (!is_crowded && self.covers_other_emphasized_message(bounds, message.id));
+            if must_omit {
                 self.marks[index].label = None;
             } else {
                 kept_labels.push((message.kind, bounds));
@@ -241,38 +280,51 @@ impl Moving {
         }
     }
 
-    /// Rebuilds `held_queues` by counting the stuck messages on each link. Only the oldest message of a queue is drawn.
+    fn covers_other_emphasized_message(&self, bounds: Rect, own_id: u32) -> bool {
+        self.marks.iter().any(|other| {
+            other.emphasis == Emphasis::Strong && other.id != own_id && bounds.meets_disc((other.x, other.y), 6.0)
+        })
+    }
+
+    /// Rebuilds `held_queues` by counting the stuck messages on each link.
     fn rebuild_held_queues(&mut self, scene: &Scene, layout: &Layout) {
         self.held_queues.clear();
-        let flight_groups = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
-        for flights in
-            flight_groups.filter(|queue| queue[0].due.is_none() && !layout.are_separated(queue[0].from, queue[0].to))
-        {
-            let (link, id) = (link_of(&flights[0]), flights[0].id);
+        for flights in scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due)) {
+            let oldest = &flights[0];
+            if oldest.due.is_some() || layout.are_separated(oldest.from, oldest.to) {
+                continue;
+            }
+
+            let link = link_of(oldest);
             let has_more =
                 flights.len() >= MAX_HELD_PER_LINK && scene.more.iter().any(|omitted_count| *omitted_count > 0);
-            let length = flights.len() as u16;
-            match self.held_queues.binary_search_by_key(&link, |queue| queue.0) {
+            let size = QueueSize { length: flights.len() as u16, has_more };
+            match self.held_queues.binary_search_by_key(&link, |queue| queue.link) {
                 Ok(index) => {
-                    let (_, oldest_id, queue) = &mut self.held_queues[index];
-                    *oldest_id = id.min(*oldest_id);
-                    *queue = QueueSize { length: queue.length + length, has_more: queue.has_more || has_more };
+                    let queue = &mut self.held_queues[index];
+                    queue.oldest_id = queue.oldest_id.min(oldest.id);
+                    queue.size.length += size.length;
+                    queue.size.has_more |= size.has_more;
                 }
-                Err(index) => self.held_queues.insert(index, (link, id, QueueSize { length, has_more })),
+                Err(index) => self.held_queues.insert(index, HeldQueue { link, oldest_id: oldest.id, size }),
             }
         }
     }
 
-    fn queue_of(&self, flight: &FlightScene) -> Option<(u32, QueueSize)> {
-        let index = self.held_queues.binary_search_by_key(&link_of(flight), |queue| queue.0).ok();
-        index.filter(|_| flight.due.is_none()).map(|index| (self.held_queues[index].1, self.held_queues[index].2))
+    /// Returns the queue that a message is stuck in, if any.
+    fn queue_of(&self, flight: &FlightScene) -> Option<HeldQueue> {
+        if flight.due.is_some() {
+            return None;
+        }
+        let index = self.held_queues.binary_search_by_key(&link_of(flight), |queue| queue.link).ok()?;
+        Some(self.held_queues[index])
     }
 
     /// Finds the drawn message that represents message `id`, alone or as part of a queue.
     pub fn find(&self, scene: &Scene, id: u32) -> Option<&FlyingMessage> {
         let flight = scene.flights.iter().find(|flight| flight.id == id);
-        let id = flight.and_then(|flight| self.queue_of(flight)).map_or(id, |(id, _)| id);
-        self.marks.iter().find(|message| message.id == id)
+        let drawn_id = flight.and_then(|flight| self.queue_of(flight)).map_or(id, |queue| queue.oldest_id);
+        self.marks.iter().find(|message| message.id == drawn_id)
     }
 
     /// Returns the message nearest to a point, if it is within `tolerance` pixels.
@@ -307,63 +359,87 @@ impl Moving {
             let instances = vec![arc_geometry(timer, timer.remaining_fraction)];
             shapes.push(Shape::new(Form::Circles, Pen::line(timer.color, 2.0), instances));
         }
+
         shapes.extend(self.lease_pulses.iter().flat_map(|pulse| pulse.shapes()));
         for emphasis in [Emphasis::Dimmed, Emphasis::Normal, Emphasis::Strong] {
             self.add_message_shapes(emphasis, &mut shapes);
         }
-        shapes.extend(self.marks.iter().filter_map(|message| Some(message.label?.shape((message.x, message.y)))));
-        shapes.extend(
-            self.marks.iter().filter_map(|message| message.queue_size.label((message.x, message.y), self.scale)),
-        );
+
+        for message in &self.marks {
+            shapes.extend(message.label.map(|label| label.shape((message.x, message.y))));
+        }
+        for message in &self.marks {
+            shapes.extend(message.queue_size.label((message.x, message.y), self.scale));
+        }
+
         shapes.retain(|shape| !shape.at.is_empty());
         shapes
     }
 
+    /// Draws the messages that have this emphasis: first all trails, then the halos, and the glyphs on top.
     fn add_message_shapes(&self, emphasis: Emphasis, shapes: &mut Vec<Shape>) {
         let messages: Vec<_> = self.marks.iter().filter(|message| message.emphasis == emphasis).collect();
+        if messages.is_empty() {
+            return;
+        }
         let scale = self.scale * emphasis.scale();
         let trail_style = match emphasis {
             Emphasis::Dimmed => None,
             Emphasis::Normal => self.trail_style,
             Emphasis::Strong => Some((if messages.len() > 10 { 1.25 } else { 2.5 }, 1.0)),
         };
+
+        // Messages that look alike share one shape.
         let mut glyphs = Vec::new();
-        for kind in Kind::ALL.into_iter().filter(|_| !messages.is_empty()) {
+        for kind in Kind::ALL {
             let glyph = glyph::of(kind);
             for is_held in [false, true] {
-                let batch = messages.iter().filter(|message| (message.kind, message.is_held) == (kind, is_held));
+                let batch =
+                    messages.iter().copied().filter(|message| message.kind == kind && message.is_held == is_held);
                 let instances: Vec<_> = batch.clone().map(|message| [message.x, message.y, 0.0, scale]).collect();
                 if instances.is_empty() {
                     continue;
                 }
-                if let Some((width, opacity)) = trail_style.filter(|_| !is_held) {
-                    let instances = batch
-                        .clone()
-                        .map(|message| [message.path_start.0, message.path_start.1, message.x, message.y])
-                        .collect();
-                    shapes.push(Shape::new(Form::Lines, Pen::line(glyph.hue, width).opacity(opacity), instances));
+
+                if !is_held && let Some((width, opacity)) = trail_style {
+                    let trails = batch.clone().map(FlyingMessage::traveled_path).collect();
+                    shapes.push(Shape::new(Form::Lines, Pen::line(glyph.hue, width).opacity(opacity), trails));
                 }
                 if emphasis == Emphasis::Strong {
-                    // Draw the rest of the path faintly, to show which monitor will receive the message.
-                    let instances = batch
-                        .clone()
-                        .map(|message| [message.x, message.y, message.path_end.0, message.path_end.1])
-                        .collect();
-                    shapes.push(Shape::new(Form::Lines, Pen::line(glyph.hue, 1.5).opacity(0.35), instances));
-                    let arrowheads = batch.map(|message| arrowhead(glyph.hue, message.path_start, message.path_end));
-                    shapes.extend(arrowheads.map(|head| Shape { pen: head.pen.opacity(0.35), ..head }));
+                    add_remaining_paths(batch, glyph.hue, shapes);
                 }
                 let pen = if is_held { glyph.pen().opacity(0.55) } else { emphasis.pen(kind) };
                 glyphs.push(Shape::new(Form::Path(glyph.path.into()), pen, instances));
             }
         }
+
         if trail_style.is_some() {
             // Draw a background halo, so that trails and links do not show through the message glyphs.
-            let halos = messages.iter().map(|message| [message.x, message.y, 10.5 * scale, 1.0]).collect();
+            let halos = messages.iter().map(|message| [message.x, message.y, HALO_RADIUS * scale, 1.0]).collect();
             shapes.push(Shape::new(Form::Circles, Pen::fill("bg"), halos));
         }
         shapes.append(&mut glyphs);
     }
+}
+
+/// Draws the rest of each message's path faintly, to show which monitor will receive it.
+fn add_remaining_paths<'a>(
+    messages: impl Iterator<Item = &'a FlyingMessage> + Clone,
+    color: &'static str,
+    shapes: &mut Vec<Shape>,
+) {
+    const OPACITY: f32 = 0.35;
+    let paths = messages.clone().map(FlyingMessage::remaining_path).collect();
+    shapes.push(Shape::new(Form::Lines, Pen::line(color, 1.5).opacity(OPACITY), paths));
+    for message in messages {
+        let head = arrowhead(color, message.path_start, message.path_end);
+        shapes.push(Shape { pen: head.pen.opacity(OPACITY), ..head });
+    }
+}
+
+/// Returns `part` as a fraction of `whole`, from 0 to 1.
+fn fraction_of(part: Span, whole: Span) -> f32 {
+    (part.as_micros() as f32 / whole.as_micros().max(1) as f32).min(1.0)
 }
 
 /// Returns the fraction of its path that a message has traveled.
@@ -373,64 +449,130 @@ fn flight_progress(flight: &FlightScene, now: Time, reduced_motion: bool) -> f32
     if reduced_motion {
         return 0.5;
     }
+
     // Start from `held_fraction`, so that a message resumes from where it was stuck once its link is healed.
-    let elapsed_fraction = now.since(flight.sent).0 as f32 / arrives_at.since(flight.sent).0.max(1) as f32;
-    held_fraction + (1.0 - held_fraction) * elapsed_fraction.min(1.0)
+    let elapsed_fraction = fraction_of(now.since(flight.sent), arrives_at.since(flight.sent));
+    held_fraction + (1.0 - held_fraction) * elapsed_fraction
 }
 
-fn place_message(
-    flight: &FlightScene,
-    emphasis: Emphasis,
-    layout: &Layout,
+/// A point on the path between two monitors.
+#[derive(Clone, Copy)]
+struct PathPoint {
+    position: Point,
+    /// The unit vector from the sender to the receiver.
+    direction: Point,
+    /// The length of the whole path, in pixels.
+    path_length: f32,
+    /// The fraction of the path that precedes the point.
     progress: f32,
+}
+
+/// Positions the messages of one frame, and their labels.
+struct MessagePlacer<'a> {
+    scene: &'a Scene,
+    layout: &'a Layout,
+    /// The scale factor of the message glyphs.
+    scale: f32,
+    /// Whether messages of normal emphasis are labeled with their epoch.
     show_epochs: bool,
-) -> Option<FlyingMessage> {
-    let lane_offset = layout.lane();
-    let padding = if layout.disc < 18.0 { 9.0 } else { 14.0 };
-    let (start, end) = layout.way(flight.from, flight.to, lane_offset, padding)?;
-    let (path_start, path_end) = layout.way(flight.from, flight.to, lane_offset, 4.0)?;
-    let (dx, dy) = (end.0 - start.0, end.1 - start.1);
-    let distance = vector_length(dx, dy).max(1.0);
-    let (x, y) = (start.0 + dx * progress, start.1 + dy * progress);
-    let is_emphasized = emphasis == Emphasis::Strong;
-    let has_epoch_label =
-        emphasis == Emphasis::Normal && show_epochs && shows_epoch(flight.kind) && (0.03..0.93).contains(&progress);
-    let label = flight.epoch.filter(|_| is_emphasized || has_epoch_label).map(|epoch| {
-        let (unit_x, unit_y) = (dx / distance, dy / distance);
-        // Put the label to the right of the path, unless that side is outside the ring, near the monitors' labels.
-        let (center, _) = layout.ring_of(flight.from);
-        let is_outward = -unit_y * (x - center.0) + unit_x * (y - center.1) > lane_offset + 1.0;
-        let is_flipped = is_outward && (is_emphasized && unit_y.abs() > 0.3 || layout.detail != Detail::Full);
-        let (normal_x, normal_y) = if is_flipped { (unit_y, -unit_x) } else { (-unit_y, unit_x) };
-        let label = MessageLabel { offset: (normal_x * 15.0, normal_y * 15.0), kind: None, epoch, font_size: 11.0 };
-        if !is_emphasized {
-            return label;
+}
+
+impl MessagePlacer<'_> {
+    fn place_message(&self, flight: &FlightScene, emphasis: Emphasis, progress: f32) -> Option<FlyingMessage> {
+        let layout = self.layout;
+        // The glyph stays farther from the monitors than the ends of its trail do.
+        let glyph_padding = if layout.small() { 9.0 } else { 14.0 };
+        let (start, end) = layout.way(flight.from, flight.to, layout.lane(), glyph_padding)?;
+        let (path_start, path_end) = layout.way(flight.from, flight.to, layout.lane(), 4.0)?;
+
+        let (dx, dy) = (end.0 - start.0, end.1 - start.1);
+        let path_length = vector_length(dx, dy).max(1.0);
+        let (x, y) = (start.0 + dx * progress, start.1 + dy * progress);
+        let point =
+            PathPoint { position: (x, y), direction: (dx / path_length, dy / path_length), path_length, progress };
+
+        Some(FlyingMessage {
+            x,
+            y,
+            path_start,
+            path_end,
+            label: self.label(flight, emphasis, point),
+            emphasis,
+            kind: flight.kind,
+            id: flight.id,
+            is_held: flight.due.is_none(),
+            queue_size: QueueSize::default(),
+        })
+    }
+
+    /// Positions the oldest message of a queue, which represents the whole queue.
+    fn place_queue(
+        &self,
+        oldest: &FlightScene,
+        emphasis: Emphasis,
+        progress: f32,
+        size: QueueSize,
+    ) -> Option<FlyingMessage> {
+        let (_, ring_radius) = self.layout.ring_of(oldest.from);
+        let shown_size = if ring_radius >= MIN_RING_RADIUS_FOR_COUNTS { size } else { QueueSize::default() };
+
+        if self.scene.has_cut_icon(oldest.from, oldest.to) {
+            let (x, y) = self.layout.queue_position(link_of(oldest), shown_size.bounds(self.scale), self.scene)?;
+            let message = self.place_message(oldest, emphasis, progress)?;
+            return Some(FlyingMessage { x, y, label: None, queue_size: shown_size, ..message });
         }
-        let font_size = if layout.detail == Detail::Full { 14.0 } else { 12.0 };
-        let label = MessageLabel { kind: Some(flight.kind), font_size, ..label };
-        let half_width = label.half_width(layout);
+        if size.length == 1 {
+            return self.place_message(oldest, emphasis, progress);
+        }
+
+        let near_end = if progress < 0.5 { QUEUE_OFFSET_FRACTION } else { 1.0 - QUEUE_OFFSET_FRACTION };
+        let message = self.place_message(oldest, emphasis, near_end)?;
+        Some(FlyingMessage { label: None, queue_size: shown_size, ..message })
+    }
+
+    fn label(&self, flight: &FlightScene, emphasis: Emphasis, point: PathPoint) -> Option<MessageLabel> {
+        let epoch = flight.epoch?;
+        let is_between_monitors = (0.03..0.93).contains(&point.progress);
+        match emphasis {
+            Emphasis::Strong => Some(self.emphasized_label(flight, epoch, point)),
+            Emphasis::Normal if self.show_epochs && shows_epoch(flight.kind) && is_between_monitors => {
+                let (normal_x, normal_y) = self.label_direction(flight.from, emphasis, point);
+                Some(MessageLabel { offset: (normal_x * 15.0, normal_y * 15.0), kind: None, epoch, font_size: 11.0 })
+            }
+            Emphasis::Normal | Emphasis::Dimmed => None,
+        }
+    }
+
+    fn emphasized_label(&self, flight: &FlightScene, epoch: u32, point: PathPoint) -> MessageLabel {
+        let font_size = if self.layout.detail == Detail::Full { 14.0 } else { 12.0 };
+        let label = MessageLabel { offset: (0.0, 0.0), kind: Some(flight.kind), epoch, font_size };
+        let half_width = label.half_width(self.layout);
+
+        // Move the label sideways until its nearest corner is clear of the glyph.
+        let (normal_x, normal_y) = self.label_direction(flight.from, Emphasis::Strong, point);
         let normal_offset = 12.0 + normal_x.abs() * half_width + normal_y.abs() * font_size / 2.0;
+
         // Near either end of the path, shift the label along the path so that it does not overlap the monitor.
-        let margin = (unit_x.abs() * half_width).min(distance / 2.0);
-        let tangent_offset = (distance * progress).max(margin).min(distance - margin) - distance * progress;
-        MessageLabel {
-            offset: (
-                (normal_x * normal_offset + unit_x * tangent_offset).round(),
-                (normal_y * normal_offset + unit_y * tangent_offset).round(),
-            ),
-            ..label
-        }
-    });
-    Some(FlyingMessage {
-        x,
-        y,
-        path_start,
-        path_end,
-        label,
-        emphasis,
-        kind: flight.kind,
-        id: flight.id,
-        is_held: flight.due.is_none(),
-        queue_size: QueueSize::default(),
-    })
+        let PathPoint { direction: (unit_x, unit_y), path_length, progress, .. } = point;
+        let margin = (unit_x.abs() * half_width).min(path_length / 2.0);
+        let traveled = path_length * progress;
+        let tangent_offset = traveled.max(margin).min(path_length - margin) - traveled;
+
+        let offset_x = (normal_x * normal_offset + unit_x * tangent_offset).round();
+        let offset_y = (normal_y * normal_offset + unit_y * tangent_offset).round();
+        MessageLabel { offset: (offset_x, offset_y), ..label }
+    }
+
+    /// Returns the unit vector from a message toward its label. It points to the right of the path. If that side is
+    /// outside the ring, near the monitors' labels, a label that needs more room goes to the left instead.
+    fn label_direction(&self, sender: MonId, emphasis: Emphasis, point: PathPoint) -> Point {
+        let PathPoint { position: (x, y), direction: (unit_x, unit_y), .. } = point;
+        let (right_x, right_y) = (-unit_y, unit_x);
+        let ((center_x, center_y), _) = self.layout.ring_of(sender);
+        let is_right_outward = right_x * (x - center_x) + right_y * (y - center_y) > self.layout.lane() + 1.0;
+
+        let is_wide_label_beside_path = emphasis == Emphasis::Strong && unit_y.abs() > 0.3;
+        let needs_more_room = is_wide_label_beside_path || self.layout.detail != Detail::Full;
+        if is_right_outward && needs_more_room { (-right_x, -right_y) } else { (right_x, right_y) }
+    }
 }

@@ -2,16 +2,19 @@
 
 use super::findings;
 use super::gauge::Gauge;
+use super::label_status::{status_line, time_left};
 use super::overlay_drawing::{has_room_for_overlays, overlay_lines};
-use super::scene::{MonScene, Scene};
-use crate::mon::{MonId, Rank, Span};
+use super::scene::{DownScene, MonScene, Scene, TimerScene};
+use crate::mon::{MonId, Rank, Span, Timer};
 use crate::scenario::StateName;
 use crate::view::draw::text_width::text_width;
-use crate::view::wording::{Lang, Line, Phrase, Role, Tone, thousandths};
+use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
 
-/// The leader's label lists its quorum by name only if all monitor names total at most this many characters. Otherwise
-/// it shows the quorum size.
-const MAX_QUORUM_CHARS: usize = 20;
+/// The size of the largest cluster that counts as small. Its labels have room to show more at the same level of detail.
+const MAX_SMALL_CLUSTER_SIZE: usize = 5;
+
+/// The epoch with which labels are measured, so that they have room for two digits.
+const SAMPLE_EPOCH: u32 = 88;
 
 /// The gap between a name and its epoch badge, in pixels.
 pub(super) const EPOCH_BADGE_GAP: f32 = 5.0;
@@ -59,6 +62,9 @@ pub(super) fn badge_width(text: &Line, detail: Detail, text_scale: f32) -> f32 {
     width_of(&text.text()).max(width_of("epoch 88")) + if detail == Detail::Full { 10.0 } else { 6.0 }
 }
 
+/// The extra space between two vote boxes for the line that marks the majority, in pixels.
+const MAJORITY_MARK_WIDTH: u16 = 4;
+
 /// A row of boxes in a candidate's label, one per monitor, that fill up as votes arrive.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ballot {
@@ -87,9 +93,10 @@ impl Ballot {
         self.cell >= 14
     }
 
-    /// Returns the left edge of a cell, allowing four pixels for the majority mark.
+    /// Returns the left edge of the box with index `cell`, relative to the first box.
     pub const fn left(&self, cell: u16) -> u16 {
-        cell * (self.cell as u16 + self.gap()) + if cell >= self.need as u16 { 4 } else { 0 }
+        let mark_width = if cell >= self.need as u16 { MAJORITY_MARK_WIDTH } else { 0 };
+        cell * (self.cell as u16 + self.gap()) + mark_width
     }
 
     /// Returns the x offset of the line that marks the majority threshold.
@@ -98,7 +105,7 @@ impl Ballot {
     }
 
     pub const fn width(&self) -> u16 {
-        self.all as u16 * (self.cell as u16 + self.gap()) - self.gap() + 4
+        self.all as u16 * (self.cell as u16 + self.gap()) - self.gap() + MAJORITY_MARK_WIDTH
     }
 }
 
@@ -142,17 +149,18 @@ impl Label {
     /// Returns the width in CSS pixels, for a font `text_scale` times as wide as
     /// [`text_width`](crate::view::draw::text_width) assumes.
     pub fn width(&self, detail: Detail, text_scale: f32) -> f32 {
-        let badge_right = self.epoch_badge().zip(self.lines.first()).map(|(badge, name_line)| {
-            let indent = if badge.baseline == name_line.baseline {
-                name_line.width(detail, text_scale) + EPOCH_BADGE_GAP
-            } else {
-                0.0
-            };
-            indent + badge_width(&badge.line, detail, text_scale)
-        });
-        let text_widths = self.text_lines().map(|line| line.width(detail, text_scale)).chain(badge_right);
+        let text_widths = self.text_lines().map(|line| line.width(detail, text_scale));
         let ballot_width = self.ballot.iter().map(|ballot| f32::from(ballot.width()));
-        text_widths.chain(ballot_width).fold(0.0, f32::max)
+        text_widths.chain(self.badge_right(detail, text_scale)).chain(ballot_width).fold(0.0, f32::max)
+    }
+
+    /// Returns the distance from the label's left edge to the right edge of its epoch badge, if it has one.
+    fn badge_right(&self, detail: Detail, text_scale: f32) -> Option<f32> {
+        let badge = self.epoch_badge()?;
+        let name_line = self.lines.first()?;
+        let is_beside_name = badge.baseline == name_line.baseline;
+        let indent = if is_beside_name { name_line.width(detail, text_scale) + EPOCH_BADGE_GAP } else { 0.0 };
+        Some(indent + badge_width(&badge.line, detail, text_scale))
     }
 }
 
@@ -165,7 +173,12 @@ pub struct Around<'a> {
     pub lang: Lang,
 }
 
-impl Around<'_> {
+impl<'a> Around<'a> {
+    /// Returns the context for [`extent`], in which the epoch of its samples is the usual one.
+    pub(super) const fn for_measuring(scene: &'a Scene, lang: Lang) -> Self {
+        Self { scene, usual_epoch: SAMPLE_EPOCH, lang }
+    }
+
     /// Returns the number of votes that win at the timeout.
     pub fn need(&self) -> usize {
         self.scene.votes_needed()
@@ -176,9 +189,8 @@ impl Around<'_> {
         self.scene.monitors.iter().filter(|mon| mon.rank.is_some()).count().max(1)
     }
 
-    fn name_of(&self, rank: Rank) -> &str {
-        let mon = self.scene.monitors.iter().find(|mon| mon.rank == Some(rank));
-        mon.map_or("?", |mon| mon.name.as_str())
+    pub(super) fn is_small_cluster(&self) -> bool {
+        self.all() <= MAX_SMALL_CLUSTER_SIZE
     }
 }
 
@@ -191,9 +203,13 @@ pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: Around
     if mon.state == Some(StateName::Electing) {
         return label(&MonScene { timer: None, ..mon.clone() }, detail, context);
     }
-    let mut label = Label::default();
+
+    // Keep only the name, the state and the epoch.
     let full_label = base_label(mon, detail, context);
-    full_label.text_lines().take(2).for_each(|line| label.add_line(line.name, line.line.clone()));
+    let mut label = Label::default();
+    for line in full_label.text_lines().take(2) {
+        label.add_line(line.name, line.line.clone());
+    }
     if let Some(badge) = full_label.epoch_badge() {
         label.add_epoch_badge(badge.line.clone(), detail);
     }
@@ -210,69 +226,107 @@ fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, context: Arou
     label
 }
 
+/// Builds a label without the lines of the overlays.
 fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
-    let mut label = Label::default();
     match detail {
-        Detail::Bare => return label,
-        Detail::Name | Detail::Radial => {
-            label.add_line(true, compact_name_line(mon, context));
-            return label;
-        }
-        Detail::Full | Detail::Short | Detail::Tiny => {}
+        Detail::Full | Detail::Short => detailed_label(mon, detail, context),
+        Detail::Tiny if context.is_small_cluster() => tiny_label(mon, context),
+        Detail::Tiny => crowded_tiny_label(mon, context),
+        Detail::Name | Detail::Radial => label_with_heading(compact_name_line(mon, context)),
+        Detail::Bare => Label::default(),
     }
-    let lang = context.lang;
-    label.add_line(true, Phrase::Mon.with("mon", &mon.name).line(lang));
-    let is_crowded = detail == Detail::Tiny && context.all() > 5;
-    if is_crowded && candidate_votes(mon).is_some() {
-        label.add_line(false, status_line(mon, detail, context));
-        return label;
+}
+
+fn label_with_heading(heading: Line) -> Label {
+    let mut label = Label::default();
+    label.add_line(true, heading);
+    label
+}
+
+fn name_line(mon: &MonScene, lang: Lang) -> Line {
+    Phrase::Mon.with("mon", &mon.name).line(lang)
+}
+
+fn detailed_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
+    let mut label = label_with_heading(name_line(mon, context.lang));
+    label.add_line(false, label_state_line(mon, detail, context));
+    if shows_epoch(mon) {
+        label.add_epoch_badge(epoch_badge_text(mon, context.lang), detail);
     }
-    let has_epoch_below_state = detail == Detail::Tiny && !is_crowded;
-    if has_epoch_below_state {
-        // Put the state and the epoch on separate lines, because they do not fit side by side.
-        let ack_line = Some(status_line(mon, detail, context)).filter(|line| !line.is_empty() && is_voter(mon));
-        // Omit the word "candidate" if an overlay needs its line. The vote boxes already show that state.
-        if candidate_votes(mon).is_none()
-            || has_room_for_overlays(context)
-            || overlay_lines(mon, detail, context).is_empty()
-                && context.scene.annotations.reserved_role_line(mon.id, detail, lang).is_none()
-        {
-            label.add_line(false, ack_line.unwrap_or_else(|| label_state_line(mon, detail, context)));
-        }
-        if shows_epoch(mon) {
-            label.add_epoch_badge(epoch_badge_text(mon, lang), detail);
-        }
-    } else {
-        // In a crowded ring, show either the state or the epoch, because only one fits.
-        let has_epoch_badge = shows_epoch(mon) && !(is_crowded && mon.state == Some(StateName::Probing));
-        if !(is_crowded && has_epoch_badge) {
-            label.add_line(false, label_state_line(mon, detail, context));
-        }
-        if has_epoch_badge {
-            label.add_epoch_badge(epoch_badge_text(mon, lang), detail);
-        }
-    }
-    let shown_votes = if context.all() > 5 { votes_if_leading(mon, context) } else { candidate_votes(mon) };
-    if let Some(votes) = shown_votes.filter(|_| !is_crowded) {
-        let (cell_size, height) = match (detail, context.all()) {
-            (Detail::Full, _) => (16, 26),
-            (Detail::Short, ..=5) => (14, 22),
-            (Detail::Short, _) => (10, 17),
-            _ => (6, 17),
-        };
-        label.ballot = Some(Ballot {
-            top: label.height + if cell_size == 6 { 3 } else { 4 },
-            cell: cell_size,
-            votes: votes.to_vec(),
-            all: context.all() as u8,
-            need: context.need() as u8,
-        });
-        label.height += height;
-    }
-    if detail == Detail::Full || (context.all() <= 5 && detail == Detail::Short) {
+    add_ballot(&mut label, mon, detail, context);
+    if detail == Detail::Full || context.is_small_cluster() {
         label.add_line(false, status_line(mon, detail, context));
     }
     label
+}
+
+/// Builds a tiny label with the state and the epoch on separate lines, because they do not fit side by side.
+fn tiny_label(mon: &MonScene, context: Around<'_>) -> Label {
+    let mut label = label_with_heading(name_line(mon, context.lang));
+    if let Some(line) = tiny_state_line(mon, context) {
+        label.add_line(false, line);
+    }
+    if shows_epoch(mon) {
+        label.add_epoch_badge(epoch_badge_text(mon, context.lang), Detail::Tiny);
+    }
+    add_ballot(&mut label, mon, Detail::Tiny, context);
+    label
+}
+
+/// Returns the second line of a tiny label: a voter's status, or else the state.
+fn tiny_state_line(mon: &MonScene, context: Around<'_>) -> Option<Line> {
+    let detail = Detail::Tiny;
+    // Omit the word "candidate" if an overlay needs its line. The vote boxes already show that state.
+    if candidate_votes(mon).is_some() && !has_room_for_overlays(context) {
+        let needs_overlay_line = !overlay_lines(mon, detail, context).is_empty()
+            || context.scene.annotations.reserved_role_line(mon.id, detail, context.lang).is_some();
+        if needs_overlay_line {
+            return None;
+        }
+    }
+
+    if is_voter(mon) {
+        let status = status_line(mon, detail, context);
+        if !status.is_empty() {
+            return Some(status);
+        }
+    }
+    Some(label_state_line(mon, detail, context))
+}
+
+/// Builds a tiny label for a crowded ring, where only one line fits below the name: the votes, epoch or state.
+fn crowded_tiny_label(mon: &MonScene, context: Around<'_>) -> Label {
+    let detail = Detail::Tiny;
+    let mut label = label_with_heading(name_line(mon, context.lang));
+    if candidate_votes(mon).is_some() {
+        label.add_line(false, status_line(mon, detail, context));
+    } else if shows_epoch(mon) && mon.state != Some(StateName::Probing) {
+        label.add_epoch_badge(epoch_badge_text(mon, context.lang), detail);
+    } else {
+        label.add_line(false, label_state_line(mon, detail, context));
+    }
+    label
+}
+
+/// Adds the vote boxes to a candidate's label. In a large cluster, only a leading candidate gets them.
+fn add_ballot(label: &mut Label, mon: &MonScene, detail: Detail, context: Around<'_>) {
+    let shown_votes = if context.is_small_cluster() { candidate_votes(mon) } else { votes_if_leading(mon, context) };
+    let Some(votes) = shown_votes else { return };
+
+    let (cell_size, top_margin, row_height) = match detail {
+        Detail::Full => (16, 4, 26),
+        Detail::Short if context.is_small_cluster() => (14, 4, 22),
+        Detail::Short => (10, 4, 17),
+        _ => (6, 3, 17),
+    };
+    label.ballot = Some(Ballot {
+        top: label.height + top_margin,
+        cell: cell_size,
+        votes: votes.to_vec(),
+        all: context.all() as u8,
+        need: context.need() as u8,
+    });
+    label.height += row_height;
 }
 
 fn candidate_votes(mon: &MonScene) -> Option<&[Rank]> {
@@ -282,10 +336,13 @@ fn candidate_votes(mon: &MonScene) -> Option<&[Rank]> {
 /// Returns a candidate's votes if it is ahead of every rival that it can reach. Unpaused candidates come first, then
 /// those with more votes, then those with a lower rank.
 pub(super) fn votes_if_leading<'a>(mon: &'a MonScene, context: Around<'_>) -> Option<&'a [Rank]> {
+    let votes = candidate_votes(mon)?;
+
     let ranking_key = |mon: &MonScene| Some((!mon.paused, candidate_votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
-    let is_ahead =
-        |rival: &MonScene| ranking_key(rival) > ranking_key(mon) && !context.scene.cuts.contains(&(mon.id, rival.id));
-    candidate_votes(mon).filter(|_| !context.scene.monitors.iter().any(is_ahead))
+    let is_reachable = |rival: &MonScene| !context.scene.cuts.contains(&(mon.id, rival.id));
+    let is_behind =
+        context.scene.monitors.iter().any(|rival| ranking_key(rival) > ranking_key(mon) && is_reachable(rival));
+    if is_behind { None } else { Some(votes) }
 }
 
 fn is_voter(mon: &MonScene) -> bool {
@@ -323,7 +380,7 @@ pub fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
     }
 }
 
-fn state_tone(mon: &MonScene) -> Tone {
+pub(super) fn state_tone(mon: &MonScene) -> Tone {
     mon.state.map_or(Tone::Down, Tone::of)
 }
 
@@ -349,102 +406,12 @@ pub(in crate::view) fn state_line(mon: &MonScene, lang: Lang) -> Line {
         .toned_line(state_tone(mon), lang)
 }
 
-/// Returns the last line of a label, such as the monitor's votes, quorum or pending timeout.
-fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
-    let (lang, is_full_detail) = (context.lang, detail == Detail::Full);
-    let time_left = time_left(mon, context);
-    let time_left = time_left.as_deref();
-    // Measure all names rather than only the quorum's, so that the widest label is known in advance.
-    let quorum_names_fit =
-        context.scene.monitors.iter().map(|monitor| monitor.name.len() + 1).sum::<usize>() <= MAX_QUORUM_CHARS;
-    let quorum_names =
-        if mon.state == Some(StateName::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
-    let acked_name = mon.leader_acked.map(|rank| context.name_of(rank));
-    let Some(state) = mon.state else {
-        return Line::default();
-    };
-    let phrase = match state {
-        _ if mon.paused => Phrase::LabelPaused,
-        StateName::Down => return down_reason_line(mon, is_full_detail, lang),
-        StateName::Synchronizing if detail == Detail::Full => Phrase::LabelCopies,
-        StateName::Leader if context.scene.annotations.is_outdated(mon.id) => Phrase::LabelStale,
-        StateName::Leader if mon.active && !context.scene.is_working_leader(mon.id) => Phrase::LabelStale,
-        StateName::Leader if detail != Detail::Tiny && quorum_names_fit => Phrase::LabelQuorum,
-        StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorumOf,
-        StateName::Peon if time_left.is_some() && is_full_detail => Phrase::LabelLease,
-        StateName::Peon if time_left.is_some() && detail == Detail::Short => Phrase::ShortLease,
-        StateName::Probing if detail != Detail::Tiny => return probing_line(mon, context),
-        StateName::Electing if !mon.participating => Phrase::LabelNoPart,
-        StateName::Electing if mon.electing_me && detail == Detail::Tiny && context.all() > 5 => Phrase::TinyVotes,
-        StateName::Electing if mon.electing_me && detail == Detail::Tiny => return Line::default(),
-        StateName::Electing if mon.electing_me && is_full_detail && time_left.is_some() => Phrase::LabelVotes,
-        StateName::Electing if mon.electing_me => Phrase::LabelVotesAlone,
-        StateName::Electing if acked_name.is_some() => voter_phrase(detail, time_left.is_some()),
-        StateName::Electing if time_left.is_some() => Phrase::LabelWaits,
-        _ => return Line::default(),
-    };
-    phrase
-        .with("left", time_left.unwrap_or_default())
-        .with("votes", mon.acked_me.len() as u64)
-        .with("need", context.need() as u64)
-        .with("all", context.all() as u64)
-        .with("n", mon.quorum.len() as u64)
-        .with("quorum", &quorum_names)
-        .with("mon", acked_name.unwrap_or_default())
-        .toned_line(state_tone(mon), lang)
-}
-
-fn time_left(mon: &MonScene, context: Around<'_>) -> Option<String> {
-    Some(context.lang.span_left(mon.timer?.at?.since(context.scene.now)))
-}
-
-/// Chooses a voter's status line. If only one fits, the time left matters more than the vote, which an arrow shows.
-const fn voter_phrase(detail: Detail, has_timer: bool) -> Phrase {
-    match (detail, has_timer) {
-        (Detail::Full, true) => Phrase::LabelAcked,
-        (Detail::Short, true) => Phrase::ShortAcked,
-        (Detail::Full | Detail::Short, false) => Phrase::LabelAckedAlone,
-        (_, true) => Phrase::TinyTimeLeft,
-        (_, false) => Phrase::TinyAcked,
-    }
-}
-
-/// Says how many more monitors must answer a probe before this one can call an election.
-fn probing_line(mon: &MonScene, context: Around<'_>) -> Line {
-    match context.need().saturating_sub(mon.outside_quorum) {
-        0 => Line::default(),
-        1 => context.lang.plain(Phrase::LabelNeedsPeer),
-        count => Phrase::LabelNeedsPeers.with("count", count as u64).line(context.lang),
-    }
-}
-
-fn down_reason_line(mon: &MonScene, is_full_detail: bool, lang: Lang) -> Line {
-    let Some(down_info) = mon.down.filter(|_| is_full_detail) else {
-        return Line::default();
-    };
-    let phrase = match down_info {
-        down if down.killed => Phrase::LabelKilled,
-        down if down.since.0 == 0 => Phrase::LabelNotBooted,
-        _ => Phrase::LabelStopped,
-    };
-    phrase.with("at", thousandths(down_info.since.0)).line(lang)
-}
-
 fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
     let lang = context.lang;
-    let mut line = Phrase::Mon.with("mon", &mon.name).line(lang);
+    let mut line = name_line(mon, lang);
     let time_left = time_left(mon, context);
-    let phrase = match mon.state {
-        Some(StateName::Synchronizing) => Phrase::NameSync,
-        // Add no suffix, because the question mark in the monitor's circle already shows that its state is unknown.
-        None => return line,
-        Some(StateName::Down | StateName::Probing) => Phrase::NameState,
-        Some(StateName::Electing) if !mon.participating => Phrase::NameState,
-        Some(StateName::Electing) if mon.electing_me && mon.acked_me.len() > 1 => Phrase::NameVotes,
-        _ if mon.epoch.is_some_and(|epoch| epoch != context.usual_epoch) => Phrase::NameEpoch,
-        _ if is_voter(mon) && time_left.is_some() && context.all() <= 5 => Phrase::NameTimeLeft,
-        _ => return line,
-    };
+    let Some(phrase) = name_suffix_phrase(mon, time_left.is_some(), context) else { return line };
+
     let suffix = phrase
         .with("left", time_left.unwrap_or_default())
         .with("votes", mon.acked_me.len() as u64)
@@ -454,6 +421,23 @@ fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
         .text(lang);
     line.push(Role::Dim, &suffix);
     line
+}
+
+/// Chooses the one detail that follows the name in a one-line label.
+fn name_suffix_phrase(mon: &MonScene, has_timer: bool, context: Around<'_>) -> Option<Phrase> {
+    // An unknown state gets no suffix, because the question mark in the monitor's circle already shows it.
+    match mon.state? {
+        StateName::Synchronizing => return Some(Phrase::NameSync),
+        StateName::Down | StateName::Probing => return Some(Phrase::NameState),
+        StateName::Electing if !mon.participating => return Some(Phrase::NameState),
+        StateName::Electing if mon.electing_me && mon.acked_me.len() > 1 => return Some(Phrase::NameVotes),
+        StateName::Electing | StateName::Leader | StateName::Peon => {}
+    }
+
+    if mon.epoch.is_some_and(|epoch| epoch != context.usual_epoch) {
+        return Some(Phrase::NameEpoch);
+    }
+    (is_voter(mon) && has_timer && context.is_small_cluster()).then_some(Phrase::NameTimeLeft)
 }
 
 /// Returns the maximum width of a monitor's label, with its typical and maximum heights.
@@ -469,6 +453,7 @@ pub fn extent(id: MonId, detail: Detail, context: Around<'_>, text_scale: f32) -
             extent.usual = f32::from(label.height);
         }
     }
+
     findings::reserve_label_space(&mut extent, id, detail, context, text_scale);
     extent
 }
@@ -485,12 +470,7 @@ pub struct Extent {
 
 /// Returns a copy of a monitor in each state, with the values that make its label largest.
 fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateName)> {
-    let Some(mon) = context.scene.monitors.iter().find(|monitor| monitor.id == id) else {
-        return Vec::new();
-    };
-    let ranks: Vec<Rank> = context.scene.monitors.iter().filter_map(|monitor| monitor.rank).collect();
-    let longest_named_mon = context.scene.monitors.iter().max_by_key(|it| (it.rank.is_some(), it.name.len()));
-    let states = [
+    const STATES: [StateName; 6] = [
         StateName::Down,
         StateName::Probing,
         StateName::Synchronizing,
@@ -498,11 +478,18 @@ fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateNam
         StateName::Leader,
         StateName::Peon,
     ];
+    let scene = context.scene;
+    let Some(mon) = scene.mon(id) else {
+        return Vec::new();
+    };
+    let ranks: Vec<Rank> = scene.monitors.iter().filter_map(|monitor| monitor.rank).collect();
+    let longest_named_member = scene.monitors.iter().max_by_key(|monitor| (monitor.rank.is_some(), monitor.name.len()));
+
     let mut samples = Vec::new();
-    for state in states {
+    for state in STATES {
         let mut sample = mon.clone();
         sample.state = Some(state);
-        sample.epoch = Some(88);
+        sample.epoch = Some(SAMPLE_EPOCH);
         sample.overlay = mon.overlay.widest();
         sample.participating = true;
         sample.paused = false;
@@ -510,13 +497,14 @@ fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateNam
         sample.acked_me.clone_from(&ranks);
         sample.quorum = ranks.iter().copied().collect();
         sample.outside_quorum = 1;
-        sample.leader_acked = longest_named_mon.and_then(|monitor| monitor.rank);
-        sample.down = Some(super::scene::DownScene { since: context.scene.now + Span::from_secs(99), killed: true });
-        sample.timer = Some(super::scene::TimerScene {
-            timer: crate::mon::Timer::Election,
-            at: Some(context.scene.now + Span::from_ms(8_800)),
+        sample.leader_acked = longest_named_member.and_then(|monitor| monitor.rank);
+        sample.down = Some(DownScene { since: scene.now + Span::from_secs(99), killed: true });
+        sample.timer = Some(TimerScene {
+            timer: Timer::Election,
+            at: Some(scene.now + Span::from_ms(8_800)),
             length: Span::from_secs(9),
         });
+
         if state == StateName::Electing {
             let mut candidate = sample.clone();
             candidate.electing_me = true;

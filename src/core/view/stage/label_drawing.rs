@@ -4,7 +4,6 @@ use super::display::Disc;
 use super::label::{Ballot, Detail, EPOCH_BADGE_GAP, Label, LabelLine, badge_width};
 use super::layout::{Layout, Place};
 use super::scene::Scene;
-use crate::mon::Rank;
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type, unit_vector};
 use crate::view::wording::{Line, Role, Tone};
 
@@ -12,7 +11,9 @@ use crate::view::wording::{Line, Role, Tone};
 pub(super) fn label_shapes(label: &Label, position: Place, layout: &Layout, scene: &Scene) -> Vec<Shape> {
     // Round to whole pixels, to keep the text sharp and exported files small.
     let position = Place { x: position.x.round(), y: position.y.round(), ..position };
-    let (mut shapes, mut name_position) = (Vec::new(), position);
+    let mut shapes = Vec::new();
+
+    let mut name_position = position;
     if let (Some(badge), Some(name_line)) = (label.epoch_badge(), label.lines.first()) {
         let width = badge_width(&badge.line, layout.detail, layout.text_scale).round();
         let is_beside_name = badge.baseline == name_line.baseline;
@@ -22,14 +23,20 @@ pub(super) fn label_shapes(label: &Label, position: Place, layout: &Layout, scen
             0.0
         };
         let left = position.left_edge(badge_offset + width);
+        // Align the name with the badge, so that an error in its estimated width does not change the gap between them.
         if is_beside_name && position.side != Anchor::Start {
             name_position = Place { x: left + badge_offset - EPOCH_BADGE_GAP, side: Anchor::End, ..position };
         }
         shapes.extend(badge_shapes(badge, left + badge_offset, width, position.y, is_beside_name));
     }
-    let lines = label.text_lines();
-    shapes.extend(lines.map(|line| text_shape(line, if line.name { name_position } else { position }, layout.detail)));
-    shapes.extend(label.ballot.iter().flat_map(|ballot| vote_box_shapes(ballot, position, scene)));
+
+    for line in label.text_lines() {
+        let line_position = if line.name { name_position } else { position };
+        shapes.push(text_shape(line, line_position, layout.detail));
+    }
+    if let Some(ballot) = &label.ballot {
+        shapes.extend(vote_box_shapes(ballot, position, scene));
+    }
     shapes
 }
 
@@ -39,7 +46,8 @@ fn badge_shapes(badge: &LabelLine, left: f32, width: f32, top: f32, is_beside_na
         Some(Role::Tone(Tone::Leader)) => "leader",
         _ => "edge",
     };
-    let (baseline, height) = (top + f32::from(badge.baseline), if is_beside_name { 19.0 } else { 15.0 });
+    let baseline = top + f32::from(badge.baseline);
+    let height = if is_beside_name { 19.0 } else { 15.0 };
     let background_rect = [left, baseline - 4.0 - height / 2.0, width, height];
     [
         Shape::new(Form::Boxes(height / 2.0), Pen::fill(color).opacity(0.18), vec![background_rect]),
@@ -61,10 +69,12 @@ fn text_shape(line: &LabelLine, position: Place, detail: Detail) -> Shape {
     if position.turn == 0.0 {
         return Shape::text(line.line.clone(), (position.x, position.y + f32::from(line.baseline)), font);
     }
+
     // Shift the baseline by 4 px, so that the rotated text is centered on its anchor point.
     let (x, y) = unit_vector(position.turn / 360.0);
     let mut text = Shape::text(line.line.clone(), (position.x - 4.0 * x, position.y - 4.0 * y), font);
-    text.at[0][3] = position.turn;
+    let [.., rotation_degrees] = &mut text.at[0];
+    *rotation_degrees = position.turn;
     text
 }
 
@@ -82,30 +92,32 @@ fn ballot_bounds(ballot: &Ballot, position: Place) -> [f32; 4] {
 }
 
 pub(super) fn vote_box_shapes(ballot: &Ballot, position: Place, scene: &Scene) -> Vec<Shape> {
-    let (cell_width, [left, top, _, height]) = (f32::from(ballot.cell), ballot_bounds(ballot, position));
+    let [left, top, _, height] = ballot_bounds(ballot, position);
+    let cell_width = f32::from(ballot.cell);
     let cell_lefts = (0..u16::from(ballot.all)).map(|i| left + f32::from(ballot.left(i)));
-    let draw_boxes = |pen, left_edges: Vec<f32>| {
-        let corner_radius = if ballot.cell > 6 { 2.0 } else { 0.5 };
-        let instances = left_edges.into_iter().map(|x| [x, top, cell_width, height]).collect();
-        Shape::new(Form::Boxes(corner_radius), pen, instances)
-    };
+    let cells = cell_lefts.clone().map(|x| [x, top, cell_width, height]);
+
+    let corner_radius = if ballot.cell > 6 { 2.0 } else { 0.5 };
     let vote_count = ballot.votes.len();
-    let (empty_pen, filled_pen) = (Pen::line("electing", 1.0), Pen::fill("electing"));
+    let filled_pen = Pen::fill("electing").edged("electing", 1.0);
     let mut shapes = vec![
-        draw_boxes(filled_pen.edged("electing", 1.0), cell_lefts.clone().take(vote_count).collect()),
-        draw_boxes(empty_pen, cell_lefts.clone().skip(vote_count).collect()),
+        Shape::new(Form::Boxes(corner_radius), filled_pen, cells.clone().take(vote_count).collect()),
+        Shape::new(Form::Boxes(corner_radius), Pen::line("electing", 1.0), cells.skip(vote_count).collect()),
     ];
     shapes.retain(|shape| !shape.at.is_empty());
+
     if ballot.numbered() {
         let font = Type::new("panel", 11.0).weight(700).anchor(Anchor::Middle);
         let names_fit = scene.monitors.iter().all(|mon| mon.name.chars().count() == 1);
-        let voter_label = |(x, rank): (f32, &Rank)| {
-            let mon = scene.monitors.iter().find(|mon| names_fit && mon.rank == Some(*rank));
-            let text = mon.map_or_else(|| rank.0.to_string(), |mon| mon.name.clone());
-            Shape::text(Line::plain(text), (x + cell_width / 2.0, top + cell_width / 2.0 + 4.0), font)
-        };
-        shapes.extend(cell_lefts.zip(&ballot.votes).map(voter_label));
+        for (x, rank) in cell_lefts.zip(&ballot.votes) {
+            let text = match scene.mon_with_rank(*rank) {
+                Some(voter) if names_fit => voter.name.clone(),
+                _ => rank.0.to_string(),
+            };
+            shapes.push(Shape::text(Line::plain(text), (x + cell_width / 2.0, top + cell_width / 2.0 + 4.0), font));
+        }
     }
+
     let majority_x = left + f32::from(ballot.mark());
     shapes.push(Shape::line(Pen::line("ink", 1.5), (majority_x, top - 3.5), (majority_x, top + height + 3.5)));
     shapes

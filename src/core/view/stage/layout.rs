@@ -15,6 +15,8 @@ use crate::view::vector::vector_length;
 use crate::view::wording::Lang;
 
 const SMALLEST_NODE_RADIUS: f32 = 7.0;
+/// The distance between the ring and the nearest edge of the viewport, if no regular layout fits.
+const SMALLEST_RING_INSET: f32 = 18.0;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
@@ -47,6 +49,11 @@ impl Rect {
         }
     }
 
+    /// Whether any part of the rectangle is outside a viewport of this size.
+    pub(super) fn is_clipped_by(self, width: f32, height: f32) -> bool {
+        self.left < 0.0 || self.right > width || self.top < 0.0 || self.bottom > height
+    }
+
     /// Whether two rectangles overlap.
     pub fn meets(self, other: Self) -> bool {
         self.left < other.right && other.left < self.right && self.top < other.bottom && other.top < self.bottom
@@ -54,7 +61,9 @@ impl Rect {
 
     /// Whether the rectangle intersects a circle.
     pub fn meets_disc(self, (x, y): Point, radius: f32) -> bool {
-        let (dx, dy) = (x - x.min(self.right).max(self.left), y - y.min(self.bottom).max(self.top));
+        let nearest_x = x.min(self.right).max(self.left);
+        let nearest_y = y.min(self.bottom).max(self.top);
+        let (dx, dy) = (x - nearest_x, y - nearest_y);
         dx * dx + dy * dy < radius * radius
     }
 
@@ -62,10 +71,14 @@ impl Rect {
     pub fn meets_line(self, a: Point, b: Point) -> bool {
         // Liang-Barsky: clip the segment against each of the four edges.
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-        let (mut t_enter, mut t_exit) = (0.0_f32, 1.0_f32);
         let edges = [(-dx, a.0 - self.left), (dx, self.right - a.0), (-dy, a.1 - self.top), (dy, self.bottom - a.1)];
+
+        // The part of the segment that remains, as fractions of its length.
+        let mut t_enter = 0.0_f32;
+        let mut t_exit = 1.0_f32;
         for (outward_delta, distance) in edges {
             if outward_delta == 0.0 {
+                // The segment is parallel to this edge.
                 if distance < 0.0 {
                     return false;
                 }
@@ -88,6 +101,13 @@ pub struct Room {
     pub text: f32,
     /// Areas that other content occupies, and that the layout must avoid.
     pub clear: Vec<Rect>,
+}
+
+impl Room {
+    /// Whether other content occupies any part of `area`.
+    pub(super) fn is_obstructed(&self, area: Rect) -> bool {
+        self.clear.iter().any(|obstacle| obstacle.meets(area))
+    }
 }
 
 /// The position of a label.
@@ -153,6 +173,7 @@ pub struct Layout {
     pub detail: Detail,
     /// The monitors in rank order, followed by those outside the monmap.
     pub spots: Vec<Spot>,
+    /// The index in `spots` for each monitor ID, or `usize::MAX` if that monitor is not drawn.
     pub(super) spot_index_by_id: Vec<usize>,
     /// The sides of a partition, if each is drawn as its own ring. Otherwise empty.
     pub(super) partition_sides: Vec<PartitionSide>,
@@ -166,6 +187,7 @@ impl Layout {
         Self::with_aspect(viewport, scene, lang, 1.0)
     }
 
+    /// Like [`Self::new`], but makes a single ring `aspect_ratio` times as wide as it is high.
     pub(crate) fn with_aspect(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
         let footer_height = f32::from(scene.overlay.footer_rows()) * FOOTER_ROW_HEIGHT;
         let ring_viewport = Room { height: (viewport.height - footer_height).max(0.0), ..viewport.clone() };
@@ -177,6 +199,7 @@ impl Layout {
     /// Reorders the monitor positions to match `order`, and rebuilds the lookup table by monitor ID.
     pub(super) fn sort_spots(&mut self, order: &[MonId]) {
         self.spots = order.iter().filter_map(|id| self.spots.iter().find(|spot| spot.id == *id).copied()).collect();
+
         let ids = 0..=order.iter().map(|id| id.index()).max().unwrap_or_default();
         let spot_index_of = |id| self.spots.iter().position(|spot| spot.id.index() == id).unwrap_or(usize::MAX);
         self.spot_index_by_id = ids.map(spot_index_of).collect();
@@ -189,7 +212,8 @@ impl Layout {
 
     /// Returns the position of a label. A tiny label does not move for a site, or it would be too far from its monitor.
     pub(super) fn label_place(&self, spot: &Spot, scene: &Scene) -> Place {
-        let is_outlined = !scene.groups.is_empty() || self.detail != Detail::Tiny && scene.annotations.has_sites();
+        let moves_for_site = self.detail != Detail::Tiny && scene.annotations.has_sites();
+        let is_outlined = !scene.groups.is_empty() || moves_for_site;
         if is_outlined { spot.label_parted } else { spot.label }
     }
 
@@ -200,36 +224,47 @@ impl Layout {
     }
 
     fn best_fit(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
-        let centered_layout = Self::fit_centered(viewport, scene, lang, aspect_ratio);
-        if centered_layout.detail <= Detail::Tiny || viewport.clear.is_empty() || centered_layout.spots.len() > 9 {
-            return centered_layout;
+        let centered = Self::fit_centered(viewport, scene, lang, aspect_ratio);
+        if centered.detail <= Detail::Tiny || viewport.clear.is_empty() || centered.spots.len() > 9 {
+            return centered;
         }
+
         // Also try placing the ring between the text blocks in the corners, which may leave more space in a short
         // viewport.
+        let between = Self::fit_between_obstacles(viewport, scene, lang, aspect_ratio);
+        let has_more_detail = between.detail < centered.detail;
+        let is_under_obstacle =
+            |spot: &Spot| viewport.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centered.disc));
+        let is_large_enough = between.radius > 4.0 * between.disc;
+        let avoids_overlap = centered.spots.iter().any(is_under_obstacle) && is_large_enough;
+        if has_more_detail || avoids_overlap { between } else { centered }
+    }
+
+    /// Fits the ring into the free column between the obstacles on the left and those on the right.
+    fn fit_between_obstacles(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
         let (left_obstacles, right_obstacles): (Vec<Rect>, _) =
             viewport.clear.iter().partition(|rect| rect.left < viewport.width / 2.0);
         let left = left_obstacles.iter().map(|rect| rect.right).fold(0.0, f32::max);
         let right = right_obstacles.iter().map(|rect| rect.left).fold(viewport.width, f32::min);
-        let inner_viewport = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*viewport };
-        let mut inner_layout = Self::fit_centered(&inner_viewport, scene, lang, aspect_ratio);
-        let is_under_obstacle =
-            |spot: &Spot| viewport.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centered_layout.disc));
-        let avoids_overlap =
-            centered_layout.spots.iter().any(is_under_obstacle) && inner_layout.radius > 4.0 * inner_layout.disc;
-        if inner_layout.detail >= centered_layout.detail && !avoids_overlap {
-            return centered_layout;
+        let column = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*viewport };
+        let mut layout = Self::fit_centered(&column, scene, lang, aspect_ratio);
+
+        // Convert from the column's coordinates to the viewport's.
+        layout.width = viewport.width;
+        layout.middle.0 += left;
+        for spot in &mut layout.spots {
+            *spot = spot.translated(left, 0.0);
         }
-        (inner_layout.width, inner_layout.middle.0) = (viewport.width, inner_layout.middle.0 + left);
-        inner_layout.spots.iter_mut().for_each(|spot| *spot = spot.translated(left, 0.0));
-        inner_layout
+        layout
     }
 
     /// Returns the most detailed layout that fits, with the ring centered horizontally.
     fn fit_centered(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
         let order = rank_order(scene);
-        let context = Around { scene, usual_epoch: 88, lang };
-        let mut label_sizes: Vec<Extent> = Vec::new();
+        let context = Around::for_measuring(scene, lang);
         let has_outlines = !scene.groups.is_empty() || scene.annotations.has_sites();
+
+        let mut label_sizes: Vec<Extent> = Vec::new();
         let mut measured_detail = None;
         for (detail, monitor_radius) in layout_candidates(order.len()) {
             if measured_detail != Some(detail) {
@@ -254,7 +289,7 @@ impl Layout {
     /// Draws the smallest circles, however short their links are. A few monitors keep their names if those fit.
     fn fit_smallest(viewport: &Room, order: &[MonId], context: Around<'_>, aspect_ratio: f32) -> Self {
         let center = (viewport.width / 2.0, viewport.height / 2.0);
-        let radius = (center.0.min(center.1) - 18.0).max(0.0);
+        let radius = (center.0.min(center.1) - SMALLEST_RING_INSET).max(0.0);
         let name_sizes: Vec<Extent> =
             order.iter().map(|id| extent(*id, Detail::Name, context, viewport.text)).collect();
         let named_ring = Ring {
@@ -272,11 +307,8 @@ impl Layout {
         }
 
         let no_labels = vec![Extent::default(); order.len()];
-        Ring { detail: Detail::Bare, label_extents: &no_labels, ..named_ring }.layout_at(
-            radius,
-            SMALLEST_NODE_RADIUS,
-            center,
-        )
+        let bare_ring = Ring { detail: Detail::Bare, label_extents: &no_labels, ..named_ring };
+        bare_ring.layout_at(radius, SMALLEST_NODE_RADIUS, center)
     }
 
     pub fn spot(&self, id: MonId) -> Option<&Spot> {
@@ -296,11 +328,10 @@ impl Layout {
     /// Returns the sideways offset of messages from a link's center line, in pixels, which keeps the two directions
     /// apart.
     pub fn lane(&self) -> f32 {
-        match self.spots.len() {
-            16.. => 0.0,
-            _ if self.disc < 26.0 => 5.0,
-            _ => 7.0,
+        if self.spots.len() >= 16 {
+            return 0.0;
         }
+        if self.disc < 26.0 { 5.0 } else { 7.0 }
     }
 
     /// Returns the ends of the path between two monitors, `padding` pixels outside their circles and `side_offset`
@@ -312,13 +343,13 @@ impl Layout {
         if length < 1.0 {
             return None;
         }
+
         let (unit_x, unit_y) = (dx / length, dy / length);
         let end_inset = self.disc + padding;
-        let offset = (-unit_y * side_offset, unit_x * side_offset);
-        Some((
-            (a.x + unit_x * end_inset + offset.0, a.y + unit_y * end_inset + offset.1),
-            (b.x - unit_x * end_inset + offset.0, b.y - unit_y * end_inset + offset.1),
-        ))
+        let (offset_x, offset_y) = (-unit_y * side_offset, unit_x * side_offset);
+        let start = (a.x + unit_x * end_inset + offset_x, a.y + unit_y * end_inset + offset_y);
+        let end = (b.x - unit_x * end_inset + offset_x, b.y - unit_y * end_inset + offset_y);
+        Some((start, end))
     }
 }
 
@@ -326,6 +357,7 @@ impl Layout {
 pub(super) fn rank_order(scene: &Scene) -> Vec<MonId> {
     let sort_key = |mon: &MonScene| (mon.rank.map_or(u8::MAX, |rank| rank.0), mon.id);
     let mut order: Vec<_> = scene.monitors.iter().filter(|mon| mon.exists()).map(sort_key).collect();
-    order.sort_by_cached_key(|(rank, id)| u64::from(*rank) << 8 | u64::from(id.0));
+    // Pack the key into a `u64`, so that the wasm shares one copy of the sort.
+    order.sort_by_cached_key(|(rank, id)| (u64::from(*rank) << 8) | u64::from(id.0));
     order.into_iter().map(|(_, id)| id).collect()
 }

@@ -13,33 +13,36 @@ pub type Counts = [u32; ROWS.len()];
 /// Counts the messages in flight for each row of the legend.
 pub fn counts(scene: &Scene) -> Counts {
     let mut counts = Counts::default();
-    let mut add_count = |kind: Kind, count: u32| {
-        let row_index = match kind {
-            Kind::Propose => 0,
-            Kind::Ack => 1,
-            Kind::Victory => 2,
-            Kind::Nak => 3,
-            Kind::Probe | Kind::ProbeReply => 4,
-            Kind::Sync => 5,
-            Kind::Collect
-            | Kind::Last
-            | Kind::Begin
-            | Kind::Accept
-            | Kind::Commit
-            | Kind::Lease
-            | Kind::LeaseAck
-            | Kind::Join
-            | Kind::Forward
-            | Kind::Route
-            | Kind::Ping => 6,
-        };
-        counts[row_index] += count;
-    };
-    scene.flights.iter().for_each(|flight| add_count(flight.kind, 1));
+    for flight in &scene.flights {
+        counts[row_index(flight.kind)] += 1;
+    }
     for kind in Kind::ALL {
-        add_count(kind, scene.more[kind as usize]);
+        counts[row_index(kind)] += scene.more[kind as usize];
     }
     counts
+}
+
+/// Returns the index in [`ROWS`] of the row that counts a message kind.
+const fn row_index(kind: Kind) -> usize {
+    match kind {
+        Kind::Propose => 0,
+        Kind::Ack => 1,
+        Kind::Victory => 2,
+        Kind::Nak => 3,
+        Kind::Probe | Kind::ProbeReply => 4,
+        Kind::Sync => 5,
+        Kind::Collect
+        | Kind::Last
+        | Kind::Begin
+        | Kind::Accept
+        | Kind::Commit
+        | Kind::Lease
+        | Kind::LeaseAck
+        | Kind::Join
+        | Kind::Forward
+        | Kind::Route
+        | Kind::Ping => 6,
+    }
 }
 
 /// Returns the label of a legend row.

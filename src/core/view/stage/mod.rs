@@ -10,6 +10,7 @@ pub(crate) mod headline;
 pub mod in_motion;
 pub mod label;
 mod label_drawing;
+mod label_status;
 pub mod layout;
 pub(super) mod lease_pulse;
 pub mod legend;

@@ -74,7 +74,7 @@ impl MonitorOverlay {
         Self {
             paxos: overlays.contains(Overlay::Paxos).then(read_versions),
             lease: overlays.contains(Overlay::Leases).then(|| lease_status(player, monitor)),
-            score: overlays.contains(Overlay::Scores).then(|| total_score(monitor)).flatten(),
+            score: if overlays.contains(Overlay::Scores) { total_score(monitor) } else { None },
             clock: mons_with_clock_action(player).any(|mon| mon == monitor.id).then_some(monitor.clock),
         }
     }
@@ -104,17 +104,12 @@ impl MonitorOverlay {
 impl ClusterOverlay {
     pub(super) fn from_player(player: &Player) -> Self {
         let overlays = player.scenario().overlays;
-        let monmap = player.world().newest_map().filter(|_| overlays.contains(Overlay::Monmap));
+        let world = player.world();
+        let sets_a_clock = mons_with_clock_action(player).next().is_some();
         Self {
-            monmap: monmap.map(|monmap| MonmapSummary {
-                epoch: monmap.epoch,
-                size: monmap.len(),
-                majority: monmap.majority(),
-            }),
+            monmap: if overlays.contains(Overlay::Monmap) { monmap_summary(player) } else { None },
             link_scores: if overlays.contains(Overlay::Scores) { link_scores(player) } else { Vec::new() },
-            clock_warning: mons_with_clock_action(player)
-                .next()
-                .map(|_| player.world().clock_warning().iter().map(|skew| skew.mon).collect()),
+            clock_warning: sets_a_clock.then(|| world.clock_warning().iter().map(|skew| skew.mon).collect()),
         }
     }
 
@@ -127,7 +122,13 @@ impl ClusterOverlay {
 /// Returns a monitor's own view of its total connection score, in ten-thousandths. Returns `None` for Luminous, which
 /// has no scores.
 pub(in crate::view) fn total_score(monitor: &Monitor) -> Option<u32> {
-    Some(to_ten_thousandths(monitor.elector.modern()?.logic.peer_tracker.total(monitor.rank).0.billionths()))
+    let (score, _) = monitor.elector.modern()?.logic.peer_tracker.total(monitor.rank);
+    Some(to_ten_thousandths(score.billionths()))
+}
+
+fn monmap_summary(player: &Player) -> Option<MonmapSummary> {
+    let monmap = player.world().newest_map()?;
+    Some(MonmapSummary { epoch: monmap.epoch, size: monmap.len(), majority: monmap.majority() })
 }
 
 fn mons_with_clock_action(player: &Player) -> impl Iterator<Item = MonId> {
@@ -146,28 +147,45 @@ fn lease_status(player: &Player, monitor: &Monitor) -> LeaseStatus {
             Some(LeaseState::Valid) => LeaseStatus::Valid(world.lease_end(monitor.id)),
         };
     }
-    let process = world.process(monitor.id);
-    let timeout_event = process.gave_up_by.and_then(|id| player.event(id));
-    let timeout_event =
-        timeout_event.filter(|event| event.timer == Some(Timer::LeaseTimeout) && event.at >= process.since);
-    let is_still_timed_out = timeout_event.is_some_and(|timeout_event| {
-        let later_events = player.known_between(timeout_event.id.get(), world.last_event());
-        !later_events.iter().any(|event| event.mon == Some(monitor.id) && event.state.in_quorum())
-    });
-    if is_still_timed_out { LeaseStatus::TimedOut } else { LeaseStatus::None }
+    if is_out_after_lease_timeout(player, monitor.id) { LeaseStatus::TimedOut } else { LeaseStatus::None }
+}
+
+/// Whether the latest timeout that sent a monitor back to probing was a lease timeout, and it has neither restarted nor
+/// rejoined a quorum since.
+fn is_out_after_lease_timeout(player: &Player, mon: MonId) -> bool {
+    let world = player.world();
+    let process = world.process(mon);
+    let Some(timeout) = process.gave_up_by.and_then(|id| player.event(id)) else { return false };
+    if timeout.timer != Some(Timer::LeaseTimeout) || timeout.at < process.since {
+        return false;
+    }
+
+    let later_events = player.known_between(timeout.id.get(), world.last_event());
+    !later_events.iter().any(|event| event.mon == Some(mon) && event.state.in_quorum())
 }
 
 fn link_scores(player: &Player) -> Vec<(MonId, MonId, u32)> {
-    let world = player.world();
-    let reported_score = |from: &Monitor, to: &Monitor| {
-        let report = &from.elector.modern().filter(|_| world.process(from.id).up)?.logic.peer_tracker.my_report;
-        let peer: Rank = from.monmap.rank_of_addr(to.addr)?;
-        report.score(peer)?;
-        Some(report.share(peer).map_or(0, |score| to_ten_thousandths(score.billionths())))
-    };
-    let monitors = world.monitors();
-    let pairs = monitors.iter().enumerate().flat_map(|(index, a)| monitors[index + 1..].iter().map(move |b| (a, b)));
-    pairs
-        .filter_map(|(a, b)| Some((a.id, b.id, reported_score(a, b).into_iter().chain(reported_score(b, a)).min()?)))
-        .collect()
+    let monitors = player.world().monitors();
+    let mut scores = Vec::new();
+    for (index, a) in monitors.iter().enumerate() {
+        for b in &monitors[index + 1..] {
+            let reports = [reported_score(player, a, b), reported_score(player, b, a)];
+            if let Some(lower_score) = reports.into_iter().flatten().min() {
+                scores.push((a.id, b.id, lower_score));
+            }
+        }
+    }
+    scores
+}
+
+/// Returns the score that a running monitor gives its link to a peer, or 0 if it considers the link dead.
+fn reported_score(player: &Player, from: &Monitor, to: &Monitor) -> Option<u32> {
+    if !player.world().process(from.id).up {
+        return None;
+    }
+
+    let report = &from.elector.modern()?.logic.peer_tracker.my_report;
+    let peer: Rank = from.monmap.rank_of_addr(to.addr)?;
+    let has_score = report.score(peer).is_some();
+    has_score.then(|| report.share(peer).map_or(0, |score| to_ten_thousandths(score.billionths())))
 }

@@ -3,7 +3,7 @@
 use super::gauge::Gauge;
 use super::label::{Around, Detail, Label};
 use super::layout::{Layout, Place};
-use super::overlay::LeaseStatus;
+use super::overlay::{LeaseStatus, MonitorOverlay, PaxosVersions};
 use super::scene::{MonScene, Scene};
 use crate::mon::{ClockOffset, RankSet};
 use crate::scenario::StateName;
@@ -26,40 +26,31 @@ pub(super) fn has_room_for_overlays(context: Around<'_>) -> bool {
 
 /// Returns the lines that the monmap and overlays add to a monitor's label, each with the gauge below it, if any.
 pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
-    let (overlay, lang) = (mon.overlay, context.lang);
+    let Around { scene, lang, .. } = context;
+    let overlay = mon.overlay;
     let is_up = mon.state != Some(StateName::Down);
     let is_abbreviated = detail >= Detail::Tiny && !has_room_for_overlays(context);
-    // In a small label, draw a gauge only if at most one is enabled, because two do not fit.
-    let has_at_most_one_gauge = overlay.lease.is_none() || overlay.paxos.is_none();
-    let has_gauges = detail <= Detail::Short || detail <= Detail::Name && context.all() <= 5 && has_at_most_one_gauge;
     let choose_phrase = |full: Phrase, terse: Phrase| if is_abbreviated { terse } else { full };
+    let has_gauges = has_room_for_gauges(overlay, detail, context);
+
     let mut lines = Vec::new();
-    lines.extend(context.scene.annotations.role_line(mon.id, detail, lang).map(|line| (line, None)));
+    if let Some(role) = scene.annotations.role_line(mon.id, detail, lang) {
+        lines.push((role, None));
+    }
+
     if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
         let phrase = choose_phrase(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
         lines.push((phrase.with("offset", lang.signed_clock_offset(offset)).line(lang), None));
     }
-    if let Some(lease) = overlay.lease.filter(|_| is_up) {
-        let lease = lease.as_of(context.scene.now);
-        let text = match lease {
-            LeaseStatus::Valid(Some(expiry)) if detail == Detail::Full => {
-                Phrase::LeaseValidFor.with("left", lang.span_left(expiry.since(context.scene.now)))
-            }
-            LeaseStatus::Valid(_) => Phrase::LeaseValid.into(),
-            LeaseStatus::Expired => choose_phrase(Phrase::LeaseExpired, Phrase::LeaseExpiredTerse).into(),
-            LeaseStatus::TimedOut => choose_phrase(Phrase::LeaseTimedOut, Phrase::LeaseTimedOutTerse).into(),
-            LeaseStatus::None => Phrase::LeaseNone.into(),
-        };
-        lines.push((text.toned_line(Tone::Peon, lang), has_gauges.then_some(Gauge::Lease(lease))));
+
+    if is_up && let Some(lease) = overlay.lease {
+        let lease = lease.as_of(scene.now);
+        let line = lease_line(lease, detail, is_abbreviated, context);
+        lines.push((line, has_gauges.then_some(Gauge::Lease(lease))));
     }
+
     if let Some(paxos) = overlay.paxos {
-        let version_line =
-            |phrase: Phrase, version: u64| phrase.with("version", version).toned_line(Tone::Electing, lang);
-        let mut committed_line =
-            version_line(choose_phrase(Phrase::PaxosCommitted, Phrase::PaxosCommittedTerse), paxos.committed);
-        let accepted_line = paxos
-            .accepted
-            .map(|version| version_line(choose_phrase(Phrase::PaxosAccepted, Phrase::PaxosAcceptedTerse), version));
+        let (mut committed_line, accepted_line) = version_lines(paxos, is_abbreviated, lang);
         if is_abbreviated {
             committed_line.append(&accepted_line.unwrap_or_default());
             lines.push((committed_line, None));
@@ -68,11 +59,50 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>)
             lines.extend(accepted_line.map(|line| (line, None)));
         }
     }
-    if let Some(score) = overlay.score.filter(|_| is_up) {
-        let text = choose_phrase(Phrase::ScoreTotal, Phrase::ScoreTotalTerse).with("score", score_text(score));
-        lines.push((text.line(lang), None));
+
+    if is_up && let Some(score) = overlay.score {
+        let phrase = choose_phrase(Phrase::ScoreTotal, Phrase::ScoreTotalTerse);
+        lines.push((phrase.with("score", score_text(score)).line(lang), None));
     }
     lines
+}
+
+fn has_room_for_gauges(overlay: MonitorOverlay, detail: Detail, context: Around<'_>) -> bool {
+    // In a small label, draw a gauge only if at most one is enabled, because two do not fit.
+    let has_at_most_one_gauge = overlay.lease.is_none() || overlay.paxos.is_none();
+    match detail {
+        Detail::Full | Detail::Short => true,
+        Detail::Tiny | Detail::Name => context.is_small_cluster() && has_at_most_one_gauge,
+        Detail::Radial | Detail::Bare => false,
+    }
+}
+
+fn lease_line(lease: LeaseStatus, detail: Detail, is_abbreviated: bool, context: Around<'_>) -> Line {
+    let text = match lease {
+        LeaseStatus::Valid(Some(expiry)) if detail == Detail::Full => {
+            Phrase::LeaseValidFor.with("left", context.lang.span_left(expiry.since(context.scene.now)))
+        }
+        LeaseStatus::Valid(_) => Phrase::LeaseValid.into(),
+        LeaseStatus::Expired if is_abbreviated => Phrase::LeaseExpiredTerse.into(),
+        LeaseStatus::Expired => Phrase::LeaseExpired.into(),
+        LeaseStatus::TimedOut if is_abbreviated => Phrase::LeaseTimedOutTerse.into(),
+        LeaseStatus::TimedOut => Phrase::LeaseTimedOut.into(),
+        LeaseStatus::None => Phrase::LeaseNone.into(),
+    };
+    text.toned_line(Tone::Peon, context.lang)
+}
+
+/// Returns the lines for the committed Paxos version, and for the accepted one if there is one.
+fn version_lines(paxos: PaxosVersions, is_abbreviated: bool, lang: Lang) -> (Line, Option<Line>) {
+    let (committed_phrase, accepted_phrase) = if is_abbreviated {
+        (Phrase::PaxosCommittedTerse, Phrase::PaxosAcceptedTerse)
+    } else {
+        (Phrase::PaxosCommitted, Phrase::PaxosAccepted)
+    };
+    let version_line = |phrase: Phrase, version: u64| phrase.with("version", version).toned_line(Tone::Electing, lang);
+    let committed_line = version_line(committed_phrase, paxos.committed);
+    let accepted_line = paxos.accepted.map(|version| version_line(accepted_phrase, version));
+    (committed_line, accepted_line)
 }
 
 /// Draws a label's gauges. The last lines of `label` must be those returned by [`overlay_lines`].
@@ -119,20 +149,24 @@ fn footer_center(layout: &Layout, row: u8) -> Point {
 }
 
 fn clock_warning_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
-    let skewed_mons = scene.overlay.clock_warning.as_ref().filter(|skewed_mons| !skewed_mons.is_empty())?;
+    let skewed_mons = scene.overlay.clock_warning.as_ref()?;
     // Hide the warning while there is no leader, because Ceph reports health only when it has a quorum.
-    scene.leader?;
+    if skewed_mons.is_empty() || scene.leader.is_none() {
+        return None;
+    }
+
     let name_of = |id| Some(Phrase::Mon.with("mon", &scene.mon(id)?.name).text(lang));
     let names: Vec<String> = skewed_mons.iter().copied().filter_map(name_of).collect();
-    let full_line = Some(Phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang))
-        .filter(|line| fits_in_footer(line, layout));
-    let line = full_line.unwrap_or_else(|| Line::plain("MON_CLOCK_SKEW"));
+    let full_line = Phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang);
+    let line = if fits_in_footer(&full_line, layout) { full_line } else { Line::plain("MON_CLOCK_SKEW") };
+
     let center = footer_center(layout, scene.overlay.footer_rows());
     Some(boxed_text(line, center, Type::new("fault-ink", FONT_SIZE), FOOTER_PADDING))
 }
 
 fn fits_in_footer(line: &Line, layout: &Layout) -> bool {
-    line_width(line, FONT_SIZE) + 2.0 * FOOTER_PADDING.0 <= layout.width
+    let (side_padding, _) = FOOTER_PADDING;
+    line_width(line, FONT_SIZE) + 2.0 * side_padding <= layout.width
 }
 
 fn monmap_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
@@ -145,14 +179,10 @@ fn monmap_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> 
             .with("count", monmap.size as u64)
             .line(lang)
     };
-    let full_line = Some(format_line(Phrase::MonmapMembers)).filter(|line| fits_in_footer(line, layout));
-    let center = footer_center(layout, 1);
-    Some(boxed_text(
-        full_line.unwrap_or_else(|| format_line(Phrase::MonmapCount)),
-        center,
-        Type::new("ink", FONT_SIZE),
-        FOOTER_PADDING,
-    ))
+
+    let full_line = format_line(Phrase::MonmapMembers);
+    let line = if fits_in_footer(&full_line, layout) { full_line } else { format_line(Phrase::MonmapCount) };
+    Some(boxed_text(line, footer_center(layout, 1), Type::new("ink", FONT_SIZE), FOOTER_PADDING))
 }
 
 /// Returns an upper bound on the width of a line in common fonts.

@@ -12,6 +12,13 @@ use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
 
 const HATCH_SPACING: f32 = 10.0;
 
+/// Whether each side's caption shows its quorum status. It is hidden while a question is open.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum QuorumStatus {
+    Shown,
+    Hidden,
+}
+
 /// The positions of a partition's buttons: Heal, and one button per side.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PartitionControls {
@@ -35,24 +42,24 @@ pub struct SideControl {
 impl PartitionControls {
     /// Positions the controls. Returns `None` unless the layout draws the partition as separate rings.
     pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Self> {
-        let divider = walls(layout).next()?;
-        let build_control = |side: &PartitionSide| {
-            let member = *side.members.first()?;
-            let names: Vec<_> = side.members.iter().filter_map(|id| Some(scene.mon(*id)?.name.as_str())).collect();
-            let caption = caption_lines(side, scene, lang).map(|line| line.text()).concat();
-            let name = Phrase::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang);
-            Some(SideControl {
-                member,
-                name,
-                caption_bounds: side.caption_bounds,
-                is_followed: scene.focus.side.contains(&member),
-            })
-        };
+        let wall = walls(layout).next()?;
         Some(Self {
-            heal_position: (f32::midpoint(divider.left, divider.right), f32::midpoint(divider.top, divider.bottom)),
-            sides: layout.partition_sides.iter().filter_map(build_control).collect(),
+            heal_position: (f32::midpoint(wall.left, wall.right), f32::midpoint(wall.top, wall.bottom)),
+            sides: layout.partition_sides.iter().filter_map(|side| side_control(side, scene, lang)).collect(),
         })
     }
+}
+
+fn side_control(side: &PartitionSide, scene: &Scene, lang: Lang) -> Option<SideControl> {
+    let member = *side.members.first()?;
+    let names: Vec<_> = side.members.iter().filter_map(|id| Some(scene.mon(*id)?.name.as_str())).collect();
+    let caption = caption_lines(side, scene, lang).map(|line| line.text()).concat();
+    Some(SideControl {
+        member,
+        name: Phrase::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang),
+        caption_bounds: side.caption_bounds,
+        is_followed: scene.focus.side.contains(&member),
+    })
 }
 
 const fn font_size(stage_width: f32) -> f32 {
@@ -75,10 +82,13 @@ pub(super) fn max_caption_size(viewport: &Room, side_count: usize, monitor_count
     let statuses = [Phrase::SideQuorum, Phrase::SideNoQuorum, Phrase::SideNoMajority];
     let status_width = statuses.map(|status| width_of(lang.say(status))).into_iter().fold(0.0, f32::max);
     let count_width = width_of(&running_count_line(monitor_count, monitor_count, lang).text());
-    if (count_width + status_width) * side_count as f32 <= viewport.width * 0.75 {
-        (count_width + status_width, size + 4.0)
+
+    let line_height = size + 4.0;
+    let one_line_width = count_width + status_width;
+    if one_line_width * side_count as f32 <= viewport.width * 0.75 {
+        (one_line_width, line_height)
     } else {
-        (count_width.max(status_width), 2.0 * (size + 4.0))
+        (count_width.max(status_width), 2.0 * line_height)
     }
 }
 
@@ -88,31 +98,38 @@ fn caption_lines(side: &PartitionSide, scene: &Scene, lang: Lang) -> [Line; 2] {
     let running_count =
         members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down) && !mon.paused).count();
     let member_count = members().count();
-    let (status, tone): (Phrase, _) = match side.members.iter().any(|mon| scene.is_working_leader(*mon)) {
-        true => (Phrase::SideQuorum, Tone::Leader),
-        false if running_count >= scene.votes_needed() => (Phrase::SideNoQuorum, Tone::Electing),
-        false => (Phrase::SideNoMajority, Tone::Fault),
+
+    let (status, tone) = if side.members.iter().any(|mon| scene.is_working_leader(*mon)) {
+        (Phrase::SideQuorum, Tone::Leader)
+    } else if running_count >= scene.votes_needed() {
+        (Phrase::SideNoQuorum, Tone::Electing)
+    } else {
+        (Phrase::SideNoMajority, Tone::Fault)
     };
-    let mut line = Line::default();
-    line.push(Role::Tone(tone), lang.say(status));
-    [running_count_line(running_count, member_count, lang), line]
+    let mut status_line = Line::default();
+    status_line.push(Role::Tone(tone), lang.say(status));
+
+    [running_count_line(running_count, member_count, lang), status_line]
 }
 
-/// Draws the walls, captions and queue count. While a question is open, the captions hide each side's quorum status.
-pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question_open: bool, lang: Lang) -> Vec<Shape> {
+/// Draws the walls, captions and queue count.
+pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, quorum_status: QuorumStatus, lang: Lang) -> Vec<Shape> {
     let mut shapes: Vec<Shape> = walls(layout).flat_map(wall_shapes).collect();
     let size = font_size(layout.width);
     for (index, side) in layout.partition_sides.iter().enumerate() {
         let Rect { left, top, right, bottom } = side.caption_bounds;
+        // With two sides, align each caption toward the wall.
         let (x, anchor) = match (layout.partition_sides.len(), index) {
             (2, 0) => (right, Anchor::End),
             (2, _) => (left, Anchor::Start),
             _ => (f32::midpoint(left, right), Anchor::Middle),
         };
         let font = Type::new("ink", size).weight(600).anchor(anchor);
+
         let [mut count_text, status] = caption_lines(side, scene, lang);
-        let status = if is_question_open { Line::plain("?") } else { status };
-        if bottom - top > 2.0 * size {
+        let status = if quorum_status == QuorumStatus::Hidden { Line::plain("?") } else { status };
+        let has_two_lines = bottom - top > 2.0 * size;
+        if has_two_lines {
             shapes.push(Shape::text(status, (x, bottom - 4.0), font));
         } else {
             count_text.append(&status);
@@ -138,11 +155,23 @@ pub(super) fn wall_shapes(Rect { left, top, right, bottom }: Rect) -> [Shape; 2]
 /// Draws the number of messages that are held until the partition heals.
 pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Shape> {
     let wall = walls(layout).next()?;
-    let (mut queued_count, mut is_exact) = (0, true);
-    for queue in scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due)) {
-        if queue[0].due.is_none() && layout.are_separated(queue[0].from, queue[0].to) {
+    let line = queued_count_line(scene, layout, lang)?;
+
+    // Center the text below the wall, but keep it inside the view.
+    let half_width = text_width(&line.text(), 12.0, false, layout.text_scale) / 2.0 + 2.0;
+    let x = f32::midpoint(wall.left, wall.right).min(layout.width - half_width).max(half_width);
+    Some(Shape::text(line, (x, wall.bottom + 13.0), Type::new("ink-2", 12.0).anchor(Anchor::Middle)))
+}
+
+/// Says how many messages the partition is holding, or returns `None` if it holds none.
+fn queued_count_line(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Line> {
+    let mut queued_count = 0;
+    let mut is_exact = true;
+    let flights_by_link = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
+    for queue in flights_by_link.filter(|flights| flights[0].due.is_none()) {
+        if layout.are_separated(queue[0].from, queue[0].to) {
             queued_count += queue.len() as u64;
-        } else if queue[0].due.is_none() && queue.len() >= MAX_HELD_PER_LINK {
+        } else if queue.len() >= MAX_HELD_PER_LINK {
             // Report only a lower bound. This full queue is unrelated to the partition, and may account for some of the
             // omitted messages in `scene.more`.
             is_exact = false;
@@ -151,14 +180,12 @@ pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -
     if is_exact {
         queued_count += scene.more.iter().copied().map(u64::from).sum::<u64>();
     }
-    let phrase = match queued_count {
-        0 => return None,
-        _ if !is_exact => Phrase::QueuedAtLeast,
-        1 => Phrase::QueuedOne,
-        _ => Phrase::QueuedMany,
+
+    let phrase = match (queued_count, is_exact) {
+        (0, _) => return None,
+        (_, false) => Phrase::QueuedAtLeast,
+        (1, true) => Phrase::QueuedOne,
+        (_, true) => Phrase::QueuedMany,
     };
-    let line = phrase.with("count", queued_count).line(lang);
-    let half_width = text_width(&line.text(), 12.0, false, layout.text_scale) / 2.0 + 2.0;
-    let x = f32::midpoint(wall.left, wall.right).min(layout.width - half_width).max(half_width);
-    Some(Shape::text(line, (x, wall.bottom + 13.0), Type::new("ink-2", 12.0).anchor(Anchor::Middle)))
+    Some(phrase.with("count", queued_count).line(lang))
 }

@@ -26,8 +26,10 @@ pub(super) fn layout_candidates(monitor_count: usize) -> impl Iterator<Item = (D
         (Radial, &[1.17, 1.0, 0.87, 0.75, 0.6]),
         (Bare, &[0.87, 0.75, 0.67, 0.6, 0.5, 0.4]),
     ];
-    let is_allowed =
-        move |(detail, _): &(Detail, &[f32])| *detail >= max_detail && (*detail != Radial || monitor_count >= 10);
+
+    let is_allowed = move |(detail, _): &(Detail, &[f32])| {
+        *detail >= max_detail && (*detail != Radial || monitor_count >= CROWDED_RING_SIZE)
+    };
     let with_radii = move |(detail, factors): (Detail, &'static [f32])| {
         factors.iter().map(move |factor| (detail, (base_radius * factor).round()))
     };
@@ -46,16 +48,26 @@ const CROWN_HEIGHT: f32 = 27.0;
 const LABEL_GAP: f32 = 3.0;
 /// The maximum number of two-pixel steps by which a label is shifted to avoid an overlap.
 const MAX_LABEL_STEPS: i16 = 50;
+/// A monitor is directly above or below the ring's center if the x of its outward direction is within this of zero.
+const VERTICAL_TOLERANCE: f32 = 0.02;
+/// The difference between the ring radii that are tried, in pixels.
+const RADIUS_STEP: f32 = 2.0;
 /// The number of monitors from which neighbors near the top and bottom of a ring are almost level with each other.
 const CROWDED_RING_SIZE: usize = 10;
 /// The distance from the monitors to the outline of a site or partition.
 pub(in crate::view) const OUTLINE_PADDING: f32 = 11.5;
 
-/// Returns the (side, top) clearance that a monitor needs, in pixels from its center. The side clearance also applies
-/// below the monitor.
-pub(super) fn node_clearance(node_radius: f32) -> (f32, f32) {
+/// The space that a monitor needs, in pixels from its center.
+pub(super) struct Clearance {
+    /// The space to the left, to the right and below.
+    pub side: f32,
+    pub top: f32,
+}
+
+pub(super) fn node_clearance(node_radius: f32) -> Clearance {
     let halo_width = if node_radius < SMALL_NODE_RADIUS { 10.0 } else { HALO_WIDTH };
-    (node_radius + halo_width, node_radius + CROWN_HEIGHT * (node_radius / 34.0).clamp(0.6, 1.0))
+    let crown_scale = (node_radius / 34.0).clamp(0.6, 1.0);
+    Clearance { side: node_radius + halo_width, top: node_radius + CROWN_HEIGHT * crown_scale }
 }
 
 /// The inputs for laying out one ring of monitors.
@@ -76,7 +88,10 @@ impl Ring<'_> {
     /// Returns the smallest ring radius that leaves room for messages between the monitors.
     pub(super) fn min_radius(&self, node_radius: f32) -> f32 {
         let monitor_count = self.clockwise_mons.len();
-        let unit_chord_length = 2.0 * unit_vector(0.5 / monitor_count.max(2) as f32).0;
+        if monitor_count < 2 {
+            return 0.0;
+        }
+
         let gap = match monitor_count {
             ..=5 => f32::max(30.0, 1.6 * node_radius),
             6..=9 => 16.0,
@@ -84,31 +99,23 @@ impl Ring<'_> {
             _ => 2.0,
         };
         let arc_gap = if node_radius < SMALL_NODE_RADIUS { 4.0 } else { 7.0 };
-        if monitor_count < 2 { 0.0 } else { (2.0 * (node_radius + arc_gap) + gap) / unit_chord_length }
+        let neighbor_distance = 2.0 * (node_radius + arc_gap) + gap;
+
+        // On a ring of radius 1, neighbors are twice the sine of half their angle apart.
+        let (half_angle_sine, _) = unit_vector(0.5 / monitor_count as f32);
+        neighbor_distance / (2.0 * half_angle_sine)
     }
 
     /// Returns the largest ring that fits, or `None` if its links would be too short to show messages.
     pub(super) fn largest_layout(&self, node_radius: f32) -> Option<Layout> {
-        let (monitor_count, min_radius) = (self.clockwise_mons.len(), self.min_radius(node_radius));
+        let mut min_radius = self.min_radius(node_radius);
         // Require a much larger ring for monitors that are drawn larger than their normal size.
-        let is_enlarged = monitor_count <= 9 && node_radius > if monitor_count <= 5 { 37.0 } else { 27.0 };
-        let min_radius = if is_enlarged { f32::max(min_radius, 6.3 * node_radius) } else { min_radius };
-        let mut radius = if monitor_count < 2 { 0.0 } else { self.viewport.width.max(self.viewport.height) / 2.0 };
-        // Placing labels is expensive, so first skip the radii at which the circles alone do not fit.
-        let directions = || (0..monitor_count).map(|i| unit_vector(i as f32 / monitor_count as f32));
-        let axis_extent = |axis: fn(Point) -> f32| {
-            directions().map(axis).fold(0.0, f32::max) - directions().map(axis).fold(0.0, f32::min)
-        };
-        let (unit_width, unit_height) =
-            (axis_extent(|point| point.0) * self.aspect_ratio, axis_extent(|point| point.1));
-        let (side_clearance, top_clearance) = node_clearance(node_radius);
-        let (width, height) = (
-            self.viewport.width - 2.0 * (MARGIN + side_clearance),
-            self.viewport.height - 2.0 * MARGIN - side_clearance - top_clearance,
-        );
-        while radius >= min_radius && (radius * unit_width > width || radius * unit_height > height) {
-            radius -= 2.0;
+        if self.is_enlarged(node_radius) {
+            min_radius = min_radius.max(6.3 * node_radius);
         }
+
+        // Placing labels is expensive, so first skip the radii at which the circles alone do not fit.
+        let mut radius = self.largest_radius_without_labels(node_radius, min_radius);
         while radius >= min_radius {
             let layout = self.layout_at(radius, node_radius, (0.0, 0.0));
             if let Some(center) = self.find_center(&layout) {
@@ -116,9 +123,40 @@ impl Ring<'_> {
                 self.keep_labels_inside(&mut layout);
                 return Some(layout);
             }
-            radius -= 2.0;
+            radius -= RADIUS_STEP;
         }
         None
+    }
+
+    /// Whether a small cluster's monitors are larger than their base radius in [`layout_candidates`].
+    fn is_enlarged(&self, node_radius: f32) -> bool {
+        match self.clockwise_mons.len() {
+            ..=5 => node_radius > 37.0,
+            6..=9 => node_radius > 27.0,
+            _ => false,
+        }
+    }
+
+    /// Returns the largest ring radius at which the monitors fit, or a radius below `min_radius` if there is none.
+    fn largest_radius_without_labels(&self, node_radius: f32, min_radius: f32) -> f32 {
+        let monitor_count = self.clockwise_mons.len();
+        let directions = || (0..monitor_count).map(|i| unit_vector(i as f32 / monitor_count as f32));
+        let axis_extent = |axis: fn(Point) -> f32| {
+            directions().map(axis).fold(0.0, f32::max) - directions().map(axis).fold(0.0, f32::min)
+        };
+        // The area that the monitors' centers span on a ring of radius 1.
+        let unit_width = axis_extent(|(x, _)| x) * self.aspect_ratio;
+        let unit_height = axis_extent(|(_, y)| y);
+
+        let clearance = node_clearance(node_radius);
+        let max_width = self.viewport.width - 2.0 * (MARGIN + clearance.side);
+        let max_height = self.viewport.height - 2.0 * MARGIN - clearance.side - clearance.top;
+
+        let mut radius = if monitor_count < 2 { 0.0 } else { self.viewport.width.max(self.viewport.height) / 2.0 };
+        while radius >= min_radius && (radius * unit_width > max_width || radius * unit_height > max_height) {
+            radius -= RADIUS_STEP;
+        }
+        radius
     }
 
     /// Like [`Self::layout_at`], but returns `None` if a label would be clipped or covered.
@@ -126,7 +164,7 @@ impl Ring<'_> {
         let mut layout = self.layout_at(radius, node_radius, center);
         for (i, spot) in layout.spots.iter().enumerate() {
             let bounds = self.label_bounds(spot.label, i);
-            if self.is_clipped(bounds) || self.viewport.clear.iter().any(|obstacle| obstacle.meets(bounds)) {
+            if self.is_clipped(bounds) || self.viewport.is_obstructed(bounds) {
                 return None;
             }
         }
@@ -135,8 +173,7 @@ impl Ring<'_> {
     }
 
     fn is_clipped(&self, bounds: Rect) -> bool {
-        let Room { width, height, .. } = *self.viewport;
-        bounds.left < 0.0 || bounds.right > width || bounds.top < 0.0 || bounds.bottom > height
+        bounds.is_clipped_by(self.viewport.width, self.viewport.height)
     }
 
     /// Positions the monitors and their labels on a ring around `center`.
@@ -155,13 +192,15 @@ impl Ring<'_> {
             sites: SiteShapes::default(),
             text_scale: self.viewport.text,
         };
+
         for (i, id) in self.clockwise_mons.iter().enumerate() {
-            let angle_in_turns = i as f32 / monitor_count as f32;
-            let outward_direction = unit_vector(angle_in_turns);
             if layout.spot_index_by_id.len() <= id.index() {
                 layout.spot_index_by_id.resize(id.index() + 1, usize::MAX);
             }
             layout.spot_index_by_id[id.index()] = i;
+
+            let angle_in_turns = i as f32 / monitor_count as f32;
+            let outward_direction = unit_vector(angle_in_turns);
             layout.spots.push(Spot {
                 id: *id,
                 x: center.0 + radius * self.aspect_ratio * outward_direction.0,
@@ -172,24 +211,27 @@ impl Ring<'_> {
                 label_parted: Place::default(),
             });
         }
-        for is_partitioned in [false, true] {
-            self.place_labels(&mut layout, is_partitioned);
+
+        for is_outlined in [false, true] {
+            self.place_labels(&mut layout, is_outlined);
         }
         layout
     }
 
-    fn place_labels(&self, layout: &mut Layout, is_partitioned: bool) {
+    /// Sets one of each monitor's two label positions: the one used with outlines, or the one used without.
+    fn place_labels(&self, layout: &mut Layout, is_outlined: bool) {
         let mut placed_labels: Vec<Rect> = Vec::with_capacity(layout.spots.len());
         for i in 0..layout.spots.len() {
             let position = match self.detail {
                 Detail::Radial => place_radially(&layout.spots[i], layout.disc),
                 _ => self
-                    .place_outward(layout, i, is_partitioned, &placed_labels)
-                    .unwrap_or_else(|| self.place_beside(layout, i, is_partitioned, &placed_labels)),
+                    .place_outward(layout, i, is_outlined, &placed_labels)
+                    .unwrap_or_else(|| self.place_beside(layout, i, is_outlined, &placed_labels)),
             };
             placed_labels.push(self.label_bounds(position, i));
+
             let spot = &mut layout.spots[i];
-            if is_partitioned {
+            if is_outlined {
                 spot.label_parted = position;
             } else {
                 spot.label = position;
@@ -202,78 +244,98 @@ impl Ring<'_> {
     fn keep_labels_inside(&self, layout: &mut Layout) {
         let mut labels = layout.spots.iter().enumerate().map(|(i, spot)| self.label_bounds(spot.label_parted, i));
         if labels.any(|bounds| self.is_clipped(bounds)) {
-            layout.spots.iter_mut().for_each(|spot| spot.label_parted = spot.label);
+            for spot in &mut layout.spots {
+                spot.label_parted = spot.label;
+            }
         }
     }
 
     /// Places a label of a crowded ring in line with its monitor and the center, if there is room. Beside the monitor,
     /// it would be directly above or below the next one.
-    fn place_outward(&self, layout: &Layout, i: usize, is_partitioned: bool, placed_labels: &[Rect]) -> Option<Place> {
+    fn place_outward(&self, layout: &Layout, i: usize, is_outlined: bool, placed_labels: &[Rect]) -> Option<Place> {
         if self.detail != Detail::Name || layout.spots.len() < CROWDED_RING_SIZE {
             return None;
         }
-        let (spot, half_height) = (&layout.spots[i], self.label_extents[i].highest / 2.0);
-        let (side, step) = match spot.away.0 {
-            ..-0.02 => (Anchor::End, (-2.0, 0.0)),
-            0.02.. => (Anchor::Start, (2.0, 0.0)),
-            _ => (Anchor::Middle, (0.0, 2.0 * spot.away.1)),
+
+        let spot = &layout.spots[i];
+        let (away_x, away_y) = spot.away;
+        let half_height = self.label_extents[i].highest / 2.0;
+        // In the upper half of the ring, the label must leave room for a crown.
+        let distance = if away_y < 0.0 { node_clearance(layout.disc).top } else { layout.disc + 12.0 };
+        let x = spot.x + away_x * distance;
+        let y = spot.y + away_y * (distance + half_height) - half_height;
+
+        // Move the label away from the ring in small steps, until it is clear.
+        let (side, step_x, step_y) = if away_x < -VERTICAL_TOLERANCE {
+            (Anchor::End, -2.0, 0.0)
+        } else if away_x >= VERTICAL_TOLERANCE {
+            (Anchor::Start, 2.0, 0.0)
+        } else {
+            (Anchor::Middle, 0.0, 2.0 * away_y)
         };
-        let distance = if spot.away.1 < 0.0 { node_clearance(layout.disc).1 } else { layout.disc + 12.0 };
-        let (x, y) = (spot.x + spot.away.0 * distance, spot.y + spot.away.1 * (distance + half_height) - half_height);
         (0..12_u8)
             .map(f32::from)
-            .map(|steps| Place { x: x + step.0 * steps, y: y + step.1 * steps, side, turn: 0.0 })
-            .find(|place| self.is_area_free(layout, i, self.label_bounds(*place, i), is_partitioned, placed_labels))
+            .map(|steps| Place { x: x + step_x * steps, y: y + step_y * steps, side, turn: 0.0 })
+            .find(|place| self.is_area_free(layout, i, self.label_bounds(*place, i), is_outlined, placed_labels))
     }
 
     /// Places a label on the outer side of its monitor, and shifts it vertically until it is clear of monitors, links
     /// and other labels.
-    fn place_beside(&self, layout: &Layout, i: usize, is_partitioned: bool, placed_labels: &[Rect]) -> Place {
-        let (spot, extent) = (&layout.spots[i], self.label_extents[i]);
-        let anchor = if spot.away.0 > -0.02 { Anchor::Start } else { Anchor::End };
+    fn place_beside(&self, layout: &Layout, i: usize, is_outlined: bool, placed_labels: &[Rect]) -> Place {
+        let position = self.preferred_place_beside(layout, i);
+        let is_in_lower_half = layout.spots[i].away.1 > 0.01;
+        let outward_step = if is_in_lower_half { 2.0 } else { -2.0 };
+        let shifted = |steps: i16| Place { y: position.y + outward_step * f32::from(steps), ..position };
+        let bounds_at = |steps| self.label_bounds(shifted(steps), i);
+        let is_free = |steps: &i16| self.is_area_free(layout, i, bounds_at(*steps), is_outlined, placed_labels);
+        let outward_steps = (0..MAX_LABEL_STEPS).find(is_free).unwrap_or(MAX_LABEL_STEPS);
+
+        // A label that passes another one appears to belong to the wrong monitor, so try the opposite direction.
+        let (start, end) = (bounds_at(0), bounds_at(outward_steps));
+        if placed_labels.iter().any(|other| passes_label(start, end, *other))
+            && let Some(inward_steps) = (1..outward_steps).map(|steps| -steps).find(is_free)
+        {
+            return shifted(inward_steps);
+        }
+        shifted(outward_steps)
+    }
+
+    /// Returns the position of a label on the outer side of its monitor, regardless of overlaps.
+    fn preferred_place_beside(&self, layout: &Layout, i: usize) -> Place {
+        let spot = &layout.spots[i];
+        let (away_x, away_y) = spot.away;
         let gap = match self.detail {
             Detail::Full => 18.0,
             Detail::Tiny => 12.0,
             _ => 16.0,
         };
-        let label_distance = layout.disc + gap;
-        let vertical_bias = if spot.away.0.abs() < 0.3 { 0.375 } else { 0.175 };
-        let position = Place {
-            x: spot.x + if anchor == Anchor::Start { label_distance } else { -label_distance },
-            y: spot.y - extent.usual / 2.0 + extent.usual * vertical_bias * spot.away.1,
-            side: anchor,
-            turn: 0.0,
+        let distance = layout.disc + gap;
+        let (side, x) = if away_x > -VERTICAL_TOLERANCE {
+            (Anchor::Start, spot.x + distance)
+        } else {
+            (Anchor::End, spot.x - distance)
         };
-        let step_y = if spot.away.1 > 0.01 { 2.0 } else { -2.0 };
-        let shifted = |steps: i16| Place { y: position.y + step_y * f32::from(steps), ..position };
-        let bounds_at = |steps| self.label_bounds(shifted(steps), i);
-        let is_free = |steps| self.is_area_free(layout, i, bounds_at(steps), is_partitioned, placed_labels);
-        let outward_steps = (0..MAX_LABEL_STEPS).find(|steps| is_free(*steps)).unwrap_or(MAX_LABEL_STEPS);
-        // A label that passes another one appears to belong to the wrong monitor, so try the opposite direction.
-        let (start, end) = (bounds_at(0), bounds_at(outward_steps));
-        let is_passed = |other: &Rect| {
-            start.union(end).meets(other.expanded(LABEL_GAP)) && (start.top < other.top) != (end.top < other.top)
-        };
-        let inward_limit = if placed_labels.iter().any(is_passed) { outward_steps } else { 0 };
-        shifted((1..inward_limit).map(|steps| -steps).find(|steps| is_free(*steps)).unwrap_or(outward_steps))
+
+        // Center the label on the monitor, and then shift it outward by a fraction of its height.
+        let is_near_top_or_bottom = away_x.abs() < 0.3;
+        let outward_fraction = if is_near_top_or_bottom { 0.375 } else { 0.175 };
+        let height = self.label_extents[i].usual;
+        let y = spot.y - height / 2.0 + height * outward_fraction * away_y;
+        Place { x, y, side, turn: 0.0 }
     }
 
     /// Whether a label for monitor `i` at `bounds` avoids `placed_labels` and the nearby monitors and links.
-    fn is_area_free(
-        &self,
-        layout: &Layout,
-        i: usize,
-        bounds: Rect,
-        is_partitioned: bool,
-        placed_labels: &[Rect],
-    ) -> bool {
+    fn is_area_free(&self, layout: &Layout, i: usize, bounds: Rect, is_outlined: bool, placed_labels: &[Rect]) -> bool {
         let monitor_count = layout.spots.len();
         if placed_labels.iter().any(|other| bounds.meets(other.expanded(LABEL_GAP))) {
             return false;
         }
-        let own_spot = &layout.spots[i];
-        let (previous, next) = ((i + monitor_count - 1) % monitor_count, (i + 1) % monitor_count);
-        for neighbor in [i, previous, next, (i + 2) % monitor_count, (previous + monitor_count - 1) % monitor_count] {
+
+        let previous = (i + monitor_count - 1) % monitor_count;
+        let next = (i + 1) % monitor_count;
+        let second_previous = (previous + monitor_count - 1) % monitor_count;
+        let second_next = (i + 2) % monitor_count;
+        for neighbor in [i, previous, next, second_next, second_previous] {
             let spot = &layout.spots[neighbor];
             // A label may be close to its own monitor, but must leave room for other monitors' timer arcs.
             let halo_width = if neighbor == i { 9.0 } else { HALO_WIDTH - 2.0 };
@@ -281,7 +343,10 @@ impl Ring<'_> {
                 return false;
             }
         }
-        let clearance = if is_partitioned { layout.disc + OUTLINE_PADDING + 2.0 } else { 9.0 };
+
+        // Keep clear of the links to both neighbors, or of the outline that runs outside them.
+        let own_spot = &layout.spots[i];
+        let clearance = if is_outlined { layout.disc + OUTLINE_PADDING + 2.0 } else { 9.0 };
         [previous, next].into_iter().filter(|neighbor| *neighbor != i).all(|neighbor| {
             let other = &layout.spots[neighbor];
             let (a, b) = shift_outward((own_spot.x, own_spot.y), (other.x, other.y), own_spot.away, clearance);
@@ -296,25 +361,25 @@ impl Ring<'_> {
 
     /// Returns the bounding box of each monitor and each label.
     pub(super) fn bounding_boxes(&self, layout: &Layout) -> Vec<Rect> {
-        let (side_clearance, top_clearance) = node_clearance(layout.disc);
+        let clearance = node_clearance(layout.disc);
         let monitor_boxes = layout.spots.iter().map(|spot| Rect {
-            left: spot.x - side_clearance,
-            right: spot.x + side_clearance,
-            top: spot.y - top_clearance,
-            bottom: spot.y + side_clearance,
+            left: spot.x - clearance.side,
+            right: spot.x + clearance.side,
+            top: spot.y - clearance.top,
+            bottom: spot.y + clearance.side,
         });
         let mut boxes: Vec<Rect> = monitor_boxes.collect();
-        if self.detail != Detail::Bare {
-            // Outlines shift the labels, so small rings also reserve room for the shifted positions.
-            let include_shifted_labels = self.has_outlines
-                && layout.spots.len() <= 7
-                && self.detail <= Detail::Short
-                && self.aspect_ratio <= 1.0;
-            for (i, spot) in layout.spots.iter().enumerate() {
-                boxes.push(self.label_bounds(spot.label, i));
-                if include_shifted_labels {
-                    boxes.push(self.label_bounds(spot.label_parted, i));
-                }
+        if self.detail == Detail::Bare {
+            return boxes;
+        }
+
+        // Outlines shift the labels, so small rings also reserve room for the shifted positions.
+        let include_shifted_labels =
+            self.has_outlines && layout.spots.len() <= 7 && self.detail <= Detail::Short && self.aspect_ratio <= 1.0;
+        for (i, spot) in layout.spots.iter().enumerate() {
+            boxes.push(self.label_bounds(spot.label, i));
+            if include_shifted_labels {
+                boxes.push(self.label_bounds(spot.label_parted, i));
             }
         }
         boxes
@@ -324,49 +389,57 @@ impl Ring<'_> {
     fn find_center(&self, layout: &Layout) -> Option<Point> {
         let boxes = self.bounding_boxes(layout);
         let bounds = boxes.iter().copied().reduce(Rect::union)?;
-        let (min_x, max_x) = (MARGIN - bounds.left, self.viewport.width - MARGIN - bounds.right);
-        let (min_y, max_y) = (MARGIN - bounds.top, self.viewport.height - MARGIN - bounds.bottom);
+        let min_x = MARGIN - bounds.left;
+        let max_x = self.viewport.width - MARGIN - bounds.right;
+        let min_y = MARGIN - bounds.top;
+        let max_y = self.viewport.height - MARGIN - bounds.bottom;
         if min_x > max_x || min_y > max_y {
             return None;
         }
+
         // Try the center first, then move down to clear the obstacles. A crowded ring has labels in its upper corners,
         // so it may also move to the right of the headline.
-        let right_steps: u8 =
-            if layout.spots.len() >= CROWDED_RING_SIZE && self.detail == Detail::Name { 3 } else { 0 };
-        let xs =
-            (0..=right_steps).map(|step| (self.viewport.width / 2.0 + 40.0 * f32::from(step)).min(max_x).max(min_x));
-        let ys = (0..=8_u8).map(|step| (min_y + max_y) / 2.0 + (max_y - min_y) / 16.0 * f32::from(step));
-        xs.flat_map(|x| ys.clone().map(move |y| (x, y))).find(|(x, y)| {
-            let is_obstructed = |rect: &Rect| {
-                self.viewport.clear.iter().any(|obstacle| obstacle.meets(rect.translated(*x, *y).expanded(2.0)))
-            };
-            !boxes.iter().any(is_obstructed)
-        })
+        let is_crowded = layout.spots.len() >= CROWDED_RING_SIZE && self.detail == Detail::Name;
+        let right_steps: u8 = if is_crowded { 3 } else { 0 };
+        for right_step in 0..=right_steps {
+            let x = (self.viewport.width / 2.0 + 40.0 * f32::from(right_step)).min(max_x).max(min_x);
+            for down_step in 0..=8_u8 {
+                let y = (min_y + max_y) / 2.0 + (max_y - min_y) / 16.0 * f32::from(down_step);
+                if !boxes.iter().any(|rect| self.viewport.is_obstructed(rect.translated(x, y).expanded(2.0))) {
+                    return Some((x, y));
+                }
+            }
+        }
+        None
     }
+}
+
+/// Whether a label that moves vertically from `start` to `end` changes sides with the label at `other`.
+fn passes_label(start: Rect, end: Rect, other: Rect) -> bool {
+    let starts_above = start.top < other.top;
+    let ends_above = end.top < other.top;
+    start.union(end).meets(other.expanded(LABEL_GAP)) && starts_above != ends_above
 }
 
 /// Returns the largest bounds of a label, for a monitor at `turn` on its ring.
 pub(super) fn max_label_bounds(position: Place, extent: Extent, detail: Detail, turn: f32) -> Rect {
+    let Place { x, y, .. } = position;
     let Extent { width, highest: max_height, .. } = extent;
     if detail == Detail::Radial {
-        let outward = unit_vector(turn);
-        let (x, y) = (position.x + width * outward.0, position.y + width * outward.1);
-        return Rect {
-            left: position.x.min(x),
-            right: position.x.max(x),
-            top: position.y.min(y),
-            bottom: position.y.max(y),
-        }
-        .expanded(6.0);
+        let (outward_x, outward_y) = unit_vector(turn);
+        let (end_x, end_y) = (x + width * outward_x, y + width * outward_y);
+        let center_line = Rect { left: x.min(end_x), right: x.max(end_x), top: y.min(end_y), bottom: y.max(end_y) };
+        let half_font_size = 6.0;
+        return center_line.expanded(half_font_size);
     }
+
     let left = position.left_edge(width);
-    let right = left + width;
-    Rect { left, right, top: position.y, bottom: position.y + max_height }
+    Rect { left, right: left + width, top: y, bottom: y + max_height }
 }
 
 /// Places a label along the ring's radius, rotated so that it is never upside down.
 fn place_radially(spot: &Spot, node_radius: f32) -> Place {
-    let label_distance = node_radius + if node_radius < 18.0 { 10.0 } else { 14.0 };
+    let label_distance = node_radius + if node_radius < SMALL_NODE_RADIUS { 10.0 } else { 14.0 };
     let is_left = spot.away.0 < -0.001;
     let rotation_degrees = spot.turn * 360.0 - 90.0 + if is_left { 180.0 } else { 0.0 };
     Place {
@@ -381,9 +454,10 @@ fn place_radially(spot: &Spot, node_radius: f32) -> Place {
 fn shift_outward(a: Point, b: Point, outward: Point, distance: f32) -> (Point, Point) {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let length = vector_length(dx, dy).max(1.0);
-    let (mut normal_x, mut normal_y) = (-dy / length, dx / length);
-    if normal_x * outward.0 + normal_y * outward.1 < 0.0 {
-        (normal_x, normal_y) = (-normal_x, -normal_y);
-    }
-    ((a.0 + normal_x * distance, a.1 + normal_y * distance), (b.0 + normal_x * distance, b.1 + normal_y * distance))
+    let (normal_x, normal_y) = (-dy / length, dx / length);
+    let points_inward = normal_x * outward.0 + normal_y * outward.1 < 0.0;
+    let signed_distance = if points_inward { -distance } else { distance };
+
+    let shift = |(x, y): Point| (x + normal_x * signed_distance, y + normal_y * signed_distance);
+    (shift(a), shift(b))
 }

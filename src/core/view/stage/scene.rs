@@ -42,6 +42,10 @@ impl Scene {
         self.monitors.iter().find(|monitor| monitor.id == id)
     }
 
+    pub(super) fn mon_with_rank(&self, rank: Rank) -> Option<&MonScene> {
+        self.monitors.iter().find(|mon| mon.rank == Some(rank))
+    }
+
     /// Returns whether `mon` is a leader that can update maps.
     pub(in crate::view) fn is_working_leader(&self, mon: MonId) -> bool {
         self.leader == Some(mon) || self.annotations.working_leaders.contains(&mon)
@@ -49,14 +53,17 @@ impl Scene {
 
     /// Returns how many votes win an election at the timeout.
     pub(in crate::view) fn votes_needed(&self) -> usize {
-        self.annotations.rules_off.votes_needed(self.monitors.iter().filter(|mon| mon.rank.is_some()).count())
+        let member_count = self.monitors.iter().filter(|mon| mon.rank.is_some()).count();
+        self.annotations.rules_off.votes_needed(member_count)
+    }
+
+    pub(super) fn name_of_rank(&self, rank: Rank) -> &str {
+        self.mon_with_rank(rank).map_or("?", |mon| mon.name.as_str())
     }
 
     /// Returns the names of the monitors with these ranks, separated by spaces: `b c d e`.
     pub(in crate::view) fn names_of(&self, ranks: RankSet) -> String {
-        let name_of_rank =
-            |rank| self.monitors.iter().find(|mon| mon.rank == Some(rank)).map_or("?", |mon| mon.name.as_str());
-        ranks.iter().map(name_of_rank).collect::<Vec<_>>().join(" ")
+        ranks.iter().map(|rank| self.name_of_rank(rank)).collect::<Vec<_>>().join(" ")
     }
 }
 
@@ -108,7 +115,8 @@ pub struct MonScene {
 impl MonScene {
     /// Whether the monitor has been created: it is in the monmap or has run before.
     pub fn exists(&self) -> bool {
-        self.rank.is_some() || self.down != Some(DownScene { since: Time::ZERO, killed: false })
+        const NEVER_BOOTED: DownScene = DownScene { since: Time::ZERO, killed: false };
+        self.rank.is_some() || self.down != Some(NEVER_BOOTED)
     }
 }
 

@@ -24,6 +24,7 @@ pub fn gather(player: &Player) -> Scene {
         unwritable: outage_duration,
     };
     let (flights, omitted_counts) = messages_in_flight(world.wire(), world.monitors().len());
+
     Scene {
         now: player.now(),
         monitors: world.monitors().iter().map(|monitor| mon_scene(player, monitor)).collect(),
@@ -50,7 +51,10 @@ fn monitor_pairs(monitor_count: usize) -> impl Iterator<Item = (MonId, MonId)> {
 }
 
 fn link_filters(wire: &Wire, monitor_count: usize) -> Vec<(MonId, MonId, u32)> {
-    let filter_on_link = |(from, to)| Some((from, to, wire.link(from, to).filter?.0));
+    let filter_on_link = |(from, to)| {
+        let (kind_mask, _) = wire.link(from, to).filter?;
+        Some((from, to, kind_mask))
+    };
     monitor_pairs(monitor_count).filter_map(filter_on_link).collect()
 }
 
@@ -62,6 +66,7 @@ fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [
         let omitted_count = held_messages.len().saturating_sub(MAX_HELD_PER_LINK);
         flights.extend(held_messages.skip(omitted_count).flatten().map(flight_scene));
     }
+
     let mut omitted_counts = *wire.counts();
     for flight in &flights {
         omitted_counts[flight.kind as usize] -= 1;
@@ -75,6 +80,7 @@ pub(in crate::view) fn reported_netsplits(player: &Player) -> Vec<(MonId, MonId)
     let Some(leader) = world.serving().map(|leader| world.monitor(leader)) else {
         return Vec::new();
     };
+
     let mon_at_rank = |rank| world.owner(leader.monmap.addr(rank)?);
     let rank_pairs = leader.reported_splits(player.now());
     rank_pairs.filter_map(|(a, b)| Some((mon_at_rank(a)?, mon_at_rank(b)?))).collect()
@@ -97,6 +103,8 @@ pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene
     let process = player.world().process(monitor.id);
     let was_killed =
         process.ended_by.and_then(|id| player.event(id)).is_some_and(|event| event.kind == EventKind::User);
+    let is_in_quorum = monitor.state.in_quorum();
+
     MonScene {
         id: monitor.id,
         name: monitor_name(player, monitor.id),
@@ -107,8 +115,8 @@ pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene
         electing_me: monitor.elector.electing_me(),
         acked_me: monitor.elector.acked_me(),
         leader_acked: monitor.elector.leader_acked(),
-        leader: monitor.leader.filter(|_| monitor.state.in_quorum()),
-        quorum: if monitor.state.in_quorum() { monitor.quorum } else { RankSet::EMPTY },
+        leader: if is_in_quorum { monitor.leader } else { None },
+        quorum: if is_in_quorum { monitor.quorum } else { RankSet::EMPTY },
         participating: monitor.elector.participating(),
         paused: process.paused_by.is_some(),
         active: monitor.paxos.phase == Phase::Active,

@@ -74,8 +74,10 @@ fn monitor_symbols(lang: Lang) -> Vec<Symbol> {
     ];
     let draw = |(label, state, edit)| {
         let (mut picture, moving) = draw_sample([state; 2], edit, 0.0, lang);
-        ([moving, picture.discs.swap_remove(0).shapes].concat(), lang.owned(label))
+        let left_monitor = picture.discs.swap_remove(0);
+        ([moving, left_monitor.shapes].concat(), lang.owned(label))
     };
+
     let ballot = Ballot { top: 0, cell: 10, votes: vec![Rank(0), Rank(1)], all: 5, need: 3 };
     let votes =
         vote_box_shapes(&ballot, Place { y: -5.0, side: Anchor::Middle, ..Place::default() }, &Scene::default());
@@ -83,7 +85,8 @@ fn monitor_symbols(lang: Lang) -> Vec<Symbol> {
 }
 
 fn network_symbols(lang: Lang) -> Vec<Symbol> {
-    let (quorum, idle) = ([State::Peon, State::Leader], [State::Probing; 2]);
+    let quorum = [State::Peon, State::Leader];
+    let idle = [State::Probing; 2];
     let samples: [(Phrase, [State; 2], SceneEdit); 6] = [
         (Phrase::LegendFollows, quorum, |_| ()),
         (Phrase::LegendVoted, [State::Electing; 2], |_| ()),
@@ -98,13 +101,17 @@ fn network_symbols(lang: Lang) -> Vec<Symbol> {
         let (mut picture, moving) = draw_sample(states, edit, 48.0, lang);
         ([picture.links.swap_remove(0).shapes, picture.follows, moving].concat(), label)
     };
+
+    let wall = wall_shapes(Rect { left: -6.0, top: -18.0, right: 6.0, bottom: 18.0 });
+    let (quorum_picture, _) = draw_sample(quorum, |_| (), 10.0, lang);
     let site_name = name_shapes(Line::plain("dc1"), Rect { left: -17.0, top: -8.0, right: 17.0, bottom: 8.0 });
     let site = region_shape(&[LEFT, RIGHT], &sample_layout(10.0), 20.0).into_iter().chain(site_name);
     let regions = [
-        (wall_shapes(Rect { left: -6.0, top: -18.0, right: 6.0, bottom: 18.0 }).into(), Phrase::LegendPartition),
-        (draw_sample(quorum, |_| (), 10.0, lang).0.back, Phrase::SideQuorum),
+        (wall.into(), Phrase::LegendPartition),
+        (quorum_picture.back, Phrase::SideQuorum),
         (site.collect(), Phrase::LegendSite),
     ];
+
     samples.into_iter().map(draw).chain(regions).map(|(shapes, label)| (shapes, lang.owned(label))).collect()
 }
 
@@ -157,8 +164,11 @@ fn draw_sample(states: [State; 2], edit: SceneEdit, offset: f32, lang: Lang) -> 
     };
     let mut scene = Scene { monitors: vec![monitor(LEFT), monitor(RIGHT)], ..Scene::default() };
     edit(&mut scene);
-    let (layout, mut moving) = (sample_layout(offset), Moving::default());
-    moving.update(&scene, &layout, scene.now, true);
+
+    let layout = sample_layout(offset);
+    let reduced_motion = true;
+    let mut moving = Moving::default();
+    moving.update(&scene, &layout, scene.now, reduced_motion);
     (StagePicture::new(&scene, &layout, lang), moving.shapes())
 }
 
@@ -173,6 +183,7 @@ fn sample_layout(offset: f32) -> Layout {
         has_outlines: false,
     };
     let mut layout = ring.layout_at(0.0, 14.0, (0.0, 0.0));
-    (layout.spots[0].x, layout.spots[1].x) = (-offset, offset);
+    layout.spots[0].x = -offset;
+    layout.spots[1].x = offset;
     layout
 }
