@@ -1,6 +1,7 @@
 //! Encodes a display list as numbers and strings, which `www/workers/painter.js` paints on a canvas.
 
 use super::{Form, HUES, Shape, text_run_style};
+use crate::view::wording::Line;
 
 /// Drawing commands for a canvas. `numbers` starts with the width and height in CSS pixels, the device pixel ratio, and
 /// the horizontal range to repaint.
@@ -23,33 +24,40 @@ impl Commands {
     /// 3. The number of copies to draw, and the coordinates of each.
     /// 4. For text only, the number of styled segments, and the color and font weight of each.
     pub fn add(&mut self, shapes: &[Shape]) {
-        let color_index = |color: &str| HUES.iter().position(|name| *name == color);
-        let encode_color = |color: &str| color_index(color).map_or(-1.0, |index| index as f32);
-        for Shape { form, pen, at: instances } in shapes {
-            let header = match form {
-                Form::Lines => [0.0, 0.0],
-                Form::Boxes(corner_radius) => [1.0, *corner_radius],
-                Form::Circles => [2.0, 0.0],
-                Form::Path(path_data) => {
-                    self.push_string(path_data);
-                    [3.0, 0.0]
-                }
-                Form::Text(_, _, anchor) => [4.0, f32::from(*anchor as u8)],
-            };
-            self.numbers.extend(header);
-            self.numbers.extend([encode_color(pen.fill), encode_color(pen.stroke)]);
-            self.numbers.extend([pen.width, pen.dash.0, pen.dash.1]);
-            self.numbers.extend([f32::from(u8::from(pen.round)), pen.opacity]);
-            self.numbers.push(instances.len() as f32);
-            self.numbers.extend(instances.iter().flatten());
-            if let Form::Text(line, weight, _) = form {
-                self.numbers.push(line.0.len() as f32);
-                for segment in &line.0 {
+        for shape in shapes {
+            self.add_shape(shape);
+        }
+    }
+
+    fn add_shape(&mut self, Shape { form, pen, at: instances }: &Shape) {
+        let header = match form {
+            Form::Lines => [0.0, 0.0],
+            Form::Boxes(corner_radius) => [1.0, *corner_radius],
+            Form::Circles => [2.0, 0.0],
+            Form::Path(_) => [3.0, 0.0],
+            Form::Text(_, _, anchor) => [4.0, f32::from(*anchor as u8)],
+        };
+        self.numbers.extend(header);
+
+        let (dash, gap) = pen.dash;
+        self.numbers.extend([encode_color(pen.fill), encode_color(pen.stroke)]);
+        self.numbers.extend([pen.width, dash, gap]);
+        self.numbers.extend([f32::from(u8::from(pen.round)), pen.opacity]);
+
+        self.numbers.push(instances.len() as f32);
+        self.numbers.extend(instances.iter().flatten());
+
+        match form {
+            Form::Path(path_data) => self.push_string(path_data),
+            Form::Text(Line(segments), weight, _) => {
+                self.numbers.push(segments.len() as f32);
+                for segment in segments {
                     let (color, weight) = text_run_style(segment.role, pen.fill, *weight);
                     self.numbers.extend([encode_color(color), f32::from(weight)]);
                     self.push_string(&segment.text);
                 }
             }
+            Form::Lines | Form::Boxes(_) | Form::Circles => {}
         }
     }
 
@@ -57,4 +65,9 @@ impl Commands {
         self.words.extend(string.chars().map(|c| if c == '\n' { ' ' } else { c }));
         self.words.push('\n');
     }
+}
+
+/// Returns the index of a color in [`HUES`], or -1 for no color.
+fn encode_color(color_name: &str) -> f32 {
+    HUES.iter().position(|name| *name == color_name).map_or(-1.0, |index| index as f32)
 }

@@ -15,44 +15,88 @@ pub struct Track(pub Vec<(u32, [f32; 2])>);
 impl Track {
     /// Creates a track, dropping the keyframes that interpolation reproduces to within `tolerance`.
     pub fn new(mut keyframes: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
-        // Of several keyframes at the same time, keep only the first and the last, because the rest are never visible.
-        let mut index = 1;
-        while index + 1 < keyframes.len() {
-            if keyframes[index - 1].0 == keyframes[index + 1].0 {
-                keyframes.remove(index);
-            } else {
-                index += 1;
-            }
+        remove_hidden_keyframes(&mut keyframes);
+        Self(simplify(&keyframes, tolerance))
+    }
+}
+
+/// A time in milliseconds, and a value on each of two axes.
+type Keyframe = (u32, [f32; 2]);
+
+/// Of several keyframes at the same time, keeps only the first and the last, because the rest are never visible.
+fn remove_hidden_keyframes(keyframes: &mut Vec<Keyframe>) {
+    let mut index = 1;
+    while index + 1 < keyframes.len() {
+        let (previous_ms, _) = keyframes[index - 1];
+        let (next_ms, _) = keyframes[index + 1];
+        if previous_ms == next_ms {
+            keyframes.remove(index);
+        } else {
+            index += 1;
         }
-        // Skip keyframes while one straight line from the last kept keyframe stays within `tolerance` of all of them.
-        // `slope_bounds` holds the minimum and maximum slope of such a line, for each axis.
-        const UNBOUNDED_SLOPES: [(f32, f32); 2] = [(f32::MIN, f32::MAX); 2];
-        let mut slope_bounds = UNBOUNDED_SLOPES;
-        let mut kept_keyframes: Vec<(u32, [f32; 2])> = keyframes.first().copied().into_iter().collect();
-        for (previous, next) in keyframes.iter().zip(keyframes.iter().skip(1)) {
-            let slope_to_next = |from: (u32, [f32; 2]), axis: usize, offset: f32| {
-                (next.1[axis] + offset - from.1[axis]) / (next.0 - from.0) as f32
-            };
-            let mut last_kept = kept_keyframes[kept_keyframes.len() - 1];
-            let is_within_tolerance = |axis: usize| {
-                (slope_bounds[axis].0..=slope_bounds[axis].1).contains(&slope_to_next(last_kept, axis, 0.0))
-            };
-            if next.0 > last_kept.0 && !(is_within_tolerance(0) && is_within_tolerance(1)) {
-                kept_keyframes.push(*previous);
-                (last_kept, slope_bounds) = (*previous, UNBOUNDED_SLOPES);
-            }
-            if next.0 > last_kept.0 {
-                for (axis, (min, max)) in slope_bounds.iter_mut().enumerate() {
-                    *min = min.max(slope_to_next(last_kept, axis, -tolerance));
-                    *max = max.min(slope_to_next(last_kept, axis, tolerance));
-                }
-            } else if next.1 != last_kept.1 {
-                kept_keyframes.push(*next);
-                slope_bounds = UNBOUNDED_SLOPES;
-            }
+    }
+}
+
+/// Skips keyframes while one straight line from the last kept keyframe stays within `tolerance` of all of them.
+fn simplify(keyframes: &[Keyframe], tolerance: f32) -> Vec<Keyframe> {
+    let [first, .., last] = *keyframes else { return keyframes.to_vec() };
+    let mut kept = vec![first];
+    let mut corridor = Corridor::starting_at(first);
+
+    for (&previous, &next) in keyframes.iter().zip(&keyframes[1..]) {
+        let (next_ms, next_value) = next;
+        if next_ms > corridor.start_ms && !corridor.contains(next) {
+            kept.push(previous);
+            corridor = Corridor::starting_at(previous);
         }
-        kept_keyframes.extend(keyframes.last().filter(|last| kept_keyframes.last() != Some(*last)));
-        Self(kept_keyframes)
+
+        if next_ms > corridor.start_ms {
+            corridor.narrow_to(next, tolerance);
+        } else if next_value != corridor.start_value {
+            // A jump needs the keyframes on both sides.
+            kept.push(next);
+            corridor = Corridor::starting_at(next);
+        }
+    }
+
+    if kept.last() != Some(&last) {
+        kept.push(last);
+    }
+    kept
+}
+
+/// The straight lines from a kept keyframe that pass close enough to all keyframes skipped since.
+struct Corridor {
+    start_ms: u32,
+    start_value: [f32; 2],
+    /// The minimum and maximum slope of such a line, for each axis.
+    slope_bounds: [(f32, f32); 2],
+}
+
+impl Corridor {
+    const fn starting_at((start_ms, start_value): Keyframe) -> Self {
+        Self { start_ms, start_value, slope_bounds: [(f32::MIN, f32::MAX); 2] }
+    }
+
+    /// Returns the slope of the line to a later keyframe, whose value is shifted by `offset`.
+    fn slope_to(&self, (at_ms, value): Keyframe, axis: usize, offset: f32) -> f32 {
+        (value[axis] + offset - self.start_value[axis]) / (at_ms - self.start_ms) as f32
+    }
+
+    fn contains(&self, keyframe: Keyframe) -> bool {
+        (0..2).all(|axis| {
+            let (min, max) = self.slope_bounds[axis];
+            (min..=max).contains(&self.slope_to(keyframe, axis, 0.0))
+        })
+    }
+
+    fn narrow_to(&mut self, keyframe: Keyframe, tolerance: f32) {
+        for axis in 0..2 {
+            let (min, max) = self.slope_bounds[axis];
+            let min = min.max(self.slope_to(keyframe, axis, -tolerance));
+            let max = max.min(self.slope_to(keyframe, axis, tolerance));
+            self.slope_bounds[axis] = (min, max);
+        }
     }
 }
 
@@ -110,95 +154,111 @@ pub fn svg(animation: &Film, colors: Colours<'_>) -> String {
     };
     let mut svg =
         SvgWriter { out: String::from("<svg xmlns=\"http://www.w3.org/2000/svg\""), resolve_color: &resolve_color };
-    let (width, height) = animation.size;
     let groups: Vec<&[Act]> = animation.acts.chunk_by(Act::shares_visibility).collect();
-    let fallback_image = fallback_items(&animation.still, &groups);
-    let mut style_offset = 0;
-    let embedded_palettes = match colors {
-        Colours::Own(palette, dark_palette) => Some((palette, dark_palette)),
-        Colours::OfPage => None,
-    };
-    if embedded_palettes.is_some() {
-        svg.write_number_attrs(&[("width", width), ("height", height)]);
-    }
-    svg.write_attr("viewBox", &["0 0", &tenths(width), &tenths(height)].join(" "));
-    if let Some((palette, _)) = embedded_palettes {
-        svg.write_attr("font-family", &palette.font);
-        svg.out.push_str("><title>");
-        svg.write_escaped(&animation.title);
-        svg.out.push_str("</title><style>");
-        style_offset = svg.out.len();
-        svg.out.push_str("@media(prefers-reduced-motion:reduce){.m{display:none}.s{display:inline}}</style><defs>");
-        svg.out.push_str("<g id=\"still\">");
-        for (index, item) in fallback_image.iter().enumerate() {
-            match item {
-                FallbackItem::Shape(shape) => svg.write_shape(shape),
-                FallbackItem::Group(_) => write_use_element(&mut svg, GROUP_ID_PREFIX, index),
+
+    match colors {
+        Colours::Own(palette, dark_palette) => {
+            let fallback_image = fallback_items(&animation.still, &groups);
+            let style_offset = write_file_header(&mut svg, animation, palette, &fallback_image);
+            let mut out =
+                AnimationWriter::new(svg, animation.length, LOOP_START).finish(animation, &groups, &fallback_image);
+            if let Some(dark_palette) = dark_palette {
+                let rules = dark_mode_css(palette, dark_palette, &out);
+                out.insert_str(style_offset, &rules);
             }
+            out
         }
-        svg.out.push_str("</g></defs>");
-        svg.write_shape(&Shape::filled_box("bg", [0.0, 0.0, width, height]));
-        svg.out.push_str("<use class=\"s\" display=\"none\" href=\"#still\"/><g class=\"m\">");
-        // The fallback for viewers that support SVG but not animation.
-        svg.out.push_str("<use href=\"#still\"><set attributeName=\"display\" to=\"none\"/></use>");
-        svg.out.push_str("<g display=\"none\"><set attributeName=\"display\" to=\"inline\"/>");
-    } else {
-        let clock_entries = animation.clock.0.iter().map(|(screen_ms, [simulated_ms, _])| {
+        Colours::OfPage => {
+            write_page_header(&mut svg, animation);
+            AnimationWriter::new(svg, animation.length, PLAY_ONCE).finish(animation, &groups, &[])
+        }
+    }
+}
+
+/// Writes the start of a standalone file, and opens the two groups that contain the animation. Returns the offset in
+/// the output at which the style sheet starts.
+fn write_file_header(
+    svg: &mut SvgWriter<'_>,
+    animation: &Film,
+    palette: &Palette,
+    fallback_image: &[FallbackItem<'_>],
+) -> usize {
+    let (width, height) = animation.size;
+    svg.write_number_attrs(&[("width", width), ("height", height)]);
+    write_view_box(svg, animation.size);
+    svg.write_attr("font-family", &palette.font);
+    svg.out.push_str("><title>");
+    svg.write_escaped(&animation.title);
+    svg.out.push_str("</title><style>");
+
+    // Class `m` is the animation, and class `s` is the static image.
+    let style_offset = svg.out.len();
+    svg.out.push_str("@media(prefers-reduced-motion:reduce){.m{display:none}.s{display:inline}}</style><defs>");
+
+    svg.out.push_str("<g id=\"still\">");
+    for (index, item) in fallback_image.iter().enumerate() {
+        match item {
+            FallbackItem::Shape(shape) => svg.write_shape(shape),
+            FallbackItem::Group(_) => write_use_element(svg, GROUP_ID_PREFIX, index),
+        }
+    }
+    svg.out.push_str("</g></defs>");
+
+    svg.write_shape(&Shape::filled_box("bg", [0.0, 0.0, width, height]));
+    svg.out.push_str("<use class=\"s\" display=\"none\" href=\"#still\"/><g class=\"m\">");
+    // The fallback for viewers that support SVG but not animation.
+    svg.out.push_str("<use href=\"#still\"><set attributeName=\"display\" to=\"none\"/></use>");
+    svg.out.push_str("<g display=\"none\"><set attributeName=\"display\" to=\"inline\"/>");
+    style_offset
+}
+
+/// Writes the start of an element for a page, with the data that the page reads, and opens two groups as a file does.
+fn write_page_header(svg: &mut SvgWriter<'_>, animation: &Film) {
+    write_view_box(svg, animation.size);
+    let clock_entries =
+        animation.clock.0.iter().map(|(screen_ms, [simulated_ms, _])| {
             [&screen_ms.to_string(), " ", &format_integer(*simulated_ms)].concat()
         });
-        svg.write_attr("data-clock", &clock_entries.collect::<Vec<_>>().join(","));
-        svg.out.push_str("><title>");
-        svg.write_escaped(&animation.title);
-        svg.out.push_str("</title>");
-        for (simulated_ms, note) in &animation.notes {
-            svg.out.push_str("<desc");
-            svg.write_attr("data-at", &simulated_ms.to_string());
-            svg.out.push('>');
-            svg.write_escaped(note);
-            svg.out.push_str("</desc>");
-        }
-        // Invisible markers that let the page locate the monitors.
-        for (x, y) in &animation.discs {
-            svg.out.push_str("<circle data-disc=\"\" fill=\"none\" r=\"1\"");
-            svg.write_number_attrs(&[("cx", *x), ("cy", *y)]);
-            svg.out.push_str("/>");
-        }
-        svg.out.push_str("<g><g>");
+    svg.write_attr("data-clock", &clock_entries.collect::<Vec<_>>().join(","));
+    svg.out.push_str("><title>");
+    svg.write_escaped(&animation.title);
+    svg.out.push_str("</title>");
+
+    for (simulated_ms, note) in &animation.notes {
+        svg.out.push_str("<desc");
+        svg.write_attr("data-at", &simulated_ms.to_string());
+        svg.out.push('>');
+        svg.write_escaped(note);
+        svg.out.push_str("</desc>");
     }
-    let begin_prefix = if embedded_palettes.is_some() { "f.begin+" } else { "" };
-    let mut writer = AnimationWriter {
-        svg,
-        duration_ms: animation.length,
-        begin_prefix,
-        sprites: Vec::new(),
-        written_motions: BTreeSet::new(),
-    };
-    writer.write_defs(&animation.acts);
-    if writer.is_looping() {
-        // All other animations start relative to this one, so that they loop together.
-        writer.svg.out.push_str("<animate id=\"f\" attributeName=\"visibility\" begin=\"0s;f.end\"");
-        writer.svg.write_attr("dur", &[&animation.length.to_string(), "ms"].concat());
-        writer.svg.out.push_str("/>");
+
+    // Invisible markers that let the page locate the monitors.
+    for (x, y) in &animation.discs {
+        svg.out.push_str("<circle data-disc=\"\" fill=\"none\" r=\"1\"");
+        svg.write_number_attrs(&[("cx", *x), ("cy", *y)]);
+        svg.out.push_str("/>");
     }
-    for (index, elements) in groups.into_iter().enumerate() {
-        let fallback_index = fallback_image
-            .iter()
-            .position(|item| matches!(item, FallbackItem::Group(group_index) if *group_index == index));
-        writer.write_elements(elements, fallback_index.filter(|_| embedded_palettes.is_some()));
-    }
-    let mut out = writer.svg.out;
-    out.push_str("</g></g></svg>");
-    if let Some((palette, Some(dark_palette))) = embedded_palettes {
-        let rules = dark_mode_css(palette, dark_palette, &out);
-        out.insert_str(style_offset, &rules);
-    }
-    out
+    svg.out.push_str("<g><g>");
 }
+
+fn write_view_box(svg: &mut SvgWriter<'_>, (width, height): Point) {
+    svg.write_attr("viewBox", &["0 0", &tenths(width), &tenths(height)].join(" "));
+}
+
+/// The prefix that makes a `begin` time relative to the start of the loop, which is the animation with the id `f`.
+const LOOP_START: &str = "f.begin+";
+/// The prefix for an animation that does not loop, whose `begin` times are absolute.
+const PLAY_ONCE: &str = "";
 
 /// The id prefix for groups of stationary shapes.
 const GROUP_ID_PREFIX: &str = "p";
 /// The id prefix for moving sprites.
 const SPRITE_ID_PREFIX: &str = "m";
+
+/// The resolution of the key times of a moving sprite.
+const MOTION_PRECISION_MS: u32 = 20;
+/// The resolution of the key times of a countdown arc.
+const COUNTDOWN_PRECISION_MS: u32 = 120;
 
 fn write_use_element(svg: &mut SvgWriter<'_>, prefix: &str, index: usize) {
     svg.out.push_str("<use");
@@ -213,18 +273,24 @@ enum FallbackItem<'a> {
     Shape(&'a Shape),
 }
 
+/// Returns the items that draw `shapes`. A sequence of shapes that equals one of the animation's groups refers to it.
 fn fallback_items<'a>(mut shapes: &'a [Shape], groups: &[&[Act]]) -> Vec<FallbackItem<'a>> {
     let mut items = Vec::new();
     while let [first, rest @ ..] = shapes {
-        let matches_next_shapes = |group: &&[Act]| {
-            let is_same = |(element, shape): (&Act, &Shape)| matches!(element, Act::Rests(other, _) if other == shape);
-            group.len() <= shapes.len() && group.iter().zip(shapes).all(is_same)
-        };
-        let group_index = groups.iter().position(matches_next_shapes);
-        items.push(group_index.map_or(FallbackItem::Shape(first), FallbackItem::Group));
-        shapes = group_index.map_or(rest, |group_index| &shapes[groups[group_index].len()..]);
+        if let Some(group_index) = groups.iter().position(|group| starts_with_group(shapes, group)) {
+            items.push(FallbackItem::Group(group_index));
+            shapes = &shapes[groups[group_index].len()..];
+        } else {
+            items.push(FallbackItem::Shape(first));
+            shapes = rest;
+        }
     }
     items
+}
+
+fn starts_with_group(shapes: &[Shape], group: &[Act]) -> bool {
+    let is_same = |(element, shape): (&Act, &Shape)| matches!(element, Act::Rests(other, _) if other == shape);
+    group.len() <= shapes.len() && group.iter().zip(shapes).all(is_same)
 }
 
 /// Returns the CSS value of a named color, in uppercase if an earlier color has the same value.
@@ -240,18 +306,17 @@ fn color_value(palette: &Palette, color_name: &str) -> String {
 
 /// Returns the CSS rules that replace the colors used in `markup` in dark mode.
 fn dark_mode_css(palette: &Palette, dark_palette: &Palette, markup: &str) -> String {
-    let rules_for_color = |(color_name, dark_color): (&&str, &String)| {
+    let mut rules = Vec::new();
+    for (color_name, dark_color) in HUES.iter().zip(&dark_palette.colours) {
         let light_color = color_value(palette, color_name);
-        ["fill", "stroke"].map(|name| {
-            let attribute = [name, "=\"", &light_color, "\""].concat();
+        for property in ["fill", "stroke"] {
+            let attribute = [property, "=\"", &light_color, "\""].concat();
             if markup.contains(&attribute) {
-                ["[", &attribute, "]{", name, ":", dark_color, "}"].concat()
-            } else {
-                String::new()
+                rules.push(["[", &attribute, "]{", property, ":", dark_color, "}"].concat());
             }
-        })
-    };
-    let mut rules: Vec<String> = HUES.iter().zip(&dark_palette.colours).flat_map(rules_for_color).collect();
+        }
+    }
+
     rules.sort_unstable();
     rules.dedup();
     ["@media(prefers-color-scheme:dark){", &rules.concat(), "}"].concat()
@@ -260,7 +325,7 @@ fn dark_mode_css(palette: &Palette, dark_palette: &Palette, markup: &str) -> Str
 struct AnimationWriter<'a> {
     svg: SvgWriter<'a>,
     duration_ms: u32,
-    /// The prefix that makes each `begin` time relative to the start of the loop. Empty if the animation plays once.
+    /// The prefix of each `begin` time: [`LOOP_START`] or [`PLAY_ONCE`].
     begin_prefix: &'static str,
     /// The distinct moving shapes, each defined once in `<defs>`.
     sprites: Vec<&'a [Shape]>,
@@ -268,6 +333,29 @@ struct AnimationWriter<'a> {
 }
 
 impl<'a> AnimationWriter<'a> {
+    const fn new(svg: SvgWriter<'a>, duration_ms: u32, begin_prefix: &'static str) -> Self {
+        Self { svg, duration_ms, begin_prefix, sprites: Vec::new(), written_motions: BTreeSet::new() }
+    }
+
+    /// Writes everything that follows the header, and returns the complete SVG.
+    fn finish(mut self, animation: &'a Film, groups: &[&[Act]], fallback_image: &[FallbackItem<'_>]) -> String {
+        self.write_defs(&animation.acts);
+        if self.is_looping() {
+            // All other animations start relative to this one, so that they loop together.
+            self.svg.out.push_str("<animate id=\"f\" attributeName=\"visibility\" begin=\"0s;f.end\"");
+            self.svg.write_attr("dur", &[&self.duration_ms.to_string(), "ms"].concat());
+            self.svg.out.push_str("/>");
+        }
+
+        for (index, elements) in groups.iter().enumerate() {
+            let refers_to_group =
+                |item: &FallbackItem<'_>| matches!(item, FallbackItem::Group(group) if *group == index);
+            self.write_elements(elements, fallback_image.iter().position(refers_to_group));
+        }
+        self.svg.out.push_str("</g></g></svg>");
+        self.svg.out
+    }
+
     /// Writes the `<defs>` element, with one definition for each distinct sprite.
     fn write_defs(&mut self, elements: &'a [Act]) {
         self.svg.out.push_str("<defs>");
@@ -278,7 +366,7 @@ impl<'a> AnimationWriter<'a> {
                 self.svg.out.push_str("<g");
                 self.svg.write_attr("id", &[SPRITE_ID_PREFIX, &self.sprites.len().to_string()].concat());
                 self.svg.out.push('>');
-                sprite.iter().for_each(|shape| self.svg.write_shape(shape));
+                self.svg.write_shapes(sprite);
                 self.svg.out.push_str("</g>");
                 self.sprites.push(sprite);
             }
@@ -290,23 +378,27 @@ impl<'a> AnimationWriter<'a> {
     /// gives the group an id so that the static fallback image can reuse it.
     fn write_elements(&mut self, elements: &[Act], group_id: Option<usize>) {
         match elements {
-            [Act::Moves(shapes, track)] => {
-                let (sprite, labels) = split_labels(shapes);
-                let sprite_index = self.sprites.iter().position(|defined| *defined == sprite).unwrap_or_default();
-                let markup_offset = self.svg.out.len();
-                // Place the sprite off screen, which hides it before and after its animation.
-                self.svg.out.push_str("<g transform=\"translate(-9999)\">");
-                write_use_element(&mut self.svg, SPRITE_ID_PREFIX, sprite_index);
-                labels.iter().for_each(|shape| self.svg.write_shape(shape));
-                self.write_motion(track);
-                self.svg.out.push_str("</g>");
-                // Skip duplicate motions: messages that are released together when a link heals overlap exactly.
-                if !self.written_motions.insert(self.svg.out[markup_offset..].to_owned()) {
-                    self.svg.out.truncate(markup_offset);
-                }
-            }
+            [Act::Moves(shapes, track)] => self.write_moving(shapes, track),
             [Act::RunsDown(circle, track)] => self.write_countdown(circle, track),
             _ => self.write_stationary(elements, group_id),
+        }
+    }
+
+    fn write_moving(&mut self, shapes: &[Shape], track: &Track) {
+        let (sprite, labels) = split_labels(shapes);
+        let sprite_index = self.sprites.iter().position(|defined| *defined == sprite).unwrap_or_default();
+        let markup_offset = self.svg.out.len();
+
+        // Place the sprite off screen, which hides it before and after its animation.
+        self.svg.out.push_str("<g transform=\"translate(-9999)\">");
+        write_use_element(&mut self.svg, SPRITE_ID_PREFIX, sprite_index);
+        self.svg.write_shapes(labels);
+        self.write_motion(track);
+        self.svg.out.push_str("</g>");
+
+        // Skip duplicate motions: messages that are released together when a link heals overlap exactly.
+        if !self.written_motions.insert(self.svg.out[markup_offset..].to_owned()) {
+            self.svg.out.truncate(markup_offset);
         }
     }
 
@@ -314,6 +406,7 @@ impl<'a> AnimationWriter<'a> {
         let Some(Act::Rests(_, visible_ranges)) = elements.first() else { return };
         let is_always_visible = visible_ranges.len() == 1 && visible_ranges[0] == (0..self.duration_ms);
         self.svg.out.push_str(if is_always_visible { "<g>" } else { "<g display=\"none\">" });
+
         if let Some(group_id) = group_id {
             self.svg.out.push_str("<g");
             self.svg.write_attr("id", &[GROUP_ID_PREFIX, &group_id.to_string()].concat());
@@ -327,6 +420,7 @@ impl<'a> AnimationWriter<'a> {
         if group_id.is_some() {
             self.svg.out.push_str("</g>");
         }
+
         for time_range in visible_ranges {
             let [begin, end] = round_time_range(time_range);
             // Skip a range that rounds to zero length, because SVG would treat that duration as indefinite.
@@ -340,7 +434,7 @@ impl<'a> AnimationWriter<'a> {
     }
 
     fn write_motion(&mut self, Track(keyframes): &Track) {
-        let time_range = keyframes[0].0..keyframes[keyframes.len() - 1].0;
+        let time_range = time_range_of(keyframes);
         self.svg.out.push_str("<animateTransform attributeName=\"transform\" type=\"translate\"");
         let mut values: Vec<String> =
             keyframes.iter().map(|(_, [x, y])| [format_integer(*x), format_integer(*y)].join(" ")).collect();
@@ -349,9 +443,10 @@ impl<'a> AnimationWriter<'a> {
             values.dedup();
         }
         self.svg.write_attr("values", &values.join(";"));
+
         if keyframes.len() > 2 {
             let times: Vec<String> =
-                keyframes.iter().map(|(at_ms, _)| format_key_time(*at_ms, &time_range, 20)).collect();
+                keyframes.iter().map(|(at_ms, _)| format_key_time(*at_ms, &time_range, MOTION_PRECISION_MS)).collect();
             self.svg.write_attr("keyTimes", &times.join(";"));
         }
         self.write_timing(&time_range);
@@ -376,6 +471,7 @@ impl<'a> AnimationWriter<'a> {
 
     fn write_countdown(&mut self, circle: &Shape, Track(keyframes): &Track) {
         let (Form::Circles, [[x, y, radius, _]]) = (&circle.form, &circle.at[..]) else { return };
+
         // An SVG circle starts at its right, so rotate it to start at the top.
         self.svg.out.push_str("<circle pathLength=\"1\" fill=\"none\" stroke-dasharray=\"1 2\"");
         let color = (self.svg.resolve_color)(circle.pen.stroke);
@@ -383,37 +479,53 @@ impl<'a> AnimationWriter<'a> {
         self.svg.write_number_attrs(&[("stroke-width", circle.pen.width), ("r", *radius)]);
         self.svg.write_attr("transform", &["translate(", &tenths(*x), " ", &tenths(*y), ")rotate(-90)"].concat());
         self.svg.out.push('>');
+
+        // The arc is empty before and after its track.
         let mut drawn_fractions: Vec<(u32, f32)> =
             keyframes.iter().map(|(at_ms, [fraction, _])| (*at_ms, *fraction)).collect();
-        let (first_ms, last_ms) = (drawn_fractions[0].0, drawn_fractions[drawn_fractions.len() - 1].0);
+        let Range { start: first_ms, end: last_ms } = time_range_of(keyframes);
         if first_ms > 0 {
             drawn_fractions.splice(0..0, [(0, 0.0), (first_ms, 0.0)]);
         }
         if last_ms < self.duration_ms {
             drawn_fractions.extend([(last_ms, 0.0), (self.duration_ms, 0.0)]);
         }
+
         let time_range = 0..self.duration_ms;
-        // Animate the dash offset, which equals the hidden fraction of the arc because one dash spans the whole circle.
-        let formatted_keyframes = drawn_fractions
-            .iter()
-            .map(|(at_ms, fraction)| (format_key_time(*at_ms, &time_range, 120), format_fraction(1.0 - fraction, 2)));
-        let mut kept_keyframes: Vec<(String, String)> = Vec::new();
-        for keyframe in formatted_keyframes {
-            // Drop the middle of three keyframes with the same time or the same value, because it has no effect.
-            if let [.., a, b] = &kept_keyframes[..]
-                && ((a.0 == b.0 && b.0 == keyframe.0) || (a.1 == b.1 && b.1 == keyframe.1))
-            {
-                kept_keyframes.pop();
-            }
-            kept_keyframes.push(keyframe);
-        }
-        let (times, offsets): (Vec<_>, Vec<_>) = kept_keyframes.into_iter().unzip();
+        let (times, offsets) = format_dash_offsets(&drawn_fractions, &time_range);
         self.svg.out.push_str("<animate attributeName=\"stroke-dashoffset\"");
         self.svg.write_attr("values", &offsets.join(";"));
         self.svg.write_attr("keyTimes", &times.join(";"));
         self.write_timing(&time_range);
         self.svg.out.push_str("</circle>");
     }
+}
+
+/// Returns the times of the first and the last keyframe. There must be at least one.
+fn time_range_of(keyframes: &[Keyframe]) -> Range<u32> {
+    let (first_ms, _) = keyframes[0];
+    let (last_ms, _) = keyframes[keyframes.len() - 1];
+    first_ms..last_ms
+}
+
+/// Returns the key times and the dash offsets that animate an arc. The offset equals the hidden fraction of the arc,
+/// because one dash spans the whole circle.
+fn format_dash_offsets(drawn_fractions: &[(u32, f32)], time_range: &Range<u32>) -> (Vec<String>, Vec<String>) {
+    let repeats_last_two = |values: &[String], new: &String| matches!(values, [.., a, b] if a == b && b == new);
+    let mut times = Vec::new();
+    let mut offsets = Vec::new();
+    for (at_ms, fraction) in drawn_fractions {
+        let time = format_key_time(*at_ms, time_range, COUNTDOWN_PRECISION_MS);
+        let offset = format_fraction(1.0 - fraction, 2);
+        // Drop the middle of three keyframes with the same time or the same value, because it has no effect.
+        if repeats_last_two(&times, &time) || repeats_last_two(&offsets, &offset) {
+            times.pop();
+            offsets.pop();
+        }
+        times.push(time);
+        offsets.push(offset);
+    }
+    (times, offsets)
 }
 
 /// Splits shapes into the reusable sprite and the text that follows it.

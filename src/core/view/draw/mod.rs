@@ -83,7 +83,8 @@ impl Pen {
 
     #[must_use]
     pub const fn edged(mut self, stroke: &'static str, width: f32) -> Self {
-        (self.stroke, self.width) = (stroke, width);
+        self.stroke = stroke;
+        self.width = width;
         self
     }
 
@@ -95,6 +96,7 @@ impl Pen {
 
     #[must_use]
     pub const fn dotted(self, gap: f32) -> Self {
+        // A very short dash with round caps is a dot.
         self.dashed(0.1, gap).round()
     }
 
@@ -171,12 +173,13 @@ impl Shape {
     }
 
     pub fn move_by(&mut self, dx: f32, dy: f32) {
-        for instance in &mut self.at {
-            instance[0] += dx;
-            instance[1] += dy;
+        for [x, y, end_x, end_y] in &mut self.at {
+            *x += dx;
+            *y += dy;
+            // In the other forms, the last two numbers are not a position.
             if self.form == Form::Lines {
-                instance[2] += dx;
-                instance[3] += dy;
+                *end_x += dx;
+                *end_y += dy;
             }
         }
     }
@@ -234,28 +237,30 @@ pub(super) fn unit_vector(angle_turns: f32) -> Point {
 /// Returns the sine of an angle in full turns (1.0 is 360°), accurate to 1e-5. Used instead of `f32::sin`, which would
 /// add kilobytes to the page's wasm.
 fn sine(angle_turns: f32) -> f32 {
+    // Use the symmetry of the sine to bring the angle within a quarter turn of zero, where the series is accurate.
     let fraction = angle_turns - angle_turns.floor();
     let fraction = match fraction {
         ..=0.25 => fraction,
         ..=0.75 => 0.5 - fraction,
         _ => fraction - 1.0,
     };
-    let angle = fraction * std::f32::consts::TAU;
-    let angle_squared = angle * angle;
-    angle
-        * (1.0
-            - angle_squared / 6.0
-                * (1.0 - angle_squared / 20.0 * (1.0 - angle_squared / 42.0 * (1.0 - angle_squared / 72.0))))
+
+    // The Taylor series up to the ninth power, in Horner form.
+    let x = fraction * std::f32::consts::TAU;
+    let square = x * x;
+    x * (1.0 - square / 6.0 * (1.0 - square / 20.0 * (1.0 - square / 42.0 * (1.0 - square / 72.0))))
 }
 
 /// Whether a point is inside the polygon formed by closing `outline`.
 pub fn encloses(outline: &[Point], (x, y): Point) -> bool {
+    // Ray casting: count the edges crossed by a ray from the point to the right.
     let mut previous = outline.last().copied().unwrap_or_default();
     let mut is_inside = false;
     for corner in outline {
-        let ((x1, y1), (x2, y2)) = (previous, *corner);
-        // Ray casting: count the edges crossed by a ray from the point to the right.
-        if (y1 > y) != (y2 > y) && x < x1 + (y - y1) / (y2 - y1) * (x2 - x1) {
+        let (x1, y1) = previous;
+        let (x2, y2) = *corner;
+        let spans_ray = (y1 > y) != (y2 > y);
+        if spans_ray && x < x1 + (y - y1) / (y2 - y1) * (x2 - x1) {
             is_inside = !is_inside;
         }
         previous = *corner;

@@ -2,12 +2,14 @@
 
 use super::{Anchor, Form, HUES, Palette, Shape, text_run_style, unit_vector};
 use crate::text::xml::escape_xml;
+use crate::view::wording::Line;
 
 /// Prints a number with at most two decimals: `12`, `-0.5`, `1.25`.
 pub fn number(value: f32) -> String {
     let hundredths = (value * 100.0).round() as i32;
     let sign = if hundredths < 0 { "-" } else { "" };
-    let (integer, fraction) = (hundredths.abs() / 100, hundredths.abs() % 100);
+    let integer = hundredths.abs() / 100;
+    let fraction = hundredths.abs() % 100;
     let text = format!("{sign}{integer}.{fraction:02}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
@@ -26,17 +28,19 @@ pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, palette:
     };
     let mut svg =
         SvgWriter { out: String::from("<svg xmlns=\"http://www.w3.org/2000/svg\""), resolve_color: &resolve_color };
+
     svg.write_number_attrs(&[("width", width), ("height", height)]);
     let view_box = ["0 0", &tenths(width), &tenths(height)].join(" ");
     svg.write_attr("viewBox", &view_box);
     svg.write_attr("font-family", &palette.font);
     svg.out.push('>');
+
     if !title.is_empty() {
         svg.out.push_str("<title>");
         svg.write_escaped(title);
         svg.out.push_str("</title>");
     }
-    shapes.iter().for_each(|shape| svg.write_shape(shape));
+    svg.write_shapes(shapes);
     svg.out.push_str("</svg>");
     svg.out
 }
@@ -46,6 +50,13 @@ pub fn element(shape: &Shape) -> String {
     let mut svg = SvgWriter { out: String::new(), resolve_color: &|color_name| ["var(--", color_name, ")"].concat() };
     svg.write_shape(shape);
     svg.out
+}
+
+/// Whether an element has its own fill and stroke attributes, or inherits those of its group.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PenAttrs {
+    Own,
+    Inherited,
 }
 
 pub(super) struct SvgWriter<'a> {
@@ -86,9 +97,9 @@ impl SvgWriter<'_> {
             self.write_color_attr("stroke", pen.stroke);
             self.write_attr("stroke-width", &number(pen.width));
         }
-        if pen.dash.1 > 0.0 {
-            let dash = [number(pen.dash.0), number(pen.dash.1)].join(" ");
-            self.write_attr("stroke-dasharray", &dash);
+        let (dash, gap) = pen.dash;
+        if gap > 0.0 {
+            self.write_attr("stroke-dasharray", &[number(dash), number(gap)].join(" "));
         }
         if pen.round {
             self.write_attr("stroke-linecap", "round");
@@ -97,6 +108,7 @@ impl SvgWriter<'_> {
         if pen.opacity < 1.0 {
             self.write_attr("opacity", &number(pen.opacity));
         }
+
         let Form::Text(_, weight, anchor) = form else {
             return;
         };
@@ -109,7 +121,14 @@ impl SvgWriter<'_> {
             Anchor::End => self.write_attr("text-anchor", "end"),
         }
         if !pen.stroke.is_empty() {
+            // Paint the stroke first, so that it forms a halo behind the letters.
             self.write_attr("paint-order", "stroke");
+        }
+    }
+
+    pub fn write_shapes(&mut self, shapes: &[Shape]) {
+        for shape in shapes {
+            self.write_shape(shape);
         }
     }
 
@@ -123,75 +142,80 @@ impl SvgWriter<'_> {
             self.write_attr("d", &shape.at.iter().map(format_segment).collect::<String>());
             self.out.push_str("/>");
         } else if let [instance] = shape.at[..] {
-            self.write_instance(shape, instance, true);
+            self.write_instance(shape, instance, PenAttrs::Own);
         } else {
             self.out.push_str("<g");
             self.write_pen(shape);
             self.out.push('>');
-            shape.at.iter().for_each(|instance| self.write_instance(shape, *instance, false));
+            for instance in &shape.at {
+                self.write_instance(shape, *instance, PenAttrs::Inherited);
+            }
             self.out.push_str("</g>");
         }
     }
 
-    /// Writes one copy of a shape. The meaning of `z` and `w` depends on its [`Form`].
-    fn write_instance(&mut self, shape: &Shape, [x, y, z, w]: [f32; 4], include_pen_attrs: bool) {
+    /// Writes one copy of a shape.
+    fn write_instance(&mut self, shape: &Shape, instance: [f32; 4], pen_attrs: PenAttrs) {
+        let is_full_circle = matches!((&shape.form, instance), (Form::Circles, [.., fraction]) if fraction >= 1.0);
         let tag = match &shape.form {
             Form::Boxes(_) => "<rect",
-            Form::Circles if w >= 1.0 => "<circle",
+            Form::Circles if is_full_circle => "<circle",
             Form::Circles | Form::Path(_) | Form::Lines => "<path",
             Form::Text(..) => "<text",
         };
         self.out.push_str(tag);
-        if include_pen_attrs {
+        if pen_attrs == PenAttrs::Own {
             self.write_pen(shape);
         }
-        match &shape.form {
-            Form::Boxes(corner_radius) => {
-                self.write_number_attrs(&[("x", x), ("y", y), ("width", z), ("height", w)]);
+
+        match (&shape.form, instance) {
+            (Form::Boxes(corner_radius), [x, y, width, height]) => {
+                self.write_number_attrs(&[("x", x), ("y", y), ("width", width), ("height", height)]);
                 if *corner_radius > 0.0 {
                     self.write_number_attrs(&[("rx", *corner_radius)]);
                 }
             }
-            Form::Circles if w >= 1.0 => self.write_number_attrs(&[("cx", x), ("cy", y), ("r", z)]),
-            Form::Circles => {
-                let (end_direction, radius) = (unit_vector(w), tenths(z));
-                let (large_arc_flag, x1, y1) = (if w > 0.5 { " 1" } else { " 0" }, tenths(x), tenths(y - z));
-                let (x2, y2) = (tenths(x + z * end_direction.0), tenths(y + z * end_direction.1));
-                let arc = ["M", &x1, " ", &y1, "A", &radius, " ", &radius, " 0", large_arc_flag, " 1 ", &x2, " ", &y2];
-                self.write_attr("d", &arc.concat());
+            (Form::Circles, [x, y, radius, _]) if is_full_circle => {
+                self.write_number_attrs(&[("cx", x), ("cy", y), ("r", radius)]);
             }
-            Form::Path(path_data) => {
+            (Form::Circles, _) => self.write_attr("d", &arc_path(instance)),
+            (Form::Path(path_data), [x, y, degrees, scale]) => {
                 self.write_attr("d", path_data);
-                self.write_transform((x, y), z, w);
+                self.write_transform((x, y), degrees, scale);
             }
-            Form::Text(line, weight, _) => {
-                if w == 0.0 {
+            (Form::Text(line, weight, _), [x, y, font_size, degrees]) => {
+                if degrees == 0.0 {
                     self.write_number_attrs(&[("x", x), ("y", y)]);
                 } else {
-                    self.write_transform((x, y), w, 1.0);
+                    self.write_transform((x, y), degrees, 1.0);
                 }
-                self.write_number_attrs(&[("font-size", z)]);
+                self.write_number_attrs(&[("font-size", font_size)]);
                 self.out.push('>');
-                for text_run in &line.0 {
-                    let color_name = shape.pen.fill;
-                    let (run_color, run_weight) = text_run_style(text_run.role, color_name, *weight);
-                    if (run_color, run_weight) == (color_name, *weight) {
-                        self.write_escaped(&text_run.text);
-                        continue;
-                    }
-                    self.out.push_str("<tspan");
-                    self.write_color_attr("fill", run_color);
-                    self.write_attr("font-weight", &run_weight.to_string());
-                    self.out.push('>');
-                    self.write_escaped(&text_run.text);
-                    self.out.push_str("</tspan>");
-                }
+                self.write_text_runs(line, shape.pen.fill, *weight);
                 self.out.push_str("</text>");
                 return;
             }
-            Form::Lines => {}
+            (Form::Lines, _) => {}
         }
         self.out.push_str("/>");
+    }
+
+    /// Writes the contents of a `<text>` element. Only runs that differ from its color or weight need a `<tspan>`.
+    fn write_text_runs(&mut self, line: &Line, color_name: &'static str, weight: u16) {
+        for text_run in &line.0 {
+            let (run_color, run_weight) = text_run_style(text_run.role, color_name, weight);
+            if (run_color, run_weight) == (color_name, weight) {
+                self.write_escaped(&text_run.text);
+                continue;
+            }
+
+            self.out.push_str("<tspan");
+            self.write_color_attr("fill", run_color);
+            self.write_attr("font-weight", &run_weight.to_string());
+            self.out.push('>');
+            self.write_escaped(&text_run.text);
+            self.out.push_str("</tspan>");
+        }
     }
 
     fn write_transform(&mut self, (x, y): (f32, f32), degrees: f32, scale: f32) {
@@ -209,6 +233,16 @@ impl SvgWriter<'_> {
             self.write_attr("transform", &transforms.join(" "));
         }
     }
+}
+
+/// Returns the path data of an arc that runs clockwise from the top of a circle, for a fraction of a turn.
+fn arc_path([x, y, radius, fraction]: [f32; 4]) -> String {
+    let (unit_x, unit_y) = unit_vector(fraction);
+    let (x1, y1) = (tenths(x), tenths(y - radius));
+    let (x2, y2) = (tenths(x + radius * unit_x), tenths(y + radius * unit_y));
+    let radius = tenths(radius);
+    let large_arc_flag = if fraction > 0.5 { " 1" } else { " 0" };
+    ["M", &x1, " ", &y1, "A", &radius, " ", &radius, " 0", large_arc_flag, " 1 ", &x2, " ", &y2].concat()
 }
 
 #[cfg(test)]

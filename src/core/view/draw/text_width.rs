@@ -12,12 +12,14 @@ pub fn text_width(text: &str, font_size: f32, is_bold: bool, scale: f32) -> f32 
 
 /// Wraps a line at spaces to fit `max_width`. A word that is wider than that is not split.
 pub fn wrapped(line: &Line, max_width: f32, font_size: f32, scale: f32) -> Vec<Line> {
-    let (mut lines, mut line_width) = (Vec::new(), 0.0);
+    let mut lines = Vec::new();
+    let mut line_width = 0.0;
     for text_run in &line.0 {
+        let is_bold = text_run.role != Role::Plain;
+        let measure = |text| text_width(text, font_size, is_bold, scale);
         for word in text_run.text.split_inclusive(' ') {
-            let is_bold = text_run.role != Role::Plain;
-            let measure = |text| text_width(text, font_size, is_bold, scale);
-            if lines.is_empty() || line_width > 0.0 && line_width + measure(word.trim_end()) > max_width {
+            let overflows = line_width > 0.0 && line_width + measure(word.trim_end()) > max_width;
+            if lines.is_empty() || overflows {
                 lines.push(Line::default());
                 line_width = 0.0;
             }
@@ -41,6 +43,7 @@ fn char_width_em(c: char) -> f32 {
         's' | 'c' | 'z' => 0.54,
         '0'..='9' => 0.64,
         'A'..='Z' | '→' => 0.72,
+        // The CJK blocks, whose characters are square, start here.
         c if (c as u32) >= 0x2E80 => 1.0,
         _ => 0.62,
     }
