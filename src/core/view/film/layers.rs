@@ -30,27 +30,30 @@ impl Layers {
     }
 
     fn close_ranges(&mut self, step: usize) {
-        for last_range in self
-            .0
-            .iter_mut()
-            .filter_map(|(_, ranges)| ranges.last_mut())
-            .filter(|last_range| last_range.end == OPEN_END)
-        {
-            last_range.end = step;
+        for (_, ranges) in &mut self.0 {
+            if let Some(last_range) = ranges.last_mut()
+                && last_range.end == OPEN_END
+            {
+                last_range.end = step;
+            }
         }
     }
 
     /// Shows a shape at `min_index` or higher in the drawing order, and returns its index.
     fn show_shape(&mut self, step: usize, min_index: usize, shape: &Shape) -> usize {
-        let existing_index = self.0[min_index..].iter().position(|(other, _)| other == shape);
-        let index = existing_index.map_or(min_index, |index| min_index + index);
-        if existing_index.is_none() {
-            self.0.insert(index, (shape.clone(), Vec::new()));
-        }
-        let ranges = &mut self.0[index].1;
-        match ranges.last_mut().filter(|last_range| last_range.end == step) {
-            Some(last_range) => last_range.end = OPEN_END,
-            None => ranges.push(step..OPEN_END),
+        let index = match self.0[min_index..].iter().position(|(other, _)| other == shape) {
+            Some(offset) => min_index + offset,
+            None => {
+                self.0.insert(min_index, (shape.clone(), Vec::new()));
+                min_index
+            }
+        };
+
+        let (_, ranges) = &mut self.0[index];
+        match ranges.last_mut() {
+            // The shape was also in the previous frame, so reopen its range.
+            Some(last_range) if last_range.end == step => last_range.end = OPEN_END,
+            _ => ranges.push(step..OPEN_END),
         }
         index
     }

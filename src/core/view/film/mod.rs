@@ -3,6 +3,7 @@
 mod layers;
 mod moment;
 mod pace;
+mod playback;
 mod recorder;
 pub(crate) mod slides;
 
@@ -49,9 +50,14 @@ const MAX_REPETITION_DURATION: Span = Span::from_secs(180);
 /// after the last note or action.
 pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
     let (first_action_at, last_action_at) = action_period(scenario);
-    let to = end_after(scenario, scenario.notes.iter().map(|note| note.at).fold(last_action_at, Time::max));
-    let from = Time(first_action_at.0.saturating_sub(LEAD_IN_DURATION.0).max(to.0.saturating_sub(MAX_DURATION.0)));
-    (scenario.notes.first().map_or(from, |note| note.at), to)
+    let last_note_or_action_at = scenario.notes.iter().map(|note| note.at).fold(last_action_at, Time::max);
+    let to = end_after(scenario, last_note_or_action_at);
+
+    let from = match scenario.notes.first() {
+        Some(note) => note.at,
+        None => (first_action_at - LEAD_IN_DURATION).max(to - MAX_DURATION),
+    };
+    (from, to)
 }
 
 /// Returns the times of the first action other than a boot (or zero), and of the last action to show.
@@ -60,6 +66,7 @@ fn action_period(scenario: &Scenario) -> (Time, Time) {
     for every in &mut scenario.every {
         every.to = every.to.min(every.from + MAX_REPETITION_DURATION);
     }
+
     let actions = scenario.timeline();
     let first = actions.iter().find(|entry| !matches!(entry.action, Action::Boot(_)));
     (first.map_or(Time::ZERO, |entry| entry.at), actions.last().map_or(Time::ZERO, |entry| entry.at))
@@ -67,10 +74,11 @@ fn action_period(scenario: &Scenario) -> (Time, Time) {
 
 /// Returns the end of a period that includes `at`, and the conclusion of the episode in progress at that time.
 fn end_after(scenario: &Scenario, at: Time) -> Time {
-    let (mut player, mut episodes) = (Player::new(scenario.clone()), Episodes::default());
+    let mut player = Player::new(scenario.clone());
     player.advance_to(at);
+    let mut episodes = Episodes::default();
     episodes.complete(&player, 0);
-    episodes.conclusion_time(&player).unwrap_or(at).max(at) + Span::from_secs(1)
+    episodes.conclusion_time(&player).unwrap_or(at).max(at) + Span::SECOND
 }
 
 /// Plays the scenario and records it.
@@ -79,17 +87,21 @@ pub fn film(scenario: &Scenario, options: &Shot) -> Film {
     player.advance_to(options.from);
     let mut recorder = Recorder::new(&player, options);
     let mut timing = PlaybackTiming::default();
+
     recorder.record(&player);
+    // A pause is the interval between two steps at the same simulated time, so it needs a second frame.
     if options.notes
         && let Some(note) = player.note_in(options.lang)
     {
         recorder.record(&player);
         timing.add_pause(reading_ms(note));
     }
+
     while player.now() < options.to {
         let next_note_at = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
         let next_at = [player.next_at(), next_note_at].into_iter().flatten().min();
         let next_at = next_at.unwrap_or(options.to).min(options.to);
+
         timing.add_step(next_at.since(player.now()), &player, recorder.phases());
         player.advance_to(next_at);
         recorder.record(&player);
@@ -98,5 +110,7 @@ pub fn film(scenario: &Scenario, options: &Shot) -> Film {
             timing.add_pause(player.note_in(options.lang).map_or(0, reading_ms));
         }
     }
-    recorder.finish(&timing.step_times_ms(!options.as_on_page))
+
+    let shorten_waits = !options.as_on_page;
+    recorder.finish(&timing.step_times_ms(shorten_waits))
 }

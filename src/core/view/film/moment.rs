@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use super::{action_period, end_after};
-use crate::mon::{Kind, Span, Time};
+use crate::mon::{Kind, Time};
 use crate::player::Player;
 use crate::scenario::Scenario;
 use crate::view::gather;
@@ -18,17 +18,24 @@ pub fn busiest(scenario: &Scenario) -> Time {
     let search_end = LazyCell::new(|| end_after(scenario, last_action_at));
     let mut player = Player::new(scenario.clone());
     player.advance_to(search_start);
-    let (mut max_in_flight, mut busiest_at) = (0, search_start);
-    while let Some(next_at) = player.next_at().filter(|next_at| *next_at <= last_action_at || *next_at <= *search_end) {
+
+    let mut max_in_flight = 0;
+    let mut busiest_at = search_start;
+    while let Some(next_at) = player.next_at()
+        && (next_at <= last_action_at || next_at <= *search_end)
+    {
         let now = player.now();
         if next_at > now {
             let scene = gather(&player);
-            if max_in_flight > 0 && scene.leader.is_some() {
+            let has_election_ended = max_in_flight > 0 && scene.leader.is_some();
+            if has_election_ended {
                 break;
             }
+
             let in_flight_count = scene.flights.iter().filter(|flight| is_election_message(flight.kind)).count();
             if in_flight_count > max_in_flight {
-                (max_in_flight, busiest_at) = (in_flight_count, now + Span(next_at.since(now).0 / 2));
+                max_in_flight = in_flight_count;
+                busiest_at = now.midpoint(next_at);
             }
         }
         player.advance_to(next_at);

@@ -42,16 +42,18 @@ impl PlaybackTiming {
             bar.segments[bar.current_index].kind,
             SegmentKind::Rounds(2..) | SegmentKind::Rest(Outcome::RepeatedElections)
         );
-        self.0.push(match phase.end.zip(phases.screen_time_us(player)) {
-            Some((end, screen_us)) => {
-                let scaled_us =
-                    u128::from(sim_duration.0) * u128::from(screen_us) / u128::from(end.since(phase.start).0.max(1));
-                let kind = if is_storm { IntervalKind::Storm } else { IntervalKind::Election };
-                Interval { duration_us: (scaled_us as u64).min(screen_us), kind }
-            }
-            None if is_storm => Interval { duration_us: sim_duration.0, kind: IntervalKind::Storm },
-            None => Interval { duration_us: sim_duration.0, kind: IntervalKind::Steady },
-        });
+
+        let interval = if let (Some(end), Some(screen_us)) = (phase.end, phases.screen_time_us(player)) {
+            // The step gets the same share of the phase's screen time as it has of the phase's simulated time.
+            let phase_us = end.since(phase.start).as_micros().max(1);
+            let scaled_us = u128::from(sim_duration.as_micros()) * u128::from(screen_us) / u128::from(phase_us);
+            let kind = if is_storm { IntervalKind::Storm } else { IntervalKind::Election };
+            Interval { duration_us: (scaled_us as u64).min(screen_us), kind }
+        } else {
+            let kind = if is_storm { IntervalKind::Storm } else { IntervalKind::Steady };
+            Interval { duration_us: sim_duration.as_micros(), kind }
+        };
+        self.0.push(interval);
     }
 
     pub fn add_pause(&mut self, duration_ms: u32) {

@@ -1,10 +1,10 @@
 //! Captures a frame at each step of a run, and assembles the frames into an animation.
 
 use std::collections::BTreeMap;
-use std::ops::Range;
 
 use super::Shot;
 use super::layers::Layers;
+use super::playback::{Playback, StepRanges, StepSamples, consecutive_runs};
 use crate::mon::{Kind, Time};
 use crate::player::Player;
 use crate::player::phases::{Focus, Phases};
@@ -14,12 +14,12 @@ use crate::view::draw::{Pen, Point, Shape, Type, glyph};
 use crate::view::real_comparison::simulated_caption_prefix;
 use crate::view::stage::emphasis::Emphasis;
 use crate::view::stage::headline::stage_verdict;
-use crate::view::stage::in_motion::{MessageLabel, Moving, QueueSize};
-use crate::view::stage::lease_pulse::{LeasePulse, PULSE_DURATION, lease_pulses};
+use crate::view::stage::in_motion::{HALO_RADIUS, MessageLabel, Moving, QueueSize};
+use crate::view::stage::lease_pulse::{LeasePulse, lease_pulses};
 use crate::view::stage::partition::queue_label;
 use crate::view::still::{HEADLINE_STYLE, rules_notice, text_bounds, title};
 use crate::view::wording::Line;
-use crate::view::{Layout, Rect, Room, Scene, StagePicture, gather, note};
+use crate::view::{Layout, Rect, Room, Scene, StagePicture, TimerScene, gather, note};
 
 /// The minimum time that a message must be on screen to be included. Viewers would not notice a briefer one.
 const MIN_FLIGHT_MS: u32 = 300;
@@ -27,21 +27,13 @@ const MIN_FLIGHT_MS: u32 = 300;
 /// file size.
 const MIN_DIMMED_FLIGHT_MS: u32 = 900;
 
-/// The time resolution for stationary shapes: changes to monitors, labels and links are rounded to this interval.
-const TICK_MS: u32 = 200;
-
-/// How long the last frame is shown before the animation repeats.
-const FINAL_PAUSE_MS: u32 = 2_500;
+/// How far, in pixels, a message may deviate from its recorded path so that keyframes can be dropped.
+const PATH_TOLERANCE: f32 = 1.5;
 
 const NOTE_FONT: Type = Type::new("ink", 16.0);
 const NOTE_LINE_HEIGHT: f32 = 23.0;
 const MARGIN: f32 = 20.0;
 const PROGRESS_BAR_HEIGHT: f32 = 3.0;
-
-/// Recorded values, each with the index of its step.
-type StepSamples<T> = Vec<(usize, T)>;
-/// The ranges of steps in which a shape is visible.
-type StepRanges = Vec<Range<usize>>;
 
 /// The recorded positions and appearance of one message in flight.
 struct RecordedMessage {
@@ -51,6 +43,25 @@ struct RecordedMessage {
     positions: StepSamples<Point>,
 }
 
+impl RecordedMessage {
+    /// Adds an element for each part of the flight that is on screen long enough to be noticed.
+    fn add_elements(&self, kind: Kind, playback: Playback<'_>, elements: &mut Vec<Act>) {
+        let Some(&(emphasis, label)) = self.styles.get(self.styles.len() / 2) else { return };
+        let min_ms = if emphasis == Emphasis::Dimmed { MIN_DIMMED_FLIGHT_MS } else { MIN_FLIGHT_MS };
+
+        // Split the path at gaps in the steps, during which the message was waiting on a cut link.
+        for path in consecutive_runs(&self.positions) {
+            let on_screen_ms = playback.time_range_of(path);
+            if on_screen_ms.end >= on_screen_ms.start + min_ms {
+                let keyframes = path.iter().map(|(step, (x, y))| (playback.step_ms(*step), [*x, *y])).collect();
+                let shapes = message_shapes(kind, self.scale, emphasis, label);
+                elements.push(Act::Moves(shapes, Track::new(keyframes, PATH_TOLERANCE)));
+            }
+        }
+    }
+}
+
+/// The scene of one step, with its layout and its stationary shapes.
 struct Frame {
     scene: Scene,
     /// The scene without its moving parts.
@@ -100,22 +111,18 @@ impl<'a> Recorder<'a> {
         let scenario = player.scenario();
         let timed_notes =
             scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, options.lang)));
-        let shown_notes = timed_notes.clone().filter(|(at, _)| options.notes && *at <= options.to);
-        let max_line_count = shown_notes.map(|(_, text)| wrap_caption(&note::line(text), options).len()).max();
-        // A generated caption rarely needs a second line, which then fits in the margin.
-        let max_line_count = max_line_count.max(options.notes.then_some(1));
-        let notes_height =
-            max_line_count.map_or(0.0, |max_line_count| max_line_count as f32 * NOTE_LINE_HEIGHT + 1.5 * MARGIN);
-        let default_stage_height = (options.width * 0.6).clamp(240.0, 480.0);
-        let stage_height = options.height.map_or(default_stage_height, |total_height| {
-            (total_height - notes_height - PROGRESS_BAR_HEIGHT).max(240.0)
-        });
+        let shown_notes = timed_notes.clone().filter(|(at, _)| *at <= options.to).map(|(_, text)| text);
+        let notes_height = if options.notes { notes_height(shown_notes, options) } else { 0.0 };
+        let stage_height = match options.height {
+            Some(total_height) => (total_height - notes_height - PROGRESS_BAR_HEIGHT).max(240.0),
+            None => (options.width * 0.6).clamp(240.0, 480.0),
+        };
 
         Self {
             options,
             title: title(player.scenario(), options.lang).to_owned(),
             headline_prefix: simulated_caption_prefix(scenario, options.lang).map(Line::plain).unwrap_or_default(),
-            notes: timed_notes.map(|(at, text)| (at.0 / 1_000, text.to_owned())).collect(),
+            notes: timed_notes.map(|(at, text)| (at.as_micros() / 1_000, text.to_owned())).collect(),
             monitor_centers: Vec::new(),
             stage_size: (options.width, stage_height),
             height: stage_height + notes_height + PROGRESS_BAR_HEIGHT,
@@ -138,85 +145,104 @@ impl<'a> Recorder<'a> {
 
     /// Captures a frame at the player's current time.
     pub fn record(&mut self, player: &Player) {
-        let (step, now) = (self.step_times.len(), player.now());
+        let step = self.step_times.len();
+        let now = player.now();
         self.step_times.push(now);
+
+        // First advance the previous scene to this time, so that its messages and timers reach their end positions.
+        let reduced_motion = false;
         if let Some(frame) = &self.last_frame {
-            self.moving_parts.update(&frame.scene, &frame.layout, now, false);
+            self.moving_parts.update(&frame.scene, &frame.layout, now, reduced_motion);
             self.record_motion(step);
         }
+
         self.phases.update(player);
         self.phases.episodes.complete(player, 0);
         let scene = Scene { focus: self.phases.focus(player), ..gather(player) };
         let static_scene = without_motion(&scene);
-        let (frame, is_new_frame) = match self.last_frame.take().filter(|frame| frame.static_scene == static_scene) {
-            Some(frame) => (Frame { scene, ..frame }, false),
-            None => (self.draw_frame(scene, static_scene), true),
+        let (frame, is_new_frame) = match self.last_frame.take() {
+            Some(frame) if frame.static_scene == static_scene => (Frame { scene, ..frame }, false),
+            _ => (self.draw_frame(scene, static_scene), true),
         };
         if step == 0 {
             self.monitor_centers = frame.layout.spots.iter().map(|spot| (spot.x, spot.y)).collect();
         }
-        self.moving_parts.update(&frame.scene, &frame.layout, now, false);
-        let partition_label = queue_label(&frame.scene, &frame.layout, self.options.lang);
-        self.queue_labels.show_in_any_order(step, partition_label.as_slice());
-        // The page's preview omits the pulses, because it has a size budget.
-        if !self.options.as_on_page {
-            let pulses: Vec<_> =
-                lease_pulses(&frame.scene, &frame.layout, now, true).flat_map(LeasePulse::shapes).collect();
-            self.lease_pulses.show(step, &pulses);
-        }
-        let caption = self.caption(player);
-        let needs_fallback = self.fallback_image.is_none() && now >= self.options.still;
-        if is_new_frame || needs_fallback || caption != self.caption {
-            self.caption = caption;
-            let foreground = [&frame.foreground[..], &self.caption_shapes()].concat();
-            if needs_fallback {
-                let moving_shapes = self.moving_parts.shapes();
-                self.fallback_image = Some(
-                    [
-                        &frame.background[..],
-                        &frame.leader_arrows,
-                        partition_label.as_slice(),
-                        &moving_shapes,
-                        &foreground,
-                    ]
-                    .concat(),
-                );
-            }
-            self.background.show(step, &frame.background);
-            self.leader_arrows.show_in_any_order(step, &frame.leader_arrows);
-            self.foreground.show(step, &foreground);
-        }
-        self.last_frame = Some(frame);
+
+        self.moving_parts.update(&frame.scene, &frame.layout, now, reduced_motion);
+        self.record_lease_pulses(step, &frame, now);
+        self.record_stationary_shapes(step, &frame, is_new_frame, player);
         self.record_motion(step);
         self.record_held_messages(step);
+        self.last_frame = Some(frame);
+    }
+
+    fn record_lease_pulses(&mut self, step: usize, frame: &Frame, now: Time) {
+        // The page's preview omits the pulses, because it has a size budget.
+        if self.options.as_on_page {
+            return;
+        }
+
+        // Use the pulses that neither shrink nor fade, so that each is one stationary shape.
+        let reduced_motion = true;
+        let pulses = lease_pulses(&frame.scene, &frame.layout, now, reduced_motion);
+        let shapes: Vec<_> = pulses.flat_map(LeasePulse::shapes).collect();
+        self.lease_pulses.show(step, &shapes);
+    }
+
+    /// Records the cluster view and the caption if they have changed. Also captures the static image, at the first step
+    /// that reaches [`Shot::still`].
+    fn record_stationary_shapes(&mut self, step: usize, frame: &Frame, is_new_frame: bool, player: &Player) {
+        let partition_label = queue_label(&frame.scene, &frame.layout, self.options.lang);
+        self.queue_labels.show_in_any_order(step, partition_label.as_slice());
+
+        let caption = self.caption(player);
+        let needs_fallback = self.fallback_image.is_none() && player.now() >= self.options.still;
+        let has_changed = is_new_frame || caption != self.caption;
+        if !has_changed && !needs_fallback {
+            return;
+        }
+
+        self.caption = caption;
+        let foreground = [&frame.foreground[..], &self.caption_shapes()].concat();
+        if needs_fallback {
+            let moving_shapes = self.moving_parts.shapes();
+            let layers =
+                [&frame.background[..], &frame.leader_arrows, partition_label.as_slice(), &moving_shapes, &foreground];
+            self.fallback_image = Some(layers.concat());
+        }
+        self.background.show(step, &frame.background);
+        self.leader_arrows.show_in_any_order(step, &frame.leader_arrows);
+        self.foreground.show(step, &foreground);
     }
 
     fn draw_frame(&self, scene: Scene, static_scene: Scene) -> Frame {
+        let Shot { text: text_scale, lang, .. } = *self.options;
+        let (width, height) = self.stage_size;
         let mut headline = self.headline_prefix.clone();
-        headline.append(&stage_verdict(&scene, scene.now, self.options.lang).headline);
+        headline.append(&stage_verdict(&scene, scene.now, lang).headline);
         let headline = Shape::text(headline, (MARGIN, 34.0), HEADLINE_STYLE);
-        let viewport = Room {
-            width: self.stage_size.0,
-            height: self.stage_size.1,
-            text: self.options.text,
-            // Reserve the whole row, so that the ring does not move when the headline gets longer.
-            clear: vec![Rect { right: self.stage_size.0, ..text_bounds(&headline, self.options.text) }],
-        };
-        let layout = Layout::new(&viewport, &scene, self.options.lang);
-        let picture = StagePicture::new(&static_scene, &layout, self.options.lang);
+
+        // Reserve the whole row, so that the ring does not move when the headline gets longer.
+        let headline_row = Rect { right: width, ..text_bounds(&headline, text_scale) };
+        let viewport = Room { width, height, text: text_scale, clear: vec![headline_row] };
+        let layout = Layout::new(&viewport, &scene, lang);
+        let picture = StagePicture::new(&static_scene, &layout, lang);
+
         let links = picture.links.into_iter().flat_map(|link| link.shapes);
         let background = picture.back.into_iter().chain(links).collect();
         let monitor_shapes =
             picture.discs.into_iter().flat_map(|monitor| monitor.shapes.into_iter().chain(monitor.words));
-        let notice = rules_notice(scene.annotations.rules_off, self.stage_size.0, self.options.text, self.options.lang);
+        let notice = rules_notice(scene.annotations.rules_off, width, text_scale, lang);
         let foreground = std::iter::once(headline).chain(notice).chain(monitor_shapes).collect();
         Frame { background, leader_arrows: picture.follows, foreground, scene, static_scene, layout }
     }
 
     /// Returns the author's note, or else the caption of the episode.
     fn caption(&self, player: &Player) -> Line {
+        if !self.options.notes {
+            return Line::default();
+        }
         match player.note_in(self.options.lang) {
-            _ if !self.options.notes => Line::default(),
             Some(note) => note::line(note),
             None => self.phases.caption(player, self.options.lang),
         }
@@ -227,7 +253,8 @@ impl<'a> Recorder<'a> {
             return Vec::new();
         }
         let lines = wrap_caption(&self.caption, self.options).into_iter().zip(1_u8..);
-        let baseline_y = |row: u8| self.stage_size.1 + f32::from(row) * NOTE_LINE_HEIGHT;
+        let (_, stage_height) = self.stage_size;
+        let baseline_y = |row: u8| stage_height + f32::from(row) * NOTE_LINE_HEIGHT;
         lines.map(|(line, row)| Shape::text(line, (MARGIN, baseline_y(row)), NOTE_FONT)).collect()
     }
 
@@ -237,12 +264,14 @@ impl<'a> Recorder<'a> {
             let scale = self.moving_parts.scale;
             let flight = self.messages.entry((message.kind, message.id));
             let flight = flight.or_insert_with(|| RecordedMessage { scale, styles: Vec::new(), positions: Vec::new() });
-            let label = message.label.filter(|_| !self.options.as_on_page || message.emphasis == Emphasis::Strong);
-            flight.styles.push((message.emphasis, label));
+            let keeps_label = !self.options.as_on_page || message.emphasis == Emphasis::Strong;
+            flight.styles.push((message.emphasis, if keeps_label { message.label } else { None }));
             flight.positions.push((step, (message.x, message.y)));
         }
+
         for timer in &self.moving_parts.timer_arcs {
-            let key = (timer.center.0.to_bits(), timer.center.1.to_bits(), timer.color);
+            let (x, y) = timer.center;
+            let key = (x.to_bits(), y.to_bits(), timer.color);
             let (_, fractions) = self.timer_arcs.entry(key).or_insert((self.moving_parts.arc_radius, Vec::new()));
             fractions.push((step, timer.remaining_fraction));
         }
@@ -258,9 +287,10 @@ impl<'a> Recorder<'a> {
                 shapes
             };
             let (_, ranges) = self.held_messages.entry(key).or_insert_with(|| (build_icon(), Vec::new()));
-            match ranges.last_mut().filter(|last_range| last_range.end >= step) {
-                Some(last_range) => last_range.end = step + 1,
-                None => ranges.push(step..step + 1),
+
+            match ranges.last_mut() {
+                Some(last_range) if last_range.end >= step => last_range.end = step + 1,
+                _ => ranges.push(step..step + 1),
             }
         }
     }
@@ -272,111 +302,66 @@ impl<'a> Recorder<'a> {
 
     /// Builds the animation. `step_times_ms` gives the playback time at which each step starts.
     pub fn finish(self, step_times_ms: &[u32]) -> Film {
-        let last_step_ms = step_times_ms.last().copied().unwrap_or_default();
-        let duration_ms = last_step_ms + FINAL_PAUSE_MS;
-        let step_ms = |step: usize| step_times_ms.get(step).copied().unwrap_or(duration_ms);
-        // Round times to `TICK_MS`. This drops states that are too brief to read, which keeps the file small.
-        let rounded_step_ms = |step: usize| {
-            if step_ms(step) < duration_ms { (step_ms(step) + TICK_MS / 2) / TICK_MS * TICK_MS } else { duration_ms }
-        };
-        let to_stationary_element = |(shape, ranges): (Shape, StepRanges)| {
-            let mut visible_ranges: Vec<Range<u32>> = Vec::new();
-            for time_range in ranges.into_iter().map(|steps| rounded_step_ms(steps.start)..rounded_step_ms(steps.end)) {
-                match visible_ranges.last_mut().filter(|last_range| last_range.end == time_range.start) {
-                    Some(last_range) => last_range.end = time_range.end,
-                    None if time_range.is_empty() => {}
-                    None => visible_ranges.push(time_range),
-                }
-            }
-            Act::Rests(shape, visible_ranges)
-        };
+        let playback = Playback::new(&self.step_times, step_times_ms);
+        let stationary_element =
+            |(shape, steps): (Shape, StepRanges)| Act::Rests(shape, playback.rounded_ranges(steps));
+
         let layers = [self.background, self.leader_arrows, self.queue_labels];
-        let mut elements: Vec<Act> =
-            layers.into_iter().flat_map(Layers::into_shapes).map(to_stationary_element).collect();
-        for (shape, ranges) in self.lease_pulses.into_shapes() {
-            let ranges = ranges.into_iter().map(|steps| {
-                // A pulse usually ends between two steps.
-                let end_ms = playback_ms(self.step_times[steps.start] + PULSE_DURATION, &self.step_times, step_ms);
-                step_ms(steps.start)..end_ms.min(step_ms(steps.end))
-            });
-            // Omit fast-forwarded pulses, which would flicker.
-            elements.push(Act::Rests(shape, ranges.filter(|ms| ms.end >= ms.start + TICK_MS).collect()));
+        let mut elements: Vec<Act> = layers.into_iter().flat_map(Layers::into_shapes).map(stationary_element).collect();
+        for (shape, steps) in self.lease_pulses.into_shapes() {
+            elements.push(Act::Rests(shape, playback.pulse_ranges(steps)));
         }
+
         for ((x, y, color), (radius, fractions)) in self.timer_arcs {
-            let circle = Shape::circle(Pen::line(color, 2.0), (f32::from_bits(x), f32::from_bits(y)), radius);
-            let mut keyframes = Vec::new();
-            for armed_period in fractions.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
-                let (start_ms, end_ms) = (step_ms(armed_period[0].0), step_ms(armed_period[armed_period.len() - 1].0));
-                if end_ms > start_ms + 150 {
-                    keyframes.push((start_ms, [0.0; 2]));
-                    // Freeze the arc during any countdown that restarts quickly, because animating it would cause
-                    // flicker.
-                    for countdown in armed_period.chunk_by(|previous, next| next.1 <= previous.1) {
-                        let is_brief =
-                            step_ms(countdown[countdown.len() - 1].0) < step_ms(countdown[0].0) + 2 * TICK_MS;
-                        let shown_fraction = |fraction: f32| if is_brief { countdown[0].1 } else { fraction };
-                        keyframes.extend(
-                            countdown.iter().map(|(step, fraction)| (step_ms(*step), [shown_fraction(*fraction), 0.0])),
-                        );
-                    }
-                    keyframes.push((end_ms, [0.0; 2]));
-                }
-            }
-            if !keyframes.is_empty() {
-                elements.push(Act::RunsDown(circle, Track::new(keyframes, 0.05)));
+            if let Some(track) = playback.countdown_track(&fractions) {
+                let circle = Shape::circle(Pen::line(color, 2.0), (f32::from_bits(x), f32::from_bits(y)), radius);
+                elements.push(Act::RunsDown(circle, track));
             }
         }
+
         for ((x, y, ..), (shapes, ranges)) in self.held_messages {
             let position = [f32::from_bits(x), f32::from_bits(y)];
-            let fixed_track =
-                |steps: Range<usize>| Track(vec![(step_ms(steps.start), position), (step_ms(steps.end), position)]);
-            elements.extend(ranges.into_iter().map(|steps| Act::Moves(shapes.clone(), fixed_track(steps))));
-        }
-        for ((kind, _), flight) in self.messages {
-            let Some(&(emphasis, label)) = flight.styles.get(flight.styles.len() / 2) else { continue };
-            let min_ms = if emphasis == Emphasis::Dimmed { MIN_DIMMED_FLIGHT_MS } else { MIN_FLIGHT_MS };
-            // Split the path at gaps in the steps, during which the message was waiting on a cut link.
-            for path in flight.positions.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
-                let keyframes: Vec<_> = path.iter().map(|(step, (x, y))| (step_ms(*step), [*x, *y])).collect();
-                if keyframes[keyframes.len() - 1].0 >= keyframes[0].0 + min_ms {
-                    elements.push(Act::Moves(
-                        message_shapes(kind, flight.scale, emphasis, label),
-                        Track::new(keyframes, 1.5),
-                    ));
-                }
+            for steps in ranges {
+                elements.push(Act::Moves(shapes.clone(), playback.fixed_track(steps, position)));
             }
         }
-        elements.extend(self.foreground.into_shapes().into_iter().map(to_stationary_element));
-        let (width, bar_top) = (self.options.width, self.height - PROGRESS_BAR_HEIGHT);
+        for ((kind, _), message) in self.messages {
+            message.add_elements(kind, playback, &mut elements);
+        }
+
+        elements.extend(self.foreground.into_shapes().into_iter().map(stationary_element));
+        let size = (self.options.width, self.height);
         if !self.options.as_on_page {
-            let progress_bar = Shape::filled_box("ink-3", [0.0, 0.0, width, PROGRESS_BAR_HEIGHT]);
-            elements.push(Act::Moves(
-                vec![progress_bar],
-                Track(vec![(0, [-width, bar_top]), (duration_ms, [0.0, bar_top])]),
-            ));
+            elements.push(progress_bar(size, playback.duration_ms));
         }
         elements.retain(|element| !matches!(element, Act::Rests(_, ranges) if ranges.is_empty()));
-        let clock_keyframes =
-            self.step_times.iter().enumerate().map(|(step, at)| (step_ms(step), [at.0 as f32 / 1_000.0, 0.0]));
+
         Film {
-            size: (width, self.height),
+            size,
             title: self.title,
-            length: duration_ms,
+            length: playback.duration_ms,
             still: self.fallback_image.unwrap_or_default(),
             notes: self.notes,
             discs: self.monitor_centers,
-            clock: Track::new(clock_keyframes.collect(), 2.0),
+            clock: playback.clock_track(),
             acts: elements,
         }
     }
 }
 
-/// Returns the playback time of a simulated time after the first step, by interpolating between the steps around it.
-fn playback_ms(at: Time, step_times: &[Time], step_ms: impl Fn(usize) -> u32) -> u32 {
-    let next = step_times.partition_point(|step_time| *step_time < at);
-    let Some(&[from, to]) = step_times.get(next - 1..=next) else { return step_ms(next) };
-    let step_length_ms = u64::from(step_ms(next) - step_ms(next - 1));
-    step_ms(next - 1) + (step_length_ms * at.since(from).0 / to.since(from).0) as u32
+/// Returns the height of the area below the cluster view that fits each of the notes.
+fn notes_height<'a>(notes: impl Iterator<Item = &'a str>, options: &Shot) -> f32 {
+    let line_counts = notes.map(|text| wrap_caption(&note::line(text), options).len());
+    // A generated caption rarely needs a second line, which then fits in the margin.
+    let max_line_count = line_counts.fold(1, usize::max);
+    max_line_count as f32 * NOTE_LINE_HEIGHT + 1.5 * MARGIN
+}
+
+/// Returns a bar that slides in from the left, along the bottom edge of an animation of this size.
+fn progress_bar((width, height): Point, duration_ms: u32) -> Act {
+    let bar = Shape::filled_box("ink-3", [0.0, 0.0, width, PROGRESS_BAR_HEIGHT]);
+    let top = height - PROGRESS_BAR_HEIGHT;
+    Act::Moves(vec![bar], Track(vec![(0, [-width, top]), (duration_ms, [0.0, top])]))
 }
 
 /// Returns a copy of the scene without countdowns, lease pulses and messages in flight.
@@ -391,10 +376,11 @@ fn without_motion(scene: &Scene) -> Scene {
         focus: Focus { outcome: scene.focus.outcome, ..Focus::default() },
         ..scene.clone()
     };
+
     scene.annotations.renewals.clear();
     for mon in &mut scene.monitors {
         mon.overlay = mon.overlay.without_countdown(now);
-        mon.timer = mon.timer.map(|timer| crate::view::TimerScene { at: None, ..timer });
+        mon.timer = mon.timer.map(|timer| TimerScene { at: None, ..timer });
     }
     scene
 }
@@ -406,7 +392,11 @@ fn wrap_caption(text: &Line, options: &Shot) -> Vec<Line> {
 /// Returns the shapes of a message, centered on the origin.
 fn message_shapes(kind: Kind, scale: f32, emphasis: Emphasis, label: Option<MessageLabel>) -> Vec<Shape> {
     let scale = scale * emphasis.scale();
-    let halo = (emphasis != Emphasis::Dimmed).then(|| Shape::circle(Pen::fill("bg"), (0.0, 0.0), 10.5 * scale));
-    let glyph = Shape::path(emphasis.pen(kind), glyph::of(kind).path, [0.0, 0.0, 0.0, scale]);
-    halo.into_iter().chain([glyph]).chain(label.map(|label| label.shape((0.0, 0.0)))).collect()
+    let mut shapes = Vec::new();
+    if emphasis != Emphasis::Dimmed {
+        shapes.push(Shape::circle(Pen::fill("bg"), (0.0, 0.0), HALO_RADIUS * scale));
+    }
+    shapes.push(Shape::path(emphasis.pen(kind), glyph::of(kind).path, [0.0, 0.0, 0.0, scale]));
+    shapes.extend(label.map(|label| label.shape((0.0, 0.0))));
+    shapes
 }

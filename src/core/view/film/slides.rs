@@ -39,19 +39,25 @@ impl SlideDeck {
         }
         times.dedup();
         times.retain(|at| (options.from..=options.to).contains(at));
-        let warning = first_omitted
-            .map(|at| Phrase::ExportSlidesOmitted.with("most", MAX_SLIDES as u64).with("time", format_duration(at.0)));
+
+        let warning = first_omitted.map(|at| {
+            Phrase::ExportSlidesOmitted.with("most", MAX_SLIDES as u64).with("time", format_duration(at.as_micros()))
+        });
         Self { slides: render_slides(player, times, options), warning }
     }
 
     /// Returns a period with every step. [`whole_story`] omits late repetitions, boots and the start of a long run.
     pub fn default_period(scenario: &Scenario) -> (Time, Time) {
         let (from, to) = whole_story(scenario);
+        if !scenario.notes.is_empty() {
+            return (from, to);
+        }
+
         let actions = scenario.timeline();
         let first = actions.iter().find(|entry| entry.at > Time::ZERO);
-        match first.zip(actions.last()).filter(|_| scenario.notes.is_empty()) {
-            Some((first, last)) => (from.min(first.at), to.max(end_after(scenario, last.at))),
-            None => (from, to),
+        match (first, actions.last()) {
+            (Some(first), Some(last)) => (from.min(first.at), to.max(end_after(scenario, last.at))),
+            _ => (from, to),
         }
     }
 
