@@ -52,10 +52,14 @@ const MAX_THUMBNAIL_WIDTH: f32 = 200.0;
 /// Returns the areas of the cluster view that are covered by text: the verdict and legend or, in a narrow view, only
 /// the link to the tour. `has_notes` reserves extra space for the scenario's notes.
 pub fn overlays(width: f32, has_notes: bool) -> Vec<Rect> {
+    if width < MAX_THUMBNAIL_WIDTH {
+        return Vec::new();
+    }
     if width < OVERLAYS_FROM {
         let tour_link_area = Rect { right: 142.0, bottom: 46.0, ..Rect::default() };
-        return if width < MAX_THUMBNAIL_WIDTH { Vec::new() } else { vec![tour_link_area] };
+        return vec![tour_link_area];
     }
+
     let verdict_area = Rect {
         left: 0.0,
         top: 0.0,
@@ -107,8 +111,10 @@ pub struct Still {
 const CAPTION_HEIGHT: f32 = 44.0;
 /// The margin to the right of the timeline.
 const RIGHT_MARGIN: f32 = 16.0;
-/// The normal height of a timeline lane, and the compact height for large clusters.
-const LANE_HEIGHTS: (f32, f32) = (24.0, 13.0);
+/// The height of a timeline lane.
+const LANE_HEIGHT: f32 = 24.0;
+/// The height of a timeline lane in a large cluster.
+const COMPACT_LANE_HEIGHT: f32 = 13.0;
 
 /// Returns the width of a picture whose timeline lanes are `lane_width` pixels wide.
 pub fn width(lane_width: f32) -> f32 {
@@ -118,6 +124,7 @@ pub fn width(lane_width: f32) -> f32 {
 pub(in crate::view) const HEADLINE_STYLE: Type = Type::new("ink", 20.0).weight(600);
 const BODY_STYLE: Type = Type::new("ink-2", 13.0);
 const SMALL_STYLE: Type = Type::new("ink-2", 12.0);
+const CAPTION_STYLE: Type = Type::new("ink", 13.0);
 
 /// Renders a simulation at the player's current time.
 pub fn picture(player: &Player, image_options: &Still) -> Picture {
@@ -137,49 +144,84 @@ pub(super) fn render_scene(
     options: &Still,
 ) -> Picture {
     let provenance = source.provenance();
+    // A recording of a single instant has no timeline.
     let is_snapshot = !provenance.is_empty() && source.end() == Time::ZERO;
-    let lane_count = scene.monitors.len() as f32;
-    let lane_height = if lane_count > 10.0 { LANE_HEIGHTS.1 } else { LANE_HEIGHTS.0 };
-    let margins = if phase_bar.is_some() { PHASE_BAR_HEIGHT + 8.0 } else { VERTICAL_MARGINS };
-    let timeline_height = if is_snapshot { 0.0 } else { margins + lane_count * lane_height };
+    let timeline_height = if is_snapshot { 0.0 } else { timeline_height(scene, phase_bar) };
     let height = options.height + CAPTION_HEIGHT + timeline_height + 8.0;
+
     let verdict = source.verdict(scene, options.lang);
     let (name, details) = source.caption(options.lang);
     let clock_text = source.clock_text(options.lang);
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
     let title = [name.as_str(), if clock_text.is_empty() { "" } else { ", " }, &clock_text, ": ", &headline].concat();
 
-    let notice = rules_notice(scene.annotations.rules_off, options.width, options.text, options.lang);
-    let mut reserved_areas = overlays(options.width, false);
-    reserved_areas.extend(notice.iter().map(|notice| text_bounds(notice, options.text)));
-    let mut shapes = stage_shapes(scene, &provenance, reserved_areas, options);
-    let verdict_width = f32::min(344.0, options.width * 0.42);
-    shapes.extend(verdict_shapes(&verdict, verdict_width, options.text).chain(notice));
-    shapes.extend(if provenance.is_empty() { message_legend(scene, options) } else { provenance_legend(options) });
-
-    let panel_rect = [0.0, options.height, options.width, height - options.height];
-    shapes.push(Shape::filled_box("panel", panel_rect));
+    let mut shapes = stage_with_overlays(scene, &provenance, &verdict, options);
+    shapes.push(Shape::filled_box("panel", [0.0, options.height, options.width, height - options.height]));
     shapes.push(Shape::filled_box("line", [0.0, options.height, options.width, 1.0]));
-    let baseline = options.height + 29.0;
-    let name_x = if clock_text.is_empty() { 20.0 } else { 40.0 + text_width(&clock_text, 20.0, true, options.text) };
-    shapes.push(Shape::text(Line::plain(clock_text), (20.0, baseline), HEADLINE_STYLE));
-
-    let right = options.width - RIGHT_MARGIN;
-    let baseline = if caption.is_empty() { baseline } else { baseline + 8.0 };
-    if !caption.is_empty() {
-        let caption = Line::plain(truncate_to_width(caption, right - name_x, options.text));
-        shapes.push(Shape::text(caption, (name_x, baseline - 18.0), Type::new("ink", 13.0)));
+    CaptionRow { clock_text, caption, name: &name, details }.draw(options, &mut shapes);
+    if !is_snapshot {
+        for mut shape in timeline_shapes(source, phase_bar, options, timeline_height) {
+            shape.move_by(0.0, options.height + CAPTION_HEIGHT);
+            shapes.push(shape);
+        }
     }
-    let max_name_width = right - text_width(&details, 12.0, false, options.text) - 20.0 - name_x;
-    let name = Line::plain(truncate_to_width(&name, max_name_width, options.text));
-    shapes.push(Shape::text(name, (name_x, baseline), Type::new("ink", 13.0)));
-    let style = SMALL_STYLE.anchor(Anchor::End);
-    shapes.push(Shape::text(Line::plain(details), (right, baseline), style));
-    let mut timeline =
-        if is_snapshot { Vec::new() } else { timeline_shapes(source, phase_bar, options, timeline_height) };
-    timeline.iter_mut().for_each(|shape| shape.move_by(0.0, options.height + CAPTION_HEIGHT));
-    shapes.extend(timeline);
     Picture::new((options.width, height), title, shapes)
+}
+
+fn timeline_height(scene: &Scene, phase_bar: Option<&PhaseBar>) -> f32 {
+    let lane_count = scene.monitors.len();
+    let lane_height = if lane_count > 10 { COMPACT_LANE_HEIGHT } else { LANE_HEIGHT };
+    let margins = if phase_bar.is_some() { PHASE_BAR_HEIGHT + 8.0 } else { VERTICAL_MARGINS };
+    margins + lane_count as f32 * lane_height
+}
+
+/// Draws the cluster view, with the verdict and the legend on top of it.
+fn stage_with_overlays(scene: &Scene, provenance: &[Provenance], verdict: &Verdict, options: &Still) -> Vec<Shape> {
+    let notice = rules_notice(scene.annotations.rules_off, options.width, options.text, options.lang);
+    let has_notes = false;
+    let mut reserved_areas = overlays(options.width, has_notes);
+    reserved_areas.extend(notice.iter().map(|notice| text_bounds(notice, options.text)));
+    let mut shapes = stage_shapes(scene, provenance, reserved_areas, options);
+
+    let verdict_width = f32::min(344.0, options.width * 0.42);
+    shapes.extend(verdict_shapes(verdict, verdict_width, options.text).chain(notice));
+    shapes.extend(if provenance.is_empty() { message_legend(scene, options) } else { provenance_legend(options) });
+    shapes
+}
+
+/// The texts between the cluster view and the timeline.
+struct CaptionRow<'a> {
+    /// The time, on the left.
+    clock_text: String,
+    /// The description of the current phase, above the name. It may be empty.
+    caption: &'a str,
+    /// The name of the run, after the time.
+    name: &'a str,
+    /// The details of the run, on the right.
+    details: String,
+}
+
+impl CaptionRow<'_> {
+    fn draw(self, options: &Still, shapes: &mut Vec<Shape>) {
+        let Self { clock_text, caption, name, details } = self;
+        let clock_width = text_width(&clock_text, HEADLINE_STYLE.size, true, options.text);
+        let name_x = if clock_text.is_empty() { 20.0 } else { 40.0 + clock_width };
+        let right = options.width - RIGHT_MARGIN;
+        let mut baseline = options.height + 29.0;
+        shapes.push(Shape::text(Line::plain(clock_text), (20.0, baseline), HEADLINE_STYLE));
+
+        if !caption.is_empty() {
+            // Move the name down, to make room for the caption.
+            baseline += 8.0;
+            let caption = Line::plain(truncate_to_width(caption, right - name_x, options.text));
+            shapes.push(Shape::text(caption, (name_x, baseline - 18.0), CAPTION_STYLE));
+        }
+
+        let max_name_width = right - text_width(&details, SMALL_STYLE.size, false, options.text) - 20.0 - name_x;
+        let name = Line::plain(truncate_to_width(name, max_name_width, options.text));
+        shapes.push(Shape::text(name, (name_x, baseline), CAPTION_STYLE));
+        shapes.push(Shape::text(Line::plain(details), (right, baseline), SMALL_STYLE.anchor(Anchor::End)));
+    }
 }
 
 /// Draws only the ring of monitors and the verdict.
@@ -207,53 +249,62 @@ pub(crate) fn render_thumbnail(scenario: Scenario, at: Time) -> String {
     player.advance_to(at);
     let mut scene = gather(&player);
     scene.monitors.retain(MonScene::exists);
+
     let monitor_count = scene.monitors.len();
     let position_of = |mon: MonId| {
         let (x, y) = unit_vector(f32::from(mon.0) / monitor_count as f32);
         let radius = if monitor_count > 1 { 17.0 } else { 0.0 };
         (SIGN / 2.0 + x * radius, SIGN / 2.0 + y * radius)
     };
+
     let mut shapes = Vec::new();
     for (index, a) in scene.monitors.iter().enumerate() {
         for b in &scene.monitors[index + 1..] {
-            let is_this_link =
-                |(from, to): &(MonId, MonId)| (*from, *to) == (a.id, b.id) || (*from, *to) == (b.id, a.id);
-            let pen = if !scene.cuts.iter().any(is_this_link) {
-                Pen::line("link", 1.0)
-            } else if scene.groups.is_empty() {
-                Pen::line("fault", 1.5).dashed(2.5, 2.5)
-            } else {
-                continue;
-            };
-            if a.down.is_none() && b.down.is_none() {
+            if let Some(pen) = thumbnail_link_pen(a, b, &scene) {
                 shapes.push(Shape::line(pen, position_of(a.id), position_of(b.id)));
             }
         }
     }
-    shapes.extend(scene.monitors.iter().map(|mon| {
-        let pen = Look::from_monitor(mon).pen(true);
-        Shape::circle(pen, position_of(mon.id), 5.0)
-    }));
+    let is_small = true;
+    for mon in &scene.monitors {
+        shapes.push(Shape::circle(Look::from_monitor(mon).pen(is_small), position_of(mon.id), 5.0));
+    }
     shapes.iter().map(svg::element).collect()
+}
+
+/// Returns the pen for a link in a thumbnail. Links to monitors that are down are omitted, as are cut links during a
+/// partition.
+fn thumbnail_link_pen(a: &MonScene, b: &MonScene, scene: &Scene) -> Option<Pen> {
+    if a.down.is_some() || b.down.is_some() {
+        return None;
+    }
+
+    let is_cut = scene.cuts.contains(&(a.id, b.id)) || scene.cuts.contains(&(b.id, a.id));
+    if !is_cut {
+        return Some(Pen::line("link", 1.0));
+    }
+    scene.groups.is_empty().then_some(Pen::line("fault", 1.5).dashed(2.5, 2.5))
 }
 
 /// Lays out the verdict as text shapes, wrapping the lines below the headline at `max_width`.
 pub(crate) fn verdict_shapes(verdict: &Verdict, max_width: f32, text_scale: f32) -> impl Iterator<Item = Shape> {
     let mut headline = verdict.headline.clone();
     headline.append(&verdict.count);
-    let details = [&verdict.line, &verdict.since].into_iter();
-    let details = details.flat_map(move |line| wrapped(line, max_width, 13.0, text_scale));
-    let details =
-        details.zip(0_u8..).map(|(line, row)| Shape::text(line, (20.0, 56.0 + 20.0 * f32::from(row)), BODY_STYLE));
     let headline = Shape::text(headline, (20.0, 34.0), HEADLINE_STYLE);
-    std::iter::once(headline).chain(details.collect::<Vec<_>>())
+
+    let wrap = |line| wrapped(line, max_width, BODY_STYLE.size, text_scale);
+    let rows = [&verdict.line, &verdict.since].into_iter().flat_map(wrap).zip(0_u8..);
+    let details: Vec<_> =
+        rows.map(|(line, row)| Shape::text(line, (20.0, 56.0 + 20.0 * f32::from(row)), BODY_STYLE)).collect();
+    std::iter::once(headline).chain(details)
 }
 
 /// Draws the notice that election rules are off, at the top left of an image. It counts them if the names do not fit.
 #[doc(hidden)]
 pub fn rules_notice(rules_off: RulesOff, width: f32, text_scale: f32, lang: Lang) -> Option<Shape> {
     let draw = |notice: Said| Shape::text(notice.line(lang), (20.0, 14.0), Type::new("ink", 12.0).weight(600));
-    let (notice, count) = (draw(rules_off_notice(rules_off)?), rules_off.iter().count() as u64);
+    let notice = draw(rules_off_notice(rules_off)?);
+    let count = rules_off.iter().count() as u64;
     let fits = count == 1 || text_bounds(&notice, text_scale).right <= width;
     Some(if fits { notice } else { draw(Phrase::RulesOffCount.with("count", count)) })
 }
@@ -271,11 +322,13 @@ pub(crate) fn text_bounds(shape: &Shape, text_scale: f32) -> Rect {
 /// Truncates `text` to `width` pixels, appending an ellipsis if it was too long.
 fn truncate_to_width(text: &str, width: f32, text_scale: f32) -> String {
     let mut used_width = 0.0;
-    let first_overflowing_char = text.char_indices().find(|(offset, c)| {
-        used_width += text_width(&text[*offset..*offset + c.len_utf8()], 13.0, false, text_scale);
-        used_width > width
-    });
-    first_overflowing_char.map_or_else(|| text.to_owned(), |(offset, _)| [&text[..offset], "…"].concat())
+    for (offset, c) in text.char_indices() {
+        used_width += text_width(&text[offset..offset + c.len_utf8()], CAPTION_STYLE.size, false, text_scale);
+        if used_width > width {
+            return [&text[..offset], "…"].concat();
+        }
+    }
+    text.to_owned()
 }
 
 fn stage_shapes(scene: &Scene, provenance: &[Provenance], reserved_areas: Vec<Rect>, options: &Still) -> Vec<Shape> {
@@ -286,10 +339,15 @@ fn stage_shapes(scene: &Scene, provenance: &[Provenance], reserved_areas: Vec<Re
     StagePicture::with_provenance(scene, provenance, &layout, options.lang).shapes(&moving_parts)
 }
 
+/// Returns the x of a legend row's symbol, and the baseline of its text.
+fn legend_row_position(index: u8, options: &Still) -> (f32, f32) {
+    (options.width - 145.0, 30.0 + 20.0 * f32::from(index))
+}
+
 /// Draws the legend that distinguishes logged, inferred and unknown states.
 fn provenance_legend(options: &Still) -> Vec<Shape> {
     let draw_row = |(index, certainty): (u8, Known)| {
-        let (x, y) = (options.width - 145.0, 30.0 + 20.0 * f32::from(index));
+        let (x, y) = legend_row_position(index, options);
         let pen = match certainty {
             Known::InLog => Pen::line("ink-2", 2.0),
             Known::Concluded => Pen::line("ink-2", 4.0).dashed(1.5, 2.0),
@@ -306,7 +364,8 @@ fn provenance_legend(options: &Still) -> Vec<Shape> {
 /// Draws the glyph and the name of each kind of message in flight.
 fn message_legend(scene: &Scene, options: &Still) -> Vec<Shape> {
     let draw_row = |(index, kind): (u8, _)| {
-        let (x, y, glyph) = (options.width - 145.0, 30.0 + 20.0 * f32::from(index), glyph::of(kind));
+        let (x, y) = legend_row_position(index, options);
+        let glyph = glyph::of(kind);
         [
             Shape::path(glyph.pen(), glyph.path, [x, y - 4.0, 0.0, 0.7]),
             Shape::text(Line::plain(word(kind, options.lang)), (x + 14.0, y), SMALL_STYLE),
@@ -321,14 +380,18 @@ fn timeline_shapes(source: &dyn Source, phase_bar: Option<&PhaseBar>, options: &
         super::timeline::Room { width: options.width - GUTTER - RIGHT_MARGIN, height, text: options.text, bare: false };
     let mut facts = source.new_facts();
     source.update_facts(&mut facts);
+
     if let Some(phase_bar) = phase_bar {
         let viewport = super::timeline::Room { height: height - PHASE_BAR_HEIGHT, ..viewport };
         let scale = phase_bar.scale(facts.folding(), viewport.width, facts.until);
         let mut shapes = Strip::new(source, &facts, scale, 0, viewport, options.lang).shapes("panel");
-        shapes.iter_mut().for_each(|shape| shape.move_by(0.0, PHASE_BAR_HEIGHT));
+        for shape in &mut shapes {
+            shape.move_by(0.0, PHASE_BAR_HEIGHT);
+        }
         shapes.extend(phase_bar.shapes(viewport, options.lang));
         return shapes;
     }
+
     let Window { real_time, mut zoom, left } = options.window;
     if facts.is_recorded() && left.is_none() {
         zoom = Scale::filling(facts.folding(), !real_time, viewport.width, facts.until);
@@ -336,7 +399,8 @@ fn timeline_shapes(source: &dyn Source, phase_bar: Option<&PhaseBar>, options: &
     let scale = Scale::new(facts.folding(), !real_time, zoom, facts.until);
     let scroll_offset = left.unwrap_or_else(|| {
         // Keep the current time in view, near the right edge.
-        let (now_x, view_width) = (scale.x(facts.now), (viewport.width * SUB as f32) as i64);
+        let now_x = scale.x(facts.now);
+        let view_width = (viewport.width * SUB as f32) as i64;
         if now_x > view_width { now_x - view_width * 6 / 7 } else { 0 }
     });
     Strip::new(source, &facts, scale, scroll_offset, viewport, options.lang).shapes("panel")

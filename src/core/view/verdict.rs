@@ -8,10 +8,10 @@ use crate::mon::{ElectionRule, MonId, Span, Time};
 use crate::scenario::{Action, StateName};
 
 /// The time after which an unfinished first election is reported as an outage.
-pub(super) const STARTUP_DEADLINE: Time = Time(15_000_000);
+pub(super) const STARTUP_DEADLINE: Time = Time::from_ms(15_000);
 
 /// The time by which all monitors that start together have booted.
-const BOOT_DEADLINE: Time = Time(1_000_000);
+const BOOT_DEADLINE: Time = Time::from_ms(1_000);
 
 /// The maximum length of the list of quorum names. A longer list is replaced by a count.
 const MAX_QUORUM_CHARS: usize = 60;
@@ -45,37 +45,33 @@ impl Verdict {
 /// Returns the verdict for a scene at `now`, which must not precede the scene's time.
 pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     let builder = VerdictBuilder { scene, lang };
-    let mut verdict = Verdict {
-        since: match scene.leader {
-            Some(_) => builder.netsplit_warning(),
-            None => builder.describe_cause(now),
-        },
-        ..Verdict::default()
+    let since = match scene.leader {
+        Some(_) => builder.netsplit_warning(),
+        None => builder.describe_cause(now),
     };
-    if let Some((headline, line)) = builder.describe_several_leaders() {
-        return Verdict { headline, line, ..verdict };
+    if let Some((headline, line)) = builder.describe_leaders() {
+        return Verdict { headline, count: Line::default(), line, since };
     }
-    if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
-        (verdict.headline, verdict.line) = builder
-            .describe_double_victory(leader)
-            .unwrap_or_else(|| (leader_headline(leader, lang), quorum_line(scene, leader, lang)));
-        return verdict;
-    }
-    let outage_start = scene.unwritable_since.filter(|since| *since > Time::ZERO);
+
     let startup = startup_status(scene, now);
     if startup == Some(StartupStatus::NotStarted) {
         return Verdict { headline: lang.plain(Phrase::VerdictNotStarted), ..Verdict::default() };
     }
+
+    // A cluster that has been blocked since time zero is still waiting for its first quorum, which has other headlines.
+    let outage_start = scene.unwritable_since.filter(|since| *since > Time::ZERO);
     let phrase = match outage_start {
         Some(_) if lacks_majority(scene) => Phrase::VerdictNoQuorum,
         Some(_) => Phrase::VerdictNone,
         None if startup.is_some() => Phrase::VerdictStarting,
         None => Phrase::VerdictNoneYet,
     };
-    verdict.headline = Said::from(phrase).line(lang);
-    verdict.count = outage_duration_line(outage_start, now, lang);
-    verdict.line = builder.count_running();
-    verdict
+    Verdict {
+        headline: Said::from(phrase).line(lang),
+        count: outage_duration_line(outage_start, now, lang),
+        line: builder.count_running(),
+        since,
+    }
 }
 
 /// The progress of a cluster toward its first leader.
@@ -90,9 +86,13 @@ enum StartupStatus {
 fn startup_status(scene: &Scene, now: Time) -> Option<StartupStatus> {
     let is_first_election = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= STARTUP_DEADLINE;
     let has_fault = scene.last_deed.as_ref().is_some_and(|last| !matches!(last.action, Action::Boot(_)));
-    if !is_first_election || has_fault || !scene.cuts.is_empty() || now >= BOOT_DEADLINE && lacks_majority(scene) {
+    if !is_first_election || has_fault || !scene.cuts.is_empty() {
         return None;
     }
+    if now >= BOOT_DEADLINE && lacks_majority(scene) {
+        return None;
+    }
+
     let all_down = scene.monitors.iter().all(|mon| mon.state == Some(StateName::Down));
     Some(if all_down { StartupStatus::NotStarted } else { StartupStatus::Electing })
 }
@@ -121,12 +121,18 @@ fn leader_line(phrase: Phrase, mon: &MonScene, lang: Lang) -> Line {
 
 /// Lists the quorum and the monitors that are out of it, whatever their states.
 pub(super) fn membership_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
-    VerdictBuilder { scene, lang }.describe_quorum(leader, false)
+    let builder = VerdictBuilder { scene, lang };
+    builder.describe_quorum(leader, builder.describe_absent_members(leader))
 }
 
 /// Lists the quorum, followed by either a stale leader or the monitors that are out of quorum.
 pub(super) fn quorum_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
-    VerdictBuilder { scene, lang }.describe_quorum(leader, true)
+    let builder = VerdictBuilder { scene, lang };
+    let detail = match builder.absent_members(leader).find(|mon| builder.is_stale_leader(mon)) {
+        Some(stale_leader) => Some(leader_line(Phrase::VerdictLost, stale_leader, lang)),
+        None => builder.describe_absent_members(leader),
+    };
+    builder.describe_quorum(leader, detail)
 }
 
 struct VerdictBuilder<'a> {
@@ -145,9 +151,25 @@ fn format_or_unknown(n: Option<u32>) -> String {
 }
 
 impl VerdictBuilder<'_> {
+    /// Returns the headline and detail line if any leader can update maps.
+    fn describe_leaders(&self) -> Option<(Line, Line)> {
+        if let Some(lines) = self.describe_several_leaders() {
+            return Some(lines);
+        }
+        let leader = self.scene.mon(self.scene.leader?)?;
+        if let Some(lines) = self.describe_double_victory(leader) {
+            return Some(lines);
+        }
+        Some((leader_headline(leader, self.lang), quorum_line(self.scene, leader, self.lang)))
+    }
+
     /// Returns the headline and detail line if more than one leader can update maps.
     fn describe_several_leaders(&self) -> Option<(Line, Line)> {
-        let ids = Some(&self.scene.annotations.working_leaders).filter(|ids| ids.len() > 1)?;
+        let ids = &self.scene.annotations.working_leaders;
+        if ids.len() < 2 {
+            return None;
+        }
+
         let leaders = ids.iter().filter_map(|id| self.scene.mon(*id));
         let quorums = leaders.map(|leader| self.scene.names_of(leader.quorum)).collect::<Vec<_>>().join(" | ");
         let headline = Phrase::VerdictSeveralLeaders.with("number", self.lang.number(ids.len()));
@@ -159,13 +181,14 @@ impl VerdictBuilder<'_> {
         let epoch = leader.epoch?;
         let has_won = |mon: &&MonScene| mon.state == Some(StateName::Leader) && mon.epoch == Some(epoch);
         let winners: Vec<&MonScene> = self.scene.monitors.iter().filter(has_won).collect();
-        (winners.len() == 2).then(|| {
-            let headline =
-                Phrase::VerdictBothWon.with("mons", self.format_names(&winners)).with("epoch", u64::from(epoch));
-            let quorum = self.scene.names_of(leader.quorum);
-            let line = Phrase::VerdictOnlyQuorum.with("mon", &leader.name).with("quorum", quorum);
-            (headline.line(self.lang), line.line(self.lang))
-        })
+        if winners.len() != 2 {
+            return None;
+        }
+
+        let headline = Phrase::VerdictBothWon.with("mons", self.format_names(&winners)).with("epoch", u64::from(epoch));
+        let quorum = self.scene.names_of(leader.quorum);
+        let line = Phrase::VerdictOnlyQuorum.with("mon", &leader.name).with("quorum", quorum);
+        Some((headline.line(self.lang), line.line(self.lang)))
     }
 
     /// Returns whether a monitor outside the working quorum is a leader from the past.
@@ -175,24 +198,31 @@ impl VerdictBuilder<'_> {
         mon.state == Some(StateName::Leader) && mon.epoch.is_some() && !may_be_new
     }
 
-    fn describe_quorum(&self, leader: &MonScene, names_stale_leader: bool) -> Line {
-        let is_out_of_quorum = |mon: &&MonScene| mon.rank.is_some_and(|rank| !leader.quorum.contains(rank));
-        let out_of_quorum: Vec<&MonScene> = self.scene.monitors.iter().filter(is_out_of_quorum).collect();
+    /// Lists the quorum, followed by `detail` as a second sentence.
+    fn describe_quorum(&self, leader: &MonScene, detail: Option<Line>) -> Line {
         let names = self.scene.names_of(leader.quorum);
         let phrase = if names.len() <= MAX_QUORUM_CHARS { Phrase::VerdictQuorum } else { Phrase::VerdictQuorumOf };
         let mut line = phrase.with("quorum", names).with("n", leader.quorum.len() as u64).line(self.lang);
-        let stale_leader = out_of_quorum.iter().find(|mon| self.is_stale_leader(mon));
-        let detail = match stale_leader.filter(|_| names_stale_leader) {
-            Some(mon) => leader_line(Phrase::VerdictLost, mon, self.lang),
-            None if out_of_quorum.is_empty() => return line,
-            None => {
-                let phrase = if out_of_quorum.len() == 1 { Phrase::VerdictOutsideOne } else { Phrase::VerdictOutside };
-                phrase.with("mons", self.format_names(&out_of_quorum)).line(self.lang)
-            }
-        };
-        line.push(Role::Plain, self.lang.say(Phrase::VerdictStop));
-        line.append(&detail);
+        if let Some(detail) = detail {
+            line.push(Role::Plain, self.lang.say(Phrase::VerdictStop));
+            line.append(&detail);
+        }
         line
+    }
+
+    /// Returns the members of the monmap that are not in `leader`'s quorum.
+    fn absent_members(&self, leader: &MonScene) -> impl Iterator<Item = &MonScene> {
+        self.scene.monitors.iter().filter(|mon| mon.rank.is_some_and(|rank| !leader.quorum.contains(rank)))
+    }
+
+    fn describe_absent_members(&self, leader: &MonScene) -> Option<Line> {
+        let absent: Vec<&MonScene> = self.absent_members(leader).collect();
+        let phrase = match absent.len() {
+            0 => return None,
+            1 => Phrase::VerdictOutsideOne,
+            _ => Phrase::VerdictOutside,
+        };
+        Some(phrase.with("mons", self.format_names(&absent)).line(self.lang))
     }
 
     fn format_names(&self, mons: &[&MonScene]) -> String {
@@ -216,31 +246,27 @@ impl VerdictBuilder<'_> {
     /// Returns Ceph's warning about monitors that cannot reach each other, if there is one.
     fn netsplit_warning(&self) -> Line {
         let splits = &self.scene.splits;
-        let phrase = match splits.len() {
-            0 => return Line::default(),
-            1 => Phrase::VerdictSplit,
-            _ => Phrase::VerdictSplits,
-        };
-        let first_pair = splits.first().map(|(a, b)| [*a, *b]);
-        let first_pair = first_pair.iter().flatten().filter_map(|id| self.scene.mon(*id));
-        phrase
-            .with("mons", self.format_names(&first_pair.collect::<Vec<_>>()))
-            .with("n", splits.len() as u64)
-            .line(self.lang)
+        let Some(&(a, b)) = splits.first() else { return Line::default() };
+
+        let first_pair: Vec<_> = [a, b].into_iter().filter_map(|id| self.scene.mon(id)).collect();
+        let phrase = if splits.len() == 1 { Phrase::VerdictSplit } else { Phrase::VerdictSplits };
+        phrase.with("mons", self.format_names(&first_pair)).with("n", splits.len() as u64).line(self.lang)
     }
 
     /// Names the action that caused the outage: `Because you killed mon.a.` Adds the total time blocked since that
     /// action, if it differs from the headline's.
     fn describe_cause(&self, now: Time) -> Line {
-        let is_initial_boot = |action: &Action| matches!(action, Action::Boot(mons) if mons.is_empty());
-        let cause = self.scene.because.as_ref();
-        let Some(cause) = cause.filter(|cause| !is_initial_boot(&cause.action)) else {
+        let Some(cause) = &self.scene.because else { return Line::default() };
+        let is_initial_boot = matches!(&cause.action, Action::Boot(mons) if mons.is_empty());
+        if is_initial_boot {
             return Line::default();
-        };
+        }
+
         let outage_duration = self.scene.unwritable_since.map(|since| now.since(since));
-        let total_blocked_time = Span(cause.unwritable.0 + now.since(self.scene.now).0);
-        let total_text = format_nonzero_span(total_blocked_time, self.lang)
-            .filter(|_| outage_duration.map(rounded_seconds) != Some(rounded_seconds(total_blocked_time)));
+        let total_blocked_time = cause.unwritable + now.since(self.scene.now);
+        let repeats_headline = outage_duration.map(rounded_seconds) == Some(rounded_seconds(total_blocked_time));
+        let total_text = if repeats_headline { None } else { format_nonzero_span(total_blocked_time, self.lang) };
+
         let phrase = match total_text {
             Some(_) => Phrase::VerdictBecauseAll,
             None => Phrase::VerdictBecause,

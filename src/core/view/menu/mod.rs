@@ -16,6 +16,7 @@ use super::wording::{Lang, Line, Phrase, Role};
 use crate::mon::{ClockOffset, MonId, Monitor, Span};
 use crate::player::Player;
 use crate::scenario::{Action, Address, Deed, HealLink, How, Session, Share, Starts, Strategy};
+use crate::sim::network::Flight;
 
 const DELAY_PRESETS: [Span; 3] = [Span::from_ms(100), Span::from_secs(1), Span::from_secs(10)];
 
@@ -94,6 +95,11 @@ fn untitled_group(items: Vec<Item>) -> Group {
     Group { items, ..Group::default() }
 }
 
+fn menu_phrase(action: &Action) -> Phrase {
+    let [_past_tense, _command, menu_label] = action.told();
+    menu_label
+}
+
 struct MenuBuilder<'a> {
     player: &'a Player,
     lang: Lang,
@@ -106,6 +112,7 @@ pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     let with_mon_name = |phrase: Phrase| phrase.with("mon", name(player, id));
     let mut title = with_mon_name(Phrase::MenuMonTitle).line(lang);
     title.append(&state_line(&mon_scene(player, monitor), lang));
+
     let groups = [
         builder.process_control_group(monitor),
         builder.quorum_group(monitor),
@@ -157,28 +164,11 @@ pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
     let names = lang.list(&mons.iter().map(full_name_of).collect::<Vec<_>>());
     let mut title = Line::default();
     title.push(Role::Strong, &names);
-    let is_running = |id: &MonId| player.world().process(*id).up;
-    let is_paused = |id: &MonId| player.world().process(*id).paused_by.is_some();
-    let down_reason = if mons.iter().any(is_running) { "" } else { lang.say(Phrase::RefusedNoneRuns) };
-    let targets = || mons.to_vec();
-    let partition_action = cut_off(player, mons);
-    let cut_disabled_reason = partition_action.is_none().then(|| lang.say(Phrase::RefusedEverybody));
-    let partition_action = partition_action.unwrap_or(Action::Partition { groups: Vec::new(), how: How::Drop });
-    let pause_or_resume_item = if mons.iter().filter(|id| is_running(id)).all(is_paused) && down_reason.is_empty() {
-        builder.action_item(Action::Resume(targets()))
-    } else {
-        builder.action_item(Action::Pause(targets())).with_disabled_reason(down_reason)
-    };
-    let action_group = untitled_group(vec![
-        builder.action_item(partition_action).with_disabled_reason(cut_disabled_reason.unwrap_or_default()),
-        builder.action_item(Action::Kill(targets())).with_disabled_reason(down_reason),
-        builder.action_item(Action::Restart(targets())),
-        pause_or_resume_item,
-    ]);
+
     Menu {
         name: Phrase::MenuSeveral.with("mons", &names).text(lang),
         title,
-        groups: std::iter::once(action_group).chain(builder.what_if_group(mons)).collect(),
+        groups: std::iter::once(builder.selection_group(mons)).chain(builder.what_if_group(mons)).collect(),
         ..Menu::default()
     }
 }
@@ -190,15 +180,17 @@ pub fn cut_off(player: &Player, side: &[MonId]) -> Option<Action> {
     // A saved run cannot name a monitor that none of its actions adds.
     let all_mons = world.monitors().iter().map(|monitor| monitor.id).filter(|id| !player.is_never_added(*id));
     let all_mons = Vec::from_iter(all_mons);
-    let mut groups = Vec::new();
     let current_groups = match world.partition() {
         [] => std::slice::from_ref(&all_mons),
         groups => groups,
     };
+
+    let mut groups = Vec::new();
     for group in current_groups {
         let (selected_mons, other_mons): (Vec<_>, Vec<_>) = group.iter().partition(|id| side.contains(id));
         groups.extend([selected_mons, other_mons].into_iter().filter(|part| !part.is_empty()));
     }
+
     let is_split = side.len() < all_mons.len() && groups.len() > 1;
     is_split.then_some(Action::Partition { groups, how: How::Drop })
 }
@@ -213,14 +205,42 @@ impl MenuBuilder<'_> {
             spec.is_some_and(|spec| spec.seat && spec.starts == Starts::Up)
         };
         // Offer the item only for members that start out running, because no others can fail.
-        let can_all_fail = mons.iter().all(starts_as_running_member);
+        if !mons.iter().all(starts_as_running_member) {
+            return None;
+        }
+
         let phrase = match mons.len() {
-            1 if can_all_fail => Phrase::MenuWhatIf,
-            2 if can_all_fail => Phrase::MenuWhatIfBoth,
+            1 => Phrase::MenuWhatIf,
+            2 => Phrase::MenuWhatIfBoth,
             _ => return None,
         };
         let item = Item::new(self.translate(phrase), Does::WhatIf(mons.to_vec()));
         Some(untitled_group(vec![item]))
+    }
+
+    /// Returns the items that act on all of the selected monitors.
+    fn selection_group(&self, mons: &[MonId]) -> Group {
+        let cut_off_item = match cut_off(self.player, mons) {
+            Some(action) => self.action_item(action),
+            None => self
+                .action_item(Action::Partition { groups: Vec::new(), how: How::Drop })
+                .with_disabled_reason(self.translate(Phrase::RefusedEverybody)),
+        };
+
+        let processes = mons.iter().map(|id| self.player.world().process(*id));
+        let mut running = processes.filter(|process| process.up);
+        let is_any_running = running.clone().next().is_some();
+        let down_reason = if is_any_running { "" } else { self.translate(Phrase::RefusedNoneRuns) };
+        let are_all_paused = is_any_running && running.all(|process| process.paused_by.is_some());
+
+        let targets = || mons.to_vec();
+        let pause_or_resume = if are_all_paused { Action::Resume(targets()) } else { Action::Pause(targets()) };
+        untitled_group(vec![
+            cut_off_item,
+            self.action_item(Action::Kill(targets())).with_disabled_reason(down_reason),
+            self.action_item(Action::Restart(targets())),
+            self.action_item(pause_or_resume).with_disabled_reason(down_reason),
+        ])
     }
 
     fn translate(&self, phrase: Phrase) -> &'static str {
@@ -234,21 +254,16 @@ impl MenuBuilder<'_> {
 
     /// Creates an item for an action, with the action's standard label.
     fn action_item(&self, action: Action) -> Item {
-        let [.., phrase] = action.told();
         let (mon, peer) = action.about();
-        let label = self.format_with_names(phrase, mon, peer);
+        let label = self.format_with_names(menu_phrase(&action), mon, peer);
         Item::new(label, Does::Act(action))
     }
 
     /// Creates a group that offers one action with several values, titled with the action's name.
-    fn preset_group(&self, is_radio_group: bool, presets: Vec<(String, Action)>) -> Group {
-        let title = presets.first().map(|(_, action)| action.told()[2]);
+    fn preset_group(&self, presets: Vec<(String, Action)>) -> Group {
+        let title = presets.first().map_or("", |(_, action)| self.translate(menu_phrase(action)));
         let new_item = |(label, action)| Item::new(label, Does::Act(action));
-        Group {
-            title: title.map_or("", |title| self.translate(title)),
-            choice: is_radio_group,
-            items: presets.into_iter().map(new_item).collect(),
-        }
+        Group { title, choice: false, items: presets.into_iter().map(new_item).collect() }
     }
 
     /// Creates a radio group of `presets` with `current_value` selected, adding that value if it is not a preset.
@@ -260,7 +275,9 @@ impl MenuBuilder<'_> {
     ) -> Group {
         let custom_value = (!presets.contains(&current_value)).then_some(current_value);
         let values: Vec<T> = custom_value.into_iter().chain(presets.iter().copied()).collect();
-        let mut group = self.preset_group(true, values.iter().map(|value| label_and_action(*value)).collect());
+
+        let mut group = self.preset_group(values.iter().map(|value| label_and_action(*value)).collect());
+        group.choice = true;
         for (item, value) in group.items.iter_mut().zip(values) {
             item.in_force = value == current_value;
         }
@@ -300,32 +317,40 @@ impl MenuBuilder<'_> {
         } else {
             Action::QuorumEnter(monitor.id)
         };
+
         let monmap = self.player.world().newest_map();
         let is_disallowed = monmap.is_some_and(|monmap| monmap.rules.disallowed.contains(monitor.name));
         let eligibility_action = if is_disallowed { Action::Allow(monitor.id) } else { Action::Disallow(monitor.id) };
-        // Disable the item whenever `Monitor::prepare_map` would reject the command.
-        let is_last_eligible = monmap.is_some_and(|monmap| monmap.rules.disallowed.len() + 1 >= monmap.len());
-        let disabled_reason = if !self.player.scenario().edition.has_rules() {
-            self.translate(Phrase::RefusedNoRules)
-        } else if monmap.is_some_and(|monmap| monmap.rules.strategy == Strategy::Classic) {
-            self.translate(Phrase::RefusedClassic)
-        } else if !monmap.is_some_and(|monmap| monmap.has_name(monitor.name)) {
-            self.translate(Phrase::RefusedNoSeat)
-        } else if is_last_eligible && !is_disallowed {
-            self.translate(Phrase::RefusedLast)
-        } else {
-            ""
-        };
+        let eligibility_disabled_reason = self.eligibility_refusal(monitor).map_or("", |phrase| self.translate(phrase));
+
         untitled_group(vec![
             self.action_item(quorum_action).with_disabled_reason(&self.command_disabled_reason(monitor)),
-            self.action_item(eligibility_action).with_disabled_reason(disabled_reason),
+            self.action_item(eligibility_action).with_disabled_reason(eligibility_disabled_reason),
         ])
+    }
+
+    /// Returns why `Monitor::prepare_map` would reject the command that allows or disallows a monitor as leader.
+    fn eligibility_refusal(&self, monitor: &Monitor) -> Option<Phrase> {
+        if !self.player.scenario().edition.has_rules() {
+            return Some(Phrase::RefusedNoRules);
+        }
+        let Some(monmap) = self.player.world().newest_map() else { return Some(Phrase::RefusedNoSeat) };
+        if monmap.rules.strategy == Strategy::Classic {
+            return Some(Phrase::RefusedClassic);
+        }
+        if !monmap.has_name(monitor.name) {
+            return Some(Phrase::RefusedNoSeat);
+        }
+
+        let disallowed = &monmap.rules.disallowed;
+        let is_last_eligible = !disallowed.contains(monitor.name) && disallowed.len() + 1 >= monmap.len();
+        is_last_eligible.then_some(Phrase::RefusedLast)
     }
 
     fn commit_group(&self, monitor: &Monitor) -> Group {
         let mon = Some(monitor.id);
         let commit_preset = |count: u32| (count.to_string(), Action::Commit { count, mon });
-        let mut group = self.preset_group(false, COMMIT_COUNT_PRESETS.map(commit_preset).into());
+        let mut group = self.preset_group(COMMIT_COUNT_PRESETS.map(commit_preset).into());
         let disabled_reason = self.command_disabled_reason(monitor);
         group.items = group.items.into_iter().map(|item| item.with_disabled_reason(&disabled_reason)).collect();
         group
@@ -346,6 +371,7 @@ impl MenuBuilder<'_> {
             let label = self.format_with_names(Phrase::MenuHealLink, None, Some(to));
             Item::new(label, Does::Act(Action::Heal(Some(HealLink { from: id, to, both: true }))))
         };
+
         let items: Vec<Item> = match world.partition() {
             [] => peers.map(heal_link).collect(),
             _ => vec![Item::new(self.translate(Phrase::ToolHeal), Does::Act(Action::Heal(None)))],
@@ -365,18 +391,18 @@ impl MenuBuilder<'_> {
     fn cut_group(&self, a: MonId, b: MonId) -> Group {
         let network = self.player.world().wire();
         let is_cut = |from, to| network.link(from, to).cut_by.is_some();
-        let new_cut_item = |from, to, both| {
-            let how = How::Drop;
-            self.action_item(Action::Cut { from, to, both, how })
-        };
-        let directions = [(a, b), (b, a)].into_iter();
-        let uncut_directions = directions.filter(|(from, to)| !is_cut(*from, *to));
-        let mut items: Vec<Item> = uncut_directions.map(|(from, to)| new_cut_item(from, to, false)).collect();
-        let is_intact = items.len() == 2;
-        if is_intact {
-            items.push(new_cut_item(a, b, true));
-        }
         let is_filtered = |from, to| network.link(from, to).filter.is_some();
+
+        let mut items = Vec::new();
+        for (from, to) in [(a, b), (b, a)] {
+            if !is_cut(from, to) {
+                items.push(self.action_item(Action::Cut { from, to, both: false, how: How::Drop }));
+            }
+        }
+        let is_intact = !is_cut(a, b) && !is_cut(b, a);
+        if is_intact {
+            items.push(self.action_item(Action::Cut { from: a, to: b, both: true, how: How::Drop }));
+        }
         if !is_intact || is_filtered(a, b) || is_filtered(b, a) {
             let link = HealLink { from: a, to: b, both: true };
             items.push(self.action_item(Action::Heal(Some(link))));
@@ -398,6 +424,7 @@ impl MenuBuilder<'_> {
         let mut group = self.radio_group(network.link(a, b).loss, &LOSS_PRESETS, |share| {
             (loss_words(share, self.lang), Action::Loss { link, share })
         });
+
         if !network.session().may_lose() {
             let no_loss = Does::Act(Action::Loss { link, share: Share::NONE });
             for item in group.items.iter_mut().filter(|item| item.does != no_loss) {
@@ -416,32 +443,37 @@ impl MenuBuilder<'_> {
             ordinal: flight.ordinal,
         };
         let message_action = |action| Action::Message { message, deed: action };
-        let network = self.player.world().wire();
-        // Sessions preserve order, so delivering this message also delivers the earlier ones on its link.
-        let earlier_messages = network.flights().filter(|other| {
-            let is_same_link = (other.message.from, other.to) == (message.from, message.to);
-            is_same_link && other.sent_by < flight.sent_by && !flight::has_arrived(self.player, other)
-        });
-        let earlier_count = earlier_messages.count() as u64;
+
         let mut deliver_item = self.action_item(message_action(Deed::Deliver));
-        if network.session() != Session::Lossy && earlier_count > 0 {
+        let earlier_count = self.count_earlier_messages(flight);
+        // Sessions preserve order, so delivering this message also delivers the earlier ones on its link.
+        if self.player.world().wire().session() != Session::Lossy && earlier_count > 0 {
             deliver_item.words = Phrase::MenuDeliverWith.with("n", earlier_count).text(self.lang);
         }
+
         let delay_preset = |span: Span| (self.lang.span_fine(span), message_action(Deed::Delay(span)));
         let immediate_items = [
             self.action_item(message_action(Deed::Drop)),
             self.action_item(message_action(Deed::Duplicate)),
             deliver_item,
         ];
-        let mut groups = vec![
-            untitled_group(immediate_items.into()),
-            self.preset_group(false, DELAY_PRESETS.map(delay_preset).into()),
-        ];
+        let mut groups =
+            vec![untitled_group(immediate_items.into()), self.preset_group(DELAY_PRESETS.map(delay_preset).into())];
+
         if flight::has_arrived(self.player, flight) {
             for item in groups.iter_mut().flat_map(|group| &mut group.items) {
                 item.refused = self.translate(Phrase::RefusedArrived).to_owned();
             }
         }
         Some(groups)
+    }
+
+    /// Counts the messages that were sent before `flight` in the same direction of its link, and have not arrived.
+    fn count_earlier_messages(&self, flight: &Flight) -> u64 {
+        let earlier_messages = self.player.world().wire().flights().filter(|other| {
+            let is_same_link = (other.message.from, other.to) == (flight.message.from, flight.to);
+            is_same_link && other.sent_by < flight.sent_by && !flight::has_arrived(self.player, other)
+        });
+        earlier_messages.count() as u64
     }
 }

@@ -10,6 +10,8 @@ const MONITOR_CLEARANCE_PX: f32 = 30.0;
 
 /// The minimum distance between the menu and the edge of the available area.
 const MARGIN_PX: f32 = 4.0;
+/// The distance between the points of a link that are tested for overlap with the menu.
+const SAMPLE_SPACING_PX: f32 = 4.0;
 
 type Point = (f32, f32);
 
@@ -17,28 +19,31 @@ type Point = (f32, f32);
 /// covers the least of the link between `link_ends`.
 pub fn beside_link(bounds: Rect, size: Point, anchor: Point, gap: f32, link_ends: (Point, Point)) -> Point {
     let (width, height) = size;
-    let x_candidates = [anchor.0 + gap, anchor.0 - gap - width, anchor.0 - width / 2.0];
-    let y_candidates = [anchor.1 - height / 2.0, anchor.1 + gap, anchor.1 - gap - height];
-    // The smallest overlap so far, and the menu's top left corner for that overlap.
-    let mut best_placement = (f32::MAX, (0.0, 0.0));
+    let (anchor_x, anchor_y) = anchor;
+    let x_candidates = [anchor_x + gap, anchor_x - gap - width, anchor_x - width / 2.0];
+    let y_candidates = [anchor_y - height / 2.0, anchor_y + gap, anchor_y - gap - height];
+
+    let mut min_overlap = f32::MAX;
+    let mut best_corner = (0.0, 0.0);
     for x in x_candidates {
         for y in y_candidates {
             let x = x.min(bounds.right - MARGIN_PX - width).max(bounds.left + MARGIN_PX);
             let y = y.min(bounds.bottom - MARGIN_PX - height).max(bounds.top + MARGIN_PX);
             let menu_rect = Rect { left: x, top: y, right: x + width, bottom: y + height };
             let overlap = covered_length(menu_rect, link_ends);
-            if overlap < best_placement.0 {
-                best_placement = (overlap, (x, y));
+            if overlap < min_overlap {
+                min_overlap = overlap;
+                best_corner = (x, y);
             }
         }
     }
-    best_placement.1
+    best_corner
 }
 
 /// Returns how much of a link and its two monitors a menu covers, in pixels along the link.
 fn covered_length(menu_rect: Rect, (a, b): (Point, Point)) -> f32 {
     let length = vector_length(b.0 - a.0, b.1 - a.1);
-    let step_count = (length / 4.0).max(1.0) as u16;
+    let step_count = (length / SAMPLE_SPACING_PX).max(1.0) as u16;
     let is_covered = |(x, y): Point, clearance: f32| {
         x > menu_rect.left - clearance
             && x < menu_rect.right + clearance
@@ -49,9 +54,10 @@ fn covered_length(menu_rect: Rect, (a, b): (Point, Point)) -> f32 {
         let fraction = f32::from(step) / f32::from(step_count);
         (a.0 + (b.0 - a.0) * fraction, a.1 + (b.1 - a.1) * fraction)
     };
+
     let covered_sample_count = (0..=step_count).filter(|step| is_covered(point_at(*step), LINK_CLEARANCE_PX)).count();
     let covered_monitor_count = [a, b].into_iter().filter(|end| is_covered(*end, MONITOR_CLEARANCE_PX)).count();
-    covered_sample_count as f32 * 4.0 + covered_monitor_count as f32 * MONITOR_CLEARANCE_PX
+    covered_sample_count as f32 * SAMPLE_SPACING_PX + covered_monitor_count as f32 * MONITOR_CLEARANCE_PX
 }
 
 #[cfg(test)]
