@@ -9,7 +9,11 @@ use crate::view::wording::Line;
 
 /// The distance between hatch lines, in pixels.
 const HATCH_SPACING: f32 = 5.0;
-const MIN_PERIOD_WIDTH: f32 = 6.0;
+/// How far beyond each edge of the viewport annotations are drawn, in pixels.
+const OVERSCAN: f32 = 6.0;
+/// The minimum size of an unknown period that gets a question mark, in pixels.
+const MIN_QUESTION_MARK_WIDTH: f32 = 12.0;
+const MIN_QUESTION_MARK_HEIGHT: f32 = 10.0;
 const MIN_TICK_SPACING: f32 = 110.0;
 const MIN_ELECTION_LABEL_GAP: f32 = 6.0;
 const MIN_ELECTION_SPACING: f32 = 4.0;
@@ -37,18 +41,10 @@ impl Strip<'_> {
             self.draw_uncertain_periods(lane, self.heights.lane(MonId(id)), out);
         }
         self.draw_elections(&annotations.election_times, out);
-        let radius = (self.heights.pitch / 2.0).clamp(2.0, 4.0);
         for (id, lane) in (0..).zip(&annotations.lanes) {
-            let y = self.heights.lane(MonId(id));
-            let cross_lines_at = |(_, x): (usize, f32)| {
-                [[x - radius, y - radius, x + radius, y + radius], [x + radius, y - radius, x - radius, y + radius]]
-            };
-            let stop_crosses = self.spaced_positions(&lane.stop_times, radius).flat_map(cross_lines_at).collect();
-            let start_dots =
-                self.spaced_positions(&lane.start_times, radius).map(|(_, x)| [x, y, radius + 0.5, 1.0]).collect();
-            out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), stop_crosses));
-            out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), start_dots));
+            self.draw_stops_and_starts(lane, self.heights.lane(MonId(id)), out);
         }
+
         // Omit the time of day when the recording is compared with a simulation, because their shared axis is in
         // seconds.
         if !matches!(self.style, Style::Aligned { .. }) {
@@ -57,51 +53,69 @@ impl Strip<'_> {
         out.retain(|shape| !shape.at.is_empty());
     }
 
+    /// Draws a cross at each stop and a dot at each start.
+    fn draw_stops_and_starts(&self, lane: &LaneAnnotations, y: f32, out: &mut Vec<Shape>) {
+        let radius = (self.heights.pitch / 2.0).clamp(2.0, 4.0);
+        let cross_at = |x: f32| {
+            [[x - radius, y - radius, x + radius, y + radius], [x + radius, y - radius, x - radius, y + radius]]
+        };
+        let crosses = self.spaced_positions(&lane.stop_times, radius).flat_map(|(_, x)| cross_at(x)).collect();
+        out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), crosses));
+
+        let dots = self.spaced_positions(&lane.start_times, radius).map(|(_, x)| [x, y, radius + 0.5, 1.0]).collect();
+        out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), dots));
+    }
+
     fn visible_range(&self) -> (Time, Time) {
-        (self.time(-MIN_PERIOD_WIDTH), self.time(self.viewport.width + MIN_PERIOD_WIDTH))
+        (self.time(-OVERSCAN), self.time(self.viewport.width + OVERSCAN))
     }
 
     /// Returns the index and x coordinate of each visible time, skipping any within `min_spacing` pixels of the
     /// previous result.
     fn spaced_positions(&self, times: &[Time], min_spacing: f32) -> impl Iterator<Item = (usize, f32)> {
         let (from, to) = self.visible_range();
-        let mut index = times.partition_point(|at| *at < from);
+        let mut next_index = times.partition_point(|at| *at < from);
         std::iter::from_fn(move || {
-            let position = (index, self.x(*times.get(index).filter(|at| **at <= to)?));
-            let next_time = self.time(position.1 + min_spacing);
-            index = times.partition_point(|at| *at < next_time).max(index + 1);
-            Some(position)
+            let index = next_index;
+            let time = *times.get(index)?;
+            if time > to {
+                return None;
+            }
+
+            let x = self.x(time);
+            let next_time = self.time(x + min_spacing);
+            next_index = times.partition_point(|at| *at < next_time).max(index + 1);
+            Some((index, x))
         })
     }
 
     /// Hatches the periods whose state is inferred, and draws a question mark on those whose state is unknown.
     fn draw_uncertain_periods(&self, lane: &LaneAnnotations, y: f32, out: &mut Vec<Shape>) {
         let (from, to) = self.visible_range();
-        let periods = &lane.uncertain_periods[lane.uncertain_periods.partition_point(|period| period.1 < from)..];
-        let (mut hatch_lines, mut hatch_x) = (Vec::new(), 0.0_f32);
-        for (start, end, state) in periods.iter().take_while(|period| period.0 <= to) {
+        let first_index = lane.uncertain_periods.partition_point(|(_, end, _)| *end < from);
+        let visible_periods = lane.uncertain_periods[first_index..].iter().take_while(|(start, ..)| *start <= to);
+
+        let mut hatch_lines = Vec::new();
+        let mut hatch_x = 0.0_f32;
+        for (start, end, state) in visible_periods {
             let (left, right) = self.clip_to_viewport((self.x(*start), self.x(*end)));
             let height = match state {
-                None if right - left >= 2.0 * MIN_PERIOD_WIDTH && self.heights.pitch >= 10.0 => {
-                    let font = Type::new("ink-2", 12.0).weight(600).anchor(Anchor::Middle);
-                    let mut question_mark = Shape::text(Line::plain("?"), ((left + right) / 2.0, y + 4.0), font);
-                    question_mark.pen = question_mark.pen.edged("panel", 6.0);
-                    out.push(question_mark);
-                    continue;
-                }
                 Some(State::Peon) => self.heights.thin,
                 Some(State::Leader | State::Electing) => self.heights.bar,
-                _ => continue,
+                Some(_) => continue,
+                None => {
+                    if right - left >= MIN_QUESTION_MARK_WIDTH && self.heights.pitch >= MIN_QUESTION_MARK_HEIGHT {
+                        out.push(question_mark((left + right) / 2.0, y));
+                    }
+                    continue;
+                }
             };
+
             let half_height = height / 2.0 + 1.0;
+            let slant = half_height / 2.0;
             hatch_x = hatch_x.max((left / HATCH_SPACING).ceil() * HATCH_SPACING);
             while hatch_x < right {
-                hatch_lines.push([
-                    hatch_x - half_height / 2.0,
-                    y + half_height,
-                    hatch_x + half_height / 2.0,
-                    y - half_height,
-                ]);
+                hatch_lines.push([hatch_x - slant, y + half_height, hatch_x + slant, y - half_height]);
                 hatch_x += HATCH_SPACING;
             }
         }
@@ -111,9 +125,11 @@ impl Strip<'_> {
     fn draw_elections(&self, election_times: &[Time], out: &mut Vec<Shape>) {
         let font = Type::new("electing-ink", 12.0).weight(600).anchor(Anchor::Middle);
         let (top, bottom) = (self.heights.top, self.heights.bottom);
-        let (mut lines, mut next_free_x) = (Vec::new(), 0.0);
+        let mut lines = Vec::new();
+        let mut next_free_x = 0.0;
         for (index, x) in self.spaced_positions(election_times, MIN_ELECTION_SPACING) {
             lines.push([x, top - 3.0, x, bottom]);
+
             let number = (index + 1).to_string();
             let half_width = text_width(&number, 12.0, true, self.viewport.text) / 2.0;
             if x - half_width >= next_free_x && x + half_width <= self.viewport.width {
@@ -125,7 +141,25 @@ impl Strip<'_> {
     }
 
     fn draw_time_of_day(&self, clock: WallClock, out: &mut Vec<Shape>) {
-        let (y, width) = (self.heights.axis(), self.x(self.facts.until).clamp(1.0, self.viewport.width.max(1.0)));
+        let y = self.heights.axis();
+        let width = self.x(self.facts.until).clamp(1.0, self.viewport.width.max(1.0));
+        let font = Type::new("ink-2", 11.0).anchor(Anchor::Middle);
+
+        let mut lines = vec![[0.0, y, width, y]];
+        for (x, at) in self.time_of_day_ticks(clock, width) {
+            lines.push([x, y, x, y + 4.0]);
+
+            let text = clock.format_time(at);
+            let half_width = text_width(&text, 11.0, false, self.viewport.text) / 2.0;
+            let label_x = x.min(self.viewport.width - half_width).max(half_width);
+            out.push(Shape::text(Line::plain(text), (label_x, y + 15.0), font));
+        }
+        out.push(Shape::new(Form::Lines, Pen::line("edge", 1.0), lines));
+    }
+
+    /// Returns the x coordinate and the time of each tick on an axis that is `width` pixels wide. The ticks are evenly
+    /// spaced on a compressed scale, and at round times on a linear one.
+    fn time_of_day_ticks(&self, clock: WallClock, width: f32) -> Vec<(f32, Time)> {
         let mut ticks: Vec<(f32, Time)> = if self.scale.is_squeezed() {
             let interval_count = ((width / MIN_TICK_SPACING / 1.3) as u16).max(1);
             (0..=interval_count)
@@ -134,23 +168,20 @@ impl Strip<'_> {
                 .collect()
         } else {
             let (from, to) = (self.time(0.0), self.time(width));
-            let min_step_us = (to.since(from).0 as f32 * MIN_TICK_SPACING / width) as u64;
+            let min_step_us = (to.since(from).as_micros() as f32 * MIN_TICK_SPACING / width) as u64;
             clock.ticks(from, to, min_step_us).map(|at| (self.x(at), at)).collect()
         };
+
         // Drop ticks with repeated labels, which occur when a nonlinear axis stretches one second over several ticks.
         ticks.dedup_by_key(|(_, at)| clock.format_time(*at));
-        let mut lines = vec![[0.0, y, width, y]];
-        for (x, at) in ticks {
-            let text = clock.format_time(at);
-            let half_width = text_width(&text, 11.0, false, self.viewport.text) / 2.0;
-            lines.push([x, y, x, y + 4.0]);
-            let font = Type::new("ink-2", 11.0).anchor(Anchor::Middle);
-            out.push(Shape::text(
-                Line::plain(text),
-                (x.min(self.viewport.width - half_width).max(half_width), y + 15.0),
-                font,
-            ));
-        }
-        out.push(Shape::new(Form::Lines, Pen::line("edge", 1.0), lines));
+        ticks
     }
+}
+
+/// Returns a question mark that is centered on a point of a lane.
+fn question_mark(x: f32, y: f32) -> Shape {
+    let font = Type::new("ink-2", 12.0).weight(600).anchor(Anchor::Middle);
+    let mut shape = Shape::text(Line::plain("?"), (x, y + 4.0), font);
+    shape.pen = shape.pen.edged("panel", 6.0);
+    shape
 }

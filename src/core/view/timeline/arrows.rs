@@ -4,7 +4,7 @@ use super::Strip;
 use super::facts::{Fate, Flight};
 use super::picture::{Layer, Picture};
 use super::scale::SUB;
-use crate::mon::{Span, Time};
+use crate::mon::Time;
 use crate::view::draw::Point;
 
 /// The width in pixels of the columns in which dense messages are counted. A column with more than one message per
@@ -17,6 +17,21 @@ const MAX_ARROWS_PER_COLUMN: usize = COLUMN_WIDTH as usize;
 /// Tiles are aligned to time zero, so scrolling does not change their density.
 const TILE_WIDTH: i64 = 1_023;
 const MAX_ARROWS_PER_TILE: usize = 1_000;
+
+/// How many pixels before the painted range the drawing of tiles starts, to include arrows that enter from the left.
+/// Arrows in dense tiles are short, so this is enough.
+const LEFT_OVERSCAN: i64 = 30;
+/// How many pixels outside the painted range a message may be, and still be drawn.
+const ARROW_MARGIN: i64 = 8;
+
+/// Where a message that was interrupted ends, as a fraction of the way from the sender's lane to the receiver's.
+const STUB_PROGRESS: f32 = 0.34;
+/// Where the arrow of a blocked message resumes when the message is delivered.
+const RESUMED_PROGRESS: f32 = 0.66;
+/// Where a message that was lost in flight ends.
+const LOST_PROGRESS: f32 = 0.62;
+/// The farthest that a message gets while it is in flight.
+const MAX_FLYING_PROGRESS: f32 = 0.95;
 
 /// The arrow for one message. A cross marks where the message was blocked or lost. A message that was blocked and later
 /// delivered has a second line for its arrival.
@@ -35,33 +50,44 @@ impl Arrow {
 
 impl Strip<'_> {
     pub(super) fn draw_arrows(&self, picture: &mut Picture, from_x: f32, to_x: f32) {
+        let start = self.time(from_x - ARROW_MARGIN as f32);
+        let end = self.time(to_x + ARROW_MARGIN as f32);
+        let is_in_range = |flight: &Flight| flight.sent <= end && self.facts.visible_until(flight) >= start;
+
         let scroll_px = self.scroll_offset / SUB;
-        let (from_px, to_px) = (scroll_px + from_x as i64, scroll_px + to_x as i64);
-        // Start 30 pixels early, to include arrows that enter from the left. Arrows in dense tiles are short, so that
-        // is enough.
-        let first_tile = (from_px - 30).max(0) / TILE_WIDTH;
+        let from_px = scroll_px + from_x as i64 - LEFT_OVERSCAN;
+        let to_px = scroll_px + to_x as i64;
+        let first_tile = from_px.max(0) / TILE_WIDTH;
+        let last_tile = (to_px.max(0) + ARROW_MARGIN) / TILE_WIDTH;
+
+        // Draw the arrows that reach into the range from earlier tiles.
         let first_tile_time = self.time_at_pixel(first_tile * TILE_WIDTH);
-        let (start, end) = (self.time(from_x - 8.0), self.time(to_x + 8.0));
-        let is_in_range = |flight: &&Flight| flight.sent <= end && self.facts.visible_until(flight) >= start;
         for flight in self.facts.flights_in(start.min(first_tile_time), first_tile_time) {
-            if flight.sent < first_tile_time && is_in_range(&flight) && !self.is_dense_at(flight.sent) {
+            if flight.sent < first_tile_time && is_in_range(flight) && !self.is_dense_at(flight.sent) {
                 self.draw_message(picture, flight);
             }
         }
-        for tile_index in first_tile..=(to_px.max(0) + 8) / TILE_WIDTH {
+
+        for tile_index in first_tile..=last_tile {
             let (tile_start, tile_end) = (tile_index * TILE_WIDTH, (tile_index + 1) * TILE_WIDTH);
-            if !self.is_tile_dense(tile_index) {
-                let flights = self.sent_between(tile_start, tile_end).iter();
-                flights.filter(is_in_range).for_each(|flight| self.draw_message(picture, flight));
-                continue;
+            if self.is_tile_dense(tile_index) {
+                self.draw_columns(picture, from_px.max(tile_start), tile_end.min(to_px + 1));
+            } else {
+                for flight in self.sent_between(tile_start, tile_end).iter().filter(|flight| is_in_range(flight)) {
+                    self.draw_message(picture, flight);
+                }
             }
-            let first_column_px = (from_px - 30).max(tile_start) / COLUMN_WIDTH * COLUMN_WIDTH;
-            let mut column_start = self.time_at_pixel(first_column_px);
-            for column_px in (first_column_px..tile_end.min(to_px + 1)).step_by(MAX_ARROWS_PER_COLUMN) {
-                let column_end = self.time_at_pixel(column_px + COLUMN_WIDTH);
-                self.draw_column(picture, self.facts.sent_in(column_start, column_end), column_px);
-                column_start = column_end;
-            }
+        }
+    }
+
+    /// Draws the columns of a dense tile that cover `from_px..to_px`, given in pixels from time zero.
+    fn draw_columns(&self, picture: &mut Picture, from_px: i64, to_px: i64) {
+        let first_column_px = from_px / COLUMN_WIDTH * COLUMN_WIDTH;
+        let mut column_start = self.time_at_pixel(first_column_px);
+        for column_px in (first_column_px..to_px).step_by(COLUMN_WIDTH as usize) {
+            let column_end = self.time_at_pixel(column_px + COLUMN_WIDTH);
+            self.draw_column(picture, self.facts.sent_in(column_start, column_end), column_px);
+            column_start = column_end;
         }
     }
 
@@ -89,7 +115,7 @@ impl Strip<'_> {
     /// Returns the time at `px` pixels from time zero, or the maximum time if that is past the end of the run.
     fn time_at_pixel(&self, px: i64) -> Time {
         if px * SUB > self.scale.x(self.facts.until) {
-            return Time(u64::MAX);
+            return Time::MAX;
         }
         self.scale.time(px * SUB)
     }
@@ -97,9 +123,12 @@ impl Strip<'_> {
     /// Draws a column's messages as arrows, or as a stacked bar if there are too many.
     fn draw_column(&self, picture: &mut Picture, flights: &[Flight], column_px: i64) {
         if flights.len() <= MAX_ARROWS_PER_COLUMN {
-            flights.iter().for_each(|flight| self.draw_message(picture, flight));
+            for flight in flights {
+                self.draw_message(picture, flight);
+            }
             return;
         }
+
         let x = self.viewport_x(column_px * SUB);
         let mut bottom = self.heights.bottom;
         for layer in [Layer::ManyElection, Layer::ManyProbes, Layer::ManyPaxos] {
@@ -127,35 +156,40 @@ impl Strip<'_> {
         let (sender_y, receiver_y) = (self.heights.lane(flight.from), self.heights.lane(flight.to));
         let y_at = |progress: f32| sender_y + (receiver_y - sender_y) * progress;
         let sent_x = self.x(flight.sent);
-        let is_held = self.facts.is_held(flight)
-            || flight.fate == Fate::Flying && self.facts.newly_blocked.binary_search(&flight.send).is_ok();
         // Draw an interrupted message as a short stub, as wide as a third of the typical latency.
-        let stub_width = (self.x(flight.sent + Span(self.facts.folding().usual().0 / 3)) - sent_x).max(5.0);
-        if is_held {
-            let stub_end = (sent_x + stub_width, y_at(0.34));
-            let arrival_x = (flight.fate == Fate::Landed).then(|| self.x(flight.end));
+        let stub_width = (self.x(flight.sent + self.facts.folding().usual() / 3) - sent_x).max(5.0);
+        let stub_end = (sent_x + stub_width, y_at(STUB_PROGRESS));
+
+        let is_newly_blocked =
+            flight.fate == Fate::Flying && self.facts.newly_blocked.binary_search(&flight.send).is_ok();
+        if self.facts.is_held(flight) || is_newly_blocked {
+            let arrival_line = (flight.fate == Fate::Landed).then(|| {
+                let end_x = self.x(flight.end);
+                ((end_x - stub_width, y_at(RESUMED_PROGRESS)), (end_x, receiver_y))
+            });
             return Arrow {
                 departure_line: Some(((sent_x, sender_y), stub_end)),
-                arrival_line: arrival_x.map(|end_x| ((end_x - stub_width, y_at(0.66)), (end_x, receiver_y))),
+                arrival_line,
                 cross_center: Some(stub_end),
             };
         }
-        let (end, has_cross) = match flight.fate {
-            Fate::Unknown => ((sent_x + stub_width, y_at(0.34)), false),
-            Fate::Landed => ((self.x(flight.end), receiver_y), false),
-            Fate::Lost if flight.end == flight.sent => ((sent_x + stub_width, y_at(0.34)), true),
-            Fate::Lost => ((self.x(flight.end).max(sent_x + stub_width), y_at(0.62)), true),
+
+        let end = match flight.fate {
+            Fate::Unknown => stub_end,
+            Fate::Landed => (self.x(flight.end), receiver_y),
+            Fate::Lost if flight.end == flight.sent => stub_end,
+            Fate::Lost => (self.x(flight.end).max(sent_x + stub_width), y_at(LOST_PROGRESS)),
             Fate::Flying => {
                 let now = self.facts.until;
-                let duration_us = flight.end.since(flight.sent).0.max(1);
-                let progress = now.since(flight.sent).0 as f32 / duration_us as f32;
-                ((self.x(now), y_at(progress.min(0.95))), false)
+                let duration_us = flight.end.since(flight.sent).as_micros().max(1);
+                let progress = now.since(flight.sent).as_micros() as f32 / duration_us as f32;
+                (self.x(now), y_at(progress.min(MAX_FLYING_PROGRESS)))
             }
         };
         Arrow {
             departure_line: Some(((sent_x, sender_y), end)),
             arrival_line: None,
-            cross_center: has_cross.then_some(end),
+            cross_center: (flight.fate == Fate::Lost).then_some(end),
         }
     }
 }

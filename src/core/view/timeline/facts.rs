@@ -130,11 +130,13 @@ impl Facts {
 
     /// Discards all data read so far, and increments the layout revision.
     pub(super) fn clear(&mut self) {
-        let names = std::mem::take(&mut self.names);
-        let (layout_revision, mons_created_later) =
-            (self.layout_revision + 1, std::mem::take(&mut self.mons_created_later));
-        let (allows_several_leaders, empty) = (self.allows_several_leaders, Self::new(names, self.folding.cleared()));
-        *self = Self { layout_revision, mons_created_later, allows_several_leaders, ..empty };
+        let empty = Self::new(std::mem::take(&mut self.names), self.folding.cleared());
+        *self = Self {
+            layout_revision: self.layout_revision + 1,
+            mons_created_later: std::mem::take(&mut self.mons_created_later),
+            allows_several_leaders: self.allows_several_leaders,
+            ..empty
+        };
     }
 
     pub(in crate::view) fn set_annotations(&mut self, annotations: Annotations) {
@@ -147,8 +149,14 @@ impl Facts {
 
     /// Returns the time by which all messages of the first election had arrived, if it finished during normal startup.
     pub fn startup_end(&self) -> Option<Time> {
-        let (elected_at, _) = self.writable().get(1).filter(|(at, _)| *at <= self.startup_deadline)?;
-        Some(self.stretches().iter().take_while(|stretch| stretch.from <= *elected_at).last()?.to)
+        // A run starts with map updates blocked, so the second boundary is the end of the first election.
+        let &(elected_at, _) = self.writable().get(1)?;
+        if elected_at > self.startup_deadline {
+            return None;
+        }
+
+        let election_stretch = self.stretches().iter().take_while(|stretch| stretch.from <= elected_at).last()?;
+        Some(election_stretch.to)
     }
 
     /// Returns the id of the last event that was read.
@@ -173,7 +181,10 @@ impl Facts {
 
     pub(super) fn set_lane_count(&mut self, count: usize) {
         let unused_count = self.lanes.len().saturating_sub(count);
-        self.layout_revision += u32::from(std::mem::replace(&mut self.unused_lane_count, unused_count) != unused_count);
+        if self.unused_lane_count != unused_count {
+            self.unused_lane_count = unused_count;
+            self.layout_revision += 1;
+        }
     }
 
     pub fn waits(&self) -> &[Wait] {
@@ -199,6 +210,12 @@ impl Facts {
         self.lanes.get(mon.index()).map_or(&[], Vec::as_slice)
     }
 
+    /// Returns a monitor's last state change at or before `at`.
+    pub(super) fn step_at(&self, mon: MonId, at: Time) -> Option<&Step> {
+        let lane = self.lane(mon);
+        lane[..lane.partition_point(|step| step.at <= at)].last()
+    }
+
     /// Returns all known messages in send order.
     pub fn flights(&self) -> &[Flight] {
         &self.flights
@@ -221,7 +238,7 @@ impl Facts {
         match flight.fate {
             Fate::Unknown => flight.sent + self.folding.held(),
             Fate::Flying if self.is_held(flight) => flight.sent + self.folding.held(),
-            Fate::Flying => Time(u64::MAX),
+            Fate::Flying => Time::MAX,
             Fate::Landed | Fate::Lost => flight.end,
         }
     }
@@ -229,7 +246,9 @@ impl Facts {
     /// Returns the messages sent in `from..to`.
     pub fn sent_in(&self, from: Time, to: Time) -> &[Flight] {
         let count_before = |at| self.flights.partition_point(|flight| flight.sent < at);
-        &self.flights[count_before(from)..count_before(to).max(count_before(from))]
+        let start = count_before(from);
+        let end = count_before(to).max(start);
+        &self.flights[start..end]
     }
 
     pub fn flight(&self, send_id: EventId) -> Option<&Flight> {
@@ -263,8 +282,10 @@ impl Facts {
             if last_in_block.fate == Fate::Flying && !self.is_held(last_in_block) {
                 return;
             }
+
             self.update_latest_end(self.settled_block_count);
-            if self.latest_end_by_block[self.settled_block_count] == Time(u64::MAX) {
+            let has_message_in_flight = self.latest_end_by_block[self.settled_block_count] == Time::MAX;
+            if has_message_in_flight {
                 return;
             }
             self.settled_block_count += 1;
@@ -290,9 +311,11 @@ impl Facts {
 
     /// Discards the oldest `count` messages.
     pub(super) fn discard_oldest_flights(&mut self, count: usize) {
+        let block_count = count.div_ceil(FLIGHTS_PER_BLOCK);
         self.flights.drain(..count);
-        self.latest_end_by_block.drain(..count.div_ceil(FLIGHTS_PER_BLOCK));
-        self.settled_block_count = self.settled_block_count.saturating_sub(count.div_ceil(FLIGHTS_PER_BLOCK));
+        self.latest_end_by_block.drain(..block_count);
+        self.settled_block_count = self.settled_block_count.saturating_sub(block_count);
+
         let first_sent_at = self.flights.first().map_or(self.last_event_time, |flight| flight.sent);
         self.duplicates.retain(|duplicate| duplicate.sent >= first_sent_at);
     }
@@ -326,8 +349,9 @@ impl Facts {
         self.flights.push(flight);
         // Make range queries scan this block until the new message is delivered or lost.
         if let Some(latest_end) = self.latest_end_by_block.last_mut() {
-            *latest_end = Time(u64::MAX);
+            *latest_end = Time::MAX;
         }
+
         if expands_scale(flight.kind) {
             self.open(flight.sent, flight.sent);
         }
@@ -351,13 +375,18 @@ impl Facts {
         let flight = &mut self.flights[index];
         let finished_flight = Flight { end, last, fate, ..*flight };
         if flight.fate != Fate::Flying {
-            return self.duplicates.push(finished_flight);
+            self.duplicates.push(finished_flight);
+            return;
         }
+
         *flight = finished_flight;
         self.update_latest_end(index / FLIGHTS_PER_BLOCK);
+
         if expands_scale(finished_flight.kind) {
+            // The time that a message spent blocked is idle time.
             let was_held = end.since(finished_flight.sent) > self.folding.held();
-            self.open(if was_held { end } else { finished_flight.sent }, end);
+            let active_from = if was_held { end } else { finished_flight.sent };
+            self.open(active_from, end);
         }
     }
 

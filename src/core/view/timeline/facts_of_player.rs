@@ -4,7 +4,7 @@ use super::Notes;
 use super::facts::{Facts, Fate, Flight, Landmark, MarkKind, Step};
 use super::scale::Folding;
 use crate::mon::{ElectionRule, MonId, Rank, Span, State, Time};
-use crate::player::{Player, is_mark};
+use crate::player::{Player, Reign, is_mark};
 use crate::scenario::{Action, By};
 use crate::sim::invariants::Property;
 use crate::sim::trace::MARKS_KEPT;
@@ -17,17 +17,24 @@ use crate::view::wording::{Lang, Phrase};
 pub fn facts_of(player: &Player) -> Facts {
     let scenario = player.scenario();
     let (min_latency, max_latency) = scenario.network.latency;
-    let typical_latency = Span(u64::midpoint(min_latency.0, max_latency.0));
-    let max_latencies = player.script().iter().map(|entry| match &entry.action {
-        Action::Latency { range, .. } => range.1,
+    let typical_latency = Span(u64::midpoint(min_latency.as_micros(), max_latency.as_micros()));
+    let max_latencies = player.script().iter().map(|entry| match entry.action {
+        Action::Latency { range: (_, scripted_max), .. } => scripted_max,
         _ => max_latency,
     });
     let folding = Folding::new(typical_latency, max_latencies.max().unwrap_or(max_latency));
-    let names = scenario.monitors.iter().map(|spec| spec.name.clone());
-    let mut facts = Facts::new(names.collect(), folding);
+
+    let names = scenario.monitors.iter().map(|spec| spec.name.clone()).collect();
+    let mut facts = Facts::new(names, folding);
     facts.mons_created_later = (scenario.seats()..scenario.monitors.len()).map(|index| MonId(index as u8)).collect();
     facts.allows_several_leaders = scenario.rules_off.contains(ElectionRule::Majority);
     facts
+}
+
+/// Returns the time until which the first election counts as startup. The first fault ends the startup early.
+fn startup_deadline(player: &Player) -> Time {
+    let first_fault = player.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_)));
+    first_fault.map_or(STARTUP_DEADLINE, |fault| fault.at.min(STARTUP_DEADLINE))
 }
 
 impl Facts {
@@ -47,18 +54,48 @@ impl Facts {
             // Start over, to drop the history that the trace itself no longer retains.
             self.clear();
         }
-        let leader_changes = player.map(Player::reigns).unwrap_or_default();
-        let to_transition = |change: &crate::player::Reign| (change.at, change.leader.is_some());
-        let outage_boundaries = self.writable();
-        let outages_changed = outage_boundaries.len() != leader_changes.len()
-            || outage_boundaries.last() != leader_changes.last().map(to_transition).as_ref();
-        if outages_changed {
-            self.set_writable(leader_changes.iter().map(to_transition).collect());
-        }
-        let first_fault =
-            player.and_then(|player| player.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_))));
-        self.startup_deadline = first_fault.map_or(STARTUP_DEADLINE, |fault| fault.at.min(STARTUP_DEADLINE));
+
+        let outages_changed = self.read_outages(player.map(Player::reigns).unwrap_or_default());
+        self.startup_deadline = player.map_or(STARTUP_DEADLINE, startup_deadline);
+
         let previously_read_id = self.last_read_id;
+        self.read_trace(events, marks);
+        let has_new_events = self.last_read_id != previously_read_id;
+
+        match player {
+            Some(player) => self.read_wire(player.world()),
+            None => self.newly_blocked.clear(),
+        }
+        self.settle_blocks();
+
+        self.now = player.map_or(self.last_event_time, Player::now);
+        self.until = player.map_or(self.last_event_time, Player::known_until);
+        if let Some(player) = player
+            && (outages_changed || has_new_events)
+        {
+            self.update_waits(player);
+        }
+
+        let is_first_read = self.max_history_len == usize::MAX;
+        if is_first_read {
+            self.max_history_len = self.history_len() + MARKS_KEPT;
+        }
+    }
+
+    /// Updates the times at which outages start and end. Returns whether they changed.
+    fn read_outages(&mut self, leader_changes: &[Reign]) -> bool {
+        let to_boundary = |change: &Reign| (change.at, change.leader.is_some());
+        let boundaries = self.writable();
+        let has_changed = boundaries.len() != leader_changes.len()
+            || boundaries.last().copied() != leader_changes.last().map(to_boundary);
+        if has_changed {
+            self.set_writable(leader_changes.iter().map(to_boundary).collect());
+        }
+        has_changed
+    }
+
+    /// Reads the unread `events`, and the unread `marks` before and after them.
+    fn read_trace(&mut self, events: &[Event], marks: &[Event]) {
         let first_id = events.first().map_or(1, |first| first.id.get());
         if first_id < self.first_event_id || first_id > self.last_read_id + 1 {
             // Discard all messages, because after a seek the trace covers a different part of the run.
@@ -67,8 +104,10 @@ impl Facts {
         }
         self.first_event_id = first_id;
         self.discard_flights_before(first_id);
+
         self.read_marks(marks, first_id);
-        for event in events.iter().skip((self.last_read_id + 1 - first_id) as usize) {
+        let already_read_count = (self.last_read_id + 1 - first_id) as usize;
+        for event in events.iter().skip(already_read_count) {
             self.last_read_id = event.id.get();
             self.last_event_time = event.at;
             self.record_activity(event);
@@ -78,31 +117,26 @@ impl Facts {
             }
         }
         self.read_marks(marks, u32::MAX);
-        for flight in player.iter().flat_map(|player| player.world().wire().flying()) {
+    }
+
+    /// Reads when the messages in flight will arrive, and which of them are blocked.
+    fn read_wire(&mut self, world: &World) {
+        for flight in world.wire().flying() {
             if let Some(arrives_at) = flight.due {
                 self.set_arrival_time(flight.sent_by, arrives_at);
             }
         }
-        self.newly_blocked = player.map(|player| self.find_newly_blocked(player.world())).unwrap_or_default();
-        self.settle_blocks();
-        self.now = player.map_or(self.last_event_time, Player::now);
-        self.until = player.map_or(self.last_event_time, Player::known_until);
-        if let Some(player) = player.filter(|_| outages_changed || self.last_read_id != previously_read_id) {
-            self.update_waits(player);
-        }
-        if self.max_history_len == usize::MAX {
-            self.max_history_len = self.history_len() + MARKS_KEPT;
-        }
+        self.newly_blocked = self.find_newly_blocked(world);
     }
 
     fn find_newly_blocked(&self, world: &World) -> Vec<EventId> {
-        let start = Time(self.last_event_time.0.saturating_sub(self.folding().held().0));
+        let start = self.last_event_time - self.folding().held();
         // A link delivers in order, so it also holds everything that was sent after its oldest held message.
         let is_blocked = |flight: &&Flight| {
             let oldest = world.wire().held(flight.from, flight.to).flatten().next();
             oldest.is_some_and(|oldest| oldest.sent_by <= flight.send)
         };
-        self.sent_in(start, world.now() + Span(1)).iter().filter(is_blocked).map(|flight| flight.send).collect()
+        self.sent_in(start, world.now().just_after()).iter().filter(is_blocked).map(|flight| flight.send).collect()
     }
 
     /// Adds the unread marks whose event id is less than `end_id`.
@@ -125,7 +159,8 @@ impl Facts {
                 if let (Some(from), Some(to), Some(kind)) = (event.mon, event.peer, event.message) {
                     self.send(Flight {
                         sent: event.at,
-                        end: event.at + Span(self.folding().usual().0 * 2),
+                        // An estimate, until `read_wire` or the delivery supplies the real time.
+                        end: event.at + self.folding().usual() * 2,
                         send: event.id,
                         last: event.id,
                         kind,
@@ -136,12 +171,9 @@ impl Facts {
                 }
             }
             EventKind::Deliver | EventKind::Drop => {
-                let outcome = match event.kind {
-                    EventKind::Drop => Fate::Lost,
-                    _ => Fate::Landed,
-                };
+                let fate = if event.kind == EventKind::Drop { Fate::Lost } else { Fate::Landed };
                 if let Some(send_id) = event.cause {
-                    self.land(send_id, outcome, event.at, event.id);
+                    self.land(send_id, fate, event.at, event.id);
                 }
             }
             EventKind::User => self.open(event.at, event.at),
@@ -161,7 +193,10 @@ impl Facts {
                     epoch: Some(event.epoch),
                     boots: event.state_before == State::Down,
                 };
-                return event.mon.into_iter().for_each(|mon| self.step(mon, step));
+                if let Some(mon) = event.mon {
+                    self.step(mon, step);
+                }
+                return;
             }
             EventKind::User => MarkKind::Deed,
             EventKind::Victory => MarkKind::Victory,
@@ -186,6 +221,7 @@ fn quorum_names(player: &Player, event: &Event) -> Option<String> {
     if scenario.is_new() || earlier_entries.any(|entry| changes_monmap(&entry.action)) {
         return None;
     }
+
     let mons_by_rank = scenario.by_rank();
     let name_of_rank = |rank: Rank| {
         let mon = mons_by_rank.get(rank.index())?;
@@ -195,39 +231,39 @@ fn quorum_names(player: &Player, event: &Event) -> Option<String> {
     Some(names?.join(" "))
 }
 
+fn monitor_name(player: &Player, mon: MonId) -> &str {
+    player.scenario().monitors.get(mon.index()).map_or("?", |spec| spec.name.as_str())
+}
+
+fn victory_label(player: &Player, event: &Event, lang: Lang) -> String {
+    let names = quorum_names(player, event).filter(|names| names.len() <= MAX_QUORUM_CHARS);
+    let phrase = if names.is_some() { Phrase::StripLeads } else { Phrase::StripLeadsMany };
+    phrase
+        .with("mon", event.mon.map_or("?", |mon| monitor_name(player, mon)))
+        .with("quorum", names.unwrap_or_default())
+        .with("n", event.quorum.len() as u64)
+        .text(lang)
+}
+
+fn action_label(player: &Player, event: &Event, lang: Lang) -> String {
+    let Some(entry) = player.script().get(event.index as usize) else {
+        return String::new();
+    };
+    let actor = lang.say(match entry.by {
+        By::User => Phrase::WhoYou,
+        By::Author => Phrase::WhoScript,
+    });
+    action(&entry.action, &|mon| monitor_name(player, *mon), Telling::Past { who: actor }, lang)
+}
+
 impl Notes for Player {
     fn note(&self, mark: &Landmark, lang: Lang) -> String {
         let Some(event) = self.known_event(mark.event) else {
             return String::new();
         };
-        let monitors = &self.scenario().monitors;
-        let name_of = |mon: &MonId| {
-            let spec = monitors.get(mon.index());
-            spec.map_or("?", |spec| spec.name.as_str())
-        };
         match mark.kind {
-            MarkKind::Victory => {
-                let names = quorum_names(self, event).filter(|names| names.len() <= MAX_QUORUM_CHARS);
-                let phrase = match names {
-                    Some(_) => Phrase::StripLeads,
-                    None => Phrase::StripLeadsMany,
-                };
-                phrase
-                    .with("mon", event.mon.as_ref().map_or("?", name_of))
-                    .with("quorum", names.unwrap_or_default())
-                    .with("n", event.quorum.len() as u64)
-                    .text(lang)
-            }
-            MarkKind::Deed => {
-                let Some(entry) = self.script().get(event.index as usize) else {
-                    return String::new();
-                };
-                let actor = lang.say(match entry.by {
-                    By::User => Phrase::WhoYou,
-                    By::Author => Phrase::WhoScript,
-                });
-                action(&entry.action, &name_of, Telling::Past { who: actor }, lang)
-            }
+            MarkKind::Victory => victory_label(self, event, lang),
+            MarkKind::Deed => action_label(self, event, lang),
             MarkKind::Violation => {
                 let property = Property::ALL.get(event.index as usize);
                 let id = property.map_or("?", |property| property.id());

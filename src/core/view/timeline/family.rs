@@ -26,6 +26,7 @@ impl Family {
             next_cause = event.cause.filter(|cause| *cause < event.id);
         }
         members.reverse();
+
         for event in player.known_between(id.get(), u32::MAX).iter().take(MAX_EFFECT_SEARCH_EVENTS) {
             // Require `cause >= id`, because `members` also holds the event's causes, whose other effects are
             // unrelated.

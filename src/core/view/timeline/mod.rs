@@ -33,6 +33,9 @@ use crate::sim::EventId;
 use crate::view::vector::vector_length;
 use scale::SUB;
 
+/// The left and right ends of a horizontal range, in pixels from the left edge of the viewport.
+type XRange = (f32, f32);
+
 /// The size and level of detail of a timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Room {
@@ -89,9 +92,13 @@ pub(super) const VERTICAL_MARGINS: f32 = HEADER_HEIGHT + FOOTER_HEIGHT + WAIT_RO
 
 /// The space above the lanes in the compact styles.
 const COMPACT_HEADER_HEIGHT: f32 = 6.0;
-/// The space below the lanes in the compact styles, for one and for two lines of text.
-const COMPACT_FOOTER_HEIGHTS: (f32, f32) = (24.0, 39.0);
+/// The space below the lanes in the compact styles, for one line of text.
+const ONE_LINE_FOOTER_HEIGHT: f32 = 24.0;
+/// The space below the lanes in the compact styles, for two lines of text.
+const TWO_LINE_FOOTER_HEIGHT: f32 = 39.0;
 const MIN_HEIGHT_FOR_TWO_LINES: f32 = 72.0;
+/// The maximum height of the single bar of [`Style::Bar`].
+const MAX_SINGLE_BAR_HEIGHT: f32 = 22.0;
 /// The space above and below the lanes when the phase bar is the axis.
 const MARGINS_WITH_PHASE_BAR: (f32, f32) = (6.0, 2.0);
 /// The space above and below the lanes of a recording.
@@ -102,21 +109,39 @@ pub const fn foot(height: f32) -> f32 {
     if height < MIN_HEIGHT_FOR_WAIT_ROW { FOOTER_HEIGHT } else { FOOTER_HEIGHT + WAIT_ROW_HEIGHT }
 }
 
+/// Returns the space above and below the lanes.
+fn vertical_margins(viewport: Room, style: Style, facts: &Facts, scale: &Scale<'_>) -> (f32, f32) {
+    if viewport.bare {
+        return (2.0, 2.0);
+    }
+    if scale.phase_axis.is_some() {
+        return MARGINS_WITH_PHASE_BAR;
+    }
+
+    match style {
+        Style::Aligned { has_axis: true } => (2.0, AXIS_HEIGHT + 2.0),
+        Style::Aligned { has_axis: false } => (2.0, 2.0),
+        Style::Full | Style::Compact | Style::Bar if facts.is_recorded() => RECORDING_MARGINS,
+        Style::Full => (HEADER_HEIGHT, foot(viewport.height)),
+        Style::Compact | Style::Bar if viewport.height < MIN_HEIGHT_FOR_TWO_LINES => {
+            (COMPACT_HEADER_HEIGHT, ONE_LINE_FOOTER_HEIGHT)
+        }
+        Style::Compact | Style::Bar => (COMPACT_HEADER_HEIGHT, TWO_LINE_FOOTER_HEIGHT),
+    }
+}
+
 impl Heights {
     fn new(viewport: Room, style: Style, facts: &Facts, scale: &Scale<'_>) -> Self {
-        let (header_height, footer_height) = match style {
-            _ if viewport.bare => (2.0, 2.0),
-            _ if scale.phase_axis.is_some() => MARGINS_WITH_PHASE_BAR,
-            Style::Aligned { has_axis } => (2.0, if has_axis { AXIS_HEIGHT + 2.0 } else { 2.0 }),
-            _ if facts.is_recorded() => RECORDING_MARGINS,
-            Style::Full => (HEADER_HEIGHT, foot(viewport.height)),
-            _ if viewport.height < MIN_HEIGHT_FOR_TWO_LINES => (COMPACT_HEADER_HEIGHT, COMPACT_FOOTER_HEIGHTS.0),
-            _ => (COMPACT_HEADER_HEIGHT, COMPACT_FOOTER_HEIGHTS.1),
-        };
+        let (header_height, footer_height) = vertical_margins(viewport, style, facts, scale);
         let lane_count = if style == Style::Bar { 1 } else { facts.monitors() };
-        let pitch = ((viewport.height - header_height - footer_height) / lane_count.max(1) as f32).max(1.0);
-        let pitch = if style == Style::Bar { pitch.min(22.0) } else { pitch };
-        let has_tall_lanes = pitch >= if scale.phase_axis.is_some() { 15.0 } else { 19.0 };
+        let mut pitch = ((viewport.height - header_height - footer_height) / lane_count.max(1) as f32).max(1.0);
+        if style == Style::Bar {
+            pitch = pitch.min(MAX_SINGLE_BAR_HEIGHT);
+        }
+
+        // In tall lanes, the bars have their full height. In other lanes, they shrink with the lane.
+        let min_tall_pitch = if scale.phase_axis.is_some() { 15.0 } else { 19.0 };
+        let has_tall_lanes = pitch >= min_tall_pitch;
         Self {
             top: header_height,
             pitch,
@@ -234,8 +259,8 @@ impl<'a> Strip<'a> {
     pub fn live_from(&self, known_until: Time) -> f32 {
         let last_stretch = self.facts.stretches().iter().rev().find(|stretch| stretch.from <= known_until);
         let idle_start = last_stretch.map_or(Time::ZERO, |stretch| stretch.to).min(known_until);
-        let recent_transitions = self.facts.writable().iter().rev().take(2);
-        let last_outage = recent_transitions.into_iter().find(|(_, is_writable)| !is_writable);
+        // An ongoing outage starts at the last boundary, and one that has just ended starts at the one before.
+        let last_outage = self.facts.writable().iter().rev().take(2).find(|(_, is_writable)| !is_writable);
         self.x(last_outage.map_or(idle_start, |(at, _)| idle_start.min(*at)))
     }
 
@@ -246,17 +271,24 @@ impl<'a> Strip<'a> {
         if let Some(mark) = self.visible_marks(x, x).find(is_near) {
             return Some(Found { event: mark.event, message: false });
         }
-        let is_drawn = |flight: &&Flight| match self.scale.phase_axis {
-            _ if self.viewport.bare => false,
-            Some(axis) => axis.shows_message(flight),
-            None => !self.is_dense_at(flight.sent),
-        };
+
         let flights = self.facts.flights_in(self.time(x - HIT_TOLERANCE), self.time(x + HIT_TOLERANCE));
-        let distances = flights.filter(is_drawn).flat_map(|flight| {
+        let distances = flights.filter(|flight| self.has_arrow(flight)).flat_map(|flight| {
             self.arrow(flight).lines().map(move |(a, b)| (distance_to_segment((x, y), a, b), flight.last))
         });
-        let (distance, event) = distances.min_by(|a, b| a.0.total_cmp(&b.0))?;
+        let (distance, event) = distances.min_by(|(a, _), (b, _)| a.total_cmp(b))?;
         (distance < HIT_TOLERANCE).then_some(Found { event, message: true })
+    }
+
+    /// Whether a message has an arrow that can be selected. None in a dense tile can, even if it is drawn.
+    fn has_arrow(&self, flight: &Flight) -> bool {
+        if self.viewport.bare {
+            return false;
+        }
+        match self.scale.phase_axis {
+            Some(axis) => axis.shows_message(flight),
+            None => !self.is_dense_at(flight.sent),
+        }
     }
 
     /// Returns the mark, message or monitor state at a point.
@@ -270,21 +302,18 @@ impl<'a> Strip<'a> {
         if !is_within_run || lane_index < 0.0 || lane_index >= self.facts.monitors() as f32 {
             return None;
         }
-        let state_changes = self.facts.lane(MonId(lane_index as u8));
-        let at = self.time(x);
-        let index = state_changes.partition_point(|step| step.at <= at);
-        Some(Found { event: state_changes[index.checked_sub(1)?].event, message: false })
+
+        let step = self.facts.step_at(MonId(lane_index as u8), self.time(x))?;
+        Some(Found { event: step.event, message: false })
     }
 }
 
-/// Returns the distance from `point` to the line segment from `a` to `b`.
-fn distance_to_segment(point: Point, a: Point, b: Point) -> f32 {
-    let (dx, dy) = (b.0 - a.0, b.1 - a.1);
+/// Returns the distance from the point `(x, y)` to the line segment from `a` to `b`.
+fn distance_to_segment((x, y): Point, (ax, ay): Point, (bx, by): Point) -> f32 {
+    let (dx, dy) = (bx - ax, by - ay);
     let length_squared = dx * dx + dy * dy;
-    let fraction = if length_squared > 0.0 {
-        (((point.0 - a.0) * dx + (point.1 - a.1) * dy) / length_squared).clamp(0.0, 1.0)
-    } else {
-        0.0
-    };
-    vector_length(a.0 + dx * fraction - point.0, a.1 + dy * fraction - point.1)
+    // The position of the segment's nearest point, from 0 at `a` to 1 at `b`.
+    let fraction =
+        if length_squared > 0.0 { (((x - ax) * dx + (y - ay) * dy) / length_squared).clamp(0.0, 1.0) } else { 0.0 };
+    vector_length(ax + dx * fraction - x, ay + dy * fraction - y)
 }

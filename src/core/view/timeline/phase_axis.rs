@@ -37,7 +37,8 @@ impl PhaseBar {
     /// Draws the phase bar across the width of `viewport`, for exported images. The web page renders it as buttons
     /// instead.
     pub(in crate::view) fn shapes(&self, viewport: Room, lang: Lang) -> Vec<Shape> {
-        let (mut shapes, mut left) = (Vec::new(), GUTTER);
+        let mut shapes = Vec::new();
+        let mut left = GUTTER;
         for (index, segment) in self.segments.iter().enumerate() {
             let width = segment.width_fraction * viewport.width;
             let (pen, text_color) = match index.cmp(&self.current_index) {
@@ -46,6 +47,7 @@ impl PhaseBar {
                 Ordering::Greater => (Pen::line("line", 1.0), "ink-2"),
             };
             shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, 0.0, (width - 2.0).max(0.0), PHASE_BAR_HEIGHT]]));
+
             let name = segment.kind.label(lang);
             let name_with_duration = self.duration(index).map(|span| format!("{name} {}", lang.span_fine(span)));
             let fits = |label: &String| text_width(label, 12.0, false, viewport.text) + 7.0 <= width;
@@ -61,45 +63,56 @@ impl PhaseBar {
 impl<'a> PhaseAxis<'a> {
     /// Returns each segment with its left edge and width, in 256ths of a pixel.
     fn segments(self) -> impl Iterator<Item = (&'a PhaseSegment, i64, i64)> {
-        self.bar.segments.iter().scan(0, move |left, segment| {
+        self.bar.segments.iter().scan(0, move |next_left, segment| {
+            let left = *next_left;
             let width = (segment.width_fraction * self.width as f32) as i64;
-            *left += width;
-            Some((segment, *left - width, width))
+            *next_left += width;
+            Some((segment, left, width))
         })
     }
 
     pub fn time_to_x(self, at: Time) -> i64 {
-        match self.segments().take_while(|(segment, ..)| segment.start <= at).last() {
-            None => -OFF_SCREEN_OFFSET * SUB,
-            Some((segment, ..)) if at > segment.end => self.width + OFF_SCREEN_OFFSET * SUB,
-            Some((segment, left, width)) => {
-                let (elapsed, duration) = (at.since(segment.start), segment.end.since(segment.start));
-                left + (i128::from(elapsed.0) * i128::from(width) / i128::from(duration.0.max(1))) as i64
-            }
+        let Some((segment, left, width)) = self.segments().take_while(|(segment, ..)| segment.start <= at).last()
+        else {
+            return -OFF_SCREEN_OFFSET * SUB;
+        };
+        if at > segment.end {
+            return self.width + OFF_SCREEN_OFFSET * SUB;
         }
+
+        let elapsed_us = i128::from(at.since(segment.start).as_micros());
+        let duration_us = i128::from(segment.end.since(segment.start).as_micros().max(1));
+        left + (elapsed_us * i128::from(width) / duration_us) as i64
     }
 
     pub fn x_to_time(self, x: i64) -> Time {
         let Some((segment, left, width)) = self.segments().take_while(|(_, left, _)| *left <= x).last() else {
             return Time::ZERO;
         };
-        let duration_us = i128::from(segment.end.since(segment.start).0);
-        segment.start + Span((duration_us * i128::from((x - left).min(width)) / i128::from(width.max(1))) as u64)
+
+        let offset = i128::from((x - left).min(width));
+        let duration_us = i128::from(segment.end.since(segment.start).as_micros());
+        segment.start + Span((duration_us * offset / i128::from(width.max(1))) as u64)
     }
 
     /// Whether a message is drawn. This view shows only victories, proposals from the leading candidate, and acks to
     /// that candidate, and none of a folded round.
     pub fn shows_message(self, flight: &Flight) -> bool {
-        let is_in_view = (0..=self.width).contains(&self.time_to_x(flight.sent));
         let segment = self.bar.segments.iter().rfind(|segment| segment.start <= flight.sent);
         let Some(&PhaseSegment { kind: SegmentKind::Phase(_), candidate, .. }) = segment else { return false };
+
+        let is_in_view = (0..=self.width).contains(&self.time_to_x(flight.sent));
         // Omit messages to another side of a partition, because they do not arrive.
-        is_in_view
-            && (self.bar.side.is_empty() || self.bar.side.contains(&flight.to))
-            && match flight.kind {
-                Kind::Propose => candidate == Some(flight.from),
-                Kind::Ack => candidate == Some(flight.to),
-                kind => kind == Kind::Victory,
-            }
+        let stays_on_side = self.bar.side.is_empty() || self.bar.side.contains(&flight.to);
+        if !is_in_view || !stays_on_side {
+            return false;
+        }
+
+        match flight.kind {
+            Kind::Propose => candidate == Some(flight.from),
+            Kind::Ack => candidate == Some(flight.to),
+            Kind::Victory => true,
+            _ => false,
+        }
     }
 }

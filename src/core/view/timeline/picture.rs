@@ -144,6 +144,7 @@ pub enum TextLook {
 }
 
 impl TextLook {
+    /// Returns the font and color of this style.
     pub const fn of(self) -> Type {
         match self {
             Self::EpochLeader => Type::new("on-leader", 11.0).weight(600),
@@ -174,6 +175,17 @@ pub struct Text {
     pub words: String,
 }
 
+impl Text {
+    fn into_shape(self) -> Shape {
+        let font = self.look.of().anchor(self.anchor);
+        let mut shape = Shape::text(Line::plain(self.words), self.at, font);
+        if self.look.halo_width() > 0.0 {
+            shape.pen = shape.pen.edged("panel", self.look.halo_width()).round();
+        }
+        shape
+    }
+}
+
 /// The geometry and text of a timeline, in CSS pixels from its top left corner.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Picture {
@@ -200,30 +212,22 @@ impl Picture {
 
     /// Converts the picture to a display list. With `fade_messages`, arrows are drawn faintly.
     pub fn shapes(mut self, fade_messages: bool) -> Vec<Shape> {
+        let message_layers = Layer::Quiet as usize..=Layer::Cross as usize;
         let mut shapes = Vec::new();
         for (index, (instances, mut pen)) in self.strokes.into_iter().zip(LAYER_PENS).enumerate() {
-            if fade_messages && (Layer::Quiet as usize..=Layer::Cross as usize).contains(&index) {
+            if fade_messages && message_layers.contains(&index) {
                 pen.opacity *= FADED_OPACITY;
             }
-            let form = match pen.fill {
-                "" => Form::Lines,
-                _ => Form::Boxes(0.0),
-            };
+            let form = if pen.fill.is_empty() { Form::Lines } else { Form::Boxes(0.0) };
             shapes.push(Shape::new(form, pen, instances));
         }
-        let crowns = self.crowns.iter().map(|(x, y)| [*x, *y, 0.0, 0.5]);
-        let form = Form::Path(CROWN.into());
-        shapes.push(Shape::new(form, Pen::fill("leader"), crowns.collect()));
+
+        let crowns = self.crowns.iter().map(|(x, y)| [*x, *y, 0.0, 0.5]).collect();
+        shapes.push(Shape::new(Form::Path(CROWN.into()), Pen::fill("leader"), crowns));
         shapes.retain(|shape| !shape.at.is_empty());
+
         self.texts.sort_by_cached_key(|text| text.look as u64);
-        shapes.extend(self.texts.into_iter().map(|text| {
-            let font = text.look.of().anchor(text.anchor);
-            let mut shape = Shape::text(Line::plain(text.words), text.at, font);
-            if text.look.halo_width() > 0.0 {
-                shape.pen = shape.pen.edged("panel", text.look.halo_width()).round();
-            }
-            shape
-        }));
+        shapes.extend(self.texts.into_iter().map(Text::into_shape));
         shapes
     }
 }
@@ -238,7 +242,9 @@ impl Strip<'_> {
     /// Returns the display list for the range `from..to`, in pixels.
     pub fn draw(&self, from: f32, to: f32, fade_messages: bool) -> Vec<Shape> {
         let mut shapes = self.picture(from, to).shapes(fade_messages);
-        if let Some(annotations) = self.facts.annotations.as_ref().filter(|_| !self.viewport.bare) {
+        if !self.viewport.bare
+            && let Some(annotations) = &self.facts.annotations
+        {
             self.draw_annotations(annotations, &mut shapes);
         }
         shapes
@@ -249,14 +255,17 @@ impl Strip<'_> {
     pub fn shapes(&self, background: &'static str) -> Vec<Shape> {
         let (viewport, heights) = (self.viewport, self.heights);
         let mut shapes = self.draw(0.0, viewport.width, false);
-        let (playhead_x, bottom) = (self.x(self.facts.now), heights.axis().max(heights.bottom));
+
+        let playhead_x = self.x(self.facts.now);
         if self.facts.until > self.facts.now && !self.facts.is_recorded() {
             // Fade the part of the run after the playhead.
-            let mut future_mask =
-                Shape::filled_box("panel", [playhead_x, 0.0, (viewport.width - playhead_x).max(0.0), bottom]);
+            let width = (viewport.width - playhead_x).max(0.0);
+            let height = heights.axis().max(heights.bottom);
+            let mut future_mask = Shape::filled_box("panel", [playhead_x, 0.0, width, height]);
             future_mask.pen.opacity = 0.72;
             shapes.push(future_mask);
         }
+
         // The playhead stays within the lanes, clear of the labels above and below them.
         let playhead_path = ["M-5 -4H5L1 2V", &tenths(heights.bottom - heights.top + 4.0), "H-1V2Z"].concat();
         shapes.push(Shape::path(Pen::fill("ink"), playhead_path, [playhead_x, heights.top, 0.0, 1.0]));
@@ -269,15 +278,22 @@ impl Strip<'_> {
         for left in [-GUTTER, viewport.width] {
             shapes.push(Shape::filled_box(background, [left, 0.0, GUTTER, viewport.height]));
         }
-        let font = Type::new("ink-2", 12.0).anchor(Anchor::End);
-        let monitor_exists =
-            |id| !self.facts.mons_created_later.contains(&MonId(id)) || !self.facts.lane(MonId(id)).is_empty();
-        let names = self.facts.names.iter().zip(0..).filter(|(_, id)| monitor_exists(*id));
-        for (name, id) in names.filter(|_| heights.pitch >= MIN_NAMED_LANE_HEIGHT) {
-            let name = Phrase::Mon.with("mon", name).line(self.lang);
-            shapes.push(Shape::text(name, (-8.0, heights.lane(MonId(id)) + 4.0), font));
+
+        if heights.pitch >= MIN_NAMED_LANE_HEIGHT {
+            let font = Type::new("ink-2", 12.0).anchor(Anchor::End);
+            for (name, id) in self.facts.names.iter().zip(0..) {
+                let mon = MonId(id);
+                let exists = !self.facts.mons_created_later.contains(&mon) || !self.facts.lane(mon).is_empty();
+                if exists {
+                    let name = Phrase::Mon.with("mon", name).line(self.lang);
+                    shapes.push(Shape::text(name, (-8.0, heights.lane(mon) + 4.0), font));
+                }
+            }
         }
-        shapes.iter_mut().for_each(|shape| shape.move_by(GUTTER, 0.0));
+
+        for shape in &mut shapes {
+            shape.move_by(GUTTER, 0.0);
+        }
         shapes
     }
 }

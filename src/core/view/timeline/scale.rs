@@ -29,6 +29,10 @@ const WAIT_PX_PER_SECOND: u64 = 40;
 /// The duration beyond which the width of idle time during an outage grows only logarithmically.
 const MAX_LINEAR_WAIT: Span = Span::from_secs(10);
 
+/// The limits on the typical latency from which the compressed scale is computed.
+const MIN_TYPICAL_LATENCY: Span = Span(500);
+const MAX_TYPICAL_LATENCY: Span = Span::from_secs(2);
+
 /// A period of activity, which the timeline widens so that its messages are readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
@@ -54,7 +58,8 @@ pub struct Folding {
 impl Folding {
     /// Creates a `Folding` with no active periods, for a network with the given message latencies.
     pub fn new(typical_latency: Span, max_latency: Span) -> Self {
-        Self { typical_latency: Span(typical_latency.0.clamp(500, 2_000_000)), max_latency, ..Self::default() }
+        let typical_latency = typical_latency.clamp(MIN_TYPICAL_LATENCY, MAX_TYPICAL_LATENCY);
+        Self { typical_latency, max_latency, ..Self::default() }
     }
 
     /// Returns a copy that keeps only the latencies.
@@ -69,7 +74,7 @@ impl Folding {
 
     /// Returns the delay above which a message is assumed to be blocked by a cut link or a paused monitor.
     pub const fn held(&self) -> Span {
-        Span(self.max_latency.0 * 3 + 20_000)
+        Span(self.max_latency.as_micros() * 3 + 20_000)
     }
 
     pub fn stretches(&self) -> &[Stretch] {
@@ -82,13 +87,12 @@ impl Folding {
 
     /// Replaces the times at which outages start and end. Returns whether existing content moved as a result.
     pub(super) fn set_outage_boundaries(&mut self, boundaries: Vec<(Time, bool)>) -> bool {
-        let pairs = self.outage_boundaries.iter().zip(&boundaries);
-        let common_len = pairs.take_while(|(old, new)| old == new).count();
-        let changed_at = [&self.outage_boundaries, &boundaries].map(|list| list.get(common_len).map(|(at, _)| *at));
+        let changed_at = first_difference(&self.outage_boundaries, &boundaries);
         self.outage_boundaries = boundaries;
-        let Some(changed_at) = changed_at.into_iter().flatten().min() else {
+        let Some(changed_at) = changed_at else {
             return false;
         };
+
         // Skip idle periods that start before the change, because an outage affects the width of only those periods
         // that start during it.
         let first_index = self.stretches.partition_point(|stretch| stretch.to < changed_at) + 1;
@@ -100,7 +104,7 @@ impl Folding {
     /// Whether map updates are blocked at the given time.
     fn is_during_outage(&self, time: Time) -> bool {
         let next_index = self.outage_boundaries.partition_point(|(at, _)| *at <= time);
-        next_index > 0 && !self.outage_boundaries[next_index - 1].1
+        self.outage_boundaries[..next_index].last().is_some_and(|(_, is_writable)| !is_writable)
     }
 
     /// Returns the width of the idle period `from..to` at zoom 1, in 256ths of a pixel.
@@ -110,16 +114,20 @@ impl Folding {
         if !self.is_during_outage(from) {
             return idle_width;
         }
+
+        // The first part of a wait is drawn to scale. The rest adds as much width as it would to any idle period.
         let linear_duration = duration.min(MAX_LINEAR_WAIT);
-        (WAIT_PX_PER_SECOND * 256 * linear_duration.0 / 1_000_000 + idle_width - idle_fold_width(linear_duration))
-            .max(idle_width)
+        let linear_width = WAIT_PX_PER_SECOND * 256 * linear_duration.as_micros() / 1_000_000;
+        let wait_width = linear_width + idle_width - idle_fold_width(linear_duration);
+        wait_width.max(idle_width)
     }
 
     /// Marks `from..to` as an active period, merging it with nearby ones. Returns whether existing content moved.
     pub(super) fn mark_active(&mut self, from: Time, to: Time) -> bool {
-        let padding = Span(self.typical_latency.0 / 3);
-        let merge_gap = Span(self.typical_latency.0 * 5);
-        let (mut from, mut to) = (Time(from.0.saturating_sub(padding.0)), to + padding);
+        let padding = self.typical_latency / 3;
+        let merge_gap = self.typical_latency * 5;
+        let (mut from, mut to) = (from - padding, to + padding);
+
         // Fast path: the period nearly always extends the last stretch.
         if let Some(last) = self.stretches.last_mut()
             && last.from <= from
@@ -128,14 +136,18 @@ impl Folding {
             last.to = last.to.max(to);
             return false;
         }
+
+        // Replace the stretches within `merge_gap` of the period by one that covers them all.
         let first_index = self.stretches.partition_point(|stretch| stretch.to + merge_gap < from);
         let end_index = self.stretches.partition_point(|stretch| stretch.from <= to + merge_gap);
         for neighbor in &self.stretches[first_index..end_index] {
             if neighbor.from <= from && to <= neighbor.to {
                 return false;
             }
-            (from, to) = (from.min(neighbor.from), to.max(neighbor.to));
+            from = from.min(neighbor.from);
+            to = to.max(neighbor.to);
         }
+
         let has_moved = first_index < self.stretches.len();
         self.stretches.drain(first_index..end_index);
         let merged_stretch = Stretch { from, to, active_time_before: Span::ZERO, fold_width_before: 0 };
@@ -146,27 +158,39 @@ impl Folding {
 
     /// Recomputes the cumulative offsets in `stretches`, starting at `first_index`.
     fn update_offsets(&mut self, first_index: usize) {
-        let previous = first_index.checked_sub(1).map(|index| self.stretches[index]);
-        let (mut active_time, mut fold_width, mut previous_end) =
-            previous.map_or((Span::ZERO, 0, Time::ZERO), |stretch| {
-                (stretch.active_time_before + stretch.to.since(stretch.from), stretch.fold_width_before, stretch.to)
-            });
+        let mut active_time = Span::ZERO;
+        let mut fold_width = 0;
+        let mut previous_end = Time::ZERO;
+        if let Some(previous) = self.stretches[..first_index].last() {
+            active_time = previous.active_time_before + previous.to.since(previous.from);
+            fold_width = previous.fold_width_before;
+            previous_end = previous.to;
+        }
+
         for index in first_index..self.stretches.len() {
             let Stretch { from, to, .. } = self.stretches[index];
             if from > previous_end {
                 fold_width += self.fold_width(previous_end, from);
             }
-            let stretch = &mut self.stretches[index];
-            (stretch.active_time_before, stretch.fold_width_before) = (active_time, fold_width);
-            (active_time, previous_end) = (active_time + to.since(from), to);
+            self.stretches[index].active_time_before = active_time;
+            self.stretches[index].fold_width_before = fold_width;
+
+            active_time = active_time + to.since(from);
+            previous_end = to;
         }
     }
+}
+
+/// Returns the earliest time at which two lists of outage boundaries differ, or `None` if they are equal.
+fn first_difference(old: &[(Time, bool)], new: &[(Time, bool)]) -> Option<Time> {
+    let common_len = old.iter().zip(new).take_while(|(old, new)| old == new).count();
+    [old.get(common_len), new.get(common_len)].into_iter().flatten().map(|(at, _)| *at).min()
 }
 
 /// Returns the width of an idle period outside an outage at zoom 1, in 256ths of a pixel.
 fn idle_fold_width(duration: Span) -> u64 {
     // Approximate log2(1 + seconds) in 256ths, interpolating linearly between powers of two.
-    let shifted_us = 1_000_000 + duration.0;
+    let shifted_us = 1_000_000 + duration.as_micros();
     let mut lower_bound_us = 1_000_000_u64;
     let mut log2_fixed = 0;
     while shifted_us >= 2 * lower_bound_us {
@@ -174,6 +198,7 @@ fn idle_fold_width(duration: Span) -> u64 {
         log2_fixed += 256;
     }
     log2_fixed += (shifted_us - lower_bound_us) * 256 / lower_bound_us;
+
     MIN_FOLD_PX * 256 + FOLD_PX_PER_DOUBLING * log2_fixed
 }
 
@@ -221,7 +246,7 @@ impl<'a> Scale<'a> {
     /// Creates a scale for the run up to `end`. `zoom` is in millionths.
     pub fn new(folding: &'a Folding, is_compressed: bool, zoom: u64, end: Time) -> Self {
         let width_per_second = if is_compressed {
-            PX_PER_TYPICAL_LATENCY * 256 * 1_000_000 / folding.typical_latency.0.max(1)
+            PX_PER_TYPICAL_LATENCY * 256 * 1_000_000 / folding.typical_latency.as_micros().max(1)
         } else {
             PX_PER_SECOND * 256
         };
@@ -239,14 +264,12 @@ impl<'a> Scale<'a> {
         // If a second is narrower than a pixel, as with days of logs, store the width of 1,000 seconds to limit
         // rounding errors.
         let seconds_per_unit = if width_per_second * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
-        let (unit_width, unit_us) =
-            ((width_per_second * zoom * seconds_per_unit / ZOOM_ONE).max(1), seconds_per_unit * 1_000_000);
         Self {
             folding,
             stretches: &folding.stretches,
             is_compressed,
-            unit_width,
-            unit_us,
+            unit_width: (width_per_second * zoom * seconds_per_unit / ZOOM_ONE).max(1),
+            unit_us: seconds_per_unit * 1_000_000,
             fold_zoom: zoom.min(ZOOM_ONE),
             end,
             phase_axis: None,
@@ -262,11 +285,17 @@ impl<'a> Scale<'a> {
     /// Returns the highest zoom at which the whole run fits into `width` pixels.
     pub fn filling(folding: &'a Folding, is_compressed: bool, width: f32, end: Time) -> u64 {
         let fits = |zoom| Self::new(folding, is_compressed, zoom, end).x(end) <= (width * SUB as f32) as i64;
+
         // Use binary search, because the width is not proportional to the zoom: idle periods stop growing above zoom 1.
+        // A result within 0.1% is close enough.
         let (mut low, mut high) = (1, ZOOM_MAX);
         while high - low > low / 1_000 + 1 {
             let middle = u64::midpoint(low, high);
-            if fits(middle) { low = middle } else { high = middle }
+            if fits(middle) {
+                low = middle;
+            } else {
+                high = middle;
+            }
         }
         low
     }
@@ -276,12 +305,13 @@ impl<'a> Scale<'a> {
         Self::with_width_per_second(folding, true, WAIT_PX_PER_SECOND * 256, zoom, end)
     }
 
+    /// Whether this is the compressed scale, rather than the real-time scale.
     pub const fn is_squeezed(&self) -> bool {
         self.is_compressed
     }
 
     fn expanded_width(&self, span: Span) -> i64 {
-        (span.0.saturating_mul(self.unit_width) / self.unit_us) as i64
+        (span.as_micros().saturating_mul(self.unit_width) / self.unit_us) as i64
     }
 
     fn zoomed_fold_width(&self, subpixels: u64) -> i64 {
@@ -297,13 +327,30 @@ impl<'a> Scale<'a> {
         if !self.is_compressed {
             let to = self.end.max(at);
             let part = Part { from: Time::ZERO, to, folded: false, waits: false };
-            return (part, 0, self.expanded_width(Span(to.0)));
+            return (part, 0, self.expanded_width(to.since(Time::ZERO)));
         }
+
         let next_index = self.stretches.partition_point(|stretch| stretch.from <= at);
-        match next_index.checked_sub(1).map(|index| &self.stretches[index]) {
+        match self.stretches[..next_index].last() {
             Some(stretch) if at <= stretch.to => self.expanded_part(stretch),
             _ => self.folded_part(next_index, at),
         }
+    }
+
+    /// Returns the active or idle period that contains the position `x`, with its start and end positions.
+    fn part_at_x(&self, x: i64) -> (Part, i64, i64) {
+        if !self.is_compressed {
+            return self.part_at(self.end);
+        }
+
+        let next_index = self.stretches.partition_point(|stretch| self.stretch_start_x(stretch) <= x);
+        if let Some(stretch) = self.stretches[..next_index].last() {
+            let (part, start_x, end_x) = self.expanded_part(stretch);
+            if x <= end_x {
+                return (part, start_x, end_x);
+            }
+        }
+        self.folded_part(next_index, self.end)
     }
 
     fn expanded_part(&self, stretch: &Stretch) -> (Part, i64, i64) {
@@ -315,7 +362,7 @@ impl<'a> Scale<'a> {
     /// Returns the idle period before `stretches[next_index]`. The final idle period extends to the end of the run, or
     /// to `at` if that is later.
     fn folded_part(&self, next_index: usize, at: Time) -> (Part, i64, i64) {
-        let previous = next_index.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
+        let previous = self.stretches[..next_index].last().map(|stretch| self.expanded_part(stretch));
         let (from, start_x) = previous.map_or((Time::ZERO, 0), |(part, _, end_x)| (part.to, end_x));
         let (to, end_x) = match self.stretches.get(next_index) {
             Some(stretch) => (stretch.from, self.stretch_start_x(stretch)),
@@ -333,11 +380,14 @@ impl<'a> Scale<'a> {
         if let Some(axis) = self.phase_axis {
             return axis.time_to_x(at);
         }
+
         let (part, start_x, end_x) = self.part_at(at);
-        let (elapsed, duration) = (at.since(part.from), part.to.since(part.from));
+        let elapsed = at.since(part.from);
         if part.folded {
+            let width = (end_x - start_x).unsigned_abs();
+            let duration_us = part.to.since(part.from).as_micros();
             // The product cannot overflow, because folds are at most a few hundred pixels wide.
-            start_x + (elapsed.0 * (end_x - start_x).unsigned_abs() / duration.0.max(1)) as i64
+            start_x + (elapsed.as_micros() * width / duration_us.max(1)) as i64
         } else {
             start_x + self.expanded_width(elapsed)
         }
@@ -349,17 +399,13 @@ impl<'a> Scale<'a> {
         if let Some(axis) = self.phase_axis {
             return axis.x_to_time(x).min(self.end);
         }
-        let (part, start_x, end_x) = if self.is_compressed {
-            let next_index = self.stretches.partition_point(|stretch| self.stretch_start_x(stretch) <= x);
-            let previous = next_index.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
-            previous.filter(|(_, _, end_x)| x <= *end_x).unwrap_or_else(|| self.folded_part(next_index, self.end))
-        } else {
-            self.part_at(self.end)
-        };
+
+        let (part, start_x, end_x) = self.part_at_x(x);
         let offset = (x - start_x).max(0).unsigned_abs();
         let elapsed_us = if part.folded {
-            let duration = part.to.since(part.from);
-            duration.0.saturating_mul(offset) / (end_x - start_x).unsigned_abs().max(1)
+            let width = (end_x - start_x).unsigned_abs();
+            let duration_us = part.to.since(part.from).as_micros();
+            duration_us.saturating_mul(offset) / width.max(1)
         } else {
             offset.saturating_mul(self.unit_us) / self.unit_width
         };
@@ -371,11 +417,11 @@ impl<'a> Scale<'a> {
         let scale = *self;
         let mut next_time = Some(from);
         std::iter::from_fn(move || {
-            let at = next_time?;
-            let positioned_part = scale.part_at(at);
-            let next_start = positioned_part.0.to + Span(1);
-            next_time = (next_start <= to && positioned_part.0.to < scale.end).then_some(next_start);
-            Some(positioned_part)
+            let (part, start_x, end_x) = scale.part_at(next_time?);
+            let next_start = part.to.just_after();
+            let has_next_part = next_start <= to && part.to < scale.end;
+            next_time = has_next_part.then_some(next_start);
+            Some((part, start_x, end_x))
         })
     }
 

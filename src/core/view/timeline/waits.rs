@@ -4,10 +4,10 @@
 use std::cmp::Reverse;
 
 use super::picture::{Layer, Picture, TextLook};
-use super::{COMPACT_FOOTER_HEIGHTS, FOOTER_HEIGHT, Facts, Strip, Style};
+use super::{FOOTER_HEIGHT, Facts, Strip, Style, TWO_LINE_FOOTER_HEIGHT, XRange};
 use crate::mon::{Kind, MonId, Monitor, Span, State, Time, Timer};
 use crate::player::Player;
-use crate::sim::{Event, EventKind};
+use crate::sim::{Event, EventKind, World};
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
 use crate::view::wording::Phrase;
@@ -29,18 +29,22 @@ pub struct Wait {
     pub missing: Vec<MonId>,
 }
 
+/// A monitor's timer, with the times at which it was armed and at which it fires.
+#[derive(Clone, Copy)]
+struct Timeout {
+    mon: MonId,
+    timer: Timer,
+    armed_at: Time,
+    fires_at: Time,
+}
+
 impl Facts {
     /// Updates the list of timeouts that prolonged each outage. Finished outages are not recomputed.
     pub(super) fn update_waits(&mut self, player: &Player) {
         let (finished_count, finished_at) = self.waits_checkpoint;
         self.waits.truncate(finished_count);
-        let outage_boundaries = self.writable();
-        let transitions = &outage_boundaries[outage_boundaries.partition_point(|(at, _)| *at < finished_at)..];
-        let end_times = transitions.iter().skip(1).map(|(at, _)| Some(*at));
-        let outages = transitions.iter().zip(end_times.chain([None]));
-        let outages = outages.filter(|((_, is_writable), _)| !is_writable);
-        let outages: Vec<_> = outages.map(|((from, _), to)| (*from, to)).collect();
-        for (from, to) in outages {
+
+        for (from, to) in self.outages_since(finished_at) {
             if let Some(to) = to {
                 let events = player.known();
                 let end_index = events.partition_point(|event| event.at <= to);
@@ -51,6 +55,20 @@ impl Facts {
             }
         }
     }
+
+    /// Returns the start and end of each outage that started at or after `since`. An ongoing outage has no end.
+    fn outages_since(&self, since: Time) -> Vec<(Time, Option<Time>)> {
+        let boundaries = self.writable();
+        let first_index = boundaries.partition_point(|(at, _)| *at < since);
+
+        let mut outages = Vec::new();
+        for (index, &(from, is_writable)) in boundaries.iter().enumerate().skip(first_index) {
+            if !is_writable {
+                outages.push((from, boundaries.get(index + 1).map(|(to, _)| *to)));
+            }
+        }
+        outages
+    }
 }
 
 /// Returns the timeouts that led to `last_event` since the start of an outage, in time order.
@@ -58,14 +76,19 @@ fn waits_before(player: &Player, outage_start: Time, last_event: Option<&Event>)
     let mut waits = Vec::new();
     let mut next_cause = last_event;
     for _ in 0..MAX_CAUSE_DEPTH {
-        let Some(event) = next_cause.filter(|event| event.at > outage_start) else {
+        let Some(event) = next_cause else { break };
+        if event.at <= outage_start {
             break;
-        };
+        }
+
         next_cause = event.cause.and_then(|cause| player.known_event(cause));
-        if let (EventKind::Timer, Some(timer), Some(mon), Some(arming_event)) =
-            (event.kind, event.timer, event.mon, next_cause)
+        // The cause of a timer event is the event that armed the timer.
+        if event.kind == EventKind::Timer
+            && let (Some(mon), Some(timer)) = (event.mon, event.timer)
+            && let Some(arming_event) = next_cause
         {
-            waits.extend(timer_wait(player, outage_start, (mon, timer), (arming_event.at, event.at)));
+            let timeout = Timeout { mon, timer, armed_at: arming_event.at, fires_at: event.at };
+            waits.extend(timer_wait(player, outage_start, timeout));
         }
     }
     waits.reverse();
@@ -74,53 +97,54 @@ fn waits_before(player: &Player, outage_start: Time, last_event: Option<&Event>)
 
 /// Returns the waits of an ongoing outage, including the pending timer that determines the next step.
 fn ongoing_waits(player: &Player, outage_start: Time) -> Vec<Wait> {
-    let world = player.world();
+    let Some(timeout) = deciding_timeout(player.world()) else {
+        return Vec::new();
+    };
+
+    let events = player.known();
+    let earlier_events = &events[..events.partition_point(|event| event.at <= timeout.armed_at)];
+    let arming_event = earlier_events.iter().rfind(|event| event.mon == Some(timeout.mon) && event.kind.is_handled());
+
+    let mut waits = waits_before(player, outage_start, arming_event);
+    waits.extend(timer_wait(player, outage_start, timeout));
+    waits
+}
+
+/// Returns the pending timeout of the candidate with the most acks or, without one, the timeout that fires first.
+fn deciding_timeout(world: &World) -> Option<Timeout> {
     let is_running = |monitor: &&Monitor| {
         let process = world.process(monitor.id);
         process.up && process.paused_by.is_none()
     };
-    let timers = world.monitors().iter().filter(is_running).filter_map(|monitor| {
-        let (ack_count, timers): (_, &[Timer]) = match monitor.state {
-            State::Electing if monitor.elector.electing_me() => (monitor.elector.acked_me().len(), &[Timer::Election]),
-            State::Peon => (0, &[Timer::LeaseTimeout]),
-            State::Leader => (0, &[Timer::Collect, Timer::Accept, Timer::LeaseAck]),
-            State::Probing => (0, &[Timer::Probe]),
-            _ => return None,
-        };
-        let (timer, armed) = timers.iter().find_map(|timer| Some((*timer, monitor.armed(*timer)?)))?;
-        Some((Reverse(ack_count), armed.at, armed.length, monitor.id, timer))
-    });
-    let deciding_timer = timers.min_by_key(|(ack_count, at, ..)| (*ack_count, *at));
-    let Some((_, fires_at, timeout, mon, timer)) = deciding_timer else {
-        return Vec::new();
+    let timeouts = world.monitors().iter().filter(is_running).filter_map(pending_timeout);
+    let (_, timeout) = timeouts.min_by_key(|(ack_count, timeout)| (Reverse(*ack_count), timeout.fires_at))?;
+    Some(timeout)
+}
+
+/// Returns the number of acks that a monitor holds as a candidate, and the timeout that would end its current state.
+fn pending_timeout(monitor: &Monitor) -> Option<(usize, Timeout)> {
+    let (ack_count, timers): (usize, &[Timer]) = match monitor.state {
+        State::Electing if monitor.elector.electing_me() => (monitor.elector.acked_me().len(), &[Timer::Election]),
+        State::Peon => (0, &[Timer::LeaseTimeout]),
+        State::Leader => (0, &[Timer::Collect, Timer::Accept, Timer::LeaseAck]),
+        State::Probing => (0, &[Timer::Probe]),
+        _ => return None,
     };
-    let armed_at = Time(fires_at.0.saturating_sub(timeout.0));
-    let events = player.known();
-    let earlier_events = &events[..events.partition_point(|event| event.at <= armed_at)];
-    let arming_event = earlier_events.iter().rfind(|event| event.mon == Some(mon) && event.kind.is_handled());
-    let mut waits = waits_before(player, outage_start, arming_event);
-    waits.extend(timer_wait(player, outage_start, (mon, timer), (armed_at, fires_at)));
-    waits
+    let (timer, armed) = timers.iter().find_map(|timer| Some((*timer, monitor.armed(*timer)?)))?;
+    Some((ack_count, Timeout { mon: monitor.id, timer, armed_at: armed.at - armed.length, fires_at: armed.at }))
 }
 
 /// Returns the wait for a monitor's timer, or `None` if it is too short to show.
-fn timer_wait(
-    player: &Player,
-    outage_start: Time,
-    (mon, timer): (MonId, Timer),
-    (armed_at, fires_at): (Time, Time),
-) -> Option<Wait> {
-    let from = armed_at.max(outage_start);
-    (fires_at.since(from) >= MIN_SHOWN_WAIT).then(|| Wait {
-        from,
-        to: fires_at,
-        timer,
-        missing: unresponsive_peers(player, (mon, timer), (armed_at, fires_at)),
-    })
+fn timer_wait(player: &Player, outage_start: Time, timeout: Timeout) -> Option<Wait> {
+    let from = timeout.armed_at.max(outage_start);
+    if timeout.fires_at.since(from) < MIN_SHOWN_WAIT {
+        return None;
+    }
+    Some(Wait { from, to: timeout.fires_at, timer: timeout.timer, missing: unresponsive_peers(player, timeout) })
 }
 
 /// Returns the peers that were sent a request by `mon` and did not reply while its timer was running.
-fn unresponsive_peers(player: &Player, (mon, timer): (MonId, Timer), (armed_at, fires_at): (Time, Time)) -> Vec<MonId> {
+fn unresponsive_peers(player: &Player, Timeout { mon, timer, armed_at, fires_at }: Timeout) -> Vec<MonId> {
     let (request, reply) = match timer {
         Timer::Election => (Kind::Propose, Kind::Ack),
         Timer::Collect => (Kind::Collect, Kind::Last),
@@ -128,14 +152,16 @@ fn unresponsive_peers(player: &Player, (mon, timer): (MonId, Timer), (armed_at, 
         Timer::LeaseAck => (Kind::Lease, Kind::LeaseAck),
         _ => return Vec::new(),
     };
+
     let events = player.known();
     let count_before = |at| events.partition_point(|event| event.at < at);
     let peers_with_event = |kind: EventKind, message: Kind| {
-        let events = events[count_before(armed_at)..count_before(fires_at)].iter();
-        events
+        events[count_before(armed_at)..count_before(fires_at)]
+            .iter()
             .filter(move |event| event.kind == kind && event.mon == Some(mon) && event.message == Some(message))
             .filter_map(|event| event.peer)
     };
+
     let mut pending_peers: Vec<MonId> = peers_with_event(EventKind::Send, request).collect();
     pending_peers.sort_by_cached_key(|mon| u64::from(mon.0));
     pending_peers.dedup();
@@ -151,7 +177,7 @@ impl Strip<'_> {
         let waits = self.facts.waits();
         let first_index = waits.partition_point(|wait| wait.to <= from);
         let until = self.facts.until;
-        let latest_shown_end = if self.hides_unfinished_waits { self.facts.now } else { Time(u64::MAX) };
+        let latest_shown_end = if self.hides_unfinished_waits { self.facts.now } else { Time::MAX };
         // Skip a wait that has only just begun, because it may end early.
         let is_shown =
             move |wait: &&Wait| wait.to.min(until).since(wait.from) >= MIN_SHOWN_WAIT && wait.to <= latest_shown_end;
@@ -160,10 +186,11 @@ impl Strip<'_> {
 
     /// Draws a bracket below each wait, with its duration and reason. The part in the future is dashed.
     pub(super) fn draw_waits(&self, picture: &mut Picture, from_x: f32, to_x: f32) {
-        let heights = self.heights;
-        let y =
-            heights.bottom + if self.style == Style::Full { heights.footer_height - FOOTER_HEIGHT + 5.0 } else { 6.0 };
-        for wait in self.waits_in(self.time(from_x), self.time(to_x) + Span(1)) {
+        let gap_below_lanes =
+            if self.style == Style::Full { self.heights.footer_height - FOOTER_HEIGHT + 5.0 } else { 6.0 };
+        let y = self.heights.bottom + gap_below_lanes;
+
+        for wait in self.waits_in(self.time(from_x), self.time(to_x).just_after()) {
             let (start_x, end_x) = (self.x(wait.from), self.x(wait.to));
             let now_x = self.x(wait.to.min(self.facts.until));
             picture.add_stroke(Layer::Wait, [start_x, y, now_x, y]);
@@ -172,37 +199,45 @@ impl Strip<'_> {
                 picture.add_stroke(Layer::WaitToCome, [now_x, y, end_x, y]);
             }
             picture.add_stroke(Layer::Wait, [end_x, y - 4.0, end_x, y + 0.6]);
-            let duration_text = self.lang.span_whole(wait.to.since(wait.from));
-            let (left, right) = self.clip_to_viewport((start_x, end_x));
-            let fits = |label: &String| text_width(label, 12.0, false, self.viewport.text) + 8.0 < right - left;
-            let center_x = (left + right) / 2.0;
-            let wait_reasons = self.wait_reasons(wait);
-            if self.style != Style::Full && heights.footer_height >= COMPACT_FOOTER_HEIGHTS.1 {
-                for (label, y) in
-                    [(Some(duration_text).filter(fits), y + 14.0), (wait_reasons.into_iter().find(fits), y + 29.0)]
-                {
-                    label
-                        .into_iter()
-                        .for_each(|label| picture.add_text((center_x, y), Anchor::Middle, TextLook::Wait, label));
-                }
-                continue;
+
+            self.draw_wait_label(picture, wait, (start_x, end_x), y);
+        }
+    }
+
+    /// Writes a wait's duration and the longest reason that fits below its bracket, which is at `y`.
+    fn draw_wait_label(&self, picture: &mut Picture, wait: &Wait, x_range: XRange, y: f32) {
+        let (left, right) = self.clip_to_viewport(x_range);
+        let center_x = (left + right) / 2.0;
+        let fits = |label: &String| text_width(label, 12.0, false, self.viewport.text) + 8.0 < right - left;
+        let duration_text = self.lang.span_whole(wait.to.since(wait.from));
+        let reasons = self.wait_reasons(wait);
+
+        let has_two_lines = self.style != Style::Full && self.heights.footer_height >= TWO_LINE_FOOTER_HEIGHT;
+        if has_two_lines {
+            if fits(&duration_text) {
+                picture.add_text((center_x, y + 14.0), Anchor::Middle, TextLook::Wait, duration_text);
             }
-            let prefix_duration =
-                |reason: &String| Phrase::WaitLabel.with("span", &duration_text).with("reason", reason).text(self.lang);
-            if let Some(label) = wait_reasons.iter().map(prefix_duration).chain([duration_text.clone()]).find(fits) {
-                picture.add_text((center_x, y + 14.0), Anchor::Middle, TextLook::Wait, label);
+            if let Some(reason) = reasons.into_iter().find(fits) {
+                picture.add_text((center_x, y + 29.0), Anchor::Middle, TextLook::Wait, reason);
             }
+            return;
+        }
+
+        let prefix_duration =
+            |reason: &String| Phrase::WaitLabel.with("span", &duration_text).with("reason", reason).text(self.lang);
+        if let Some(label) = reasons.iter().map(prefix_duration).chain([duration_text.clone()]).find(fits) {
+            picture.add_text((center_x, y + 14.0), Anchor::Middle, TextLook::Wait, label);
         }
     }
 
     /// Returns alternative descriptions of a wait, from the longest to the shortest.
     fn wait_reasons(&self, wait: &Wait) -> Vec<String> {
         let format_name = |mon: &MonId| {
-            let name = self.facts.names.get(mon.index());
-            let name = name.map_or("?", String::as_str);
+            let name = self.facts.names.get(mon.index()).map_or("?", String::as_str);
             Phrase::Mon.with("mon", name).text(self.lang)
         };
         let missing_names: Vec<String> = wait.missing.iter().map(format_name).collect();
+
         let phrases: &[Phrase] = match (wait.timer, missing_names.len()) {
             (Timer::LeaseTimeout, _) => &[Phrase::WaitLease, Phrase::WaitLeaseShort, Phrase::WaitLeaseWord],
             (Timer::Election, 0) => &[Phrase::WaitElection, Phrase::WaitElectionShort, Phrase::WaitElectionWord],

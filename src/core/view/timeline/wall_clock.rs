@@ -21,11 +21,11 @@ pub(in crate::view) struct WallClock {
 
 impl WallClock {
     pub const fn new(start_us: i64, end: Time) -> Self {
-        Self { start_us, shows_day: end.0 > DAY_US }
+        Self { start_us, shows_day: end.as_micros() > DAY_US }
     }
 
     fn date_time(self, at: Time) -> DateTime {
-        let timestamp = Timestamp::from_microsecond(self.start_us.saturating_add_unsigned(at.0));
+        let timestamp = Timestamp::from_microsecond(self.start_us.saturating_add_unsigned(at.as_micros()));
         Offset::UTC.to_datetime(timestamp.unwrap_or_default())
     }
 
@@ -50,11 +50,15 @@ impl WallClock {
     /// Returns the tick times from `from` to `to`. They are at least `min_step_us` apart, and aligned to the clock, for
     /// example to whole minutes.
     pub(super) fn ticks(self, from: Time, to: Time, min_step_us: u64) -> impl Iterator<Item = Time> {
-        let step_us =
-            TICK_INTERVALS_SECS.into_iter().map(|seconds| seconds * 1_000_000).find(|step_us| *step_us >= min_step_us);
-        let step_us = step_us.unwrap_or_else(|| min_step_us.next_multiple_of(DAY_US));
-        let remainder = self.start_us.saturating_add_unsigned(from.0).rem_euclid(step_us as i64) as u64;
-        let first_tick_us = from.0 + (step_us - remainder) % step_us;
+        let step_us = TICK_INTERVALS_SECS
+            .into_iter()
+            .map(|seconds| seconds * 1_000_000)
+            .find(|step_us| *step_us >= min_step_us)
+            .unwrap_or_else(|| min_step_us.next_multiple_of(DAY_US));
+
+        let from_unix_us = self.start_us.saturating_add_unsigned(from.as_micros());
+        let since_previous_tick_us = from_unix_us.rem_euclid(step_us as i64) as u64;
+        let first_tick_us = from.as_micros() + (step_us - since_previous_tick_us) % step_us;
         (0..).map(move |index| Time(first_tick_us + index * step_us)).take_while(move |at| *at <= to)
     }
 }
