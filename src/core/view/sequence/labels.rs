@@ -40,7 +40,7 @@ impl<'a> Labels<'a> {
     }
 
     pub fn format_time(self, at: Time) -> String {
-        Phrase::Seconds.with("n", thousandths(at.0)).text(self.lang)
+        Phrase::Seconds.with("n", thousandths(at.as_micros())).text(self.lang)
     }
 
     pub fn action_text(self, action: &Action) -> String {
@@ -73,6 +73,7 @@ impl<'a> Labels<'a> {
             }
             GapEnd::Other => Phrase::SequenceGapOther.into(),
         };
+
         let mut line = Line::default();
         line.push(Role::Strong, &self.lang.span(span));
         line.push(Role::Plain, &[" ", &text.text(self.lang)].concat());
@@ -89,32 +90,35 @@ impl<'a> Labels<'a> {
                 None => outcomes_by_kind.push((message.kind, transfer_outcomes.collect())),
             }
         }
-        let format_tally = |(kind, outcomes): &(Kind, Vec<DeliveryOutcome>)| {
-            let phrase = match (kind, outcomes.len()) {
-                (Kind::Probe, 2..) => Phrase::SequenceProbes,
-                (Kind::ProbeReply, 2..) => Phrase::SequenceReplies,
-                _ => Phrase::SequenceCount,
-            };
-            let mut text =
-                phrase.with("count", outcomes.len() as u64).with("kind", self.lang.kind(*kind)).text(self.lang);
-            let failure_phrases = [
-                (DeliveryOutcome::Lost, Phrase::SequenceLostCount),
-                (DeliveryOutcome::Undelivered, Phrase::SequenceHeldCount),
-            ];
-            for (outcome, phrase) in failure_phrases {
-                let count = outcomes.iter().filter(|other| **other == outcome).count();
-                if count > 0 {
-                    text = phrase.with("messages", text).with("count", count as u64).text(self.lang);
-                }
-            }
-            text
-        };
-        let counts_text = outcomes_by_kind.iter().map(format_tally).collect::<Vec<_>>().join(", ");
+
+        let counts: Vec<_> = outcomes_by_kind.iter().map(|(kind, outcomes)| self.kind_count(*kind, outcomes)).collect();
+        let counts_text = counts.join(", ");
         match family {
             MessageFamily::Probe => counts_text,
             MessageFamily::Paxos => Phrase::SequencePaxos.with("counts", counts_text).text(self.lang),
             MessageFamily::OtherCandidates => Phrase::SequenceOtherVotes.with("counts", counts_text).text(self.lang),
         }
+    }
+
+    /// Returns the part of a group's label for one kind of message, such as `16 probes (4 lost)`.
+    fn kind_count(self, kind: Kind, outcomes: &[DeliveryOutcome]) -> String {
+        let phrase = match (kind, outcomes.len()) {
+            (Kind::Probe, 2..) => Phrase::SequenceProbes,
+            (Kind::ProbeReply, 2..) => Phrase::SequenceReplies,
+            _ => Phrase::SequenceCount,
+        };
+        let mut text = phrase.with("count", outcomes.len() as u64).with("kind", self.lang.kind(kind)).text(self.lang);
+
+        for (outcome, phrase) in [
+            (DeliveryOutcome::Lost, Phrase::SequenceLostCount),
+            (DeliveryOutcome::Undelivered, Phrase::SequenceHeldCount),
+        ] {
+            let count = outcomes.iter().filter(|other| **other == outcome).count();
+            if count > 0 {
+                text = phrase.with("messages", text).with("count", count as u64).text(self.lang);
+            }
+        }
+        text
     }
 
     pub fn quorum_label(self, members: &MonitorSet) -> String {
@@ -124,19 +128,23 @@ impl<'a> Labels<'a> {
 
     /// Returns the footnotes that list what the diagram omits.
     pub fn footnotes(self) -> Vec<String> {
-        let Sequence { omits_earlier_rounds, omits_later_rounds, is_truncated, ref hidden_monitors, .. } =
-            *self.sequence;
-        let notes = [
-            (omits_earlier_rounds, self.count_text(Phrase::SequenceOmitsEarlier, MAX_ROUNDS)),
-            (omits_later_rounds && !is_truncated, self.count_text(Phrase::SequenceOmitsLater, MAX_ROUNDS)),
-            (is_truncated, self.lang.owned(Phrase::SequenceTruncated)),
-            (
-                !hidden_monitors.is_empty(),
-                Phrase::SequenceHidden.with("mons", self.name_list(hidden_monitors)).text(self.lang),
-            ),
-        ];
-        let notice = rules_off_notice(self.sequence.rules_off).map(|notice| notice.text(self.lang));
-        notice.into_iter().chain(notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note)).collect()
+        let sequence = self.sequence;
+        let mut notes = Vec::new();
+        if let Some(notice) = rules_off_notice(sequence.rules_off) {
+            notes.push(notice.text(self.lang));
+        }
+        if sequence.omits_earlier_rounds {
+            notes.push(self.count_text(Phrase::SequenceOmitsEarlier, MAX_ROUNDS));
+        }
+        if sequence.is_truncated {
+            notes.push(self.lang.owned(Phrase::SequenceTruncated));
+        } else if sequence.omits_later_rounds {
+            notes.push(self.count_text(Phrase::SequenceOmitsLater, MAX_ROUNDS));
+        }
+        if !sequence.hidden_monitors.is_empty() {
+            notes.push(Phrase::SequenceHidden.with("mons", self.name_list(&sequence.hidden_monitors)).text(self.lang));
+        }
+        notes
     }
 
     pub fn describe_row(self, row: &Row) -> String {
@@ -152,39 +160,50 @@ impl<'a> Labels<'a> {
     }
 
     pub fn describe_message(self, message: &Message) -> String {
-        let receivers_with_outcome = |outcome: Option<DeliveryOutcome>| -> MonitorSet {
-            message
-                .transfers
-                .iter()
-                .filter(|transfer| outcome.is_none_or(|outcome| transfer.outcome == outcome))
-                .map(|transfer| transfer.to)
-                .collect()
-        };
-        let senders = message.transfers.iter().map(|transfer| transfer.from).chain([message.sender]).collect();
-        let phrase = if message.transfers.is_empty() { Phrase::SequenceWinsAlone } else { Phrase::SequenceSends };
-        let summary = phrase.with("from", self.name_list(&senders)).with("message", self.message_text(message));
-        let mut summary = summary.with("to", self.name_list(&receivers_with_outcome(None))).text(self.lang);
-        let lost_count = message.transfers.iter().filter(|transfer| transfer.outcome == DeliveryOutcome::Lost).count();
-        if message.is_merged() && lost_count > 0 {
-            summary =
-                Phrase::SequenceLostCount.with("messages", summary).with("count", lost_count as u64).text(self.lang);
-        }
-        let mut parts = vec![summary];
-        for (outcome, phrase) in [
-            (DeliveryOutcome::Lost, Phrase::SequenceLostTo),
-            (DeliveryOutcome::Undelivered, Phrase::SequenceHeldTo),
-            (DeliveryOutcome::Unanswered, Phrase::SequenceNoAckFrom),
-        ] {
-            let monitors = receivers_with_outcome(Some(outcome));
-            if !monitors.is_empty() && !message.is_merged() {
-                parts.push(phrase.with("mons", self.name_list(&monitors)).text(self.lang));
+        let mut parts = vec![self.message_summary(message)];
+
+        // Merged acks all have the same receiver, so their summary counts the losses instead.
+        if !message.is_merged() {
+            for (outcome, phrase) in [
+                (DeliveryOutcome::Lost, Phrase::SequenceLostTo),
+                (DeliveryOutcome::Undelivered, Phrase::SequenceHeldTo),
+                (DeliveryOutcome::Unanswered, Phrase::SequenceNoAckFrom),
+            ] {
+                let transfers = message.transfers.iter().filter(|transfer| transfer.outcome == outcome);
+                let receivers: MonitorSet = transfers.map(|transfer| transfer.to).collect();
+                if !receivers.is_empty() {
+                    parts.push(phrase.with("mons", self.name_list(&receivers)).text(self.lang));
+                }
             }
         }
-        parts.extend(message.votes.as_ref().map(|votes| {
-            let phrase = Phrase::SequenceVotes.with("count", votes.voters.len() as u64);
-            phrase.with("total", votes.eligible_voters.len() as u64).with("needed", votes.needed as u64).text(self.lang)
-        }));
+
+        if let Some(votes) = &message.votes {
+            let vote_count = Phrase::SequenceVotes
+                .with("count", votes.voters.len() as u64)
+                .with("total", votes.eligible_voters.len() as u64)
+                .with("needed", votes.needed as u64);
+            parts.push(vote_count.text(self.lang));
+        }
         self.with_timestamp(message.at, parts.join("; "))
+    }
+
+    /// Names a message's senders and receivers.
+    fn message_summary(self, message: &Message) -> String {
+        let senders = message.transfers.iter().map(|transfer| transfer.from).chain([message.sender]).collect();
+        let receivers = message.transfers.iter().map(|transfer| transfer.to).collect();
+        let phrase = if message.transfers.is_empty() { Phrase::SequenceWinsAlone } else { Phrase::SequenceSends };
+        let summary = phrase
+            .with("from", self.name_list(&senders))
+            .with("message", self.message_text(message))
+            .with("to", self.name_list(&receivers))
+            .text(self.lang);
+
+        let lost_count = message.transfers.iter().filter(|transfer| transfer.outcome == DeliveryOutcome::Lost).count();
+        if message.is_merged() && lost_count > 0 {
+            Phrase::SequenceLostCount.with("messages", summary).with("count", lost_count as u64).text(self.lang)
+        } else {
+            summary
+        }
     }
 
     fn with_timestamp(self, at: Time, text: String) -> String {

@@ -29,14 +29,17 @@ pub(super) struct Lane {
 
 impl Lane {
     pub fn sole_member(&self) -> Option<MonId> {
-        self.members.first().copied().filter(|_| self.members.len() == 1)
+        match self.members[..] {
+            [member] => Some(member),
+            _ => None,
+        }
     }
 
     /// Returns the state that all members share, or `None` if their states differ. `states` is indexed by monitor ID.
     pub fn common_state(&self, states: &[State]) -> Option<State> {
         let mut member_states = self.members.iter().map(|member| states.get(member.index()).copied());
         let first_state = member_states.next()?;
-        first_state.filter(|_| member_states.all(|state| state == first_state))
+        if member_states.all(|state| state == first_state) { first_state } else { None }
     }
 }
 
@@ -50,28 +53,11 @@ impl Lanes {
     /// Spreads the lifelines between `left` and `right`, in order of rank.
     pub fn new(sequence: &Sequence, left: f32, right: f32) -> Self {
         let max_lanes = ((right - left) / MIN_LANE_SPACING) as usize + 1;
-        let mut monitors: Vec<_> = (0..sequence.participants.len()).map(|index| MonId(index as u8)).collect();
-        monitors.sort_by_cached_key(|monitor| sequence.participants[monitor.index()].rank.map_or(u64::MAX, u64::from));
-        let (candidates, voters) = candidates_and_voters(sequence);
-        let candidates = &candidates[..candidates.len().min(max_lanes.saturating_sub(SHARED_LANE_COUNT))];
-        let is_always_down =
-            |monitor: MonId| sequence.rows.iter().all(|row| row.states[monitor.index()] == State::Down);
-        let mut lanes: Vec<Lane> = Vec::new();
-        for &monitor in &monitors {
-            let role = match monitor {
-                _ if monitors.len() <= max_lanes || candidates.contains(&monitor) => LaneRole::Dedicated(monitor),
-                _ if voters.contains(&monitor) => LaneRole::Voter,
-                _ if is_always_down(monitor) => LaneRole::Down,
-                _ => LaneRole::Other,
-            };
-            match lanes.iter_mut().find(|lane| lane.role == role) {
-                Some(lane) => lane.members.push(monitor),
-                None => lanes.push(Lane { role, members: vec![monitor], x: 0.0 }),
-            }
-        }
-        let gap_count = lanes.len().saturating_sub(1) as f32;
+        let mut lanes = assign_lanes(sequence, max_lanes);
+
         // Leave extra room on the right if any lifeline is shared, because its heading is longer.
-        let right = if lanes.len() < monitors.len() { right - 16.0 } else { right };
+        let right = if lanes.len() < sequence.participants.len() { right - 16.0 } else { right };
+        let gap_count = lanes.len().saturating_sub(1) as f32;
         let spacing = ((right - left) / gap_count.max(1.0)).min(MAX_LANE_SPACING);
         let first_x = (left + right - spacing * gap_count) / 2.0;
         for (index, lane) in lanes.iter_mut().enumerate() {
@@ -99,15 +85,47 @@ impl Lanes {
     }
 }
 
+/// Returns the lifelines in order of rank, without their positions. If there are more than `max_lanes` monitors, only
+/// the latest leading candidates get lifelines of their own.
+fn assign_lanes(sequence: &Sequence, max_lanes: usize) -> Vec<Lane> {
+    let mut monitors: Vec<_> = (0..sequence.participants.len()).map(|index| MonId(index as u8)).collect();
+    monitors.sort_by_cached_key(|monitor| sequence.participants[monitor.index()].rank.map_or(u64::MAX, u64::from));
+    let has_room_for_all = monitors.len() <= max_lanes;
+    let (mut candidates, voters) = candidates_and_voters(sequence);
+    candidates.truncate(max_lanes.saturating_sub(SHARED_LANE_COUNT));
+
+    let mut lanes: Vec<Lane> = Vec::new();
+    for monitor in monitors {
+        let role = if has_room_for_all || candidates.contains(&monitor) {
+            LaneRole::Dedicated(monitor)
+        } else if voters.contains(&monitor) {
+            LaneRole::Voter
+        } else if sequence.rows.iter().all(|row| row.states[monitor.index()] == State::Down) {
+            LaneRole::Down
+        } else {
+            LaneRole::Other
+        };
+        match lanes.iter_mut().find(|lane| lane.role == role) {
+            Some(lane) => lane.members.push(monitor),
+            None => lanes.push(Lane { role, members: vec![monitor], x: 0.0 }),
+        }
+    }
+    lanes
+}
+
 /// Returns the leading candidates (most recent first) and the monitors that voted for them.
 fn candidates_and_voters(sequence: &Sequence) -> (Vec<MonId>, MonitorSet) {
-    let (mut candidates, mut voters) = (Vec::new(), MonitorSet::new());
+    let mut candidates = Vec::new();
+    let mut voters = MonitorSet::new();
     for row in sequence.rows.iter().rev() {
         let RowContent::Message(index) = row.content else { continue };
         let message = &sequence.messages[index];
-        if message.is_emphasized && message.kind == Kind::Ack {
+        if !message.is_emphasized {
+            continue;
+        }
+        if message.kind == Kind::Ack {
             voters.extend(message.transfers.iter().map(|transfer| transfer.from));
-        } else if message.is_emphasized && !candidates.contains(&message.sender) {
+        } else if !candidates.contains(&message.sender) {
             candidates.push(message.sender);
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::labels::Labels;
-use super::lanes::{LaneRole, Lanes};
+use super::lanes::{Lane, LaneRole, Lanes};
 use super::messages::{ArrowPainter, outcome_mark};
 use super::rows::{DeliveryOutcome, MessageFamily, MonitorSet, Row, RowContent, Sequence, SequenceTarget};
 use crate::mon::{Kind, MonId, State, Time};
@@ -21,6 +21,13 @@ const MIN_WIDE_LAYOUT_WIDTH: f32 = 560.0;
 const HEADER_HEIGHT: f32 = 60.0;
 const RANK_CENTER_Y: f32 = 40.0;
 const TOUCH_ROW_HEIGHT: f32 = 44.0;
+/// The minimum height of an epoch's band, which must hold the epoch label.
+const MIN_EPOCH_BAND_HEIGHT: f32 = 48.0;
+/// The distance from the top of an epoch's band to the bottom of its label, in the wide layout.
+const EPOCH_LABEL_BOTTOM: f32 = 28.0;
+/// The space to the left and right of the text in a rounded box, in total.
+const PILL_PADDING: f32 = 24.0;
+const LEGEND_MARGIN: f32 = 12.0;
 const LINE_HEIGHT: f32 = 16.0;
 const FONT_SIZE: f32 = 12.0;
 /// The maximum number of messages shown in an expanded group.
@@ -74,6 +81,7 @@ impl SequenceLayout {
     pub fn new(sequence: &Sequence, options: &SequenceOptions) -> Self {
         let width = options.width.max(MIN_WIDTH);
         let is_wide = width >= MIN_WIDE_LAYOUT_WIDTH;
+        // The left margin holds epochs and phase names, and the right margin holds times.
         let (left, right) = if is_wide { (104.0, width - 80.0) } else { (52.0, width - 6.0) };
         let (lane_left, lane_right) = if is_wide { (left + 36.0, right - 26.0) } else { (left + 16.0, right - 20.0) };
         let lanes = Lanes::new(sequence, lane_left, lane_right);
@@ -91,15 +99,16 @@ impl SequenceLayout {
             shapes: Vec::new(),
             areas: Vec::new(),
         };
+
         let (epoch_bands, lifelines) = builder.draw_rows();
         builder.draw_legend();
-        let body =
-            [epoch_bands, lifelines, std::mem::take(&mut builder.arrows.shapes), std::mem::take(&mut builder.shapes)];
+        builder.draw_notes();
+
         Self {
             size: (width, builder.y.ceil()),
             header: builder.header_shapes(),
             header_height: HEADER_HEIGHT,
-            body: body.concat(),
+            body: [epoch_bands, lifelines, builder.arrows.shapes, builder.shapes].concat(),
             areas: builder.areas,
             footnotes: labels.footnotes(),
             lifeline_xs: (0..sequence.participants.len()).map(|index| lanes.x_of(MonId(index as u8))).collect(),
@@ -108,7 +117,8 @@ impl SequenceLayout {
 
     /// Returns the shapes that highlight a monitor's column, to be drawn over both the header and the body.
     pub fn column_highlight(&self, monitor: MonId) -> Option<[Shape; 2]> {
-        let (x, last_row) = (*self.lifeline_xs.get(monitor.index())?, self.areas.last()?);
+        let x = *self.lifeline_xs.get(monitor.index())?;
+        let last_row = self.areas.last()?;
         let band = [x - 24.0, 3.0, 48.0, last_row.top + last_row.height];
         Some([
             Shape::new(Form::Boxes(8.0), Pen::fill("ink").opacity(0.1), vec![band]),
@@ -161,46 +171,51 @@ impl DiagramBuilder<'_> {
         }
     }
 
-    /// Returns the left edge and width of a box that covers `x_range`, is at least `width` wide, and fits between the
-    /// margins.
-    fn fit_box(&self, x_range: (f32, f32), width: f32) -> (f32, f32) {
-        let width = width.max(x_range.1 - x_range.0 + 40.0).min(self.right - self.left);
-        (((x_range.0 + x_range.1 - width) / 2.0).min(self.right - width).max(self.left), width)
+    /// Returns the left edge and width of a box that covers the lifelines from `first_x` to `last_x`, is at least
+    /// `min_width` wide, and fits between the margins.
+    fn fit_box(&self, (first_x, last_x): (f32, f32), min_width: f32) -> (f32, f32) {
+        let width = min_width.max(last_x - first_x + 40.0).min(self.right - self.left);
+        let centered_left = (first_x + last_x - width) / 2.0;
+        (centered_left.min(self.right - width).max(self.left), width)
     }
 
     /// Draws the names and ranks. They show no state, because the header stays in view above any row.
     fn header_shapes(&self) -> Vec<Shape> {
-        let Labels { sequence, lang } = self.labels;
+        let style = Type::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
         let mut shapes = Vec::new();
         for lane in &self.lanes.all {
-            let name = match (lane.sole_member(), lane.role) {
-                (Some(monitor), _) => self.labels.full_name(monitor),
-                (_, LaneRole::Voter) => self.labels.count_text(Phrase::SequenceVoters, lane.members.len()),
-                (_, LaneRole::Down) => self.labels.count_text(Phrase::SequenceDown, lane.members.len()),
-                _ => self.labels.count_text(Phrase::SequenceOthers, lane.members.len()),
-            };
-            let max_width = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
-            // If the full name does not fit, fall back to the name without `mon.`, or to the member count for a shared
-            // lifeline.
-            let short_name = lane
-                .sole_member()
-                .map_or_else(|| lane.members.len().to_string(), |mon| self.labels.short_name(mon).into());
-            let name = if self.measure_text(&name, true) <= max_width {
-                name
-            } else {
-                self.truncate_start(&short_name, max_width)
-            };
-            let style = Type::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
-            shapes.push(Shape::text(Line::plain(name), (lane.x, 19.0), style));
+            shapes.push(Shape::text(Line::plain(self.lane_heading(lane)), (lane.x, 19.0), style));
             shapes.push(Shape::circle(Pen::fill("bg").edged("edge", 1.5), (lane.x, RANK_CENTER_Y), 12.0));
-            let rank = match lane.sole_member() {
-                Some(monitor) => sequence.participants[monitor.index()].rank.map(|rank| rank.to_string()),
-                None => Some("…".to_owned()),
-            };
-            let rank = rank.map_or_else(|| lang.plain(Phrase::PageNone), Line::plain);
-            shapes.push(Shape::text(rank, (lane.x, RANK_CENTER_Y + 4.0), style));
+            shapes.push(Shape::text(self.lane_rank(lane), (lane.x, RANK_CENTER_Y + 4.0), style));
         }
         shapes
+    }
+
+    fn lane_heading(&self, lane: &Lane) -> String {
+        let full_name = match (lane.sole_member(), lane.role) {
+            (Some(monitor), _) => self.labels.full_name(monitor),
+            (_, LaneRole::Voter) => self.labels.count_text(Phrase::SequenceVoters, lane.members.len()),
+            (_, LaneRole::Down) => self.labels.count_text(Phrase::SequenceDown, lane.members.len()),
+            _ => self.labels.count_text(Phrase::SequenceOthers, lane.members.len()),
+        };
+        let max_width = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
+        if self.measure_text(&full_name, true) <= max_width {
+            return full_name;
+        }
+
+        // Fall back to the name without `mon.`, or to the member count for a shared lifeline.
+        match lane.sole_member() {
+            Some(monitor) => self.truncate_start(self.labels.short_name(monitor), max_width),
+            None => self.truncate_start(&lane.members.len().to_string(), max_width),
+        }
+    }
+
+    fn lane_rank(&self, lane: &Lane) -> Line {
+        let Some(monitor) = lane.sole_member() else { return Line::plain("…") };
+        match self.labels.sequence.participants[monitor.index()].rank {
+            Some(rank) => Line::plain(rank.to_string()),
+            None => self.labels.lang.plain(Phrase::PageNone),
+        }
     }
 
     /// Shortens `name` to fit `max_width` by removing leading characters, because host names tend to differ at the end.
@@ -213,39 +228,57 @@ impl DiagramBuilder<'_> {
 
     /// Draws the rows, and returns their background: the epoch bands and the lifelines.
     fn draw_rows(&mut self) -> (Vec<Shape>, Vec<Shape>) {
-        let sequence = self.labels.sequence;
-        let (mut epoch_bands, mut states_by_y) = (Vec::new(), Vec::new());
-        let (mut row_index, mut last_phase) = (0, None);
-        for epoch_rows in sequence.rows.chunk_by(|a, b| a.epoch == b.epoch) {
+        let mut epoch_bands = Vec::new();
+        let mut states_by_y = Vec::new();
+        let mut row_index = 0;
+        let mut last_named_phase = None;
+        for epoch_rows in self.labels.sequence.rows.chunk_by(|a, b| a.epoch == b.epoch) {
             let top = self.y;
-            self.y += if self.is_wide && epoch_rows[0].phase.is_some() { 20.0 } else { 4.0 };
+            // A phase name shares the left margin with the epoch label, and must go below it.
+            let starts_with_phase_name = self.is_wide && epoch_rows[0].phase.is_some();
+            self.y += if starts_with_phase_name { 20.0 } else { 4.0 };
+
             for row in epoch_rows {
                 let y = self.draw_row(row_index, row);
-                states_by_y.push((y, &row.states));
-                if let Some(phase) = row.phase.filter(|phase| self.is_wide && last_phase != Some(*phase))
-                    && y > top + 36.0
+                states_by_y.push((y, row.states.as_slice()));
+                row_index += 1;
+
+                let has_room_for_name = self.is_wide && y > top + (EPOCH_LABEL_BOTTOM + LINE_HEIGHT / 2.0);
+                if let Some(phase) = row.phase
+                    && has_room_for_name
+                    && last_named_phase != Some(phase)
                 {
                     self.draw_text(vec![self.labels.lang.plain(phase.label())], 12.0, y - 8.0, TEXT_STYLE.weight(600));
-                    last_phase = Some(phase);
+                    last_named_phase = Some(phase);
                 }
-                row_index += 1;
             }
-            self.y = (self.y + 4.0).max(top + 48.0);
+
+            self.y = (self.y + 4.0).max(top + MIN_EPOCH_BAND_HEIGHT);
             epoch_bands.extend(self.epoch_band_shapes(epoch_rows[0].epoch, top));
         }
-        let initial_states: Vec<_> = sequence.participants.iter().map(|participant| participant.state).collect();
+        (epoch_bands, self.lifeline_shapes(&states_by_y))
+    }
+
+    /// Returns the lifelines of the rows drawn so far. `states_by_y` has the monitors' states from each row downward.
+    fn lifeline_shapes(&self, states_by_y: &[(f32, &[State])]) -> Vec<Shape> {
+        let participants = &self.labels.sequence.participants;
+        let initial_states: Vec<_> = participants.iter().map(|participant| participant.state).collect();
+
         let mut lifelines = Vec::new();
         for lane in &self.lanes.all {
-            let (mut top, mut state) = (HEADER_HEIGHT, lane.common_state(&initial_states));
-            for (y, next_state) in states_by_y.iter().map(|(y, states)| (*y, lane.common_state(states))) {
+            let mut top = HEADER_HEIGHT;
+            let mut state = lane.common_state(&initial_states);
+            for &(y, states) in states_by_y {
+                let next_state = lane.common_state(states);
                 if next_state != state {
                     lifelines.extend(lifeline_segment(state, lane.x, top, y));
-                    (top, state) = (y, next_state);
+                    top = y;
+                    state = next_state;
                 }
             }
             lifelines.extend(lifeline_segment(state, lane.x, top, self.y));
         }
-        (epoch_bands, lifelines)
+        lifelines
     }
 
     /// Returns the background and epoch label for the rows drawn since `top`. An odd epoch gets the color of an
@@ -257,6 +290,7 @@ impl DiagramBuilder<'_> {
             rounded_rect(0.0, Pen::fill(color).opacity(0.06), [0.0, top, self.width, self.y - top]),
             Shape::line(Pen::line(color, 1.0).opacity(0.3), (0.0, top), (self.width, top)),
         ];
+
         let style = Type::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
         let epoch_label = self.labels.lang.say(Phrase::SequenceEpoch);
         if self.is_wide {
@@ -275,11 +309,13 @@ impl DiagramBuilder<'_> {
     /// Draws a row below the previous one, and returns the y coordinate at which its state changes apply.
     fn draw_row(&mut self, row_index: usize, row: &Row) -> f32 {
         let top = self.y;
-        let is_group = matches!(row.content, RowContent::Group(..));
-        let is_expanded =
-            self.options.expanded_rows.as_ref().filter(|_| is_group).map(|rows| rows.contains(&row.event.get()));
+        let is_expanded = match (&row.content, &self.options.expanded_rows) {
+            (RowContent::Group(..), Some(expanded_rows)) => Some(expanded_rows.contains(&row.event.get())),
+            _ => None,
+        };
+
         let y = match &row.content {
-            RowContent::Action(Action::Kill(mons)) if matches!(mons[..], [mon] if !self.lanes.is_shared(mon)) => {
+            RowContent::Action(Action::Kill(mons)) if mons.len() == 1 && !self.lanes.is_shared(mons[0]) => {
                 self.draw_kill(mons[0])
             }
             RowContent::Action(action) => {
@@ -296,9 +332,15 @@ impl DiagramBuilder<'_> {
         if !row.is_gap() {
             self.draw_time(row.at, y);
         }
-        let (height, target, description) = (self.end_row(top), row.seek_target(), self.labels.describe_row(row));
+
+        let height = self.end_row(top);
+        let target = row.seek_target();
+        let description = self.labels.describe_row(row);
         self.areas.push(SequenceArea { row: row_index, is_expanded, top, height, target, description });
-        if let (RowContent::Group(_, message_indices), Some(true)) = (&row.content, is_expanded) {
+
+        if is_expanded == Some(true)
+            && let RowContent::Group(_, message_indices) = &row.content
+        {
             self.draw_expanded_messages(row_index, message_indices);
         }
         y
@@ -314,39 +356,37 @@ impl DiagramBuilder<'_> {
 
     fn draw_time(&mut self, at: Time, y: f32) {
         if self.is_wide {
-            self.draw_text(
-                vec![Line::plain(self.labels.format_time(at))],
-                self.width - 10.0,
-                y - 8.0,
-                TEXT_STYLE.anchor(Anchor::End),
-            );
+            let time = Line::plain(self.labels.format_time(at));
+            self.draw_text(vec![time], self.width - 10.0, y - 8.0, TEXT_STYLE.anchor(Anchor::End));
         }
     }
 
     fn draw_expanded_messages(&mut self, row_index: usize, message_indices: &[usize]) {
         for &index in message_indices.iter().take(MAX_EXPANDED_MESSAGES) {
-            let (top, message) = (self.y, &self.labels.sequence.messages[index]);
+            let message = &self.labels.sequence.messages[index];
+            let top = self.y;
             let y = self.draw_message(index);
             self.draw_time(message.at, y);
-            let (target, description) = (
-                SequenceTarget { at: message.at, event: message.event.get(), is_gap: false },
-                self.labels.describe_message(message),
-            );
+
             let height = self.end_row(top);
+            let target = SequenceTarget { at: message.at, event: message.event.get(), is_gap: false };
+            let description = self.labels.describe_message(message);
             self.areas.push(SequenceArea { row: row_index, is_expanded: None, top, height, target, description });
         }
+
         if message_indices.len() > MAX_EXPANDED_MESSAGES {
-            self.draw_gap(&Line::plain(
-                self.labels.count_text(Phrase::SequenceMoreRows, message_indices.len() - MAX_EXPANDED_MESSAGES),
-            ));
+            let omitted_count = message_indices.len() - MAX_EXPANDED_MESSAGES;
+            self.draw_gap(&Line::plain(self.labels.count_text(Phrase::SequenceMoreRows, omitted_count)));
         }
     }
 
     fn draw_message(&mut self, message_index: usize) -> f32 {
         let message = &self.labels.sequence.messages[message_index];
-        let is_tall = message.kind == Kind::Victory || message.kind == Kind::Ack && message.is_emphasized;
-        self.y += if is_tall { 40.0 } else { 32.0 };
-        let y = self.y - if is_tall { 13.0 } else { 9.0 };
+        // Leave room for a crown or a vote count.
+        let is_tall = message.kind == Kind::Victory || (message.kind == Kind::Ack && message.is_emphasized);
+        let (height, space_below_arrow) = if is_tall { (40.0, 13.0) } else { (32.0, 9.0) };
+        self.y += height;
+        let y = self.y - space_below_arrow;
         self.arrows.draw(message_index, y);
         y
     }
@@ -355,6 +395,7 @@ impl DiagramBuilder<'_> {
         let (x, y) = (self.lanes.x_of(monitor), self.y + 17.0);
         self.shapes.push(Shape::circle(Pen::fill("bg").edged("fault", 1.0), (x, y), 9.0));
         self.shapes.push(Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]));
+
         let text = self.labels.lang.plain(Phrase::SequenceKilled);
         let fits_on_right = x + 13.0 + self.measure_text(&text.text(), true) <= self.right;
         let (x, anchor) = if fits_on_right { (x + 13.0, Anchor::Start) } else { (x - 13.0, Anchor::End) };
@@ -366,24 +407,23 @@ impl DiagramBuilder<'_> {
     /// Draws text in a rounded box across the lifelines of `monitors` (all lifelines if empty). Returns the y
     /// coordinate of its center.
     fn draw_pill(&mut self, text: &str, monitors: &MonitorSet, pens: &[Pen], text_color: &'static str) -> f32 {
-        let lane_monitors = || self.lanes.all.iter().map(|lane| lane.members[0]);
         let x_range = if monitors.is_empty() {
-            self.lanes.x_range(lane_monitors())
+            self.lanes.x_range(self.lanes.all.iter().map(|lane| lane.members[0]))
         } else {
             self.lanes.x_range(monitors.iter().copied())
         };
-        let (left, width) = self.fit_box(x_range, self.measure_text(text, true) + 24.0);
+        let (left, width) = self.fit_box(x_range, self.measure_text(text, true) + PILL_PADDING);
         // Reduce the available width, because `wrap_text` measures regular text and bold text is about 10% wider.
         let lines = self.wrap_text(&Line::plain(text), (width - 16.0) / 1.1);
-        let (top, height) = (self.y + 5.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
-        self.shapes
-            .extend(pens.iter().map(|pen| Shape::new(Form::Boxes(13.0), *pen, vec![[left, top, width, height]])));
-        self.draw_text(
-            lines,
-            left + width / 2.0,
-            top + 5.0,
-            Type::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle),
-        );
+        let top = self.y + 5.0;
+        let height = 10.0 + LINE_HEIGHT * lines.len() as f32;
+
+        for pen in pens {
+            self.shapes.push(Shape::new(Form::Boxes(13.0), *pen, vec![[left, top, width, height]]));
+        }
+        let style = Type::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
+        self.draw_text(lines, left + width / 2.0, top + 5.0, style);
+
         self.y += height + 10.0;
         top + height / 2.0
     }
@@ -394,7 +434,7 @@ impl DiagramBuilder<'_> {
 
     fn draw_quorum(&mut self, members: &MonitorSet) -> f32 {
         let full_text = self.labels.quorum_label(members);
-        let full_text_fits = self.measure_text(&full_text, true) + 24.0 <= self.right - self.left;
+        let full_text_fits = self.measure_text(&full_text, true) + PILL_PADDING <= self.right - self.left;
         let text =
             if full_text_fits { full_text } else { self.labels.count_text(Phrase::SequenceQuorumOf, members.len()) };
         self.draw_pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
@@ -404,18 +444,19 @@ impl DiagramBuilder<'_> {
     fn draw_gap(&mut self, text: &Line) -> f32 {
         let width = self.right - self.left;
         let lines = self.wrap_text(text, width - 12.0);
-        let (top, height) = (self.y + 7.0, 12.0 + LINE_HEIGHT * lines.len() as f32);
+        let top = self.y + 7.0;
+        let height = 12.0 + LINE_HEIGHT * lines.len() as f32;
+
         let tooth_count = (width / 12.0) as usize;
         let half_tooth_width = svg::number(width / tooth_count as f32 / 2.0);
-        let zigzag_path = format!("l{half_tooth_width} -3 {half_tooth_width} 3").repeat(tooth_count);
-        self.shapes.push(Shape::filled_box("bg", [self.left, top - 1.5, width, height]));
+        let teeth = format!("l{half_tooth_width} -3 {half_tooth_width} 3").repeat(tooth_count);
+        let zigzag = Form::Path(format!("M0 0{teeth}").into());
         let edge_transforms = vec![[self.left, top, 0.0, 1.0], [self.left, top + height, 0.0, 1.0]];
-        self.shapes.push(Shape::new(
-            Form::Path(format!("M0 0{zigzag_path}").into()),
-            Pen::line("edge", 0.75),
-            edge_transforms,
-        ));
+
+        self.shapes.push(Shape::filled_box("bg", [self.left, top - 1.5, width, height]));
+        self.shapes.push(Shape::new(zigzag, Pen::line("edge", 0.75), edge_transforms));
         self.draw_text(lines, self.left + width / 2.0, top + 4.5, TEXT_STYLE.anchor(Anchor::Middle));
+
         self.y += height + 12.0;
         top + height / 2.0
     }
@@ -425,79 +466,88 @@ impl DiagramBuilder<'_> {
         let involved_mons =
             group_messages().flat_map(|message| &message.transfers).flat_map(|transfer| [transfer.from, transfer.to]);
         let text = self.labels.group_label(family, message_indices);
+        // The padding holds the icon and, if the row can be expanded, the chevron.
         let padding = if is_expanded.is_some() { 52.0 } else { 36.0 };
-        let (left, width) =
-            self.fit_box(self.lanes.x_range(involved_mons), self.measure_text(&text, false) + padding + 1.0);
+        let min_width = self.measure_text(&text, false) + padding + 1.0;
+        let (left, width) = self.fit_box(self.lanes.x_range(involved_mons), min_width);
         let lines = self.wrap_text(&Line::plain(text), width - padding);
-        let (top, height) = (self.y + 6.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
+        let top = self.y + 6.0;
+        let height = 10.0 + LINE_HEIGHT * lines.len() as f32;
         let y = top + height / 2.0;
+
         let icon = glyph::of(group_messages().next().map_or(Kind::Probe, |message| message.kind));
-        self.shapes.push(Shape::new(
-            Form::Boxes(4.0),
-            Pen::fill("bg").edged("edge", 1.0),
-            vec![[left, top, width, height]],
-        ));
+        let pen = Pen::fill("bg").edged("edge", 1.0);
+        self.shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, top, width, height]]));
         self.shapes.push(Shape::path(icon.pen(), icon.path, [left + 14.0, y, 0.0, 0.75]));
         self.draw_text(lines, left + 27.0, top + 5.0, TEXT_STYLE);
         if let Some(is_expanded) = is_expanded {
             let chevron_transform = [left + width - 14.0, y, if is_expanded { 180.0 } else { 0.0 }, 1.0];
             self.shapes.push(Shape::path(Pen::line("ink-2", 1.75).round(), CHEVRON_PATH, chevron_transform));
         }
+
         self.y += height + 12.0;
         y
     }
 
     fn draw_legend(&mut self) {
         let Labels { sequence, lang } = self.labels;
-        let has_outcome = |outcome| {
-            sequence.messages.iter().flat_map(|message| &message.transfers).any(|transfer| transfer.outcome == outcome)
-        };
         let mut entries = vec![
             (None, Phrase::SequenceSent),
             (Some(DeliveryOutcome::Received), Phrase::SequenceReceived),
             (Some(DeliveryOutcome::Unanswered), Phrase::SequenceNoAck),
             (Some(DeliveryOutcome::Lost), Phrase::SequenceLost),
         ];
-        entries.extend(
-            has_outcome(DeliveryOutcome::Undelivered)
-                .then_some((Some(DeliveryOutcome::Undelivered), Phrase::SequenceHeld)),
-        );
-        let mut x = 12.0;
+        let mut transfers = sequence.messages.iter().flat_map(|message| &message.transfers);
+        if transfers.any(|transfer| transfer.outcome == DeliveryOutcome::Undelivered) {
+            entries.push((Some(DeliveryOutcome::Undelivered), Phrase::SequenceHeld));
+        }
+
+        let mut x = LEGEND_MARGIN;
         self.y += 10.0;
         for (outcome, phrase) in entries {
             let width = 16.0 + self.measure_text(lang.say(phrase), false);
             if x + width > self.width - 8.0 {
-                (x, self.y) = (12.0, self.y + LINE_HEIGHT + 2.0);
+                x = LEGEND_MARGIN;
+                self.y = self.y + LINE_HEIGHT + 2.0;
             }
-            let y = self.y + 8.0;
-            self.shapes.push(match outcome {
-                Some(outcome) => outcome_mark(
-                    outcome,
-                    "electing",
-                    (x + if outcome < DeliveryOutcome::Lost { 9.0 } else { 5.0 }, y),
-                    1.0,
-                ),
-                None => Shape::circle(Pen::fill("electing"), (x + 5.0, y), 4.0),
-            });
+            self.shapes.push(legend_symbol(outcome, x, self.y + 8.0));
             self.draw_text(vec![lang.plain(phrase)], x + 16.0, self.y, TEXT_STYLE);
             x += width + 16.0;
         }
         self.y += LINE_HEIGHT + 4.0;
-        for note in [lang.owned(Phrase::SequenceOrder)].into_iter().chain(self.labels.footnotes()) {
-            let lines = self.wrap_text(&Line::plain(note), self.width - 24.0);
+    }
+
+    /// Writes the note on the order of the rows, and the footnotes.
+    fn draw_notes(&mut self) {
+        let order_note = self.labels.lang.owned(Phrase::SequenceOrder);
+        for note in [order_note].into_iter().chain(self.labels.footnotes()) {
+            let lines = self.wrap_text(&Line::plain(note), self.width - 2.0 * LEGEND_MARGIN);
             let height = LINE_HEIGHT * lines.len() as f32;
-            self.draw_text(lines, 12.0, self.y, TEXT_STYLE);
+            self.draw_text(lines, LEGEND_MARGIN, self.y, TEXT_STYLE);
             self.y += height + 2.0;
         }
         self.y += 8.0;
     }
 }
 
+/// Returns the legend's symbol for an outcome, or for the sender if there is no outcome.
+fn legend_symbol(outcome: Option<DeliveryOutcome>, left: f32, y: f32) -> Shape {
+    match outcome {
+        // An arrowhead is positioned by its tip, and the other symbols by their centers.
+        Some(outcome) if outcome.has_arrived() => outcome_mark(outcome, "electing", (left + 9.0, y), 1.0),
+        Some(outcome) => outcome_mark(outcome, "electing", (left + 5.0, y), 1.0),
+        None => Shape::circle(Pen::fill("electing"), (left + 5.0, y), 4.0),
+    }
+}
+
 /// Returns one segment of a lifeline. Each state has its own line style, so that color is not the only cue.
 fn lifeline_segment(state: Option<State>, x: f32, top: f32, bottom: f32) -> Option<Shape> {
+    if bottom <= top {
+        return None;
+    }
+
     let color = state.map_or("ink-3", |state| Tone::of(state).name());
     let pen = match state {
-        _ if bottom <= top => return None,
         Some(State::Electing) => {
             let pen = Pen::fill("bg").edged(color, 1.0);
             return Some(Shape::new(Form::Boxes(0.0), pen, vec![[x - 4.0, top, 8.0, bottom - top]]));

@@ -10,7 +10,7 @@ use super::rows::{
 use crate::mon::branches::VOTE;
 use crate::mon::{Kind, MonId, RankSet, Span, State, Time, Timer};
 use crate::player::Player;
-use crate::player::phases::{PhaseKind, Phases};
+use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::sim::{Event, EventId, EventKind, World};
 
 /// The minimum pause between messages that gets its own row.
@@ -38,46 +38,65 @@ impl Sequence {
         let Some(first_phase) = rounds.phases.first() else { return Self::default() };
         let mut replay = player.replay_before(first_phase.first_event);
         let mut builder = SequenceBuilder::new(player, rounds, replay.world());
+
+        // The time after which no rows are added. The replay continues for a while, to see which messages arrive.
         let mut end_time = None;
-        while let Some(at) =
-            replay.next_at().filter(|at| rounds.question_time.is_none_or(|question_time| *at <= question_time))
-        {
-            let previous_event_id = replay.world().last_event();
-            let is_past_last_round = rounds.to.is_some_and(|to| at > to)
-                || rounds.end_event.is_some_and(|end_event| previous_event_id >= end_event);
-            let has_reached_limit = builder.sequence.rows.len() >= MAX_ROWS
-                || previous_event_id >= first_phase.first_event.saturating_add(MAX_REPLAYED_EVENTS);
-            let is_stalled =
-                rounds.end_event.is_none() && at > builder.last_activity.1.max(first_phase.start) + MAX_IDLE_TIME;
-            if end_time.is_none() && (is_past_last_round || has_reached_limit || is_stalled) {
-                builder.sequence.is_truncated = has_reached_limit && !is_past_last_round;
-                end_time = Some(replay.now());
-            }
-            // Without latency, the wait could take millions of events.
-            let is_too_long = previous_event_id >= first_phase.first_event.saturating_add(2 * MAX_REPLAYED_EVENTS);
-            if is_too_long || end_time.is_some_and(|end_time| at > end_time + MAX_ARRIVAL_WAIT) {
+        // Without latency, that wait could take millions of events.
+        let last_allowed_event = first_phase.first_event.saturating_add(2 * MAX_REPLAYED_EVENTS);
+
+        while let Some(at) = replay.next_at() {
+            if rounds.question_time.is_some_and(|question_time| at > question_time) {
                 break;
             }
+
+            let previous_event_id = replay.world().last_event();
+            if end_time.is_none()
+                && let Some(ending) = builder.ending_before(at, previous_event_id, first_phase)
+            {
+                builder.sequence.is_truncated = ending == Ending::Truncated;
+                end_time = Some(replay.now());
+            }
+            let has_waited_for_arrivals = end_time.is_some_and(|end_time| at > end_time + MAX_ARRIVAL_WAIT);
+            if has_waited_for_arrivals || previous_event_id >= last_allowed_event {
+                break;
+            }
+
             replay.go_on();
             let world = replay.world();
             let events = replay.known_between(previous_event_id, world.last_event());
             let Some(trigger) = events.first() else { continue };
-            // Include the step at `end_event` only if it finishes the last round with a delivery, drop or write. Any
-            // other step starts the next round.
-            let starts_next_round = rounds.end_event == Some(trigger.id.get())
-                && !matches!(trigger.kind, EventKind::Deliver | EventKind::Drop | EventKind::Write);
+
             let is_shown = end_time.is_none()
-                && !starts_next_round
+                && !starts_next_round(trigger, rounds)
                 && trigger.id.get() >= first_phase.first_event
                 && at >= rounds.from;
             builder.read_step(events, world, phases.followed_side(world), is_shown);
+            // The lifelines start with the monitors' states just before the first row.
             if !is_shown && builder.sequence.rows.is_empty() {
                 builder.reset_participants(world);
             }
         }
+
         builder.fill_row_states();
         builder.sequence
     }
+}
+
+/// Whether the step that begins with `trigger` is the first of the round after the selected ones. The step at
+/// `end_event` still belongs to the last round if it finishes that round with a delivery, drop or write.
+fn starts_next_round(trigger: &Event, rounds: &SequenceRounds) -> bool {
+    rounds.end_event == Some(trigger.id.get())
+        && !matches!(trigger.kind, EventKind::Deliver | EventKind::Drop | EventKind::Write)
+}
+
+/// Why a diagram gets no more rows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Ending {
+    PastLastRound,
+    /// The diagram has reached its limit on rows or events.
+    Truncated,
+    /// The last round has no known end, and nothing has happened for a long time.
+    Stalled,
 }
 
 /// Adds up a candidate's votes in row order. Rows are in order of sending, and acks can arrive in another order.
@@ -93,7 +112,9 @@ struct Tally {
 
 impl Tally {
     fn add_ack(&mut self, message_index: usize, voter: MonId, messages: &mut [Message]) {
-        self.acks.insert(self.acks.partition_point(|ack| ack.0 <= message_index), (message_index, voter));
+        let position = self.acks.partition_point(|&(index, _)| index <= message_index);
+        self.acks.insert(position, (message_index, voter));
+
         self.total.clone_from(&self.initial);
         for &(index, voter) in &self.acks {
             self.total.voters.insert(voter);
@@ -115,15 +136,17 @@ struct SequenceBuilder<'a> {
     tallies: Vec<Tally>,
     /// The index of the first row whose `states` have not been filled in yet.
     first_unfilled_row: usize,
-    /// Each monitor's state after the step recorded in `last_activity`.
+    /// Each monitor's state after the step of `last_activity_event`.
     states_after_activity: Vec<State>,
+    /// The highest epoch so far.
     epoch: u32,
     /// The message index and transfer index for each send event.
     transfers_by_send: BTreeMap<EventId, (usize, usize)>,
     /// The family and row index of each group that can still take more messages.
     open_groups: Vec<(MessageFamily, usize)>,
-    /// The event ID and time of the latest step that added to the diagram or delivered one of its messages.
-    last_activity: (Option<EventId>, Time),
+    /// The trigger of the latest step that added to the diagram or delivered one of its messages.
+    last_activity_event: Option<EventId>,
+    last_activity_time: Time,
     /// The epoch and members of a newly won quorum. Its row is added once every member has joined.
     pending_quorum: Option<(u32, MonitorSet)>,
 }
@@ -151,11 +174,31 @@ impl<'a> SequenceBuilder<'a> {
             epoch: 0,
             transfers_by_send: BTreeMap::new(),
             open_groups: Vec::new(),
-            last_activity: (None, Time::ZERO),
+            last_activity_event: None,
+            last_activity_time: Time::ZERO,
             pending_quorum: None,
         };
         builder.reset_participants(world);
         builder
+    }
+
+    /// Returns why the diagram ends before the step at `at`, or `None` if it continues.
+    fn ending_before(&self, at: Time, previous_event_id: u32, first_phase: &Phase) -> Option<Ending> {
+        let SequenceRounds { to, end_event, .. } = *self.rounds;
+        if to.is_some_and(|to| at > to) || end_event.is_some_and(|end_event| previous_event_id >= end_event) {
+            return Some(Ending::PastLastRound);
+        }
+
+        let last_shown_event = first_phase.first_event.saturating_add(MAX_REPLAYED_EVENTS);
+        if self.sequence.rows.len() >= MAX_ROWS || previous_event_id >= last_shown_event {
+            return Some(Ending::Truncated);
+        }
+
+        let idle_since = self.last_activity_time.max(first_phase.start);
+        if end_event.is_none() && at > idle_since + MAX_IDLE_TIME {
+            return Some(Ending::Stalled);
+        }
+        None
     }
 
     fn reset_participants(&mut self, world: &World) {
@@ -174,9 +217,9 @@ impl<'a> SequenceBuilder<'a> {
 
     /// Fills in `states` for all remaining rows, using the monitors' states after the latest activity.
     fn fill_row_states(&mut self) {
-        self.sequence.rows[self.first_unfilled_row..]
-            .iter_mut()
-            .for_each(|row| row.states.clone_from(&self.states_after_activity));
+        for row in &mut self.sequence.rows[self.first_unfilled_row..] {
+            row.states.clone_from(&self.states_after_activity);
+        }
         self.first_unfilled_row = self.sequence.rows.len();
     }
 
@@ -184,84 +227,114 @@ impl<'a> SequenceBuilder<'a> {
     /// monitors in `shown_side` are drawn.
     fn read_step(&mut self, events: &[Event], world: &World, shown_side: &[MonId], is_shown: bool) {
         let Some(trigger) = events.first() else { return };
-        let is_on_shown_side = |monitor: MonId| shown_side.is_empty() || shown_side.contains(&monitor);
         if is_shown {
-            let shown_monitors = world.monitors().iter().filter(|monitor| is_on_shown_side(monitor.id));
+            let shown_monitors = world.monitors().iter().filter(|monitor| is_on_side(monitor.id, shown_side));
             self.epoch = shown_monitors.map(|monitor| monitor.elector.epoch()).fold(self.epoch, u32::max);
         }
+
         for event in events {
-            match (event.kind, event.mon) {
-                (EventKind::Deliver | EventKind::Drop, _) => self.read_arrival(event, trigger, is_shown),
-                _ if !is_shown => {}
-                (EventKind::User, _) => {
-                    if let Some(script_entry) = self.player.action(event) {
-                        self.add_separator_row(trigger, RowContent::Action(script_entry.action.clone()));
-                    }
-                }
-                (EventKind::Exit | EventKind::Abort, Some(monitor)) => {
-                    self.add_separator_row(trigger, RowContent::Exit(monitor));
-                }
-                (EventKind::Victory, Some(winner)) if is_on_shown_side(winner) => {
-                    self.find_or_add_message(trigger, Kind::Victory, event.epoch, winner, winner);
-                    self.set_ranks(world, winner);
-                    self.pending_quorum = Some((event.epoch, mons_with_ranks(world, winner, event.quorum).collect()));
-                }
-                (EventKind::Send, Some(sender)) if is_drawn(event, trigger) && is_on_shown_side(sender) => {
-                    self.read_send(event, trigger);
-                }
-                (EventKind::Send, Some(sender)) if is_drawn(event, trigger) => {
-                    self.sequence.hidden_monitors.insert(sender);
-                }
-                _ => {}
+            if matches!(event.kind, EventKind::Deliver | EventKind::Drop) {
+                self.read_arrival(event, trigger, is_shown);
+            } else if is_shown {
+                self.read_shown_event(event, trigger, world, shown_side);
             }
         }
+
         for monitor in events.iter().filter(|event| event.kind != EventKind::Send).filter_map(|event| event.mon) {
             self.states[monitor.index()] = world.monitor(monitor).state;
             self.votes[monitor.index()] = votes_of(world, monitor);
         }
-        let has_joined = |epoch, member: &MonId| {
-            let monitor = world.monitor(*member);
-            monitor.state.in_quorum() && monitor.elector.epoch() == epoch
-        };
-        if let Some((_, members)) = self
-            .pending_quorum
-            .take_if(|(epoch, members)| is_shown && members.iter().all(|member| has_joined(*epoch, member)))
-        {
-            self.add_row(trigger, None, RowContent::Quorum(members));
+        if is_shown {
+            self.add_quorum_row_if_formed(trigger, world);
         }
-        if self.last_activity.0 == Some(trigger.id) {
+        if self.last_activity_event == Some(trigger.id) {
             self.states_after_activity.clone_from(&self.states);
         }
     }
 
-    fn read_arrival(&mut self, event: &Event, trigger: &Event, is_shown: bool) {
-        let Some(&(message_index, transfer_index)) = event.cause.and_then(|send| self.transfers_by_send.get(&send))
-        else {
-            return;
+    /// Adds an action, an exit, a victory or a send to the diagram.
+    fn read_shown_event(&mut self, event: &Event, trigger: &Event, world: &World, shown_side: &[MonId]) {
+        match (event.kind, event.mon) {
+            (EventKind::User, _) => {
+                if let Some(script_entry) = self.player.action(event) {
+                    self.add_separator_row(trigger, RowContent::Action(script_entry.action.clone()));
+                }
+            }
+            (EventKind::Exit | EventKind::Abort, Some(monitor)) => {
+                self.add_separator_row(trigger, RowContent::Exit(monitor));
+            }
+            (EventKind::Victory, Some(winner)) if is_on_side(winner, shown_side) => {
+                // Add the message here, because a monitor that wins alone sends none.
+                self.find_or_add_message(trigger, Kind::Victory, event.epoch, winner, winner);
+                self.set_ranks(world, winner);
+                self.pending_quorum = Some((event.epoch, mons_with_ranks(world, winner, event.quorum).collect()));
+            }
+            (EventKind::Send, Some(sender)) if is_drawn(event, trigger) => {
+                if is_on_side(sender, shown_side) {
+                    self.read_send(event, trigger);
+                } else {
+                    self.sequence.hidden_monitors.insert(sender);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Adds the row for the pending quorum once every member has joined it.
+    fn add_quorum_row_if_formed(&mut self, trigger: &Event, world: &World) {
+        let Some((epoch, members)) = &self.pending_quorum else { return };
+        let has_joined = |member: &MonId| {
+            let monitor = world.monitor(*member);
+            monitor.state.in_quorum() && monitor.elector.epoch() == *epoch
         };
+        if !members.iter().all(has_joined) {
+            return;
+        }
+
+        if let Some((_, members)) = self.pending_quorum.take() {
+            self.add_row(trigger, None, RowContent::Quorum(members));
+        }
+    }
+
+    /// Returns the message index and transfer index of the send that a delivery or drop belongs to.
+    fn transfer_of(&self, arrival: &Event) -> Option<(usize, usize)> {
+        self.transfers_by_send.get(&arrival.cause?).copied()
+    }
+
+    fn read_arrival(&mut self, event: &Event, trigger: &Event, is_shown: bool) {
+        let Some((message_index, transfer_index)) = self.transfer_of(event) else { return };
         let message = &mut self.sequence.messages[message_index];
         let transfer = &mut message.transfers[transfer_index];
         // Ignore duplicates of a message that has already arrived.
-        if !matches!(transfer.outcome, DeliveryOutcome::Undelivered | DeliveryOutcome::Lost) {
+        if transfer.outcome.has_arrived() {
             return;
         }
         if event.kind == EventKind::Drop {
             transfer.outcome = DeliveryOutcome::Lost;
             return;
         }
+
+        // A proposal counts as unanswered until `read_send` sees its ack.
         transfer.outcome =
             if message.kind == Kind::Propose { DeliveryOutcome::Unanswered } else { DeliveryOutcome::Received };
         if message.kind == Kind::Ack && event.branches().any(|branch| branch.outcome() == VOTE) {
-            let (voter, candidate, epoch) = (transfer.from, transfer.to.index(), message.epoch);
-            let (tally, votes) = (&mut self.tallies[candidate], &self.votes[candidate]);
-            if tally.epoch != epoch || tally.total != *votes {
-                *tally = Tally { epoch, initial: votes.clone(), ..Tally::default() };
-            }
-            tally.add_ack(message_index, voter, &mut self.sequence.messages);
+            let Transfer { from: voter, to: candidate, .. } = *transfer;
+            self.count_vote(message_index, voter, candidate);
         }
         if is_shown {
             self.record_activity(trigger);
         }
+    }
+
+    fn count_vote(&mut self, ack_index: usize, voter: MonId, candidate: MonId) {
+        let epoch = self.sequence.messages[ack_index].epoch;
+        let votes = &self.votes[candidate.index()];
+        let tally = &mut self.tallies[candidate.index()];
+        let is_outdated = tally.epoch != epoch || tally.total != *votes;
+        if is_outdated {
+            *tally = Tally { epoch, initial: votes.clone(), ..Tally::default() };
+        }
+        tally.add_ack(ack_index, voter, &mut self.sequence.messages);
     }
 
     fn read_send(&mut self, event: &Event, trigger: &Event) {
@@ -270,10 +343,10 @@ impl<'a> SequenceBuilder<'a> {
         let transfers = &mut self.sequence.messages[message_index].transfers;
         self.transfers_by_send.insert(event.id, (message_index, transfers.len()));
         transfers.push(Transfer { from, to, outcome: DeliveryOutcome::Undelivered });
-        if (kind, trigger.kind, trigger.message) == (Kind::Ack, EventKind::Deliver, Some(Kind::Propose))
-            && let Some(&(proposal_index, transfer_index)) =
-                trigger.cause.and_then(|send| self.transfers_by_send.get(&send))
-        {
+
+        let answers_proposal =
+            kind == Kind::Ack && trigger.kind == EventKind::Deliver && trigger.message == Some(Kind::Propose);
+        if answers_proposal && let Some((proposal_index, transfer_index)) = self.transfer_of(trigger) {
             self.sequence.messages[proposal_index].transfers[transfer_index].outcome = DeliveryOutcome::Received;
             self.sequence.messages[message_index].in_reply_to = Some(proposal_index);
         }
@@ -281,47 +354,76 @@ impl<'a> SequenceBuilder<'a> {
 
     /// Returns the index of the diagram message that a send belongs to, adding the message if this is its first send.
     fn find_or_add_message(&mut self, trigger: &Event, kind: Kind, epoch: u32, sender: MonId, to: MonId) -> usize {
-        let step_messages =
-            self.sequence.messages.iter().enumerate().rev().take_while(|(_, message)| message.event == trigger.id);
-        let mut matching_messages =
-            step_messages.filter(|(_, message)| (message.kind, message.epoch, message.sender) == (kind, epoch, sender));
-        if let Some((message_index, _)) = matching_messages.next() {
+        if let Some(message_index) = self.find_message_in_step(trigger, kind, epoch, sender) {
             return message_index;
         }
+
         self.record_activity(trigger);
-        let monitor_count = self.states.len();
         let is_emphasized = match kind {
             Kind::Propose => self.is_leading_candidate(trigger, sender, epoch),
             Kind::Ack => self.is_leading_candidate(trigger, to, epoch),
-            _ => matches!(kind, Kind::Victory | Kind::Nak),
+            Kind::Victory | Kind::Nak => true,
+            _ => false,
         };
-        if kind == Kind::Ack && is_emphasized && monitor_count > MAX_MONITORS_WITH_SEPARATE_ACKS {
-            let last_row = self.sequence.rows.iter().rev().find(|row| !matches!(row.content, RowContent::Group(..)));
-            if let Some(&Row { content: RowContent::Message(message_index), .. }) = last_row
-                && let message = &self.sequence.messages[message_index]
-                && (message.kind, message.epoch) == (kind, epoch)
-                && message.transfers.iter().all(|transfer| transfer.to == to)
-            {
-                return message_index;
-            }
+        let shares_ack_row = kind == Kind::Ack && is_emphasized && self.states.len() > MAX_MONITORS_WITH_SEPARATE_ACKS;
+        if shares_ack_row && let Some(message_index) = self.preceding_ack(epoch, to) {
+            return message_index;
         }
+
         let message_index = self.sequence.messages.len();
-        let (event, at, transfers) = (trigger.id, trigger.at, Vec::new());
-        let message =
-            Message { event, at, kind, epoch, sender, transfers, is_emphasized, votes: None, in_reply_to: None };
-        self.sequence.messages.push(message);
+        self.sequence.messages.push(Message {
+            event: trigger.id,
+            at: trigger.at,
+            kind,
+            epoch,
+            sender,
+            transfers: Vec::new(),
+            is_emphasized,
+            votes: None,
+            in_reply_to: None,
+        });
+        self.place_message(trigger, message_index);
+        message_index
+    }
+
+    /// Returns the index of a message that the current step has already added, as for an earlier part of a broadcast.
+    fn find_message_in_step(&self, trigger: &Event, kind: Kind, epoch: u32, sender: MonId) -> Option<usize> {
+        let newest_first = self.sequence.messages.iter().enumerate().rev();
+        let (message_index, _) = newest_first
+            .take_while(|(_, message)| message.event == trigger.id)
+            .find(|(_, message)| message.kind == kind && message.epoch == epoch && message.sender == sender)?;
+        Some(message_index)
+    }
+
+    /// Returns the index of the message in the last row other than a group, if it holds acks to `candidate` in `epoch`.
+    fn preceding_ack(&self, epoch: u32, candidate: MonId) -> Option<usize> {
+        let last_row = self.sequence.rows.iter().rfind(|row| !matches!(row.content, RowContent::Group(..)))?;
+        let RowContent::Message(message_index) = last_row.content else { return None };
+
+        let message = &self.sequence.messages[message_index];
+        let is_matching_ack = message.kind == Kind::Ack
+            && message.epoch == epoch
+            && message.transfers.iter().all(|transfer| transfer.to == candidate);
+        is_matching_ack.then_some(message_index)
+    }
+
+    /// Gives a new message a row of its own, or adds it to a group.
+    fn place_message(&mut self, trigger: &Event, message_index: usize) {
+        let Message { kind, is_emphasized, .. } = self.sequence.messages[message_index];
+        let groups_other_candidates = self.states.len() > MAX_MONITORS_WITH_ALL_CANDIDATES;
         match kind {
             Kind::Probe | Kind::ProbeReply | Kind::Sync | Kind::Join => {
                 self.add_to_group(trigger, MessageFamily::Probe, message_index)
             }
-            Kind::Propose | Kind::Ack if !is_emphasized && monitor_count > MAX_MONITORS_WITH_ALL_CANDIDATES => {
+            Kind::Propose | Kind::Ack if !is_emphasized && groups_other_candidates => {
                 self.add_to_group(trigger, MessageFamily::OtherCandidates, message_index);
             }
             Kind::Propose | Kind::Ack | Kind::Nak => {
                 self.open_groups.retain(|(family, _)| *family != MessageFamily::Paxos);
                 let phase = match kind {
                     Kind::Propose => Some(PhaseKind::Propose),
-                    _ => (kind == Kind::Ack && is_emphasized).then_some(PhaseKind::Vote),
+                    Kind::Ack if is_emphasized => Some(PhaseKind::Vote),
+                    _ => None,
                 };
                 self.add_row(trigger, phase, RowContent::Message(message_index));
             }
@@ -331,7 +433,6 @@ impl<'a> SequenceBuilder<'a> {
             }
             _ => self.add_to_group(trigger, MessageFamily::Paxos, message_index),
         }
-        message_index
     }
 
     fn is_leading_candidate(&self, trigger: &Event, monitor: MonId, epoch: u32) -> bool {
@@ -344,11 +445,13 @@ impl<'a> SequenceBuilder<'a> {
 
     fn add_to_group(&mut self, trigger: &Event, family: MessageFamily, message_index: usize) {
         let open_group = self.open_groups.iter().find(|(group_family, _)| *group_family == family);
-        if let Some(Row { content: RowContent::Group(_, messages), .. }) =
-            open_group.map(|(_, row)| &mut self.sequence.rows[*row])
+        if let Some(&(_, row_index)) = open_group
+            && let RowContent::Group(_, messages) = &mut self.sequence.rows[row_index].content
         {
-            return messages.push(message_index);
+            messages.push(message_index);
+            return;
         }
+
         let phase = match (family, self.sequence.messages[message_index].kind) {
             (MessageFamily::Probe, _) => Some(PhaseKind::Probe),
             (MessageFamily::Paxos, Kind::Collect) => Some(PhaseKind::Recover),
@@ -368,12 +471,24 @@ impl<'a> SequenceBuilder<'a> {
     /// Records `trigger` as the latest activity, and adds a gap row if at least `MIN_GAP_DURATION` has passed since the
     /// previous one.
     fn record_activity(&mut self, trigger: &Event) {
-        let (previous_event, idle_since) = std::mem::replace(&mut self.last_activity, (Some(trigger.id), trigger.at));
-        let span = trigger.at.since(idle_since);
-        let (Some(event), Some(previous_row)) = (previous_event, self.sequence.rows.last()) else { return };
-        if span < MIN_GAP_DURATION {
-            return;
+        if let Some(gap_row) = self.gap_row_before(trigger) {
+            self.fill_row_states();
+            self.sequence.rows.push(gap_row);
+            self.open_groups.clear();
         }
+        self.last_activity_event = Some(trigger.id);
+        self.last_activity_time = trigger.at;
+    }
+
+    /// Returns the row for the idle period that `trigger` ends, or `None` if it is too short or would be the first row.
+    fn gap_row_before(&self, trigger: &Event) -> Option<Row> {
+        let previous_event = self.last_activity_event?;
+        let previous_row = self.sequence.rows.last()?;
+        let span = trigger.at.since(self.last_activity_time);
+        if span < MIN_GAP_DURATION {
+            return None;
+        }
+
         let end = match (trigger.kind, trigger.mon, trigger.timer, trigger.message) {
             (EventKind::Timer, Some(monitor), Some(timer), _) => {
                 GapEnd::Timer { monitor, timer, missing_voters: self.missing_voters(monitor, timer) }
@@ -381,12 +496,15 @@ impl<'a> SequenceBuilder<'a> {
             (EventKind::Deliver, Some(monitor), _, Some(kind)) => GapEnd::Arrival(monitor, kind),
             _ => GapEnd::Other,
         };
-        let phase = self.rounds.phase_at(trigger.id.get() - 1).map(|phase| phase.kind);
-        let phase = phase.filter(|kind| matches!(kind, PhaseKind::Detect | PhaseKind::Wait));
-        let (epoch, content) = (previous_row.epoch, RowContent::Gap { span, end });
-        self.fill_row_states();
-        self.sequence.rows.push(Row { event, at: idle_since, phase, epoch, states: Vec::new(), content });
-        self.open_groups.clear();
+        let phase_during_gap = self.rounds.phase_at(trigger.id.get() - 1).map(|phase| phase.kind);
+        Some(Row {
+            event: previous_event,
+            at: self.last_activity_time,
+            phase: phase_during_gap.filter(|kind| matches!(kind, PhaseKind::Detect | PhaseKind::Wait)),
+            epoch: previous_row.epoch,
+            states: Vec::new(),
+            content: RowContent::Gap { span, end },
+        })
     }
 
     fn missing_voters(&self, candidate: MonId, timer: Timer) -> MonitorSet {
@@ -399,15 +517,24 @@ impl<'a> SequenceBuilder<'a> {
 
     fn add_row(&mut self, trigger: &Event, phase: Option<PhaseKind>, content: RowContent) {
         self.record_activity(trigger);
+
         // Fill in the states of earlier rows only now. A row shows both the sending and the arrival of a message, so
         // its states must include the effects of the arrival.
-        while let Some(row) = self.sequence.rows.get_mut(self.first_unfilled_row).filter(|row| row.event < trigger.id) {
+        while let Some(row) = self.sequence.rows.get_mut(self.first_unfilled_row)
+            && row.event < trigger.id
+        {
             row.states.clone_from(&self.states);
             self.first_unfilled_row += 1;
         }
-        let (event, at, epoch) = (trigger.id, trigger.at, self.epoch);
-        self.sequence.rows.push(Row { event, at, phase, epoch, states: Vec::new(), content });
+
+        let row = Row { event: trigger.id, at: trigger.at, phase, epoch: self.epoch, states: Vec::new(), content };
+        self.sequence.rows.push(row);
     }
+}
+
+/// Whether a monitor is on the given side of a partition. `side` is empty if there is no partition.
+fn is_on_side(monitor: MonId, side: &[MonId]) -> bool {
+    side.is_empty() || side.contains(&monitor)
 }
 
 /// Returns whether a sent message appears in the diagram. Pings, lease renewals and client requests are routine

@@ -42,25 +42,31 @@ impl SequenceRounds {
     /// Selects the election in progress, or else the latest one. A long election is split into pages of `MAX_ROUNDS`
     /// rounds, and only the current page is selected.
     pub fn current(phases: &Phases, player: &Player) -> Self {
-        let (current_event, question_time) = (player.world().last_event(), player.question_time());
+        let question_time = player.question_time();
         let all_phases = phases.all();
-        let rounds = split_rounds(
-            &all_phases[..all_phases.partition_point(|phase| question_time.is_none_or(|at| phase.start <= at))],
-        );
+        let revealed_count = all_phases.partition_point(|phase| question_time.is_none_or(|at| phase.start <= at));
+        let rounds = split_rounds(&all_phases[..revealed_count]);
+
+        let current_event = player.world().last_event();
         let Some(current_index) =
             rounds.iter().rposition(|round| is_election(round) && round[0].first_event <= current_event)
         else {
             return Self::default();
         };
+
+        // The election consists of the consecutive election rounds around the current one.
         let first_index =
             rounds[..current_index].iter().rposition(|round| !is_election(round)).map_or(0, |index| index + 1);
-        let round_count = rounds[first_index..].iter().take_while(|round| is_election(round)).count();
-        let skipped_round_count = (current_index - first_index) / MAX_ROUNDS * MAX_ROUNDS;
-        let mut selection =
-            Self::from_rounds(&rounds[first_index + skipped_round_count..first_index + round_count], all_phases);
+        let end_index = first_index + rounds[first_index..].iter().take_while(|round| is_election(round)).count();
+        let page_start = first_index + (current_index - first_index) / MAX_ROUNDS * MAX_ROUNDS;
+        let selection = Self::from_rounds(&rounds[page_start..end_index], all_phases);
+
         let end = selection.phases.last().and_then(|phase| phase.end);
-        selection.question_time = question_time.filter(|at| end.is_none_or(|end| *at < end));
-        Self { omits_earlier_rounds: skipped_round_count > 0, ..selection }
+        Self {
+            question_time: question_time.filter(|at| end.is_none_or(|end| *at < end)),
+            omits_earlier_rounds: page_start > first_index,
+            ..selection
+        }
     }
 
     /// Selects the election rounds that overlap a period. Without an end time, selects only the first election.
@@ -98,13 +104,18 @@ impl Sequence {
         if let Some(from) = from {
             return Self::simulate_period(scenario, from, to, from);
         }
+
         let player = Player::new(scenario.clone());
         let first_fault = player.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_)));
-        let fault_time = first_fault.map(|entry| entry.at).filter(|at| to.is_none_or(|to| *at < to));
-        let sequence_after_fault = fault_time
-            .map(|at| Self::simulate_period(scenario, at, to, Time::ZERO))
-            .filter(|sequence| !sequence.is_empty());
-        sequence_after_fault.unwrap_or_else(|| Self::simulate_period(scenario, Time::ZERO, to, Time::ZERO))
+        if let Some(fault) = first_fault
+            && to.is_none_or(|to| fault.at < to)
+        {
+            let sequence = Self::simulate_period(scenario, fault.at, to, Time::ZERO);
+            if !sequence.is_empty() {
+                return sequence;
+            }
+        }
+        Self::simulate_period(scenario, Time::ZERO, to, Time::ZERO)
     }
 
     /// Simulates `scenario` and builds the diagram for the elections from `start` on, omitting rows before `rows_from`.
@@ -112,10 +123,12 @@ impl Sequence {
         let mut player = Player::new(scenario.clone());
         player.advance_to(start);
         let mut phases = Phases::new(&player);
+        let search_end = to.unwrap_or(start + MAX_SEARCH_DURATION);
+
         loop {
             let rounds = SequenceRounds { from: rows_from, ..SequenceRounds::between(&phases, start, to) };
-            let is_complete = rounds.omits_later_rounds || to.is_none() && rounds.end_event.is_some();
-            if is_complete || player.now() >= to.unwrap_or(start + MAX_SEARCH_DURATION) || player.is_full() {
+            let is_complete = rounds.omits_later_rounds || (to.is_none() && rounds.end_event.is_some());
+            if is_complete || player.now() >= search_end || player.is_full() {
                 return Self::new(&player, &phases, &rounds);
             }
             player.advance_to(player.now() + SEARCH_STEP);

@@ -128,6 +128,12 @@ pub(super) enum DeliveryOutcome {
     Undelivered,
 }
 
+impl DeliveryOutcome {
+    pub const fn has_arrived(self) -> bool {
+        matches!(self, Self::Received | Self::Unanswered)
+    }
+}
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Votes {
     /// The monitors that voted for the candidate, including the candidate itself.
@@ -153,7 +159,7 @@ impl Row {
     }
 
     pub fn seek_target(&self) -> SequenceTarget {
-        let at = if let RowContent::Gap { span, .. } = self.content { self.at + Span(span.0 / 2) } else { self.at };
+        let at = if let RowContent::Gap { span, .. } = self.content { self.at + span / 2 } else { self.at };
         SequenceTarget { at, event: self.event.get(), is_gap: self.is_gap() }
     }
 }
@@ -169,17 +175,22 @@ impl Sequence {
         let is_reached =
             |row: &Row| row.event.get() <= player.world().last_event() && (!row.is_gap() || row.at < player.now());
         let reached_rows = &self.rows[..=self.rows.iter().rposition(is_reached)?];
+
         // A quorum can end without another election, for example if all of its members are killed.
         if let RowContent::Quorum(members) = &reached_rows.last()?.content
             && !members.iter().any(|member| player.world().monitor(*member).state.in_quorum())
         {
             return None;
         }
+
         // Use the phase to choose between the victory row and the first Paxos row, because both belong to the same
         // simulation step.
-        let is_election_decided = matches!(phase, PhaseKind::Victory | PhaseKind::Recover);
-        let phase_row_index = reached_rows.iter().rposition(|row| is_election_decided && row.phase == Some(phase));
-        Some(phase_row_index.unwrap_or(reached_rows.len() - 1))
+        if matches!(phase, PhaseKind::Victory | PhaseKind::Recover)
+            && let Some(index) = reached_rows.iter().rposition(|row| row.phase == Some(phase))
+        {
+            return Some(index);
+        }
+        Some(reached_rows.len() - 1)
     }
 }
 
