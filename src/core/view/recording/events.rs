@@ -32,6 +32,9 @@ enum EntryKind {
     Incident(usize),
 }
 
+/// An incident's kind, its monitors, and the time range in which it happened.
+type Incident<'a> = (Kind, &'a [usize], When);
+
 const SECOND_US: i64 = 1_000_000;
 /// The maximum time between a monitor's start and an election that is attributed to that start.
 const MAX_RESTART_TO_ELECTION_US: i64 = 600 * SECOND_US;
@@ -62,34 +65,17 @@ fn collect_entries(log_run: &Run) -> Vec<EventEntry> {
             push_entry(time_range.from, EntryKind::Incident(index));
         }
     }
+
+    // Of the entries at the same time, victories come last.
     entries.sort_by_key(|entry| (entry.at, matches!(entry.kind, EntryKind::Victory(_))));
-    let incidents: Vec<(Kind, &[usize], When)> = log_run.incidents().collect();
+
+    let incidents: Vec<Incident<'_>> = log_run.incidents().collect();
     for index in 0..entries.len() {
         let earlier_entries = &entries[..index];
         entries[index].cause = match entries[index].kind {
-            EntryKind::Victory(election_index) => {
-                let entries_since_call = earlier_entries
-                    .iter()
-                    .enumerate()
-                    .rev()
-                    .take_while(|(_, entry)| entry.at >= log_run.elections[election_index].at);
-                entries_since_call
-                    .into_iter()
-                    .find(|(_, entry)| entry.kind == EntryKind::ElectionCall(election_index))
-                    .map(|(index, _)| index)
-            }
+            EntryKind::Victory(election_index) => find_call(log_run, election_index, earlier_entries),
             EntryKind::ElectionCall(election_index) => {
-                let election = &log_run.elections[election_index];
-                let recent_entries = earlier_entries
-                    .iter()
-                    .enumerate()
-                    .rev()
-                    .take_while(|(_, entry)| election.at.since(entry.at) <= MAX_RESTART_TO_ELECTION_US);
-                let is_cause = |(_, entry): &(usize, &EventEntry)| match entry.kind {
-                    EntryKind::Incident(index) => is_caused_by(election, incidents[index]),
-                    _ => false,
-                };
-                recent_entries.into_iter().find(is_cause).map(|(index, _)| index)
+                find_causing_incident(&log_run.elections[election_index], &incidents, earlier_entries)
             }
             EntryKind::Incident(_) => None,
         };
@@ -97,8 +83,37 @@ fn collect_entries(log_run: &Run) -> Vec<EventEntry> {
     entries
 }
 
+/// Returns the index of the entry for the call of an election.
+fn find_call(log_run: &Run, election_index: usize, earlier_entries: &[EventEntry]) -> Option<usize> {
+    let called_at = log_run.elections[election_index].at;
+    let newest_first = earlier_entries.iter().enumerate().rev();
+    let (index, _) = newest_first
+        .take_while(|(_, entry)| entry.at >= called_at)
+        .find(|(_, entry)| entry.kind == EntryKind::ElectionCall(election_index))?;
+    Some(index)
+}
+
+/// Returns the index of the latest entry for an incident that explains an election.
+fn find_causing_incident(
+    election: &Election,
+    incidents: &[Incident<'_>],
+    earlier_entries: &[EventEntry],
+) -> Option<usize> {
+    for (index, entry) in earlier_entries.iter().enumerate().rev() {
+        if election.at.since(entry.at) > MAX_RESTART_TO_ELECTION_US {
+            break;
+        }
+        if let EntryKind::Incident(incident_index) = entry.kind
+            && is_caused_by(election, incidents[incident_index])
+        {
+            return Some(index);
+        }
+    }
+    None
+}
+
 /// Whether the incident caused the election.
-fn is_caused_by(election: &Election, (kind, mons, time_range): (Kind, &[usize], When)) -> bool {
+fn is_caused_by(election: &Election, (kind, mons, time_range): Incident<'_>) -> bool {
     let since_incident_us = election.at.since(time_range.to);
     match election.reason {
         Reason::Restart => kind == Kind::Restart && mons.iter().any(|mon| election.called_by.contains(mon)),
@@ -145,20 +160,27 @@ pub(super) struct DescribedEvent {
 }
 
 pub(super) fn describe_events(log_run: &Run, lang: Lang) -> Vec<DescribedEvent> {
-    let incidents: Vec<(Kind, &[usize], When)> = log_run.incidents().collect();
+    let incidents: Vec<Incident<'_>> = log_run.incidents().collect();
     let describe_event = |EventEntry { at, kind, cause }| {
-        let (text, certainty, line_indices) = describe_entry(log_run, kind, lang);
-        let (incident_kind, monitors) = match kind {
+        let Description { text, certainty, line_indices } = match kind {
+            EntryKind::ElectionCall(index) => describe_call(log_run, &log_run.elections[index], lang),
+            EntryKind::Victory(index) => describe_victory(log_run, &log_run.elections[index], lang),
+            EntryKind::Incident(index) => describe_incident(log_run, index, lang),
+        };
+        let (incident, monitors) = match kind {
             EntryKind::ElectionCall(index) => (None, log_run.elections[index].called_by.clone()),
             EntryKind::Victory(index) => {
                 let election = &log_run.elections[index];
                 (None, election.quorum.clone().unwrap_or_else(|| election.won_by.into_iter().collect()))
             }
-            EntryKind::Incident(index) => (Some(incidents[index].0), incidents[index].1.to_vec()),
+            EntryKind::Incident(index) => {
+                let (incident_kind, mons, _) = incidents[index];
+                (Some(incident_kind), mons.to_vec())
+            }
         };
         let quoted_lines =
             line_indices.into_iter().take(MAX_QUOTED_LINES).map(|line_index| quote_line(log_run, line_index)).collect();
-        DescribedEvent { at, text, certainty, incident: incident_kind, monitors, cause, quoted_lines }
+        DescribedEvent { at, text, certainty, incident, monitors, cause, quoted_lines }
     };
     collect_entries(log_run).into_iter().map(describe_event).collect()
 }
@@ -170,50 +192,56 @@ pub(crate) fn quote_line(log_run: &Run, line_index: u32) -> Proof {
     Proof { file, number, text }
 }
 
-/// Returns an event's description, its certainty, and the indices of the log lines that support it.
-fn describe_entry(log_run: &Run, kind: EntryKind, lang: Lang) -> (String, Known, Vec<u32>) {
-    let to_certainty = |is_logged: bool| if is_logged { Known::InLog } else { Known::Concluded };
-    match kind {
-        EntryKind::ElectionCall(index) => {
-            let election = &log_run.elections[index];
-            let text = Phrase::RecordedCalled.with("mons", log_run.names(&election.called_by));
-            let text = text.with("reason", reason_phrase(election.reason)).text(lang);
-            let line_index = election.lines.first().copied();
-            // Mark the event as inferred if its reason is inferred, even though the election call itself was logged.
-            let certainty = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
-            (text, certainty, line_index.into_iter().collect())
-        }
-        EntryKind::Victory(index) => {
-            let election = &log_run.elections[index];
-            let Some(winner) = election.won_by else {
-                return (lang.say(Phrase::RecordedNotWon).to_owned(), Known::InLog, Vec::new());
-            };
-            let phrase = if election.epoch.is_some() { Phrase::RecordedWonIn } else { Phrase::RecordedWon };
-            let text = phrase.with("mons", log_run.names(&[winner]));
-            let text = text.with("epoch", election.epoch.unwrap_or_default().to_string());
-            let peons: Vec<usize> = election.quorum.iter().flatten().copied().filter(|mon| *mon != winner).collect();
-            let peon_names = match &peons[..] {
-                [] => Phrase::RecordedNobody.into(),
-                peons => log_run.names(peons),
-            };
-            let line_index = election.lines.get(1).or(election.lines.last()).copied();
-            (
-                text.with("quorum", peon_names).text(lang),
-                to_certainty(line_index.is_some()),
-                line_index.into_iter().collect(),
-            )
-        }
-        EntryKind::Incident(index) => {
-            let Some(episode) = log_run.episode(index) else {
-                return (String::new(), Known::Unknown, Vec::new());
-            };
-            let mut text = describe(log_run, &episode);
-            if episode.line_count > MAX_QUOTED_LINES {
-                let truncation_notice =
-                    Phrase::CaseSomeLines.with("event", text).with("count", MAX_QUOTED_LINES as u64);
-                text = truncation_notice.with("total", episode.line_count as u64);
-            }
-            (text.text(lang), episode.certainty.into(), episode.lines)
-        }
+/// The text of an event, its certainty, and the indices of the log lines that support it.
+struct Description {
+    text: String,
+    certainty: Known,
+    line_indices: Vec<u32>,
+}
+
+fn describe_call(log_run: &Run, election: &Election, lang: Lang) -> Description {
+    let text = Phrase::RecordedCalled
+        .with("mons", log_run.names(&election.called_by))
+        .with("reason", reason_phrase(election.reason))
+        .text(lang);
+    // Mark the event as inferred if its reason is inferred, even though the election call itself was logged.
+    let certainty = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
+    let call_line = election.lines.first().copied();
+    Description { text, certainty, line_indices: call_line.into_iter().collect() }
+}
+
+fn describe_victory(log_run: &Run, election: &Election, lang: Lang) -> Description {
+    let Some(winner) = election.won_by else {
+        let text = lang.say(Phrase::RecordedNotWon).to_owned();
+        return Description { text, certainty: Known::InLog, line_indices: Vec::new() };
+    };
+
+    let peons: Vec<usize> = election.quorum.iter().flatten().copied().filter(|mon| *mon != winner).collect();
+    let peon_names = if peons.is_empty() { Phrase::RecordedNobody.into() } else { log_run.names(&peons) };
+    let phrase = if election.epoch.is_some() { Phrase::RecordedWonIn } else { Phrase::RecordedWon };
+    let text = phrase
+        .with("mons", log_run.names(&[winner]))
+        .with("epoch", election.epoch.unwrap_or_default().to_string())
+        .with("quorum", peon_names)
+        .text(lang);
+
+    // An election's lines are its first call and its victory, if logged. If only the call was, this takes that line.
+    let victory_line = election.lines.get(1).or(election.lines.last()).copied();
+    let certainty = if victory_line.is_some() { Known::InLog } else { Known::Concluded };
+    Description { text, certainty, line_indices: victory_line.into_iter().collect() }
+}
+
+fn describe_incident(log_run: &Run, index: usize, lang: Lang) -> Description {
+    let Some(episode) = log_run.episode(index) else {
+        return Description { text: String::new(), certainty: Known::Unknown, line_indices: Vec::new() };
+    };
+
+    let mut text = describe(log_run, &episode);
+    if episode.line_count > MAX_QUOTED_LINES {
+        text = Phrase::CaseSomeLines
+            .with("event", text)
+            .with("count", MAX_QUOTED_LINES as u64)
+            .with("total", episode.line_count as u64);
     }
+    Description { text: text.text(lang), certainty: episode.certainty.into(), line_indices: episode.lines }
 }

@@ -37,7 +37,10 @@ impl Recording {
             }
             (log_recording, latest) => latest.or(log_recording)?,
         };
-        report.findings.iter().for_each(|finding| recording.add_marks(finding, lang));
+
+        for finding in &report.findings {
+            recording.add_marks(finding, lang);
+        }
         Some(recording)
     }
 
@@ -48,33 +51,52 @@ impl Recording {
             report.findings.iter().filter(|finding| matches!(finding.kind, Cause::Absent | Cause::Hung));
         for name in uncertain_findings.flat_map(|finding| &finding.monitors) {
             let last_period = self.id_of(name).and_then(|id| self.monitors[id].periods.last_mut());
-            if let Some(period) = last_period.filter(|period| period.1 == Status::Down) {
-                *period = Period(period.0, Status::Unknown, Known::Unknown);
+            if let Some(period) = last_period
+                && period.status() == Status::Down
+            {
+                *period = Period(period.start_us(), Status::Unknown, Known::Unknown);
             }
         }
     }
 
     fn append_latest_state(&mut self, mut latest: Self) {
-        let new_ids = (0..latest.names.len()).map(|id| self.find_or_add_monitor(&latest, id));
-        let Some(new_ids) = new_ids.collect::<Option<Vec<u8>>>() else { return };
+        let mut new_ids = Vec::new();
+        for id in 0..latest.names.len() {
+            let Some(new_id) = self.find_or_add_monitor(&latest, id) else { return };
+            new_ids.push(new_id);
+        }
+
         let has_known_ranks = latest.monitors.iter().any(|monitor| monitor.is_rank_known);
         latest.renumber(&new_ids, &self.names);
         // If the report has no ranks, keep those from the logs, so that the monitors don't move in the cluster view.
-        for (monitor, logged_monitor) in latest.monitors.iter_mut().zip(&self.monitors).filter(|_| !has_known_ranks) {
-            if monitor.rank.is_some() || monitor.periods.is_empty() {
-                (monitor.rank, monitor.is_rank_known) = (logged_monitor.rank, logged_monitor.is_rank_known);
-            }
+        if !has_known_ranks {
+            latest.copy_ranks_from(&self.monitors);
         }
+
+        // Without status output, the loss of quorum was found in the logs, so their last outage still applies.
         if latest.origin == Origin::Status(QuorumStatus::Lost) && !self.has_status {
             latest.outages.extend(self.outages.last());
         }
+
         self.end_us += LATEST_STATE_DURATION_US;
         self.latest = Some(Box::new(latest));
     }
 
+    /// Takes the ranks from the logs, except for the monitors that the report shows to be outside the monmap.
+    fn copy_ranks_from(&mut self, logged_monitors: &[Monitor]) {
+        for (monitor, logged_monitor) in self.monitors.iter_mut().zip(logged_monitors) {
+            let is_in_report = !monitor.periods.is_empty();
+            if monitor.rank.is_some() || !is_in_report {
+                monitor.rank = logged_monitor.rank;
+                monitor.is_rank_known = logged_monitor.is_rank_known;
+            }
+        }
+    }
+
     /// Returns the final state from the diagnosis report, if `now` is past the end of the logs.
     pub(super) fn latest_state_at(&self, now: Time) -> Option<&Self> {
-        self.latest.as_deref().filter(|_| self.latest_state_start_us() <= Some(now.0))
+        let start_us = self.latest_state_start_us()?;
+        if now.as_micros() >= start_us { self.latest.as_deref() } else { None }
     }
 
     /// Returns the time at which the report's final state takes over from the logs, or `None` if there is no such
@@ -92,22 +114,36 @@ impl Recording {
     /// is no room to add it.
     fn find_or_add_monitor(&mut self, latest: &Self, id: usize) -> Option<u8> {
         let name = &latest.names[id];
-        // Fall back to matching by rank, because the logs identify some monitors only by their rank.
-        let rank = latest.monitors[id].rank.filter(|_| self.has_status || latest.monitors[id].is_rank_known);
-        let rank = rank.map(|rank| rank.to_string()).filter(|name| latest.id_of(name).is_none());
-        if let Some(existing_id) = self.id_of(name).or_else(|| self.id_of(&rank?)) {
+        if let Some(existing_id) = self.id_of(name).or_else(|| self.id_by_rank(latest, id)) {
             self.names[existing_id].clone_from(name);
             return Some(existing_id as u8);
         }
-        let free_rank =
-            (0..MONITORS_MAX as u8).find(|rank| self.monitors.iter().all(|monitor| monitor.rank != Some(*rank)));
-        (self.names.len() < MONITORS_MAX).then(|| {
-            let (rank, periods) =
-                (latest.monitors[id].rank.and(free_rank), vec![Period(0, Status::Unknown, Known::Unknown)]);
-            self.names.push(name.clone());
-            self.monitors.push(Monitor { rank, periods, ..Monitor::default() });
-            self.names.len() as u8 - 1
-        })
+        if self.names.len() >= MONITORS_MAX {
+            return None;
+        }
+
+        let is_in_monmap = latest.monitors[id].rank.is_some();
+        let rank = if is_in_monmap { self.lowest_free_rank() } else { None };
+        let periods = vec![Period(0, Status::Unknown, Known::Unknown)];
+        self.names.push(name.clone());
+        self.monitors.push(Monitor { rank, periods, ..Monitor::default() });
+        Some(self.names.len() as u8 - 1)
+    }
+
+    /// Returns this recording's id for a monitor of `latest` that the logs identify only by its rank, as in `mon.2`.
+    fn id_by_rank(&self, latest: &Self, id: usize) -> Option<usize> {
+        let monitor = &latest.monitors[id];
+        if !self.has_status && !monitor.is_rank_known {
+            return None;
+        }
+
+        let rank_as_name = monitor.rank?.to_string();
+        let is_name_in_report = latest.id_of(&rank_as_name).is_some();
+        if is_name_in_report { None } else { self.id_of(&rank_as_name) }
+    }
+
+    fn lowest_free_rank(&self) -> Option<u8> {
+        (0..MONITORS_MAX as u8).find(|rank| self.monitors.iter().all(|monitor| monitor.rank != Some(*rank)))
     }
 
     /// Renumbers the monitors of a single-instant recording: monitor `i` becomes `new_ids[i]`, an index into `names`.
@@ -116,9 +152,12 @@ impl Recording {
         for (monitor, id) in old_monitors.into_iter().zip(new_ids) {
             self.monitors[usize::from(*id)] = monitor;
         }
+
         let ids_in_elections =
             self.elections.iter_mut().flat_map(|election| election.winner.iter_mut().chain(&mut election.quorum));
-        ids_in_elections.chain(self.groups.iter_mut().flatten()).for_each(|id| *id = new_ids[usize::from(*id)]);
+        for id in ids_in_elections.chain(self.groups.iter_mut().flatten()) {
+            *id = new_ids[usize::from(*id)];
+        }
         self.names = names.to_vec();
     }
 }

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Recording, Status};
+use super::{Election, Monitor, Period, Recording, Status};
 use crate::diagnosis::{Cause, Confidence, Finding, Severity};
 use crate::mon::Time;
 use crate::player::phases::finding_mark::{FindingMark, MarkSymbol};
@@ -23,7 +23,7 @@ pub(super) struct TimedMark {
 
 impl TimedMark {
     fn is_active(&self, now: Time) -> bool {
-        self.spans.iter().any(|span| span.contains(&now.0))
+        self.spans.iter().any(|span| span.contains(&now.as_micros()))
     }
 }
 
@@ -151,48 +151,40 @@ impl Recording {
 
     /// Whether the monitor is an end of a confirmed broken link, which implies that it is running.
     pub(super) fn is_marked_running(&self, monitor: u8, now: Time) -> bool {
-        let mut marks =
-            self.marks.iter().filter(|timed_mark| timed_mark.mark.monitor == monitor && timed_mark.is_active(now));
-        marks.any(|timed_mark| matches!(timed_mark.mark.symbol, MarkSymbol::Link(_)) && !timed_mark.mark.is_possible)
+        self.marks.iter().any(|timed_mark| {
+            let mark = &timed_mark.mark;
+            let is_confirmed_link = matches!(mark.symbol, MarkSymbol::Link(_)) && !mark.is_possible;
+            mark.monitor == monitor && is_confirmed_link && timed_mark.is_active(now)
+        })
     }
 
     /// Returns the time ranges, in microseconds, during which `mark` is active.
     fn active_spans(&self, finding: &Finding, mark: &FindingMark) -> Vec<Range<u64>> {
         let logs_end_us = self.latest_state_start_us().unwrap_or(self.end_us);
-        let evidence_range = finding
-            .when
-            .as_ref()
-            .map(|occurrences| [occurrences.span.from, occurrences.span.to].map(|at| self.time_of(at).0));
-        let [first_seen_us, last_seen_us] = evidence_range.unwrap_or([logs_end_us; 2]);
-        let monitor = &self.monitors[usize::from(mark.monitor)];
+        let (first_seen_us, last_seen_us) = match &finding.when {
+            Some(when) => (self.time_of(when.span.from).as_micros(), self.time_of(when.span.to).as_micros()),
+            None => (logs_end_us, logs_end_us),
+        };
+
         let span = match MarkLifetime::from_finding(finding) {
             MarkLifetime::Ongoing => {
-                first_seen_us.max(self.last_healthy_until_us(finding, mark)).min(logs_end_us)..u64::MAX
+                let start_us = first_seen_us.max(self.last_healthy_until_us(finding, mark)).min(logs_end_us);
+                start_us..u64::MAX
             }
             MarkLifetime::WhileLogged if last_seen_us + MAX_WARNING_INTERVAL_US >= logs_end_us => {
                 first_seen_us..u64::MAX
             }
             MarkLifetime::WhileLogged => first_seen_us..last_seen_us + 1,
             MarkLifetime::UntilRejoined => {
-                let absence_starting_at = |start_us: u64| {
-                    let next_quorum_period =
-                        monitor.periods.iter().find(|period| period.0 > start_us && period.1.is_in_quorum());
-                    let is_already_in_quorum = monitor.status_at(Time(start_us)).0.is_in_quorum();
-                    start_us..if is_already_in_quorum {
-                        start_us + 1
-                    } else {
-                        next_quorum_period.map_or(logs_end_us, |period| period.0)
-                    }
-                };
+                let monitor = &self.monitors[usize::from(mark.monitor)];
+                let rejoined_after = |at_us| monitor.absence_end_us(at_us).unwrap_or(logs_end_us);
                 // If the finding recurs, mark only its first and last absence, because absences in between may have
                 // other causes.
-                let occurred_once = finding.when.as_ref().is_some_and(|occurrences| occurrences.count == 1);
-                let final_absence = if occurred_once { first_seen_us } else { last_seen_us }
-                    ..absence_starting_at(last_seen_us).end.min(logs_end_us);
-                return [absence_starting_at(first_seen_us), final_absence]
-                    .into_iter()
-                    .filter(|span| span.start < logs_end_us)
-                    .collect();
+                let occurred_once = finding.when.as_ref().is_some_and(|when| when.count == 1);
+                let last_start_us = if occurred_once { first_seen_us } else { last_seen_us };
+                let first_absence = first_seen_us..rejoined_after(first_seen_us);
+                let last_absence = last_start_us..rejoined_after(last_seen_us).min(logs_end_us);
+                return [first_absence, last_absence].into_iter().filter(|span| span.start < logs_end_us).collect();
             }
         };
         vec![span]
@@ -202,18 +194,32 @@ impl Recording {
     /// earlier, even if the finding's evidence includes older occurrences.
     fn last_healthy_until_us(&self, finding: &Finding, mark: &FindingMark) -> u64 {
         if let MarkSymbol::Link(peer) = mark.symbol {
-            let last_shared_quorum_index = self
-                .elections
-                .iter()
-                .rposition(|election| [mark.monitor, peer].iter().all(|id| election.quorum.contains(id)));
-            return last_shared_quorum_index
-                .and_then(|index| self.elections.get(index + 1).or(self.elections.last()))
-                .map_or(0, |election| election.at);
+            // The link was healthy until the election after the last one that put both of its ends in quorum.
+            let has_both_ends =
+                |election: &Election| election.quorum.contains(&mark.monitor) && election.quorum.contains(&peer);
+            let Some(index) = self.elections.iter().rposition(has_both_ends) else { return 0 };
+            return self.elections.get(index + 1).unwrap_or(&self.elections[index]).at;
         }
+        if !finding.is_explanation {
+            return 0;
+        }
+
         let periods = &self.monitors[usize::from(mark.monitor)].periods;
-        let last_in_quorum_index =
-            periods.iter().rposition(|period| period.1.is_in_quorum()).filter(|_| finding.is_explanation);
-        last_in_quorum_index.map_or(0, |index| periods.get(index + 1).map_or(u64::MAX, |next_period| next_period.0))
+        let Some(index) = periods.iter().rposition(|period| period.status().is_in_quorum()) else { return 0 };
+        periods.get(index + 1).map_or(u64::MAX, Period::start_us)
+    }
+}
+
+impl Monitor {
+    /// Returns the first time after `start_us` at which the monitor is in quorum, or `None` if it never rejoins.
+    fn absence_end_us(&self, start_us: u64) -> Option<u64> {
+        let (status, _) = self.status_at(Time(start_us));
+        if status.is_in_quorum() {
+            return Some(start_us + 1);
+        }
+
+        let rejoins = |period: &&Period| period.start_us() > start_us && period.status().is_in_quorum();
+        self.periods.iter().find(rejoins).map(Period::start_us)
     }
 }
 

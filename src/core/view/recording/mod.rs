@@ -100,6 +100,20 @@ struct Monitor {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Period(u64, Status, Known);
 
+impl Period {
+    const fn start_us(&self) -> u64 {
+        self.0
+    }
+
+    const fn status(&self) -> Status {
+        self.1
+    }
+
+    const fn certainty(&self) -> Known {
+        self.2
+    }
+}
+
 /// A monitor's state, as far as the evidence shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Status {
@@ -161,7 +175,7 @@ struct Event {
 
 /// Returns the items that start at or before `now`. `items` must be sorted by start time.
 fn items_up_to<T>(items: &[T], now: Time, start_us_of: impl Fn(&T) -> u64) -> &[T] {
-    &items[..items.partition_point(|item| start_us_of(item) <= now.0)]
+    &items[..items.partition_point(|item| start_us_of(item) <= now.as_micros())]
 }
 
 impl Recording {
@@ -198,19 +212,16 @@ impl Recording {
         let new_names: Vec<String> = self.names.iter().map(|name| rename(name)).collect();
         let mut renames: Vec<(&String, &String)> = self.names.iter().zip(&new_names).collect();
         renames.sort_by_key(|(old_name, _)| Reverse(old_name.len()));
+
         for event in &mut self.events {
             event.lines.clear();
             event.text = match &event.incident {
                 // Replace the whole text of an incident, because it may quote commands and addresses.
-                Some(kind) => {
-                    let names = event.monitors.iter().filter_map(|mon| new_names.get(usize::from(*mon)));
-                    let names: Vec<String> = names.map(|name| format!("mon.{name}")).collect();
-                    let separator = if names.is_empty() { "" } else { ": " };
-                    [&names.join(", "), separator, &kind.replace('_', " ")].concat()
-                }
+                Some(kind) => anonymous_incident_text(kind, &event.monitors, &new_names),
                 None => replace_mon_names(&event.text, &renames),
             };
         }
+
         if let Some(latest) = &mut self.latest {
             latest.names.clone_from(&new_names);
         }
@@ -220,10 +231,12 @@ impl Recording {
     /// Returns up to `count` log rows around `now`, optionally only for `mon`, and the number of those rows that are
     /// not in the future.
     pub fn log_rows(&self, now: Time, mon: Option<MonId>, count: usize) -> (Vec<Told>, usize) {
-        let matches_mon = |event: &&Event| mon.is_none_or(|mon| event.monitors.contains(&mon.0));
         // Compare whole milliseconds, so that seeking to a row's `at_ms` puts that row in the past.
-        let (past_events, future_events) =
-            self.events.split_at(self.events.partition_point(|event| event.at / 1_000 <= now.0 / 1_000));
+        let now_ms = now.as_micros() / 1_000;
+        let first_future_index = self.events.partition_point(|event| event.at / 1_000 <= now_ms);
+        let (past_events, future_events) = self.events.split_at(first_future_index);
+
+        let matches_mon = |event: &&Event| mon.is_none_or(|mon| event.monitors.contains(&mon.0));
         let (events, past_count) =
             window_around_now(past_events.iter().filter(matches_mon), future_events.iter().filter(matches_mon), count);
         (events.into_iter().map(|event| self.log_row(event)).collect(), past_count)
@@ -243,16 +256,26 @@ impl Recording {
     }
 }
 
+/// Describes an incident by only its monitors and its kind, as in `mon.a, mon.b: broken link`.
+fn anonymous_incident_text(kind: &str, monitors: &[u8], new_names: &[String]) -> String {
+    let names: Vec<String> =
+        monitors.iter().filter_map(|mon| new_names.get(usize::from(*mon))).map(|name| format!("mon.{name}")).collect();
+    let separator = if names.is_empty() { "" } else { ": " };
+    [&names.join(", "), separator, &kind.replace('_', " ")].concat()
+}
+
 /// Replaces each `mon.NAME` in `text`, using the `(old, new)` pairs in `renames`. Longer names must come first, because
 /// names are matched by prefix.
 fn replace_mon_names(text: &str, renames: &[(&String, &String)]) -> String {
-    let (mut output, mut rest) = (String::new(), text);
+    let mut output = String::new();
+    let mut rest = text;
     while let Some((before, after)) = rest.split_once("mon.") {
         let matching_rename = renames.iter().find(|(old_name, _)| after.starts_with(old_name.as_str()));
-        // Replace an unlisted name with `?`. This happens for monitors that have left the monmap.
-        let unlisted_name_len = || after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len());
-        let (old_name_len, new_name) = matching_rename
-            .map_or_else(|| (unlisted_name_len(), "?"), |(old_name, new_name)| (old_name.len(), new_name.as_str()));
+        let (old_name_len, new_name) = match matching_rename {
+            Some((old_name, new_name)) => (old_name.len(), new_name.as_str()),
+            // Replace an unlisted name with `?`. This happens for monitors that have left the monmap.
+            None => (after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len()), "?"),
+        };
         output.extend([before, "mon.", new_name]);
         rest = &after[old_name_len..];
     }

@@ -2,7 +2,7 @@
 
 use super::events::{self, DescribedEvent};
 use super::{Election, Event, Monitor, Period, Recording, Status};
-use crate::input::logs::{Instant, Kind, Run, State, Stretch};
+use crate::input::logs::{Instant, Kind, Run, State, Stretch, When};
 use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;
 use crate::view::Known;
@@ -13,7 +13,7 @@ impl Recording {
         let mut recording = Self::from_log_run_without_events(log_run);
         let id_map = MonitorIdMap::from_log_run(log_run);
         let to_event = |DescribedEvent { at, text, certainty, incident, monitors, cause, quoted_lines }| Event {
-            at: recording.time_of(at).0,
+            at: recording.time_of(at).as_micros(),
             known: certainty,
             text,
             incident: incident.map(|kind| kind.name().to_owned()),
@@ -27,20 +27,9 @@ impl Recording {
 
     /// Builds a recording without the events, which depend on the language.
     pub(crate) fn from_log_run_without_events(log_run: &Run) -> Self {
-        let (id_map, start) = (MonitorIdMap::from_log_run(log_run), log_run.from.unwrap_or_default());
-        let to_offset_us = |at: Instant| u64::try_from(at.since(start)).unwrap_or_default();
-        let build_monitor = |(id, mon): (u8, &usize)| Monitor {
-            rank: log_run.monitors[*mon].rank.or(Some(id)),
-            is_rank_known: log_run.monitors[*mon].rank.is_some(),
-            periods: log_run
-                .states
-                .get(*mon)
-                .into_iter()
-                .flatten()
-                .map(|state_period| build_period(to_offset_us(state_period.from), state_period))
-                .collect(),
-            ..Monitor::default()
-        };
+        let id_map = MonitorIdMap::from_log_run(log_run);
+        let to_offset_us = |at| offset_us(log_run, at);
+
         let elections = log_run.elections.iter().map(|election| Election {
             at: to_offset_us(election.at),
             won_at: election.won_at.map(to_offset_us),
@@ -48,52 +37,44 @@ impl Recording {
             quorum: id_map.ids_of(election.quorum.as_deref().unwrap_or_default()),
             epoch: election.epoch,
         });
-        let votes = log_run.votes.iter();
+        let votes = log_run
+            .votes
+            .iter()
+            .filter_map(|vote| Some((to_offset_us(vote.at), id_map.id_of(vote.from)?, id_map.id_of(vote.to)?)));
+        let outages = log_run.outages.iter().map(|outage| (to_offset_us(outage.from), outage.to.map(to_offset_us)));
         let mut recording = Self {
-            start_us: start.0,
+            start_us: log_run.from.unwrap_or_default().0,
             end_us: to_offset_us(log_run.to.unwrap_or_default()),
-            names: id_map.0.iter().map(|mon| log_run.name(*mon).to_owned()).collect(),
-            monitors: (0..).zip(&id_map.0).map(build_monitor).collect(),
+            names: id_map.log_indices.iter().map(|mon| log_run.name(*mon).to_owned()).collect(),
+            monitors: (0..).zip(&id_map.log_indices).map(|(id, mon)| build_monitor(log_run, id, *mon)).collect(),
             elections: elections.collect(),
-            votes: votes
-                .filter_map(|vote| Some((to_offset_us(vote.at), id_map.id_of(vote.from)?, id_map.id_of(vote.to)?)))
-                .collect(),
-            outages: log_run
-                .outages
-                .iter()
-                .map(|outage| (to_offset_us(outage.from), outage.to.map(to_offset_us)))
-                .collect(),
+            votes: votes.collect(),
+            outages: outages.collect(),
             ..Self::default()
         };
-        // The logs give only a time range for an incident. By default, use the end of that range, when the incident has
-        // certainly happened.
-        let incidents = log_run.incidents().map(|(kind, mons, time_range)| {
-            let at = match kind {
-                Kind::Restart => time_range.from,
-                // Date a monitor's return at the start of the election that it joins, because it must be reachable by
-                // then.
-                Kind::Back => {
-                    let earlier_elections = &log_run.elections
-                        [..log_run.elections.partition_point(|election| election.at <= time_range.to)];
-                    earlier_elections
-                        .last()
-                        .map(|election| election.at)
-                        .filter(|at| *at > time_range.from)
-                        .unwrap_or(time_range.to)
-                }
-                _ => time_range.to,
-            };
-            (to_offset_us(at), kind, id_map.ids_of(mons))
-        });
-        let mut incidents: Vec<_> = incidents.collect();
-        incidents.sort_by_key(|(at_us, ..)| *at_us);
-        for (at_us, kind, ids) in incidents {
-            recording.add_process_change(at_us, kind, &ids);
-            recording.add_network_change(at_us, kind, &ids);
-        }
+        recording.add_incidents(log_run, &id_map);
+
         let first_election_us = recording.elections.first().map_or(0, |election| election.at);
-        recording.monitors.iter_mut().for_each(|monitor| monitor.backfill_initial_role(first_election_us));
+        for monitor in &mut recording.monitors {
+            monitor.backfill_initial_role(first_election_us);
+        }
         recording
+    }
+
+    fn add_incidents(&mut self, log_run: &Run, id_map: &MonitorIdMap) {
+        let mut incidents: Vec<_> = log_run
+            .incidents()
+            .map(|(kind, mons, time_range)| {
+                let at = incident_time(log_run, kind, time_range);
+                (offset_us(log_run, at), kind, id_map.ids_of(mons))
+            })
+            .collect();
+        incidents.sort_by_key(|(at_us, ..)| *at_us);
+
+        for (at_us, kind, ids) in incidents {
+            self.add_process_change(at_us, kind, &ids);
+            self.add_network_change(at_us, kind, &ids);
+        }
     }
 
     /// Records an incident if it is a start, a stop, a `quorum exit` or a `quorum enter`.
@@ -106,7 +87,8 @@ impl Recording {
                     monitor.exits.push((at_us, false));
                 }
                 Kind::QuorumExit | Kind::QuorumEnter => monitor.exits.push((at_us, kind == Kind::QuorumExit)),
-                _ if kind.is_exit() || matches!(kind, Kind::Lost | Kind::Freeze) => monitor.stops.push(at_us),
+                Kind::Lost | Kind::Freeze => monitor.stops.push(at_us),
+                kind if kind.is_exit() => monitor.stops.push(at_us),
                 _ => {}
             }
         }
@@ -125,6 +107,7 @@ impl Recording {
             (Kind::Back, _) => cuts.retain(|(a, b)| !ids.contains(a) && !ids.contains(b)),
             _ => return,
         }
+
         cuts.sort_unstable();
         cuts.dedup();
         if cuts != previous_cuts {
@@ -137,14 +120,47 @@ impl Monitor {
     /// If the monitor is seen as leader or peon before the first election, assumes that it had that role from the
     /// start, because a change of role would have been logged.
     fn backfill_initial_role(&mut self, first_election_us: u64) {
-        if let [Period(start_us, Status::Unknown, _), Period(role_seen_us, Status::Leader | Status::Peon, _), ..] =
-            self.periods[..]
-            && role_seen_us < first_election_us
-            && self.starts.first().is_none_or(|at| *at > role_seen_us)
-        {
+        let [Period(start_us, Status::Unknown, _), Period(role_seen_us, role, _), ..] = self.periods[..] else {
+            return;
+        };
+        let has_restarted = self.starts.first().is_some_and(|at| *at <= role_seen_us);
+        if matches!(role, Status::Leader | Status::Peon) && role_seen_us < first_election_us && !has_restarted {
             self.periods.remove(0);
-            self.periods[0] = Period(start_us, self.periods[0].1, Known::Concluded);
+            self.periods[0] = Period(start_us, role, Known::Concluded);
         }
+    }
+}
+
+/// Converts a timestamp to microseconds from the start of the logs.
+fn offset_us(log_run: &Run, at: Instant) -> u64 {
+    u64::try_from(at.since(log_run.from.unwrap_or_default())).unwrap_or_default()
+}
+
+/// Picks a time for an incident, for which the logs give only a range. The default is the end of that range, when the
+/// incident has certainly happened.
+fn incident_time(log_run: &Run, kind: Kind, time_range: When) -> Instant {
+    match kind {
+        Kind::Restart => time_range.from,
+        // Date a monitor's return at the start of the election that it joins, because it must be reachable by then.
+        Kind::Back => {
+            let earlier_count = log_run.elections.partition_point(|election| election.at <= time_range.to);
+            match log_run.elections[..earlier_count].last() {
+                Some(election) if election.at > time_range.from => election.at,
+                _ => time_range.to,
+            }
+        }
+        _ => time_range.to,
+    }
+}
+
+fn build_monitor(log_run: &Run, id: u8, log_mon_index: usize) -> Monitor {
+    let logged_rank = log_run.monitors[log_mon_index].rank;
+    let state_periods = log_run.states.get(log_mon_index).into_iter().flatten();
+    Monitor {
+        rank: Some(logged_rank.unwrap_or(id)),
+        is_rank_known: logged_rank.is_some(),
+        periods: state_periods.map(|period| build_period(offset_us(log_run, period.from), period)).collect(),
+        ..Monitor::default()
     }
 }
 
@@ -161,15 +177,17 @@ fn build_period(start_us: u64, state_period: &Stretch) -> Period {
 }
 
 /// Maps a recording's monitor IDs, which are in rank order, to indices into [`Run::monitors`].
-struct MonitorIdMap(Vec<usize>);
+struct MonitorIdMap {
+    log_indices: Vec<usize>,
+}
 
 impl MonitorIdMap {
     fn from_log_run(log_run: &Run) -> Self {
-        Self(log_run.members().into_iter().take(MONITORS_MAX).collect())
+        Self { log_indices: log_run.members().into_iter().take(MONITORS_MAX).collect() }
     }
 
     fn id_of(&self, log_mon_index: usize) -> Option<u8> {
-        self.0.iter().position(|member| *member == log_mon_index).map(|id| id as u8)
+        self.log_indices.iter().position(|member| *member == log_mon_index).map(|id| id as u8)
     }
 
     fn ids_of(&self, log_mon_indices: &[usize]) -> Vec<u8> {

@@ -14,21 +14,19 @@ impl Recording {
     pub fn of_report(report: &Report, evidence: &Evidence) -> Option<Self> {
         let mut observed_monitors = observed::monitors(evidence, &report.findings);
         observed_monitors.truncate(MONITORS_MAX);
-        let ids_where = |predicate: &dyn Fn(&ObservedMonitor) -> bool| -> Vec<u8> {
-            (0..).zip(&observed_monitors).filter(|(_, monitor)| predicate(monitor)).map(|(id, _)| id).collect()
-        };
+        if observed_monitors.is_empty() {
+            return None;
+        }
+
         let is_in_quorum = |monitor: &ObservedMonitor| report.quorum.members.contains(&monitor.name);
-        let winner =
-            ids_where(&|monitor| is_in_quorum(monitor) && monitor.state == Some(State::Leader)).first().copied();
-        let election = Election { winner, quorum: ids_where(&is_in_quorum), ..Election::default() };
-        // Show which monitors can reach each other only if the status output comes from exactly one monitor. Otherwise
-        // the evidence does not say which monitor reached which.
-        let mut responders = observed_monitors.iter().filter(|monitor| monitor.has_answered);
-        let sole_responder = responders.next().filter(|_| responders.next().is_none());
-        let reached_ids = sole_responder
-            .map(|sole_responder| ids_where(&|monitor| sole_responder.reached_monitors.contains(&monitor.name)));
-        let groups = reached_ids.filter(|group| group.len() > 1).into_iter().collect();
-        (!observed_monitors.is_empty()).then(|| Self {
+        let is_leader = |monitor: &ObservedMonitor| is_in_quorum(monitor) && monitor.state == Some(State::Leader);
+        let mut elections = Vec::new();
+        if let Some(&winner) = ids_where(&observed_monitors, &is_leader).first() {
+            let quorum = ids_where(&observed_monitors, &is_in_quorum);
+            elections.push(Election { winner: Some(winner), quorum, ..Election::default() });
+        }
+
+        Some(Self {
             origin: Origin::Status(match report.quorum.state {
                 QuorumState::Shown => QuorumStatus::Present,
                 QuorumState::Unstable => QuorumStatus::Unstable,
@@ -40,11 +38,27 @@ impl Recording {
                 .zip(&observed_monitors)
                 .map(|(id, monitor)| build_monitor(id, monitor, is_in_quorum(monitor)))
                 .collect(),
-            elections: winner.map(|_| election).into_iter().collect(),
-            groups,
+            elections,
+            groups: reachable_group(&observed_monitors).into_iter().collect(),
             ..Self::default()
         })
     }
+}
+
+fn ids_where(monitors: &[ObservedMonitor], predicate: &dyn Fn(&ObservedMonitor) -> bool) -> Vec<u8> {
+    (0..).zip(monitors).filter(|(_, monitor)| predicate(monitor)).map(|(id, _)| id).collect()
+}
+
+/// Returns the monitors that can reach each other, if the status output comes from exactly one monitor. Otherwise the
+/// evidence does not say which monitor reached which.
+fn reachable_group(monitors: &[ObservedMonitor]) -> Option<Vec<u8>> {
+    let mut responders = monitors.iter().filter(|monitor| monitor.has_answered);
+    let (Some(responder), None) = (responders.next(), responders.next()) else {
+        return None;
+    };
+
+    let group = ids_where(monitors, &|monitor| responder.reached_monitors.contains(&monitor.name));
+    (group.len() > 1).then_some(group)
 }
 
 fn build_monitor(id: u8, observation: &ObservedMonitor, is_in_quorum: bool) -> Monitor {

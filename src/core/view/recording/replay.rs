@@ -59,17 +59,18 @@ impl Recording {
         // The chained times below stay sorted, because a recording has either log events or `monscope lab` events,
         // never both.
         let lab_events = self.real.iter().flat_map(|real_run| &real_run.events);
-        let lab_times = lab_events.filter(|(.., event)| !matches!(event, RealEvent::Role { .. })).map(|(at, ..)| at.0);
+        let lab_times =
+            lab_events.filter(|(.., event)| !matches!(event, RealEvent::Role { .. })).map(|(at, ..)| at.as_micros());
         adjacent_time(events.map(|event| event.at).chain(lab_times), now, direction)
     }
 }
 
-fn adjacent_time(mut times: impl DoubleEndedIterator<Item = u64>, now: Time, direction: Direction) -> Option<Time> {
-    match direction {
-        Direction::Forward => times.find(|at| *at > now.0),
-        Direction::Back => times.rfind(|at| *at < now.0),
-    }
-    .map(Time)
+fn adjacent_time(mut times_us: impl DoubleEndedIterator<Item = u64>, now: Time, direction: Direction) -> Option<Time> {
+    let time_us = match direction {
+        Direction::Forward => times_us.find(|at| *at > now.as_micros()),
+        Direction::Back => times_us.rfind(|at| *at < now.as_micros()),
+    };
+    time_us.map(Time)
 }
 
 impl Notes for Replay {
@@ -95,13 +96,17 @@ impl Source for Replay {
     fn advance(&mut self, clock: &mut Clock, real_us: u64) {
         let playback_seconds = real_us as f64 / 1e6 * f64::from(clock.speed_milli()) / 1e3;
         self.playhead_x += playback_seconds * PLAYBACK_PIXELS_PER_SECOND * SUB as f64;
-        let (scale, x) = (self.time_scale(), self.playhead_x as i64);
+
+        let scale = self.time_scale();
+        let x = self.playhead_x as i64;
         self.now = if x > scale.x(self.end()) { self.end() } else { scale.time(x).max(self.now) };
     }
 
     fn advance_in_steps(&mut self, clock: &mut Clock, real_us: u64) -> bool {
         let step_count = clock.steps_due(real_us);
-        (0..step_count).for_each(|_| self.skip(Stride::Mark, Direction::Forward));
+        for _ in 0..step_count {
+            self.skip(Stride::Mark, Direction::Forward);
+        }
         step_count > 0
     }
 
@@ -116,7 +121,8 @@ impl Source for Replay {
                 self.recording.adjacent_event_time(self.now, direction, stride == Stride::Election)
             }
         };
-        self.seek(target_time.unwrap_or_else(|| if direction == Direction::Forward { self.end() } else { Time::ZERO }));
+        let end_in_direction = if direction == Direction::Forward { self.end() } else { Time::ZERO };
+        self.seek(target_time.unwrap_or(end_in_direction));
     }
 
     fn version(&self) -> u64 {

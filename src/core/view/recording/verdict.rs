@@ -1,7 +1,7 @@
 //! The headline above a recorded cluster. Unlike a simulation's headline, it must allow for unknown states.
 
-use super::{Origin, QuorumStatus, Recording, Status};
-use crate::mon::{MonId, State};
+use super::{Monitor, Origin, QuorumStatus, Recording, Status};
+use crate::mon::{MonId, State, Time};
 use crate::view::verdict::{lacks_majority, outage_duration_line, quorum_line};
 use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
 use crate::view::{Known, MonScene, Scene, Verdict};
@@ -19,45 +19,61 @@ impl Recording {
             let source_note = if self.has_status { lang.plain(Phrase::RecordedWithStatus) } else { Line::default() };
             return Verdict { since: source_note, ..latest.verdict(scene, lang) };
         }
-        if let Some(headline) = self.real.as_ref().and_then(|_| election_headline(scene, lang)) {
+        if self.real.is_some()
+            && let Some(headline) = election_headline(scene, lang)
+        {
             return Verdict { headline, line: self.format_states(scene, lang), ..Verdict::default() };
         }
-        let describe_group = |group: &Vec<MonId>| {
-            Phrase::RecordedReach
-                .with("mons", format_names(group.iter().filter_map(|id| scene.mon(*id)), lang))
-                .text(lang)
-        };
-        let reachability_note = Line::plain(scene.groups.iter().map(describe_group).collect::<Vec<_>>().join(" "));
+
+        let since = reachability_note(scene, lang);
         if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
-            let phrase = if leader.epoch.is_some() { Phrase::VerdictLeader } else { Phrase::RecordedLeader };
-            let headline = phrase.with("mon", &leader.name).with("epoch", leader.epoch.unwrap_or_default().to_string());
-            let detail_line = if leader.quorum.is_empty() {
+            let headline = self.leader_headline(leader, scene.now, lang);
+            let line = if leader.quorum.is_empty() {
                 self.format_states(scene, lang)
             } else {
                 quorum_line(scene, leader, lang)
             };
-            let mut headline = headline.toned_line(Tone::Leader, lang);
-            if self.provenance(scene.now)[leader.id.index()].known == Known::Concluded {
-                let certainty = lang.say(Phrase::RecordedConcluded);
-                headline = Phrase::RecordedKnownAs.with("what", headline.text()).with("known", certainty).line(lang);
-            }
-            return Verdict { headline, line: detail_line, since: reachability_note, ..Verdict::default() };
+            return Verdict { headline, line, since, ..Verdict::default() };
         }
-        let has_quorum_members = self.monitors.iter().any(|monitor| monitor.status_at(scene.now).0 == Status::InQuorum);
-        let phrase = match self.origin {
-            _ if has_quorum_members => Phrase::RecordedLeaderUnknown,
+
+        Verdict {
+            headline: Said::from(self.leaderless_phrase(scene)).line(lang),
+            count: outage_duration_line(scene.unwritable_since, scene.now, lang),
+            line: self.format_states(scene, lang),
+            since,
+        }
+    }
+
+    /// Names the leader, and says so if its role is only inferred.
+    fn leader_headline(&self, leader: &MonScene, now: Time, lang: Lang) -> Line {
+        let phrase = if leader.epoch.is_some() { Phrase::VerdictLeader } else { Phrase::RecordedLeader };
+        let headline = phrase
+            .with("mon", &leader.name)
+            .with("epoch", leader.epoch.unwrap_or_default().to_string())
+            .toned_line(Tone::Leader, lang);
+        if self.provenance(now)[leader.id.index()].known != Known::Concluded {
+            return headline;
+        }
+
+        let certainty = lang.say(Phrase::RecordedConcluded);
+        Phrase::RecordedKnownAs.with("what", headline.text()).with("known", certainty).line(lang)
+    }
+
+    /// Returns the headline for a scene with no known leader.
+    fn leaderless_phrase(&self, scene: &Scene) -> Phrase {
+        let is_member_with_unknown_role =
+            |monitor: &Monitor| matches!(monitor.status_at(scene.now), (Status::InQuorum, _));
+        if self.monitors.iter().any(is_member_with_unknown_role) {
+            return Phrase::RecordedLeaderUnknown;
+        }
+
+        match self.origin {
             Origin::Logs if scene.unwritable_since.is_some() => Phrase::VerdictNone,
             Origin::Logs => Phrase::RecordedNoLeader,
             Origin::Status(QuorumStatus::Present) => Phrase::RecordedQuorumUnlisted,
             Origin::Status(QuorumStatus::Unstable) => Phrase::RecordedQuorumUnstable,
             Origin::Status(QuorumStatus::Lost) => Phrase::RecordedQuorumLost,
             Origin::Status(QuorumStatus::Unknown) => Phrase::RecordedQuorumUnknown,
-        };
-        Verdict {
-            headline: Said::from(phrase).line(lang),
-            count: outage_duration_line(scene.unwritable_since, scene.now, lang),
-            line: self.format_states(scene, lang),
-            since: reachability_note,
         }
     }
 
@@ -76,6 +92,7 @@ impl Recording {
                 None => mons_by_state.push((label, vec![mon])),
             }
         }
+
         let describe_state = |(label, mons): (StateLabel, Vec<&MonScene>)| {
             let state_name = match label {
                 StateLabel::Ceph(state) => lang.state(state),
@@ -90,24 +107,32 @@ impl Recording {
     }
 }
 
+/// Lists the groups of out-of-quorum monitors that can reach each other.
+fn reachability_note(scene: &Scene, lang: Lang) -> Line {
+    let describe_group = |group: &Vec<MonId>| {
+        let names = format_names(group.iter().filter_map(|id| scene.mon(*id)), lang);
+        Phrase::RecordedReach.with("mons", names).text(lang)
+    };
+    Line::plain(scene.groups.iter().map(describe_group).collect::<Vec<_>>().join(" "))
+}
+
 /// Returns the headline for an election in progress, or for two leaders in the same epoch. Requires each monitor's own
 /// epoch, which only `monscope lab` runs provide.
 fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     let leaders_in_epoch =
         |epoch| scene.monitors.iter().filter(move |mon| mon.state == Some(State::Leader) && mon.epoch == Some(epoch));
-    if let Some(epoch) =
-        scene.monitors.iter().filter_map(|mon| mon.epoch).find(|epoch| leaders_in_epoch(*epoch).count() == 2)
-    {
-        return Some(
-            Phrase::VerdictBothWon
-                .with("mons", format_names(leaders_in_epoch(epoch), lang))
-                .with("epoch", u64::from(epoch))
-                .line(lang),
-        );
+    let mut epochs = scene.monitors.iter().filter_map(|mon| mon.epoch);
+    if let Some(epoch) = epochs.find(|epoch| leaders_in_epoch(*epoch).count() == 2) {
+        let names = format_names(leaders_in_epoch(epoch), lang);
+        return Some(Phrase::VerdictBothWon.with("mons", names).with("epoch", u64::from(epoch)).line(lang));
     }
-    let epoch = scene.monitors.iter().filter(|mon| mon.electing_me && !mon.paused).filter_map(|mon| mon.epoch).max()?;
-    let headline = Phrase::HeadlineElection.with("epoch", u64::from(epoch));
-    (scene.leader.is_none() && !lacks_majority(scene)).then(|| headline.toned_line(Tone::of(State::Electing), lang))
+
+    let candidates = scene.monitors.iter().filter(|mon| mon.electing_me && !mon.paused);
+    let epoch = candidates.filter_map(|mon| mon.epoch).max()?;
+    if scene.leader.is_some() || lacks_majority(scene) {
+        return None;
+    }
+    Some(Phrase::HeadlineElection.with("epoch", u64::from(epoch)).toned_line(Tone::of(State::Electing), lang))
 }
 
 fn format_names<'a>(mons: impl Iterator<Item = &'a MonScene>, lang: Lang) -> String {
