@@ -13,9 +13,9 @@ impl HistogramAxis {
     /// Returns the axis with the narrowest bins that covers all `distributions` in at most `max_bins` bins.
     pub fn fitting<'a>(distributions: impl IntoIterator<Item = &'a Distribution>, max_bins: u64) -> Self {
         const MIN_BINS: u64 = 5;
-        let max_value =
-            distributions.into_iter().filter_map(Distribution::quantiles).map(|quantiles| quantiles.max).max();
-        let max_value = max_value.unwrap_or_default();
+
+        let all_quantiles = distributions.into_iter().filter_map(Distribution::quantiles);
+        let max_value = all_quantiles.map(|quantiles| quantiles.max).max().unwrap_or_default();
         let bin_width = round_numbers().find(|width| max_value / width < max_bins).unwrap_or(u64::MAX);
         Self { bin_width, bins: (max_value / bin_width + 1).max(MIN_BINS) }
     }

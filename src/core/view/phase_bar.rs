@@ -1,5 +1,7 @@
 //! The phase bar, which shows the phases of the current episode and serves as the timeline's axis.
 
+use std::ops::Range;
+
 use super::episodes::capitalize;
 use super::wording::{Lang, Phrase};
 use crate::mon::{MonId, Span, Time};
@@ -78,39 +80,35 @@ pub struct PhaseBar {
 impl PhaseBar {
     /// Builds the bar for the current episode, up to the next action or unanswered question.
     pub fn new(player: &Player, phases: &Phases) -> Self {
-        let (now, position) = (player.now(), player.world().last_event());
+        let now = player.now();
         let episode = phases.episodes.current(player);
         let start = episode.map_or(Time::ZERO, |episode| episode.start);
         let mut segments = match phases.episodes.outlook(player) {
             Some(outlook) => outlook_segments(outlook, start, now),
             None => vec![PhaseSegment::new(SegmentKind::Rest(Outcome::Undecided), 0, start)],
         };
-        let next_action_at = player.script().get(player.applied_action_count()).map(|entry| entry.at);
-        let limit = next_action_at
-            .filter(|_| !episode.is_some_and(|episode| episode.is_periodic))
-            .into_iter()
-            .chain(player.question_time())
-            .min();
+
+        let position = player.world().last_event();
         let current_index = segments.iter().rposition(|segment| segment.first_event <= position).unwrap_or(0);
-        let is_reached = |segment: &PhaseSegment| limit.is_none_or(|limit| segment.start < limit);
-        let visible_count = segments.partition_point(is_reached).max(current_index + 1);
         if player.question_time() == Some(now) {
             conceal_answer(&mut segments[current_index], player);
         }
-        let total_weight: f32 = segments[..visible_count].iter().map(|segment| segment.kind.weight()).sum();
-        let mut next_start = None;
-        for segment in segments.iter_mut().rev() {
-            let multiple = now.since(segment.start).0 / INITIAL_ASSUMED_DURATION.0 + 1;
-            let assumed_end = segment.start + Span(INITIAL_ASSUMED_DURATION.0 * multiple.next_power_of_two());
-            let end = next_start.replace(segment.start).or(episode.and_then(|episode| episode.end));
-            // The end of a steady phase would reveal when the next timeout fires.
-            let is_steady = matches!(segment.kind, SegmentKind::Phase(kind) if kind.is_steady());
-            segment.end = end
-                .filter(|end| !is_steady || player.question_time().is_none_or(|at| *end <= at))
-                .unwrap_or(assumed_end);
+        set_end_times(&mut segments, episode.and_then(|episode| episode.end), player);
+
+        // The bar stops at the next action, unless the episode is periodic and so includes its own repetitions.
+        let next_action_at = if episode.is_some_and(|episode| episode.is_periodic) {
+            None
+        } else {
+            player.script().get(player.applied_action_count()).map(|entry| entry.at)
+        };
+        let limit = next_action_at.into_iter().chain(player.question_time()).min();
+        let count_before_limit = segments.partition_point(|segment| limit.is_none_or(|limit| segment.start < limit));
+        segments.truncate(count_before_limit.max(current_index + 1));
+
+        let total_weight: f32 = segments.iter().map(|segment| segment.kind.weight()).sum();
+        for segment in &mut segments {
             segment.width_fraction = segment.kind.weight() / total_weight;
         }
-        segments.truncate(visible_count);
         Self { segments, current_index, side: phases.followed_side(player.world()).to_vec() }
     }
 
@@ -120,14 +118,37 @@ impl PhaseBar {
     }
 }
 
+/// Ends each segment at the start of the next, and the last one at `episode_end`. An end that is unknown, or that must
+/// not be revealed yet, is assumed.
+fn set_end_times(segments: &mut [PhaseSegment], episode_end: Option<Time>, player: &Player) {
+    let mut known_end = episode_end;
+    for segment in segments.iter_mut().rev() {
+        // The end of a steady phase would reveal when the next timeout fires.
+        let is_steady = matches!(segment.kind, SegmentKind::Phase(kind) if kind.is_steady());
+        let reveals_answer = |end: Time| is_steady && player.question_time().is_some_and(|at| end > at);
+        segment.end = match known_end {
+            Some(end) if !reveals_answer(end) => end,
+            _ => assumed_end(segment.start, player.now()),
+        };
+        known_end = Some(segment.start);
+    }
+}
+
+/// Returns an end after `now` for a segment, by doubling [`INITIAL_ASSUMED_DURATION`] as often as necessary.
+fn assumed_end(start: Time, now: Time) -> Time {
+    let min_multiple = now.since(start).as_micros() / INITIAL_ASSUMED_DURATION.as_micros() + 1;
+    start + INITIAL_ASSUMED_DURATION * min_multiple.next_power_of_two()
+}
+
 fn outlook_segments(Outlook { phases, conclusion }: Outlook<'_>, start: Time, now: Time) -> Vec<PhaseSegment> {
     let outcome = conclusion.outcome();
     // An uneventful startup is not what the reader came to see.
     let hides_phases = start == Time::ZERO && outcome == Outcome::Quorum && now.since(conclusion.at) >= SETTLE_TIME;
     let mut segments = if hides_phases { Vec::new() } else { fold_rounds(phases, outcome) };
+
     match &mut segments[..] {
         // A quorum that was never interrupted needs only one segment.
-        [only] if (only.kind, outcome) == (SegmentKind::Phase(PhaseKind::Quorum), Outcome::Quorum) => {
+        [only] if only.kind == SegmentKind::Phase(PhaseKind::Quorum) && outcome == Outcome::Quorum => {
             only.kind = SegmentKind::Rest(outcome);
         }
         _ => segments.push(PhaseSegment::new(SegmentKind::Rest(outcome), conclusion.event, conclusion.at)),
@@ -140,20 +161,32 @@ fn outlook_segments(Outlook { phases, conclusion }: Outlook<'_>, start: Time, no
 /// round, and folds the others.
 fn fold_rounds(phases: &[Phase], outcome: Outcome) -> Vec<PhaseSegment> {
     let mut segments: Vec<_> = phases.iter().map(PhaseSegment::from_phase).collect();
-    if phases.len() > MAX_PHASES {
-        let starts_round = |index: &usize| phases[*index].round != phases[index - 1].round;
-        let folded = if outcome == Outcome::Quorum {
-            let start = usize::from(phases[0].kind == PhaseKind::Detect);
-            start..(phases.len() + start + 1 - MAX_PHASES..phases.len()).find(starts_round).unwrap_or(phases.len())
-        } else {
-            (1..MAX_PHASES).rfind(starts_round).unwrap_or(0)..phases.len()
-        };
-        let rounds = phases[folded.clone()].chunk_by(|a, b| a.round == b.round);
-        let kind = SegmentKind::Rounds(rounds.filter(|round| !round[0].kind.is_steady()).count());
-        segments[folded.start] = PhaseSegment { kind, candidate: None, ..segments[folded.start] };
-        segments.drain(folded.start + 1..folded.end);
+    if phases.len() <= MAX_PHASES {
+        return segments;
     }
+
+    let folded = folded_range(phases, outcome);
+    let rounds = phases[folded.clone()].chunk_by(|a, b| a.round == b.round);
+    let kind = SegmentKind::Rounds(rounds.filter(|round| !round[0].kind.is_steady()).count());
+    segments[folded.start] = PhaseSegment { kind, candidate: None, ..segments[folded.start] };
+    segments.drain(folded.start + 1..folded.end);
     segments
+}
+
+/// Returns the phases to fold into one segment, so that at most [`MAX_PHASES`] segments remain.
+fn folded_range(phases: &[Phase], outcome: Outcome) -> Range<usize> {
+    let starts_round = |index: &usize| phases[*index].round != phases[index - 1].round;
+    if outcome == Outcome::Quorum {
+        // Keep the detection of the fault, and as many of the last rounds as fit.
+        let start = if phases[0].kind == PhaseKind::Detect { 1 } else { 0 };
+        let max_kept_at_end = MAX_PHASES - start - 1;
+        let end = (phases.len() - max_kept_at_end..phases.len()).find(starts_round).unwrap_or(phases.len());
+        start..end
+    } else {
+        // Keep as many of the first rounds as fit.
+        let start = (1..MAX_PHASES).rfind(starts_round).unwrap_or(0);
+        start..phases.len()
+    }
 }
 
 /// Removes what the current segment would reveal during a question: a coming timeout, the winner or the outcome.

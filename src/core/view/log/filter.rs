@@ -4,6 +4,11 @@ use crate::mon::{Branch, Kind, MonId, Timer};
 use crate::sim::{Event, EventKind};
 use crate::view::wording::Phrase;
 
+const PAXOS_MESSAGES: [Kind; 7] =
+    [Kind::Collect, Kind::Last, Kind::Begin, Kind::Accept, Kind::Commit, Kind::Lease, Kind::LeaseAck];
+const PAXOS_TIMERS: [Timer; 5] =
+    [Timer::Collect, Timer::Accept, Timer::LeaseRenew, Timer::LeaseAck, Timer::LeaseTimeout];
+
 /// A category of events that the log can be limited to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kinds {
@@ -67,18 +72,9 @@ impl Kinds {
             }
             Self::Probes => has_message_kind(&[Kind::Probe, Kind::ProbeReply]) || event.timer == Some(Timer::Probe),
             Self::Paxos => {
-                let paxos_timers =
-                    [Timer::Collect, Timer::Accept, Timer::LeaseRenew, Timer::LeaseAck, Timer::LeaseTimeout];
-                has_message_kind(&[
-                    Kind::Collect,
-                    Kind::Last,
-                    Kind::Begin,
-                    Kind::Accept,
-                    Kind::Commit,
-                    Kind::Lease,
-                    Kind::LeaseAck,
-                ]) || event.kind == EventKind::Write
-                    || event.timer.is_some_and(|timer| paxos_timers.contains(&timer))
+                has_message_kind(&PAXOS_MESSAGES)
+                    || event.kind == EventKind::Write
+                    || event.timer.is_some_and(|timer| PAXOS_TIMERS.contains(&timer))
             }
             Self::Sync => has_message_kind(&[Kind::Sync]) || event.timer == Some(Timer::Sync),
             Self::Timers => event.kind == EventKind::Timer,
@@ -129,41 +125,42 @@ pub fn is_essential(event: &Event) -> bool {
 
 /// Whether a message was lost or discarded by its receiver.
 fn is_dropped(event: &Event) -> bool {
-    event.kind == EventKind::Drop
-        || event.branch().is_some_and(|branch| {
-            matches!(
-                branch,
-                Branch::Gate2
-                    | Branch::Gate3
-                    | Branch::Dispatch1
-                    | Branch::Dispatch2
-                    | Branch::Dispatch3
-                    | Branch::Dispatch5
-                    | Branch::Dispatch9
-                    | Branch::Propose5aOff
-                    | Branch::Propose5b
-                    | Branch::Hack4
-                    | Branch::Hack5
-                    | Branch::Hack7
-                    | Branch::B2Strategy
-                    | Branch::B5Con
-                    | Branch::B5Mon
-                    | Branch::AProp0
-                    | Branch::APrefix2b
-                    | Branch::AConn1
-                    | Branch::AConn2
-                    | Branch::AConn4b
-                    | Branch::AAck4
-                    | Branch::ProbeFsid
-                    | Branch::PaxosGate2
-                    | Branch::PaxosGate3
-                    | Branch::PaxosGate5
-                    | Branch::HandleLast1
-                    | Branch::HandleBegin1
-                    | Branch::HandleAccept1
-                    | Branch::HandleAccept2
-                    | Branch::HandleLease1
-                    | Branch::HandleLeaseAck1
-            )
-        })
+    event.kind == EventKind::Drop || event.branch().is_some_and(discards_message)
+}
+
+const fn discards_message(branch: Branch) -> bool {
+    matches!(
+        branch,
+        Branch::Gate2
+            | Branch::Gate3
+            | Branch::Dispatch1
+            | Branch::Dispatch2
+            | Branch::Dispatch3
+            | Branch::Dispatch5
+            | Branch::Dispatch9
+            | Branch::Propose5aOff
+            | Branch::Propose5b
+            | Branch::Hack4
+            | Branch::Hack5
+            | Branch::Hack7
+            | Branch::B2Strategy
+            | Branch::B5Con
+            | Branch::B5Mon
+            | Branch::AProp0
+            | Branch::APrefix2b
+            | Branch::AConn1
+            | Branch::AConn2
+            | Branch::AConn4b
+            | Branch::AAck4
+            | Branch::ProbeFsid
+            | Branch::PaxosGate2
+            | Branch::PaxosGate3
+            | Branch::PaxosGate5
+            | Branch::HandleLast1
+            | Branch::HandleBegin1
+            | Branch::HandleAccept1
+            | Branch::HandleAccept2
+            | Branch::HandleLease1
+            | Branch::HandleLeaseAck1
+    )
 }

@@ -38,16 +38,13 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
         description.append(&Phrase::LogOutcome.with("what", &outcome).line(lang));
     }
     if event.kind.is_handled() && event.epoch != event.epoch_before && event.epoch_before > 0 {
-        description.push(
-            Role::Dim,
-            &Phrase::LogEpoch
-                .with("before", u64::from(event.epoch_before))
-                .with("after", u64::from(event.epoch))
-                .text(lang),
-        );
+        let epoch_change =
+            Phrase::LogEpoch.with("before", u64::from(event.epoch_before)).with("after", u64::from(event.epoch));
+        description.push(Role::Dim, &epoch_change.text(lang));
     }
+
     LogLine {
-        at: Phrase::LogAt.with("at", thousandths(event.at.0)).text(lang),
+        at: Phrase::LogAt.with("at", thousandths(event.at.as_micros())).text(lang),
         event: event.id,
         mon: event.mon.map(|mon| (short_name(player, mon), state_after(event))),
         icon: icon(event),
@@ -60,7 +57,8 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
 /// Describes an event and its outcome as plain text. A log line separates the two only by style.
 pub(in crate::view) fn summary(player: &Player, event: &Event, lang: Lang) -> String {
     let formatter = EventFormatter { player, event, lang };
-    let (description, outcome) = (formatter.describe_event().text(), formatter.describe_outcome());
+    let description = formatter.describe_event().text();
+    let outcome = formatter.describe_outcome();
     if outcome.is_empty() {
         return description;
     }
@@ -83,18 +81,21 @@ pub fn short_name(player: &Player, mon: MonId) -> String {
     if name.len() <= MAX_NAME_LEN {
         return name.clone();
     }
-    let shorten = |name: &str| {
-        let host = name.split('.').next().unwrap_or(name);
-        match host.char_indices().nth_back(MAX_NAME_LEN - 2) {
-            Some((start @ 2.., _)) => format!("…{}", &host[start..]),
-            _ => host.to_owned(),
-        }
-    };
+
     let shortened_name = shorten(name);
-    if monitors.iter().filter(|spec| shorten(&spec.name) == shortened_name).count() == 1 {
-        shortened_name
-    } else {
-        name.clone()
+    let is_unique = monitors.iter().filter(|spec| shorten(&spec.name) == shortened_name).count() == 1;
+    if is_unique { shortened_name } else { name.clone() }
+}
+
+/// Drops the domain from a name. If the host name is still too long, replaces its start with an ellipsis.
+fn shorten(name: &str) -> String {
+    const KEPT_CHAR_COUNT: usize = MAX_NAME_LEN - 1;
+
+    let host = name.split('.').next().unwrap_or(name);
+    match host.char_indices().nth_back(KEPT_CHAR_COUNT - 1) {
+        // An ellipsis in place of a single character would save nothing.
+        Some((start, _)) if start > 1 => format!("…{}", &host[start..]),
+        _ => host.to_owned(),
     }
 }
 
@@ -129,11 +130,13 @@ pub fn icon(event: &Event) -> Option<Glyph> {
 /// Lists the IDs of the branches taken. A repeated prefix is omitted: `PROPOSE-4` and `PROPOSE-7a` become
 /// `PROPOSE-4 7a`.
 pub fn branches(event: &Event) -> String {
-    let (mut branch_list, mut previous_procedure) = (String::new(), "");
+    let mut branch_list = String::new();
+    let mut previous_procedure = "";
     for branch in event.branches() {
         let id = branch.id();
         let (procedure, suffix) = id.rsplit_once('-').unwrap_or(("", id));
         let is_numbered = suffix.starts_with(|c: char| c.is_ascii_digit());
+
         if !branch_list.is_empty() {
             branch_list.push(' ');
         }
@@ -172,6 +175,7 @@ impl EventFormatter<'_> {
             EventKind::Timecheck => return timecheck(self.player, event, self.lang),
             EventKind::Send | EventKind::State | EventKind::Epoch => return Line::default(),
         };
+
         let message = message(self.lang, event);
         let names = Names { player: self.player, lang: self.lang };
         let quorum = if event.kind == EventKind::Victory { names.format_quorum(event) } else { String::new() };
@@ -215,10 +219,10 @@ impl EventFormatter<'_> {
         let Some(timer) = self.event.timer else {
             return Line::default();
         };
-        let timer_set_event = self.event.cause.and_then(|cause| self.player.known_event(cause));
-        let timeout =
-            timer_set_event.map(|timer_set_event| self.lang.span_whole(self.event.at.since(timer_set_event.at)));
-        let timeout = timeout.unwrap_or_default();
+        let timeout = match self.event.cause.and_then(|cause| self.player.known_event(cause)) {
+            Some(arming_event) => self.lang.span_whole(self.event.at.since(arming_event.at)),
+            None => String::new(),
+        };
         self.lang.timer(timer).with("length", &timeout).line(self.lang)
     }
 
@@ -230,7 +234,6 @@ impl EventFormatter<'_> {
 
     /// Briefly describes the event's outcome.
     fn describe_outcome(&self) -> String {
-        use Branch::{AEnd2a, Expire2a, ProbeTimeoutOff, Reply10a, Reply11c, Reply11cOff};
         if let Some(loss) = self.event.loss {
             return self.lang.owned(loss_phrase(loss));
         }
@@ -243,18 +246,26 @@ impl EventFormatter<'_> {
         if branch.outcome() == VOTE {
             return self.describe_vote_count();
         }
-        // A replay is slow, so use it only if an election was called and left the epoch unchanged.
-        if matches!(branch, Expire2a | AEnd2a | Reply10a | Reply11c | Reply11cOff | ProbeTimeoutOff)
-            && self.event.epoch == self.event.epoch_before
-            && self
-                .player
-                .look(self.event.id)
-                .is_some_and(|it| it.steps.iter().any(|step| step.branch.cancels_election()))
-        {
+        if self.was_election_canceled(branch) {
             return self.lang.owned(Phrase::OutcomeNotParticipating);
         }
+
         let state = self.lang.state(self.event.state_before);
         Phrase::verbatim(self.lang.outcome_template(branch)).with("state", state).text(self.lang)
+    }
+
+    /// Whether `branch` called an election that did not start, because the monitor is not participating.
+    fn was_election_canceled(&self, branch: Branch) -> bool {
+        use Branch::{AEnd2a, Expire2a, ProbeTimeoutOff, Reply10a, Reply11c, Reply11cOff};
+
+        // A replay is slow, so use it only if an election was called and left the epoch unchanged.
+        let calls_election = matches!(branch, Expire2a | AEnd2a | Reply10a | Reply11c | Reply11cOff | ProbeTimeoutOff);
+        if !calls_election || self.event.epoch != self.event.epoch_before {
+            return false;
+        }
+
+        let Some(replay) = self.player.look(self.event.id) else { return false };
+        replay.steps.iter().any(|step| step.branch.cancels_election())
     }
 
     /// Describes the candidate's vote count: `2 votes (3 needed)`.

@@ -85,14 +85,11 @@ impl Log {
             return;
         };
         if self.first_event_id != first_id {
-            *self = Self::new(std::mem::take(&mut self.filter));
-            (self.first_event_id, self.last_read_id) = (first_id, first_id - 1);
-            let earlier_kept_count = kept_events.partition_point(|kept_event| kept_event.id.get() < first_id);
-            if let Some(kept_event) = earlier_kept_count.checked_sub(1).map(|last_index| &kept_events[last_index]) {
-                self.rows.push(LogRow::Earlier(kept_event.id.get() - 1));
-            }
+            self.restart_at(first_id, kept_events);
         }
-        for event in events.iter().skip((self.last_read_id + 1 - first_id) as usize) {
+
+        let already_read_count = (self.last_read_id + 1 - first_id) as usize;
+        for event in events.iter().skip(already_read_count) {
             self.last_read_id = event.id.get();
             if !has_log_line(event) {
                 continue;
@@ -101,6 +98,7 @@ impl Log {
             if !self.filter.passes(event) {
                 continue;
             }
+
             if let Some(previous_time) = self.last_line_time
                 && event.at.since(previous_time) >= MIN_QUIET_GAP
             {
@@ -109,6 +107,18 @@ impl Log {
             self.last_line_time = Some(event.at);
             self.rows.push(LogRow::Event(self.last_read_id - 1));
             self.line_count += 1;
+        }
+    }
+
+    /// Empties the log, so that it starts at the event `first_id`, after a placeholder for any earlier events.
+    fn restart_at(&mut self, first_id: u32, kept_events: &[Event]) {
+        *self = Self::new(std::mem::take(&mut self.filter));
+        self.first_event_id = first_id;
+        self.last_read_id = first_id - 1;
+
+        let earlier_count = kept_events.partition_point(|kept_event| kept_event.id.get() < first_id);
+        if let Some(kept_event) = kept_events[..earlier_count].last() {
+            self.rows.push(LogRow::Earlier(kept_event.id.get() - 1));
         }
     }
 
