@@ -3,6 +3,7 @@
 use super::sentence;
 use crate::mon::Span;
 use crate::player::Player;
+use crate::player::episodes::Episode;
 use crate::player::episodes::step::Step;
 use crate::player::phases::{PhaseKind, Phases};
 use crate::view::inspect::fields::Names;
@@ -26,24 +27,33 @@ impl Phases {
 
     /// Like [`Self::caption`], but where several monitors take a step, it names the one that Why names.
     pub fn caption_beside_why(&self, player: &Player, lang: Lang) -> Line {
-        let latest = self.episodes.current(player).and_then(|episode| episode.steps().next_back());
-        let step = self.latest_caption_step(player).map(|step| {
-            let is_similar = |it: &&Step| it.kind.resembles(step.kind) && step.at < it.at + MAX_STEP_SPREAD;
-            latest.filter(|it| it.is_current(player.world()) && is_similar(it)).unwrap_or(step)
-        });
+        let last_listed_step = self.episodes.current(player).and_then(|episode| episode.steps().next_back());
+        let step = match (self.latest_caption_step(player), last_listed_step) {
+            (Some(step), Some(listed)) if listed.is_current(player.world()) && reads_as(step, listed) => Some(listed),
+            (step, _) => step,
+        };
         self.caption_of(step, Names::step_caption, player, lang)
     }
 
     /// Returns a caption to hold while the steps pass too quickly to read. A conclusion already has one.
     pub(crate) fn held_caption(&self, player: &Player, lang: Lang) -> Option<Line> {
-        let episode = self.episodes.current(player).filter(|episode| episode.conclusion.is_none())?;
+        let episode = self.episodes.current(player)?;
+        if episode.conclusion.is_some() {
+            return None;
+        }
+
         let phases = self.episodes.outlook(player)?.phases;
         // The elections are over once the last phase has begun.
-        phases.last().filter(|phase| player.now() < phase.start)?;
-        Some(match phases.iter().filter(|phase| phase.kind == PhaseKind::Propose).count() {
-            0 | 1 => Line::plain(sentence(&Names { player, lang }.episode_title(&episode), lang)),
-            _ => lang.plain(Phrase::CaptionFastForward),
-        })
+        if player.now() >= phases.last()?.start {
+            return None;
+        }
+
+        let election_count = phases.iter().filter(|phase| phase.kind == PhaseKind::Propose).count();
+        if election_count > 1 {
+            Some(lang.plain(Phrase::CaptionFastForward))
+        } else {
+            Some(Names { player, lang }.title_caption(&episode))
+        }
     }
 
     fn latest_caption_step<'a>(&'a self, player: &'a Player) -> Option<&'a Step> {
@@ -57,21 +67,49 @@ impl Phases {
         player: &'a Player,
         lang: Lang,
     ) -> Line {
-        let (names, world) = (Names { player, lang }, player.world());
+        let names = Names { player, lang };
+        let world = player.world();
         let Some(episode) = self.episodes.current(player) else { return lang.plain(Phrase::AnswerNotStarted) };
         if let Some((count, needed)) = self.followed_minority(world) {
             return Phrase::CaptionMinority.with("count", count as u64).with("needed", needed as u64).line(lang);
         }
-        let step = step.filter(|_| !(episode.is_periodic && self.episodes.is_settled(player)));
-        let caption = match (episode.conclusion, step, world.serving().map(|leader| world.monitor(leader))) {
-            (Some(conclusion), ..) => names.conclusion_caption(conclusion),
-            (_, None, _) => return Line::plain(sentence(&names.episode_title(&episode), lang)),
-            (_, Some(step), _) if step.is_current(world) && !self.episodes.is_settled(player) => describe(&names, step),
-            _ if world.serving_leaders().count() > 1 => Phrase::EndSeveralLeaders
-                .with("mons", names.mons(world.serving_leaders().map(|leader| leader.id).collect())),
-            (.., Some(leader)) => names.leader_caption(leader.id, leader.quorum.len(), leader.monmap.len()),
-            (.., None) => Phrase::CaptionBlocked.into(),
-        };
-        caption.line(lang)
+        if let Some(conclusion) = episode.conclusion {
+            return names.conclusion_caption(conclusion).line(lang);
+        }
+        let Some(step) = step else { return names.title_caption(&episode) };
+
+        let is_settled = self.episodes.is_settled(player);
+        if is_settled && episode.is_periodic {
+            names.title_caption(&episode)
+        } else if !is_settled && step.is_current(world) {
+            describe(&names, step).line(lang)
+        } else {
+            names.state_caption().line(lang)
+        }
     }
+}
+
+impl Names<'_> {
+    fn title_caption(&self, episode: &Episode<'_>) -> Line {
+        Line::plain(sentence(&self.episode_title(episode), self.lang))
+    }
+
+    /// Says which monitors are leading now, or that map updates are blocked.
+    fn state_caption(&self) -> Said {
+        let world = self.player.world();
+        if world.serving_leaders().count() > 1 {
+            let leaders = world.serving_leaders().map(|leader| leader.id).collect();
+            return Phrase::EndSeveralLeaders.with("mons", self.mons(leaders));
+        }
+
+        match world.serving().map(|leader| world.monitor(leader)) {
+            Some(leader) => self.leader_caption(leader.id, leader.quorum.len(), leader.monmap.len()),
+            None => Phrase::CaptionBlocked.into(),
+        }
+    }
+}
+
+/// Returns whether `step` is so similar to a listed step, and so close in time, that they read as the same one.
+fn reads_as(step: &Step, listed: &Step) -> bool {
+    listed.kind.resembles(step.kind) && step.at < listed.at + MAX_STEP_SPREAD
 }

@@ -36,11 +36,27 @@ impl ConclusionText {
 
 impl Names<'_> {
     pub(super) fn conclusion_text(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> ConclusionText {
-        let (lang, player) = (self.lang, self.player);
+        let lang = self.lang;
+        let (summary, mut sentences) = self.describe_outcome(episode, conclusion);
+        sentences.insert(0, self.describe_blame(conclusion));
+        self.push_remarks(conclusion, &mut sentences);
+
+        ConclusionText {
+            at: conclusion.at,
+            outcome: conclusion.outcome(),
+            label: self.conclusion_label(conclusion).map(|label| label.text(lang)),
+            summary: summary.text(lang),
+            explanation: join_sentences(&sentences),
+        }
+    }
+
+    /// Returns the sentence that states the outcome, and those that explain it.
+    fn describe_outcome(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> (Said, Vec<String>) {
+        let lang = self.lang;
         // While faults recur, the details of an outcome hold for only part of each cycle.
         let is_cyclic = conclusion.persistent_faults.is_some();
-        let blames_missing_wait = self.blames_missing_wait(conclusion);
-        let (summary, mut sentences) = match &conclusion.result {
+
+        match &conclusion.result {
             EndState::Quorum(quorum) if is_cyclic => (self.quorum_summary(quorum, conclusion), Vec::new()),
             EndState::Quorum(quorum) => {
                 (self.quorum_summary(quorum, conclusion), self.explain_quorum(quorum, episode, conclusion))
@@ -55,57 +71,72 @@ impl Names<'_> {
             }
             EndState::RepeatedElections { winners, cause } => {
                 let mut sentences = Vec::new();
-                // Without another cause, this would only list the winners.
-                if !is_cyclic && (cause.is_some() || !blames_missing_wait) {
+                // If the missing wait is the only cause, the explanation would only list the winners.
+                let is_explained_by_rule = cause.is_none() && self.blames_missing_wait(conclusion);
+                if !is_cyclic && !is_explained_by_rule {
                     sentences.push(self.explain_storm(*winners, cause.as_ref()).text(lang));
                 }
-                if episode.end.is_none_or(|end| player.now() < end) {
-                    let count = u64::from(player.world().victories() - conclusion.prior_victories);
-                    let elapsed = Span(player.now().since(episode.start).0.next_multiple_of(Span::from_secs(1).0));
-                    sentences
-                        .push(Phrase::EndVictories.with("n", count).with("span", lang.span_whole(elapsed)).text(lang));
+                if episode.end.is_none_or(|end| self.player.now() < end) {
+                    sentences.push(self.victories_so_far(episode, conclusion));
                 }
                 (Phrase::EndRepeated.into(), sentences)
             }
             EndState::Undecided => (Phrase::EndUndecided.into(), vec![lang.owned(Phrase::EndWorkLimit)]),
-        };
+        }
+    }
+
+    fn victories_so_far(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> String {
+        let count = u64::from(self.player.world().victories() - conclusion.prior_victories);
+        let elapsed = self.player.now().since(episode.start).round_up(Span::SECOND);
+        Phrase::EndVictories.with("n", count).with("span", self.lang.span_whole(elapsed)).text(self.lang)
+    }
+
+    /// Describes the blamed faults, and says so if the simulation has not established that they are the cause.
+    fn describe_blame(&self, conclusion: &Conclusion) -> String {
         let blame = &conclusion.blame;
-        let is_in_doubt = blame.established().len() < blame.faults.len() && !blames_missing_wait;
-        let doubt = if is_in_doubt { lang.say(Phrase::EndUntested) } else { "" };
-        sentences.insert(0, join_sentences(&[self.faults(&blame.faults), doubt.to_owned()]));
-        sentences.extend(
-            conclusion.stalled_link.map(|ends| Phrase::EndStalledLink.with("mons", self.mons(ends)).text(lang)),
-        );
+        let is_in_doubt = blame.established().len() < blame.faults.len() && !self.blames_missing_wait(conclusion);
+        let doubt = if is_in_doubt { self.lang.say(Phrase::EndUntested) } else { "" };
+        join_sentences(&[self.faults(&blame.faults), doubt.to_owned()])
+    }
+
+    /// Adds the sentences that can follow any outcome.
+    fn push_remarks(&self, conclusion: &Conclusion, sentences: &mut Vec<String>) {
+        let lang = self.lang;
+        if let Some(ends) = conclusion.stalled_link {
+            sentences.push(Phrase::EndStalledLink.with("mons", self.mons(ends)).text(lang));
+        }
         if !conclusion.switching_monitors.is_empty() {
             let mons = self.mons(conclusion.switching_monitors);
             sentences.push(Phrase::EndSwitchingMonmaps.with("mons", mons).text(lang));
         }
-        let conflict = conclusion.conflicting_version.map(|version| Phrase::Conflict.with("version", version));
-        sentences.extend(conflict.map(|conflict| conflict.text(lang)));
+
+        if let Some(version) = conclusion.conflicting_version {
+            sentences.push(Phrase::Conflict.with("version", version).text(lang));
+        }
         if let Some(version) = conclusion.earlier_conflicting_version {
             sentences.push(Phrase::EndConflictRemains.with("version", version).text(lang));
         }
+
         if let Some(blame) = conclusion.rule_blame {
             sentences.push(self.explain_rules(blame));
-        } else if blames_missing_wait {
+        } else if self.blames_missing_wait(conclusion) {
             sentences.push(rule_effect(ElectionRule::WaitForAll).text(lang));
         }
-        sentences.extend(conclusion.has_uncommitted_request.then(|| self.explain_requests(conclusion)));
+
+        if conclusion.has_uncommitted_request {
+            sentences.push(self.explain_requests(conclusion));
+        }
         if let Some(faults) = &conclusion.persistent_faults {
             sentences.extend([self.faults(faults), lang.owned(Phrase::EndRecurring)]);
         }
+
         // Chance cannot supply a missing majority.
         let is_certain = matches!(
             conclusion.result,
             EndState::NoQuorum(Some(Obstacle::NoMajority { .. } | Obstacle::NoReachableMajority { .. }))
         );
-        sentences.extend((conclusion.is_provisional && !is_certain).then(|| lang.owned(Phrase::EndProvisional)));
-        ConclusionText {
-            at: conclusion.at,
-            outcome: conclusion.outcome(),
-            label: self.conclusion_label(conclusion).map(|label| label.text(lang)),
-            summary: summary.text(lang),
-            explanation: join_sentences(&sentences),
+        if conclusion.is_provisional && !is_certain {
+            sentences.push(lang.owned(Phrase::EndProvisional));
         }
     }
 
@@ -142,17 +173,20 @@ impl Names<'_> {
             Improvement::Sooner(gain) => Phrase::EndRuleSooner.with("span", self.lang.span_left(gain)),
             Improvement::NoConflict => Phrase::EndRuleNoConflict.into(),
         };
+
         let sentences = rules.iter().map(rule_effect).chain([comparison.with("rules", rule_names(rules))]);
         join_sentences(&sentences.map(|sentence| sentence.text(self.lang)).collect::<Vec<_>>())
     }
 
     fn explain_requests(&self, conclusion: &Conclusion) -> String {
-        let (failed, mut sentences) = (&conclusion.failed_requests, Vec::new());
+        let failed = &conclusion.failed_requests;
+        let mut sentences = Vec::new();
         for (phrase, indices) in [(Phrase::EndRefused, &failed.refused), (Phrase::EndQueued, &failed.queued)] {
             for entry in indices.iter().take(MAX_LISTED_ITEMS).filter_map(|index| self.player.script().get(*index)) {
                 sentences.push(phrase.with("action", self.command(&entry.action)).text(self.lang));
             }
         }
+
         if sentences.is_empty() { self.lang.owned(Phrase::EndUncommitted) } else { join_sentences(&sentences) }
     }
 
@@ -200,44 +234,28 @@ impl Names<'_> {
     }
 
     fn quorum_summary(&self, quorum: &LastingQuorum, conclusion: &Conclusion) -> Said {
-        let mut others = quorum.disallowed;
-        let phrase = match &quorum.reason {
-            _ if !conclusion.had_election => Phrase::EndUnchanged,
-            LeaderReason::OnlyMonitor { .. } => Phrase::EndOnlyMonitor,
-            LeaderReason::LowestRank => Phrase::EndLowestRank,
-            LeaderReason::LowestRankInQuorum => Phrase::EndLowestRankInQuorum,
-            LeaderReason::LowestAllowedRank => Phrase::EndLowestAllowedRank,
-            LeaderReason::Score(None) => Phrase::EndScore,
-            LeaderReason::Score(Some(scores)) if !scores.tied.is_empty() => {
-                others = scores.tied;
-                Phrase::EndScoreTie
-            }
-            LeaderReason::Score(Some(scores)) if scores.lower.is_empty() => Phrase::EndOnlyAllowed,
-            LeaderReason::Score(Some(scores)) if scores.penalties.is_empty() => Phrase::EndUnbeaten,
-            LeaderReason::Score(Some(scores)) => {
-                others = scores.lower;
-                Phrase::EndHigherScore
-            }
-        };
+        let (phrase, others) =
+            if conclusion.had_election { leader_reason(quorum) } else { (Phrase::EndUnchanged, quorum.disallowed) };
         phrase.with("mon", self.mon(quorum.leader)).with("mons", self.mons(others))
     }
 
     fn explain_quorum(&self, quorum: &LastingQuorum, episode: &Episode<'_>, conclusion: &Conclusion) -> Vec<String> {
-        let (lang, was_blocked) = (self.lang, conclusion.blocked >= MIN_REPORTED_OUTAGE);
+        let lang = self.lang;
+        let was_blocked = conclusion.blocked >= MIN_REPORTED_OUTAGE;
         let mut sentences = Vec::new();
-        if !conclusion.had_election
-            && !conclusion.is_provisional
-            && !conclusion.has_uncommitted_request
-            && quorum.monmap_size > 1
-        {
+
+        let is_unaffected =
+            !conclusion.had_election && !conclusion.is_provisional && !conclusion.has_uncommitted_request;
+        if is_unaffected && quorum.monmap_size > 1 {
             sentences.push(lang.owned(if was_blocked { Phrase::EndBriefFault } else { Phrase::EndLeasesArrive }));
         }
-        let mut has_harmless_cut = quorum.has_cut_between_peons;
+
+        let mut has_cut_lowered_score = false;
         match &quorum.reason {
             LeaderReason::OnlyMonitor { has_exited: true } => sentences.push(lang.owned(Phrase::EndExitedAlone)),
             LeaderReason::Score(scores) if conclusion.had_election => {
                 for &(penalty, mons) in scores.iter().flat_map(|scores| &scores.penalties).take(MAX_LISTED_ITEMS) {
-                    has_harmless_cut &= !matches!(penalty, Penalty::Cut(_));
+                    has_cut_lowered_score |= matches!(penalty, Penalty::Cut(_));
                     sentences.push(self.explain_penalty(penalty, mons).text(lang));
                 }
                 if !quorum.disallowed.is_empty() {
@@ -246,43 +264,69 @@ impl Names<'_> {
             }
             _ => {}
         }
+
         for &(absence, mons) in &quorum.absent {
-            let say = |phrase: Phrase| phrase.with("mons", self.mons(mons)).text(lang);
-            let say_fault = |fault: fn(MonId) -> Fault| self.faults(&mons.iter().map(fault).collect::<Vec<_>>());
-            sentences.push(match absence {
-                Absence::Down => say_fault(Fault::Down),
-                Absence::Paused => say_fault(Fault::Paused),
-                Absence::Exited => say_fault(Fault::Exited),
-                Absence::TooOld => say(Phrase::EndTooOld),
-                Absence::Unreachable => say(Phrase::EndUnreachable),
-                Absence::Filtered => say(Phrase::EndFiltered),
-                Absence::Slow => say(Phrase::EndSlow),
-                Absence::Lossy => say(Phrase::EndLossy),
-                Absence::Ignored | Absence::Unknown => say(Phrase::EndAbsent),
-            });
+            sentences.push(self.explain_absence(absence, mons));
         }
         if !quorum.ignored.is_empty() {
-            let is_behind = self.player.world().rules_off().contains(ElectionRule::AdmitOutsider);
-            let phrase = if is_behind { Phrase::EndBehind } else { Phrase::EndIgnored };
-            sentences.push(phrase.with("mons", self.mons(quorum.ignored)).text(lang));
+            sentences.push(self.explain_ignored(quorum.ignored));
         }
-        if let Some(site) = conclusion.lost_site.or(conclusion.recovered_site) {
-            let phrase = if conclusion.lost_site.is_some() { Phrase::EndDegraded } else { Phrase::EndRecovered };
-            sentences.push(phrase.with("site", self.player.world().location(site).unwrap_or_default()).text(lang));
+        sentences.extend(self.describe_site_change(conclusion));
+
+        // This sentence calls the cut harmless, so it would contradict a penalty for a cut.
+        if quorum.has_cut_between_peons && !has_cut_lowered_score {
+            sentences.push(lang.owned(Phrase::EndCutBetweenPeons));
         }
-        sentences.extend(has_harmless_cut.then(|| lang.owned(Phrase::EndCutBetweenPeons)));
         if !quorum.early_leases.is_empty() {
             sentences.push(Phrase::EndEarlyLeases.with("mons", self.mons(quorum.early_leases)).text(lang));
         }
         // Startup is not an outage.
         if was_blocked && conclusion.prior_victories > 0 {
-            let message = conclusion.blocked_since.filter(|at| *at < episode.start).map_or_else(
-                || Phrase::EndBlocked.into(),
-                |at| Phrase::EndBlockedEarlier.with("at", lang.span_left(Span(at.0))),
-            );
-            sentences.push(message.with("span", lang.span(conclusion.blocked)).text(lang));
+            sentences.push(self.describe_outage(episode, conclusion));
         }
         sentences
+    }
+
+    fn explain_absence(&self, absence: Absence, mons: MonSet) -> String {
+        let say = |phrase: Phrase| phrase.with("mons", self.mons(mons)).text(self.lang);
+        let say_fault = |fault: fn(MonId) -> Fault| self.faults(&mons.iter().map(fault).collect::<Vec<_>>());
+        match absence {
+            Absence::Down => say_fault(Fault::Down),
+            Absence::Paused => say_fault(Fault::Paused),
+            Absence::Exited => say_fault(Fault::Exited),
+            Absence::TooOld => say(Phrase::EndTooOld),
+            Absence::Unreachable => say(Phrase::EndUnreachable),
+            Absence::Filtered => say(Phrase::EndFiltered),
+            Absence::Slow => say(Phrase::EndSlow),
+            Absence::Lossy => say(Phrase::EndLossy),
+            Absence::Ignored | Absence::Unknown => say(Phrase::EndAbsent),
+        }
+    }
+
+    fn explain_ignored(&self, mons: MonSet) -> String {
+        let admits_outsiders = !self.player.world().rules_off().contains(ElectionRule::AdmitOutsider);
+        let phrase = if admits_outsiders { Phrase::EndIgnored } else { Phrase::EndBehind };
+        phrase.with("mons", self.mons(mons)).text(self.lang)
+    }
+
+    /// Says that a stretch cluster has lost a site, or recovered one.
+    fn describe_site_change(&self, conclusion: &Conclusion) -> Option<String> {
+        let (phrase, site) = match conclusion.lost_site {
+            Some(site) => (Phrase::EndDegraded, site),
+            None => (Phrase::EndRecovered, conclusion.recovered_site?),
+        };
+        Some(phrase.with("site", self.player.world().location(site).unwrap_or_default()).text(self.lang))
+    }
+
+    fn describe_outage(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> String {
+        let lang = self.lang;
+        let message = match conclusion.blocked_since {
+            Some(at) if at < episode.start => {
+                Phrase::EndBlockedEarlier.with("at", lang.span_left(at.since(Time::ZERO)))
+            }
+            _ => Phrase::EndBlocked.into(),
+        };
+        message.with("span", lang.span(conclusion.blocked)).text(lang)
     }
 
     pub(super) fn explain_penalty(&self, penalty: Penalty, mons: MonSet) -> Said {
@@ -340,6 +384,23 @@ impl Names<'_> {
     }
 }
 
+/// Returns the phrase that says why the leader won, and the other monitors that the phrase can name.
+fn leader_reason(quorum: &LastingQuorum) -> (Phrase, MonSet) {
+    let phrase = match &quorum.reason {
+        LeaderReason::OnlyMonitor { .. } => Phrase::EndOnlyMonitor,
+        LeaderReason::LowestRank => Phrase::EndLowestRank,
+        LeaderReason::LowestRankInQuorum => Phrase::EndLowestRankInQuorum,
+        LeaderReason::LowestAllowedRank => Phrase::EndLowestAllowedRank,
+        LeaderReason::Score(None) => Phrase::EndScore,
+        LeaderReason::Score(Some(scores)) if !scores.tied.is_empty() => return (Phrase::EndScoreTie, scores.tied),
+        LeaderReason::Score(Some(scores)) if scores.lower.is_empty() => Phrase::EndOnlyAllowed,
+        LeaderReason::Score(Some(scores)) if scores.penalties.is_empty() => Phrase::EndUnbeaten,
+        LeaderReason::Score(Some(scores)) => return (Phrase::EndHigherScore, scores.lower),
+    };
+    (phrase, quorum.disallowed)
+}
+
 fn with_counts(phrase: Phrase, count: usize, monmap_size: usize) -> Said {
-    phrase.with("count", count as u64).with("needed", monmap_size as u64 / 2 + 1).with("total", monmap_size as u64)
+    let majority = monmap_size as u64 / 2 + 1;
+    phrase.with("count", count as u64).with("needed", majority).with("total", monmap_size as u64)
 }

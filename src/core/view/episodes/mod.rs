@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::inspect::fields::Names;
 use super::wording::{Lang, Line, Phrase, Said};
-use crate::mon::{ElectionRule, MonId, Time};
+use crate::mon::{ElectionRule, MonId, RankSet, Time};
 use crate::player::Player;
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::votes::VoteResult;
@@ -48,13 +48,17 @@ pub struct StepText {
 
 impl Episode<'_> {
     pub fn text(&self, player: &Player, lang: Lang) -> EpisodeText {
-        let (names, mut recap) = (Names { player, lang }, steps::Recap::default());
+        let names = Names { player, lang };
+        let mut recap = steps::Recap::default();
         let steps = self.steps().map(|step| {
-            let round = step.round.as_ref().filter(|_| step.explains_votes);
-            let votes = round.map(|round| round.rows(player, lang)).unwrap_or_default();
+            let votes = match &step.round {
+                Some(round) if step.explains_votes => round.rows(player, lang),
+                _ => Vec::new(),
+            };
             let text = names.step_sentences(step, &votes, &mut recap).line(lang);
             StepText { event: step.event, at: step.at, moment: self.moment_of(step), text, votes }
         });
+
         EpisodeText {
             start: self.start,
             title: names.episode_title(self),
@@ -67,18 +71,21 @@ impl Episode<'_> {
 impl EpisodeText {
     /// Returns the action and its result in one line.
     pub fn summary(&self, lang: Lang) -> String {
-        let result = self.conclusion.as_ref().and_then(|conclusion| conclusion.label.as_ref());
-        result.map_or_else(
-            || self.title.clone(),
-            |result| Phrase::EpisodeChipResult.with("episode", &self.title).with("result", result).text(lang),
-        )
+        match self.conclusion.as_ref().and_then(|conclusion| conclusion.label.as_ref()) {
+            Some(result) => Phrase::EpisodeChipResult.with("episode", &self.title).with("result", result).text(lang),
+            None => self.title.clone(),
+        }
     }
 
     /// Returns the latest statement: the conclusion, or else the last step, or else the action.
     pub fn latest(&self, lang: Lang) -> String {
-        let conclusion = self.conclusion.as_ref().map(ConclusionText::text);
-        let step = || self.steps.last().map(|step| step.text.text());
-        conclusion.or_else(step).unwrap_or_else(|| sentence(&self.title, lang))
+        if let Some(conclusion) = &self.conclusion {
+            return conclusion.text();
+        }
+        match self.steps.last() {
+            Some(step) => step.text.text(),
+            None => sentence(&self.title, lang),
+        }
     }
 }
 
@@ -113,38 +120,50 @@ struct VoteView {
 impl Episodes {
     /// Returns the episodes that have begun, for the JavaScript API.
     pub fn views(&self, player: &Player, lang: Lang) -> Vec<EpisodeView> {
-        let to_ms = |at: Time| at.min(player.now()).0 as f64 / 1e3;
-        let rank_of = |mon| player.starting_rank(mon).0;
-        let sorted_ranks = |mons: MonSet| {
-            let ranks: MonSet = mons.iter().map(|mon| MonId(rank_of(mon))).collect();
-            ranks.iter().map(|rank| rank.0).collect()
-        };
+        self.begun(player).map(|episode| EpisodeView::new(&episode, player, lang)).collect()
+    }
+}
+
+impl EpisodeView {
+    fn new(episode: &Episode<'_>, player: &Player, lang: Lang) -> Self {
+        let text = episode.text(player, lang);
+        let quorum = episode.conclusion.and_then(|conclusion| conclusion.quorum());
+        Self {
+            from_ms: clamped_ms(episode.start, player),
+            steps: text.steps.iter().map(|step| StepView::new(step, player)).collect(),
+            title: text.title,
+            outcome: episode.outcome(),
+            leader_mon: quorum.map(|quorum| player.starting_rank(quorum.leader).0),
+            quorum_mons: sorted_starting_ranks(quorum.map_or(MonSet::EMPTY, |quorum| quorum.members), player),
+            conclusion: text.conclusion.as_ref().map(ConclusionText::text),
+        }
+    }
+}
+
+impl StepView {
+    fn new(step: &StepText, player: &Player) -> Self {
         let to_vote_view = |row: &VoteRow| VoteView {
-            mons: sorted_ranks(row.mons),
+            mons: sorted_starting_ranks(row.mons, player),
             counted: row.result == VoteResult::Counted,
             event: row.event.get(),
             text: row.sentence.clone(),
         };
-        let to_view = |episode: Episode<'_>| {
-            let text = episode.text(player, lang);
-            let quorum = episode.conclusion.and_then(|conclusion| conclusion.quorum());
-            let steps = text.steps.iter().map(|step| StepView {
-                at_ms: to_ms(step.moment),
-                text: step.text.text(),
-                votes: step.votes.iter().map(to_vote_view).collect(),
-            });
-            EpisodeView {
-                from_ms: to_ms(episode.start),
-                steps: steps.collect(),
-                title: text.title,
-                outcome: episode.outcome(),
-                leader_mon: quorum.map(|quorum| rank_of(quorum.leader)),
-                quorum_mons: sorted_ranks(quorum.map_or(MonSet::EMPTY, |quorum| quorum.members)),
-                conclusion: text.conclusion.as_ref().map(ConclusionText::text),
-            }
-        };
-        self.begun(player).map(to_view).collect()
+        Self {
+            at_ms: clamped_ms(step.moment, player),
+            text: step.text.text(),
+            votes: step.votes.iter().map(to_vote_view).collect(),
+        }
     }
+}
+
+/// Converts a time to milliseconds, but to no more than the player's time.
+fn clamped_ms(at: Time, player: &Player) -> f64 {
+    at.min(player.now()).as_micros() as f64 / 1e3
+}
+
+fn sorted_starting_ranks(mons: MonSet, player: &Player) -> Vec<u8> {
+    let ranks: RankSet = mons.iter().map(|mon| player.starting_rank(mon)).collect();
+    ranks.iter().map(|rank| rank.0).collect()
 }
 
 impl Names<'_> {
@@ -206,7 +225,9 @@ pub(super) fn join_sentences(sentences: &[String]) -> String {
 
 /// Capitalizes an English clause. Chinese clauses can begin with a name, which must not change.
 pub(crate) fn capitalize(mut text: String, lang: Lang) -> String {
-    if let Some(first_letter) = text.get_mut(..1).filter(|_| lang == Lang::En) {
+    if lang == Lang::En
+        && let Some(first_letter) = text.get_mut(..1)
+    {
         first_letter.make_ascii_uppercase();
     }
     text

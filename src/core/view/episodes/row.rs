@@ -1,6 +1,6 @@
 //! The timeline's row of episodes: the recent ones, the current one, and those that the script has scheduled.
 
-use crate::mon::{Span, Time};
+use crate::mon::Time;
 use crate::player::Player;
 use crate::player::episodes::{Episode, Episodes, RECENT_EPISODES};
 use crate::scenario::{Action, Scripted};
@@ -31,21 +31,30 @@ impl Episodes {
     pub fn row(&self, player: &Player, has_notes: bool, lang: Lang) -> Vec<EpisodeChip> {
         let names = Names { player, lang };
         let chip = |at, kind, label: Said| EpisodeChip { at, kind, label: label.text(lang) };
+
         let recent = self.begun(player).rev().take(RECENT_EPISODES + 1).rev();
-        let mut chips: Vec<_> = recent.map(|it| chip(it.start, ChipKind::Past, names.chip_label(&it))).collect();
+        let mut chips: Vec<_> =
+            recent.map(|episode| chip(episode.start, ChipKind::Past, names.chip_label(&episode))).collect();
         if let Some(current) = chips.last_mut() {
             current.kind = ChipKind::Current;
         }
-        if self.begun(player).len() > chips.len() {
+        let omits_episodes = self.begun(player).len() > chips.len();
+        if omits_episodes {
             chips.insert(0, chip(Time::ZERO, ChipKind::Past, Phrase::EpisodeStart.into()));
         }
+
         for (actions, is_periodic) in self.scheduled(player).take(MAX_SCHEDULED) {
-            let label = names.actions_label(actions[0].at, actions, is_periodic);
-            chips.push(chip(actions[0].at, ChipKind::Scheduled, Phrase::EpisodeChipScheduled.with("episode", label)));
+            let at = actions[0].at;
+            let label = names.actions_label(at, actions, is_periodic);
+            chips.push(chip(at, ChipKind::Scheduled, Phrase::EpisodeChipScheduled.with("episode", label)));
         }
-        for at in player.steps().filter(|_| has_notes) {
-            let label = Phrase::EpisodeChipNote.with("at", lang.span_whole(Span(at.0)));
-            chips.insert(chips.partition_point(|chip| chip.at <= at), chip(at, ChipKind::Note, label));
+
+        if has_notes {
+            for at in player.steps() {
+                let label = Phrase::EpisodeChipNote.with("at", lang.span_whole(at.since(Time::ZERO)));
+                let index = chips.partition_point(|chip| chip.at <= at);
+                chips.insert(index, chip(at, ChipKind::Note, label));
+            }
         }
         chips
     }
@@ -54,16 +63,27 @@ impl Episodes {
 impl Names<'_> {
     fn chip_label(&self, episode: &Episode<'_>) -> Said {
         let label = self.actions_label(episode.start, episode.actions, episode.is_periodic);
-        let conclusion = episode.conclusion.filter(|it| episode.start > Time::ZERO || it.outcome().is_stuck());
-        let Some(result) = conclusion.and_then(|it| self.conclusion_label(it)) else { return label };
-        Phrase::EpisodeChipResult.with("episode", label).with("result", result)
+        let Some(conclusion) = episode.conclusion else { return label };
+
+        let is_normal_startup = episode.start == Time::ZERO && !conclusion.outcome().is_stuck();
+        if is_normal_startup {
+            return label;
+        }
+        match self.conclusion_label(conclusion) {
+            Some(result) => Phrase::EpisodeChipResult.with("episode", label).with("result", result),
+            None => label,
+        }
     }
 
     fn actions_label(&self, at: Time, actions: &[Scripted], is_periodic: bool) -> Said {
-        let last_at = actions.last().filter(|_| !is_periodic).map_or(at, |entry| entry.at);
-        let mut times = [at, last_at].map(|at| self.lang.span_whole(Span(at.0))).to_vec();
+        let last_at = match actions.last() {
+            Some(last) if !is_periodic => last.at,
+            _ => at,
+        };
+        let mut times = [at, last_at].map(|at| self.lang.span_whole(at.since(Time::ZERO))).to_vec();
         times.dedup();
         let label = Phrase::EpisodeChip.with("at", times.join("–"));
+
         let commands = self.scripted_commands(actions, is_periodic);
         match actions {
             [] => label.with("actions", Phrase::EpisodeUnpromptedShort),

@@ -2,12 +2,12 @@
 
 use super::votes::{VoteRow, advantage_phrase, obstruction_phrase};
 use super::{join_sentences, rule_effect};
-use crate::mon::{ElectionRule, MonId, RulesOff, Span, Strategy, Timer};
+use crate::mon::{ElectionRule, MonId, RulesOff, Span, Strategy, Time, Timer};
 use crate::player::episodes::MonSet;
 use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
 };
-use crate::player::episodes::votes::{Advantage, VoteResult};
+use crate::player::episodes::votes::{Advantage, Round, VoteResult};
 use crate::view::inspect::fields::Names;
 use crate::view::wording::{Phrase, Said};
 
@@ -19,6 +19,7 @@ const MAX_NEW_ROUND_AGE: Span = Span::from_secs(1);
 pub(super) struct Recap {
     /// The monitor whose delayed proposal the previous step was about.
     proposer: Option<MonId>,
+    /// The sentences that are stated only once, each with its candidate, or with `None` if it is a rule.
     facts: Vec<(Option<MonId>, String)>,
 }
 
@@ -26,56 +27,22 @@ impl Recap {
     /// Returns a lasting fact about a candidate, or a rule, unless it has already been stated.
     pub fn state_once(&mut self, candidate: Option<MonId>, sentence: &str) -> Option<String> {
         let fact = (candidate, sentence.to_owned());
-        (!self.facts.contains(&fact)).then(|| {
-            self.facts.push(fact);
-            sentence.to_owned()
-        })
+        if self.facts.contains(&fact) {
+            return None;
+        }
+        self.facts.push(fact);
+        Some(sentence.to_owned())
     }
 }
 
 impl Names<'_> {
     /// Returns the step's own sentence, followed by its rule, the remarks and the reasons for missing votes.
     pub(super) fn step_sentences(&self, step: &Step, votes: &[VoteRow], recap: &mut Recap) -> Said {
-        let are_votes_known = step.round.is_some() && !step.explains_votes;
-        let phrase = match phrases(step).0 {
-            Phrase::ReactionOutsider if recap.proposer != step.peer => Phrase::ReactionOtherOutsider,
-            Phrase::ReactionWon if are_votes_known => Phrase::ReactionWonAfterWait,
-            Phrase::ReactionNoMajority if are_votes_known => Phrase::ReactionRoundTimedOut,
-            phrase => phrase,
-        };
-        recap.proposer = step.peer.filter(|_| matches!(step.kind, StepKind::DelayedProposal { .. }));
+        let phrase = list_phrase(step, recap);
+        recap.proposer = if matches!(step.kind, StepKind::DelayedProposal { .. }) { step.peer } else { None };
         let sentence = self.fill_step(phrase, step);
-        let rule = rule_behind(phrase, step, self.player.world().rules_off());
-        let rule = rule.and_then(|rule| recap.state_once(None, &rule.text(self.lang)));
-        let reasons = step.round.iter().map(|round| match self.explain_missing_votes(round, votes, recap) {
-            reasons if reasons.is_empty() || !matches!(step.kind, StepKind::Proposed(_) | StepKind::Probed(_)) => {
-                reasons
-            }
-            reasons => Phrase::DetailInFailedRound
-                .with("epoch", u64::from(round.epoch))
-                .with("reasons", reasons)
-                .text(self.lang),
-        });
-        // Remarks about the election as a whole must not separate a count of votes from its reasons.
-        let is_general = |remark: &Remark| {
-            matches!(
-                remark,
-                Remark::RaisedEpoch(..)
-                    | Remark::LostVoters(_)
-                    | Remark::MissedEpoch(_)
-                    | Remark::SteppedDown(_)
-                    | Remark::LowerScore(..)
-                    | Remark::Rival(_)
-                    | Remark::SlowerRival(..)
-                    | Remark::ScoreDisagreement
-            )
-        };
-        let remarks = |general| {
-            let remarks = step.remarks.iter().filter(move |remark| is_general(remark) == general);
-            remarks.map(|remark| self.remark(*remark).with("mon", self.mon(step.mon)).text(self.lang))
-        };
-        let details = rule.into_iter().chain(remarks(false)).chain(reasons).chain(remarks(true));
-        let details = join_sentences(&details.collect::<Vec<_>>());
+
+        let details = self.step_details(phrase, step, votes, recap);
         if details.is_empty() {
             sentence
         } else {
@@ -83,12 +50,44 @@ impl Names<'_> {
         }
     }
 
+    fn step_details(&self, phrase: Phrase, step: &Step, votes: &[VoteRow], recap: &mut Recap) -> String {
+        let describe = |remark: &Remark| self.remark(*remark).with("mon", self.mon(step.mon)).text(self.lang);
+
+        let mut details = Vec::new();
+        if let Some(rule) = rule_behind(phrase, step, self.player.world().rules_off()) {
+            details.extend(recap.state_once(None, &rule.text(self.lang)));
+        }
+        for remark in step.remarks.iter().filter(|remark| !is_about_whole_election(remark)) {
+            details.push(describe(remark));
+        }
+        if let Some(round) = &step.round {
+            details.push(self.vote_details(step, round, votes, recap));
+        }
+        // These come last, so that they do not separate a count of votes from its reasons.
+        for remark in step.remarks.iter().filter(|remark| is_about_whole_election(remark)) {
+            details.push(describe(remark));
+        }
+        join_sentences(&details)
+    }
+
+    /// Says why votes are missing. A step that starts over also names the epoch of the round that failed.
+    fn vote_details(&self, step: &Step, round: &Round, votes: &[VoteRow], recap: &mut Recap) -> String {
+        let reasons = self.explain_missing_votes(round, votes, recap);
+        let starts_over = matches!(step.kind, StepKind::Proposed(_) | StepKind::Probed(_));
+        if reasons.is_empty() || !starts_over {
+            return reasons;
+        }
+        Phrase::DetailInFailedRound.with("epoch", u64::from(round.epoch)).with("reasons", reasons).text(self.lang)
+    }
+
     pub(super) fn step_caption(&self, step: &Step) -> Said {
-        self.fill_step(phrases(step).1, step)
+        let (_, caption) = phrases(step);
+        self.fill_step(caption, step)
     }
 
     pub(super) fn brief_step_caption(&self, step: &Step) -> Said {
-        let phrase = match phrases(step).1 {
+        let (_, caption) = phrases(step);
+        let phrase = match caption {
             Phrase::CaptionTimedOut => Phrase::BriefTimedOut,
             Phrase::CaptionProposed => Phrase::BriefProposed,
             Phrase::CaptionExit => Phrase::BriefExit,
@@ -98,10 +97,29 @@ impl Names<'_> {
     }
 
     fn fill_step(&self, phrase: Phrase, step: &Step) -> Said {
+        let message = self
+            .with_values_of_kind(phrase, step)
+            .with("mon", self.mon(step.mon))
+            .with("peer", step.peer.map(|peer| self.mon(peer)).unwrap_or_default())
+            .with("epoch", u64::from(step.epoch));
+        let Some(round) = &step.round else { return message };
+
+        // A placeholder that already has a value keeps it.
+        message
+            .with("count", round.voters().len() as u64)
+            .with("needed", round.needed as u64)
+            .with("total", round.monmap_size as u64)
+            .with("mons", self.mons(round.mons_where(&|result| result != VoteResult::Counted)))
+            .with("at", self.lang.span_left(round.start.since(Time::ZERO)))
+    }
+
+    /// Binds the values that are specific to the kind of step.
+    fn with_values_of_kind(&self, phrase: Phrase, step: &Step) -> Said {
         let lang = self.lang;
-        let message = match step.kind {
+        match step.kind {
             StepKind::NoEffect(index) => {
-                phrase.with("action", self.scripted_commands(&self.player.script()[index as usize..][..1], false))
+                let entry = &self.player.script()[index as usize];
+                phrase.with("action", self.scripted_commands(std::slice::from_ref(entry), false))
             }
             StepKind::TimedOut { length, awaited, .. } => {
                 phrase.with("span", lang.span_fine(length)).with("mons", self.peons(awaited))
@@ -133,29 +151,19 @@ impl Names<'_> {
             StepKind::Decided(Decision::MarkSiteDown(site)) => {
                 phrase.with("site", self.player.world().location(site).unwrap_or_default())
             }
-            StepKind::Decided(Decision::MarkSiteUp) => phrase.with(
-                "span",
-                lang.span_fine(self.player.world().monitor(step.mon).options.mon_stretch_recovery_min_wait),
-            ),
+            StepKind::Decided(Decision::MarkSiteUp) => {
+                let wait = self.player.world().monitor(step.mon).options.mon_stretch_recovery_min_wait;
+                phrase.with("span", lang.span_fine(wait))
+            }
             StepKind::Decided(Decision::Abort(branch)) => {
                 phrase.with("branch", branch.id()).with("rule", lang.branch(branch).sentence)
             }
             _ => phrase.into(),
-        };
-        let message = message
-            .with("mon", self.mon(step.mon))
-            .with("peer", step.peer.map(|peer| self.mon(peer)).unwrap_or_default())
-            .with("epoch", u64::from(step.epoch));
-        let Some(round) = &step.round else { return message };
-        // The values above take precedence.
-        message
-            .with("count", round.voters().len() as u64)
-            .with("needed", round.needed as u64)
-            .with("total", round.monmap_size as u64)
-            .with("mons", self.mons(round.mons_where(&|result| result != VoteResult::Counted)))
-            .with("at", lang.span_left(Span(round.start.0)))
+        }
     }
 
+    /// Names the peons that a leader is waiting for.
+    ///
     /// The set is empty if a peon has answered only an earlier `collect`, because Paxos just counts the valid answers.
     fn peons(&self, mons: MonSet) -> String {
         if mons.is_empty() { self.lang.owned(Phrase::EpisodeSomePeon) } else { self.mons(mons) }
@@ -182,7 +190,7 @@ impl Names<'_> {
             Remark::ScoresChanged(mons) => Phrase::DetailScoresChanged.with("mons", self.mons(mons)),
             Remark::LowerScore(voter, penalty) => self
                 .with_other(Phrase::DetailLowerScore, voter)
-                .with("reason", self.explain_penalty(penalty, MonSet::from_iter([voter]))),
+                .with("reason", self.explain_penalty(penalty, MonSet::one(voter))),
             Remark::WasPaused => Phrase::DetailWasPaused.into(),
             Remark::InMinority => Phrase::DetailInMinority.into(),
             Remark::OldMonmap => Phrase::DetailOldMonmap.into(),
@@ -195,45 +203,74 @@ impl Names<'_> {
             }
             Remark::LostVoters(mons) if mons.len() == 1 => Phrase::DetailLostVoter.with("mons", self.mons(mons)),
             Remark::LostVoters(mons) => Phrase::DetailLostVoters.with("mons", self.mons(mons)),
-            Remark::ProposedAt(at, epoch, weaker) => weaker
-                .map_or_else(
-                    || Phrase::DetailProposedAt.into(),
-                    |other| self.with_other(Phrase::DetailAnsweredAt, other),
-                )
-                .with("at", self.lang.span_left(Span(at.0)))
-                .with("epoch", u64::from(epoch)),
+            Remark::ProposedAt(at, epoch, weaker) => {
+                let message = match weaker {
+                    Some(weaker) => self.with_other(Phrase::DetailAnsweredAt, weaker),
+                    None => Phrase::DetailProposedAt.into(),
+                };
+                message.with("at", self.lang.span_left(at.since(Time::ZERO))).with("epoch", u64::from(epoch))
+            }
             Remark::EarlierProbe => Phrase::DetailEarlierProbe.into(),
             Remark::NewMonmap => Phrase::DetailNewMonmap.into(),
             Remark::Rival(rival) => self.with_other(Phrase::DetailRival, rival),
             Remark::LeftQuorum(mons) => Phrase::DetailLeftQuorum.with("mons", self.mons(mons)),
             Remark::MissedEpoch(epoch) => Phrase::DetailMissedEpoch.with("epoch", u64::from(epoch)),
-            Remark::Peer(peer, status) => match status {
-                PeerStatus::Unreachable(obstruction) => {
-                    Phrase::DetailUnreachable.with("reason", obstruction_phrase(obstruction))
-                }
-                PeerStatus::AckCycle(mons) => Phrase::DetailMutualAcks.with("mons", self.mons(mons)),
-                PeerStatus::Follows(other) => self.with_other(Phrase::DetailFollows, other),
-                PeerStatus::Slow(delay) => Phrase::DetailSlow.with("reason", obstruction_phrase(delay)),
-                PeerStatus::Down => Phrase::DetailDown.into(),
-                PeerStatus::Paused => Phrase::DetailPaused.into(),
-                PeerStatus::Exited => Phrase::DetailExited.into(),
-                PeerStatus::Lossy => Phrase::DetailLossy.into(),
-                PeerStatus::Probing => Phrase::DetailProbing.into(),
-                PeerStatus::Candidate(epoch) => Phrase::DetailCandidate.with("epoch", u64::from(epoch)),
-                PeerStatus::WonWithout => Phrase::DetailWonWithout.into(),
-                PeerStatus::VictoryMissing => Phrase::DetailVictoryMissing.into(),
-                PeerStatus::VictoryInFlight => Phrase::DetailVictoryInFlight.into(),
-                PeerStatus::WonEarlier(epoch) => Phrase::DetailWonEarlier.with("epoch", u64::from(epoch)),
-                PeerStatus::AwaitingPaxos(mons) => Phrase::DetailAwaitingPaxos.with("mons", self.peons(mons)),
-            }
-            .with("peer", self.mon(peer)),
+            Remark::Peer(peer, status) => self.peer_status(status).with("peer", self.mon(peer)),
         }
+    }
+
+    fn peer_status(&self, status: PeerStatus) -> Said {
+        match status {
+            PeerStatus::Unreachable(obstruction) => {
+                Phrase::DetailUnreachable.with("reason", obstruction_phrase(obstruction))
+            }
+            PeerStatus::AckCycle(mons) => Phrase::DetailMutualAcks.with("mons", self.mons(mons)),
+            PeerStatus::Follows(other) => self.with_other(Phrase::DetailFollows, other),
+            PeerStatus::Slow(delay) => Phrase::DetailSlow.with("reason", obstruction_phrase(delay)),
+            PeerStatus::Down => Phrase::DetailDown.into(),
+            PeerStatus::Paused => Phrase::DetailPaused.into(),
+            PeerStatus::Exited => Phrase::DetailExited.into(),
+            PeerStatus::Lossy => Phrase::DetailLossy.into(),
+            PeerStatus::Probing => Phrase::DetailProbing.into(),
+            PeerStatus::Candidate(epoch) => Phrase::DetailCandidate.with("epoch", u64::from(epoch)),
+            PeerStatus::WonWithout => Phrase::DetailWonWithout.into(),
+            PeerStatus::VictoryMissing => Phrase::DetailVictoryMissing.into(),
+            PeerStatus::VictoryInFlight => Phrase::DetailVictoryInFlight.into(),
+            PeerStatus::WonEarlier(epoch) => Phrase::DetailWonEarlier.with("epoch", u64::from(epoch)),
+            PeerStatus::AwaitingPaxos(mons) => Phrase::DetailAwaitingPaxos.with("mons", self.peons(mons)),
+        }
+    }
+}
+
+const fn is_about_whole_election(remark: &Remark) -> bool {
+    matches!(
+        remark,
+        Remark::RaisedEpoch(..)
+            | Remark::LostVoters(_)
+            | Remark::MissedEpoch(_)
+            | Remark::SteppedDown(_)
+            | Remark::LowerScore(..)
+            | Remark::Rival(_)
+            | Remark::SlowerRival(..)
+            | Remark::ScoreDisagreement
+    )
+}
+
+/// Returns the phrase for the list, adapted to what the earlier steps have said.
+fn list_phrase(step: &Step, recap: &Recap) -> Phrase {
+    let are_votes_known = step.round.is_some() && !step.explains_votes;
+    let (phrase, _) = phrases(step);
+    match phrase {
+        // This phrase begins with "That proposal", which only fits the proposal of the previous step.
+        Phrase::ReactionOutsider if recap.proposer != step.peer => Phrase::ReactionOtherOutsider,
+        Phrase::ReactionWon if are_votes_known => Phrase::ReactionWonAfterWait,
+        Phrase::ReactionNoMajority if are_votes_known => Phrase::ReactionRoundTimedOut,
+        _ => phrase,
     }
 }
 
 /// Returns the phrases for the list and for the caption.
 fn phrases(step: &Step) -> (Phrase, Phrase) {
-    let round = step.round.as_ref();
     match step.kind {
         StepKind::NoEffect(_) => both(Phrase::ReactionNoEffect),
         StepKind::Undetected(_) => (Phrase::ReactionUndetected, Phrase::CaptionUndetected),
@@ -251,30 +288,15 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
         StepKind::AckedLate => (Phrase::ReactionAckedLate, Phrase::CaptionDelayed),
         StepKind::DelayedProposal { quorum_epoch: None } => (Phrase::ReactionDelayed, Phrase::CaptionDelayed),
         StepKind::DelayedProposal { .. } => (Phrase::ReactionDelayedFromAhead, Phrase::CaptionDelayed),
-        StepKind::Waiting { is_round_new, .. } => {
-            let is_old = is_round_new || round.is_some_and(|round| step.at.since(round.start) > MAX_NEW_ROUND_AGE);
-            let caption = match round.filter(|round| round.voters().len() > round.monmap_size / 2) {
-                Some(_) => Phrase::CaptionAwaitingVotes,
-                None => Phrase::CaptionAwaitingMore,
-            };
-            match (round.is_some_and(|round| round.voters().len() >= round.needed), is_old) {
-                _ if round.is_some_and(|round| round.votes.len() == round.voters().len()) => {
-                    both(Phrase::ReactionAwaitingTimer)
-                }
-                (true, false) => (Phrase::ReactionAwaitingVotes, caption),
-                (true, true) => (Phrase::ReactionStillAwaitingVotes, caption),
-                (false, false) => (Phrase::ReactionTooFewVotes, Phrase::CaptionTooFewVotes),
-                (false, true) => (Phrase::ReactionStillTooFewVotes, Phrase::CaptionTooFewVotes),
-            }
-        }
+        StepKind::Waiting { is_round_new, .. } => waiting_phrases(step, is_round_new),
         StepKind::Folded { rounds: 1, victories: 0, .. } => both(Phrase::ReactionOneFailedRound),
         StepKind::Folded { rounds: 1, .. } => both(Phrase::ReactionOneWonRound),
         StepKind::Folded { victories: 0, .. } => both(Phrase::ReactionFailedRounds),
         StepKind::Folded { .. } => both(Phrase::ReactionMixedRounds),
-        StepKind::Won { monmap_size: 1, .. } if round.is_some() => {
+        StepKind::AwaitingVictory { .. } => both(Phrase::CaptionAwaitingVictory),
+        StepKind::Won { monmap_size: 1, .. } if step.round.is_some() => {
             (Phrase::ReactionWonAloneOnTimer, Phrase::CaptionWon)
         }
-        StepKind::AwaitingVictory { .. } => both(Phrase::CaptionAwaitingVictory),
         StepKind::Won { monmap_size: 1, .. } => both(Phrase::ReactionWonAlone),
         StepKind::Won { quorum, monmap_size, contest, is_immediate } => match contest {
             Contest::Rival(_) => (Phrase::ReactionWonToo, Phrase::CaptionWonToo),
@@ -290,10 +312,35 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
     }
 }
 
+/// Returns the phrases for the list and for the caption while a candidate is waiting for its timer.
+fn waiting_phrases(step: &Step, is_round_new: bool) -> (Phrase, Phrase) {
+    let round = step.round.as_ref();
+    let has_every_vote = round.is_some_and(|round| round.votes.len() == round.voters().len());
+    if has_every_vote {
+        return both(Phrase::ReactionAwaitingTimer);
+    }
+
+    // The phrases with `Still` say which round they mean, for a reader who has not just seen it begin.
+    let must_name_round = is_round_new || round.is_some_and(|round| step.at.since(round.start) > MAX_NEW_ROUND_AGE);
+    let has_enough_votes = round.is_some_and(|round| round.voters().len() >= round.needed);
+    if !has_enough_votes {
+        let phrase = if must_name_round { Phrase::ReactionStillTooFewVotes } else { Phrase::ReactionTooFewVotes };
+        return (phrase, Phrase::CaptionTooFewVotes);
+    }
+
+    // While the majority rule is off, a minority of the votes is enough.
+    let has_majority = round.is_some_and(|round| round.voters().len() > round.monmap_size / 2);
+    let phrase = if must_name_round { Phrase::ReactionStillAwaitingVotes } else { Phrase::ReactionAwaitingVotes };
+    let caption = if has_majority { Phrase::CaptionAwaitingVotes } else { Phrase::CaptionAwaitingMore };
+    (phrase, caption)
+}
+
 /// Returns the election rule behind a step's sentence, or what happens because that rule is off.
 fn rule_behind(sentence: Phrase, step: &Step, rules_off: RulesOff) -> Option<Said> {
     let if_off = |rule| rules_off.contains(rule).then(|| rule_effect(rule));
-    let is_victory_near = step.remarks.iter().any(|it| matches!(it, Remark::Peer(_, PeerStatus::VictoryInFlight)));
+    let is_victory_near =
+        step.remarks.iter().any(|remark| matches!(remark, Remark::Peer(_, PeerStatus::VictoryInFlight)));
+
     match (sentence, step.kind) {
         (Phrase::ReactionAcked, StepKind::Acked { strategy, .. }) => Some(Said::from(match strategy {
             Strategy::Classic => Phrase::ReactionAckedByRank,

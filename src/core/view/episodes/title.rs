@@ -1,7 +1,7 @@
 //! Describes the actions of an episode or a repair.
 
 use super::{MAX_LISTED_ITEMS, abbreviate, capitalize};
-use crate::mon::Span;
+use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::episodes::{Episode, Episodes};
 use crate::scenario::{Action, Scripted};
@@ -21,32 +21,39 @@ impl Names<'_> {
         if episode.is_periodic {
             return Phrase::EpisodePeriodic.with("actions", self.scripted_commands(episode.actions, true)).text(lang);
         }
+
         let mut entries = episode.actions.to_vec();
         entries.dedup_by(|next, previous| {
             let is_simultaneous = next.at.since(previous.at) < MIN_STATED_DELAY;
             next.by == previous.by && is_simultaneous && merge(&mut previous.action, &next.action)
         });
-        let describe = |entry: &Scripted| match entry.at.since(episode.start) {
-            delay if delay < MIN_STATED_DELAY => self.did(entry),
-            _ => Phrase::EpisodeLaterAction
-                .with("action", self.did(entry))
-                .with("at", lang.span_whole(Span(entry.at.0)))
-                .text(lang),
-        };
-        let clauses = entries.iter().map(describe).collect();
-        let title = self.join(clauses);
-        capitalize(title.unwrap_or_else(|| lang.owned(Phrase::EpisodeUnprompted)), lang)
+
+        let clauses = entries.iter().map(|entry| self.title_clause(entry, episode.start)).collect();
+        let title = self.join(clauses).unwrap_or_else(|| lang.owned(Phrase::EpisodeUnprompted));
+        capitalize(title, lang)
+    }
+
+    fn title_clause(&self, entry: &Scripted, episode_start: Time) -> String {
+        let clause = self.did(entry);
+        if entry.at.since(episode_start) < MIN_STATED_DELAY {
+            return clause;
+        }
+
+        let at = self.lang.span_whole(entry.at.since(Time::ZERO));
+        Phrase::EpisodeLaterAction.with("action", clause).with("at", at).text(self.lang)
     }
 
     /// Lists actions as commands. Periodic actions are listed once each.
     pub(super) fn scripted_commands(&self, entries: &[Scripted], is_periodic: bool) -> String {
+        let max_count = if is_periodic { MAX_REPETITIONS_READ } else { usize::MAX };
         let mut actions = Vec::new();
-        for entry in entries.iter().take(if is_periodic { MAX_REPETITIONS_READ } else { usize::MAX }) {
+        for entry in entries.iter().take(max_count) {
             if !is_periodic || !actions.contains(&entry.action) {
                 actions.push(entry.action.clone());
             }
         }
         actions.dedup_by(|next, previous| merge(previous, next));
+
         self.join(actions.iter().map(|action| self.command(action)).collect()).unwrap_or_default()
     }
 
@@ -64,8 +71,10 @@ impl Names<'_> {
 impl Episodes {
     /// Describes the repair as a command, such as "Heal a–b; restart mon.c".
     pub fn repair_label(&self, player: &Player, lang: Lang) -> Option<String> {
-        let (names, mut actions) = (Names { player, lang }, self.repair(player).to_vec());
+        let mut actions = self.repair(player).to_vec();
         actions.dedup_by(|next, previous| merge(previous, next));
+
+        let names = Names { player, lang };
         let commands = actions.iter().map(|action| match action {
             Action::Loss { .. } => lang.owned(Phrase::EpisodeStopLoss),
             Action::Latency { .. } => Phrase::EpisodeSet.with("setting", names.command(action)).text(lang),

@@ -2,7 +2,7 @@
 
 use super::join_sentences;
 use super::steps::Recap;
-use crate::mon::{Kind, MonId, Span};
+use crate::mon::{Kind, MonId, Time};
 use crate::player::Player;
 use crate::player::episodes::MonSet;
 use crate::player::episodes::votes::{Advantage, Obstruction, Round, VoteResult};
@@ -27,25 +27,17 @@ pub struct VoteRow {
 impl Round {
     /// Groups the votes by result: first those that were counted, and last those of absent monitors.
     pub fn rows(&self, player: &Player, lang: Lang) -> Vec<VoteRow> {
-        let (names, mut rows) = (Names { player, lang }, Vec::<VoteRow>::new());
+        let names = Names { player, lang };
         let order = |result: VoteResult| (result != VoteResult::Counted, result.is_visible(), result.is_absence());
+
+        let mut rows: Vec<VoteRow> = Vec::new();
         for vote in &self.votes {
             if let Some(row) = rows.iter_mut().find(|row| row.result == vote.result) {
                 row.event = row.event.max(vote.event);
-                continue;
+            } else {
+                let index = rows.partition_point(|row| order(row.result) <= order(vote.result));
+                rows.insert(index, names.vote_row(self, vote.result, vote.event));
             }
-            let mons = self.mons_where(&|result| result == vote.result);
-            let predicate = names.vote_predicate(vote.result, mons.len()).with("mon", names.mon(self.candidate));
-            let predicate = predicate.with("at", lang.span_left(Span(self.start.0))).text(lang);
-            let row = VoteRow {
-                mons,
-                names: mons.iter().map(|mon| name(player, mon).to_owned()).collect(),
-                result: vote.result,
-                event: vote.event,
-                sentence: Phrase::VoteSentence.with("mons", names.mons(mons)).with("result", &predicate).text(lang),
-                predicate,
-            };
-            rows.insert(rows.partition_point(|other| order(other.result) <= order(vote.result)), row);
         }
         rows
     }
@@ -60,29 +52,43 @@ impl Round {
 impl Names<'_> {
     /// Says why votes are missing. Absent monitors are mentioned only if they alone prevent a majority.
     pub(super) fn explain_missing_votes(&self, round: &Round, rows: &[VoteRow], recap: &mut Recap) -> String {
-        use VoteResult::{HadExited, Outranks, Probing, Synchronizing, WasDown};
         let is_hopeless = round.mons_where(&|result| !result.is_absence()).len() < round.needed;
-        let missing =
-            rows.iter().filter(|row| row.result != VoteResult::Counted && (is_hopeless || !row.result.is_absence()));
+        let is_mentioned =
+            |row: &&VoteRow| row.result != VoteResult::Counted && (is_hopeless || !row.result.is_absence());
+
         let mut sentences = Vec::new();
-        for row in missing {
-            sentences.extend(match row.result {
-                VoteResult::Undelivered(_, Obstruction::Cut) => recap.state_once(Some(round.candidate), &row.sentence),
-                _ => Some(row.sentence.clone()),
-            });
-            let rule = match row.result {
-                WasDown | HadExited | Probing | Synchronizing => Phrase::VoteProposedOnce,
-                Outranks(Advantage::Score) if round.voters().len() > 1 => Phrase::VoteOwnScores,
-                VoteResult::IgnoredByScore if round.voters().len() > 1 => Phrase::VoteOnlyPeonsIgnore,
-                VoteResult::Exited => Phrase::VoteExitedAnswersProbes,
-                VoteResult::VotedFor(other) if round.uses_scores && round.voters().contains(other) => {
-                    Phrase::VoteOwnScores
-                }
-                _ => continue,
-            };
-            sentences.extend(recap.state_once(None, self.lang.say(rule)));
+        for row in rows.iter().filter(is_mentioned) {
+            if matches!(row.result, VoteResult::Undelivered(_, Obstruction::Cut)) {
+                // A cut lasts, so it would be repeated for each round of this candidate.
+                sentences.extend(recap.state_once(Some(round.candidate), &row.sentence));
+            } else {
+                sentences.push(row.sentence.clone());
+            }
+            if let Some(rule) = rule_behind(row.result, round) {
+                sentences.extend(recap.state_once(None, self.lang.say(rule)));
+            }
         }
         join_sentences(&sentences)
+    }
+
+    /// Returns the row for all monitors whose votes in `round` had `result`.
+    fn vote_row(&self, round: &Round, result: VoteResult, event: EventId) -> VoteRow {
+        let lang = self.lang;
+        let mons = round.mons_where(&|other| other == result);
+        let predicate = self
+            .vote_predicate(result, mons.len())
+            .with("mon", self.mon(round.candidate))
+            .with("at", lang.span_left(round.start.since(Time::ZERO)))
+            .text(lang);
+
+        VoteRow {
+            mons,
+            names: mons.iter().map(|mon| name(self.player, mon).to_owned()).collect(),
+            result,
+            event,
+            sentence: Phrase::VoteSentence.with("mons", self.mons(mons)).with("result", &predicate).text(lang),
+            predicate,
+        }
     }
 
     fn vote_predicate(&self, result: VoteResult, count: usize) -> Said {
@@ -118,6 +124,21 @@ impl Names<'_> {
 
     pub(super) fn with_other(&self, phrase: Phrase, other: MonId) -> Said {
         phrase.with("other", self.mon(other))
+    }
+}
+
+/// Returns the election rule that explains a missing vote, if one does.
+fn rule_behind(result: VoteResult, round: &Round) -> Option<Phrase> {
+    use VoteResult::{Exited, HadExited, IgnoredByScore, Outranks, Probing, Synchronizing, VotedFor, WasDown};
+
+    let has_other_voters = || round.voters().len() > 1;
+    match result {
+        WasDown | HadExited | Probing | Synchronizing => Some(Phrase::VoteProposedOnce),
+        Outranks(Advantage::Score) if has_other_voters() => Some(Phrase::VoteOwnScores),
+        IgnoredByScore if has_other_voters() => Some(Phrase::VoteOnlyPeonsIgnore),
+        Exited => Some(Phrase::VoteExitedAnswersProbes),
+        VotedFor(other) if round.uses_scores && round.voters().contains(other) => Some(Phrase::VoteOwnScores),
+        _ => None,
     }
 }
 
