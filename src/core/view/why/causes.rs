@@ -49,8 +49,10 @@ pub(super) fn trace_causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
             Some(last) if previous_cause.is_some_and(|previous| is_repeated_timer(previous, cause)) => last.times += 1,
             _ => causes.push(cause_entry(names, cause, prevented_message)),
         }
-        (previous_cause, effect) = (Some(cause), cause);
+        previous_cause = Some(cause);
+        effect = cause;
     }
+
     // If the candidate won when its election timer fired, also list the acks that formed its majority. The chain of
     // causes follows only the timer, so it omits them.
     for ack in winning_acks(names.player, event) {
@@ -71,9 +73,10 @@ pub(super) fn is_timeout_victory(event: &Event) -> bool {
 /// Returns the acks that a candidate counted as votes while its election timer ran. Empty unless `event` is a victory
 /// by timeout.
 fn winning_acks<'p>(player: &'p Player, event: &'p Event) -> impl Iterator<Item = &'p Event> {
-    let arming_event = event.cause.filter(|_| is_timeout_victory(event));
-    let events =
-        arming_event.map(|arming_event| player.known_between(arming_event.get(), event.id.get())).unwrap_or_default();
+    let events = match event.cause {
+        Some(arming_event) if is_timeout_victory(event) => player.known_between(arming_event.get(), event.id.get()),
+        _ => &[],
+    };
     events.iter().filter(|earlier_event| {
         earlier_event.mon == event.mon && earlier_event.branch().is_some_and(|branch| branch.outcome() == VOTE)
     })
@@ -84,58 +87,76 @@ pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
     let Some(event) = player.known_event(id) else {
         return Vec::new();
     };
-    let names = Names { player, lang };
     let later_events = player.known_between(id.get(), id.get().saturating_add(MAX_SCANNED_EVENTS));
-    // List routine traffic, such as lease renewals, only if the selected event is itself routine.
-    let is_relevant = |later_event: &Event| log::is_essential(later_event) || !log::is_essential(event);
-    let mut effects: Vec<(&Event, Cause)> = Vec::new();
-    let mut is_effect_by_offset = vec![true];
+    // The offsets below are valid only if the later events begin directly after this one.
     if later_events.first().is_none_or(|next| next.id.get() != id.get() + 1) {
         return Vec::new();
     }
+
+    let names = Names { player, lang };
+    let mut effects: Vec<(&Event, Cause)> = Vec::new();
+    // Whether each event descends from `event`, by the offset of its ID. Offset 0 is `event` itself.
+    let mut is_effect_by_offset = vec![true];
     for later_event in later_events {
-        let blocking_event = later_event.missing.filter(|_| later_event.kind != EventKind::User);
-        let cause_offset = blocking_event.or(later_event.cause).and_then(|cause| cause.get().checked_sub(id.get()));
+        let cause_id = blocking_event(later_event).or(later_event.cause);
+        let cause_offset = cause_id.and_then(|cause| cause.get().checked_sub(id.get()));
         let is_effect = cause_offset.is_some_and(|offset| is_effect_by_offset.get(offset as usize) == Some(&true));
         is_effect_by_offset.push(is_effect);
         if !is_effect {
             continue;
         }
-        let is_loss = |later_event: &Event| later_event.kind == EventKind::Drop;
+
         let is_direct = direct_cause(names, later_event).is_some_and(|(cause, _)| cause.id == id);
         if later_event.kind == EventKind::Victory && !is_direct {
             effects.truncate(MAX_EFFECTS - 1);
             effects.push((later_event, cause_entry(names, later_event, false)));
             break;
         }
-        let is_listable =
-            later_event.kind.is_handled() || is_loss(later_event) || later_event.kind == EventKind::Victory;
-        if !is_direct || !is_listable || !is_relevant(later_event) {
-            continue;
-        }
-        let can_merge = |other: &Event| is_repeated_timer(later_event, other) || is_loss(later_event) && is_loss(other);
-        match effects.iter_mut().find(|(other, _)| can_merge(other)) {
-            Some((_, entry)) => entry.times += 1,
-            None => effects.push((later_event, cause_entry(names, later_event, false))),
+        if is_direct && is_listed_effect(later_event, event) {
+            match effects.iter_mut().find(|(other, _)| can_merge_effects(later_event, other)) {
+                Some((_, entry)) => entry.times += 1,
+                None => effects.push((later_event, cause_entry(names, later_event, false))),
+            }
         }
     }
+
     effects.truncate(MAX_EFFECTS);
     effects.into_iter().map(|(_, entry)| entry).collect()
+}
+
+fn is_listed_effect(effect: &Event, cause: &Event) -> bool {
+    let is_listable = effect.kind.is_handled() || matches!(effect.kind, EventKind::Drop | EventKind::Victory);
+    // List routine traffic, such as lease renewals, only if the selected event is itself routine.
+    is_listable && (log::is_essential(effect) || !log::is_essential(cause))
+}
+
+fn can_merge_effects(a: &Event, b: &Event) -> bool {
+    is_repeated_timer(a, b) || (a.kind == EventKind::Drop && b.kind == EventKind::Drop)
+}
+
+/// Returns the fault behind a timeout or a lost message, or the event that a violation conflicts with. It takes
+/// precedence over the event's ordinary cause.
+fn blocking_event(event: &Event) -> Option<EventId> {
+    if event.kind == EventKind::User { None } else { event.missing }
 }
 
 /// Returns an event's immediate cause, and whether that cause led to a timeout by preventing an expected message.
 fn direct_cause<'p>(names: Names<'p>, event: &Event) -> Option<(&'p Event, bool)> {
     let player = names.player;
-    let blocking_event = event.missing.filter(|_| event.kind != EventKind::User);
-    let cause_id = blocking_event.or(event.cause)?;
-    let recorded_cause = player.known_event(cause_id)?;
+    let blocking_event = blocking_event(event);
+    let recorded_cause = player.known_event(blocking_event.or(event.cause)?)?;
     let cause = match recorded_cause.kind {
         // A dropped message is listed as a cause itself, with its send as the next cause.
         EventKind::Drop => recorded_cause,
         _ => subject(player, recorded_cause),
     };
+
     // Reject a cause that is not earlier than its effect, so that the chain cannot loop.
-    (cause.id < event.id).then_some((cause, blocking_event.is_some() && event.kind == EventKind::Timer))
+    if cause.id >= event.id {
+        return None;
+    }
+    let prevented_message = blocking_event.is_some() && event.kind == EventKind::Timer;
+    Some((cause, prevented_message))
 }
 
 fn is_repeated_timer(a: &Event, b: &Event) -> bool {
@@ -150,7 +171,7 @@ pub(super) fn cause_entry(names: Names<'_>, event: &Event, prevented_message: bo
     let lang = names.lang;
     Cause {
         event: event.id,
-        at: Phrase::LogAt.with("at", thousandths(event.at.0)).text(lang),
+        at: Phrase::LogAt.with("at", thousandths(event.at.as_micros())).text(lang),
         icon: log::icon(event),
         words: describe_cause(names, event, prevented_message),
         branch: event.branch(),
@@ -162,8 +183,6 @@ pub(super) fn cause_entry(names: Names<'_>, event: &Event, prevented_message: bo
 
 fn describe_cause(names: Names<'_>, event: &Event, prevented_message: bool) -> String {
     let lang = names.lang;
-    let mon_name = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
-    let peer_name = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
     let phrase = match (event.kind, event.timer) {
         (EventKind::User, _) => return names.deed(event),
         (EventKind::Deliver, _) if prevented_message => Phrase::WhyThrewAway,
@@ -173,12 +192,16 @@ fn describe_cause(names: Names<'_>, event: &Event, prevented_message: bool) -> S
         (EventKind::Timer, Some(Timer::Election)) => Phrase::WhyWaited,
         _ => Phrase::WhyDid,
     };
+
+    let mon_name = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
+    let peer_name = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
     let arming_event = event.cause.and_then(|cause| names.player.known_event(cause));
     let timer_duration = arming_event.map(|arming_event| lang.span_whole(event.at.since(arming_event.at)));
     let log_text = match phrase {
         Phrase::WhyDid => log::summary(names.player, event, lang),
         _ => String::new(),
     };
+
     phrase
         .with("mon", &mon_name)
         .with("peer", &peer_name)

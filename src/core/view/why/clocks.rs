@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use crate::mon::message::{Body, Paxos, PaxosOp};
-use crate::mon::{Branch, State};
+use crate::mon::{Branch, Span, State};
 use crate::sim::world::Watched;
 use crate::sim::{Action, Event, EventKind};
 use crate::view::inspect::fields::Names;
@@ -43,20 +43,22 @@ fn explain_lease_skew(names: Names<'_>, event: &Event, transition: &Watched) -> 
     else {
         return None;
     };
-    event.branches().find(|branch| *branch == Branch::HandleLease2)?;
+    let has_accepted_lease = event.branches().any(|branch| branch == Branch::HandleLease2);
+    if !has_accepted_lease {
+        return None;
+    }
+
     let peon = &transition.after;
+    // The leader sets the lease's end by its own clock, and the peon reads it by another.
     let lease_time_left = peon.clock.time_of(leader_clock.reading(lease_end)).since(event.at);
     let phrase = match peon.clock.cmp(&leader_clock) {
         Ordering::Equal => return None,
         Ordering::Less => Phrase::WhyLeaseLong,
-        Ordering::Greater if lease_time_left.0 == 0 => Phrase::WhyLeaseExpired,
+        Ordering::Greater if lease_time_left == Span::ZERO => Phrase::WhyLeaseExpired,
         Ordering::Greater => Phrase::WhyLeaseShort,
     };
+
     let skew_text = names.lang.span_fine(peon.clock.distance(leader_clock));
-    Some(
-        phrase
-            .with("mon", names.mon(peon.id))
-            .with("span", skew_text)
-            .with("left", names.lang.span_fine(lease_time_left)),
-    )
+    let time_left_text = names.lang.span_fine(lease_time_left);
+    Some(phrase.with("mon", names.mon(peon.id)).with("span", skew_text).with("left", time_left_text))
 }

@@ -12,7 +12,11 @@ use crate::mon::branches::{BRANCHES, Level, Procedure, Shape};
 use crate::mon::decision::Step;
 use crate::mon::{Branch, RulesOff};
 use crate::view::wording::branches::Entry;
+use crate::view::wording::template::{decimal, fill_by};
 use crate::view::wording::{Line, Role};
+
+/// The depth of the most deeply nested rows, such as `7b1`.
+const MAX_DEPTH: usize = 2;
 
 /// Whether the handler reached a row, and whether it took the branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -89,6 +93,7 @@ pub(in crate::view) fn build_lists(values: &EventValues<'_>, branch_texts: Branc
     if shown_calls.is_empty() {
         shown_calls.extend(calls.first());
     }
+
     let build_list = |call: &ProcedureCall<'_>| List {
         procedure: call.procedure,
         rows: ListBuilder::build(values, &|branch| branch_texts(branch), call).rows,
@@ -106,7 +111,8 @@ pub(in crate::view) fn build_list_of(values: &EventValues<'_>, procedure: Proced
 /// Groups steps into procedure calls, in order of their first steps. A step that goes back to an earlier branch starts
 /// a new call.
 fn group_into_calls<'a>(values: &EventValues<'a>) -> Vec<ProcedureCall<'a>> {
-    let (mut calls, rules_off) = (Vec::<ProcedureCall<'_>>::new(), values.transition.before.rules_off);
+    let rules_off = values.transition.before.rules_off;
+    let mut calls: Vec<ProcedureCall<'_>> = Vec::new();
     for step in &values.transition.steps {
         let procedure = step.branch.procedure();
         let latest_call = calls.iter_mut().rev().find(|call| call.procedure == procedure);
@@ -129,18 +135,25 @@ pub fn ids_of(procedure: Procedure) -> Vec<Branch> {
 fn branches_of(procedure: Procedure, rules_off: RulesOff) -> Vec<Branch> {
     let is_included = |branch: &Branch| branch.procedure() == procedure && rules_off.has_branch(*branch);
     let mut branches: Vec<Branch> = BRANCHES.iter().copied().filter(is_included).collect();
-    let prefix_of = |id: &Branch| ParsedBranchId::parse(id.id()).prefix;
+
+    let prefix_of = |branch: &Branch| ParsedBranchId::parse(branch.id()).prefix;
     for group in branches.chunk_by_mut(|a, b| prefix_of(a) == prefix_of(b)) {
-        let sort_key = |id: &Branch| {
-            let parsed_id = ParsedBranchId::parse(id.id());
-            (parsed_id.number, parsed_id.sub_label())
-        };
-        let unsorted_group = group.to_vec();
-        group.sort_by_cached_key(|id| {
-            unsorted_group.iter().filter(|other| sort_key(other) < sort_key(id)).count() as u64
-        });
+        sort_by_step_number(group);
     }
     branches
+}
+
+fn sort_by_step_number(branches: &mut [Branch]) {
+    let step_number = |branch: &Branch| {
+        let parsed_id = ParsedBranchId::parse(branch.id());
+        (parsed_id.number, parsed_id.sub_label())
+    };
+
+    // The key is the number of earlier steps, because all sorts with `u64` keys share their code in the wasm.
+    let unsorted = branches.to_vec();
+    branches.sort_by_cached_key(|branch| {
+        unsorted.iter().filter(|other| step_number(other) < step_number(branch)).count() as u64
+    });
 }
 
 /// A branch ID split into its parts: `HANDLE-LAST`, 7, `-UNCOMMITTED`.
@@ -158,9 +171,11 @@ impl<'a> ParsedBranchId<'a> {
         let Some(offset) = hyphen_offsets.find(precedes_digit) else {
             return Self { prefix: id, number: 0, suffix: "" };
         };
+
         let tail = &id[offset + 1..];
         let digit_count = tail.find(|c: char| !c.is_ascii_digit()).unwrap_or(tail.len());
-        Self { prefix: &id[..offset], number: tail[..digit_count].parse().unwrap_or(0), suffix: &tail[digit_count..] }
+        let (digits, suffix) = tail.split_at(digit_count);
+        Self { prefix: &id[..offset], number: digits.parse().unwrap_or(0), suffix }
     }
 
     /// Returns the letters and digits that directly follow the number: `b1` for `7b1`.
@@ -175,16 +190,16 @@ pub fn label(branch: Branch) -> String {
     if parsed_id.number == 0 && parsed_id.suffix.is_empty() {
         return String::new();
     }
-    let mut label = crate::view::wording::template::decimal(parsed_id.number.into());
+
+    let mut label = decimal(parsed_id.number.into());
     label.push_str(parsed_id.sub_label());
     label
 }
 
 /// Returns the label of the enclosing condition: `7b` for `7b1`, and `7` for `7a`.
 fn enclosing_label(label: &str) -> &str {
-    let last_char = label.chars().next_back();
-    let is_in_last_component = |c: char| c.is_ascii_digit() == last_char.is_some_and(|last| last.is_ascii_digit());
-    label.trim_end_matches(is_in_last_component)
+    let ends_in_digit = label.ends_with(|c: char| c.is_ascii_digit());
+    label.trim_end_matches(|c: char| c.is_ascii_digit() == ends_in_digit)
 }
 
 /// Whether `label` is nested under `heading`, at any depth.
@@ -216,7 +231,7 @@ struct ListBuilder<'a> {
     last_taken_index: usize,
     enclosing_conditions: Vec<SharedCondition>,
     /// The outcome of the latest row at each nesting depth.
-    last_outcome_by_depth: [PreviousOutcome; 3],
+    last_outcome_by_depth: [PreviousOutcome; MAX_DEPTH + 1],
     rows: Vec<Row>,
 }
 
@@ -230,9 +245,10 @@ impl<'a> ListBuilder<'a> {
             steps: &call.steps,
             last_taken_index: branches.iter().rposition(is_taken).unwrap_or(0),
             enclosing_conditions: Vec::new(),
-            last_outcome_by_depth: [PreviousOutcome::Absent; 3],
+            last_outcome_by_depth: [PreviousOutcome::Absent; MAX_DEPTH + 1],
             rows: Vec::new(),
         };
+
         for (index, branch) in branches.iter().enumerate() {
             builder.push_branch(index, *branch, branches);
         }
@@ -243,30 +259,46 @@ impl<'a> ListBuilder<'a> {
         self.steps.iter().rev().find(|step| step.branch == branch).copied()
     }
 
+    fn depth(&self) -> usize {
+        self.enclosing_conditions.len().min(MAX_DEPTH)
+    }
+
+    /// Whether the next row is nested under a false condition. Such rows are omitted.
+    fn is_under_false_condition(&self) -> bool {
+        self.enclosing_conditions.iter().any(|condition| !condition.is_met)
+    }
+
+    /// Closes the shared conditions that do not enclose `label`.
+    fn leave_conditions(&mut self, label: &str) {
+        while self.enclosing_conditions.last().is_some_and(|condition| !is_ancestor(&condition.label, label)) {
+            self.enclosing_conditions.pop();
+        }
+    }
+
     fn push_branch(&mut self, index: usize, branch: Branch, branches: &[Branch]) {
         let texts = (self.branch_texts)(branch);
         let label = label(branch);
-        let parent_label = enclosing_label(&label).to_owned();
-        while self.enclosing_conditions.last().is_some_and(|condition| !is_ancestor(&condition.label, &label)) {
-            self.enclosing_conditions.pop();
+        self.leave_conditions(&label);
+
+        let parent_label = enclosing_label(&label);
+        let is_parent_open = self.enclosing_conditions.last().is_some_and(|condition| condition.label == parent_label);
+        if !texts.heading.is_empty() && !is_parent_open {
+            self.push_shared_condition(index, branch, &texts, parent_label, branches);
         }
-        if !texts.heading.is_empty()
-            && self.enclosing_conditions.last().is_none_or(|condition| condition.label != parent_label)
-        {
-            self.push_shared_condition(index, branch, &texts, &parent_label, branches);
-        }
-        if self.enclosing_conditions.iter().any(|condition| !condition.is_met) {
+        if self.is_under_false_condition() {
             return;
         }
+
+        let step = self.last_step_for(branch);
         // An unnumbered branch is a separate handler, so it is listed only if it was taken.
-        if label.is_empty() && self.last_step_for(branch).is_none() {
+        if label.is_empty() && step.is_none() {
             return;
         }
-        let depth = self.enclosing_conditions.len().min(2);
+
+        let depth = self.depth();
         // If this branch opens a shared condition (a heading), its `Else` shape describes that condition, not the
         // branch.
         let is_else = branch.shape() == Shape::Else && texts.heading.is_empty();
-        let step = self.last_step_for(branch);
         let is_reached = self.is_reached(index, depth, is_else);
         let status = match step {
             Some(_) if branch.level() == Level::Choice => Reached::Taken,
@@ -275,6 +307,7 @@ impl<'a> ListBuilder<'a> {
             None => Reached::Never,
         };
         self.record_outcome(depth, status, step.is_some());
+
         let row = self.build_row(branch, label, &texts, step, status);
         self.rows.push(Row { inner: depth > 0, end: index == self.last_taken_index && step.is_some(), ..row });
     }
@@ -288,23 +321,24 @@ impl<'a> ListBuilder<'a> {
         label: &str,
         branches: &[Branch],
     ) {
+        if self.is_under_false_condition() {
+            return;
+        }
+
         let is_nested = |branch: &&Branch| {
             let branch_label = self::label(**branch);
             branch_label.len() > label.len() && branch_label.starts_with(label)
         };
-        // Rows under a false condition are omitted.
-        if self.enclosing_conditions.iter().any(|condition| !condition.is_met) {
-            return;
-        }
-        let depth = self.enclosing_conditions.len().min(2);
+        let depth = self.depth();
         let is_met = branches.iter().filter(is_nested).any(|branch| self.last_step_for(*branch).is_some());
         let is_reached = is_met || self.is_reached(index, depth, first_branch.shape() == Shape::Else);
         let status = if is_reached { Reached::Tested } else { Reached::Never };
         self.record_outcome(depth, status, is_met);
-        let answer = match status {
-            Reached::Never => Answer::None,
-            _ if is_met => Answer::Yes,
-            _ => Answer::No,
+
+        let answer = match (is_reached, is_met) {
+            (false, _) => Answer::None,
+            (true, true) => Answer::Yes,
+            (true, false) => Answer::No,
         };
         self.rows.push(Row {
             branch: None,
@@ -320,8 +354,8 @@ impl<'a> ListBuilder<'a> {
     }
 
     fn is_reached(&self, index: usize, depth: usize, is_else: bool) -> bool {
-        index <= self.last_taken_index
-            && !(is_else && self.last_outcome_by_depth[depth] == PreviousOutcome::MatchedOrSkipped)
+        let is_skipped_else = is_else && self.last_outcome_by_depth[depth] == PreviousOutcome::MatchedOrSkipped;
+        index <= self.last_taken_index && !is_skipped_else
     }
 
     fn record_outcome(&mut self, depth: usize, status: Reached, is_met: bool) {
@@ -337,22 +371,28 @@ impl<'a> ListBuilder<'a> {
 
     fn build_row(&self, branch: Branch, label: String, texts: &Entry<'_>, step: Option<&Step>, status: Reached) -> Row {
         let has_condition = !texts.test.is_empty();
-        let answer = match (status, step) {
-            _ if self.values.failed_assertion() == Some(branch) => Answer::Failed,
-            (Reached::Never, _) => Answer::None,
-            _ if !has_condition => Answer::None,
-            (_, None) => Answer::No,
-            _ => Answer::Yes,
+        let answer = if self.values.failed_assertion() == Some(branch) {
+            Answer::Failed
+        } else if status == Reached::Never || !has_condition {
+            Answer::None
+        } else if step.is_some() {
+            Answer::Yes
+        } else {
+            Answer::No
         };
-        let (text, effect) = match (has_condition, texts.effect.is_empty()) {
-            (true, _) => (texts.test, texts.effect),
-            (false, false) => (texts.effect, ""),
-            (false, true) => (texts.sentence.trim_end_matches('.'), ""),
+
+        let (text, effect) = if has_condition {
+            (texts.test, texts.effect)
+        } else if !texts.effect.is_empty() {
+            (texts.effect, "")
+        } else {
+            (texts.sentence.trim_end_matches('.'), "")
         };
         let effect = match step {
             Some(step) => self.values.fill(effect, Some(step), Role::Plain),
             None => Line::default(),
         };
+
         Row {
             branch: Some(branch),
             label,
@@ -368,9 +408,7 @@ impl<'a> ListBuilder<'a> {
     /// Fills a row's template. A row that was not reached shows monitor names but no values.
     fn fill_template(&self, template: &str, step: Option<&Step>, status: Reached) -> Line {
         match status {
-            Reached::Never => crate::view::wording::template::fill_by(template, Role::Plain, &|name| {
-                self.values.resolve_monitor(name)
-            }),
+            Reached::Never => fill_by(template, Role::Plain, &|name| self.values.resolve_monitor(name)),
             _ => self.values.fill(template, step, Role::Strong),
         }
     }

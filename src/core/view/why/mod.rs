@@ -30,6 +30,7 @@ use super::wording::{Lang, Line, Phrase, Role, thousandths};
 pub use crate::compat::text::why;
 use crate::mon::Branch;
 use crate::mon::branches::Level;
+use crate::mon::decision::Step;
 use crate::player::Player;
 use crate::sim::trace::Loss;
 use crate::sim::world::Watched;
@@ -98,6 +99,7 @@ pub fn beside(player: &Player, id: EventId, forwards: bool) -> Option<EventId> {
     let is_relevant = |other: &&Event| {
         other.kind.is_handled() && log::is_essential(other) && (event.mon.is_none() || other.mon == event.mon)
     };
+
     let id = event.id.get();
     let neighbor = if forwards {
         player.known_between(id, u32::MAX).iter().find(is_relevant)
@@ -129,6 +131,7 @@ pub(crate) fn explain_with_texts(
         Some(values) => (build_lists(values, branch_texts), step_lines(values, branch_texts)),
         None => (Vec::new(), Vec::new()),
     };
+
     Some(Why {
         event: event.id,
         head: headline(names, event),
@@ -168,6 +171,7 @@ pub(super) fn headline(names: Names<'_>, event: &Event) -> Head {
             return Head { before, ..Head::default() };
         }
     };
+
     let (before, after) = phrase.with("mon", mon_name).with("peer", peer_name).text_around("message", lang);
     Head { before, message: message_label(lang, event), after }
 }
@@ -177,13 +181,14 @@ pub(super) fn describe_time(names: Names<'_>, event: &Event) -> String {
     let lang = names.lang;
     let format_with_delay = |phrase: Phrase, cause: &Event| {
         let delay_text = lang.span_fine(event.at.since(cause.at));
-        phrase.with("at", thousandths(event.at.0)).with("span", &delay_text).text(lang)
+        phrase.with("at", thousandths(event.at.as_micros())).with("span", &delay_text).text(lang)
     };
+
     let cause = event.cause.and_then(|cause| names.player.known_event(cause));
     match (event.kind, cause) {
         (EventKind::Deliver, Some(send_event)) => format_with_delay(Phrase::WhyAfterSent, send_event),
         (EventKind::Timer, Some(arming_event)) => format_with_delay(Phrase::WhyAfterSet, arming_event),
-        _ => Phrase::WhyAt.with("at", thousandths(event.at.0)).text(lang),
+        _ => Phrase::WhyAt.with("at", thousandths(event.at.as_micros())).text(lang),
     }
 }
 
@@ -196,6 +201,7 @@ pub(super) fn describe(
 ) -> Line {
     let mut description = describe_event(names, event, values, branch_texts);
     if let Some(clock_note) = clocks::explain_clock_effect(names, event, values.map(|values| values.transition)) {
+        // Chinese does not separate sentences with spaces.
         if description.text().ends_with(|last_char: char| last_char.is_ascii()) {
             description.push(Role::Plain, " ");
         }
@@ -214,15 +220,10 @@ fn describe_event(
     let Some(values) = values else {
         return describe_loss(names, event);
     };
-    // In these cases, the texts of the chosen branches would be false or missing.
-    let exceptions = [
-        (values.failed_assertion().is_some(), Phrase::CodeAborted),
-        (values.transition.steps.iter().any(|step| step.branch.cancels_election()), Phrase::CodeNotParticipating),
-        (event.kind == EventKind::Boot && event.branch().is_none(), Phrase::CodeStarted),
-    ];
-    if let Some((_, phrase)) = exceptions.into_iter().find(|(applies, _)| *applies) {
+    if let Some(phrase) = exceptional_description(event, values) {
         return phrase.with("mon", names.mon(values.transition.before.id)).line(names.lang);
     }
+
     let mut description = Line::default();
     let mut seen_branches: Vec<Branch> = Vec::new();
     for step in &values.transition.steps {
@@ -231,6 +232,7 @@ fn describe_event(
             continue;
         }
         seen_branches.push(branch);
+
         let texts = branch_texts(branch);
         // Add a space only before an ASCII sentence, because Chinese does not separate sentences with spaces.
         if !description.is_empty() && texts.sentence.is_ascii() {
@@ -243,6 +245,20 @@ fn describe_event(
         }
     }
     description
+}
+
+/// Returns the description of an event for which the texts of the chosen branches would be false or missing.
+fn exceptional_description(event: &Event, values: &EventValues<'_>) -> Option<Phrase> {
+    if values.failed_assertion().is_some() {
+        return Some(Phrase::CodeAborted);
+    }
+    if values.transition.steps.iter().any(|step| step.branch.cancels_election()) {
+        return Some(Phrase::CodeNotParticipating);
+    }
+    if event.kind == EventKind::Boot && event.branch().is_none() {
+        return Some(Phrase::CodeStarted);
+    }
+    None
 }
 
 fn describe_loss(names: Names<'_>, event: &Event) -> Line {
@@ -261,7 +277,7 @@ fn describe_loss(names: Names<'_>, event: &Event) -> Line {
 }
 
 fn step_lines(values: &EventValues<'_>, branch_texts: BranchTextLookup<'_>) -> Vec<StepLine> {
-    let describe_step = |step: &crate::mon::decision::Step| StepLine {
+    let describe_step = |step: &Step| StepLine {
         branch: step.branch,
         sentence: branch_texts(step.branch).sentence.to_owned(),
         values: values.format_step_values(step),

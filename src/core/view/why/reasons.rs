@@ -3,7 +3,7 @@
 use super::values::{EventValues, format_score};
 use crate::mon::decision::Step;
 use crate::mon::tracker::ConnectionTracker;
-use crate::mon::{Branch, Rank, Strategy};
+use crate::mon::{Branch, Monitor, Rank, Strategy};
 use crate::text::{Phrase, Said};
 use crate::view::code::variables::{format_scores, sender_rank};
 
@@ -15,8 +15,9 @@ struct Candidate {
 /// Returns the one reason that applied in `step`, with its numbers.
 pub(super) fn find_reason(values: &EventValues<'_>, step: &Step) -> Option<Said> {
     use Branch::*;
+
     let monitor = &values.transition.before;
-    let number = |name| values.find_value(name, Some(step)).map(|(_, value)| value);
+    let number = |name| find_number(values, step, name);
     Some(match step.branch {
         Propose5b | APrefix2b | AConn4b if number("epoch")? % 2 == 1 => Phrase::ReasonElecting.into(),
         Propose5b | APrefix2b | AConn4b => Phrase::ReasonInQuorum.with("mon", values.resolve_monitor("peer")?),
@@ -25,14 +26,7 @@ pub(super) fn find_reason(values: &EventValues<'_>, step: &Step) -> Option<Said>
             .with("mon", values.resolve_monitor("me")?)
             .with("needed", number("needed")? as u64)
             .with("count", number("alive")? as u64),
-        Hack6 | Hack6Off | AAck3 => match number("acked_me")?.count_ones() as usize {
-            votes if votes == monitor.monmap.len() => Phrase::ReasonAllVotes.into(),
-            votes if votes >= monitor.monmap.majority() && step.branch == Hack6Off => Phrase::ReasonMajorityWins.into(),
-            votes if votes >= monitor.monmap.majority() => Phrase::ReasonMajority.into(),
-            votes if votes >= monitor.votes_needed() => Phrase::ReasonAnyVotes.into(),
-            _ if step.branch == Hack6Off => Phrase::ReasonTooFewVotes.with("n", monitor.monmap.majority() as u64),
-            _ => Phrase::ReasonMinority.with("n", monitor.monmap.majority() as u64),
-        },
+        Hack6 | Hack6Off | AAck3 => judge_votes(monitor, step.branch, number("acked_me")?.count_ones() as usize),
         AConn2 if number("best_scorer") == number("last_voted_for") => {
             Phrase::ReasonBestScore.with("mon", values.name_of_rank(number("best_scorer")?))
         }
@@ -42,19 +36,47 @@ pub(super) fn find_reason(values: &EventValues<'_>, step: &Step) -> Option<Said>
                 .with("lead", format_score(number("ahead")?))
                 .with("margin", format_score((margin.get() * 1e9) as i64))
         }
-        branch => {
-            let me = Candidate { name: values.resolve_monitor("me")?, rank: monitor.rank? };
-            let sender = Candidate { name: values.resolve_monitor("peer")?, rank: sender_rank(*values)? };
-            let vote = u8::try_from(number("leader_acked")?).ok();
-            let vote = vote.map(|rank| Candidate { name: values.name_of_rank(rank.into()), rank: Rank(rank) });
-            let (winner, loser) = match branch {
-                ADisallow2 | AConn7a | AConn7b1 | AConn7b2 => (sender, vote.unwrap_or(me)),
-                ADisallow3 | AConn7b3 | AConn8 => (vote.unwrap_or(me), sender),
-                _ => (me, sender),
-            };
-            compare(values, branch, winner, loser)?
-        }
+        _ => explain_preference(values, step)?,
     })
+}
+
+fn find_number(values: &EventValues<'_>, step: &Step, name: &str) -> Option<i64> {
+    values.find_value(name, Some(step)).map(|(_, value)| value)
+}
+
+/// Says what a candidate's number of votes means, after it has counted an ack.
+fn judge_votes(candidate: &Monitor, branch: Branch, votes: usize) -> Said {
+    let majority = candidate.monmap.majority();
+    let waits_for_all = branch != Branch::Hack6Off;
+
+    if votes == candidate.monmap.len() {
+        Phrase::ReasonAllVotes.into()
+    } else if votes >= majority {
+        Said::from(if waits_for_all { Phrase::ReasonMajority } else { Phrase::ReasonMajorityWins })
+    } else if votes >= candidate.votes_needed() {
+        Phrase::ReasonAnyVotes.into()
+    } else {
+        let phrase = if waits_for_all { Phrase::ReasonMinority } else { Phrase::ReasonTooFewVotes };
+        phrase.with("n", majority as u64)
+    }
+}
+
+/// Explains a branch that compares the sender of a proposal with the monitor, or with the candidate that it has acked.
+fn explain_preference(values: &EventValues<'_>, step: &Step) -> Option<Said> {
+    use Branch::*;
+
+    let me = Candidate { name: values.resolve_monitor("me")?, rank: values.transition.before.rank? };
+    let sender = Candidate { name: values.resolve_monitor("peer")?, rank: sender_rank(*values)? };
+    // `leader_acked` is -1 if the monitor has not voted.
+    let acked_rank = u8::try_from(find_number(values, step, "leader_acked")?).ok();
+    let acked = acked_rank.map(|rank| Candidate { name: values.name_of_rank(rank.into()), rank: Rank(rank) });
+
+    let (winner, loser) = match step.branch {
+        ADisallow2 | AConn7a | AConn7b1 | AConn7b2 => (sender, acked.unwrap_or(me)),
+        ADisallow3 | AConn7b3 | AConn8 => (acked.unwrap_or(me), sender),
+        _ => (me, sender),
+    };
+    compare(values, step.branch, winner, loser)
 }
 
 /// Says why the monitor prefers `winner`.
@@ -66,6 +88,7 @@ fn compare(values: &EventValues<'_>, branch: Branch, winner: Candidate, loser: C
     if winner.rank == loser.rank {
         return Some(Phrase::ReasonSameVote.with("mon", winner.name));
     }
+
     let about = |phrase: Phrase, texts: &[String]| {
         phrase.with("mon", &winner.name).with("other", &loser.name).with("a", &texts[0]).with("b", &texts[1])
     };
@@ -74,14 +97,18 @@ fn compare(values: &EventValues<'_>, branch: Branch, winner: Candidate, loser: C
     if elector.logic.strategy != Strategy::Connectivity {
         return Some(about(Phrase::ReasonLowerRank, &rank_texts));
     }
+
     let tracker = deciding_tracker(values, branch)?;
-    let scores = ranks.map(|rank| tracker.total(Some(rank)).0);
+    let scores = ranks.map(|rank| {
+        let (score, _) = tracker.total(Some(rank));
+        score
+    });
     let score_texts = format_scores(&scores);
-    Some(if scores[0] == scores[1] {
-        about(Phrase::ReasonTie, &rank_texts).with("score", &score_texts[0])
+    if scores[0] == scores[1] {
+        Some(about(Phrase::ReasonTie, &rank_texts).with("score", &score_texts[0]))
     } else {
-        about(Phrase::ReasonHigherScore, &score_texts)
-    })
+        Some(about(Phrase::ReasonHigherScore, &score_texts))
+    }
 }
 
 /// Returns the scores that `branch` compared. A step's own values are rounded, so they can show a false tie.
@@ -89,10 +116,13 @@ fn deciding_tracker<'a>(values: &EventValues<'a>, branch: Branch) -> Option<&'a 
     let logic = &values.transition.before.elector.modern()?.logic;
     // `dispatch` merges the sender's scores before any handler reads them.
     let live = &values.transition.after.elector.modern()?.logic.peer_tracker;
+
+    let joins_newer_epoch = || values.event.branches().any(|taken| taken == Branch::AConn3);
     match branch {
         Branch::AConn7b1 => logic.leader_tracker.as_ref(),
         Branch::AConn7b2 | Branch::AConn7b3 => Some(live),
-        _ if values.event.branches().any(|taken| taken == Branch::AConn3) => Some(live),
-        _ => logic.stable_tracker.as_ref().or(Some(live)),
+        // Joining a newer epoch replaces the frozen scores with the live ones.
+        _ if joins_newer_epoch() => Some(live),
+        _ => Some(logic.stable_tracker.as_ref().unwrap_or(live)),
     }
 }

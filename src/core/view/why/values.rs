@@ -23,6 +23,7 @@ pub(in crate::view) struct EventValues<'a> {
     pub(in crate::view) transition: &'a Watched,
 }
 
+/// A value as the trace stores it: a number, a score in billionths, or the bits of a set.
 type TypedValue = (ValueKind, i64);
 
 impl EventValues<'_> {
@@ -56,6 +57,7 @@ impl EventValues<'_> {
         out
     }
 
+    /// Returns the text for a placeholder. The parent module describes the marks `?`, `@` and `#`.
     fn resolve_placeholder(&self, name: &str, step: Option<&Step>) -> Option<String> {
         if matches!(name, "me" | "peer") {
             return self.resolve_monitor(name);
@@ -67,8 +69,9 @@ impl EventValues<'_> {
             let state = self.transition.before.state;
             return Some(self.names.lang.state(state).to_owned());
         }
+
         if let Some(name) = name.strip_suffix('?') {
-            return self.has_value(name, step).then(|| self.resolve_placeholder(name, step))?;
+            return if self.has_value(name, step) { self.resolve_placeholder(name, step) } else { None };
         }
         if let Some(name) = name.strip_prefix('@') {
             let (_, value) = self.find_value(name, step)?;
@@ -78,6 +81,7 @@ impl EventValues<'_> {
             let (_, value) = self.find_value(name, step)?;
             return Some(decimal(u64::from(value.count_ones())));
         }
+
         let (kind, value) = self.find_value(name, step)?;
         Some(self.format_value(name, kind, value))
     }
@@ -169,28 +173,26 @@ impl EventValues<'_> {
     fn format_value(&self, name: &str, kind: ValueKind, value: i64) -> String {
         let lang = self.names.lang;
         match kind {
-            ValueKind::Set => {
-                let set = RankSet(u64::from_ne_bytes(value.to_ne_bytes()));
-                if set.is_empty() {
-                    return lang.owned(Phrase::WhyNobody);
-                }
-                if name == "outside_quorum" {
-                    // Treat the bits as monitor ids instead of ranks, because Ceph tracks `outside_quorum` by name.
-                    return self.names.join_short_names(set.iter().map(|bit| Some(MonId(bit.0))));
-                }
-                self.names.format_ranks(&self.transition.before.monmap, set)
-            }
+            ValueKind::Set => self.format_set(name, RankSet(value.cast_unsigned())),
             ValueKind::Score if value == DISALLOWED_SCORE => lang.owned(Phrase::WhyDisallowed),
             ValueKind::Score => format_score(value),
-            ValueKind::Int if name == "strategy" => Strategy::ALL
-                .into_iter()
-                .find(|strategy| *strategy as i64 == value)
-                .map_or_else(|| format_int(value), |strategy| strategy.name().to_owned()),
+            ValueKind::Int if name == "strategy" => format_strategy(value),
             ValueKind::Int if name == "name" => self.names.name(value),
             ValueKind::Int if name.ends_with("_us") => lang.span_fine(Span(value.unsigned_abs())),
             ValueKind::Int if value == -1 => lang.owned(Phrase::WhyNone),
             ValueKind::Int => format_int(value),
         }
+    }
+
+    fn format_set(&self, name: &str, set: RankSet) -> String {
+        if set.is_empty() {
+            return self.names.lang.owned(Phrase::WhyNobody);
+        }
+        if name == "outside_quorum" {
+            // Treat the bits as monitor ids instead of ranks, because Ceph tracks `outside_quorum` by name.
+            return self.names.join_short_names(set.iter().map(|bit| Some(MonId(bit.0))));
+        }
+        self.names.format_ranks(&self.transition.before.monmap, set)
     }
 }
 
@@ -201,7 +203,8 @@ fn find_in_step(step: &Step, name: &str) -> Option<TypedValue> {
 
 /// Expands each `{?name}one{:}other{.}` to `one` if the value is set, and to `other` if it is not.
 fn expand_conditionals(template: &str, has_value: &dyn Fn(&str) -> bool) -> String {
-    let (mut out, mut rest) = (String::new(), template);
+    let mut out = String::new();
+    let mut rest = template;
     while let Some((head, tail)) = rest.split_once("{?") {
         out.push_str(head);
         let (name, tail) = tail.split_once('}').unwrap_or(("", tail));
@@ -214,6 +217,13 @@ fn expand_conditionals(template: &str, has_value: &dyn Fn(&str) -> bool) -> Stri
     out
 }
 
+fn format_strategy(value: i64) -> String {
+    match Strategy::ALL.into_iter().find(|strategy| *strategy as i64 == value) {
+        Some(strategy) => strategy.name().to_owned(),
+        None => format_int(value),
+    }
+}
+
 fn format_int(value: i64) -> String {
     let mut out = String::new();
     if value < 0 {
@@ -223,11 +233,13 @@ fn format_int(value: i64) -> String {
     out
 }
 
+/// Formats a connection score, rounded to four decimals.
 pub(in crate::view) fn format_score(billionths: i64) -> String {
     let mut out = String::new();
     if billionths < 0 {
         out.push('-');
     }
-    push_fixed(&mut out, (billionths.unsigned_abs() + 50_000) / 100_000, 4);
+    let ten_thousandths = (billionths.unsigned_abs() + 50_000) / 100_000;
+    push_fixed(&mut out, ten_thousandths, 4);
     out
 }

@@ -20,6 +20,7 @@ pub(super) fn outcome_text_id(branch: Branch) -> String {
 pub fn english_catalogs() -> Vec<(&'static str, Vec<(String, &'static str)>)> {
     let to_entry = |phrase: &Phrase| (phrase.id.to_owned(), phrase.english);
     let phrase_catalogs = PHRASE_TABLES.iter().map(|(name, table)| (*name, table.iter().map(to_entry).collect()));
+
     let branches = parse_catalog(ENGLISH_CATALOG).flatten().map(|(id, text)| (id.to_owned(), text));
     let terms = TERMS.iter().flat_map(|term| [(term.id(), term.name), (term.meaning_id(), term.meaning)]);
     let states = StateName::ALL.into_iter().map(|state| (state_text_id(state), state.name()));
@@ -30,5 +31,6 @@ pub fn english_catalogs() -> Vec<(&'static str, Vec<(String, &'static str)>)> {
         ("glossary", terms.collect()),
         ("outcomes", states.chain(outcomes.filter(|(_, text)| !text.is_empty())).collect()),
     ];
+
     phrase_catalogs.chain(other_catalogs).collect()
 }

@@ -24,7 +24,7 @@ use crate::sim::invariants::Property;
 
 /// The number that [`Lang::span`] shows, without its unit.
 pub(crate) fn rounded_seconds(span: Span) -> String {
-    if span.0 < 1_000_000 { hundredths(span.0) } else { tenths(span.0) }
+    if span < Span::SECOND { hundredths(span.as_micros()) } else { tenths(span.as_micros()) }
 }
 
 impl Lang {
@@ -104,9 +104,11 @@ impl Lang {
             Phrase::NumberEight,
             Phrase::NumberNine,
         ];
-        n.checked_sub(1)
-            .and_then(|index| NUMBER_WORDS.get(index))
-            .map_or_else(|| n.to_string(), |word| self.owned(*word))
+
+        match n.checked_sub(1).and_then(|index| NUMBER_WORDS.get(index)) {
+            Some(word) => self.owned(*word),
+            None => n.to_string(),
+        }
     }
 
     /// Joins items into a list: `mon.a, mon.b and mon.c`.
@@ -114,7 +116,8 @@ impl Lang {
         let mut out = String::new();
         for (i, item) in items.iter().enumerate() {
             if i > 0 {
-                out.push_str(self.say(if i + 1 == items.len() { Phrase::ListAnd } else { Phrase::ListComma }));
+                let is_last = i + 1 == items.len();
+                out.push_str(self.say(if is_last { Phrase::ListAnd } else { Phrase::ListComma }));
             }
             out.push_str(item.as_ref());
         }
@@ -128,14 +131,15 @@ impl Lang {
 
     /// Formats a duration with higher precision: `36 ms`, `5.98 s`.
     pub fn span_fine(self, span: Span) -> String {
-        if span.0 < 1_000_000 {
-            let ms = (span.0 + 500) / 1_000;
-            return Phrase::Millis.with("n", ms).text(self);
+        let micros = span.as_micros();
+        if span < Span::SECOND {
+            let rounded_ms = (micros + 500) / 1_000;
+            return Phrase::Millis.with("n", rounded_ms).text(self);
         }
-        if span.0.is_multiple_of(1_000_000) {
+        if micros.is_multiple_of(1_000_000) {
             return self.span_whole(span);
         }
-        Phrase::Seconds.with("n", hundredths(span.0)).text(self)
+        Phrase::Seconds.with("n", hundredths(micros)).text(self)
     }
 
     /// Formats a clock's offset in words: `8 s ahead`, `200 ms behind`, `correct`.
@@ -160,13 +164,14 @@ impl Lang {
 
     /// Formats a timer's remaining time: `5.0 s`.
     pub fn span_left(self, span: Span) -> String {
-        Phrase::Seconds.with("n", tenths(span.0)).text(self)
+        Phrase::Seconds.with("n", tenths(span.as_micros())).text(self)
     }
 
     /// Formats a duration in seconds, omitting a zero decimal: `10 s`, `2.5 s`.
     pub fn span_whole(self, span: Span) -> String {
-        if (span.0 + 50_000) % 1_000_000 < 100_000 {
-            return Phrase::Seconds.with("n", (span.0 + 50_000) / 1_000_000).text(self);
+        let rounded_tenths = (span.as_micros() + 50_000) / 100_000;
+        if rounded_tenths.is_multiple_of(10) {
+            return Phrase::Seconds.with("n", rounded_tenths / 10).text(self);
         }
         self.span_left(span)
     }

@@ -121,6 +121,7 @@ pub fn push_fixed(out: &mut String, n: u64, digits: u32) {
     let scale = 10_u64.pow(digits);
     push_decimal(out, n / scale);
     out.push('.');
+
     let mut divisor = scale / 10;
     while divisor > 0 {
         out.push(char::from(b'0' + (n / divisor % 10) as u8));
@@ -142,7 +143,8 @@ impl Said {
 
 /// Builds a line from the pieces that `render` emits, switching style at each marker such as `{=strong}`.
 pub(crate) fn collect_styled_line(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(TemplatePiece<'_>))) -> Line {
-    let (mut line, mut role) = (Line::default(), Role::Plain);
+    let mut line = Line::default();
+    let mut role = Role::Plain;
     render(&mut |piece| match piece {
         TemplatePiece::Text(text) => line.push(role, text),
         TemplatePiece::Placeholder(name) => role = parse_style_mark(name, tone.map(Role::Tone)).unwrap_or(role),
@@ -161,8 +163,10 @@ pub fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<Strin
     while let Some((head, tail)) = rest.split_once('[') {
         let (optional_section, after) = tail.split_once(']').unwrap_or((tail, ""));
         append_filled(&mut line, head, role, lookup);
+
         let mut filled_section = Line::default();
-        if append_filled(&mut filled_section, optional_section, role, lookup) {
+        let is_complete = append_filled(&mut filled_section, optional_section, role, lookup);
+        if is_complete {
             line.append(&filled_section);
         }
         rest = after;
@@ -173,7 +177,9 @@ pub fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<Strin
 
 /// Appends part of a template, and returns whether all its values were found.
 fn append_filled(line: &mut Line, template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<String>) -> bool {
-    let (mut pending_text, mut found_all_values) = (String::new(), true);
+    // Literal text is held back, so that the space before a missing value can still be removed.
+    let mut pending_text = String::new();
+    let mut found_all_values = true;
     parse_template(template, &mut |piece| match piece {
         TemplatePiece::Text(literal) => pending_text.push_str(literal),
         TemplatePiece::Placeholder(name) => match lookup(name) {
@@ -189,6 +195,7 @@ fn append_filled(line: &mut Line, template: &str, role: Role, lookup: &dyn Fn(&s
             }
         },
     });
+
     line.push(Role::Plain, &pending_text);
     found_all_values
 }
