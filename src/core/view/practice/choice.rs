@@ -27,21 +27,38 @@ pub(super) enum Choice {
 impl Choice {
     /// Returns what the monitor did in an event, in which it sent messages of the kinds `sent`.
     pub(super) fn taken(event: &Event, sent: &[Kind]) -> Self {
-        let has_changed = (event.state, event.epoch) != (event.state_before, event.epoch_before);
-        match [Kind::Nak, Kind::Propose, Kind::Ack].map(|kind| sent.contains(&kind)) {
-            [true, true, _] => Self::NakThenElect,
-            [true, _, true] => Self::NakThenAck,
-            [true, ..] => Self::Nak,
-            [_, true, true] => Self::ElectThenAck,
-            [_, true, _] => Self::Elect,
-            [.., true] => Self::Ack,
-            _ if event.branches().any(|branch| matches!(branch, Branch::HandleNak3 | Branch::Boot5a)) => Self::Exit,
-            _ if sent.contains(&Kind::Probe) => Self::Probe,
-            _ if has_changed && event.state == State::Leader => Self::Win,
-            _ if has_changed && event.state == State::Peon => Self::Follow,
-            _ if event.branches().any(|branch| matches!(branch, Branch::Hack6 | Branch::AAck3)) => Self::Count,
-            _ => Self::Nothing,
+        let [sent_nak, proposed, acked] = [Kind::Nak, Kind::Propose, Kind::Ack].map(|kind| sent.contains(&kind));
+        match (sent_nak, proposed, acked) {
+            (true, true, _) => Self::NakThenElect,
+            (true, false, true) => Self::NakThenAck,
+            (true, false, false) => Self::Nak,
+            (false, true, true) => Self::ElectThenAck,
+            (false, true, false) => Self::Elect,
+            (false, false, true) => Self::Ack,
+            (false, false, false) => Self::other_reaction(event, sent),
         }
+    }
+
+    /// Returns what the monitor did in an event in which it sent no nak, proposal or ack.
+    fn other_reaction(event: &Event, sent: &[Kind]) -> Self {
+        let has_exited = event.branches().any(|branch| matches!(branch, Branch::HandleNak3 | Branch::Boot5a));
+        if has_exited {
+            return Self::Exit;
+        }
+        if sent.contains(&Kind::Probe) {
+            return Self::Probe;
+        }
+
+        let has_changed = event.state != event.state_before || event.epoch != event.epoch_before;
+        if has_changed && event.state == State::Leader {
+            return Self::Win;
+        }
+        if has_changed && event.state == State::Peon {
+            return Self::Follow;
+        }
+
+        let has_counted_vote = event.branches().any(|branch| matches!(branch, Branch::Hack6 | Branch::AAck3));
+        if has_counted_vote { Self::Count } else { Self::Nothing }
     }
 
     pub(super) fn label(self, event: &Event, player: &Player, lang: Lang) -> String {
@@ -63,13 +80,17 @@ impl Choice {
             Self::Nothing if is_proposal || event.message.is_none() => Phrase::PracticeSendNothing,
             Self::Nothing => Phrase::PracticeIgnore,
         };
-        phrase.with("peer", event.peer.map(|peer| Names { player, lang }.mon(peer)).unwrap_or_default()).text(lang)
+
+        let peer_name = event.peer.map(|peer| Names { player, lang }.mon(peer)).unwrap_or_default();
+        phrase.with("peer", peer_name).text(lang)
     }
 }
 
 /// Returns the choices for an input. They depend on its kind and on the cluster, but never on the monitor's reaction.
-pub(super) fn offered(event: &Event, Watched { before, said, .. }: &Watched, player: &Player) -> Vec<Choice> {
+pub(super) fn offered(event: &Event, transition: &Watched, player: &Player) -> Vec<Choice> {
     use Choice::*;
+
+    let Watched { before, said, .. } = transition;
     let mut choices = match event.message {
         Some(Kind::Propose) if before.edition == Edition::Luminous => vec![Ack, Elect, ElectThenAck],
         Some(Kind::Propose) => vec![Ack, Elect],
@@ -78,14 +99,19 @@ pub(super) fn offered(event: &Event, Watched { before, said, .. }: &Watched, pla
         Some(_) => vec![Elect, Exit],
         None => vec![Win, Elect, Probe],
     };
+
+    // A nak rejects a candidate whose features or release are too old, so it needs a cluster with mixed versions.
     let software = |monitor: &Monitor| (monitor.supported, monitor.elector.modern().map(|elector| elector.release));
     let is_mixed = player.world().monitors().iter().any(|other| software(other) != software(before));
     if is_mixed && event.message == Some(Kind::Propose) {
         choices.extend([Nak, NakThenAck, NakThenElect]);
     }
-    if matches!(said, Some(Body::Election(message)) if message.monmap.epoch != before.monmap.epoch) {
+
+    let has_other_monmap = matches!(said, Some(Body::Election(message)) if message.monmap.epoch != before.monmap.epoch);
+    if has_other_monmap {
         choices.push(Probe);
     }
+
     choices.push(Nothing);
     choices
 }

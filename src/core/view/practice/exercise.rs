@@ -33,9 +33,12 @@ impl Practice {
     /// Returns the exercise's run. A peon fails and returns with an old epoch, and later three monitors fail.
     pub fn exercise(seed: u64) -> Scenario {
         // The peon is never the last monitor, so that a higher rank acks it and then changes its vote.
-        build_scenario(seed, 1 + seed / 3 % 3)
+        let failing_peon = 1 + seed / 3 % 3;
+        build_scenario(seed, failing_peon)
     }
 
+    /// Returns whether `scenario` is the exercise for its seed, with any overlays.
+    ///
     /// Also recognizes the run that release `74ba0a94` saved for the seed.
     pub fn is_exercise(scenario: &Scenario) -> bool {
         let Scenario { seed, overlays, .. } = *scenario;
@@ -64,19 +67,26 @@ pub(super) fn select(decisions: &[Decision], seed: u64) -> Vec<Decision> {
             let rule = &decisions[*index].rule;
             rule.branches.starts_with(branches) && (rule.answer, rule.case) == (answer, case)
         };
-        let cost = |index: &usize| {
-            let mut roles: Vec<_> =
-                picked.union(&BTreeSet::from([*index])).map(|it| decisions[*it].event.mon).collect();
-            roles.dedup();
-            let is_new_role = picked.iter().all(|it| decisions[*it].event.mon != decisions[*index].event.mon);
-            (roles.len(), is_new_role)
-        };
+        let cost = |index: &usize| role_cost(decisions, &picked, *index);
         let mut candidates: Vec<_> = (0..decisions.len()).filter(is_match).collect();
         let Some(lowest_cost) = candidates.iter().map(cost).min() else { continue };
         candidates.retain(|index| cost(index) == lowest_cost);
+
         let count = candidates.len() as u64;
-        picked.insert(candidates[((variant + seed % SCRIPT_COUNT) % count) as usize]);
+        let position = (variant + seed % SCRIPT_COUNT) % count;
+        picked.insert(candidates[position as usize]);
         variant /= count;
     }
     picked.into_iter().map(|index| decisions[index].clone()).collect()
+}
+
+/// Returns the cost of also picking the decision at `candidate`: the number of roles that the learner then plays in
+/// turn, and to break a tie, whether its monitor is a new role.
+fn role_cost(decisions: &[Decision], picked: &BTreeSet<usize>, candidate: usize) -> (usize, bool) {
+    let role_in = |index: &usize| decisions[*index].event.mon;
+    let mut roles: Vec<_> = picked.union(&BTreeSet::from([candidate])).map(role_in).collect();
+    roles.dedup();
+
+    let is_new_role = picked.iter().all(|index| role_in(index) != role_in(&candidate));
+    (roles.len(), is_new_role)
 }

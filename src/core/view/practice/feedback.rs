@@ -17,6 +17,7 @@ pub(super) fn explain(question: &AskedQuestion, player: &Player, lang: Lang) -> 
     if transition.steps.iter().any(|step| step.branch.cancels_election()) {
         return Phrase::CodeNotParticipating.with("mon", values.names.mon(transition.before.id)).text(lang);
     }
+
     let mut sentences = Vec::new();
     for &branch in &rule.branches {
         let template = match branch {
@@ -30,6 +31,7 @@ pub(super) fn explain(question: &AskedQuestion, player: &Player, lang: Lang) -> 
         let step = transition.steps.iter().find(|step| step.branch == branch);
         sentences.push(values.fill(template, step, Role::Plain).text());
     }
+
     // Under `connectivity`, a second vote has further conditions, which its story gives.
     if rule.case == Case::ChangedVote && !rule.branches.contains(&AConn7b1) {
         sentences.push(lang.owned(Phrase::PracticeSecondVote));

@@ -47,6 +47,29 @@ pub enum PracticeCommand {
     Finish,
 }
 
+impl PracticeCommand {
+    /// Returns the character that stands for this command in a bookmark. An answer must be one of the choices.
+    const fn code(self) -> u8 {
+        match self {
+            Self::Answer(index) => b'0' + index,
+            Self::Reveal => b'r',
+            Self::Back => b'b',
+            Self::Continue => b'c',
+            Self::Finish => b'f',
+        }
+    }
+
+    const fn from_code(code: u8) -> Self {
+        match code {
+            b'r' => Self::Reveal,
+            b'b' => Self::Back,
+            b'c' => Self::Continue,
+            b'f' => Self::Finish,
+            digit => Self::Answer(digit.wrapping_sub(b'0')),
+        }
+    }
+}
+
 #[derive(Clone, Debug)]
 struct AskedQuestion {
     decision: Decision,
@@ -58,6 +81,20 @@ struct AskedQuestion {
 }
 
 impl AskedQuestion {
+    /// Pauses the player before a decision. Returns `None` if the decision cannot be asked about.
+    fn prepare(decision: Decision, player: &mut Player) -> Option<Self> {
+        player.seek(decision.event.at);
+        let transition = player.look(decision.event.id)?;
+        let choices = choice::offered(&decision.event, &transition, player);
+        // A monitor can also finish an unrelated write during the event, with effects that no choice describes.
+        if !choices.contains(&decision.rule.answer) {
+            return None;
+        }
+
+        let is_paused = search::pause_before(player, &decision.event);
+        is_paused.then_some(Self { decision, transition, choices, is_answered: false, chosen: None })
+    }
+
     fn is_right(&self) -> bool {
         self.chosen == Some(self.decision.rule.answer)
     }
@@ -91,14 +128,17 @@ impl Practice {
     /// ask, returns `None` and leaves the player where it was.
     pub fn new(player: &mut Player, mon: Option<MonId>, from: Time) -> Option<Self> {
         let (at, event_count) = player.moment();
-        let practice = Self::starting_at(player, mon, from, Format::Current).or_else(|| {
-            let start = search::latest_election_start(player, mon);
-            Some(Self { has_rewound: true, ..Self::starting_at(player, mon, start, Format::Current)? })
-        });
-        if practice.is_none() {
-            player.go_to_moment(at, event_count);
+        if let Some(practice) = Self::starting_at(player, mon, from, Format::Current) {
+            return Some(practice);
         }
-        practice
+
+        let start = search::latest_election_start(player, mon);
+        if let Some(practice) = Self::starting_at(player, mon, start, Format::Current) {
+            return Some(Self { has_rewound: true, ..practice });
+        }
+
+        player.go_to_moment(at, event_count);
+        None
     }
 
     /// Says why [`Self::new`] found nothing to ask.
@@ -111,9 +151,11 @@ impl Practice {
         if !player.scenario().rules_off.is_empty() {
             return None;
         }
+
         let is_exercise = mon.is_none() && start == Time::ZERO && Self::is_exercise(&player.as_made());
         let exercise_seed = is_exercise.then_some(player.scenario().seed);
         if let Some(seed) = exercise_seed {
+            // The answers in an older bookmark belong to another exercise.
             if format != Format::Current {
                 return None;
             }
@@ -123,12 +165,15 @@ impl Practice {
                 player.load(scenario);
             }
         }
+
         let max_repeats = if is_exercise { exercise::MAX_REPEATS } else { search::MAX_REPEATS };
         let mut decisions = search::find_decisions(player, mon, start, format, max_repeats);
         if let Some(seed) = exercise_seed {
             decisions = exercise::select(&decisions, seed);
         }
-        let hash = stable_hash(&decisions.iter().map(|it| it.event.id.get().to_string()).collect::<String>());
+
+        let event_ids: String = decisions.iter().map(|decision| decision.event.id.get().to_string()).collect();
+        let hash = stable_hash(&event_ids);
         let mon_field = mon.map(|mon| mon.0.to_string()).unwrap_or_default();
         let mut practice = Self {
             mon,
@@ -141,8 +186,9 @@ impl Practice {
             has_skipped_questions: false,
             position: (start, 0),
             lesson_stop: player.question_time(),
-            bookmark: format!("{},{mon_field},{},{hash},", format as u8, start.0),
+            bookmark: format!("{},{mon_field},{},{hash},", format as u8, start.as_micros()),
         };
+
         practice.questions = vec![practice.next_question(player)?];
         practice.hold(player);
         Some(practice)
@@ -151,49 +197,51 @@ impl Practice {
     /// Carries out a command, unless it does not apply now. Returns the report of an answer.
     pub fn handle(&mut self, command: PracticeCommand, player: &mut Player) -> Option<AnswerReport> {
         let mut report = None;
-        let code = match (command, self.shown().map(|question| question.is_answered)) {
-            (PracticeCommand::Answer(index), Some(false)) => {
+        match command {
+            PracticeCommand::Answer(index) if self.is_open() => {
                 let chosen = *self.shown()?.choices.get(usize::from(index))?;
                 report = Some(self.answer(Some(chosen), player));
-                b'0' + index
             }
-            (PracticeCommand::Reveal, Some(false)) => {
-                report = Some(self.answer(None, player));
-                b'r'
-            }
-            (PracticeCommand::Back, _) if self.can_go_back() => {
-                self.show(self.shown_index - 1, player);
-                b'b'
-            }
-            (PracticeCommand::Continue, Some(true)) => {
-                self.show(self.shown_index + 1, player);
-                b'c'
-            }
-            (PracticeCommand::Finish, Some(_)) => {
-                let asked_count = self.questions.len();
-                self.questions.retain(|question| question.is_answered);
-                self.shown_index = self.questions.len();
-                let skipped_count = asked_count - self.shown_index + std::mem::take(&mut self.upcoming).len();
-                self.has_skipped_questions |= skipped_count > 0;
-                b'f'
-            }
+            PracticeCommand::Reveal if self.is_open() => report = Some(self.answer(None, player)),
+            PracticeCommand::Back if self.can_go_back() => self.show(self.shown_index - 1, player),
+            PracticeCommand::Continue if self.is_answered() => self.show(self.shown_index + 1, player),
+            PracticeCommand::Finish if self.shown().is_some() => self.skip_to_results(),
             _ => return None,
-        };
-        self.bookmark.push(char::from(code));
+        }
+
+        self.bookmark.push(char::from(command.code()));
         self.hold(player);
         report
     }
 
+    fn is_open(&self) -> bool {
+        self.shown().is_some_and(|question| !question.is_answered)
+    }
+
+    fn skip_to_results(&mut self) {
+        let asked_count = self.questions.len();
+        self.questions.retain(|question| question.is_answered);
+        self.shown_index = self.questions.len();
+
+        let unasked = std::mem::take(&mut self.upcoming);
+        if self.questions.len() < asked_count || unasked.len() > 0 {
+            self.has_skipped_questions = true;
+        }
+    }
+
     fn answer(&mut self, chosen: Option<Choice>, player: &mut Player) -> AnswerReport {
         let question = &mut self.questions[self.shown_index];
-        (question.is_answered, question.chosen) = (true, chosen);
+        question.is_answered = true;
+        question.chosen = chosen;
+
         let event = question.decision.event;
         let report = AnswerReport {
-            at_ms: event.at.0 as f64 / 1_000.0,
+            at_ms: event.at.as_micros() as f64 / 1_000.0,
             question: PracticeQuestion::new(question, player, Lang::En).text(),
             answer: chosen.map(|chosen| chosen.label(&event, player, Lang::En)),
             right: question.is_right(),
         };
+
         self.show(self.shown_index, player);
         report
     }
@@ -202,13 +250,16 @@ impl Practice {
     fn show(&mut self, index: usize, player: &mut Player) {
         self.shown_index = index;
         self.release(player);
+
         match self.shown() {
             Some(AskedQuestion { decision, is_answered: true, .. }) => {
                 // A long run may have discarded the event.
                 player.seek(decision.event.at);
                 player.go_to_event(decision.event.id);
             }
-            Some(question) => _ = search::pause_before(player, &question.decision.event),
+            Some(question) => {
+                search::pause_before(player, &question.decision.event);
+            }
             None => {
                 let next = self.next_question(player);
                 self.questions.extend(next);
@@ -231,18 +282,14 @@ impl Practice {
 
     /// Pauses before the next decision whose rule has not been answered correctly.
     fn next_question(&mut self, player: &mut Player) -> Option<AskedQuestion> {
-        let is_wanted = |decision: &Decision| {
-            self.questions.len() < MAX_QUESTIONS
-                && !self.questions.iter().any(|other| other.is_right() && other.decision.rule == decision.rule)
-        };
-        self.upcoming.by_ref().filter(is_wanted).find_map(|decision| {
-            player.seek(decision.event.at);
-            let transition = player.look(decision.event.id)?;
-            let choices = choice::offered(&decision.event, &transition, player);
-            // A monitor can also finish an unrelated write during the event, with effects that no choice describes.
-            (choices.contains(&decision.rule.answer) && search::pause_before(player, &decision.event))
-                .then_some(AskedQuestion { decision, transition, choices, is_answered: false, chosen: None })
-        })
+        for decision in self.upcoming.by_ref() {
+            let is_mastered = |asked: &AskedQuestion| asked.is_right() && asked.decision.rule == decision.rule;
+            let is_wanted = self.questions.len() < MAX_QUESTIONS && !self.questions.iter().any(is_mastered);
+            if is_wanted && let Some(question) = AskedQuestion::prepare(decision, player) {
+                return Some(question);
+            }
+        }
+        None
     }
 
     fn hold(&mut self, player: &mut Player) {
@@ -277,9 +324,10 @@ impl Practice {
     pub fn verdict(&self, player: &Player, has_letters: bool, lang: Lang) -> Option<Verdict> {
         let question = self.shown().filter(|question| question.is_answered)?;
         let label = |choice: Choice| {
-            let index = question.choices.iter().position(|it| *it == choice).filter(|_| has_letters);
+            let index = if has_letters { question.choices.iter().position(|other| *other == choice) } else { None };
             with_letter(index, &choice.label(&question.decision.event, player, lang), lang)
         };
+
         let phrase = match question.chosen {
             None => Phrase::VerdictRevealed,
             Some(_) if question.is_right() => Phrase::VerdictCorrect,
@@ -289,6 +337,7 @@ impl Practice {
             .with("answer", question.chosen.map(label).unwrap_or_default())
             .with("right", label(question.decision.rule.answer))
             .text(lang);
+
         Some(Verdict {
             right: question.is_right(),
             summary,
@@ -318,6 +367,7 @@ impl Practice {
                 missed.push(question);
             }
         }
+
         let describe = |question: &AskedQuestion| {
             let Decision { event, rule } = &question.decision;
             let prompt = PracticeQuestion::new(question, player, lang).text();
@@ -338,21 +388,19 @@ impl Practice {
             ["2", mon, start, _, commands] => (Format::Current, mon, start, commands),
             _ => return None,
         };
-        let (mon, start, (at, event_count)) = (mon.parse().ok().map(MonId), Time(start.parse().ok()?), player.moment());
+        let mon = mon.parse().ok().map(MonId);
+        let start = Time(start.parse().ok()?);
+
+        let (at, event_count) = player.moment();
         let Some(mut practice) = Self::starting_at(player, mon, start, format) else {
             player.go_to_moment(at, event_count);
             return None;
         };
         for code in commands.bytes() {
-            let command = match code {
-                b'r' => PracticeCommand::Reveal,
-                b'b' => PracticeCommand::Back,
-                b'c' => PracticeCommand::Continue,
-                b'f' => PracticeCommand::Finish,
-                digit => PracticeCommand::Answer(digit.wrapping_sub(b'0')),
-            };
-            practice.handle(command, player);
+            practice.handle(PracticeCommand::from_code(code), player);
         }
+
+        // The replay has rebuilt the bookmark, so this checks the hash, and that every command applied.
         if practice.bookmark != bookmark {
             practice.release(player);
             player.go_to_moment(at, event_count);

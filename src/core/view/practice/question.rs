@@ -4,8 +4,9 @@ use super::AskedQuestion;
 use crate::mon::elector::modern::ElectionLogic;
 use crate::mon::message::Body;
 use crate::mon::tracker::ConnectionTracker;
-use crate::mon::{Branch, Kind, Monitor, Rank, RankSet, State, Strategy};
+use crate::mon::{Branch, Kind, MonId, Monitor, Rank, RankSet, State, Strategy};
 use crate::player::Player;
+use crate::sim::Event;
 use crate::sim::world::Watched;
 use crate::view::code::variables::{format_scores, sender_rank};
 use crate::view::code::{CodeFunction, Listings};
@@ -14,7 +15,7 @@ use crate::view::inspect::fields::{Names, Story, fields};
 use crate::view::why::values::EventValues;
 use crate::view::why::{self, Head};
 use crate::view::wording::template::push_fixed;
-use crate::view::wording::{Lang, Line, Phrase};
+use crate::view::wording::{Lang, Line, Phrase, Said};
 
 /// A larger set of monitors is given by its size, so that the state fits beside the choices.
 const MAX_NAMES: usize = 7;
@@ -37,42 +38,28 @@ pub struct PracticeQuestion {
 }
 
 impl PracticeQuestion {
-    pub(super) fn new(
-        AskedQuestion { decision, transition, choices, .. }: &AskedQuestion,
-        player: &Player,
-        lang: Lang,
-    ) -> Self {
-        let (names, event, monitor) = (Names { player, lang }, &decision.event, &transition.before);
-        let about = |phrase: Phrase, mon: Option<_>, rank: Option<Rank>| {
-            let rank = rank.map_or_else(|| "-1".to_owned(), |rank| rank.0.to_string());
-            phrase.with("mon", mon.map(|mon| names.mon(mon)).unwrap_or_default()).with("rank", rank)
-        };
-        let from = sender_rank(EventValues { names, event, transition });
-        let (before, after) = match event.message {
-            Some(_) => about(Phrase::PracticeMessage, event.peer, from).text_around("message", lang),
-            None => (lang.owned(Phrase::PracticeTimeout), String::new()),
-        };
-        let strategy = monitor.elector.modern().map(|elector| elector.logic.strategy);
+    pub(super) fn new(question: &AskedQuestion, player: &Player, lang: Lang) -> Self {
+        let AskedQuestion { decision, transition, choices, .. } = question;
+        let names = Names { player, lang };
+        let event = &decision.event;
+        let monitor = &transition.before;
+
         let variables = list_variables(names, event.message, transition);
-        let has_row = |name: &str| variables.iter().any(|row| row.name == name);
-        let score_remarks =
-            [("peer_tracker", Phrase::PracticeScores), ("stable_peer_tracker", Phrase::PracticeSnapshot)]
-                .map(|(name, remark)| has_row(name).then_some(remark));
-        let remarks = score_remarks.into_iter().flatten().chain(event.branches().filter_map(sender_remark));
+        let remarks = list_remarks(&variables, event, lang);
         let omits_names = monitor.quorum.len().max(monitor.elector.voters().len()) > MAX_NAMES;
+        let needs_variables = omits_names || has_row(&variables, "strategy") || has_row(&variables, "msg.monmap.epoch");
+
+        let strategy = monitor.elector.modern().map(|elector| elector.logic.strategy);
+        let handler = handler_name(event.message, strategy);
         Self {
-            role: about(Phrase::PracticeRole, event.mon, monitor.rank).text(lang),
+            role: with_monitor(Phrase::PracticeRole, event.mon, monitor.rank, names).text(lang),
             state: describe_state(names, monitor, event.message),
-            needs_variables: omits_names || has_row("strategy") || has_row("msg.monmap.epoch"),
+            needs_variables,
             variables,
-            remarks: remarks.map(|phrase| lang.say(phrase)).collect(),
-            prompt: Head { before, after, ..why::headline(names, event) },
+            remarks,
+            prompt: describe_input(EventValues { names, event, transition }),
             choices: choices.iter().map(|choice| choice.label(event, player, lang)).collect(),
-            rules: Listings::embedded().function(
-                monitor.edition,
-                monitor.rules_off,
-                handler_name(event.message, strategy),
-            ),
+            rules: Listings::embedded().function(monitor.edition, monitor.rules_off, handler),
         }
     }
 
@@ -83,33 +70,78 @@ impl PracticeQuestion {
     }
 }
 
+/// Binds `{mon}` and `{rank}`. A missing rank is -1, as in Ceph.
+fn with_monitor(phrase: Phrase, mon: Option<MonId>, rank: Option<Rank>, names: Names<'_>) -> Said {
+    let name = mon.map(|mon| names.mon(mon)).unwrap_or_default();
+    let rank = rank.map_or_else(|| "-1".to_owned(), |rank| rank.0.to_string());
+    phrase.with("mon", name).with("rank", rank)
+}
+
+/// Describes the message or the timeout that the monitor is about to handle.
+fn describe_input(values: EventValues<'_>) -> Head {
+    let EventValues { names, event, .. } = values;
+    let (before, after) = if event.message.is_some() {
+        with_monitor(Phrase::PracticeMessage, event.peer, sender_rank(values), names).text_around("message", names.lang)
+    } else {
+        (names.lang.owned(Phrase::PracticeTimeout), String::new())
+    };
+    Head { before, after, ..why::headline(names, event) }
+}
+
+fn has_row(variables: &[Story], name: &str) -> bool {
+    variables.iter().any(|row| row.name == name)
+}
+
+fn list_remarks(variables: &[Story], event: &Event, lang: Lang) -> Vec<&'static str> {
+    let mut remarks = Vec::new();
+    if has_row(variables, "peer_tracker") {
+        remarks.push(lang.say(Phrase::PracticeScores));
+    }
+    if has_row(variables, "stable_peer_tracker") {
+        remarks.push(lang.say(Phrase::PracticeSnapshot));
+    }
+    remarks.extend(event.branches().filter_map(sender_remark).map(|phrase| lang.say(phrase)));
+    remarks
+}
+
+/// `message` is `None` if the input is the election timer.
 fn describe_state(names: Names<'_>, monitor: &Monitor, message: Option<Kind>) -> String {
-    let (lang, elector) = (names.lang, &monitor.elector);
+    let lang = names.lang;
+    let elector = &monitor.elector;
     let name = |rank| names.rank(&monitor.monmap, rank).unwrap_or_else(|| "?".to_owned());
     let list = |ranks: RankSet| match ranks.len() {
         0..=MAX_NAMES => lang.list(&ranks.iter().map(name).collect::<Vec<_>>()),
         count => Phrase::PracticeManyMonitors.with("n", count as u64).text(lang),
     };
-    let state = match (monitor.state, elector.leader_acked()) {
+
+    let state = match monitor.state {
         // A probing monitor drops messages, but its election timer can still fire.
-        (State::Probing, _) if message.is_some() => Phrase::PracticeProbing.into(),
-        (State::Synchronizing, _) if message.is_some() => Phrase::PracticeSynchronizing.into(),
-        (State::Leader, _) => Phrase::PracticeLeader.with("mons", list(monitor.quorum)),
-        (State::Peon, _) => Phrase::PracticePeon.with("mons", list(monitor.quorum)),
+        State::Probing if message.is_some() => Phrase::PracticeProbing.into(),
+        State::Synchronizing if message.is_some() => Phrase::PracticeSynchronizing.into(),
+        State::Leader => Phrase::PracticeLeader.with("mons", list(monitor.quorum)),
+        State::Peon => Phrase::PracticePeon.with("mons", list(monitor.quorum)),
         _ if elector.electing_me() => Phrase::PracticeCandidate
             .with("mons", list(elector.voters()))
             .with("n", elector.voters().len() as u64)
             .with("total", monitor.monmap.len() as u64),
-        (_, Some(rank)) => Phrase::PracticeVoter.with("mon", name(rank)).with("rank", u64::from(rank.0)),
-        (_, None) => Phrase::PracticeUndecided.into(),
+        _ => match elector.leader_acked() {
+            Some(rank) => Phrase::PracticeVoter.with("mon", name(rank)).with("rank", u64::from(rank.0)),
+            None => Phrase::PracticeUndecided.into(),
+        },
     };
+
     let mut sentences = vec![state.with("epoch", u64::from(elector.epoch())).text(lang)];
-    sentences.extend((!elector.participating()).then(|| lang.owned(Phrase::PracticeNotParticipating)));
-    sentences.extend((message.is_none() && !monitor.has_ever_joined).then(|| lang.owned(Phrase::PracticeNeverJoined)));
+    if !elector.participating() {
+        sentences.push(lang.owned(Phrase::PracticeNotParticipating));
+    }
+    // After a failed election, a monitor that has never been in a quorum probes instead of proposing.
+    if message.is_none() && !monitor.has_ever_joined {
+        sentences.push(lang.owned(Phrase::PracticeNeverJoined));
+    }
     join_sentences(&sentences)
 }
 
-/// `strategy` is `None` in the luminous edition.
+/// Returns the name of the listing that handles an input. `strategy` is `None` in the luminous edition.
 const fn handler_name(message: Option<Kind>, strategy: Option<Strategy>) -> &'static str {
     match (message, strategy) {
         (Some(Kind::Propose), None) => "handle_propose",
@@ -146,15 +178,19 @@ fn row(name: &'static str, value: impl ToString) -> Story {
     Story { name, words: Line::plain(value.to_string()) }
 }
 
-fn list_variables(
-    names: Names<'_>,
-    message: Option<Kind>,
-    Watched { before, after, said, .. }: &Watched,
-) -> Vec<Story> {
-    let (is_proposal, is_vote_count) = (message == Some(Kind::Propose), matches!(message, None | Some(Kind::Ack)));
-    let modern = before.elector.modern().filter(|it| !is_vote_count && it.logic.strategy != Strategy::Classic);
-    let scoring = modern.map(|elector| &elector.logic).filter(|logic| logic.strategy == Strategy::Connectivity);
-    let uses_margin = is_proposal && scoring.is_some() && before.elector.epoch().is_multiple_of(2);
+/// Lists the variables on which the answer can depend.
+fn list_variables(names: Names<'_>, message: Option<Kind>, transition: &Watched) -> Vec<Story> {
+    let Watched { before, after, said, .. } = transition;
+    let is_proposal = message == Some(Kind::Propose);
+    let is_vote_count = matches!(message, None | Some(Kind::Ack));
+    // The elector, if its strategy matters: counting votes works the same way under every strategy.
+    let strategy_elector =
+        before.elector.modern().filter(|elector| !is_vote_count && elector.logic.strategy != Strategy::Classic);
+    let scoring_logic =
+        strategy_elector.map(|elector| &elector.logic).filter(|logic| logic.strategy == Strategy::Connectivity);
+    // `ignore_propose_margin` applies only to a proposal between elections, which is when the epoch is even.
+    let uses_margin = is_proposal && scoring_logic.is_some() && before.elector.epoch().is_multiple_of(2);
+
     let is_shown = |name| match name {
         "state" | "epoch" | "electing_me" | "leader_acked" | "acked_me" => true,
         "participating" => !before.elector.participating(),
@@ -165,18 +201,23 @@ fn list_variables(
     };
     let shown_fields = fields(names, before).into_iter().filter(|field| is_shown(field.name));
     let mut rows: Vec<_> = shown_fields.map(|field| row(field.name, field.text())).collect();
-    rows.extend(is_vote_count.then(|| row("monmap.size", before.monmap.len())));
+
+    if is_vote_count {
+        rows.push(row("monmap.size", before.monmap.len()));
+    }
     if let Some(Body::Election(election)) = said
         && election.monmap.epoch != before.monmap.epoch
     {
         rows.extend([row("monmap.epoch", before.monmap.epoch), row("msg.monmap.epoch", election.monmap.epoch)]);
     }
-    if let Some(elector) = modern {
+    if let Some(elector) = strategy_elector {
         rows.push(row("strategy", elector.logic.strategy.name()));
         rows.push(row("disallowed", format!("{{{}}}", elector.disallowed)));
     }
     // The live scores include the message's, which are merged before any rule reads them.
-    if let Some((logic, merged)) = scoring.zip(after.elector.modern()) {
+    if let Some(logic) = scoring_logic
+        && let Some(merged) = after.elector.modern()
+    {
         rows.extend(score_rows(logic, &merged.logic.peer_tracker, before.monmap.len(), uses_margin));
     }
     rows
@@ -189,16 +230,30 @@ fn score_rows(logic: &ElectionLogic, live: &ConnectionTracker, count: usize, use
         ("peer_tracker", Some(live)),
         ("leader_peer_tracker", logic.leader_tracker.as_ref()),
     ];
-    let (mut rows, margin) = (Vec::new(), logic.ignore_propose_margin);
+    let margin = logic.ignore_propose_margin;
+
+    let mut rows = Vec::new();
     for (name, tracker) in trackers {
         let Some(tracker) = tracker else { continue };
-        let mut scores: Vec<_> = (0..count).map(|rank| tracker.total(Some(Rank(rank as u8))).0).collect();
-        scores.extend(uses_margin.then(|| tracker.total(logic.last_voted_for).0 + margin));
-        let texts = format_scores(&scores).into_iter().take(count).enumerate();
-        rows.push(row(name, texts.map(|(rank, text)| format!("{rank}:\u{a0}{text}")).collect::<Vec<_>>().join(", ")));
+        let total = |rank| {
+            let (score, _) = tracker.total(rank);
+            score
+        };
+        let mut scores: Vec<_> = (0..count).map(|rank| total(Some(Rank(rank as u8)))).collect();
+        if uses_margin {
+            // This threshold is not listed, but the digits must show which scores exceed it.
+            scores.push(total(logic.last_voted_for) + margin);
+        }
+
+        let texts = format_scores(&scores).into_iter().take(count);
+        let entries: Vec<String> = texts.enumerate().map(|(rank, text)| format!("{rank}:\u{a0}{text}")).collect();
+        rows.push(row(name, entries.join(", ")));
     }
-    let mut margin_text = String::new();
-    push_fixed(&mut margin_text, (margin.get() * 1e6).round() as u64, 6);
-    rows.extend(uses_margin.then(|| row("ignore_propose_margin", margin_text)));
+
+    if uses_margin {
+        let mut margin_text = String::new();
+        push_fixed(&mut margin_text, (margin.get() * 1e6).round() as u64, 6);
+        rows.push(row("ignore_propose_margin", margin_text));
+    }
     rows
 }

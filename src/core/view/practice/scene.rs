@@ -9,11 +9,13 @@ impl Practice {
     pub fn conceal(&self, scene: &mut Scene) {
         let Some(decision) = self.decision() else { return };
         let Scene { now, mut monitors, mut flights, mut annotations, .. } = std::mem::take(scene);
+
         for peer in monitors.iter_mut().filter(|mon| mon.exists() && Some(mon.id) != decision.mon) {
             *peer = with_unknown_state(peer);
         }
         flights.retain(|flight| decision.cause.is_some_and(|send| send.get() == flight.id));
         annotations.renewals.clear();
+
         *scene = Scene { now, monitors, flights, annotations, ..Scene::default() };
     }
 }

@@ -27,6 +27,7 @@ impl Case {
         let (votes, monitor_count) = event.vote_tally();
         let previous_ack = || acks.iter().rfind(|ack| ack.id < event.id && ack.mon == event.mon);
         let is_for_rival = |ack: &Event| ack.message_epoch == event.epoch && ack.peer != event.peer;
+
         match answer {
             Choice::Count if votes > monitor_count / 2 => Self::Majority,
             Choice::Ack if previous_ack().is_some_and(is_for_rival) => Self::ChangedVote,
@@ -52,13 +53,20 @@ pub(super) struct Decision {
 fn is_election_input(event: &Event) -> bool {
     match event.kind {
         EventKind::Deliver => matches!(event.message, Some(Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak)),
-        kind => kind == EventKind::Timer && event.timer == Some(Timer::Election),
+        EventKind::Timer => event.timer == Some(Timer::Election),
+        _ => false,
     }
 }
 
 fn is_election_branch(branch: &Branch) -> bool {
     let function = branch.procedure().ceph_function();
-    function.starts_with("Elect") && !function.contains("ping") || function.ends_with("dispatch_op")
+    // The prefix matches both `Elector` and `ElectionLogic`.
+    let is_election_logic = function.starts_with("Elect") && !function.contains("ping");
+    is_election_logic || function.ends_with("dispatch_op")
+}
+
+fn is_sent_ack(event: &Event) -> bool {
+    event.kind == EventKind::Send && event.message == Some(Kind::Ack)
 }
 
 /// Returns the decisions from `start` on, up to a lesson's unanswered question. Moves the player to `start`.
@@ -70,29 +78,16 @@ pub(super) fn find_decisions(
     max_repeats: usize,
 ) -> Vec<Decision> {
     seek_before(player, start);
-    let mut inputs: Vec<(Event, Vec<Kind>)> = Vec::new();
-    let is_ack = |event: &Event| event.kind == EventKind::Send && event.message == Some(Kind::Ack);
-    let mut acks: Vec<_> = player.events().iter().copied().filter(is_ack).collect();
-    player.find_ahead(|event| {
-        acks.extend(is_ack(event).then_some(*event));
-        if is_election_input(event) && (mon.is_none() || event.mon == mon) && Some(event.at) != player.question_time() {
-            inputs.push((*event, Vec::new()));
-        } else if let Some((_, sent)) = inputs.last_mut().filter(|(input, _)| event.cause == Some(input.id)) {
-            match event.kind {
-                EventKind::Send => sent.extend(event.message),
-                // A failed assertion is not a rule to learn.
-                EventKind::Abort => drop(inputs.pop()),
-                _ => {}
-            }
-        }
-        false
-    });
+    let mut acks: Vec<_> = player.events().iter().copied().filter(is_sent_ack).collect();
+    let inputs = scan_ahead(player, mon, &mut acks);
+
     let mut decisions: Vec<Decision> = Vec::new();
-    for (event, sent) in inputs {
+    for Input { event, sent } in inputs {
         let branches = event.branches().filter(is_election_branch).collect();
         let answer = Choice::taken(&event, &sent);
         let case = if format == Format::WithoutCases { Case::Ordinary } else { Case::of(&event, answer, &acks) };
         let rule = Rule { branches, answer, case };
+
         let repeats = decisions.iter().filter(|other| other.event.mon == event.mon && other.rule == rule);
         if !rule.branches.is_empty() && repeats.count() < max_repeats {
             decisions.push(Decision { event, rule });
@@ -101,26 +96,72 @@ pub(super) fn find_decisions(
     decisions
 }
 
+/// An election message or timeout that a monitor handled.
+struct Input {
+    event: Event,
+    /// The kinds of the messages that the monitor sent in response.
+    sent: Vec<Kind>,
+}
+
+/// Returns the coming inputs of `mon`, or of all monitors, and adds the coming acks to `acks`.
+fn scan_ahead(player: &Player, mon: Option<MonId>, acks: &mut Vec<Event>) -> Vec<Input> {
+    let mut inputs: Vec<Input> = Vec::new();
+    player.find_ahead(|event| {
+        if is_sent_ack(event) {
+            acks.push(*event);
+        }
+
+        let is_played = mon.is_none() || event.mon == mon;
+        if is_election_input(event) && is_played && Some(event.at) != player.question_time() {
+            inputs.push(Input { event: *event, sent: Vec::new() });
+        } else if let Some(input) = inputs.last_mut()
+            && event.cause == Some(input.event.id)
+        {
+            match event.kind {
+                EventKind::Send => input.sent.extend(event.message),
+                // A failed assertion is not a rule to learn.
+                EventKind::Abort => {
+                    inputs.pop();
+                }
+                _ => {}
+            }
+        }
+
+        // Match nothing, so that the search visits every event.
+        false
+    });
+    inputs
+}
+
 /// Returns the time of the action that preceded the monitor's latest election.
 pub(super) fn latest_election_start(player: &Player, mon: Option<MonId>) -> Time {
     let mut marks = player.known_marks().iter().rev().skip_while(|mark| mark.at > player.now());
     let is_election = |mark: &&Event| {
         mark.kind == EventKind::State && mark.state == State::Electing && (mon.is_none() || mark.mon == mon)
     };
-    let earliest = Time(marks.find(is_election).map_or(0, |mark| mark.at.0.saturating_sub(MAX_LEAD_IN.0)));
-    marks.find(|mark| mark.kind == EventKind::User).map_or(earliest, |action| action.at.max(earliest))
+    let Some(election) = marks.find(is_election) else { return Time::ZERO };
+
+    // The search continues backward from the election.
+    let action = marks.find(|mark| mark.kind == EventKind::User);
+    let earliest = election.at - MAX_LEAD_IN;
+    action.map_or(earliest, |action| action.at.max(earliest))
 }
 
 fn seek_before(player: &mut Player, at: Time) {
-    match at.0.checked_sub(1) {
-        Some(micros) => player.seek(Time(micros)),
-        None => player.restart(),
+    if at == Time::ZERO {
+        player.restart();
+    } else {
+        player.seek(at.just_before());
     }
 }
 
 /// Moves to just before an event. Returns `false` if the event is in the middle of a simulation step.
 pub(super) fn pause_before(player: &mut Player, event: &Event) -> bool {
     seek_before(player, event.at);
-    while player.world().last_event() + 1 < event.id.get() && player.go_on().is_some() {}
+    while player.world().last_event() + 1 < event.id.get() {
+        if player.go_on().is_none() {
+            break;
+        }
+    }
     player.world().last_event() < event.id.get()
 }
