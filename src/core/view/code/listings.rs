@@ -31,15 +31,7 @@ impl Listings {
         let mut functions = Vec::new();
         for (edition, other_edition) in [(Edition::Luminous, "modern"), (Edition::Modern, "luminous")] {
             for block in text.split("\n== ").skip(1).filter(|block| !block.starts_with(other_edition)) {
-                let mut lines = block.lines().take_while(|line| !line.is_empty());
-                let (_, signature) = lines.next().and_then(|header| header.split_once(' ')).unwrap_or_default();
-                let mut function = CodeFunction { signature: signature.into(), is_pseudocode: true, lines: Vec::new() };
-                for (code, tags) in lines.map(|line| line.split_once('|').unwrap_or((line, ""))) {
-                    if !tags.contains(other_edition) {
-                        function.lines.push(parse_line(code, tags, function.lines.last()));
-                    }
-                }
-                functions.push((edition, function));
+                functions.push((edition, parse_function(block, other_edition)));
             }
         }
         Self(functions)
@@ -49,10 +41,14 @@ impl Listings {
     pub fn function(&self, edition: Edition, rules_off: RulesOff, name: &str) -> Option<CodeFunction> {
         let mut function = self.functions(edition).find(|function| function.name() == name)?.clone();
         function.lines.retain(|line| line.rule.is_none_or(|(rule, is_off)| rules_off.contains(rule) == is_off));
+
         for line in &mut function.lines {
             line.branches.retain(|branch| rules_off.has_branch(*branch));
             let mut words = line.condition.split(' ').chain(line.action.split(' '));
-            line.callee = words.find_map(|word| self.function(edition, rules_off, word.split_once('(')?.0));
+            line.callee = words.find_map(|word| {
+                let (callee_name, _) = word.split_once('(')?;
+                self.function(edition, rules_off, callee_name)
+            });
         }
         Some(function)
     }
@@ -62,27 +58,58 @@ impl Listings {
         self.0.iter().filter(move |(other, _)| *other == edition).map(|(_, function)| function)
     }
 
+    /// Returns whether any listing records a branch of `procedure`.
     pub fn covers(&self, procedure: Procedure) -> bool {
         self.0.iter().flat_map(|(_, function)| function.branches()).any(|branch| branch.procedure() == procedure)
     }
 }
 
+/// Parses the text after `== `, without the lines that are only for `other_edition`.
+fn parse_function(block: &str, other_edition: &str) -> CodeFunction {
+    let mut source_lines = block.lines().take_while(|line| !line.is_empty());
+    let (_edition, signature) = source_lines.next().and_then(|header| header.split_once(' ')).unwrap_or_default();
+
+    let mut lines = Vec::new();
+    for line in source_lines {
+        let (code, tags) = line.split_once('|').unwrap_or((line, ""));
+        if !tags.contains(other_edition) {
+            lines.push(parse_line(code, tags, lines.last()));
+        }
+    }
+    CodeFunction { signature: signature.into(), is_pseudocode: true, lines }
+}
+
 fn parse_line(code: &str, tags: &str, previous: Option<&CodeLine>) -> CodeLine {
-    let (indent, code) = ((code.len() - code.trim_start().len()) / 2, code.trim());
-    let has_condition = ["if ", "else", "and ", "or "].iter().any(|keyword| code.starts_with(keyword));
-    let (condition, action) =
-        code.split_at(if has_condition { code.find(':').map_or(code.len(), |at| at + 1) } else { 0 });
-    let rule = tags.split(' ').find_map(|tag| {
-        let (state, name) = tag.split_once(':')?;
-        Some((ElectionRule::ALL.into_iter().find(|rule| rule.name() == name)?, state == "off"))
-    });
+    let indent = (code.len() - code.trim_start().len()) / 2;
+    let (condition, action) = split_condition(code.trim());
+    let continues_routine_check = indent > 0 && previous.is_some_and(|line| line.is_routine);
+
     CodeLine {
-        rule,
+        rule: tags.split(' ').find_map(parse_rule_tag),
         indent,
         condition: condition.into(),
         action: action.trim().into(),
         branches: tags.split(' ').filter_map(Branch::from_id).collect(),
-        is_routine: tags.contains("routine") || indent > 0 && previous.is_some_and(|line| line.is_routine),
+        is_routine: tags.contains("routine") || continues_routine_check,
         ..CodeLine::default()
     }
+}
+
+/// Splits a line into its condition, including the colon, and its action. Either can be empty.
+fn split_condition(code: &str) -> (&str, &str) {
+    let has_condition = ["if ", "else", "and ", "or "].iter().any(|keyword| code.starts_with(keyword));
+    if !has_condition {
+        return ("", code);
+    }
+    match code.find(':') {
+        Some(colon) => code.split_at(colon + 1),
+        None => (code, ""),
+    }
+}
+
+/// Parses `on:RULE` or `off:RULE` into the rule, and whether it must be off.
+fn parse_rule_tag(tag: &str) -> Option<(ElectionRule, bool)> {
+    let (state, name) = tag.split_once(':')?;
+    let rule = ElectionRule::ALL.into_iter().find(|rule| rule.name() == name)?;
+    Some((rule, state == "off"))
 }

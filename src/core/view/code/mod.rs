@@ -11,7 +11,7 @@ use super::inspect::fields::{Home, Names, Story, changes, fields};
 use super::why::values::EventValues;
 use super::why::{self, Answer, Head, List, Reached};
 use super::wording::{Lang, Line};
-use crate::mon::{Branch, ElectionRule};
+use crate::mon::{Branch, ElectionRule, MonId};
 use crate::player::Player;
 use crate::scenario::gallery::{Entry, GALLERY};
 use crate::sim::{Event, EventId};
@@ -47,6 +47,15 @@ pub struct CodeLine {
     pub result: String,
 }
 
+impl CodeLine {
+    /// Returns the rule on which the line depends, unless the line's condition continues on the next one.
+    fn completed_rule(&self) -> Option<ElectionRule> {
+        let (rule, _) = self.rule?;
+        let is_complete = self.condition.ends_with(':') || !self.action.is_empty();
+        is_complete.then_some(rule)
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CodeFunction {
     /// For example, `Elector::defer(who)`.
@@ -69,22 +78,34 @@ impl CodeFunction {
     /// Returns the story that explains the rule on a line. Of several lines with one rule, only the first that
     /// completes a condition or a statement has it.
     pub fn rule_story(&self, index: usize) -> Option<&'static Entry> {
-        let complete_rule =
-            |line: &CodeLine| line.rule.filter(|_| line.condition.ends_with(':') || !line.action.is_empty());
-        let (rule, _) = complete_rule(&self.lines[index])?;
-        let previous = self.lines[..index].last().and_then(complete_rule);
-        GALLERY.iter().find(|story| story.rule() == Some(rule)).filter(|_| previous.is_none())
+        let rule = self.lines[index].completed_rule()?;
+        let previous_rule = self.lines[..index].last().and_then(CodeLine::completed_rule);
+        if previous_rule.is_some() {
+            return None;
+        }
+        GALLERY.iter().find(|story| story.rule() == Some(rule))
     }
 
     /// Returns the calls that lead to the function `name`, if it ran, or by default to the last deciding line. The list
     /// starts with this function.
     pub fn call_stack(&self, name: Option<&str>) -> Option<Vec<&Self>> {
-        let mut stack = self.lines.iter().rev().find_map(|line| {
-            let is_target = name.map_or(line.is_deciding, |name| line.is_reached && self.name() == name);
-            line.callee.as_ref().and_then(|callee| callee.call_stack(name)).or(is_target.then(Vec::new))
-        })?;
-        stack.insert(0, self);
-        Some(stack)
+        for line in self.lines.iter().rev() {
+            if let Some(callee) = &line.callee
+                && let Some(mut stack) = callee.call_stack(name)
+            {
+                stack.insert(0, self);
+                return Some(stack);
+            }
+
+            let is_target = match name {
+                Some(name) => line.is_reached && self.name() == name,
+                None => line.is_deciding,
+            };
+            if is_target {
+                return Some(vec![self]);
+            }
+        }
+        None
     }
 
     fn from_texts(list: List) -> Self {
@@ -121,36 +142,24 @@ pub struct DecisionCode {
 impl DecisionCode {
     /// Returns `None` unless the event is known, and a monitor handled it.
     pub fn new(listings: &Listings, player: &Player, id: EventId, lang: Lang) -> Option<Self> {
-        let (event, transition, names) = (player.known_event(id)?, &player.look(id)?, Names { player, lang });
+        let event = player.known_event(id)?;
+        let transition = &player.look(id)?;
+        let names = Names { player, lang };
         let values = EventValues { names, event, transition };
-        let branch_texts = &|branch| lang.branch(branch);
 
         let variables = Variables::new(values);
-        let mut functions = interpreter::run(listings, variables.clone()).unwrap_or_default();
-        functions.iter_mut().for_each(|function| recovery::expand(function, &values));
-        let has_listing = !functions.is_empty();
-        let lists = why::build_lists(&values, branch_texts).into_iter();
-        let texts =
-            lists.filter(|list| !(has_listing && listings.covers(list.procedure))).map(CodeFunction::from_texts);
-        // Paxos can call the election, and the election can call Paxos. The caller comes first.
-        let starts_in_listing = transition.steps.first().is_some_and(|step| listings.covers(step.branch.procedure()));
-        functions = if starts_in_listing {
-            functions.into_iter().chain(texts).collect()
-        } else {
-            texts.chain(functions).collect()
-        };
+        let mut listed_functions = interpreter::run(listings, variables.clone()).unwrap_or_default();
+        for function in &mut listed_functions {
+            recovery::expand(function, &values);
+        }
+        let has_listing = !listed_functions.is_empty();
 
-        let describe_rank = |(name, mon): (&str, Option<_>)| {
-            let rank = variables.get(name)?.rank().filter(|_| has_listing)?;
-            Some(format!("{name} = {} ({})", rank.0, names.mon(mon?)))
-        };
-        let ranks: Vec<_> = [("rank", event.mon), ("from", event.peer)].into_iter().filter_map(describe_rank).collect();
         Some(Self {
             head: why::headline(names, event),
             when: why::describe_time(names, event),
-            ranks: ranks.join(", "),
-            functions,
-            sentence: why::describe(names, event, Some(&values), branch_texts),
+            ranks: if has_listing { describe_ranks(&variables) } else { String::new() },
+            functions: with_unlisted_functions(listed_functions, listings, &values),
+            sentence: why::describe(names, event, Some(&values), &|branch| lang.branch(branch)),
             variables: list_variables(values, if has_listing { &ELECTION_VARIABLES } else { &[] }),
         })
     }
@@ -162,16 +171,51 @@ impl DecisionCode {
     }
 }
 
+/// Adds the procedures that `listed_functions` do not show, as the texts of their branches.
+fn with_unlisted_functions(
+    listed_functions: Vec<CodeFunction>,
+    listings: &Listings,
+    values: &EventValues<'_>,
+) -> Vec<CodeFunction> {
+    let has_listing = !listed_functions.is_empty();
+    let lists = why::build_lists(values, &|branch| values.names.lang.branch(branch));
+    let is_shown = |list: &List| has_listing && listings.covers(list.procedure);
+    let unlisted_functions = lists.into_iter().filter(|list| !is_shown(list)).map(CodeFunction::from_texts);
+
+    // Paxos can call the election, and the election can call Paxos. The caller comes first.
+    let first_step = values.transition.steps.first();
+    if first_step.is_some_and(|step| listings.covers(step.branch.procedure())) {
+        listed_functions.into_iter().chain(unlisted_functions).collect()
+    } else {
+        unlisted_functions.chain(listed_functions).collect()
+    }
+}
+
+/// Describes the ranks in a listing: `rank = 2 (mon.c), from = 1 (mon.b)`.
+fn describe_ranks(variables: &Variables<'_>) -> String {
+    let EventValues { names, event, .. } = variables.event;
+    let describe = |(name, mon): (&str, Option<MonId>)| {
+        let rank = variables.get(name)?.rank()?;
+        Some(format!("{name} = {} ({})", rank.0, names.mon(mon?)))
+    };
+    let ranks: Vec<_> = [("rank", event.mon), ("from", event.peer)].into_iter().filter_map(describe).collect();
+    ranks.join(", ")
+}
+
 /// Lists the `pinned` variables, followed by the others that changed.
 fn list_variables(EventValues { names, event, transition }: EventValues<'_>, pinned: &[&'static str]) -> Vec<Story> {
     let mut changed = changes(names, &transition.before, &transition.after, event.at);
     let mut variables = Vec::new();
     for field in fields(names, &transition.before) {
         if field.home == Home::Memory && pinned.contains(&field.name) {
-            let change = changed.iter().position(|change| change.name == field.name).map(|index| changed.remove(index));
-            variables.push(change.unwrap_or_else(|| Story { name: field.name, words: Line::plain(field.text()) }));
+            let variable = match changed.iter().position(|change| change.name == field.name) {
+                Some(index) => changed.remove(index),
+                None => Story { name: field.name, words: Line::plain(field.text()) },
+            };
+            variables.push(variable);
         }
     }
+
     variables.append(&mut changed);
     variables
 }

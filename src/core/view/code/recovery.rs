@@ -8,7 +8,6 @@ use crate::view::why::{self, values::EventValues};
 
 /// Attaches `leader_init` and `collect` to the lines that called them, with the messages that they sent.
 pub(super) fn expand(function: &mut CodeFunction, values: &EventValues<'_>) {
-    let (names, leader) = (values.names, &values.transition.after);
     for line in function.lines.iter_mut().filter(|line| line.is_taken) {
         let procedure = match line.branches[..] {
             [Branch::WinElection5] => Some(Procedure::LeaderInit),
@@ -18,13 +17,23 @@ pub(super) fn expand(function: &mut CodeFunction, values: &EventValues<'_>) {
         if let Some(list) = procedure.and_then(|procedure| why::build_list_of(values, procedure)) {
             line.callee = Some(CodeFunction::from_texts(list));
         }
-        if procedure.is_some() || line.branches == [Branch::Collect6] {
-            let send = values.transition.steps.iter().find(|step| step.branch == Branch::Collect6);
-            let peons = send.map(|step| names.format_ranks(&leader.monmap, RankSet(step.values[0] as u64)));
-            line.result.extend(peons.map(|peons| [Kind::Collect.name(), SENT_TO, &peons].concat()));
+
+        let can_send_collect = procedure.is_some() || line.branches == [Branch::Collect6];
+        if can_send_collect && let Some(message) = describe_collect(values) {
+            line.result.push_str(&message);
         }
+
         if let Some(callee) = &mut line.callee {
             expand(callee, values);
         }
     }
+}
+
+/// Describes the `collect` that the new leader sent, if any: `collect → b c`.
+fn describe_collect(values: &EventValues<'_>) -> Option<String> {
+    let send = values.transition.steps.iter().find(|step| step.branch == Branch::Collect6)?;
+    // The step's only value is the set of receivers.
+    let peons = RankSet(send.values[0] as u64);
+    let peon_names = values.names.format_ranks(&values.transition.after.monmap, peons);
+    Some([Kind::Collect.name(), SENT_TO, &peon_names].concat())
 }

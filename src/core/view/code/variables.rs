@@ -36,7 +36,8 @@ impl Value<'_> {
     }
 
     pub(super) fn rank(self) -> Option<Rank> {
-        if let Self::Number(number) = self { number.try_into().ok().map(Rank) } else { None }
+        let Self::Number(number) = self else { return None };
+        number.try_into().ok().map(Rank)
     }
 }
 
@@ -50,34 +51,55 @@ pub(super) struct Variables<'a> {
 
 impl<'a> Variables<'a> {
     pub(super) fn new(event: EventValues<'a>) -> Self {
-        let assigned =
-            sender_rank(event).map(|rank| ("from".into(), Value::Number(rank.0.into()))).into_iter().collect();
+        let assigned = match sender_rank(event) {
+            Some(rank) => vec![("from".into(), Value::Number(rank.0.into()))],
+            None => Vec::new(),
+        };
         Self { event, monmap: &event.transition.before.monmap, assigned }
     }
 
     /// Returns whether a comparison holds, and its text with the values filled in. Returns `None` for prose.
     pub(super) fn compare(&self, comparison: &str) -> Option<(bool, String)> {
-        let (operator, (left, right)) = OPERATORS.iter().find_map(|it| Some((*it, comparison.split_once(it)?)))?;
+        let (left, operator, right) = split_comparison(comparison)?;
         let left = self.get(left)?;
-        if operator.starts_with(" is") {
-            let has_property = |property| match left {
-                Value::Number(number) => property == "set" || property == ["even", "odd"][number as usize % 2],
-                Value::Ranks(ranks) => property == "empty" && ranks.is_empty(),
-                _ => self.format(left) == property,
-            };
-            return Some((right.split(" or ").any(has_property) == (operator == " is "), self.format(left)));
+        match operator {
+            " is " => Some((self.has_any_property(left, right), self.format(left))),
+            " is not " => Some((!self.has_any_property(left, right), self.format(left))),
+            " beats " => self.compare_candidates(left, right),
+            _ => self.compare_values(left, operator, self.get(right)?),
         }
-        if operator != " beats " {
-            return self.compare_values(left, operator, self.get(right)?);
-        }
-        let (rival, tracker) = right.split_once(" by ").map_or((right, None), |(rival, by)| (rival, Some(by)));
+    }
+
+    /// Tests the right side of `is`, such as `even` or `probing or synchronizing`.
+    fn has_any_property(&self, value: Value<'a>, properties: &str) -> bool {
+        properties.split(" or ").any(|property| match value {
+            Value::Number(number) => {
+                let parity = if number.is_multiple_of(2) { "even" } else { "odd" };
+                property == "set" || property == parity
+            }
+            Value::Ranks(ranks) => property == "empty" && ranks.is_empty(),
+            _ => self.format(value) == property,
+        })
+    }
+
+    /// Evaluates `beats`, whose right side is `RIVAL` or `RIVAL by TRACKER`. The higher score wins, or at equal scores
+    /// the lower rank.
+    fn compare_candidates(&self, candidate: Value<'a>, right: &str) -> Option<(bool, String)> {
+        let (rival, tracker) = match right.split_once(" by ") {
+            Some((rival, tracker)) => (rival, Some(tracker)),
+            None => (right, None),
+        };
         let rival = self.get(rival)?;
-        let (score, rival_score) = (self.score(left, tracker)?, self.score(rival, tracker)?);
+
+        let score = self.score(candidate, tracker)?;
+        let rival_score = self.score(rival, tracker)?;
         if score != rival_score {
             return self.compare_values(score, " > ", rival_score);
         }
-        let (holds, ranks) = self.compare_values(left, " < ", rival)?;
-        Some((holds, [self.compare_values(score, " == ", rival_score)?.1, ranks].join(", ")))
+
+        let (has_lower_rank, ranks_text) = self.compare_values(candidate, " < ", rival)?;
+        let (_, scores_text) = self.compare_values(score, " == ", rival_score)?;
+        Some((has_lower_rank, [scores_text, ranks_text].join(", ")))
     }
 
     fn compare_values(&self, left: Value<'a>, operator: &str, right: Value<'a>) -> Option<(bool, String)> {
@@ -88,8 +110,11 @@ impl<'a> Variables<'a> {
             }
             _ => ((left == right).then_some(Ordering::Equal), vec![self.format(left), self.format(right)]),
         };
+
         let holds = match (operator.trim(), right) {
-            (membership, Value::Ranks(ranks)) => ranks.contains(left.rank()?) == (membership == "in"),
+            ("in", Value::Ranks(ranks)) => ranks.contains(left.rank()?),
+            // The only other operator for sets is `not in`.
+            (_, Value::Ranks(ranks)) => !ranks.contains(left.rank()?),
             ("==", _) => order == Some(Ordering::Equal),
             ("≠", _) => order != Some(Ordering::Equal),
             ("<", _) => order?.is_lt(),
@@ -122,12 +147,18 @@ impl<'a> Variables<'a> {
         if let Some(rank) = term.strip_prefix("score(") {
             return self.score(self.get(rank.strip_suffix(')')?)?, None);
         }
-        let literal = LITERALS.into_iter().find(|literal| *literal == term).map(Value::Word);
-        literal
-            .or_else(|| term.parse().ok().map(Value::Number))
-            .or_else(|| Some(self.assigned.iter().rfind(|(name, _)| name == term)?.1))
-            .or_else(|| self.message_field(term))
-            .or_else(|| self.monitor_field(term))
+
+        if let Some(literal) = LITERALS.into_iter().find(|literal| *literal == term) {
+            return Some(Value::Word(literal));
+        }
+        if let Ok(number) = term.parse() {
+            return Some(Value::Number(number));
+        }
+
+        if let Some((_, value)) = self.assigned.iter().rfind(|(name, _)| name == term) {
+            return Some(*value);
+        }
+        self.message_field(term).or_else(|| self.monitor_field(term))
     }
 
     /// Returns a monitor's total in `tracker`. The default is its score in this round, which is -1 if it may not lead.
@@ -136,16 +167,20 @@ impl<'a> Variables<'a> {
         if tracker.is_none() && rank.rank().is_some_and(|rank| disallowed.contains(rank)) {
             return Some(Value::Score(Real::DISALLOWED));
         }
+
         let Value::Tracker(tracker) = self.get(tracker.unwrap_or("stable_peer_tracker"))? else { return None };
-        Some(Value::Score(tracker.total(rank.rank()).0))
+        let (total, _) = tracker.total(rank.rank());
+        Some(Value::Score(total))
     }
 
     fn monitor_field(&self, name: &str) -> Option<Value<'a>> {
         let monitor = &self.event.transition.before;
-        let (elector, options) = (&monitor.elector, &monitor.options);
+        let elector = &monitor.elector;
+        let options = &monitor.options;
+
         Some(match name {
             "{}" => Value::Ranks(RankSet::EMPTY),
-            "1s" => Value::Duration(Span::from_secs(1)),
+            "1s" => Value::Duration(Span::SECOND),
             "state" => Value::Word(monitor.state.name()),
             "rank" => Value::from_rank(monitor.rank),
             "newrank" => Value::from_rank(self.monmap.rank_of_addr(monitor.addr)),
@@ -158,6 +193,7 @@ impl<'a> Variables<'a> {
             "electing_me" => Value::from_bool(elector.electing_me()),
             "leader_acked" => Value::from_rank(elector.leader_acked()),
             "acked_me" => Value::Ranks(elector.voters()),
+            // Go through `get`, because the listing may have assigned to the set.
             "acked_me.size" => match self.get("acked_me")? {
                 Value::Ranks(ranks) => Value::Number(ranks.len() as u64),
                 _ => return None,
@@ -180,6 +216,7 @@ impl<'a> Variables<'a> {
         // `dispatch` merges the sender's scores before any handler reads them.
         let live_tracker = &self.event.transition.after.elector.modern()?.logic.peer_tracker;
         let logic = &elector.logic;
+
         Some(match name {
             "strategy" => Value::Word(logic.strategy.name()),
             "release" => Value::Number(elector.release.0.into()),
@@ -191,7 +228,10 @@ impl<'a> Variables<'a> {
             "leader_peer_tracker" => Value::Tracker(logic.leader_tracker.as_ref()?),
             "ignore_propose_margin" => Value::Score(logic.ignore_propose_margin),
             "best_scorer" => self.recorded_number(name)?,
-            "its_lead" => Value::Score(Real::of(self.event.recorded("ahead")?.1 as f64 / 1e9)),
+            "its_lead" => {
+                let (_, billionths) = self.event.recorded("ahead")?;
+                Value::Score(Real::of(billionths as f64 / 1e9))
+            }
             _ => return None,
         })
     }
@@ -225,34 +265,56 @@ impl<'a> Variables<'a> {
     }
 
     fn recorded_number(&self, name: &str) -> Option<Value<'a>> {
-        self.event.recorded(name)?.1.try_into().ok().map(Value::Number)
+        let (_, number) = self.event.recorded(name)?;
+        number.try_into().ok().map(Value::Number)
     }
+}
+
+/// Splits `rank < from` into its left side, its operator with the spaces around it, and its right side.
+fn split_comparison(comparison: &str) -> Option<(&str, &'static str, &str)> {
+    OPERATORS.iter().find_map(|operator| {
+        let (left, right) = comparison.split_once(operator)?;
+        Some((left, *operator, right))
+    })
 }
 
 /// Returns the rank that the sender of an election message used, which can differ from its rank in either monmap.
 pub(in crate::view) fn sender_rank(event: EventValues<'_>) -> Option<Rank> {
     let Some(Body::Election(_)) = event.transition.said else { return None };
-    let player = event.names.player;
-    match event.recorded("from") {
-        Some((_, rank)) => rank.try_into().ok().map(Rank),
-        None => player.look(player.decision_of(event.event.cause?)?.id)?.before.rank,
+    if let Some((_, rank)) = event.recorded("from") {
+        return rank.try_into().ok().map(Rank);
     }
+
+    let player = event.names.player;
+    let sending_decision = player.decision_of(event.event.cause?)?;
+    player.look(sending_decision.id)?.before.rank
 }
 
 /// Formats scores with as many decimal places as are needed to tell the different ones apart.
 pub(crate) fn format_scores(scores: &[Real]) -> Vec<String> {
-    // Scaling by a power of two is exact, and avoids the size of the standard library's float formatting.
-    let round = |score: &Real, digits| {
-        let scaled = (score.get().abs() * (1_u64 << 57) as f64) as u64;
-        (*score < Real::ZERO, ((u128::from(scaled) * 10_u128.pow(digits) + (1 << 56)) >> 57) as u64)
-    };
-    let are_distinct =
-        |digits| scores.iter().all(|a| scores.iter().all(|b| a == b || round(a, digits) != round(b, digits)));
-    let digits = (2..MAX_SCORE_DIGITS).find(|digits| are_distinct(*digits)).unwrap_or(MAX_SCORE_DIGITS);
-    let format = |(is_negative, units)| {
+    let digits = (2..MAX_SCORE_DIGITS).find(|digits| stay_distinct(scores, *digits)).unwrap_or(MAX_SCORE_DIGITS);
+    let format = |score: &Real| {
+        let (is_negative, units) = round_score(*score, digits);
         let mut text = String::from(if is_negative { "-" } else { "" });
         push_fixed(&mut text, units, digits);
         text
     };
-    scores.iter().map(|score| format(round(score, digits))).collect()
+    scores.iter().map(format).collect()
+}
+
+/// Returns whether the scores that differ still do when they are rounded to `digits` decimal places.
+fn stay_distinct(scores: &[Real], digits: u32) -> bool {
+    let are_confused = |a: Real, b: Real| a != b && round_score(a, digits) == round_score(b, digits);
+    !scores.iter().any(|a| scores.iter().any(|b| are_confused(*a, *b)))
+}
+
+/// Returns whether a score is negative, and its magnitude in units of the last of `digits` decimal places.
+fn round_score(score: Real, digits: u32) -> (bool, u64) {
+    const FRACTION_BITS: u32 = 57;
+    const HALF: u128 = 1 << (FRACTION_BITS - 1);
+
+    // Scaling by a power of two is exact, and avoids the size of the standard library's float formatting.
+    let fixed_point = (score.get().abs() * (1_u64 << FRACTION_BITS) as f64) as u64;
+    let units = (u128::from(fixed_point) * 10_u128.pow(digits) + HALF) >> FRACTION_BITS;
+    (score < Real::ZERO, units as u64)
 }
