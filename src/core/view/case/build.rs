@@ -12,7 +12,7 @@ use crate::input::anonymize::format_name_mapping;
 use crate::input::logs::{Run, like_this};
 use crate::input::reader::Reading;
 use crate::input::warnings::file_warnings;
-use crate::input::{Assumed, Evidence, Reader, Window};
+use crate::input::{Assumed, Evidence, Instant, Reader, Window};
 use crate::scenario::{Led, Origin, Scenario, placeholder_name};
 use crate::text::{Lang, Phrase, Said};
 use crate::view::Recording;
@@ -58,35 +58,49 @@ impl Session {
         let Self { mut reader, lang, first_new_file_index, mut warnings } = self;
         let masked_files = reader.take_masked_copy();
         let input = reader.into_reading();
+
         let has_no_ceph_data = input.evidence.is_empty() && input.run.is_empty();
-        if let Some(document) = input
-            .cluster
-            .as_ref()
-            .ok()
-            .filter(|document| has_no_ceph_data && document.scenario.origin == Origin::Written)
+        if has_no_ceph_data
+            && let Ok(document) = &input.cluster
+            && document.scenario.origin == Origin::Written
         {
-            let mut remarks: Vec<String> =
-                document.scenario.import_remarks.iter().map(|remark| remark.text(lang)).collect();
-            if input.evidence.files.len() > 1 {
-                remarks.push(Phrase::CaseOneScenario.with("count", input.evidence.files.len() as u64).text(lang));
-            }
-            return Outcome::Scenario { text: document.scenario.to_text(), remarks };
+            return scenario_outcome(&document.scenario, input.evidence.files.len(), lang);
         }
-        let adds_evidence =
-            input.evidence.observations.iter().any(|observation| observation.source.file >= first_new_file_index);
+
         let problems = describe_problems(&input, first_new_file_index, lang);
-        let has_new_files = input.evidence.files.len() > first_new_file_index;
-        if has_no_ceph_data || first_new_file_index > 0 && !adds_evidence && (!problems.is_empty() || !has_new_files) {
+        if has_no_ceph_data || is_addition_useless(&input.evidence, first_new_file_index, &problems) {
             warnings.extend(problems);
             if warnings.is_empty() {
                 warnings.push(lang.owned(Phrase::RecordedNothing));
             }
             return Outcome::Refused(warnings);
         }
+
         let mut case = build_case(input, warnings, lang, load_guide);
         case.named.private.masked_files = masked_files;
         Outcome::Case(Box::new(case))
     }
+}
+
+fn scenario_outcome(scenario: &Scenario, file_count: usize, lang: Lang) -> Outcome {
+    let mut remarks: Vec<String> = scenario.import_remarks.iter().map(|remark| remark.text(lang)).collect();
+    if file_count > 1 {
+        remarks.push(Phrase::CaseOneScenario.with("count", file_count as u64).text(lang));
+    }
+    Outcome::Scenario { text: scenario.to_text(), remarks }
+}
+
+/// Returns whether a batch that was added to an earlier diagnosis contributes no evidence, and either has `problems`
+/// or has no files at all.
+fn is_addition_useless(evidence: &Evidence, first_new_file_index: usize, problems: &[String]) -> bool {
+    let is_first_batch = first_new_file_index == 0;
+    let adds_evidence = evidence.observations.iter().any(|observation| observation.source.file >= first_new_file_index);
+    if is_first_batch || adds_evidence {
+        return false;
+    }
+
+    let has_new_files = evidence.files.len() > first_new_file_index;
+    !problems.is_empty() || !has_new_files
 }
 
 /// Describes the errors in the files at index `first_file_index` and later.
@@ -96,9 +110,11 @@ fn describe_problems(input: &Reading, first_file_index: usize, lang: Lang) -> Ve
     // cluster, which causes all files to be refused.
     let should_report = |(file, _): &&(String, crate::DocError)| input.evidence.is_empty() || files.contains(file);
     let problems: Vec<_> = input.problems.iter().filter(should_report).cloned().collect();
+
     match files {
+        // The errors of a single new file do not need its name.
         [only_file] if problems.iter().all(|(file, _)| file == only_file) => {
-            problems.iter().map(|problem| problem.1.text(lang)).collect()
+            problems.iter().map(|(_, error)| error.text(lang)).collect()
         }
         _ => file_warnings(&problems, lang),
     }
@@ -113,48 +129,25 @@ fn build_case(
     let diagnose = |input: &Reading| full_reports(input, &Options::new(&input.evidence, lang), Method::ALL);
     let reports = diagnose(&input);
     let report = &reports[0];
-    let mut evidence = input.evidence.clone();
+
+    // A diagnosis reads the whole input, so its evidence is anonymized in place, and then restored.
+    let named_evidence = input.evidence.clone();
     let mut real_names = input.evidence.anonymize();
     let anonymous_reports = diagnose(&input);
-    std::mem::swap(&mut evidence, &mut input.evidence);
-    let log_run = &input.run;
-    let has_status = input.evidence.has_status();
-    // If there is status output, show a timeline only for logs that contain an election. Otherwise the status is more
-    // informative.
-    let has_timeline =
-        !log_run.is_empty() && !log_run.members().is_empty() && (!has_status || !log_run.elections.is_empty());
-    // Don't offer a simulation if the inputs disagree about the quorum, because it could match only one of them.
-    let imported_scenario = input
-        .cluster
-        .as_ref()
-        .ok()
-        .map(|document| &document.scenario)
-        .filter(|_| !report.quorum.has_conflict && !report.quorum.is_status_in_doubt);
-    let imported_scenario =
-        imported_scenario.filter(|scenario| scenario.origin != Origin::Written && (has_status || log_run.is_empty()));
-    let parts = CaseParts {
-        evidence: input.evidence.clone(),
-        timeline: has_timeline.then(|| Recording::from_log_run(log_run, lang)),
-        imported_scenario: imported_scenario.cloned(),
-        log_scenario: has_timeline.then(|| scenario_from_logs(log_run, lang)).flatten(),
-        is_anonymous: false,
-    };
-    let mut anonymous_variant =
-        parts.anonymized(evidence, &mut real_names).into_variant(log_run, &anonymous_reports, lang);
-    let mut named_variant = parts.into_variant(log_run, &reports, lang);
+    let anonymous_evidence = std::mem::replace(&mut input.evidence, named_evidence);
+
+    let parts = CaseParts::new(&input, report, lang);
+    let anonymous_parts = parts.anonymized(anonymous_evidence, &mut real_names);
+    let mut anonymous_variant = anonymous_parts.into_variant(&input.run, &anonymous_reports, lang);
+    let mut named_variant = parts.into_variant(&input.run, &reports, lang);
     named_variant.private.real_names = format_name_mapping(&real_names);
-    named_variant.warnings = [warnings, file_warnings(&input.problems, lang)].concat();
-    // Add the log parser's remarks, except for files that already have a warning in `input.problems`.
-    let is_for_unreported_file = |remark: &&Said| {
-        remark
-            .value("file")
-            .is_some_and(|file| input.problems.iter().all(|(problem_file, _)| *file != problem_file.into()))
-    };
-    named_variant
-        .warnings
-        .extend(log_run.remarks.iter().filter(is_for_unreported_file).map(|remark| remark.text(lang)));
-    named_variant.warnings.extend(has_unrelated_monitors(&input.evidence).then(|| lang.owned(Phrase::CaseMixed)));
-    anonymous_variant.warnings.extend((!named_variant.warnings.is_empty()).then(|| lang.owned(Phrase::CaseIncomplete)));
+
+    // The warnings can contain real names, so the anonymized variant says only that there are some.
+    named_variant.warnings = list_warnings(&input, warnings, lang);
+    if !named_variant.warnings.is_empty() {
+        anonymous_variant.warnings.push(lang.owned(Phrase::CaseIncomplete));
+    }
+
     let guides = applicable_guides(report).map(|title| Guide { title: lang.owned(title), blocks: load_guide(title) });
     Case {
         method: input.evidence.install.method,
@@ -162,6 +155,39 @@ fn build_case(
         anonymous: anonymous_variant,
         guides: guides.into(),
     }
+}
+
+/// Returns the session's warnings, followed by those about the contents of the files.
+fn list_warnings(input: &Reading, session_warnings: Vec<String>, lang: Lang) -> Vec<String> {
+    let mut warnings = [session_warnings, file_warnings(&input.problems, lang)].concat();
+
+    // Add the log parser's remarks, except for files that already have a warning in `input.problems`.
+    for remark in &input.run.remarks {
+        let Some(file) = remark.value("file") else { continue };
+        if input.problems.iter().all(|(problem_file, _)| *file != problem_file.into()) {
+            warnings.push(remark.text(lang));
+        }
+    }
+
+    if has_unrelated_monitors(&input.evidence) {
+        warnings.push(lang.owned(Phrase::CaseMixed));
+    }
+    warnings
+}
+
+/// Returns the scenario that was imported from Ceph output, if it can be offered as a simulation.
+fn imported_scenario<'a>(input: &'a Reading, report: &Report) -> Option<&'a Scenario> {
+    let scenario = &input.cluster.as_ref().ok()?.scenario;
+    // Don't offer a simulation if the inputs disagree about the quorum, because it could match only one of them.
+    if report.quorum.has_conflict || report.quorum.is_status_in_doubt {
+        return None;
+    }
+
+    let has_logs_without_status = !input.run.is_empty() && !input.evidence.has_status();
+    if scenario.origin == Origin::Written || has_logs_without_status {
+        return None;
+    }
+    Some(scenario)
 }
 
 /// The parts of a case that contain real names and can be anonymized.
@@ -175,10 +201,54 @@ struct CaseParts {
 }
 
 impl CaseParts {
+    fn new(input: &Reading, report: &Report, lang: Lang) -> Self {
+        let log_run = &input.run;
+        // If there is status output, show a timeline only for logs that contain an election. Otherwise the status is
+        // more informative.
+        let prefers_status = input.evidence.has_status() && log_run.elections.is_empty();
+        let has_timeline = !log_run.is_empty() && !log_run.members().is_empty() && !prefers_status;
+
+        Self {
+            evidence: input.evidence.clone(),
+            timeline: has_timeline.then(|| Recording::from_log_run(log_run, lang)),
+            imported_scenario: imported_scenario(input, report).cloned(),
+            log_scenario: if has_timeline { scenario_from_logs(log_run, lang) } else { None },
+            is_anonymous: false,
+        }
+    }
+
     /// Returns an anonymized copy that uses `evidence`, which must already be anonymized.
     ///
     /// A monitor's placeholder depends on its index in `real_names`. Monitors that are not listed there are appended.
     fn anonymized(&self, evidence: Evidence, real_names: &mut Vec<String>) -> Self {
+        self.add_missing_names(real_names);
+        let to_placeholder = |name: &str| {
+            let index = real_names.iter().position(|real_name| real_name == name);
+            index.map_or(name.to_owned(), |index| placeholder_name(index, real_names))
+        };
+        let anonymize = |scenario: &Scenario| {
+            let mut anonymous_scenario = scenario.without_names();
+            for (monitor, original) in anonymous_scenario.monitors.iter_mut().zip(&scenario.monitors) {
+                monitor.name = to_placeholder(&original.name);
+            }
+            anonymous_scenario
+        };
+
+        let mut timeline = self.timeline.clone();
+        if let Some(timeline) = &mut timeline {
+            timeline.anonymize(to_placeholder);
+        }
+        let imported_scenario = self.imported_scenario.as_ref().map(anonymize);
+        // Keep this title, which `scenario_from_logs` generated without any names.
+        let log_scenario = self
+            .log_scenario
+            .as_ref()
+            .map(|scenario| Scenario { title: scenario.title.clone(), ..anonymize(scenario) });
+
+        Self { evidence, timeline, imported_scenario, log_scenario, is_anonymous: true }
+    }
+
+    fn add_missing_names(&self, real_names: &mut Vec<String>) {
         let scenarios = self.imported_scenario.iter().chain(&self.log_scenario);
         let simulated_names = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
         for name in self.timeline.iter().flat_map(|timeline| timeline.names()).chain(simulated_names) {
@@ -187,28 +257,6 @@ impl CaseParts {
                 real_names.push(name.clone());
             }
         }
-        let to_placeholder = |name: &str| {
-            let index = real_names.iter().position(|real_name| real_name == name);
-            index.map_or(name.to_owned(), |index| placeholder_name(index, real_names))
-        };
-        let anonymize = |scenario: &Scenario| {
-            let mut anonymous_scenario = scenario.without_names();
-            anonymous_scenario
-                .monitors
-                .iter_mut()
-                .zip(&scenario.monitors)
-                .for_each(|(monitor, original)| monitor.name = to_placeholder(&original.name));
-            anonymous_scenario
-        };
-        let mut timeline = self.timeline.clone();
-        timeline.iter_mut().for_each(|timeline| timeline.anonymize(to_placeholder));
-        let imported_scenario = self.imported_scenario.as_ref().map(anonymize);
-        // Keep this title, which `scenario_from_logs` generated without any names.
-        let log_scenario = self
-            .log_scenario
-            .as_ref()
-            .map(|scenario| Scenario { title: scenario.title.clone(), ..anonymize(scenario) });
-        Self { evidence, timeline, imported_scenario, log_scenario, is_anonymous: true }
     }
 
     /// Builds the named or anonymized version of the case. `reports` has one report per deployment method, and these
@@ -216,6 +264,7 @@ impl CaseParts {
     fn into_variant(self, log_run: &Run, reports: &[Report; Method::ALL.len()], lang: Lang) -> Variant {
         let first_report = &reports[0];
         let Self { evidence, timeline, imported_scenario, log_scenario, is_anonymous } = self;
+
         let context = ReportContext { log_run, recording: timeline.as_ref(), has_status: evidence.has_status() };
         let mut options = Options::new(&evidence, lang);
         let reports = reports.each_ref().map(|report| {
@@ -223,8 +272,19 @@ impl CaseParts {
             CaseReport::new(report, &context, &options)
         });
         let recording = Recording::from_case(timeline, first_report, &evidence, lang);
-        let status_simulations =
-            imported_scenario.iter().flat_map(|scenario| simulations::from_status(scenario, first_report, lang));
+
+        let mut simulations = match &imported_scenario {
+            Some(scenario) => simulations::from_status(scenario, first_report, lang),
+            None => Vec::new(),
+        };
+        if let Some(scenario) = &log_scenario {
+            simulations.push(Simulation::from_logs(scenario, lang));
+        }
+        let assumptions = match &imported_scenario {
+            Some(scenario) if !is_anonymous => list_assumptions(scenario, lang),
+            _ => Vec::new(),
+        };
+
         Variant {
             summary: summarize_input(&evidence.files, log_run, lang),
             warnings: Vec::new(),
@@ -232,14 +292,8 @@ impl CaseParts {
             recording,
             scenario: imported_scenario.as_ref().or(log_scenario.as_ref()).map(Scenario::to_text),
             keys: imported_scenario.iter().chain(&log_scenario).map(cluster_key).collect(),
-            simulations: status_simulations
-                .chain(log_scenario.iter().map(|scenario| Simulation::from_logs(scenario, lang)))
-                .collect(),
-            assumptions: imported_scenario
-                .iter()
-                .filter(|_| !is_anonymous)
-                .flat_map(|scenario| list_assumptions(scenario, lang))
-                .collect(),
+            simulations,
+            assumptions,
             private: PrivateData { namespace: options.install.namespace, ..PrivateData::default() },
         }
     }
@@ -256,14 +310,13 @@ fn summarize_input(files: &[String], log_run: &Run, lang: Lang) -> String {
         ..=MAX_NAMED_FILES => lang.list(files),
         count => Phrase::CaseFileCount.with("count", count as u64).text(lang),
     };
-    let summary = match log_run.from.zip(log_run.to).filter(|_| !log_run.is_empty()) {
-        Some((from, to)) => {
+    let summary = match (log_run.from, log_run.to) {
+        (Some(from), Some(to)) if !log_run.is_empty() => {
             let line_count: u64 = log_run.files.iter().map(|file| file.lines).sum();
-            let format_time =
-                |at: crate::input::Instant| if from.date() == to.date() { at.time_of_day() } else { at.date() };
+            let format_time = |at: Instant| if from.date() == to.date() { at.time_of_day() } else { at.date() };
             Phrase::CaseReadLogs.with("lines", line_count).with("from", format_time(from)).with("to", format_time(to))
         }
-        None => Phrase::CaseRead.into(),
+        _ => Phrase::CaseRead.into(),
     };
     summary.with("files", files_text).text(lang)
 }

@@ -77,10 +77,16 @@ pub(super) struct ReportContext<'a> {
 impl CaseReport {
     pub(super) fn new(report: &Report, context: &ReportContext<'_>, options: &Options) -> Self {
         let lang = options.lang;
-        let predictions = report.predictions.iter().filter(|_| !report.is_fault_outside_monitors());
+        let predictions = if report.is_fault_outside_monitors() {
+            Vec::new()
+        } else {
+            report.predictions.iter().map(|prediction| prediction.text.clone()).collect()
+        };
+        let details = [&report.quorum.detail, &report.checks].into_iter().flatten().cloned();
+
         let mut case_report = Self {
             verdict: report.quorum.headline.clone(),
-            detail: [&report.quorum.detail, &report.checks].into_iter().flatten().cloned().reduce(|a, b| a + " " + &b),
+            detail: details.reduce(|text, sentence| text + " " + &sentence),
             has_no_fault: report.has_no_fault(),
             findings: (0..report.findings.len())
                 .map(|index| context.build_finding_entry(report, index, lang))
@@ -88,29 +94,37 @@ impl CaseReport {
             next: report.next.clone(),
             monitors: report.monitors.clone(),
             restart_plan: report.shown_restart_plan().cloned(),
-            predictions: predictions.map(|prediction| prediction.text.clone()).collect(),
+            predictions,
             notes: report.notes.clone(),
             markdown: report.to_markdown(lang),
             ..Self::default()
         };
+
         if let Some(event_list) = report.event_list(lang) {
-            let date_range = context.log_run.from.map(|from| format_date_range(from, context.log_run.to, lang));
-            let with_date = |phrase: Phrase| {
-                Some(phrase.with("date", date_range.as_ref()?).with("elections", event_list.election_summary))
-            };
-            let main_cause = case_report.findings.first().map_or("", |finding| &finding.title);
-            let headline = with_date(Phrase::CaseHeadline).filter(|_| !context.has_status);
-            case_report.headline =
-                headline.map(|message| message.with("cause", main_cause).text(lang).trim_end().to_owned());
-            case_report.elections = Some(
-                with_date(Phrase::EventsDated)
-                    .map_or(event_list.election_summary.to_owned(), |message| message.text(lang)),
-            );
+            case_report.summarize_elections(event_list.election_summary, context, lang);
             case_report.events =
                 event_list.events.iter().map(|event| context.build_event_entry(event, options)).collect();
             case_report.notes.extend(event_list.omitted_note);
         }
         case_report
+    }
+
+    /// Sets `elections`, and `headline` if the input has only logs.
+    fn summarize_elections(&mut self, election_summary: &str, context: &ReportContext<'_>, lang: Lang) {
+        let Some(from) = context.log_run.from else {
+            self.elections = Some(election_summary.to_owned());
+            return;
+        };
+
+        let date_range = format_date_range(from, context.log_run.to, lang);
+        let with_date = |phrase: Phrase| phrase.with("date", &date_range).with("elections", election_summary);
+        self.elections = Some(with_date(Phrase::EventsDated).text(lang));
+
+        if !context.has_status {
+            let main_cause = self.findings.first().map_or("", |finding| &finding.title);
+            let headline = with_date(Phrase::CaseHeadline).with("cause", main_cause).text(lang);
+            self.headline = Some(headline.trim_end().to_owned());
+        }
     }
 
     /// Whether the findings are shown before the verdict.
@@ -133,6 +147,7 @@ impl ReportContext<'_> {
         let explained_events =
             report.events.iter().filter(|event| event.explained_by.contains(&index) && event.episode.occurrences == 1);
         let start_time = explained_events.map(Event::start).min().or(finding.when.as_ref().map(|when| when.span.from));
+
         Entry {
             severity: Some(finding.severity),
             confidence: finding.confidence,
@@ -165,7 +180,7 @@ impl ReportContext<'_> {
     }
 
     fn recording_time_us(&self, at: logs::Instant) -> Option<u64> {
-        self.recording.map(|recording| recording.time_of(at).0)
+        self.recording.map(|recording| recording.time_of(at).as_micros())
     }
 
     fn quote_line(&self, line_index: u32) -> Quote {

@@ -36,9 +36,26 @@ pub enum SimulationKind {
 
 impl Simulation {
     pub(super) fn from_logs(scenario: &Scenario, lang: Lang) -> Self {
-        let (label, result) = (lang.owned(Phrase::CaseLikeLogs), Some(lang.owned(Phrase::CaseLikeLogsResult)));
-        let at_ms = opening_time(scenario).0 / 1_000;
-        Self { kind: SimulationKind::Logs, label, result, scenario: scenario.to_text(), at_ms }
+        Self {
+            kind: SimulationKind::Logs,
+            label: lang.owned(Phrase::CaseLikeLogs),
+            result: Some(lang.owned(Phrase::CaseLikeLogsResult)),
+            scenario: scenario.to_text(),
+            at_ms: opening_time(scenario).as_micros() / 1_000,
+        }
+    }
+
+    /// Returns the simulation that leaves an imported cluster as it is.
+    fn of_unchanged_cluster(scenario: &Scenario, lang: Lang) -> Self {
+        let mut observed_scenario = scenario.clone();
+        let start_time = as_printed(&mut observed_scenario).map_or(NO_LEADER_AT, |(start_time, _)| start_time);
+        Self {
+            kind: SimulationKind::Cluster,
+            label: lang.owned(Phrase::CaseCluster),
+            result: Some(lang.owned(Phrase::CaseClusterResult)),
+            scenario: observed_scenario.to_text(),
+            at_ms: start_time.as_micros().div_ceil(1_000),
+        }
     }
 
     fn new(kind: SimulationKind, Show { label, scenario, at_ms }: Show, result: Option<String>) -> Self {
@@ -53,12 +70,14 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
     let fixes = suggested_runs.fixes;
     let mut simulations: Vec<Simulation> =
         fixes.iter().cloned().map(|fix| Simulation::new(SimulationKind::Fix, fix.show, Some(fix.text))).collect();
+
     for absent_mon in suggested_runs.out_of_quorum {
-        let Some(replay) =
-            absent_mon.show.filter(|replay| fixes.iter().all(|fix| fix.show.scenario != replay.scenario))
-        else {
+        let Some(replay) = absent_mon.show else { continue };
+        let is_offered_as_fix = fixes.iter().any(|fix| fix.show.scenario == replay.scenario);
+        if is_offered_as_fix {
             continue;
-        };
+        }
+
         // Tell the user that starting the monitor assumes its fault is fixed. The simulator has no disk or key faults,
         // so a simulated start always succeeds.
         let needs_start =
@@ -66,20 +85,15 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
         let caveat = needs_start.then(|| lang.owned(Phrase::CaseAssumesFixed));
         simulations.push(Simulation::new(SimulationKind::Monitor, replay, caveat));
     }
+
     // A fault that is missing from the evidence, such as a broken link, would change these results.
-    let member_losses = suggested_runs.member_losses.into_iter().filter(|_| !report.lacks_evidence);
-    simulations.extend(
-        member_losses
-            .map(|member_loss| Simulation::new(SimulationKind::Monitor, member_loss.show, Some(member_loss.text))),
-    );
-    let mut observed_scenario = scenario.clone();
-    let start_time = as_printed(&mut observed_scenario).map_or(NO_LEADER_AT, |(start_time, _)| start_time);
-    let replay = Show {
-        label: lang.owned(Phrase::CaseCluster),
-        scenario: observed_scenario.to_text(),
-        at_ms: start_time.0.div_ceil(1_000),
-    };
-    simulations.push(Simulation::new(SimulationKind::Cluster, replay, Some(lang.owned(Phrase::CaseClusterResult))));
+    if !report.lacks_evidence {
+        for loss in suggested_runs.member_losses {
+            simulations.push(Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text)));
+        }
+    }
+
+    simulations.push(Simulation::of_unchanged_cluster(scenario, lang));
     simulations
 }
 

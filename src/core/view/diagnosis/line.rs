@@ -15,6 +15,7 @@ impl Diagnosis {
         let SuggestedRuns { leader, running_count, majority_size, fixes, out_of_quorum, member_losses } =
             SuggestedRuns::new(scenario, report, lang)?;
         let quorum_summary = &report.quorum;
+
         let explains_absent_monitors = |finding: &Finding| {
             finding.is_explanation
                 && !finding.monitors.is_empty()
@@ -26,9 +27,11 @@ impl Diagnosis {
             .filter(|finding| !explains_absent_monitors(finding))
             .map(|finding| finding.sentences(lang));
         let verdict = [quorum_summary.headline.clone()].into_iter().chain(quorum_summary.detail.clone());
+
         let location_notes =
             shared_location_warnings(scenario, &quorum_summary.members).into_iter().map(|note| note.text(lang));
         let restart_notes = report.restart_plan.iter().map(|plan| plan.text.clone());
+
         Some(Self {
             quorum: quorum_summary.state == QuorumState::Shown,
             monitors: scenario.seats(),
@@ -48,14 +51,7 @@ impl Diagnosis {
 }
 
 fn build_checks(reports_by_method: [&Report; 3], method: Method) -> Vec<Check> {
-    let [package_steps, cephadm_steps, rook_steps] =
-        reports_by_method.map(|Report { findings, next, restart_plan, .. }| {
-            let restart_steps = restart_plan.iter().flat_map(|plan| &plan.steps);
-            let steps = findings.iter().flat_map(|finding| &finding.next).chain(next).chain(restart_steps);
-            let mut steps: Vec<NextStep> = steps.cloned().collect();
-            steps.sort_by_key(|step| step.changes_cluster);
-            steps
-        });
+    let [package_steps, cephadm_steps, rook_steps] = reports_by_method.map(list_steps);
     let steps_by_method = package_steps.into_iter().zip(cephadm_steps).zip(rook_steps);
     let checks = steps_by_method.map(|((package_step, cephadm_step), rook_step)| Check {
         text: match method {
@@ -68,4 +64,13 @@ fn build_checks(reports_by_method: [&Report; 3], method: Method) -> Vec<Check> {
         rook: rook_step.commands.join("\n"),
     });
     checks.collect()
+}
+
+/// Returns all steps that a report suggests. Those that change the cluster come last.
+fn list_steps(report: &Report) -> Vec<NextStep> {
+    let finding_steps = report.findings.iter().flat_map(|finding| &finding.next);
+    let restart_steps = report.restart_plan.iter().flat_map(|plan| &plan.steps);
+    let mut steps: Vec<NextStep> = finding_steps.chain(&report.next).chain(restart_steps).cloned().collect();
+    steps.sort_by_key(|step| step.changes_cluster);
+    steps
 }

@@ -59,6 +59,7 @@ pub(super) fn applicable_guides(report: &Report) -> [Phrase; 3] {
         .findings
         .iter()
         .any(|finding| matches!(finding.kind, Cause::ClockSkew | Cause::LeaderClockSkew | Cause::ExpiredLeases));
+
     match report.quorum.state {
         QuorumState::Shown if has_skew => [Phrase::ClinicClockSkew, Phrase::ClinicOutside, Phrase::ClinicAgain],
         QuorumState::Shown if report.restart_plan.is_some() => {

@@ -68,25 +68,34 @@ pub(super) fn list_out_of_quorum(
     unresponsive_mons: &[MonId],
     lang: Lang,
 ) -> Vec<Outside> {
-    let rows = simulator.scenario.monitors.iter().enumerate().filter_map(|(index, spec)| {
+    let mut rows = Vec::new();
+    for (index, spec) in simulator.scenario.monitors.iter().enumerate() {
         let id = MonId(index as u8);
+        let is_silent = unresponsive_mons.contains(&id) && spec.state.is_none();
         let finding =
             report.findings.iter().find(|finding| finding.is_explanation && finding.monitors.contains(&spec.name));
         let (reason, text) = match finding {
-            Some(finding) => (Reason::from_cause(finding.kind)?, finding.sentences(lang)),
-            None if unresponsive_mons.contains(&id) && spec.state.is_none() => {
-                (Reason::NotRunning, lang.say(Phrase::DiagnosisSilent).to_owned())
+            Some(finding) => {
+                let Some(reason) = Reason::from_cause(finding.kind) else { continue };
+                (reason, finding.sentences(lang))
             }
-            None => return None,
+            None if is_silent => (Reason::NotRunning, lang.say(Phrase::DiagnosisSilent).to_owned()),
+            None => continue,
         };
-        let replay = match spec.starts {
-            Starts::Up => Show { at_ms: 0, ..build_replay(simulator, Phrase::DiagnosisWatch, &[id], &[], lang) },
-            Starts::Down => {
-                build_replay(simulator, Phrase::DiagnosisStart, &[id], &prediction::start_actions(&[id]), lang)
-            }
-        };
-        let suggested_run = (reason != Reason::Synchronizing).then_some(replay);
-        Some(Outside { mon: spec.name.clone(), addr: spec.addr.clone(), reason, text, show: suggested_run })
-    });
-    rows.collect()
+
+        let replay = suggest_replay(simulator, id, spec.starts, lang);
+        let show = (reason != Reason::Synchronizing).then_some(replay);
+        rows.push(Outside { mon: spec.name.clone(), addr: spec.addr.clone(), reason, text, show });
+    }
+    rows
+}
+
+/// Returns a run that watches a running monitor from the beginning, or that starts a stopped one.
+fn suggest_replay(simulator: &Simulator<'_>, mon: MonId, starts: Starts, lang: Lang) -> Show {
+    match starts {
+        Starts::Up => Show { at_ms: 0, ..build_replay(simulator, Phrase::DiagnosisWatch, &[mon], &[], lang) },
+        Starts::Down => {
+            build_replay(simulator, Phrase::DiagnosisStart, &[mon], &prediction::start_actions(&[mon]), lang)
+        }
+    }
 }

@@ -7,7 +7,7 @@ use crate::diagnosis::prediction::{self, Simulator};
 use crate::diagnosis::tolerance::Tolerance;
 use crate::diagnosis::wording::names;
 use crate::diagnosis::{Cause, QuorumState, Report, Severity};
-use crate::mon::{MonId, Span, Time};
+use crate::mon::{MonId, Span};
 use crate::scenario::{Action, Origin, Scenario, Strategy};
 use crate::text::{Lang, Phrase};
 
@@ -70,14 +70,20 @@ impl SuggestedRuns {
     /// Simulates the runs that `report` suggests. Returns `None` if the scenario was not imported from Ceph output.
     pub fn new(scenario: &Scenario, report: &Report, lang: Lang) -> Option<Self> {
         let Origin::Ceph { down: down_mons, .. } = &scenario.origin else { return None };
-        let (simulator, quorum, monmap_size) = (Simulator::new(scenario), &report.quorum, scenario.seats());
+        let quorum = &report.quorum;
+
+        let monmap_size = scenario.seats();
         let running_count =
             if quorum.members.is_empty() { monmap_size.saturating_sub(down_mons.len()) } else { quorum.members.len() };
         let majority_size = monmap_size / 2 + 1;
         let missing_count =
             if quorum.state == QuorumState::Shown { 0 } else { majority_size.saturating_sub(running_count) };
-        let presumed_leader = quorum.members.first().filter(|_| scenario.strategy == Strategy::Classic);
+
+        // Under `classic`, the member with the lowest rank leads.
+        let presumed_leader = if scenario.strategy == Strategy::Classic { quorum.members.first() } else { None };
         let leader = quorum.leader.as_ref().or(presumed_leader).cloned();
+
+        let simulator = Simulator::new(scenario);
         let out_of_quorum = outside::list_out_of_quorum(report, &simulator, down_mons, lang);
         let fixes = simulate_fixes(&simulator, report, &out_of_quorum, missing_count, lang);
         let member_losses = if quorum.is_status_in_doubt {
@@ -85,6 +91,7 @@ impl SuggestedRuns {
         } else {
             simulate_losses(&simulator, report, leader.as_deref(), majority_size, lang)
         };
+
         Some(Self { leader, running_count, majority_size, fixes, out_of_quorum, member_losses })
     }
 }
@@ -97,13 +104,15 @@ pub(super) fn build_replay(
     lang: Lang,
 ) -> Show {
     let mon_names: Vec<&str> = monitors.iter().map(|monitor| simulator.name(*monitor)).collect();
+    let start = simulator.baseline.at() - REPLAY_LEAD_IN;
     Show {
         label: label.with("mons", names(&mon_names)).text(lang),
         scenario: simulator.baseline.document(actions).to_text(),
-        at_ms: simulator.baseline.at().since(Time::ZERO).0.saturating_sub(REPLAY_LEAD_IN.0) / 1_000,
+        at_ms: start.as_micros() / 1_000,
     }
 }
 
+/// Simulates starting `missing_count` monitors, for several choices of monitors.
 fn simulate_fixes(
     simulator: &Simulator<'_>,
     report: &Report,
@@ -111,31 +120,36 @@ fn simulate_fixes(
     missing_count: usize,
     lang: Lang,
 ) -> Vec<Cure> {
-    // Exclude monitors with a fault such as a full disk or a broken store, which would exit again if started.
-    let can_start = |monitor: &&Outside| {
-        let mut causes =
-            report.findings.iter().filter(|finding| finding.is_explanation && finding.monitors.contains(&monitor.mon));
-        monitor.reason.is_startable()
-            && causes
-                .all(|finding| matches!(finding.kind, Cause::Stopped | Cause::Crashed | Cause::Absent | Cause::Hung))
-    };
-    let startable_mons: Vec<MonId> =
-        out_of_quorum.iter().filter(can_start).filter_map(|monitor| simulator.find_mon(&monitor.mon)).collect();
-    let simulate_fix = |monitors: &[MonId]| {
-        let actions = prediction::start_actions(monitors);
-        let outage = simulator.simulate_outage(&actions);
-        Cure {
-            start: monitors.iter().map(|monitor| simulator.name(*monitor).to_owned()).collect(),
-            takes_ms: outage.map(|outage| outage.duration_ms),
-            takes_range_ms: outage.map(|outage| outage.range_ms),
-            text: simulator.describe_start(monitors, outage.as_ref()).text(lang),
-            show: build_replay(simulator, Phrase::DiagnosisStart, monitors, &actions, lang),
-        }
-    };
     if missing_count == 0 {
-        Vec::new()
-    } else {
-        startable_mons.windows(missing_count).take(MAX_SIMULATED_FIXES).map(simulate_fix).collect()
+        return Vec::new();
+    }
+
+    let startable_mons: Vec<MonId> = out_of_quorum
+        .iter()
+        .filter(|monitor| can_start(monitor, report))
+        .filter_map(|monitor| simulator.find_mon(&monitor.mon))
+        .collect();
+    let choices = startable_mons.windows(missing_count).take(MAX_SIMULATED_FIXES);
+    choices.map(|monitors| simulate_fix(simulator, monitors, lang)).collect()
+}
+
+/// Whether starting a monitor can help. With a fault such as a full disk or a broken store, it would exit again.
+fn can_start(monitor: &Outside, report: &Report) -> bool {
+    let mut causes =
+        report.findings.iter().filter(|finding| finding.is_explanation && finding.monitors.contains(&monitor.mon));
+    monitor.reason.is_startable()
+        && causes.all(|finding| matches!(finding.kind, Cause::Stopped | Cause::Crashed | Cause::Absent | Cause::Hung))
+}
+
+fn simulate_fix(simulator: &Simulator<'_>, monitors: &[MonId], lang: Lang) -> Cure {
+    let actions = prediction::start_actions(monitors);
+    let outage = simulator.simulate_outage(&actions);
+    Cure {
+        start: monitors.iter().map(|monitor| simulator.name(*monitor).to_owned()).collect(),
+        takes_ms: outage.map(|outage| outage.duration_ms),
+        takes_range_ms: outage.map(|outage| outage.range_ms),
+        text: simulator.describe_start(monitors, outage.as_ref()).text(lang),
+        show: build_replay(simulator, Phrase::DiagnosisStart, monitors, &actions, lang),
     }
 }
 
@@ -151,6 +165,7 @@ fn simulate_losses(
     if tolerance.is_some_and(Tolerance::would_simulation_mislead) {
         return Vec::new();
     }
+
     // Exclude monitors with an error finding: the simulator has no disk faults, so it would show a successful restart
     // where a real one may fail.
     let has_error_finding = |name: &str| {
@@ -164,29 +179,38 @@ fn simulate_losses(
         .filter(|name| !has_error_finding(name))
         .filter_map(|name| simulator.find_mon(name))
         .collect();
-    let simulate_loss = |monitor: &MonId| {
+
+    // Omit the first monitors of a large quorum, because the leader is last.
+    let omitted_count = mons_to_stop.len().saturating_sub(MAX_SIMULATED_LOSSES);
+    let losses = mons_to_stop[omitted_count..].iter().map(|&monitor| {
         let is_only_leader =
-            matches!(tolerance, Some(Tolerance::OneLeader(only_leader)) if only_leader == simulator.name(*monitor));
+            matches!(tolerance, Some(Tolerance::OneLeader(only_leader)) if only_leader == simulator.name(monitor));
         let breaks_quorum = members.len() <= majority || is_only_leader;
-        let kill_actions = prediction::kill_actions(*monitor);
-        let restart_outage = simulator.simulate_outage(&prediction::restart_actions(*monitor));
-        let stop_outage = (!breaks_quorum).then(|| simulator.simulate_outage(&kill_actions)).flatten();
-        let text = match restart_outage.zip(stop_outage) {
-            Some((restart_outage, stop_outage)) => Phrase::DiagnosisRestart
-                .with("restart", restart_outage.describe_range())
-                .with("stop", stop_outage.describe_range()),
-            None => Phrase::DiagnosisRestartFatal.into(),
-        };
-        Loss {
-            mon: simulator.name(*monitor).to_owned(),
-            fatal: breaks_quorum,
-            restart_ms: restart_outage.map(|outage| outage.duration_ms),
-            stop_ms: stop_outage.map(|outage| outage.duration_ms),
-            restart_range_ms: restart_outage.map(|outage| outage.range_ms),
-            stop_range_ms: stop_outage.map(|outage| outage.range_ms),
-            text: text.text(lang),
-            show: build_replay(simulator, Phrase::DiagnosisStop, &[*monitor], &kill_actions, lang),
+        simulate_loss(simulator, monitor, breaks_quorum, lang)
+    });
+    losses.collect()
+}
+
+fn simulate_loss(simulator: &Simulator<'_>, monitor: MonId, breaks_quorum: bool, lang: Lang) -> Loss {
+    let kill_actions = prediction::kill_actions(monitor);
+    let restart_outage = simulator.simulate_outage(&prediction::restart_actions(monitor));
+    let stop_outage = if breaks_quorum { None } else { simulator.simulate_outage(&kill_actions) };
+
+    let text = match (restart_outage, stop_outage) {
+        (Some(restart), Some(stop)) => {
+            Phrase::DiagnosisRestart.with("restart", restart.describe_range()).with("stop", stop.describe_range())
         }
+        _ => Phrase::DiagnosisRestartFatal.into(),
     };
-    mons_to_stop[mons_to_stop.len().saturating_sub(MAX_SIMULATED_LOSSES)..].iter().map(simulate_loss).collect()
+
+    Loss {
+        mon: simulator.name(monitor).to_owned(),
+        fatal: breaks_quorum,
+        restart_ms: restart_outage.map(|outage| outage.duration_ms),
+        stop_ms: stop_outage.map(|outage| outage.duration_ms),
+        restart_range_ms: restart_outage.map(|outage| outage.range_ms),
+        stop_range_ms: stop_outage.map(|outage| outage.range_ms),
+        text: text.text(lang),
+        show: build_replay(simulator, Phrase::DiagnosisStop, &[monitor], &kill_actions, lang),
+    }
 }
