@@ -11,7 +11,7 @@ use super::mon_down::is_in_grace_period;
 use crate::mon::message::Features;
 use crate::mon::monmap::{Addr, Member, MonMap, NameSet, Protocols};
 use crate::mon::release::feature::{FEATURES, RELEASES, Release};
-use crate::mon::{Edition, MonId, Monitor, Rank, RankSet, Span, State};
+use crate::mon::{Edition, MonId, Monitor, Rank, Span, State};
 use crate::player::Player;
 use crate::scenario::syntax::value::{Field, Number, Value};
 use crate::sim::world::Skew;
@@ -71,6 +71,7 @@ pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printe
         let text = "[errno 110] RADOS timed out (error connecting to the cluster)".to_owned();
         return Some(vec![Printed { text, strong: false }]);
     }
+
     let release = match monitor.edition {
         Edition::Luminous => Release::LUMINOUS,
         Edition::Modern => monitor.settings.release,
@@ -81,15 +82,27 @@ pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printe
         Command::QuorumStatus => printer.quorum_status(),
         Command::HealthDetail => return Some(printer.health_detail()),
     });
+    print_json(&response)
+}
+
+fn print_json(response: &Value) -> Option<Vec<Printed>> {
     let mut json_bytes = Vec::new();
     let formatter = PrettyFormatter::with_indent(b"    ");
     response.serialize(&mut Serializer::with_formatter(&mut json_bytes, formatter)).ok()?;
+
     let to_output_line = |line: &str| {
         let top_level_entry = line.strip_prefix("    \"");
         let key = top_level_entry.and_then(|member| member.split('"').next());
         Printed { text: line.to_owned(), strong: key.is_some_and(|key| HIGHLIGHTED_KEYS.contains(&key)) }
     };
     Some(String::from_utf8(json_bytes).ok()?.lines().map(to_output_line).collect())
+}
+
+/// The two sets of features in a status. The value is the set's index in each pair of [`RECORDED_FEATURE_BITS`].
+#[derive(Clone, Copy)]
+enum FeatureSet {
+    Required = 0,
+    Quorum = 1,
 }
 
 /// The `required_con` and `quorum_con` feature bits recorded from real monitors.
@@ -113,8 +126,9 @@ struct StatusPrinter<'a> {
 
 impl<'a> StatusPrinter<'a> {
     fn sorted_names(&self, set: NameSet) -> Vec<&'a str> {
-        let ids = RankSet(set.0).iter().map(|bit| MonId(bit.0));
-        let mut names: Vec<&str> = ids.map(|id| name(self.player, id)).collect();
+        let mut names: Vec<&str> = set.iter().map(|member| name(self.player, MonId(member.0))).collect();
+
+        // The key is the number of earlier names, because all sorts with `u64` keys share their code in the wasm.
         let unsorted_names = names.clone();
         names.sort_by_cached_key(|name| unsorted_names.iter().filter(|other| *other < name).count() as u64);
         names
@@ -126,9 +140,11 @@ impl<'a> StatusPrinter<'a> {
         let Some(spec) = owner.and_then(|owner| monitors.get(owner.index())) else {
             return Vec::new();
         };
+
         let v1 = ("v1", spec.addr.clone());
         let (host, port) = spec.addr.rsplit_once(':').unwrap_or((&spec.addr, ""));
         let v2 = ("v2", [host, ":3300"].concat());
+        // 3300 and 6789 are the standard ports of v2 and v1. A monitor has both addresses only on port 6789.
         match (protocols, port) {
             (Protocols::V2, _) | (Protocols::Both, "3300") => vec![v2],
             (Protocols::Both, "6789") => vec![v2, v1],
@@ -158,6 +174,7 @@ impl<'a> StatusPrinter<'a> {
             let rank = rank.map_or_else(|| String::from("?"), |rank| rank.0.to_string());
             return ["mon.", &rank, " ", &self.format_addr(addr, Protocols::V1)].concat();
         }
+
         let addrs = self.addrs_by_protocol(addr, Protocols::Both).into_iter();
         let addrs: Vec<String> = addrs.map(|(protocol, addr)| [protocol, ":", &addr, "/0"].concat()).collect();
         match addrs.as_slice() {
@@ -177,11 +194,13 @@ impl<'a> StatusPrinter<'a> {
         ];
         if self.release >= Release::SQUID {
             let uptime = self.player.now().since(monitor.started);
-            status.push(Field::new("uptime", uptime.0 / 1_000_000));
+            status.push(Field::new("uptime", uptime.as_micros() / 1_000_000));
         }
+
         status.push(self.quorum_field());
         status.extend(self.quorum_age_field());
-        status.push(self.features_field(true));
+        status.push(self.features_field(&[FeatureSet::Required, FeatureSet::Quorum]));
+
         let outside_quorum = self.sorted_names(monitor.outside_quorum).into_iter();
         status.push(Field::new("outside_quorum", outside_quorum.collect::<Value>()));
         let extra_peers = monitor.extra_probe_peers.iter().map(|addr| {
@@ -192,6 +211,7 @@ impl<'a> StatusPrinter<'a> {
             }
         });
         status.push(Field::new("extra_probe_peers", extra_peers.collect::<Value>()));
+
         status.extend(self.sync_status_fields());
         status.push(self.monmap_field(&monitor.monmap));
         if self.release >= Release::PACIFIC {
@@ -207,6 +227,7 @@ impl<'a> StatusPrinter<'a> {
             let owner = monitor.monmap.addr(rank).and_then(|addr| self.player.world().owner(addr));
             owner.map_or("", |owner| name(self.player, owner))
         };
+
         let mut status = vec![
             Field::new("election_epoch", monitor.elector.epoch()),
             self.quorum_field(),
@@ -215,27 +236,28 @@ impl<'a> StatusPrinter<'a> {
         ];
         status.extend(self.quorum_age_field());
         if self.release >= Release::OCTOPUS {
-            status.push(self.features_field(false));
+            status.push(self.features_field(&[FeatureSet::Quorum]));
         }
         status.push(self.monmap_field(&monitor.monmap));
         status
     }
 
     fn health_detail(&self) -> Vec<Printed> {
-        let plain_line = |text: String| Printed { text, strong: false };
         let checks: Vec<HealthCheck> =
             [self.clock_skew_check(), self.mon_down_check(), self.netsplit_check()].into_iter().flatten().collect();
         let summaries: Vec<&str> = checks.iter().map(|check| check.summary.as_str()).collect();
         let status =
             if checks.is_empty() { "HEALTH_OK".into() } else { ["HEALTH_WARN ", &summaries.join("; ")].concat() };
+
+        let plain_line = |text: String| Printed { text, strong: false };
         let mut lines = vec![Printed { text: status, strong: true }];
         for HealthCheck { code, summary, details } in checks {
-            let is_before_octopus = self.release < Release::OCTOPUS;
-            lines.push(plain_line(if is_before_octopus {
+            let heading = if self.release < Release::OCTOPUS {
                 format!("{code} {summary}")
             } else {
                 format!("[WRN] {code}: {summary}")
-            }));
+            };
+            lines.push(plain_line(heading));
             lines.extend(details.iter().map(|detail| plain_line(["    ", detail].concat())));
         }
         lines
@@ -244,12 +266,16 @@ impl<'a> StatusPrinter<'a> {
     /// Returns the `MON_CLOCK_SKEW` check. Ceph also prints each measurement's latency, which is not simulated.
     fn clock_skew_check(&self) -> Option<HealthCheck> {
         let skews = self.player.world().clock_warning();
-        let to_seconds = |span: Span| Number::millionths(span.0);
+        if skews.is_empty() {
+            return None;
+        }
+
+        let to_seconds = |span: Span| Number::millionths(span.as_micros());
         let mon_name = |skew: &Skew| ["mon.", name(self.player, skew.mon)].concat();
         let max_skew = to_seconds(self.monitor.options.mon_clock_drift_allowed);
         let format_detail =
             |skew: &Skew| format!("{} clock skew {}s > max {max_skew}s", mon_name(skew), to_seconds(skew.amount));
-        (!skews.is_empty()).then(|| HealthCheck {
+        Some(HealthCheck {
             code: "MON_CLOCK_SKEW",
             summary: ["clock skew detected on ", &skews.iter().map(mon_name).collect::<Vec<_>>().join(", ")].concat(),
             details: skews.iter().map(format_detail).collect(),
@@ -257,15 +283,15 @@ impl<'a> StatusPrinter<'a> {
     }
 
     fn mon_down_check(&self) -> Option<HealthCheck> {
-        let (mut quorum_names, mut details) = (Vec::new(), Vec::new());
+        let mut quorum_names = Vec::new();
+        let mut details = Vec::new();
         for (rank, member) in (0..).zip(&self.monitor.monmap.members) {
             let id = MonId(member.name.0);
             let name = name(self.player, id);
             if self.monitor.quorum.contains(Rank(rank)) {
                 quorum_names.push(name);
             } else if !is_in_grace_period(self.player, self.monitor, id) {
-                let is_before_nautilus = self.release < Release::NAUTILUS;
-                let addr = if is_before_nautilus {
+                let addr = if self.release < Release::NAUTILUS {
                     self.format_addr(member.addr, Protocols::V1)
                 } else {
                     self.format_peer(member.addr)
@@ -273,11 +299,15 @@ impl<'a> StatusPrinter<'a> {
                 details.push(format!("mon.{name} (rank {rank}) addr {addr} is down (out of quorum)"));
             }
         }
+        if details.is_empty() {
+            return None;
+        }
+
         // Count all monitors that are out of quorum, including those that `details` omits during their grace period.
         let monmap_size = self.monitor.monmap.members.len();
-        let summary =
-            format!("{}/{monmap_size} mons down, quorum {}", monmap_size - quorum_names.len(), quorum_names.join(","));
-        (!details.is_empty()).then_some(HealthCheck { code: "MON_DOWN", summary, details })
+        let down_count = monmap_size - quorum_names.len();
+        let summary = format!("{down_count}/{monmap_size} mons down, quorum {}", quorum_names.join(","));
+        Some(HealthCheck { code: "MON_DOWN", summary, details })
     }
 
     fn netsplit_check(&self) -> Option<HealthCheck> {
@@ -286,9 +316,13 @@ impl<'a> StatusPrinter<'a> {
             format!("Netsplit detected between mon.{} and mon.{}", first.min(second), first.max(second))
         };
         let details: Vec<String> = reported_netsplits(self.player).into_iter().map(format_detail).collect();
-        let summary =
-            format!("{} network partition{} detected", details.len(), if details.len() > 1 { "s" } else { "" });
-        (!details.is_empty()).then_some(HealthCheck { code: "MON_NETSPLIT", summary, details })
+        if details.is_empty() {
+            return None;
+        }
+
+        let plural_suffix = if details.len() > 1 { "s" } else { "" };
+        let summary = format!("{} network partition{plural_suffix} detected", details.len());
+        Some(HealthCheck { code: "MON_NETSPLIT", summary, details })
     }
 
     fn quorum_field(&self) -> Field {
@@ -298,42 +332,46 @@ impl<'a> StatusPrinter<'a> {
 
     /// Returns the number of whole seconds for which the monitor has been in its quorum.
     fn quorum_age_field(&self) -> Option<Field> {
-        let (since, _) = self.monitor.latest_quorum?;
-        let age_secs = self.player.now().since(since).0 / 1_000_000;
-        let is_printed = !self.monitor.quorum.is_empty() && self.release >= Release::NAUTILUS;
-        is_printed.then(|| Field::new("quorum_age", age_secs))
-    }
-
-    /// Returns the `features` object. The required features are empty until the cluster forms its first quorum. The
-    /// quorum features are empty until this process first joins a quorum.
-    fn features_field(&self, include_required: bool) -> Field {
-        let monitor = self.monitor;
-        let mut features = Vec::new();
-        if include_required {
-            let feature_set = (monitor.monmap.epoch > 0).then_some(monitor.required);
-            self.push_feature_set(["required_con", "required_mon"], 0, feature_set, &mut features);
+        if self.monitor.quorum.is_empty() || self.release < Release::NAUTILUS {
+            return None;
         }
-        let feature_set = monitor.latest_quorum.map(|(_, features)| features);
-        self.push_feature_set(["quorum_con", "quorum_mon"], 1, feature_set, &mut features);
-        Field::new("features", features)
+
+        let (since, _) = self.monitor.latest_quorum?;
+        let age_secs = self.player.now().since(since).as_micros() / 1_000_000;
+        Some(Field::new("quorum_age", age_secs))
     }
 
-    fn push_feature_set(
-        &self,
-        [con_key, mon_key]: [&str; 2],
-        bits_index: usize,
-        features: Option<Features>,
-        fields: &mut Vec<Field>,
-    ) {
-        let supported_features = self.monitor.edition.features();
+    fn features_field(&self, sets: &[FeatureSet]) -> Field {
+        let mut fields = Vec::new();
+        for set in sets {
+            self.push_feature_set(*set, &mut fields);
+        }
+        Field::new("features", fields)
+    }
+
+    /// Adds a set's connection features and monitor features. The required features are empty until the cluster forms
+    /// its first quorum. The quorum features are empty until this process first joins a quorum.
+    fn push_feature_set(&self, set: FeatureSet, fields: &mut Vec<Field>) {
+        let monitor = self.monitor;
+        let (con_key, mon_key) = match set {
+            FeatureSet::Required => ("required_con", "required_mon"),
+            FeatureSet::Quorum => ("quorum_con", "quorum_mon"),
+        };
+        let features = match set {
+            FeatureSet::Required => (monitor.monmap.epoch > 0).then_some(monitor.required),
+            FeatureSet::Quorum => monitor.latest_quorum.map(|(_, features)| features),
+        };
+
         let recorded_bits = RECORDED_FEATURE_BITS.iter().find(|(release, _)| *release == self.release);
         match (features, recorded_bits) {
             (None, _) => fields.push(Field::new(con_key, "0")),
-            (Some(features), Some((_, bits))) if features == supported_features => {
-                fields.push(Field::new(con_key, bits[bits_index]));
+            (Some(features), Some((_, bits))) if features == monitor.edition.features() => {
+                fields.push(Field::new(con_key, bits[set as usize]));
             }
+            // Omit the field, because no bits were recorded for this release or for these features.
             _ => {}
         }
+
         let names = features.map_or_else(Vec::new, |features| self.feature_names(features));
         fields.push(Field::new(mon_key, names.into_iter().collect::<Value>()));
     }
@@ -344,15 +382,20 @@ impl<'a> StatusPrinter<'a> {
             "elector-pinging" => Release::PACIFIC,
             name => Release::find(name).unwrap_or_default(),
         };
+
         let mut names = Vec::new();
         for feature in FEATURES.iter().filter(|feature| feature.bit.mon > 0) {
             let is_set = features.and(feature.bit) == feature.bit;
             if is_set && first_release(feature.name) <= self.release {
                 names.push(feature.name);
                 // List `osdmap-prune` along with `mimic`, because Mimic introduced both features.
-                names.extend((feature.name == "mimic").then_some("osdmap-prune"));
+                if feature.name == "mimic" {
+                    names.push("osdmap-prune");
+                }
             }
         }
+
+        // Each release after Pacific adds a feature of its own name, which has no bit in the simulator.
         if features == Features::ALL {
             names.extend(RELEASES.iter().filter(|name| {
                 let release = first_release(name);
@@ -368,14 +411,15 @@ impl<'a> StatusPrinter<'a> {
         let mut clients: Vec<Value> = Vec::new();
         for client in &self.monitor.sync_clients {
             let mut expiry_text = String::new();
-            push_fixed(&mut expiry_text, client.expires.0, 6);
+            push_fixed(&mut expiry_text, client.expires.as_micros(), 6);
+            let addr = if self.release < Release::NAUTILUS {
+                self.format_peer(client.addr).into()
+            } else {
+                self.addrvec(client.addr, Protocols::Both)
+            };
             clients.extend([
                 client.cookie.0.into(),
-                if self.release < Release::NAUTILUS {
-                    self.format_peer(client.addr).into()
-                } else {
-                    self.addrvec(client.addr, Protocols::Both)
-                },
+                addr,
                 expiry_text.into(),
                 client.position.into(),
                 // Ceph prints the last key of a full sync here. Print an empty one, because simulated stores have no
@@ -383,20 +427,23 @@ impl<'a> StatusPrinter<'a> {
                 ",".into(),
             ]);
         }
+
         let mut fields = vec![Field::new("sync_provider", clients)];
-        fields.extend(self.monitor.syncing.as_ref().map(|sync| {
+        if let Some(sync) = &self.monitor.syncing {
             let sync_fields = vec![
                 Field::new("sync_provider", self.format_peer(sync.provider)),
                 Field::new("sync_cookie", sync.cookie.map_or(0, |cookie| cookie.0)),
             ];
-            Field::new("sync", sync_fields)
-        }));
+            fields.push(Field::new("sync", sync_fields));
+        }
         fields
     }
 
     fn monmap_field(&self, map: &MonMap) -> Field {
         let fsid = self.player.scenario().fsid.as_deref();
         let mut fields = vec![Field::new("epoch", map.epoch), Field::new("fsid", fsid.unwrap_or(DEFAULT_FSID))];
+
+        // A new cluster has a map of epoch 0 until its first quorum commits one.
         let is_seed_map = map.epoch == 0;
         if self.release >= Release::NAUTILUS {
             let min_release = map.rules.min_release;
@@ -407,12 +454,14 @@ impl<'a> StatusPrinter<'a> {
         if self.release >= Release::PACIFIC {
             fields.extend(self.election_rule_fields(map));
         }
+
         let persistent_features = if is_seed_map { Vec::new() } else { self.feature_names(self.monitor.required) };
         let features = vec![
             Field::new("persistent", persistent_features.into_iter().collect::<Value>()),
             Field::new("optional", Vec::<Value>::new()),
         ];
         fields.push(Field::new("features", features));
+
         let members = (0..).zip(&map.members);
         let members = members.map(|(rank, member)| self.member_fields(rank, member));
         fields.push(Field::new("mons", members.collect::<Value>()));
@@ -427,6 +476,7 @@ impl<'a> StatusPrinter<'a> {
         let select_key = |plain_key, with_colon| if is_before_reef { with_colon } else { plain_key };
         let disallowed_key = select_key("disallowed_leaders", "disallowed_leaders: ");
         let removed_key = select_key("removed_ranks", "removed_ranks: ");
+
         let tiebreaker = rules.tiebreaker.map(|entry| name(self.player, MonId(entry.0)));
         let removed_ranks: Vec<String> = rules.removed.iter().map(|rank| rank.0.to_string()).collect();
         [
@@ -440,17 +490,17 @@ impl<'a> StatusPrinter<'a> {
 
     fn member_fields(&self, rank: u32, member: &Member) -> Vec<Field> {
         let id = MonId(member.name.0);
-        let addr = self.format_addr(member.addr, member.protocols);
         let mut fields = vec![Field::new("rank", rank), Field::new("name", name(self.player, id))];
         if self.release >= Release::NAUTILUS {
             let addrs = self.addrvec(member.addr, member.protocols);
             fields.push(Field::new("public_addrs", addrs));
         }
+        let addr = self.format_addr(member.addr, member.protocols);
         fields.push(Field::new("addr", addr.as_str()));
         fields.push(Field::new("public_addr", addr));
-        let monitors = &self.player.scenario().monitors;
+
         if self.release >= Release::OCTOPUS {
-            let spec = monitors.get(id.index());
+            let spec = self.player.scenario().monitors.get(id.index());
             let (priority, weight) = spec.map_or((0, 0), |spec| (spec.priority, spec.weight));
             fields.push(Field::new("priority", u32::from(priority)));
             fields.push(Field::new("weight", u32::from(weight)));

@@ -29,10 +29,12 @@ pub struct Field {
 impl Field {
     /// Formats the value with its monitor, as in `3 (mon.d)`. An unset rank is only `none`, as in the pseudocode.
     pub(crate) fn text(&self) -> String {
-        match self.who.as_str() {
-            "" => self.value.clone(),
-            _ if self.value == "-1" => self.who.clone(),
-            mon_name => [&self.value, " (", mon_name, ")"].concat(),
+        if self.who.is_empty() {
+            self.value.clone()
+        } else if self.value == "-1" {
+            self.who.clone()
+        } else {
+            [&self.value, " (", &self.who, ")"].concat()
         }
     }
 }
@@ -97,26 +99,25 @@ pub(super) fn tracked_fields(names: Names<'_>, monitor: &Monitor) -> Vec<Tracked
 pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) -> Vec<Story> {
     let lang = names.lang;
     let old_fields = tracked_fields(names, before);
+    let has_epoch_changed = before.elector.epoch() != after.elector.epoch();
+    let is_epoch_stored = after.store.election_epoch == after.elector.epoch();
+
     let mut changes = Vec::new();
     for tracked in tracked_fields(names, after) {
         let Some(old_field) = tracked.changed_from(&old_fields) else { continue };
         let new_field = &tracked.field;
         // Skip the stored epoch if the in-memory epoch also changed, because that field's line reports both.
-        if old_field.home == Home::Disk
-            && old_field.name == STORED_EPOCH_FIELD
-            && before.elector.epoch() != after.elector.epoch()
-        {
+        if old_field.home == Home::Disk && old_field.name == STORED_EPOCH_FIELD && has_epoch_changed {
             continue;
         }
+
         let mut line = format_change(lang, old_field, new_field);
-        if old_field.home == Home::Memory
-            && old_field.name == EPOCH_FIELD
-            && after.store.election_epoch == after.elector.epoch()
-        {
+        if old_field.home == Home::Memory && old_field.name == EPOCH_FIELD && is_epoch_stored {
             line.push(Role::Plain, lang.say(Phrase::WhyAlsoOnDisk));
         }
         changes.push(Story { name: new_field.name, words: line });
     }
+
     for timer in Timer::ALL {
         changes.extend(describe_timer_change(lang, timer, before, after, at));
     }
@@ -133,20 +134,18 @@ fn describe_timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Mon
     if old_timer == new_timer {
         return None;
     }
-    let time_left = |armed: crate::mon::monitor::Armed| {
-        let remaining = Span(armed.at.0.saturating_sub(at.0));
-        let remaining_text = Phrase::Seconds.with("n", hundredths(remaining.0)).text(lang);
-        (remaining, remaining_text)
+
+    let format_seconds = |span: Span| Phrase::Seconds.with("n", hundredths(span.as_micros())).text(lang);
+    let old_text = match old_timer.map(|armed| armed.at.since(at)) {
+        None => lang.owned(Phrase::WhyTimerOff),
+        Some(Span::ZERO) => lang.owned(Phrase::WhyTimerOut),
+        Some(remaining) => Phrase::WhyTimerLeft.with("span", format_seconds(remaining)).text(lang),
     };
-    let old_text = old_timer.map(time_left).map_or_else(
-        || lang.owned(Phrase::WhyTimerOff),
-        |(remaining, remaining_text)| match remaining {
-            Span::ZERO => lang.owned(Phrase::WhyTimerOut),
-            _ => Phrase::WhyTimerLeft.with("span", &remaining_text).text(lang),
-        },
-    );
-    let new_text =
-        new_timer.map(time_left).map_or_else(|| lang.owned(Phrase::WhyTimerOff), |(_, remaining_text)| remaining_text);
+    let new_text = match new_timer {
+        None => lang.owned(Phrase::WhyTimerOff),
+        Some(armed) => format_seconds(armed.at.since(at)),
+    };
+
     Some(Story {
         name: timer_name(timer),
         words: Phrase::WhyChange.with("before", &old_text).with("after", &new_text).line(lang),
@@ -181,6 +180,7 @@ impl FieldWriter<'_> {
     fn push(&mut self, storage: Home, name: &'static str, value: Value) -> &mut Field {
         let text = value.text(self.names.lang);
         let field = Field { home: storage, name, value: text, who: String::new(), note: String::new() };
+
         let index = self.fields.len();
         self.fields.push(TrackedField { field, value });
         &mut self.fields[index].field
@@ -204,7 +204,7 @@ impl FieldWriter<'_> {
     }
 
     /// Adds a rank field, annotated with the monitor that has the rank.
-    fn push_rank(&mut self, name: &'static str, rank: Option<Rank>) {
+    fn push_rank(&mut self, name: &'static str, rank: Option<Rank>) -> &mut Field {
         let value = rank.map_or_else(|| String::from("-1"), |rank| decimal(rank.0.into()));
         let mon_name = match rank {
             Some(rank) => self.names.rank(&self.monitor.monmap, rank),
@@ -212,7 +212,10 @@ impl FieldWriter<'_> {
             None if name == "rank" => None,
             None => Some(self.translate(Phrase::WhyNobody)),
         };
-        self.push_memory(name, value).who = mon_name.unwrap_or_default();
+
+        let field = self.push_memory(name, value);
+        field.who = mon_name.unwrap_or_default();
+        field
     }
 
     fn translate(&self, phrase: Phrase) -> String {
@@ -228,9 +231,11 @@ impl FieldWriter<'_> {
         };
         self.push_disk(STORED_EPOCH_FIELD, store.election_epoch).note = self.translate(parity);
         self.push_flag(Home::Disk, "joined", store.joined);
+
         let map = store.latest_map();
         let summary = Phrase::FieldMap.with("epoch", u64::from(map.epoch)).with("n", map.len() as u64);
         self.push(Home::Disk, "monmap", Value::Message(summary));
+
         let paxos = &store.paxos;
         self.push_disk("first_committed", paxos.first_committed);
         self.push_disk("last_committed", paxos.last_committed);
@@ -240,6 +245,7 @@ impl FieldWriter<'_> {
         let note =
             proposer.map_or_else(String::new, |mon| Phrase::FieldPromised.with("mon", &mon).text(self.names.lang));
         self.push_disk("accepted_pn", paxos.accepted_pn).note = note;
+
         if let Some(accepted) = &paxos.accepted {
             self.push_disk("pending_v", accepted.version);
             self.push_disk("pending_pn", accepted.pn);
@@ -249,12 +255,14 @@ impl FieldWriter<'_> {
     fn write_elector(&mut self) {
         let monitor = self.monitor;
         self.push(Home::Memory, "state", Value::State(monitor.state));
+
         let elector = &monitor.elector;
         self.push_memory(EPOCH_FIELD, decimal(elector.epoch().into()));
         self.push_flag(Home::Memory, "participating", elector.participating());
         self.push_flag(Home::Memory, "electing_me", elector.electing_me());
         self.push_ranks("acked_me", elector.voters());
         self.push_rank("leader_acked", elector.leader_acked());
+
         if let AnyElector::Modern(modern_elector) = elector {
             let logic = &modern_elector.logic;
             self.push_rank("last_election_winner", logic.last_election_winner);
@@ -264,21 +272,22 @@ impl FieldWriter<'_> {
 
     fn write_monitor(&mut self) {
         let monitor = self.monitor;
-        let is_leader_stale = monitor.leader.is_some() && !monitor.state.in_quorum() && monitor.state != State::Down;
         self.push_rank("rank", monitor.rank);
-        self.push_rank("leader", monitor.leader);
-        if is_leader_stale && let Some(TrackedField { field, .. }) = self.fields.last_mut() {
-            field.note = self.names.lang.owned(Phrase::FieldStale);
-        }
+        let is_leader_stale = monitor.leader.is_some() && !monitor.state.in_quorum() && monitor.state != State::Down;
+        let note = if is_leader_stale { self.translate(Phrase::FieldStale) } else { String::new() };
+        self.push_rank("leader", monitor.leader).note = note;
         self.push_ranks("quorum", monitor.quorum);
+
         let short_name = |mon: MonId| name(self.names.player, mon).to_owned();
-        let outside_quorum = RankSet(monitor.outside_quorum.0).iter();
+        let outside_quorum = monitor.outside_quorum.iter();
         let outside_quorum: Vec<String> = outside_quorum.map(|name| short_name(MonId(name.0))).collect();
         self.push_memory("outside_quorum", wrap_in_braces(&outside_quorum.join(" ")));
+
         let world = self.names.player.world();
         let extra_peers = monitor.extra_probe_peers.iter();
         let extra_peers: Vec<String> = extra_peers.filter_map(|addr| world.owner(addr)).map(short_name).collect();
         self.push_memory("extra_probe_peers", wrap_in_braces(&extra_peers.join(" ")));
+
         self.push_memory("monmap epoch", decimal(monitor.monmap.epoch.into()));
         self.push_flag(Home::Memory, "has_ever_joined", monitor.has_ever_joined);
         if let Some(sync) = &monitor.syncing {
@@ -298,16 +307,18 @@ impl FieldWriter<'_> {
             self.push_ranks("accepted", paxos.accepted);
         }
         self.push_ranks("acked_lease", paxos.acked_lease);
+
         let lease = match paxos.lease_expire {
             Time::ZERO => Phrase::FieldNoLease.into(),
             expires_at => {
                 let expires_at = self.monitor.lease_end().unwrap_or(expires_at);
-                Phrase::FieldUntil.with("at", thousandths(expires_at.0))
+                Phrase::FieldUntil.with("at", thousandths(expires_at.as_micros()))
             }
         };
         let is_expired = self.monitor.lease_state(self.names.player.now()) == Some(LeaseState::Expired);
         let note = if is_expired { self.translate(Phrase::FieldLeaseExpired) } else { String::new() };
         self.push(Home::Memory, "lease_expire", Value::Message(lease)).note = note;
+
         if self.monitor.clock != ClockOffset::ZERO {
             self.push(Home::Memory, "clock", Value::Clock(self.monitor.clock));
         }

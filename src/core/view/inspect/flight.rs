@@ -37,9 +37,10 @@ pub struct Coming {
 pub fn find(player: &Player, id: u32) -> Option<&Flight> {
     let flights = player.world().wire().flights();
     let copies = flights.filter(|flight| flight.sent_by.get() == id);
-    copies.min_by_key(|flight| flight.due.unwrap_or(Time(u64::MAX)))
+    copies.min_by_key(|flight| flight.due.unwrap_or(Time::MAX))
 }
 
+/// Describes the in-flight message sent by event `id`.
 pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
     let flight = find(player, id)?;
     let label = message_label(flight, lang);
@@ -55,29 +56,34 @@ pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
 /// Returns up to `limit` in-flight messages in order of arrival, with held messages last, and the number omitted.
 pub fn coming(player: &Player, limit: usize, lang: Lang) -> (Vec<Coming>, usize) {
     let mut flights: Vec<&Flight> = player.world().wire().flights().collect();
+    // The second sort is stable, so messages that arrive together stay in the order in which they were sent.
     flights.sort_by_cached_key(|flight| u64::from(flight.sent_by.get()));
-    flights.sort_by_cached_key(|flight| flight.due.map_or(u64::MAX, |arrives_at| arrives_at.0));
+    flights.sort_by_cached_key(|flight| flight.due.unwrap_or(Time::MAX).as_micros());
+
     // List only the first copy of a duplicated message, because copies share an id and cannot be selected separately.
     let mut seen_ids = std::collections::BTreeSet::new();
     flights.retain(|flight| seen_ids.insert(flight.sent_by));
-    let to_row = |flight: &&Flight| {
-        let label = message_label(flight, lang);
-        Coming {
-            id: flight.sent_by.get(),
-            icon: glyph::of(flight.message.body.kind()),
-            words: Phrase::FlightShort
-                .with("message", &label)
-                .with("from", log::short_name(player, flight.message.from))
-                .with("to", log::short_name(player, flight.to))
-                .line(lang),
-            due: match flight.due {
-                Some(arrives_at) => lang.span_fine(arrives_at.since(player.now())),
-                None => lang.owned(Phrase::InspectHeld),
-            },
-        }
-    };
+
+    let rows = flights.iter().take(limit).map(|flight| flight_row(player, flight, lang)).collect();
     let omitted_count = flights.len().saturating_sub(limit);
-    (flights.iter().take(limit).map(to_row).collect(), omitted_count)
+    (rows, omitted_count)
+}
+
+fn flight_row(player: &Player, flight: &Flight, lang: Lang) -> Coming {
+    let label = message_label(flight, lang);
+    Coming {
+        id: flight.sent_by.get(),
+        icon: glyph::of(flight.message.body.kind()),
+        words: Phrase::FlightShort
+            .with("message", &label)
+            .with("from", log::short_name(player, flight.message.from))
+            .with("to", log::short_name(player, flight.to))
+            .line(lang),
+        due: match flight.due {
+            Some(arrives_at) => lang.span_fine(arrives_at.since(player.now())),
+            None => lang.owned(Phrase::InspectHeld),
+        },
+    }
 }
 
 /// Whether the message has arrived and is waiting for a paused receiver. Such a message can no longer be manipulated.
@@ -87,13 +93,18 @@ pub fn has_arrived(player: &Player, flight: &Flight) -> bool {
 
 fn message_label(flight: &Flight, lang: Lang) -> String {
     let kind = flight.message.body.kind();
-    let epoch = flight.message.body.epoch();
-    let epoch = epoch.filter(|_| glyph::shows_epoch(kind));
+    let epoch = shown_epoch(flight);
     let phrase = match epoch {
         Some(_) => Phrase::LogMessage,
         None => Phrase::LogMessageAlone,
     };
     phrase.with("kind", lang.kind(kind)).with("epoch", u64::from(epoch.unwrap_or_default())).text(lang)
+}
+
+/// Returns a message's epoch, if the label for its kind has one.
+pub(super) fn shown_epoch(flight: &Flight) -> Option<u32> {
+    let body = &flight.message.body;
+    if glyph::shows_epoch(body.kind()) { body.epoch() } else { None }
 }
 
 /// Describes a message's arrival time and effect, and lists the branches that the receiver will take.
@@ -103,15 +114,13 @@ fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, St
     let Some(arrives_at) = flight.due else {
         let link = player.world().wire().link(flight.message.from, flight.to);
         let is_lossless = player.world().wire().session() == Session::Lossless;
-        return describe_waiting(if is_lossless && link.cut_by.is_some() {
-            Phrase::FlightHeldByCut
-        } else {
-            Phrase::FlightHeld
-        });
+        let is_held_by_cut = is_lossless && link.cut_by.is_some();
+        return describe_waiting(if is_held_by_cut { Phrase::FlightHeldByCut } else { Phrase::FlightHeld });
     };
     if has_arrived(player, flight) {
         return describe_waiting(Phrase::FlightArrived);
     }
+
     let future_events = player.foresee(arrives_at);
     let is_delivery_or_loss = |event: &&Event| {
         let is_final = matches!(event.kind, EventKind::Deliver | EventKind::Drop);
@@ -121,6 +130,7 @@ fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, St
         // No delivery or loss is foreseen, so a cut link or a paused receiver will delay the message.
         return describe_waiting(Phrase::FlightWillWait);
     };
+
     let time_left_text = lang.span_fine(final_event.at.since(player.now()));
     let outcome = log::outcome(player, final_event, &future_events, lang);
     let phrase = match (final_event.kind, outcome.is_empty()) {

@@ -12,11 +12,19 @@ use super::log::is_essential;
 use super::wording::template::decimal;
 use super::wording::{Lang, Line, Phrase, Role, Tone, hundredths};
 use crate::mon::tracker::ConnectionTracker;
-use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
+use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, State, Time, Timer};
 use crate::player::Player;
 use crate::scenario::{StateName, Strategy};
+use crate::sim::network::Flight;
 use crate::sim::{Event, EventId, EventKind};
 use fields::{Home, Names, TrackedField, timer_name};
+use flight::shown_epoch;
+
+/// The number of recent events that are searched for a monitor's latest one.
+const MAX_SCANNED_EVENTS: usize = 20_000;
+
+/// The timers that are shown even while they are not armed.
+const ALWAYS_SHOWN_TIMERS: [Timer; 3] = [Timer::Election, Timer::Probe, Timer::LeaseTimeout];
 
 /// The contents of the Inspect panel for one monitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -114,13 +122,10 @@ impl Before {
 /// Returns the latest event that a monitor handled, ignoring routine traffic.
 pub fn latest(player: &Player, mon: MonId) -> Option<EventId> {
     let is_relevant = |event: &&Event| event.mon == Some(mon) && event.kind.is_handled() && is_essential(event);
-    let events = player.events().iter().rev().take(MAX_SCANNED_EVENTS);
-    events.into_iter().find(is_relevant).map(|event| event.id)
+    player.events().iter().rev().take(MAX_SCANNED_EVENTS).find(is_relevant).map(|event| event.id)
 }
 
-const MAX_SCANNED_EVENTS: usize = 20_000;
-
-/// Inspects a monitor at the player's current time. Fields that differ from `before` are marked as changed.
+/// Inspects a monitor at the player's current time. Fields that differ from `snapshot` are marked as changed.
 pub fn inspect(player: &Player, mon: MonId, snapshot: Option<&Before>, lang: Lang) -> Inspect {
     let inspector = Inspector { names: Names { player, lang }, monitor: player.world().monitor(mon), snapshot, lang };
     let fields = inspector.field_rows();
@@ -129,6 +134,7 @@ pub fn inspect(player: &Player, mon: MonId, snapshot: Option<&Before>, lang: Lan
         matching_fields.map(|(_, row)| row.clone()).collect()
     };
     let (message_rows, message_count_label) = inspector.in_flight_messages();
+
     Inspect {
         name: inspector.names.mon(mon),
         rank: inspector.rank_label(),
@@ -195,6 +201,7 @@ impl Inspector<'_> {
         beliefs
     }
 
+    /// Builds a row. `suffix` follows the actual value in dim text.
     fn build_belief(
         &self,
         label: Phrase,
@@ -211,27 +218,42 @@ impl Inspector<'_> {
     }
 
     fn leader_belief(&self) -> Belief {
-        let (monitor, world) = (self.monitor, self.player().world());
-        let leader_rank = monitor.leader.filter(|_| monitor.state.in_quorum());
-        let believed = leader_rank.and_then(|rank| world.owner(monitor.monmap.addr(rank)?));
+        let believed = self.believed_leader();
+        let actual = self.actual_leader().map(|leader| leader.id);
         let label = |leader: Option<MonId>| {
             leader.map_or_else(|| self.lang.owned(Phrase::InspectNone), |mon| self.names.mon(mon))
         };
-        let actual = self.actual_leader().map(|leader| leader.id);
         self.build_belief(Phrase::InspectLeader, believed == actual, label(believed), &label(actual), "")
+    }
+
+    fn believed_leader(&self) -> Option<MonId> {
+        // Out of quorum, the monitor's `leader` is stale.
+        if !self.monitor.state.in_quorum() {
+            return None;
+        }
+        self.owner_of(self.monitor.leader?)
+    }
+
+    /// Returns the monitor that has `rank` in this monitor's monmap.
+    fn owner_of(&self, rank: Rank) -> Option<MonId> {
+        self.player().world().owner(self.monitor.monmap.addr(rank)?)
     }
 
     /// Returns the cluster's leader. Of several, prefers the one whose quorum includes this monitor.
     fn actual_leader(&self) -> Option<&Monitor> {
         let world = self.player().world();
-        world.leaders().min_by_key(|leader| !world.resolve_ranks(leader, leader.quorum).contains(self.monitor.id))
+        let excludes_monitor =
+            |leader: &&Monitor| !world.resolve_ranks(leader, leader.quorum).contains(self.monitor.id);
+        world.leaders().min_by_key(excludes_monitor)
     }
 
     fn quorum_belief(&self) -> Belief {
         let member_names = |monitor: &Monitor| {
             (!monitor.quorum.is_empty()).then(|| self.names.format_ranks(&monitor.monmap, monitor.quorum))
         };
-        let (believed, actual) = (member_names(self.monitor), self.actual_leader().and_then(member_names));
+        let believed = member_names(self.monitor);
+        let actual = self.actual_leader().and_then(member_names);
+
         let label = |names: Option<String>| names.unwrap_or_else(|| self.lang.owned(Phrase::InspectNone));
         self.build_belief(Phrase::InspectQuorum, believed == actual, label(believed), &label(actual), "")
     }
@@ -242,12 +264,13 @@ impl Inspector<'_> {
             monitors.filter(|monitor| monitor.state != State::Down)
         };
         let max_epoch = running_monitors().map(|monitor| monitor.elector.epoch()).max().unwrap_or(0);
-        let own_epoch = self.monitor.elector.epoch();
         let mons_at_max_epoch: Vec<String> = running_monitors()
             .filter(|monitor| monitor.elector.epoch() == max_epoch)
             .map(|monitor| self.names.mon(monitor.id))
             .collect();
         let suffix = Phrase::InspectAt.with("mons", self.lang.list(&mons_at_max_epoch)).text(self.lang);
+
+        let own_epoch = self.monitor.elector.epoch();
         self.build_belief(
             Phrase::InspectEpoch,
             own_epoch == max_epoch,
@@ -258,41 +281,46 @@ impl Inspector<'_> {
     }
 
     fn votes_belief(&self) -> Belief {
-        let monitor = self.monitor;
-        let world = self.player().world();
-        let voters = monitor.elector.voters();
-        let mut former_voters = Vec::new();
-        for rank in voters.iter().filter(|rank| Some(*rank) != monitor.rank) {
-            let owner = monitor.monmap.addr(rank).and_then(|addr| world.owner(addr));
-            let Some(voter) = owner.map(|owner| world.monitor(owner)) else {
-                continue;
-            };
-            let is_still_voter = voter.elector.leader_acked() == monitor.rank
-                && voter.elector.epoch() == monitor.elector.epoch()
-                && voter.state == State::Electing;
-            if !is_still_voter {
-                former_voters.push(self.names.mon(voter.id));
-            }
-        }
-        let needed = monitor.votes_needed() as u64;
-        let with_values = |phrase: Phrase| phrase.with("votes", voters.len() as u64).with("need", needed);
-        let believed_votes = with_values(Phrase::InspectVotesOf).text(self.lang);
-        let remaining_votes = voters.len() - former_voters.len();
+        let vote_count = self.monitor.elector.voters().len();
+        let believed_votes = Phrase::InspectVotesOf
+            .with("votes", vote_count as u64)
+            .with("need", self.monitor.votes_needed() as u64)
+            .text(self.lang);
+
+        let former_voters = self.former_voters();
         let actual_votes = if former_voters.is_empty() {
             believed_votes.clone()
         } else {
             Phrase::InspectMoved
-                .with("votes", remaining_votes as u64)
+                .with("votes", (vote_count - former_voters.len()) as u64)
                 .with("mons", self.lang.list(&former_voters))
                 .text(self.lang)
         };
         self.build_belief(Phrase::InspectVotes, former_voters.is_empty(), believed_votes, &actual_votes, "")
     }
 
+    /// Names the peers whose acks the candidate has counted, but that are no longer voting for it.
+    fn former_voters(&self) -> Vec<String> {
+        let candidate = self.monitor;
+        let mut names = Vec::new();
+        for rank in candidate.elector.voters().iter().filter(|rank| Some(*rank) != candidate.rank) {
+            let Some(owner) = self.owner_of(rank) else { continue };
+            let voter = self.player().world().monitor(owner);
+            let is_still_voter = voter.elector.leader_acked() == candidate.rank
+                && voter.elector.epoch() == candidate.elector.epoch()
+                && voter.state == State::Electing;
+            if !is_still_voter {
+                names.push(self.names.mon(voter.id));
+            }
+        }
+        names
+    }
+
     fn field_rows(&self) -> Vec<(Home, Known)> {
         let current_fields = fields::tracked_fields(self.names, self.monitor);
         let elapsed_text = self.snapshot.map(|before| self.lang.span_fine(self.now().since(before.at)));
         let elapsed_text = elapsed_text.unwrap_or_default();
+
         let to_row = |tracked: TrackedField| {
             let previous = self.snapshot.and_then(|before| tracked.changed_from(&before.fields));
             let field = tracked.field;
@@ -309,101 +337,96 @@ impl Inspector<'_> {
     }
 
     fn timer_countdowns(&self) -> Vec<Countdown> {
-        let build_countdown = |timer: &Timer| {
-            let armed_timer = self.monitor.armed(*timer);
-            let remaining = armed_timer.map(|armed| armed.at.since(self.now()));
-            let text = match (armed_timer, remaining) {
-                (Some(armed), Some(remaining)) => {
-                    let duration_text = self.lang.span_whole(armed.length);
-                    Phrase::InspectLeft
-                        .with("left", hundredths(remaining.0))
-                        .with("length", &duration_text)
-                        .text(self.lang)
-                }
-                _ => self.lang.owned(Phrase::InspectOff),
-            };
-            let to_permille = |remaining: Span, length: Span| (remaining.0 * 1_000 / length.0.max(1)).min(1_000);
-            Countdown {
-                name: timer_name(*timer),
-                left: armed_timer.zip(remaining).map(|(armed, remaining)| to_permille(remaining, armed.length) as u16),
-                words: text,
-            }
-        };
-        let (armed_timers, idle_timers): (Vec<Timer>, Vec<Timer>) =
-            Timer::ALL.into_iter().partition(|timer| self.monitor.armed(*timer).is_some());
-        // Timers that are not in this list are shown only while they are armed.
-        let always_shown_timers = [Timer::Election, Timer::Probe, Timer::LeaseTimeout];
-        let idle_timers = idle_timers.into_iter().filter(|timer| always_shown_timers.contains(timer));
-        let timers: Vec<Timer> = armed_timers.into_iter().chain(idle_timers).collect();
-        timers.iter().map(build_countdown).collect()
+        let is_armed = |timer: &Timer| self.monitor.armed(*timer).is_some();
+        let armed_timers = Timer::ALL.into_iter().filter(is_armed);
+        let idle_timers =
+            Timer::ALL.into_iter().filter(|timer| !is_armed(timer) && ALWAYS_SHOWN_TIMERS.contains(timer));
+        armed_timers.chain(idle_timers).map(|timer| self.countdown(timer)).collect()
     }
 
+    fn countdown(&self, timer: Timer) -> Countdown {
+        let name = timer_name(timer);
+        let Some(armed) = self.monitor.armed(timer) else {
+            return Countdown { name, left: None, words: self.lang.owned(Phrase::InspectOff) };
+        };
+
+        let remaining_us = armed.at.since(self.now()).as_micros();
+        let permille_left = (remaining_us * 1_000 / armed.length.as_micros().max(1)).min(1_000);
+        let words = Phrase::InspectLeft
+            .with("left", hundredths(remaining_us))
+            .with("length", self.lang.span_whole(armed.length))
+            .text(self.lang);
+        Countdown { name, left: Some(permille_left as u16), words }
+    }
+
+    /// Returns the rows for the messages to and from the monitor, and a label that counts them.
     fn in_flight_messages(&self) -> (Vec<Coming>, String) {
         let mon = self.monitor.id;
-        let mut flights: Vec<_> = self
-            .player()
-            .world()
-            .wire()
-            .flights()
-            .filter(|flight| flight.to == mon || flight.message.from == mon)
-            .collect();
-        flights.sort_by_cached_key(|flight| {
-            let outgoing_bit = u64::from(flight.to != mon);
-            outgoing_bit << 60 | flight.due.map_or(1 << 59, |due| due.0)
-        });
-        let incoming_count = flights.iter().filter(|flight| flight.to == mon).count();
-        let last_arrival_time = flights.iter().filter_map(|flight| flight.due).max();
-        let future_events =
-            last_arrival_time.map_or_else(Vec::new, |last_arrival_time| self.player().foresee(last_arrival_time));
-        let to_row = |flight: &&crate::sim::network::Flight| {
-            let kind = flight.message.body.kind();
-            let is_outgoing = flight.to != mon;
-            let peer = if is_outgoing { flight.to } else { flight.message.from };
-            let epoch = flight.message.body.epoch().filter(|_| glyph::shows_epoch(kind));
-            let epoch = epoch.map_or_else(String::new, |epoch| decimal(epoch.into()));
-            let phrase = if is_outgoing { Phrase::InspectGoing } else { Phrase::InspectComing };
-            let text = phrase
-                .with("kind", self.lang.kind(kind))
-                .with("epoch", &epoch)
-                .with("mon", self.names.mon(peer))
-                .text(self.lang);
-            let delivery = future_events
-                .iter()
-                .find(|event| event.kind == EventKind::Deliver && event.cause == Some(flight.sent_by));
-            let arrival_text = match flight.due {
-                Some(arrives_at) => {
-                    let remaining = self.lang.span_fine(arrives_at.since(self.now()));
-                    Phrase::InspectDue.with("left", &remaining).text(self.lang)
-                }
-                None => self.lang.owned(Phrase::InspectHeld),
-            };
-            Coming {
-                icon: glyph::of(kind),
-                words: text.replace("  ", " "),
-                branch: delivery.and_then(Event::branch),
-                due: arrival_text,
-            }
+        let all_flights = self.player().world().wire().flights();
+        let mut flights: Vec<_> = all_flights.filter(|flight| flight.to == mon || flight.message.from == mon).collect();
+        flights.sort_by_cached_key(|flight| flight_sort_key(flight, mon));
+
+        let future_events = match flights.iter().filter_map(|flight| flight.due).max() {
+            Some(last_arrival_time) => self.player().foresee(last_arrival_time),
+            None => Vec::new(),
         };
+        let rows = flights.iter().map(|flight| self.flight_row(flight, &future_events)).collect();
+
+        let incoming_count = flights.iter().filter(|flight| flight.to == mon).count();
         let count_label = Phrase::InspectWireCount
             .with("n", incoming_count as u64)
             .with("mon", self.names.mon(mon))
             .with("own", (flights.len() - incoming_count) as u64)
             .text(self.lang);
-        (flights.iter().map(to_row).collect(), count_label)
+        (rows, count_label)
+    }
+
+    fn flight_row(&self, flight: &Flight, future_events: &[Event]) -> Coming {
+        let kind = flight.message.body.kind();
+        let is_outgoing = flight.to != self.monitor.id;
+        let (phrase, peer) =
+            if is_outgoing { (Phrase::InspectGoing, flight.to) } else { (Phrase::InspectComing, flight.message.from) };
+        let epoch = shown_epoch(flight).map_or_else(String::new, |epoch| decimal(epoch.into()));
+        let text = phrase
+            .with("kind", self.lang.kind(kind))
+            .with("epoch", &epoch)
+            .with("mon", self.names.mon(peer))
+            .text(self.lang);
+
+        let delivery =
+            future_events.iter().find(|event| event.kind == EventKind::Deliver && event.cause == Some(flight.sent_by));
+        let arrival_text = match flight.due {
+            Some(arrives_at) => {
+                let remaining = self.lang.span_fine(arrives_at.since(self.now()));
+                Phrase::InspectDue.with("left", &remaining).text(self.lang)
+            }
+            None => self.lang.owned(Phrase::InspectHeld),
+        };
+
+        Coming {
+            icon: glyph::of(kind),
+            // An empty epoch leaves two spaces.
+            words: text.replace("  ", " "),
+            branch: delivery.and_then(Event::branch),
+            due: arrival_text,
+        }
     }
 
     fn scores(&self) -> Option<Scores> {
         let logic = &self.monitor.elector.modern()?.logic;
         let tracker = &logic.peer_tracker;
         let ranks: Vec<Rank> = RankSet::below(self.monitor.monmap.len()).iter().collect();
+
         let score_cell = |from: &Rank, to: &Rank| {
             let report = tracker.peer_reports.get(*from)?;
-            Some(Cell { score: to_ten_thousandths(report.score(*to)?.billionths()) as u16, alive: report.alive(*to)? })
+            let score = to_ten_thousandths(report.score(*to)?.billionths()) as u16;
+            Some(Cell { score, alive: report.alive(*to)? })
         };
-        let total_scores_of = |tracker: &ConnectionTracker| {
-            let total = |rank: &Rank| to_ten_thousandths(tracker.total(Some(*rank)).0.billionths());
-            ranks.iter().map(total).collect::<Vec<u32>>()
+        let total_scores_of = |tracker: &ConnectionTracker| -> Vec<u32> {
+            let totals = ranks.iter().map(|rank| tracker.total(Some(*rank)));
+            totals.map(|(score, _)| to_ten_thousandths(score.billionths())).collect()
         };
+
         Some(Scores {
             decide: logic.strategy == Strategy::Connectivity,
             cells: ranks.iter().map(|from| ranks.iter().map(|to| score_cell(from, to)).collect()).collect(),
@@ -414,6 +437,17 @@ impl Inspector<'_> {
     }
 }
 
+/// Orders incoming messages before outgoing ones, and each group by arrival time, with held messages last.
+///
+/// The key is packed into one number, because all sorts with `u64` keys share their code in the wasm.
+fn flight_sort_key(flight: &Flight, mon: MonId) -> u64 {
+    const OUTGOING: u64 = 1 << 60;
+    const HELD: u64 = 1 << 59;
+
+    let direction = if flight.to == mon { 0 } else { OUTGOING };
+    direction | flight.due.map_or(HELD, Time::as_micros)
+}
+
 pub(super) fn to_ten_thousandths(billionths: i64) -> u32 {
     ((billionths.max(0) + 50_000) / 100_000) as u32
 }
@@ -421,11 +455,13 @@ pub(super) fn to_ten_thousandths(billionths: i64) -> u32 {
 /// Returns the monitor to inspect by default: the leader, or else the running monitor with the lowest rank.
 pub fn first(player: &Player) -> MonId {
     let world = player.world();
+    if let Some(leader) = world.leader() {
+        return leader;
+    }
+
     let sort_key = |monitor: &&Monitor| {
         let rank = world.seat_of(monitor.id).map_or(u8::MAX, |rank| rank.0);
         (monitor.state == State::Down, rank)
     };
-    let lowest_ranked = || world.monitors().iter().min_by_key(sort_key);
-    let lowest_ranked = || lowest_ranked().map_or(MonId(0), |monitor| monitor.id);
-    world.leader().unwrap_or_else(lowest_ranked)
+    world.monitors().iter().min_by_key(sort_key).map_or(MonId(0), |monitor| monitor.id)
 }

@@ -16,16 +16,19 @@ pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent_mon: 
     let world = player.world();
     let leader_id = member.leader.and_then(|rank| world.owner(member.monmap.addr(rank)?));
     let leader = leader_id.map_or(member, |leader| world.monitor(leader));
+    if leader.edition != Edition::Modern {
+        return false;
+    }
+
     let cluster_created_at = player.scenario().is_new().then_some(Time::ZERO);
     let grace_periods = [
         (Release::PACIFIC, cluster_created_at, MKFS_GRACE),
         (Release::REEF, Some(leader.started), UPTIME_GRACE),
         (Release::TENTACLE, time_added(player, absent_mon).or(cluster_created_at), ADDED_GRACE),
     ];
-    leader.edition == Edition::Modern
-        && grace_periods.into_iter().any(|(first_release, start, duration)| {
-            leader.settings.release >= first_release && start.is_some_and(|start| player.now() <= start + duration)
-        })
+    grace_periods.into_iter().any(|(first_release, start, duration)| {
+        leader.settings.release >= first_release && start.is_some_and(|start| player.now() <= start + duration)
+    })
 }
 
 /// Returns the time at which the script last added `mon` to the monmap, or `None` if it never did.
@@ -39,9 +42,12 @@ pub(in crate::view) fn time_added(player: &Player, mon: MonId) -> Option<Time> {
             _ => false,
         };
         if is_join_action && !is_member {
-            (is_member, added_at) = (true, Some(entry.at));
+            is_member = true;
+            added_at = Some(entry.at);
         }
-        is_member &= entry.action != Action::Remove(mon);
+        if entry.action == Action::Remove(mon) {
+            is_member = false;
+        }
     }
     added_at
 }

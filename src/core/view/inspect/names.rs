@@ -51,6 +51,7 @@ impl Names<'_> {
                 None => self.join_short_names(victory.quorum.iter().map(|_| None)),
             };
         }
+
         let mons_by_rank = scenario.by_rank();
         self.join_short_names(victory.quorum.iter().map(|rank| mons_by_rank.get(rank.index()).copied()))
     }
