@@ -3,7 +3,7 @@
 use super::stage::scene::{DeedScene, Scene};
 use super::wording::template::push_fixed;
 use super::wording::{Lang, Phrase};
-use crate::mon::{MonId, Span};
+use crate::mon::{ClockOffset, MonId, Span};
 use crate::scenario::{Action, Address, By, Deed, How, Share};
 
 /// Describes a past action as a clause: `you killed mon.a`.
@@ -27,28 +27,16 @@ pub enum Telling<'a> {
 
 /// Describes an action. `name_of` returns a monitor's name without the `mon.` prefix.
 pub fn action<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, form: Telling<'_>, lang: Lang) -> String {
-    let format_mon_name = |id: &MonId| Phrase::Mon.with("mon", name_of(id)).text(lang);
     let [past_phrase, command_phrase, _] = action.told();
-    let target_text = match action {
-        Action::Partition { groups, .. } => format_groups(groups, name_of),
-        Action::Latency { range, .. } => range_words(*range, lang),
-        Action::Loss { share: loss_rate, .. } => loss_words(*loss_rate, lang),
-        Action::Message { message, .. } => format_message(message, name_of, lang),
-        Action::SetStrategy(strategy) => strategy.name().to_owned(),
-        _ => lang.list(&action.monitors().map(|id| format_mon_name(&id)).collect::<Vec<_>>()),
-    };
     let (phrase, actor) = match form {
         Telling::Past { who } => (past_phrase, who),
         Telling::Command => (command_phrase, ""),
     };
-    let amount_text = match action {
-        Action::Commit { count: 1, .. } => lang.owned(Phrase::OneCommit),
-        Action::Commit { count, .. } => Phrase::Commits.with("n", u64::from(*count)).text(lang),
-        Action::Message { deed: Deed::Delay(span), .. } => lang.span_fine(*span),
-        Action::Clock { offset, .. } => lang.span_fine(offset.distance(crate::mon::ClockOffset::ZERO)),
-        _ => String::new(),
-    };
-    let [from, to] = [action.about().0, action.about().1].map(|end| end.map_or("", |end| name_of(&end)));
+
+    let target_text = format_target(action, name_of, lang);
+    let amount_text = format_amount(action, lang);
+    let (from, to) = action.about();
+    let [from, to] = [from, to].map(|end| end.map_or("", |end| name_of(&end)));
     let text = phrase
         .with("who", actor)
         .with("count", &amount_text)
@@ -57,11 +45,36 @@ pub fn action<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, form: Te
         .with("from", from)
         .with("to", to)
         .text(lang);
+
     match action {
         Action::Cut { how: How::Reset, .. } | Action::Partition { how: How::Reset, .. } => {
             Phrase::ByReset.with("what", &text).text(lang)
         }
         _ => text,
+    }
+}
+
+/// Formats the object of an action: its monitors, its message, or the setting that it applies.
+fn format_target<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
+    let format_mon_name = |id: MonId| Phrase::Mon.with("mon", name_of(&id)).text(lang);
+    match action {
+        Action::Partition { groups, .. } => format_groups(groups, name_of),
+        Action::Latency { range, .. } => range_words(*range, lang),
+        Action::Loss { share: loss_rate, .. } => loss_words(*loss_rate, lang),
+        Action::Message { message, .. } => format_message(message, name_of, lang),
+        Action::SetStrategy(strategy) => strategy.name().to_owned(),
+        _ => lang.list(&action.monitors().map(format_mon_name).collect::<Vec<_>>()),
+    }
+}
+
+/// Formats an action's count or duration. Empty if it has neither.
+fn format_amount(action: &Action, lang: Lang) -> String {
+    match action {
+        Action::Commit { count: 1, .. } => lang.owned(Phrase::OneCommit),
+        Action::Commit { count, .. } => Phrase::Commits.with("n", u64::from(*count)).text(lang),
+        Action::Message { deed: Deed::Delay(span), .. } => lang.span_fine(*span),
+        Action::Clock { offset, .. } => lang.span_fine(offset.distance(ClockOffset::ZERO)),
+        _ => String::new(),
     }
 }
 
@@ -80,15 +93,18 @@ pub fn range_words((min_latency, max_latency): (Span, Span), lang: Lang) -> Stri
     if min_latency == max_latency {
         return lang.span_fine(min_latency);
     }
+
     let (phrase, unit_us) =
-        if max_latency.0 < 1_000_000 { (Phrase::RangeMillis, 1_000) } else { (Phrase::RangeSeconds, 1_000_000) };
-    let (from, to) = (format_in_units(min_latency.0, unit_us), format_in_units(max_latency.0, unit_us));
+        if max_latency < Span::SECOND { (Phrase::RangeMillis, 1_000) } else { (Phrase::RangeSeconds, 1_000_000) };
+    let from = format_in_units(min_latency.as_micros(), unit_us);
+    let to = format_in_units(max_latency.as_micros(), unit_us);
     phrase.with("from", &from).with("to", &to).text(lang)
 }
 
 /// Formats a loss rate: `10 %`, `0.5 %`.
 pub fn loss_words(loss_rate: Share, lang: Lang) -> String {
-    let percent = format_in_units(loss_rate.0.into(), 10_000);
+    let Share(parts_per_million) = loss_rate;
+    let percent = format_in_units(parts_per_million.into(), 10_000);
     Phrase::Percent.with("n", &percent).text(lang)
 }
 

@@ -10,7 +10,7 @@ use super::wording::{Lang, Line, Phrase, Role, thousandths};
 pub use crate::compat::narrators::Aloud;
 use crate::mon::Time;
 use crate::player::Player;
-use crate::player::episodes::Episodes;
+use crate::player::episodes::{Episode, Episodes};
 use crate::sim::{Event, EventKind};
 
 /// Generates announcements, omitting what has already been announced.
@@ -19,42 +19,61 @@ use crate::sim::{Event, EventKind};
 pub struct Announcer {
     /// Whether to leave the notes to another live region.
     pub omits_notes: bool,
-    /// The first event and the title of the most recently announced episode.
-    episode: (u32, String),
-    /// Its number of steps, and whether it had concluded.
-    progress: (usize, bool),
+    /// The first event of the most recently announced episode.
+    episode_first_event: u32,
+    episode_title: String,
+    episode_progress: Progress,
     /// The time of the most recently announced scenario note.
     last_note_time: Option<Time>,
+}
+
+/// How far an episode has come. The default is an episode that has only just begun.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Progress {
+    step_count: usize,
+    has_concluded: bool,
 }
 
 impl Announcer {
     /// Returns the announcement during playback, if any. Of several new steps, only the latest is announced.
     pub fn announce_progress(&mut self, player: &Player, episodes: &Episodes, lang: Lang) -> Option<String> {
-        let mut sentences = Vec::new();
-        if let Some(episode) = episodes.current(player) {
-            let text = episode.text(player, lang);
-            if (self.episode.0, &self.episode.1) != (episode.first_event, &text.title) {
-                sentences.push(sentence(&text.title, lang));
-                // A further action changes the title, but does not make the steps new.
-                if self.episode.0 != episode.first_event {
-                    self.progress = (0, false);
-                }
-                self.episode = (episode.first_event, text.title.clone());
-            }
-            let progress = (text.steps.len(), text.conclusion.is_some());
-            if std::mem::replace(&mut self.progress, progress) != progress && progress != (0, false) {
-                sentences.push(text.latest(lang));
-            }
-        }
+        let mut sentences = match episodes.current(player) {
+            Some(episode) => self.announce_episode(&episode, player, lang),
+            None => Vec::new(),
+        };
         sentences.extend(self.announce_note(player, lang));
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
     /// Returns the announcement after a pause, seek or user action.
     pub fn announce_position(&mut self, player: &Player, episodes: &Episodes, lang: Lang) -> String {
-        let mut sentences = vec![Phrase::AloudAt.with("at", thousandths(player.now().0)).text(lang)];
+        let mut sentences = vec![Phrase::AloudAt.with("at", thousandths(player.now().as_micros())).text(lang)];
         sentences.extend(self.announce_progress(player, episodes, lang).or_else(|| describe_last_event(player, lang)));
         sentences.join(" ")
+    }
+
+    /// Announces an episode's title and its latest statement, each only if it is new.
+    fn announce_episode(&mut self, episode: &Episode<'_>, player: &Player, lang: Lang) -> Vec<String> {
+        let text = episode.text(player, lang);
+        let mut sentences = Vec::new();
+
+        let is_new_episode = self.episode_first_event != episode.first_event;
+        if is_new_episode {
+            self.episode_first_event = episode.first_event;
+            self.episode_progress = Progress::default();
+        }
+        // A further action changes the title, but does not make the steps new.
+        if is_new_episode || self.episode_title != text.title {
+            sentences.push(sentence(&text.title, lang));
+            self.episode_title = text.title.clone();
+        }
+
+        let progress = Progress { step_count: text.steps.len(), has_concluded: text.conclusion.is_some() };
+        if progress != self.episode_progress && progress != Progress::default() {
+            sentences.push(text.latest(lang));
+        }
+        self.episode_progress = progress;
+        sentences
     }
 
     /// Announces the current scenario note, unless it has already been announced.
@@ -62,12 +81,15 @@ impl Announcer {
         let scenario = player.scenario();
         // The notes of a story that is on hold describe events that no longer happen.
         let is_on_hold = player.takeover_time().is_some();
-        let index = scenario.notes.iter().rposition(|note| note.at <= player.now()).filter(|_| !is_on_hold);
+        let index = if is_on_hold { None } else { scenario.notes.iter().rposition(|note| note.at <= player.now()) };
+
         let time = index.map(|index| scenario.notes[index].at);
-        let is_new = std::mem::replace(&mut self.last_note_time, time) != time;
-        index
-            .filter(|_| is_new && !self.omits_notes)
-            .map(|index| super::note::line(scenario.note_in(index, lang)).text())
+        let is_new = self.last_note_time != time;
+        self.last_note_time = time;
+        if !is_new || self.omits_notes {
+            return None;
+        }
+        Some(super::note::line(scenario.note_in(index?, lang)).text())
     }
 }
 
@@ -75,12 +97,12 @@ impl Announcer {
 fn describe_last_event(player: &Player, lang: Lang) -> Option<String> {
     let names = Names { player, lang };
     let event = player.events().iter().rev().find(|event| is_primary_event(player, event))?;
-    let description = match event.mon.filter(|_| event.kind != EventKind::User) {
-        Some(mon) => {
+    let description = match event.mon {
+        Some(mon) if event.kind != EventKind::User => {
             let log_text = to_speech_text(&log::line(player, event, lang).words);
             Phrase::WhyDid.with("mon", names.mon(mon)).with("what", &log_text).text(lang)
         }
-        None => names.deed(event),
+        _ => names.deed(event),
     };
     Some(sentence(&description, lang))
 }

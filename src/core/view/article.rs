@@ -23,9 +23,10 @@ const WRAPPER_FUNCTIONS: [&str; 2] = ["Monitor::handle_command", "Elector::call_
 impl Article {
     /// Returns the articles that match `query`. The guide to the code also matches the name of any simulated function.
     pub fn search(query: &str, lang: Lang) -> Vec<Self> {
+        let function_name = query.trim().trim_end_matches("()");
         let is_match = |article: &Self| {
-            matches_query(&[lang.say(article.title), lang.say(article.summary)].join(" "), query)
-                || *article == ELECTION && is_function_name(query.trim().trim_end_matches("()"))
+            let text = [lang.say(article.title), lang.say(article.summary)].join(" ");
+            matches_query(&text, query) || (*article == ELECTION && is_function_name(function_name))
         };
         [PRIMER, ELECTION].into_iter().filter(is_match).collect()
     }

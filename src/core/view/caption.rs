@@ -7,10 +7,15 @@ use crate::player::Player;
 use crate::scenario::gallery::GALLERY;
 use crate::scenario::{Origin, Scenario};
 
+/// The number of characters of a title that a file name uses.
+const MAX_SLUG_CHARS: usize = 60;
+
 /// Returns the scenario's title, or a default that depends on its origin.
 pub fn title(scenario: &Scenario, lang: Lang) -> &str {
+    if !scenario.title.is_empty() {
+        return scenario.title_in(lang);
+    }
     match &scenario.origin {
-        _ if !scenario.title.is_empty() => scenario.title_in(lang),
         Origin::Ceph { .. } => lang.say(Phrase::PageYourCluster),
         Origin::Written => lang.say(Phrase::PageUntitled),
     }
@@ -24,7 +29,7 @@ pub fn file_name(player: &Player, extension: &str, lang: Lang) -> String {
 pub fn file_name_at(scenario: &Scenario, at: Time, extension: &str, lang: Lang) -> String {
     let mut name = scenario_name(scenario, lang);
     name.push('-');
-    push_fixed(&mut name, at.0 / 1_000, 3);
+    push_fixed(&mut name, at.as_micros() / 1_000, 3);
     [&name, "s.", extension].concat()
 }
 
@@ -33,6 +38,7 @@ pub fn run_name(player: &Player, lang: Lang) -> String {
     scenario_name(player.scenario(), lang)
 }
 
+/// Returns a scenario's name in file names: its slug in the gallery, or else its title with hyphens.
 pub fn scenario_name(scenario: &Scenario, lang: Lang) -> String {
     let gallery_entry = GALLERY.iter().find(|entry| entry.title() == scenario.title);
     gallery_entry.map_or_else(|| slugify(title(scenario, lang)), |entry| entry.slug.to_owned())
@@ -41,13 +47,14 @@ pub fn scenario_name(scenario: &Scenario, lang: Lang) -> String {
 /// Converts a title for use in a file name. Keeps letters and digits of any script, and replaces the rest with hyphens.
 fn slugify(title: &str) -> String {
     let mut slug = String::new();
-    for c in title.chars().take(60) {
+    for c in title.chars().take(MAX_SLUG_CHARS) {
         if c.is_alphanumeric() {
             slug.push(c.to_ascii_lowercase());
         } else if !slug.is_empty() && !slug.ends_with('-') {
             slug.push('-');
         }
     }
+
     let slug = slug.trim_end_matches('-');
     String::from(if slug.is_empty() { "monscope" } else { slug })
 }

@@ -5,7 +5,7 @@ use super::wording::{Lang, Phrase};
 pub use crate::compat::views::comparison::{Difference, Row};
 use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
-use crate::mon::{MonId, RulesOff, Span};
+use crate::mon::{MonId, RulesOff, Span, Time};
 use crate::player::Player;
 use crate::player::episodes::Episodes;
 use crate::player::episodes::conclusion::Outcome as EpisodeOutcome;
@@ -17,25 +17,14 @@ pub(super) const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
 
 /// Returns labels for the two runs of a comparison, such as `classic` and `connectivity`.
 pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
-    let second_rules = scenario.compare.iter().fold(scenario.rules_off, |rules, change| match change {
-        Change::RuleOff(rule, is_off) => rules.with(*rule, *is_off),
-        _ => rules,
-    });
-    let setting_label = |setting: &Change, rules_off: RulesOff| match setting {
-        Change::RuleOff(..) if rules_off.is_empty() => "Ceph".to_owned(),
-        _ => change_label(scenario, setting, lang),
-    };
-    let (mut first_parts, mut second_parts) = (Vec::new(), Vec::new());
     for change in &scenario.compare {
         if let Change::Real(recording) = change {
             let version = RealRun::parse_version(recording).unwrap_or_default();
             return [lang.owned(Phrase::RealSimulated), Phrase::RealLabel.with("version", version).text(lang)];
         }
-        if let Some(original_setting) = change.counterpart(scenario) {
-            push_unique(&mut first_parts, setting_label(&original_setting, scenario.rules_off));
-            push_unique(&mut second_parts, setting_label(change, second_rules));
-        }
     }
+
+    let (mut first_parts, mut second_parts) = setting_labels(scenario, lang);
     // Label the runs by their added or removed actions only if no setting differs. If one does, it is the point of the
     // comparison, and the action changes only accommodate it.
     if first_parts.is_empty() {
@@ -47,6 +36,7 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
             }
         }
     }
+
     let has_actions = scenario.compare.iter().any(|change| change.action().is_some());
     let fallback_label = if has_actions { Phrase::CompareNoAction } else { Phrase::CompareUnchanged };
     let [first_label, second_label] = [first_parts, second_parts]
@@ -54,10 +44,35 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     if first_label != second_label {
         return [first_label, second_label];
     }
+
     // Add a number to tell identical labels apart. They occur when, for example, the runs apply the same action at
     // different times.
     let numbered_label = |number: u64| Phrase::CompareNumbered.with("label", &first_label).with("n", number).text(lang);
     [numbered_label(1), numbered_label(2)]
+}
+
+/// Returns the labels of the settings that differ: those of the first run, and those of the second.
+fn setting_labels(scenario: &Scenario, lang: Lang) -> (Vec<String>, Vec<String>) {
+    let mut second_rules = scenario.rules_off;
+    for change in &scenario.compare {
+        if let Change::RuleOff(rule, is_off) = change {
+            second_rules = second_rules.with(*rule, *is_off);
+        }
+    }
+    let setting_label = |setting: &Change, rules_off: RulesOff| match setting {
+        Change::RuleOff(..) if rules_off.is_empty() => "Ceph".to_owned(),
+        _ => change_label(scenario, setting, lang),
+    };
+
+    let mut first_parts = Vec::new();
+    let mut second_parts = Vec::new();
+    for change in &scenario.compare {
+        if let Some(original_setting) = change.counterpart(scenario) {
+            push_unique(&mut first_parts, setting_label(&original_setting, scenario.rules_off));
+            push_unique(&mut second_parts, setting_label(change, second_rules));
+        }
+    }
+    (first_parts, second_parts)
 }
 
 /// Adds a part to a run's label once. Several rules that are on share the part "Ceph".
@@ -118,13 +133,13 @@ impl RunResult {
                 if leader.is_none() { player.now().since(stop_time).min(blocked) } else { Span::ZERO };
             return Self { label, leader: Leader::Unknown, elections, blocked: blocked - unsimulated_time };
         }
-        let names = player.world().serving_leaders().map(|it| player.scenario().monitors[it.id.index()].name.clone());
-        let leader = match names.collect::<Vec<_>>() {
-            names if names.len() > 1 => Leader::Several(names),
-            _ => Leader::new(player.scenario(), leader),
-        };
+
+        let name_of = |mon: MonId| player.scenario().monitors[mon.index()].name.clone();
+        let names: Vec<String> = player.world().serving_leaders().map(|leader| name_of(leader.id)).collect();
+        let leader = if names.len() > 1 { Leader::Several(names) } else { Leader::new(player.scenario(), leader) };
+
         // Don't report a brief initial election as blocked time.
-        let is_starting = player.world().startup().is_none() && blocked < Span::from_secs(1);
+        let is_starting = player.world().startup().is_none() && blocked < Span::SECOND;
         Self { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked } }
     }
 
@@ -192,7 +207,7 @@ struct ComparedRun<'a> {
 
 impl ComparedRun<'_> {
     fn describe_stop(&self, lang: Lang) -> Option<String> {
-        let stop_time_text = lang.span_left(Span(self.player.limit_reached_at()?.0));
+        let stop_time_text = lang.span_left(self.player.limit_reached_at()?.since(Time::ZERO));
         Some(Phrase::CompareStopped.with("run", &self.row.label).with("at", stop_time_text).text(lang))
     }
 
@@ -267,9 +282,11 @@ fn describe_difference([first, second]: &[RunResult; 2], lang: Lang) -> String {
     let with_labels = |phrase: Phrase, subject: &RunResult, other: &RunResult| {
         phrase.with("one", &subject.label).with("other", &other.label)
     };
-    let message = if longer_outage_row.blocked - shorter_outage_row.blocked >= MIN_BLOCKED_DIFFERENCE {
+
+    let blocked_difference = longer_outage_row.blocked - shorter_outage_row.blocked;
+    let message = if blocked_difference >= MIN_BLOCKED_DIFFERENCE {
         with_labels(Phrase::CompareBlocked, longer_outage_row, shorter_outage_row)
-            .with("span", lang.span_left(longer_outage_row.blocked - shorter_outage_row.blocked))
+            .with("span", lang.span_left(blocked_difference))
     } else if with_more_elections.elections > with_fewer_elections.elections {
         with_labels(Phrase::CompareMoreElections, with_more_elections, with_fewer_elections)
     } else if first.leader != second.leader && first.has_leader() && second.has_leader() {

@@ -18,9 +18,11 @@ impl Scene {
         }
         self.annotations.outdated_leaders.clear();
         self.annotations.rival_leaders.clear();
+
         // Hide messages sent at this instant, because they show the reaction that the question asks about.
         let now = self.now;
         self.flights.retain(|flight| flight.sent < now);
+
         // Clear the highlights, because they are computed from future events and would reveal the winner.
         self.focus = Focus { side: std::mem::take(&mut self.focus.side), ..Focus::default() };
     }
@@ -29,8 +31,9 @@ impl Scene {
 /// Returns the monitor to highlight: the first one mentioned in the note of the lesson's current screen.
 pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> Option<MonId> {
     let note_index = lesson.screen(player)?.note?;
+    let note = player.scenario().notes.get(note_index)?;
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
-    pieces(&player.scenario().notes.get(note_index)?.text, &names).into_iter().find_map(|piece| match piece {
+    pieces(&note.text, &names).into_iter().find_map(|piece| match piece {
         Piece::Mon(mon, _) => Some(mon),
         _ => None,
     })
@@ -41,7 +44,8 @@ pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> O
 pub fn icon_state(mon: MonId, scene: &Scene, compared_scene: Option<&Scene>) -> Option<StateName> {
     let mon = scene.mon(mon)?;
     let mut compared_mons = compared_scene.iter().flat_map(|scene| &scene.monitors);
-    mon.state.filter(|_| !compared_mons.any(|other| other.name == mon.name && other.state != mon.state))
+    let is_ambiguous = compared_mons.any(|other| other.name == mon.name && other.state != mon.state);
+    if is_ambiguous { None } else { mon.state }
 }
 
 /// Describes the action that solved the current task, and how long it took. The text stays valid as the run continues.
@@ -49,13 +53,15 @@ pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String
     let solution = lesson.solution()?;
     let Scripted { at, action, by } = solution.action.clone();
     let action_text = did(&DeedScene { at, action, by, unwritable: solution.blocked_duration }, scene, lang);
+
     let phrase = match (solution.elapsed, solution.blocked_duration) {
-        (Span(0), _) => Phrase::TaskReachedAtOnce,
-        (_, Span(0)) => Phrase::TaskReached,
+        (Span::ZERO, _) => Phrase::TaskReachedAtOnce,
+        (_, Span::ZERO) => Phrase::TaskReached,
         (elapsed, blocked) if blocked >= elapsed => Phrase::TaskReachedAllBlocked,
         _ => Phrase::TaskReachedBlocked,
     };
-    let (elapsed_text, blocked_text) = (lang.span_fine(solution.elapsed), lang.span_fine(solution.blocked_duration));
+    let elapsed_text = lang.span_fine(solution.elapsed);
+    let blocked_text = lang.span_fine(solution.blocked_duration);
     Some(phrase.with("action", action_text).with("span", elapsed_text).with("blocked", blocked_text).text(lang))
 }
 
@@ -66,6 +72,7 @@ pub fn lane_count(player: &Player) -> usize {
     if scenario.asks.is_empty() {
         return scenario.monitors.len();
     }
+
     let started_mons = player.script().iter().flat_map(|entry| match &entry.action {
         Action::Boot(mons) | Action::Restart(mons) => mons.as_slice(),
         Action::Add(mon) => std::slice::from_ref(mon),

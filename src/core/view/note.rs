@@ -33,16 +33,11 @@ pub fn pieces<'a>(text: &'a str, names: &[&str]) -> Vec<Piece<'a>> {
 
 /// Splits text that contains no inline code into plain text, monitor names and terms, and appends them to `tokens`.
 fn tokenize_prose<'a>(text: &'a str, names: &[&str], tokens: &mut Vec<Piece<'a>>) {
-    let is_word_char = |c: char| c.is_alphanumeric() || "-_.+".contains(c);
-    let (mut text_start, mut offset) = (0, 0);
+    // The plain text from `text_start` to `offset` has not been appended yet.
+    let mut text_start = 0;
+    let mut offset = 0;
     while offset < text.len() {
-        let word_len = text[offset..].find(|c| !is_word_char(c));
-        let word = &text[offset..offset + word_len.unwrap_or(text.len() - offset)];
-        // Prefer two-word terms, such as "lease timeout".
-        let next_word =
-            text[offset + word.len()..].strip_prefix(' ').and_then(|rest| rest.split(|c| !is_word_char(c)).next());
-        let two_words = next_word.map(|next_word| &text[offset..offset + word.len() + 1 + next_word.len()]);
-        let word = two_words.filter(|two_words| Term::of(two_words.trim_end_matches('.')).is_some()).unwrap_or(word);
+        let word = leading_word_or_term(&text[offset..]);
         if let Some((piece, token_len)) = recognize_word(word, names, tokens) {
             if text_start < offset {
                 tokens.push(Piece::Text(&text[text_start..offset]));
@@ -55,9 +50,26 @@ fn tokenize_prose<'a>(text: &'a str, names: &[&str], tokens: &mut Vec<Piece<'a>>
             offset += word.len() + next_char.map_or(0, char::len_utf8);
         }
     }
+
     if text_start < text.len() {
         tokens.push(Piece::Text(&text[text_start..]));
     }
+}
+
+/// Returns the word at the start of `text`, or the first two if they form a term, such as "lease timeout".
+fn leading_word_or_term(text: &str) -> &str {
+    let word = leading_word(text);
+    let Some(rest) = text[word.len()..].strip_prefix(' ') else { return word };
+
+    let two_words = &text[..word.len() + 1 + leading_word(rest).len()];
+    if Term::of(two_words.trim_end_matches('.')).is_some() { two_words } else { word }
+}
+
+/// Returns the word at the start of `text`, which can be empty.
+fn leading_word(text: &str) -> &str {
+    let is_word_char = |c: char| c.is_alphanumeric() || "-_.+".contains(c);
+    let end = text.find(|c| !is_word_char(c)).unwrap_or(text.len());
+    &text[..end]
 }
 
 /// Recognizes a monitor name or glossary term, and returns it with its length in bytes. Trailing punctuation is
@@ -73,10 +85,12 @@ fn recognize_word<'a>(word: &'a str, names: &[&str], tokens: &[Piece<'_>]) -> Op
         let token_len = "mon.".len() + name.len();
         return Some((Piece::Mon(MonId(mon_index as u8), &word[..token_len]), token_len));
     }
+
     let word = word.trim_end_matches('.');
     let term = Term::of(word)?;
     let is_same_term = |piece: &Piece<'_>| matches!(piece, Piece::Term(other, _) if *other == term);
-    (!tokens.iter().any(is_same_term)).then_some((Piece::Term(term, word), word.len()))
+    let is_first_occurrence = !tokens.iter().any(is_same_term);
+    is_first_occurrence.then_some((Piece::Term(term, word), word.len()))
 }
 
 /// Estimates the time needed to read a text: a fixed delay, plus 300 ms per word or 150 ms per Chinese character.
