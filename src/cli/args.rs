@@ -125,7 +125,9 @@ pub(crate) fn parse_and_execute<T: Parser>(execute: impl FnOnce(T) -> Result<Exi
     let command = T::command().styles(STYLES).args_override_self(true);
     let name = command.get_name().to_owned();
     let command = command.bin_name(name);
-    let result = match command.clone().try_get_matches().and_then(|matches| T::from_arg_matches(&matches)) {
+
+    let parse_result = command.clone().try_get_matches().and_then(|matches| T::from_arg_matches(&matches));
+    let result = match parse_result {
         Ok(args) => execute(args),
         Err(error) => print_help_or_error(command, &error),
     };
@@ -135,14 +137,20 @@ pub(crate) fn parse_and_execute<T: Parser>(execute: impl FnOnce(T) -> Result<Exi
 /// Prints the help, version or usage error that ended parsing, and returns the exit status.
 fn print_help_or_error(mut command: clap::Command, error: &clap::Error) -> Result<ExitCode> {
     if !error.use_stderr() {
-        return output::check_stdout_write(error.print()).map(|()| ExitCode::SUCCESS);
+        output::check_stdout_write(error.print())?;
+        return Ok(ExitCode::SUCCESS);
     }
+
     let args: Vec<String> = env::args_os().map(|arg| output::escape(&arg.to_string_lossy())).collect();
-    if let Some(first_arg) = args.get(1).filter(|arg| command.has_subcommands() && !arg.starts_with('-')) {
+    if command.has_subcommands()
+        && let Some(first_arg) = args.get(1)
+        && !first_arg.starts_with('-')
+    {
         // For compatibility, `help` succeeds even with an unknown topic.
         if first_arg == "help" {
             output::warn(format!("no help topic named `{}`", args[2..].join(" ")));
-            return output::check_stdout_write(command.print_help()).map(|()| ExitCode::SUCCESS);
+            output::check_stdout_write(command.print_help())?;
+            return Ok(ExitCode::SUCCESS);
         }
         // Check the first argument before blaming an option: in `monscope rnu x --until 5s`, the error is `rnu`.
         if error.kind() == ErrorKind::UnknownArgument && command.find_subcommand(first_arg).is_none() {
@@ -150,6 +158,7 @@ fn print_help_or_error(mut command: clap::Command, error: &clap::Error) -> Resul
             reject_subcommand_option(&command, error)?;
         }
     }
+
     // Parse again with escaped arguments, because clap's error would otherwise echo control characters to the terminal.
     let error = command.try_get_matches_from(args).err().unwrap_or_else(|| clap::Error::new(error.kind()));
     let _ = error.print();
@@ -163,6 +172,7 @@ fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Res
         arg.get_long().is_some_and(|long| option == format!("--{long}"))
             || arg.get_short().is_some_and(|short| option == format!("-{short}"))
     };
+
     // If several subcommands have the option, suggest `why` or `lab` only as a last resort: `why` takes no scenario,
     // and `lab` needs Ceph installed.
     let candidates = command.get_subcommands().filter(|subcommand| subcommand.get_arguments().any(matches_option));
@@ -179,6 +189,7 @@ pub(crate) fn require_known_input(name: &Path) -> Result<()> {
     if !input::is_missing(name) {
         return Ok(());
     }
+
     let command = crate::command();
     let command_names =
         command.get_subcommands().filter(|subcommand| !subcommand.is_hide_set()).map(clap::Command::get_name);

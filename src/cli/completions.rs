@@ -12,6 +12,7 @@ pub(crate) fn execute(shell: Shell) -> Result<()> {
         .version(env!("CARGO_PKG_VERSION"))
         .args(command.get_arguments())
         .subcommands(command.get_subcommands().filter(|subcommand| !subcommand.is_hide_set()));
+
     // Generate into a buffer, because `clap_complete` panics if it writes to a closed pipe.
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut visible_command, "monscope", &mut script);

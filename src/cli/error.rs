@@ -17,9 +17,15 @@ pub(crate) type Result<T> = std::result::Result<T, Error>;
 /// An error that ends a command, with advice on fixing it.
 #[derive(Debug)]
 pub(crate) struct Error {
-    /// Each message, with the excerpt of source text or program output to print below it.
-    messages: Vec<(String, Vec<String>)>,
+    messages: Vec<Message>,
     help: Vec<String>,
+}
+
+#[derive(Debug)]
+struct Message {
+    text: String,
+    /// The lines of source text or program output to print below the message.
+    excerpt: Vec<String>,
 }
 
 impl Error {
@@ -27,14 +33,15 @@ impl Error {
     pub const EXIT_STATUS: u8 = 2;
 
     pub fn new(message: impl Into<String>) -> Self {
-        Self { messages: vec![(message.into(), Vec::new())], help: Vec::new() }
+        Self { messages: vec![Message { text: message.into(), excerpt: Vec::new() }], help: Vec::new() }
     }
 
     /// Combines all parse errors of the file named `label`.
     pub fn from_source_errors(label: &str, errors: &[SourceError], lang: Lang) -> Self {
-        let messages = errors
-            .iter()
-            .map(|source_error| (format!("{label}: {}", source_error.error.text(lang)), format_excerpt(source_error)));
+        let messages = errors.iter().map(|source_error| Message {
+            text: format!("{label}: {}", source_error.error.text(lang)),
+            excerpt: format_excerpt(source_error),
+        });
         Self { messages: messages.collect(), help: Vec::new() }
     }
 
@@ -54,7 +61,7 @@ impl Error {
 
     /// Shows another program's output below the message.
     pub fn with_output<'a>(mut self, lines: impl Iterator<Item = &'a str>) -> Self {
-        self.messages[0].1.extend(lines.map(|line| format!("  {}", line.trim())));
+        self.messages[0].excerpt.extend(lines.map(|line| format!("  {}", line.trim())));
         self
     }
 
@@ -69,11 +76,15 @@ impl Error {
 
     /// Prints the error and returns the exit status.
     pub fn report(&self) -> ExitCode {
-        for (message, excerpt) in &self.messages {
-            output::error(message);
-            excerpt.iter().for_each(output::print_detail);
+        for Message { text, excerpt } in &self.messages {
+            output::error(text);
+            for line in excerpt {
+                output::print_detail(line);
+            }
         }
-        self.help.iter().for_each(output::help);
+        for advice in &self.help {
+            output::help(advice);
+        }
         ExitCode::from(Self::EXIT_STATUS)
     }
 }
@@ -81,7 +92,7 @@ impl Error {
 /// Formats the messages and their excerpts on one line, without the help text.
 impl Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let lines = self.messages.iter().flat_map(|(message, excerpt)| [message].into_iter().chain(excerpt));
+        let lines = self.messages.iter().flat_map(|Message { text, excerpt }| [text].into_iter().chain(excerpt));
         f.write_str(&lines.map(|line| line.trim()).collect::<Vec<_>>().join("; "))
     }
 }
@@ -89,14 +100,20 @@ impl Display for Error {
 /// Formats the source line of an error, with a caret below the error's column.
 fn format_excerpt(SourceError { error, line }: &SourceError) -> Vec<String> {
     let Some(line) = line else { return Vec::new() };
+
     let chars: Vec<char> = line.replace('\t', " ").chars().collect();
     let column = (error.column as usize).saturating_sub(1).min(chars.len());
-    let (start, end) = (column.saturating_sub(CONTEXT_CHARS), chars.len().min(column + CONTEXT_CHARS));
-    let ellipsis_if = |is_truncated| if is_truncated { "..." } else { "" };
-    let before_caret =
-        output::escape(&format!("{}{}", ellipsis_if(start > 0), String::from_iter(&chars[start..column])));
-    let from_caret = String::from_iter(&chars[column..end]) + ellipsis_if(end < chars.len());
+    let start = column.saturating_sub(CONTEXT_CHARS);
+    let end = chars.len().min(column + CONTEXT_CHARS);
+
+    let leading_ellipsis = if start > 0 { "..." } else { "" };
+    let trailing_ellipsis = if end < chars.len() { "..." } else { "" };
+    // Escape the text now, because its printed width positions the caret.
+    let before_caret = output::escape(&format!("{leading_ellipsis}{}", String::from_iter(&chars[start..column])));
+    let from_caret = String::from_iter(&chars[column..end]) + trailing_ellipsis;
+
     let line_number = format!("{:>3}", error.line);
-    let (margin, indent) = (" ".repeat(line_number.len()), " ".repeat(output::width(&before_caret)));
+    let margin = " ".repeat(line_number.len());
+    let indent = " ".repeat(output::width(&before_caret));
     vec![format!("{line_number} | {before_caret}{from_caret}"), format!("{margin} | {indent}^")]
 }

@@ -21,25 +21,36 @@ pub(crate) struct LoadedEvidence {
 }
 
 pub(crate) fn load(inputs: &[PathBuf], utc_offset: i64, window: Window) -> LoadedEvidence {
-    let (mut paths, mut errors) = (Vec::new(), Vec::new());
+    let mut paths = Vec::new();
+    let mut errors = Vec::new();
     for path in inputs {
         paths.extend(input::expand_folder(path, &mut errors));
     }
-    let progress = if paths.iter().any(|path| input::prompt_if_interactive(path, "status output or a monitor log")) {
-        Progress::hidden()
-    } else {
-        Progress::start("Reading", paths.iter().map(|path| input::file_size(path)).sum())
-    };
+
+    let progress = prompt_or_show_progress(&paths);
     let mut reader = Reader::new(Assumed { year: assumed_year(&paths), zone: utc_offset }, window);
     let base_folder = common_folder(&paths);
     let mut files_read = 0;
     for path in &paths {
-        match feed_file(&mut reader, path, &input::label(path.strip_prefix(&base_folder).unwrap_or(path)), &progress) {
+        let name = input::label(path.strip_prefix(&base_folder).unwrap_or(path));
+        match feed_file(&mut reader, path, &name, &progress) {
             Ok(()) => files_read += 1,
             Err(error) => errors.push(Error::cannot_read(path, error)),
         }
     }
     LoadedEvidence { input: reader.into_reading(), errors, files_read }
+}
+
+/// Asks the user to paste the input if it comes from a terminal. Otherwise, starts a progress line.
+fn prompt_or_show_progress(paths: &[PathBuf]) -> Progress {
+    for path in paths {
+        if input::prompt_if_interactive(path, "status output or a monitor log") {
+            return Progress::hidden();
+        }
+    }
+
+    let total_bytes: Option<u64> = paths.iter().map(|path| input::file_size(path)).sum();
+    Progress::start("Reading", total_bytes)
 }
 
 fn feed_file(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io::Result<()> {
@@ -60,8 +71,9 @@ fn feed_file(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) 
 
 /// Returns the deepest folder that contains all `paths`. Reports omit this prefix to keep file names short.
 fn common_folder(paths: &[PathBuf]) -> PathBuf {
-    let mut candidates = paths.first().into_iter().flat_map(|path| path.ancestors().skip(1));
-    candidates.find(|folder| paths.iter().all(|path| path.starts_with(folder))).map(Path::to_owned).unwrap_or_default()
+    let Some(first_path) = paths.first() else { return PathBuf::new() };
+    let contains_all = |folder: &&Path| paths.iter().all(|path| path.starts_with(folder));
+    first_path.ancestors().skip(1).find(contains_all).map(Path::to_owned).unwrap_or_default()
 }
 
 /// Returns the year to assume for syslog timestamps, which have none: the year of the latest file modification.

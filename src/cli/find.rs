@@ -97,8 +97,10 @@ impl Args {
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let scenario = input::load_scenario(&args.input, lang)?;
-    let search = Arc::new(Search::new(&scenario, &args.search_spec()).map_err(|error| Error::new(error.text(lang)))?);
+    let search = Search::new(&scenario, &args.search_spec()).map_err(|error| Error::new(error.text(lang)))?;
+    let search = Arc::new(search);
     let workers = WorkerPool::start(&args.jobs)?;
+
     if search.ignored_actions() > 0 {
         output::note(Phrase::CliFindIgnored.with("n", search.ignored_actions() as u64).text(lang));
     }
@@ -106,16 +108,12 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         output::note(lang.say(Phrase::FindFirstRunOnly));
     }
     output::note(scenario.release_note().text(lang));
+
     let scan = scan_until_match(&search, &workers);
     let Some(matching_run_index) = scan.hit else {
-        let was_interrupted = scan.runs < args.runs;
-        if was_interrupted {
-            let message = Phrase::CliFindInterrupted.with("done", u64::from(scan.runs));
-            output::warn(message.with("runs", u64::from(args.runs)).text(lang));
-        }
-        output::note(search.not_found(scan, lang));
-        return Ok(ExitCode::from(if was_interrupted { INTERRUPTED_EXIT_STATUS } else { 1 }));
+        return Ok(report_not_found(&search, scan, args.runs, lang));
     };
+
     let progress = Progress::start("Shrinking", None);
     let shrink_result = workers.run(move || search.shrink(matching_run_index, lang));
     drop(progress);
@@ -124,6 +122,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         return Ok(ExitCode::from(INTERRUPTED_EXIT_STATUS));
     };
     let found = found_run.ok_or_else(|| Error::new(format!("cannot reproduce run {}; this is a bug", scan.runs)))?;
+
     output::print_raw(output::escape_lines(&found.scenario.to_text()).as_bytes())?;
     output::note(summarize(&found, scan).text(lang));
     if let Some(caveat) = clock_jump_caveat(&found.scenario, found.at) {
@@ -132,11 +131,24 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// Reports that no run met the goal, and returns the exit status.
+fn report_not_found(search: &Search, scan: Scan, max_runs: u32, lang: Lang) -> ExitCode {
+    let was_interrupted = scan.runs < max_runs;
+    if was_interrupted {
+        let message = Phrase::CliFindInterrupted.with("done", u64::from(scan.runs)).with("runs", u64::from(max_runs));
+        output::warn(message.text(lang));
+    }
+    output::note(search.not_found(scan, lang));
+    ExitCode::from(if was_interrupted { INTERRUPTED_EXIT_STATUS } else { 1 })
+}
+
 /// Simulates runs until one meets the goal, the run limit is reached, or the user presses Ctrl-C.
 fn scan_until_match(search: &Arc<Search>, workers: &WorkerPool) -> Scan {
     let max_runs = search.spec().runs;
     let progress = Progress::start("Searching", Some(max_runs.into()));
-    let (search, mut scan) = (Arc::clone(search), Scan::default());
+    let search = Arc::clone(search);
+
+    let mut scan = Scan::default();
     for batch in workers.run_in_batches(max_runs, move |run_indices| scan_batch(&search, run_indices)) {
         scan = scan.then(batch);
         progress.advance_to(scan.runs.into());
@@ -155,9 +167,12 @@ fn scan_batch(search: &Search, run_indices: Range<u32>) -> Scan {
     let first_match_index = AtomicU32::new(u32::MAX);
     let scan_run = |run_index: u32| {
         let scan = search.scan(run_index..run_index + 1);
-        first_match_index.fetch_min(scan.hit.unwrap_or(u32::MAX), Ordering::Relaxed);
+        if let Some(match_index) = scan.hit {
+            first_match_index.fetch_min(match_index, Ordering::Relaxed);
+        }
         scan
     };
+
     let remaining_runs =
         run_indices.into_par_iter().filter(|run_index| *run_index < first_match_index.load(Ordering::Relaxed));
     remaining_runs.map(scan_run).reduce(Scan::default, Scan::then)

@@ -68,6 +68,7 @@ pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8
             .suggest(path, built_in_names())
             .help("`monscope list` shows the built-in scenarios"));
     }
+
     prompt_if_interactive(path, "a scenario");
     let bytes = read(path, lang)?;
     let document = parse(&bytes, &label(path), lang)?;
@@ -90,6 +91,7 @@ pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
     if let Some(entry) = find_built_in(path) {
         return Ok(entry.text.into());
     }
+
     // A pipe's size is unknown in advance, so also enforce the limit while reading.
     if file_size(path).is_none_or(|size| size <= FILE_MAX as u64) {
         let bytes = read_prefix(path, FILE_MAX as u64 + 1)?;
@@ -103,7 +105,8 @@ pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
 
 /// Returns the size in bytes, or `None` if `path` is not a regular file.
 pub(crate) fn file_size(path: &Path) -> Option<u64> {
-    fs::metadata(path).ok().filter(|metadata| metadata.is_file() && !is_stdin(path)).map(|metadata| metadata.len())
+    let metadata = fs::metadata(path).ok()?;
+    if metadata.is_file() && !is_stdin(path) { Some(metadata.len()) } else { None }
 }
 
 pub(crate) fn open(path: &Path) -> io::Result<Box<dyn Read>> {
@@ -119,7 +122,8 @@ fn read_prefix(path: &Path, max_bytes: u64) -> Result<Vec<u8>> {
 }
 
 pub(crate) fn is_log(path: &Path) -> Result<bool> {
-    read_prefix(path, LOG_DETECTION_BYTES).map(|bytes| !bytes.is_empty() && internal::is_log(&bytes))
+    let bytes = read_prefix(path, LOG_DETECTION_BYTES)?;
+    Ok(!bytes.is_empty() && internal::is_log(&bytes))
 }
 
 /// Lists a folder's files recursively, sorted by path. Any other path expands to itself. An unreadable subfolder is
@@ -128,7 +132,9 @@ pub(crate) fn expand_folder(path: &Path, errors: &mut Vec<Error>) -> Vec<PathBuf
     if is_stdin(path) || !path.is_dir() {
         return vec![path.to_owned()];
     }
-    let (mut files, initial_error_count) = (Vec::new(), errors.len());
+
+    let initial_error_count = errors.len();
+    let mut files = Vec::new();
     collect_files(path, &mut files, errors);
     if files.is_empty() && errors.len() == initial_error_count {
         errors.push(Error::new(format!("the folder `{}` contains no files", path.display())));
@@ -137,24 +143,21 @@ pub(crate) fn expand_folder(path: &Path, errors: &mut Vec<Error>) -> Vec<PathBuf
 }
 
 fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error>) {
-    let entries = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    let mut entries: Vec<PathBuf> = match entries {
+    let mut entries = match list_folder(folder) {
         Ok(entries) => entries,
-        Err(error) => return errors.push(Error::cannot_read(folder, error)),
+        Err(error) => {
+            errors.push(Error::cannot_read(folder, error));
+            return;
+        }
     };
     // The manual and the previews quote Ceph's errors. Recognize the folder by its contents, because it can be renamed.
     if folder.join("monscope-figure-app_bg.wasm").is_file() {
-        return output::note(format!("skipping monscope's own files in `{}`", folder.display()));
+        output::note(format!("skipping monscope's own files in `{}`", folder.display()));
+        return;
     }
+
     entries.sort();
-    // Skip per-cluster folders (cephadm's /var/log/ceph/FSID) if there are several, to avoid mixing unrelated logs.
-    let cluster_folders: Vec<PathBuf> = entries.iter().filter(|entry| is_cluster_folder(entry)).cloned().collect();
-    if cluster_folders.len() > 1 {
-        let names: Vec<String> = cluster_folders.iter().map(|cluster| format!("`{}`", cluster.display())).collect();
-        let error = Error::new(format!("skipping the folders of several clusters: {}", names.join(", ")));
-        errors.push(error.help("specify the folder of a single cluster"));
-        entries.retain(|entry| !cluster_folders.contains(entry));
-    }
+    skip_ambiguous_cluster_folders(&mut entries, errors);
     for entry in entries {
         if entry.is_file() {
             files.push(entry);
@@ -164,6 +167,23 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error
             output::warn(format!("skipping `{}`: not a regular file", entry.display()));
         }
     }
+}
+
+fn list_folder(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect()
+}
+
+/// Skips per-cluster folders (cephadm's /var/log/ceph/FSID) if there are several, to avoid mixing unrelated logs.
+fn skip_ambiguous_cluster_folders(entries: &mut Vec<PathBuf>, errors: &mut Vec<Error>) {
+    let cluster_folders: Vec<PathBuf> = entries.iter().filter(|entry| is_cluster_folder(entry)).cloned().collect();
+    if cluster_folders.len() <= 1 {
+        return;
+    }
+
+    let names: Vec<String> = cluster_folders.iter().map(|cluster| format!("`{}`", cluster.display())).collect();
+    let error = Error::new(format!("skipping the folders of several clusters: {}", names.join(", ")));
+    errors.push(error.help("specify the folder of a single cluster"));
+    entries.retain(|entry| !cluster_folders.contains(entry));
 }
 
 /// Returns whether `path` is a folder whose name has the form of a cluster's FSID (a UUID).

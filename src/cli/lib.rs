@@ -61,20 +61,10 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
     if cli.open != site::open::Args::default() {
         return Err(Error::new("`--port`, `--no-browser` and web UI inputs cannot be combined with a command"));
     }
-    let supports_lang = matches!(
-        subcommand,
-        Command::Why(_)
-            | Command::Run(_)
-            | Command::Sweep(_)
-            | Command::Find(_)
-            | Command::Picture(_)
-            | Command::Check(_)
-            | Command::List
-            | Command::Lab(lab::Args { open: true, .. })
-    );
-    if cli.global.lang.is_some() && !supports_lang {
+    if cli.global.lang.is_some() && !supports_lang(&subcommand) {
         output::warn("`--lang` has no effect on this command");
     }
+
     let lang = cli.global.lang.unwrap_or_default();
     match subcommand {
         Command::Why(args) => return why::execute(&args, lang),
@@ -91,4 +81,18 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
         Command::Completions { shell } => completions::execute(shell)?,
     }
     Ok(ExitCode::SUCCESS)
+}
+
+const fn supports_lang(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Why(_)
+            | Command::Run(_)
+            | Command::Sweep(_)
+            | Command::Find(_)
+            | Command::Picture(_)
+            | Command::Check(_)
+            | Command::List
+            | Command::Lab(lab::Args { open: true, .. })
+    )
 }

@@ -94,38 +94,46 @@ pub(crate) fn check_stdout_write(result: io::Result<()>) -> Result<()> {
 
 /// Writes a file, creating its parent folders.
 pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<()> {
-    let create_dir_result = path.parent().map_or(Ok(()), fs::create_dir_all);
-    create_dir_result.and_then(|()| fs::write(path, contents)).map_err(|error| Error::cannot_write(path, error))
+    let to_error = |error| Error::cannot_write(path, error);
+    create_parent_folders(path).map_err(to_error)?;
+    fs::write(path, contents).map_err(to_error)
+}
+
+fn create_parent_folders(path: &Path) -> io::Result<()> {
+    path.parent().map_or(Ok(()), fs::create_dir_all)
 }
 
 /// Rejects an output path that has the extension of another format, or is the scenario's own file.
 pub(crate) fn check_svg_path(output_path: &Path, scenario_path: &Path) -> Result<()> {
+    const OTHER_FORMATS: [&str; 7] = ["gif", "jpeg", "jpg", "mp4", "pdf", "png", "webp"];
+
     let extension = output_path.extension().unwrap_or_default();
-    if ["gif", "jpeg", "jpg", "mp4", "pdf", "png", "webp"]
-        .iter()
-        .any(|unsupported| extension.eq_ignore_ascii_case(unsupported))
-    {
+    if OTHER_FORMATS.iter().any(|format| extension.eq_ignore_ascii_case(format)) {
         return Err(Error::cannot_write(output_path, "the only output format is SVG")
             .help("use a file name that ends in `.svg`"));
     }
-    if output_path
-        .canonicalize()
-        .is_ok_and(|output_path| scenario_path.canonicalize().is_ok_and(|scenario_path| scenario_path == output_path))
-    {
+    if is_same_file(output_path, scenario_path) {
         return Err(Error::cannot_write(output_path, "it is the input file"));
     }
     Ok(())
 }
 
+fn is_same_file(a: &Path, b: &Path) -> bool {
+    let Ok(a) = a.canonicalize() else { return false };
+    b.canonicalize().is_ok_and(|b| a == b)
+}
+
 /// Checks that [`write_file`] would succeed, before slow work begins. An existing file is left unchanged.
 pub(crate) fn check_writable(path: &Path) -> Result<()> {
+    let to_error = |error| Error::cannot_write(path, error);
     let is_new = path.symlink_metadata().is_err();
-    let create_dir_result = path.parent().map_or(Ok(()), fs::create_dir_all);
-    let open_result =
-        create_dir_result.and_then(|()| fs::File::options().append(true).create(true).open(path).map(drop));
-    open_result
-        .and_then(|()| if is_new { fs::remove_file(path) } else { Ok(()) })
-        .map_err(|error| Error::cannot_write(path, error))
+
+    create_parent_folders(path).map_err(to_error)?;
+    fs::File::options().append(true).create(true).open(path).map_err(to_error)?;
+    if is_new {
+        fs::remove_file(path).map_err(to_error)?;
+    }
+    Ok(())
 }
 
 pub(crate) fn error(message: impl AsRef<str>) {

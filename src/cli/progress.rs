@@ -3,7 +3,7 @@
 use std::io::{self, IsTerminal, Write};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::mpsc::{self, RecvTimeoutError, Sender};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
@@ -25,27 +25,39 @@ impl Progress {
         if !io::stderr().is_terminal() || std::env::var_os("TERM").is_some_and(|term| term == "dumb") {
             return Self::hidden();
         }
+
         let completed_work = Arc::new(AtomicU64::new(0));
         let counter = Arc::clone(&completed_work);
         let (stop_tx, stop_rx) = mpsc::channel();
-        let redraw_thread = thread::spawn(move || {
-            let (mut elapsed, mut line) = (Duration::ZERO, String::new());
-            while stop_rx.recv_timeout(REDRAW_INTERVAL) == Err(RecvTimeoutError::Timeout) {
-                elapsed += REDRAW_INTERVAL;
-                let percent = counter.load(Ordering::Relaxed).saturating_mul(100).checked_div(total_work.unwrap_or(0));
-                let percent = percent.map(|percent| format!(" {}%", percent.min(100))).unwrap_or_default();
-                line = format!("{label}...{percent} ({} s)", elapsed.as_secs());
-                let _ = write!(io::stderr(), "\r{line}");
-            }
-            if !line.is_empty() {
-                let _ = write!(io::stderr(), "\r{}\r", " ".repeat(line.len()));
-            }
-        });
+        let redraw_thread = thread::spawn(move || redraw_until_stopped(label, &counter, total_work, &stop_rx));
         Self { completed_work, redraw_thread: Some((stop_tx, redraw_thread)) }
     }
 
     pub fn advance_to(&self, completed_work: u64) {
         self.completed_work.fetch_max(completed_work, Ordering::Relaxed);
+    }
+}
+
+/// Redraws the line until the sender of `stop_rx` is dropped, and then erases it.
+fn redraw_until_stopped(label: &str, completed_work: &AtomicU64, total_work: Option<u64>, stop_rx: &Receiver<()>) {
+    let mut elapsed = Duration::ZERO;
+    let mut line = String::new();
+    while stop_rx.recv_timeout(REDRAW_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+        elapsed += REDRAW_INTERVAL;
+        let percent = format_percent(completed_work.load(Ordering::Relaxed), total_work);
+        line = format!("{label}...{percent} ({} s)", elapsed.as_secs());
+        let _ = write!(io::stderr(), "\r{line}");
+    }
+
+    if !line.is_empty() {
+        let _ = write!(io::stderr(), "\r{}\r", " ".repeat(line.len()));
+    }
+}
+
+fn format_percent(completed_work: u64, total_work: Option<u64>) -> String {
+    match total_work {
+        None | Some(0) => String::new(),
+        Some(total_work) => format!(" {}%", (completed_work.saturating_mul(100) / total_work).min(100)),
     }
 }
 

@@ -17,6 +17,10 @@ const MIN_COLUMNS: usize = 40;
 /// The minimum indent of a wrapped line. If a report is pasted back into monscope, the indent prevents such a line from
 /// being mistaken for Ceph's output.
 const MIN_INDENT: usize = 2;
+/// The characters that must not end a wrapped line.
+const NO_BREAK_AFTER: &str = "（“";
+/// The characters that must not begin a wrapped line.
+const NO_BREAK_BEFORE: &str = " ，。、：；？！）”";
 
 pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
     let columns = wrap_width(terminal_size_of(io::stdout()));
@@ -33,7 +37,9 @@ pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
         };
         let (label, rows) = lay_out(&line, columns);
         out.span(label_style, label);
-        rows.iter().for_each(|row| _ = out.line(text_style, row));
+        for row in rows {
+            out.line(text_style, row);
+        }
     }
     out.print()
 }
@@ -41,17 +47,17 @@ pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
 /// Prints, to standard error, a shell script that collects status output and logs from a cluster.
 pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
     let columns = wrap_width(terminal_size_of(io::stderr()));
-    let wrap_phrase = |phrase| {
-        columns.map_or_else(
-            || lang.say(phrase).to_owned(),
-            |columns| textwrap::fill(lang.say(phrase), wrap_options(columns)),
-        )
+    let wrap_phrase = |phrase| match columns {
+        Some(columns) => textwrap::fill(lang.say(phrase), wrap_options(columns)),
+        None => lang.say(phrase).to_owned(),
     };
-    let intro =
-        wrap_phrase(if install.method == Method::Rook { Phrase::CliScriptOnce } else { Phrase::CliScriptOnHosts });
-    let text =
-        format!("{intro}\n\n{}\n\n{}", install.collection_script().trim_end(), wrap_phrase(Phrase::CliScriptThen));
-    text.lines().for_each(output::print_detail);
+
+    let intro = if install.method == Method::Rook { Phrase::CliScriptOnce } else { Phrase::CliScriptOnHosts };
+    let script = install.collection_script();
+    let text = format!("{}\n\n{}\n\n{}", wrap_phrase(intro), script.trim_end(), wrap_phrase(Phrase::CliScriptThen));
+    for line in text.lines() {
+        output::print_detail(line);
+    }
 }
 
 /// Returns the wrap width, or `None` if the output is not a terminal.
@@ -61,14 +67,18 @@ fn wrap_width(size: Option<(Width, Height)>) -> Option<usize> {
 
 /// Returns the padded label and the wrapped rows of text. The first row follows the label.
 fn lay_out(line: &ReportLine, columns: Option<usize>) -> (String, Vec<String>) {
-    let (label, text) = (pad_right(&escape(&line.label), line.margin), escape(&line.text));
-    let Some(columns) = columns.filter(|_| !matches!(line.role, LineRole::Command | LineRole::Quote)) else {
-        return (label, vec![text]);
+    let label = pad_right(&escape(&line.label), line.margin);
+    let text = escape(&line.text);
+    let is_verbatim = matches!(line.role, LineRole::Command | LineRole::Quote);
+    let columns = match columns {
+        Some(columns) if !is_verbatim => columns,
+        _ => return (label, vec![text]),
     };
+
     let indent = " ".repeat(width(&label).max(MIN_INDENT));
     let rows = textwrap::wrap(&text, wrap_options(columns.saturating_sub(indent.len())));
     let indented_rows =
-        rows.iter().enumerate().map(|(index, row)| format!("{}{row}", if index > 0 { &indent } else { "" }));
+        rows.iter().enumerate().map(|(index, row)| if index == 0 { row.to_string() } else { format!("{indent}{row}") });
     (label, indented_rows.collect())
 }
 
@@ -80,18 +90,26 @@ fn wrap_options(columns: usize) -> Options<'static> {
 /// Splits text at permitted line breaks: after spaces and between Chinese characters. Unicode's default rules would
 /// also split paths and backquoted commands.
 fn split_words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
-    let is_wide = |c: char| width(c.encode_utf8(&mut [0; 4])) > 1;
-    let (mut words, mut word_start, mut in_backquotes) = (Vec::new(), 0, false);
+    let mut words = Vec::new();
+    let mut word_start = 0;
+    let mut in_backquotes = false;
     for (previous, (index, next)) in text.chars().zip(text.char_indices().skip(1)) {
-        in_backquotes ^= previous == '`';
-        let is_boundary = previous == ' ' || is_wide(previous) || is_wide(next);
-        if is_boundary && !in_backquotes && !"（“".contains(previous) && !" ，。、：；？！）”".contains(next)
-        {
+        if previous == '`' {
+            in_backquotes = !in_backquotes;
+        }
+        if !in_backquotes && can_break_between(previous, next) {
             words.push(Word::from(&text[word_start..index]));
             word_start = index;
         }
     }
-    Box::new(words.into_iter().chain([Word::from(&text[word_start..])]))
+    words.push(Word::from(&text[word_start..]));
+    Box::new(words.into_iter())
+}
+
+fn can_break_between(previous: char, next: char) -> bool {
+    let is_wide = |c: char| width(c.encode_utf8(&mut [0; 4])) > 1;
+    let is_boundary = previous == ' ' || is_wide(previous) || is_wide(next);
+    is_boundary && !NO_BREAK_AFTER.contains(previous) && !NO_BREAK_BEFORE.contains(next)
 }
 
 #[cfg(test)]

@@ -14,7 +14,8 @@ pub(crate) fn parse_time(text: &str) -> ParseResult<Time> {
 
 /// Formats a time in seconds, without trailing zeros.
 pub(crate) fn format_seconds(time: Time) -> String {
-    let text = format!("{}.{:06}", time.0 / 1_000_000, time.0 % 1_000_000);
+    let micros = time.as_micros();
+    let text = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
@@ -26,21 +27,35 @@ pub(crate) fn parse_millis(text: &str) -> ParseResult<Time> {
 /// Parses a time zone to an offset in minutes east of UTC.
 pub(crate) fn parse_zone(text: &str) -> ParseResult<i64> {
     const ERROR_MESSAGE: &str = "expected `UTC` or an offset from -23:59 to +23:59, such as `+02:00`";
+
     if ["Z", "UTC", "GMT"].iter().any(|name| text.eq_ignore_ascii_case(name)) {
         return Ok(0);
     }
+
     let digits = text.strip_prefix(['+', '-']).ok_or(ERROR_MESSAGE)?.replace(':', "");
-    let has_four_digits = digits.len() == 4 && digits.bytes().all(|byte| byte.is_ascii_digit());
-    let hhmm: i64 =
-        digits.parse().ok().filter(|n| has_four_digits && n / 100 < 24 && n % 100 < 60).ok_or(ERROR_MESSAGE)?;
-    let minutes = hhmm / 100 * 60 + hhmm % 100;
-    Ok(if text.starts_with('-') { -minutes } else { minutes })
+    if digits.len() != 4 || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return Err(ERROR_MESSAGE);
+    }
+
+    let hhmm: i64 = digits.parse().map_err(|_| ERROR_MESSAGE)?;
+    let hours = hhmm / 100;
+    let minutes = hhmm % 100;
+    if hours >= 24 || minutes >= 60 {
+        return Err(ERROR_MESSAGE);
+    }
+
+    let offset = hours * 60 + minutes;
+    Ok(if text.starts_with('-') { -offset } else { offset })
 }
 
 pub(crate) fn parse_size(text: &str) -> ParseResult<(u16, u16)> {
-    let size = text.split_once('x').and_then(|(width, height)| Some((width.parse().ok()?, height.parse().ok()?)));
-    size.filter(|(width, height)| (160..=4096).contains(width) && (120..=4096).contains(height))
-        .ok_or("expected a size in pixels from `160x120` to `4096x4096`")
+    if let Some((width, height)) = text.split_once('x')
+        && let Ok(width @ 160..=4096) = width.parse()
+        && let Ok(height @ 120..=4096) = height.parse()
+    {
+        return Ok((width, height));
+    }
+    Err("expected a size in pixels from `160x120` to `4096x4096`")
 }
 
 pub(crate) fn parse_lang(tag: &str) -> ParseResult<Lang> {

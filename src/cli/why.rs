@@ -4,7 +4,7 @@ use std::io::{self, BufRead, IsTerminal};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use monscope_core::diagnosis::{Method, Options, QuorumState};
+use monscope_core::diagnosis::{Method, Options, QuorumState, Report};
 use monscope_core::input::{Instant, Window};
 use monscope_core::internal::{Reading, file_warnings, format_name_mapping, full_reports};
 use monscope_core::text::{Lang, Phrase};
@@ -75,46 +75,74 @@ enum Install {
     Proxmox,
 }
 
+impl Install {
+    const fn method(self) -> Method {
+        match self {
+            Self::Packages => Method::Packages,
+            Self::Cephadm => Method::Cephadm,
+            Self::Rook => Method::Rook,
+            Self::Microceph => Method::MicroCeph,
+            Self::Proxmox => Method::Proxmox,
+        }
+    }
+}
+
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let utc_offset_minutes = args.zone.unwrap_or_default();
     let window = parse_time_window(args, utc_offset_minutes)?;
     if args.inputs.is_empty() && !has_piped_input() {
-        report::print_collection_script(&apply_args(args, Options::default(), lang)?.install, lang);
+        let options = apply_args(args, Options::default(), lang)?;
+        report::print_collection_script(&options.install, lang);
         return Ok(ExitCode::from(Error::EXIT_STATUS));
     }
-    let default_inputs = [PathBuf::from("-")];
-    let LoadedEvidence { mut input, errors, files_read } =
-        evidence::load(if args.inputs.is_empty() { &default_inputs } else { &args.inputs }, utc_offset_minutes, window);
-    errors.iter().for_each(|error| _ = error.report());
-    if input.evidence.is_empty() {
-        return if files_read == 0 {
-            Ok(ExitCode::from(Error::EXIT_STATUS))
-        } else {
-            Err(unusable_input_error(&input, window, lang))
-        };
+
+    let standard_input = [PathBuf::from("-")];
+    let paths: &[PathBuf] = if args.inputs.is_empty() { &standard_input } else { &args.inputs };
+    let LoadedEvidence { mut input, errors, files_read } = evidence::load(paths, utc_offset_minutes, window);
+    for error in &errors {
+        error.report();
     }
+    if input.evidence.is_empty() {
+        if files_read == 0 {
+            // The errors above already say why.
+            return Ok(ExitCode::from(Error::EXIT_STATUS));
+        }
+        return Err(unusable_input_error(&input, window, lang));
+    }
+
     let replaced_names = if args.anonymize { input.evidence.anonymize() } else { Vec::new() };
     let options = apply_args(args, Options::new(&input.evidence, lang), lang)?;
     let [mut report] = full_reports(&input, &options, [options.install.method]);
     if args.install.is_none() && args.format == Format::Text {
         report.note_assumed_install(lang);
     }
-    match args.format {
-        Format::Text => report::print(&report, lang)?,
-        Format::Markdown => output::print_raw(report.to_markdown(lang).as_bytes())?,
-        Format::Json => {
-            let json = serde_json::to_string_pretty(&report).unwrap_or_default() + "\n";
-            output::print_raw(output::escape_lines(&json).as_bytes())?;
-        }
-    }
+    print_report(&report, args.format, lang)?;
+
     // Print warnings after the report, so that the quorum status is the first line in the terminal.
-    file_warnings(&input.problems, lang).iter().for_each(output::warn);
+    for warning in file_warnings(&input.problems, lang) {
+        output::warn(warning);
+    }
     // Show the real names only in a terminal, because redirected output may be published with the report.
     if !replaced_names.is_empty() && io::stderr().is_terminal() {
         output::note(Phrase::RealNames.with("names", format_name_mapping(&replaced_names)).text(lang));
     }
+
+    if !errors.is_empty() {
+        return Ok(ExitCode::from(Error::EXIT_STATUS));
+    }
     let has_quorum = report.quorum.state == QuorumState::Shown;
-    Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::EXIT_STATUS }))
+    Ok(if has_quorum { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn print_report(report: &Report, format: Format, lang: Lang) -> Result<()> {
+    match format {
+        Format::Text => report::print(report, lang),
+        Format::Markdown => output::print_raw(report.to_markdown(lang).as_bytes()),
+        Format::Json => {
+            let json = serde_json::to_string_pretty(report).unwrap_or_default() + "\n";
+            output::print_raw(output::escape_lines(&json).as_bytes())
+        }
+    }
 }
 
 /// Whether standard input is piped and not empty. Blocks until data arrives, but consumes nothing. Returns true on a
@@ -124,54 +152,65 @@ fn has_piped_input() -> bool {
 }
 
 fn apply_args(args: &Args, mut options: Options, lang: Lang) -> Result<Options> {
-    (options.lang, options.zone) = (lang, args.zone.unwrap_or_default());
-    options.install.method = match args.install {
-        None if args.namespace.is_some() => Method::Rook,
-        None => options.install.method,
-        Some(Install::Rook) => Method::Rook,
-        Some(_) if args.namespace.is_some() => {
+    options.lang = lang;
+    options.zone = args.zone.unwrap_or_default();
+    if let Some(install) = args.install {
+        options.install.method = install.method();
+    }
+
+    if let Some(namespace) = &args.namespace {
+        if !matches!(args.install, None | Some(Install::Rook)) {
             return Err(Error::new("`--namespace` applies only to `--install rook`"));
         }
-        Some(Install::Packages) => Method::Packages,
-        Some(Install::Cephadm) => Method::Cephadm,
-        Some(Install::Microceph) => Method::MicroCeph,
-        Some(Install::Proxmox) => Method::Proxmox,
-    };
-    if args.namespace.is_some() && !args.anonymize {
-        options.install.namespace.clone_from(&args.namespace);
+        options.install.method = Method::Rook;
+        if !args.anonymize {
+            options.install.namespace = Some(namespace.clone());
+        }
     }
     Ok(options)
 }
 
 fn parse_time_window(args: &Args, utc_offset_minutes: i64) -> Result<Window> {
     const DAY_US: i64 = 86_400_000_000;
-    let parse_option = |option: &str, text: &Option<String>| {
-        let parse_instant = |text: &String| {
-            Instant::parse(text, utc_offset_minutes).ok_or_else(|| {
-                Error::new(format!("invalid time `{text}` for `{option}`"))
-                    .help("use a date or a date and time, such as `2026-03-01` or `2026-03-01T14:00:00+02:00`")
-            })
-        };
-        text.as_ref().map(parse_instant).transpose()
-    };
+
     let mut window = Window::default();
-    window.since = parse_option("--since", &args.since)?;
-    let is_date_only = args.until.as_ref().is_some_and(|text| !text.contains(':'));
-    window.until =
-        parse_option("--until", &args.until)?.map(|until| if is_date_only { until.plus(DAY_US - 1) } else { until });
-    if window.since.zip(window.until).is_some_and(|(since, until)| since > until) {
+    if let Some(text) = &args.since {
+        window.since = Some(parse_instant("--since", text, utc_offset_minutes)?);
+    }
+    if let Some(text) = &args.until {
+        let until = parse_instant("--until", text, utc_offset_minutes)?;
+        // A date alone includes that whole day.
+        let is_date_only = !text.contains(':');
+        window.until = Some(if is_date_only { until.plus(DAY_US - 1) } else { until });
+    }
+
+    if let (Some(since), Some(until)) = (window.since, window.until)
+        && since > until
+    {
         return Err(Error::new("`--since` is later than `--until`"));
     }
     Ok(window)
 }
 
+fn parse_instant(option: &str, text: &str, utc_offset_minutes: i64) -> Result<Instant> {
+    Instant::parse(text, utc_offset_minutes).ok_or_else(|| {
+        Error::new(format!("invalid time `{text}` for `{option}`"))
+            .help("use a date or a date and time, such as `2026-03-01` or `2026-03-01T14:00:00+02:00`")
+    })
+}
+
+/// Explains why the input has no evidence. If its files have several problems, prints all but the last, which becomes
+/// the error.
 fn unusable_input_error(input: &Reading, window: Window, lang: Lang) -> Error {
-    let mut problems = file_warnings(&input.problems, lang).into_iter();
-    let Some(last_problem) = problems.next_back() else {
+    let mut problems = file_warnings(&input.problems, lang);
+    let Some(last_problem) = problems.pop() else {
         let window_suffix = if window == Window::default() { "" } else { " between `--since` and `--until`" };
         return Error::new(format!("monscope did not recognize any line about monitors{window_suffix}"))
             .help("run `monscope why` without arguments to see what to collect");
     };
-    problems.for_each(output::error);
+
+    for problem in problems {
+        output::error(problem);
+    }
     Error::new(last_problem)
 }

@@ -44,13 +44,17 @@ pub(crate) struct WorkerPool(ThreadPool);
 impl WorkerPool {
     /// Starts the threads and installs a Ctrl-C handler. The first Ctrl-C interrupts the work, and the second exits.
     pub fn start(jobs: &Jobs) -> Result<Self> {
-        let thread_count =
-            jobs.jobs.map_or_else(|| thread::available_parallelism().map_or(1, usize::from), usize::from);
+        let thread_count = match jobs.jobs {
+            Some(count) => usize::from(count),
+            None => thread::available_parallelism().map_or(1, usize::from),
+        };
         let pool = ThreadPoolBuilder::new().num_threads(thread_count).build().map_err(|error| {
             Error::new(format!("cannot start {thread_count} threads: {error}")).help("use a lower value for `--jobs`")
         })?;
+
         let handler_result = ctrlc::set_handler(|| {
-            if end_interruptible_work() {
+            let was_already_interrupted = end_interruptible_work();
+            if was_already_interrupted {
                 process::exit(INTERRUPTED_EXIT_STATUS.into());
             }
         });
@@ -64,7 +68,11 @@ impl WorkerPool {
     /// seconds to finish.
     pub fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
         let (sender, receiver) = mpsc::channel();
-        self.0.spawn(move || drop(sender.send(work())));
+        self.0.spawn(move || {
+            // After Ctrl-C, the receiver is gone.
+            let _ = sender.send(work());
+        });
+
         while !is_interrupted() {
             match receiver.recv_timeout(POLL_INTERVAL) {
                 Err(RecvTimeoutError::Timeout) => {}
@@ -83,12 +91,17 @@ impl WorkerPool {
         run_count: u32,
         work: impl FnOnce(Range<u32>) -> T + Clone + Send + 'static,
     ) -> impl Iterator<Item = T> {
-        let (mut next_run_index, mut batch_size) = (0, self.0.current_num_threads() as u32);
+        let mut next_run_index = 0;
+        let mut batch_size = self.0.current_num_threads() as u32;
         iter::from_fn(move || {
-            let batch =
-                Some(next_run_index..run_count.min(next_run_index + batch_size)).filter(|batch| !batch.is_empty())?;
+            let batch = next_run_index..run_count.min(next_run_index + batch_size);
+            if batch.is_empty() {
+                return None;
+            }
             next_run_index = batch.end;
-            let (work, started_at) = (work.clone(), std::time::Instant::now());
+
+            let work = work.clone();
+            let started_at = std::time::Instant::now();
             let result = self.run(move || work(batch))?;
             if started_at.elapsed() < TARGET_BATCH_DURATION {
                 batch_size = run_count.min(batch_size * 2);
