@@ -33,6 +33,7 @@ pub(super) fn write(
     if let Some(comparison) = Comparison::of(player) {
         outcome.warnings.extend(comparison.warnings().iter().map(|warning| warning.text(lang)));
     }
+
     for (index, (expect_line, status)) in outcome.expectations.iter().enumerate() {
         let is_met = match status {
             Status::Met => Some(true),
@@ -46,12 +47,18 @@ pub(super) fn write(
         }
         emit(line(&result))?;
     }
-    let install_methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
-    let [report, reports_by_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), install_methods);
-    if let Some(diagnosis) = Diagnosis::new(player.scenario(), &report, reports_by_method.each_ref(), lang) {
+
+    if let Some(diagnosis) = diagnose_import(player, evidence, lang) {
         emit(line(&json!({ "diagnosis": diagnosis })))?;
     }
     emit(line(&player.snapshot()))?;
     out.flush()?;
     Ok(outcome)
+}
+
+/// Diagnoses an imported cluster, for its own installation method and for each of the three common ones.
+fn diagnose_import(player: &Player, evidence: &Evidence, lang: Lang) -> Option<Diagnosis> {
+    let install_methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
+    let [report, reports_by_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), install_methods);
+    Diagnosis::new(player.scenario(), &report, reports_by_method.each_ref(), lang)
 }

@@ -16,31 +16,42 @@ use crate::{output, report};
 pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let utc_offset = args.zone.unwrap_or_default();
     let LoadedEvidence { input, errors, files_read } = evidence::load(&args.inputs, utc_offset, Window::default());
-    let exit_code = errors.iter().fold(ExitCode::SUCCESS, |_, error| error.report());
+    let mut exit_code = ExitCode::SUCCESS;
+    for error in &errors {
+        exit_code = error.report();
+    }
     if files_read == 0 {
         return Ok(exit_code);
     }
-    input.log_warnings(lang).iter().for_each(output::warn);
+
+    for warning in input.log_warnings(lang) {
+        output::warn(warning);
+    }
     if input.run.is_empty() && !input.evidence.has_log_messages() {
         return Err(Error::new("monscope did not recognize any monitor log messages in the input"));
     }
+
     let mut options = Options::new(&input.evidence, lang);
     options.zone = utc_offset;
-    print_report(&input, &options, args.format).map(|()| exit_code)
+    print_report(&input, &options, args.format)?;
+    Ok(exit_code)
 }
 
 fn print_report(input: &Reading, options: &Options, format: Format) -> Result<()> {
     let [mut report] = full_reports(input, options, [options.install.method]);
     match format {
-        Format::Json => {
-            let mut out = BufWriter::new(io::stdout().lock());
-            let mut lines = report.log_lines(&input.run, options);
-            let write_result = lines.try_for_each(|line| out.write_all(output::escape_lines(&line).as_bytes()));
-            output::check_stdout_write(write_result.and_then(|()| out.flush()))
-        }
+        Format::Json => output::check_stdout_write(write_lines(report.log_lines(&input.run, options))),
         Format::Text => {
             report.note_assumed_install(options.lang);
             report::print(&report, options.lang)
         }
     }
+}
+
+fn write_lines(lines: impl Iterator<Item = String>) -> io::Result<()> {
+    let mut out = BufWriter::new(io::stdout().lock());
+    for line in lines {
+        out.write_all(output::escape_lines(&line).as_bytes())?;
+    }
+    out.flush()
 }

@@ -70,16 +70,20 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         return Err(Error::new(format!("expected one scenario, found {} inputs", args.inputs.len()))
             .help("add `--log` to read monitor logs"));
     };
+
     let (scenario, evidence) = input::load_with_evidence(path, lang)?;
     if let Some(warning) = diagnose(&evidence, &Options::default()).import_warning() {
         output::warn(lang.say(warning));
     }
+
     let mut player = Player::new(scenario);
     let requested_end = args.until.or(args.until_ms);
     let until = requested_end.unwrap_or_else(|| player.scenario().default_end());
     // Hide the progress line when JSON events go to the terminal, because the two would overwrite each other.
     let streams_to_terminal = args.format == Format::Json && io::stdout().is_terminal();
-    let progress = if streams_to_terminal { Progress::hidden() } else { Progress::start("Simulating", Some(until.0)) };
+    let progress =
+        if streams_to_terminal { Progress::hidden() } else { Progress::start("Simulating", Some(until.as_micros())) };
+
     let outcome = match args.format {
         Format::Json => {
             let result =
@@ -87,7 +91,11 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             drop(progress);
             match result {
                 Ok(outcome) => outcome,
-                Err(error) => return output::check_stdout_write(Err(error)).map(|()| ExitCode::SUCCESS),
+                Err(error) => {
+                    // A closed pipe ends the run early, but is not an error.
+                    output::check_stdout_write(Err(error))?;
+                    return Ok(ExitCode::SUCCESS);
+                }
             }
         }
         Format::Text => {
@@ -97,6 +105,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             outcome
         }
     };
+
     outcome.report_problems(lang);
-    Ok(ExitCode::from(u8::from(!outcome.passed())))
+    Ok(if outcome.passed() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

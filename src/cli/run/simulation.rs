@@ -46,25 +46,20 @@ pub(super) fn play<E>(
         let previous_event_id = player.world().last_event();
         player.go_on();
         on_events(player, player.known_between(previous_event_id, player.world().last_event()))?;
-        progress.advance_to(player.now().0);
+        progress.advance_to(player.now().as_micros());
     }
     // Do not advance the clock if a limit stopped the simulation, because later expectations would be checked against
     // stale state.
     if !player.is_full() {
         player.advance_to(until);
     }
-    let results = player.score().rows().iter();
-    let expectations = results.map(|(expect, status)| {
-        (player.scenario().expect_line(expect), expectation_status(player, expect, *status, until))
-    });
-    let warnings = (0..expectations.len()).filter_map(|index| Some(player.expectation_warning(index)?.text(lang)));
-    let warnings = warnings.chain(limit_warning(player, lang)).collect();
-    Ok(Outcome { expectations: expectations.collect(), end: player.now(), warnings })
+    Ok(Outcome::new(player, until, lang))
 }
 
 /// Plays a scenario up to `until`, or to the time at which a limit stops it.
 pub(super) fn replay(scenario: Scenario, until: Time, lang: Lang) -> (Player, Violations) {
-    let (mut player, mut violations) = (Player::new(scenario), Violations::default());
+    let mut player = Player::new(scenario);
+    let mut violations = Violations::default();
     let Ok(_) = play(&mut player, until, lang, &Progress::hidden(), |_, events| {
         violations.record(events);
         Ok::<(), Infallible>(())
@@ -73,8 +68,11 @@ pub(super) fn replay(scenario: Scenario, until: Time, lang: Lang) -> (Player, Vi
 }
 
 fn expectation_status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {
+    if expect.when.time() > until {
+        return Status::NotDue;
+    }
+
     match met {
-        _ if expect.when.time() > until => Status::NotDue,
         Met::Yes => Status::Met,
         Met::No => Status::Failed,
         Met::Void => Status::Void,
@@ -83,7 +81,8 @@ fn expectation_status(player: &Player, expect: &Expect, met: Met, until: Time) -
         // last event is exactly at `until`.
         Met::Open => {
             let conditions_hold = all_conditions_hold(&expect.what, until, player.world(), &Trace::off());
-            if conditions_hold == expect.never { Status::Failed } else { Status::Met }
+            let should_hold = !expect.never;
+            if conditions_hold == should_hold { Status::Met } else { Status::Failed }
         }
     }
 }
@@ -100,12 +99,29 @@ pub(crate) fn limit_warning(player: &Player, lang: Lang) -> Option<String> {
 }
 
 impl Outcome {
+    fn new(player: &Player, until: Time, lang: Lang) -> Self {
+        let mut expectations = Vec::new();
+        let mut warnings = Vec::new();
+        for (index, (expect, met)) in player.score().rows().iter().enumerate() {
+            let status = expectation_status(player, expect, *met, until);
+            expectations.push((player.scenario().expect_line(expect), status));
+            if let Some(warning) = player.expectation_warning(index) {
+                warnings.push(warning.text(lang));
+            }
+        }
+        warnings.extend(limit_warning(player, lang));
+        Self { expectations, end: player.now(), warnings }
+    }
+
     pub fn passed(&self) -> bool {
         !self.expectations.iter().any(|(_, status)| matches!(status, Status::Failed | Status::NotReached))
     }
 
     pub fn report_problems(&self, lang: Lang) {
-        self.warnings.iter().for_each(output::warn);
+        for warning in &self.warnings {
+            output::warn(warning);
+        }
+
         for (expect_line, status) in &self.expectations {
             let build_message = |phrase: Phrase| phrase.with("expect", expect_line.as_str());
             let skipped_message =

@@ -5,7 +5,7 @@ use std::convert::Infallible;
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
 use monscope_core::internal::{Episodes, Phases, release_caveat, stage_verdict};
-use monscope_core::mon::Time;
+use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
 use monscope_core::sim::{Event, EventKind};
@@ -21,112 +21,181 @@ use crate::progress::Progress;
 /// The maximum number of timeline rows. Excess rows are omitted from the middle.
 const MAX_ROWS: usize = 100;
 
-type Row = (Time, Style, String);
+/// A line of the timeline.
+struct Row {
+    at: Time,
+    style: Style,
+    text: String,
+}
+
+/// What the summary collects while the run is playing, because the player discards old events.
+#[derive(Default)]
+struct Observations {
+    last_leader: Option<MonId>,
+    caveats: Vec<String>,
+    violations: Violations,
+    skewed_mons: Vec<MonId>,
+    /// A row for each time check that changed `skewed_mons`.
+    timechecks: Vec<Row>,
+}
+
+impl Observations {
+    fn record(&mut self, player: &Player, events: &[Event], lang: Lang) {
+        let leader = player.world().serving();
+        if leader != self.last_leader {
+            self.last_leader = leader;
+            if let Some(caveat) = release_caveat(player, lang)
+                && !self.caveats.contains(&caveat)
+            {
+                self.caveats.push(caveat);
+            }
+        }
+
+        self.violations.record(events);
+
+        for timecheck in events.iter().filter(|event| event.kind == EventKind::Timecheck) {
+            if !timecheck.skewed().eq(self.skewed_mons.iter().copied()) {
+                self.skewed_mons = timecheck.skewed().collect();
+                let style = if self.skewed_mons.is_empty() { SUCCESS } else { WARNING };
+                let text = log::timecheck(player, timecheck, lang).text();
+                self.timechecks.push(Row { at: timecheck.at, style, text });
+            }
+        }
+    }
+}
 
 /// Returns a row for each action, step and conclusion.
 fn episode_rows(player: &Player, episodes: &Episodes, lang: Lang) -> Vec<Row> {
     let mut rows = Vec::new();
     for episode in episodes.begun(player) {
         let text = episode.text(player, lang);
-        rows.push((text.start, BOLD, text.title));
-        rows.extend(text.steps.iter().map(|step| (step.at, PLAIN, format!("  {}", step.text.text()))));
-        rows.extend(text.conclusion.map(|conclusion| {
+        rows.push(Row { at: text.start, style: BOLD, text: text.title });
+        for step in &text.steps {
+            rows.push(Row { at: step.at, style: PLAIN, text: format!("  {}", step.text.text()) });
+        }
+        if let Some(conclusion) = text.conclusion {
             let style = if conclusion.outcome.is_stuck() { FAILURE } else { SUCCESS };
-            (conclusion.at, style, format!("  {}", conclusion.text()))
-        }));
+            rows.push(Row { at: conclusion.at, style, text: format!("  {}", conclusion.text()) });
+        }
     }
     rows
 }
 
 /// Writes the rows and the scenario's notes in time order. Notes are never omitted.
 fn write_timeline(report: &mut Report, mut rows: Vec<Row>, player: &Player, lang: Lang) {
-    rows.sort_by_key(|(at, ..)| *at);
+    rows.sort_by_key(|row| row.at);
     if rows.len() > MAX_ROWS {
         let omitted = MAX_ROWS / 2..rows.len() - MAX_ROWS / 2;
-        let row = (rows[omitted.start].0, PLAIN, Phrase::CliOmitted.with("n", omitted.len() as u64).text(lang));
-        rows.splice(omitted, [row]);
+        let text = Phrase::CliOmitted.with("n", omitted.len() as u64).text(lang);
+        let placeholder = Row { at: rows[omitted.start].at, style: PLAIN, text };
+        rows.splice(omitted, [placeholder]);
     }
+
     for (index, at) in player.steps().enumerate().filter(|(_, at)| *at <= player.now()) {
-        rows.push((at, PLAIN, Phrase::EpisodeNote.with("text", player.scenario().note_in(index, lang)).text(lang)));
+        let text = Phrase::EpisodeNote.with("text", player.scenario().note_in(index, lang)).text(lang);
+        rows.push(Row { at, style: PLAIN, text });
     }
-    rows.sort_by_key(|(at, ..)| *at);
-    for (at, style, text) in rows {
-        report.span(PLAIN, format!("{:10.3} s  ", at.0 as f64 / 1e6)).line(style, text);
+    rows.sort_by_key(|row| row.at);
+
+    for Row { at, style, text } in rows {
+        report.span(PLAIN, format!("{:10.3} s  ", at.as_micros() as f64 / 1e6)).line(style, text);
     }
 }
 
 /// Plays up to `end`. The default is the scenario's default end, or the last episode's conclusion if that is later.
 pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, progress: &Progress) -> (Outcome, Report) {
-    let mut timechecks = Vec::new();
-    let mut last_leader = None;
-    let mut skewed_mons = Vec::new();
-    let mut caveats = Vec::new();
-    let mut violations = Violations::default();
-    let mut on_events = |player: &Player, events: &[Event]| {
-        if last_leader != player.world().serving() {
-            last_leader = player.world().serving();
-            caveats.extend(release_caveat(player, lang).filter(|caveat| !caveats.contains(caveat)));
-        }
-        violations.record(events);
-        for timecheck in events.iter().filter(|event| event.kind == EventKind::Timecheck) {
-            if !timecheck.skewed().eq(skewed_mons.iter().copied()) {
-                skewed_mons = timecheck.skewed().collect();
-                let style = if skewed_mons.is_empty() { SUCCESS } else { WARNING };
-                timechecks.push((timecheck.at, style, log::timecheck(player, timecheck, lang).text()));
-            }
-        }
-        Ok::<(), Infallible>(())
-    };
-    let mut play = |player: &mut Player, until| {
-        let Ok(outcome) = simulation::play(player, until, lang, progress, &mut on_events);
-        let mut phases = Phases::new(player);
-        phases.episodes.complete(player, usize::MAX);
-        (outcome, phases)
-    };
+    let mut observations = Observations::default();
     let until = end.unwrap_or_else(|| player.scenario().default_end());
-    let (mut outcome, mut phases) = play(player, until);
-    if let Some(settled_at) = phases.episodes.conclusion_time(player).filter(|at| end.is_none() && *at > until) {
+    let (mut outcome, mut phases) = play(player, until, &mut observations, lang, progress);
+    if let Some(settled_at) = phases.episodes.conclusion_time(player)
+        && end.is_none()
+        && settled_at > until
+    {
         // The report prints the end time, so round it up to a millisecond.
-        (outcome, phases) = play(player, Time(settled_at.0.next_multiple_of(1_000)));
+        let until = settled_at.round_up(Span::from_ms(1));
+        (outcome, phases) = play(player, until, &mut observations, lang, progress);
     }
 
     let mut report = Report::default();
-    report.line(BOLD, still::title(player.scenario(), lang));
-    report.line(PLAIN, still::facts(player.scenario(), lang).join(" · "));
-    if let Some(notice) = player.scenario().rules_off_notice() {
+    write_heading(&mut report, player, lang);
+    report.newline();
+
+    let mut rows = episode_rows(player, &phases.episodes, lang);
+    rows.extend(observations.timechecks);
+    write_timeline(&mut report, rows, player, lang);
+    report.newline();
+
+    write_end_state(&mut report, player, &mut phases, lang);
+    for sentence in observations.violations.sentences(player, lang) {
+        report.line(FAILURE, sentence);
+    }
+    for caveat in observations.caveats {
+        report.line(WARNING, caveat);
+    }
+    write_expectation_counts(&mut report, &outcome, lang);
+
+    let comparison_warnings = write_comparison(&mut report, player, lang);
+    outcome.warnings.extend(comparison_warnings);
+    (outcome, report)
+}
+
+/// Plays up to `until`, and analyzes the episodes so far.
+fn play(
+    player: &mut Player,
+    until: Time,
+    observations: &mut Observations,
+    lang: Lang,
+    progress: &Progress,
+) -> (Outcome, Phases) {
+    let Ok(outcome) = simulation::play(player, until, lang, progress, |player, events| {
+        observations.record(player, events, lang);
+        Ok::<(), Infallible>(())
+    });
+
+    let mut phases = Phases::new(player);
+    phases.episodes.complete(player, usize::MAX);
+    (outcome, phases)
+}
+
+fn write_heading(report: &mut Report, player: &Player, lang: Lang) {
+    let scenario = player.scenario();
+    report.line(BOLD, still::title(scenario, lang));
+    report.line(PLAIN, still::facts(scenario, lang).join(" · "));
+    if let Some(notice) = scenario.rules_off_notice() {
         report.line(WARNING, notice.text(lang));
     }
-    if player.scenario().origin != Origin::Written {
+    if scenario.origin != Origin::Written {
         report.line(PLAIN, lang.say(Phrase::CliSimulated));
     }
-    write_timeline(report.newline(), [episode_rows(player, &phases.episodes, lang), timechecks].concat(), player, lang);
-    let end_message =
-        Phrase::CliEnd.with("at", player.now().to_string()).with("state", describe_state(player, &phases, lang));
-    report.newline().line(BOLD, end_message.text(lang));
+}
+
+/// Writes the cluster's final state, its repair if there is one, and the run's totals.
+fn write_end_state(report: &mut Report, player: &Player, phases: &mut Phases, lang: Lang) {
+    let state = describe_state(player, phases, lang);
+    report.line(BOLD, Phrase::CliEnd.with("at", player.now().to_string()).with("state", state).text(lang));
+
+    // Run the search for a repair to its end.
     while !phases.episodes.search_repair_slice(player) {}
     if let Some(repair) = phases.episodes.repair_label(player, lang) {
         report.line(PLAIN, format!("{} {repair}", lang.say(Phrase::EpisodeRepair)));
     }
+
     let world = player.world();
     let totals = Phrase::CliTotals.with("n", u64::from(world.victories())).with("span", lang.span(world.unwritable()));
     report.line(PLAIN, totals.text(lang));
-    for sentence in violations.sentences(player, lang) {
-        report.line(FAILURE, sentence);
+}
+
+fn write_expectation_counts(report: &mut Report, outcome: &Outcome, lang: Lang) {
+    if outcome.expectations.is_empty() {
+        return;
     }
-    for caveat in caveats {
-        report.line(WARNING, caveat);
-    }
-    if !outcome.expectations.is_empty() {
-        let count_with_status =
-            |wanted_status| outcome.expectations.iter().filter(|(_, status)| *status == wanted_status).count() as u64;
-        let (met_count, failed_count) = (count_with_status(Status::Met), count_with_status(Status::Failed));
-        let skipped_count = outcome.expectations.len() as u64 - met_count - failed_count;
-        let counts_message =
-            Phrase::CliExpectations.with("met", met_count).with("failed", failed_count).with("skipped", skipped_count);
-        report.line(if outcome.passed() { PLAIN } else { FAILURE }, counts_message.text(lang));
-    }
-    outcome.warnings.extend(write_comparison(&mut report, player, lang));
-    (outcome, report)
+
+    let count = |wanted| outcome.expectations.iter().filter(|(_, status)| *status == wanted).count() as u64;
+    let met = count(Status::Met);
+    let failed = count(Status::Failed);
+    let skipped = outcome.expectations.len() as u64 - met - failed;
+    let message = Phrase::CliExpectations.with("met", met).with("failed", failed).with("skipped", skipped);
+    report.line(if outcome.passed() { PLAIN } else { FAILURE }, message.text(lang));
 }
 
 /// If the scenario has a `compare` line, appends the outcomes of its two runs, as of the end of the shorter one.
@@ -135,29 +204,42 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     let Some(comparison) = Comparison::of(first_run) else { return Vec::new() };
     let end = if comparison.includes(first_run.now()) { first_run.now() } else { comparison.end() };
     let (second_run, second_violations) = simulation::replay(comparison.second().clone(), end, lang);
-    let truncated_first_run = (second_run.now() < first_run.now())
-        .then(|| simulation::replay(first_run.scenario().clone(), second_run.now(), lang).0);
-    let first_run = truncated_first_run.as_ref().unwrap_or(first_run);
+
+    report.newline();
+    let truncated_first_run;
+    let first_run = if second_run.now() < first_run.now() {
+        report.line(PLAIN, Phrase::CompareCliEnd.with("at", second_run.now().to_string()).text(lang));
+        (truncated_first_run, _) = simulation::replay(first_run.scenario().clone(), second_run.now(), lang);
+        &truncated_first_run
+    } else {
+        first_run
+    };
+
     let ComparisonSummary { sentence, rows } = match comparison.real_run() {
         Some(real_run) => ComparisonSummary::with_real_run(first_run, real_run, lang),
         None => ComparisonSummary::new(first_run, &second_run, lang),
     };
-    report.newline();
-    if truncated_first_run.is_some() {
-        report.line(PLAIN, Phrase::CompareCliEnd.with("at", second_run.now().to_string()).text(lang));
-    }
     report.line(BOLD, sentence);
     for row in &rows {
-        let line = Phrase::CompareCliRow.with("run", &row.label).with("leader", row.leader_text(lang));
-        report.line(PLAIN, line.with("n", u64::from(row.elections)).with("span", row.blocked_text(lang)).text(lang));
+        let line = Phrase::CompareCliRow
+            .with("run", &row.label)
+            .with("leader", row.leader_text(lang))
+            .with("n", u64::from(row.elections))
+            .with("span", row.blocked_text(lang));
+        report.line(PLAIN, line.text(lang));
     }
+
+    let about_second_run =
+        |warning: String| Phrase::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning).text(lang);
     for sentence in second_violations.sentences(&second_run, lang) {
-        let line = Phrase::CompareCliSecondRun.with("run", &rows[1].label).with("warning", sentence);
-        report.line(FAILURE, line.text(lang));
+        report.line(FAILURE, about_second_run(sentence));
     }
-    let limit_warning = simulation::limit_warning(&second_run, lang)
-        .map(|warning| Phrase::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning));
-    comparison.warnings().iter().chain(&limit_warning).map(|warning| warning.text(lang)).collect()
+
+    let mut warnings: Vec<String> = comparison.warnings().iter().map(|warning| warning.text(lang)).collect();
+    if let Some(warning) = simulation::limit_warning(&second_run, lang) {
+        warnings.push(about_second_run(warning));
+    }
+    warnings
 }
 
 fn describe_state(player: &Player, phases: &Phases, lang: Lang) -> String {

@@ -14,7 +14,9 @@ pub(super) struct Violations(BTreeMap<Property, (Event, u64)>);
 impl Violations {
     pub fn record(&mut self, events: &[Event]) {
         for event in events.iter().filter(|event| event.kind == EventKind::Violation) {
-            self.0.entry(Property::ALL[event.index as usize]).or_insert((*event, 0)).1 += 1;
+            let property = Property::ALL[event.index as usize];
+            let (_, count) = self.0.entry(property).or_insert((*event, 0));
+            *count += 1;
         }
     }
 
@@ -26,7 +28,7 @@ impl Violations {
                 .with("what", property.id())
                 .with("n", count)
                 .with("mon", first.mon.map(|mon| Names { player, lang }.mon(mon)).unwrap_or_default())
-                .with("at", format!("{:.3}", first.at.0 as f64 / 1e6))
+                .with("at", format!("{:.3}", first.at.as_micros() as f64 / 1e6))
                 .with("why", lang.broken(*property))
                 .text(lang)
         })

@@ -70,14 +70,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
     let workers = WorkerPool::start(&args.jobs)?;
     print_implied_settings(&scenario, &sweep, lang);
-    if sweep.ends_early() {
-        output::note(lang.say(Phrase::CliSweepEndsEarly));
-    }
-    // Tell the user that the scenario's `compare` lines are ignored, unless the table's subtitle will say so.
-    if sweep.omits_compared_changes() && !matches!(args.format, Format::Table) {
-        output::note(lang.say(Phrase::SweepFirstRunOnly));
-    }
-    sweep.warnings().iter().for_each(|warning| output::warn(warning.text(lang)));
+    print_caveats(&sweep, args.format, lang);
 
     let tallies = run_sweep(&sweep, &workers).map_err(to_error)?;
     let title = if scenario.title.is_empty() { &input::label(&args.input) } else { lang.told(&scenario.title) };
@@ -86,12 +79,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         output::warn(results.fill_run_counts(Phrase::CliSweepInterrupted).text(lang));
     }
     if results.finished_runs() > 0 {
-        match args.format {
-            Format::Table => table::render(&results, lang).print()?,
-            Format::Csv => output::print_raw(records::format_csv(&results).as_bytes())?,
-            Format::Json => output::print_raw(records::format_json(&results).as_bytes())?,
-        }
-        sweep.result_warnings(&results.tallies).iter().for_each(|warning| output::warn(warning.text(lang)));
+        print_results(&results, args.format, lang)?;
         if let Some(path) = &args.plot {
             output::write_file(path, plot::render_svg(&results, lang))?;
         }
@@ -120,11 +108,38 @@ fn print_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
     }
 }
 
+fn print_caveats(sweep: &Sweep, format: Format, lang: Lang) {
+    if sweep.ends_early() {
+        output::note(lang.say(Phrase::CliSweepEndsEarly));
+    }
+    // Tell the user that the scenario's `compare` lines are ignored, unless the table's subtitle will say so.
+    if sweep.omits_compared_changes() && !matches!(format, Format::Table) {
+        output::note(lang.say(Phrase::SweepFirstRunOnly));
+    }
+    for warning in sweep.warnings() {
+        output::warn(warning.text(lang));
+    }
+}
+
+fn print_results(results: &SweepResults<'_>, format: Format, lang: Lang) -> Result<()> {
+    match format {
+        Format::Table => table::render(results, lang).print()?,
+        Format::Csv => output::print_raw(records::format_csv(results).as_bytes())?,
+        Format::Json => output::print_raw(records::format_json(results).as_bytes())?,
+    }
+    for warning in results.sweep.result_warnings(&results.tallies) {
+        output::warn(warning.text(lang));
+    }
+    Ok(())
+}
+
 /// Runs the sweep and returns the statistics of each variant. The variants advance together, so their run counts are
 /// equal even after Ctrl-C.
 fn run_sweep(sweep: &Arc<Sweep>, workers: &WorkerPool) -> std::result::Result<Vec<Tally>, Said> {
-    let progress = Progress::start("Simulating", Some(sweep.runs().into()));
-    let (run_count, sweep) = (sweep.runs(), Arc::clone(sweep));
+    let run_count = sweep.runs();
+    let progress = Progress::start("Simulating", Some(run_count.into()));
+    let sweep = Arc::clone(sweep);
+
     let mut tallies = vec![Tally::default(); sweep.variants().len()];
     for batch_tallies in workers.run_in_batches(run_count, move |run_indices| measure_batch(&sweep, &run_indices)) {
         for (tally, partial_tally) in tallies.iter_mut().zip(batch_tallies?) {
@@ -136,15 +151,16 @@ fn run_sweep(sweep: &Arc<Sweep>, workers: &WorkerPool) -> std::result::Result<Ve
 }
 
 fn measure_batch(sweep: &Sweep, run_indices: &Range<u32>) -> std::result::Result<Vec<Tally>, Said> {
-    let measure_variant = |variant_index| {
-        let tallies =
-            run_indices.clone().into_par_iter().map(|run_index| sweep.measure(variant_index, run_index..run_index + 1));
-        tallies.try_reduce(Tally::default, |mut tally, partial_tally| {
-            tally.merge(&partial_tally);
-            Ok(tally)
-        })
-    };
-    (0..sweep.variants().len()).into_par_iter().map(measure_variant).collect()
+    let variant_indices = 0..sweep.variants().len();
+    variant_indices.into_par_iter().map(|index| measure_variant(sweep, index, run_indices.clone())).collect()
+}
+
+fn measure_variant(sweep: &Sweep, variant_index: usize, run_indices: Range<u32>) -> std::result::Result<Tally, Said> {
+    let tallies = run_indices.into_par_iter().map(|run_index| sweep.measure(variant_index, run_index..run_index + 1));
+    tallies.try_reduce(Tally::default, |mut tally, partial_tally| {
+        tally.merge(&partial_tally);
+        Ok(tally)
+    })
 }
 
 struct SweepResults<'a> {
@@ -159,7 +175,7 @@ impl SweepResults<'_> {
         self.sweep.variants().iter().zip(&self.tallies)
     }
 
-    /// The names of the varied settings.
+    /// The names of the varied settings, which are the same in every variant.
     fn varied_settings(&self) -> impl Iterator<Item = String> {
         self.sweep.variants().iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name.clone())
     }
@@ -184,9 +200,12 @@ impl SweepResults<'_> {
         let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
         let run_count_line =
             self.fill_run_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
-        let comparison_note =
-            self.sweep.omits_compared_changes().then(|| lang.say(Phrase::SweepFirstRunOnly).to_owned());
-        [run_count_line, self.sweep.release_note().text(lang)].into_iter().chain(comparison_note).collect()
+
+        let mut lines = vec![run_count_line, self.sweep.release_note().text(lang)];
+        if self.sweep.omits_compared_changes() {
+            lines.push(lang.say(Phrase::SweepFirstRunOnly).to_owned());
+        }
+        lines
     }
 
     fn fill_run_counts(&self, phrase: Phrase) -> Said {

@@ -1,6 +1,6 @@
 //! The distributions of a sweep as an SVG file: one row of histograms for each variant.
 
-use monscope_core::experiment::{Distribution, Tally, Variant};
+use monscope_core::experiment::{Bin, Distribution, Tally, Variant};
 use monscope_core::internal::escape_xml;
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase};
@@ -14,9 +14,17 @@ use crate::{theme, values};
 const WIDTH: f32 = 840.0;
 const MARGIN: f32 = 20.0;
 const TITLE_BASELINE: f32 = 32.0;
+const TITLE_FONT_SIZE: f32 = 17.0;
 const LINE_HEIGHT: f32 = 20.0;
 const ROW_HEIGHT: f32 = 156.0;
+/// The distances from the top of a row to the baseline of its heading, and to the top of its histograms.
+const HEADING_OFFSET: f32 = 16.0;
+const HISTOGRAM_OFFSET: f32 = 44.0;
 const MAX_BAR_HEIGHT: f32 = 66.0;
+/// Keeps a single outlier visible.
+const MIN_BAR_HEIGHT: f32 = 2.0;
+/// Leaves room for a hollow part inside the bar.
+const MIN_HOLLOW_BAR_HEIGHT: f32 = 4.0;
 const MAX_TICKS: u64 = 8;
 
 /// The names of the theme colors that the plot uses. Each name is also the CSS class that applies that fill.
@@ -62,6 +70,7 @@ pub(super) fn render_svg(results: &SweepResults<'_>, lang: Lang) -> String {
     if results.has_lower_bounds() {
         subtitles.push([Phrase::SweepLowerBound, Phrase::SweepHollowBars].map(|phrase| lang.say(phrase)).join(" "));
     }
+
     let baseline_of = |line_index: usize| TITLE_BASELINE + LINE_HEIGHT * line_index as f32;
     let mut plot = Plot { svg_body: String::new(), header_height: baseline_of(subtitles.len()) + 14.0, lang };
     let height = plot.row_top(results.tallies.len()) + 6.0;
@@ -70,28 +79,31 @@ pub(super) fn render_svg(results: &SweepResults<'_>, lang: Lang) -> String {
     for (index, subtitle) in subtitles.iter().enumerate() {
         plot.write_text("ink-2", (MARGIN, baseline_of(index + 1)), subtitle);
     }
+
+    // The description repeats the plot's text for screen readers.
     let mut description = subtitles;
     for (row_index, (variant, tally)) in results.rows().enumerate() {
         let heading = format_heading(variant, tally, lang);
-        plot.write_text("ink heading", (MARGIN, plot.row_top(row_index) + 16.0), &heading);
-        let summarize = |column: &Column| {
-            format!(
-                "{}: {}",
-                lang.say(column.axis_label),
-                column.format_quantiles((column.distribution_of)(tally), lang)
-            )
-        };
-        description.extend([heading].into_iter().chain(COLUMNS.iter().map(summarize)));
+        plot.write_text("ink heading", (MARGIN, plot.row_top(row_index) + HEADING_OFFSET), &heading);
+        description.push(heading);
+        description.extend(COLUMNS.iter().map(|column| column.describe(tally, lang)));
     }
-    COLUMNS.iter().for_each(|column| plot.draw_column(column, &results.tallies));
+    for column in &COLUMNS {
+        plot.draw_column(column, &results.tallies);
+    }
+
+    format_document(&plot, height, results.title, &description)
+}
+
+fn format_document(plot: &Plot, height: f32, title: &str, description: &[String]) -> String {
     let description: Vec<_> = description.iter().filter(|line| !line.is_empty()).map(|line| escape_xml(line)).collect();
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"monscope-plot\" role=\"img\" xml:lang=\"{}\" \
          width=\"{WIDTH}\" height=\"{height}\" viewBox=\"0 0 {WIDTH} {height}\" font-family=\"{}\" font-size=\"12\">\n\
          <title>{}</title>\n<desc>{}</desc>\n<style>\n{}</style>\n{}</svg>\n",
-        lang.tag(),
+        plot.lang.tag(),
         escape_xml(&theme::palette(false).font),
-        escape_xml(results.title),
+        escape_xml(title),
         description.join("\n"),
         style_sheet(),
         plot.svg_body,
@@ -99,20 +111,27 @@ pub(super) fn render_svg(results: &SweepResults<'_>, lang: Lang) -> String {
 }
 
 fn format_heading(variant: &Variant, tally: &Tally, lang: Lang) -> String {
-    let unrecovered_count = Some(tally.unrecovered()).filter(|run_count| *run_count > 0);
-    let unrecovered_note =
-        unrecovered_count.map(|run_count| Phrase::CliSweepUnrecoveredRuns.with("n", u64::from(run_count)).text(lang));
-    let label = Some(variant.label()).filter(|label| !label.is_empty());
-    label.into_iter().chain(unrecovered_note).collect::<Vec<_>>().join(" · ")
+    let mut parts = Vec::new();
+    let label = variant.label();
+    if !label.is_empty() {
+        parts.push(label);
+    }
+    if tally.unrecovered() > 0 {
+        parts.push(Phrase::CliSweepUnrecoveredRuns.with("n", u64::from(tally.unrecovered())).text(lang));
+    }
+    parts.join(" · ")
 }
 
 fn shorten_title(title: &str) -> String {
+    let is_bold = true;
     let mut remaining_width = WIDTH - 3.0 * MARGIN;
-    let first_overflowing_char = title.char_indices().find(|(_, c)| {
-        remaining_width -= text_width(&c.to_string(), 17.0, true, 1.0);
-        remaining_width < 0.0
-    });
-    first_overflowing_char.map_or_else(|| title.to_owned(), |(end_offset, _)| format!("{}…", &title[..end_offset]))
+    for (offset, c) in title.char_indices() {
+        remaining_width -= text_width(&c.to_string(), TITLE_FONT_SIZE, is_bold, 1.0);
+        if remaining_width < 0.0 {
+            return format!("{}…", &title[..offset]);
+        }
+    }
+    title.to_owned()
 }
 
 /// Returns the plot's CSS, which follows the system's light or dark theme. The plot paints its own background, so it
@@ -134,11 +153,34 @@ fn style_sheet() -> String {
 }
 
 impl Column {
+    fn describe(&self, tally: &Tally, lang: Lang) -> String {
+        let quantiles = self.format_quantiles((self.distribution_of)(tally), lang);
+        format!("{}: {quantiles}", lang.say(self.axis_label))
+    }
+
     fn format_quantiles(&self, distribution: &Distribution, lang: Lang) -> String {
         let Some([_, median, p95, max]) = distribution.format_quantiles(self.format_value) else {
             return String::new();
         };
         Phrase::CliSweepSummary.with("median", median).with("high", p95).with("max", max).text(lang)
+    }
+}
+
+/// The axes that all histograms of a column share.
+struct Axes<'a> {
+    column: &'a Column,
+    values: HistogramAxis,
+    /// The number of runs in the column's tallest bar.
+    max_count: u32,
+}
+
+impl Axes<'_> {
+    fn x_of(&self, value: u64) -> f32 {
+        self.column.left + self.column.width * value as f32 / self.values.end() as f32
+    }
+
+    fn bar_width(&self) -> f32 {
+        self.column.width / self.values.bins as f32
     }
 }
 
@@ -156,61 +198,65 @@ impl Plot {
     /// Draws a column of histograms, which share both axes.
     fn draw_column(&mut self, column: &Column, tallies: &[Tally]) {
         let distributions = || tallies.iter().map(column.distribution_of);
-        let axis = HistogramAxis::fitting(distributions(), column.max_bins);
-        let bins = distributions().flat_map(|distribution| distribution.histogram(axis.bin_width));
+        let values = HistogramAxis::fitting(distributions(), column.max_bins);
+        let bins = distributions().flat_map(|distribution| distribution.histogram(values.bin_width));
         let max_count = bins.map(|bin| bin.count).max().unwrap_or(1);
-        let value_to_x = |value: u64| column.left + column.width * value as f32 / axis.end() as f32;
-        let bar_width = column.width / axis.bins as f32;
-        // If each bar represents a single value, center the ticks under the bars instead of at their edges.
-        let tick_offset = if axis.bin_width == 1 { bar_width / 2.0 } else { 0.0 };
+        let axes = Axes { column, values, max_count };
+
         for (row_index, distribution) in distributions().enumerate() {
-            let top = self.row_top(row_index) + 44.0;
-            let axis_y = top + MAX_BAR_HEIGHT;
-            self.write_text(
-                "ink-2 end",
-                (column.left + column.width, top - 8.0),
-                &column.format_quantiles(distribution, self.lang),
-            );
-            for bin in distribution.histogram(axis.bin_width) {
-                // Give each bar a minimum height, so that a single outlier is visible. Runs whose value is only a lower
-                // bound are drawn as a hollow part of the bar.
-                let lower_bound_count = distribution.count_cut_off_runs(bin.from..bin.from + axis.bin_width);
-                let height = (MAX_BAR_HEIGHT * bin.count as f32 / max_count as f32).max(if lower_bound_count > 0 {
-                    4.0
-                } else {
-                    2.0
-                });
-                self.draw_rect(
-                    column.color_name,
-                    [value_to_x(bin.from) + 0.5, axis_y - height, bar_width - 1.0, height],
-                );
-                if lower_bound_count > 0 {
-                    let hollow_height = (height * lower_bound_count as f32 / bin.count as f32 - 2.0).max(1.0);
-                    self.draw_rect(
-                        "panel",
-                        [value_to_x(bin.from) + 1.5, axis_y - height + 1.0, bar_width - 3.0, hollow_height],
-                    );
-                }
+            let top = self.row_top(row_index) + HISTOGRAM_OFFSET;
+            let bottom = top + MAX_BAR_HEIGHT;
+
+            let quantiles = column.format_quantiles(distribution, self.lang);
+            self.write_text("ink-2 end", (column.left + column.width, top - 8.0), &quantiles);
+            for bin in distribution.histogram(axes.values.bin_width) {
+                self.draw_bar(&axes, distribution, &bin, bottom);
             }
-            self.draw_rect("edge", [column.left - 1.0, top, 1.0, MAX_BAR_HEIGHT]);
-            self.write_text("ink-2 end", (column.left - 6.0, top + 8.0), &max_count.to_string());
-            self.write_text("ink end", (column.left - 6.0, axis_y - 28.0), self.lang.say(Phrase::CliSweepRunsAxis));
-            self.write_text("ink-2 end", (column.left - 6.0, axis_y), "0");
-            self.draw_rect("edge", [column.left - 1.0, axis_y, column.width + 1.0, 1.0]);
-            for tick in axis.ticks(MAX_TICKS) {
-                self.draw_rect("edge", [value_to_x(tick) + tick_offset - 1.0, axis_y, 1.0, 5.0]);
-                self.write_text(
-                    "ink-2 middle",
-                    (value_to_x(tick) + tick_offset, axis_y + 17.0),
-                    &(column.format_tick)(tick),
-                );
-            }
-            self.write_text(
-                "ink middle",
-                (column.left + column.width / 2.0, axis_y + 34.0),
-                self.lang.say(column.axis_label),
-            );
+            self.draw_count_axis(&axes, top, bottom);
+            self.draw_value_axis(&axes, bottom);
         }
+    }
+
+    /// Runs whose value is only a lower bound are drawn as a hollow part at the top of the bar.
+    fn draw_bar(&mut self, axes: &Axes<'_>, distribution: &Distribution, bin: &Bin, bottom: f32) {
+        let lower_bound_count = distribution.count_cut_off_runs(bin.from..bin.from + axes.values.bin_width);
+        let min_height = if lower_bound_count > 0 { MIN_HOLLOW_BAR_HEIGHT } else { MIN_BAR_HEIGHT };
+        let height = (MAX_BAR_HEIGHT * bin.count as f32 / axes.max_count as f32).max(min_height);
+        let left = axes.x_of(bin.from);
+        let top = bottom - height;
+
+        // Leave a gap of one pixel between bars.
+        self.draw_rect(axes.column.color_name, [left + 0.5, top, axes.bar_width() - 1.0, height]);
+        if lower_bound_count > 0 {
+            // Paint the background over the bar, except for an outline of one pixel.
+            let hollow_height = (height * lower_bound_count as f32 / bin.count as f32 - 2.0).max(1.0);
+            self.draw_rect("panel", [left + 1.5, top + 1.0, axes.bar_width() - 3.0, hollow_height]);
+        }
+    }
+
+    fn draw_count_axis(&mut self, axes: &Axes<'_>, top: f32, bottom: f32) {
+        self.draw_rect("edge", [axes.column.left - 1.0, top, 1.0, MAX_BAR_HEIGHT]);
+
+        let label_right = axes.column.left - 6.0;
+        self.write_text("ink-2 end", (label_right, top + 8.0), &axes.max_count.to_string());
+        self.write_text("ink end", (label_right, bottom - 28.0), self.lang.say(Phrase::CliSweepRunsAxis));
+        self.write_text("ink-2 end", (label_right, bottom), "0");
+    }
+
+    fn draw_value_axis(&mut self, axes: &Axes<'_>, y: f32) {
+        let column = axes.column;
+        self.draw_rect("edge", [column.left - 1.0, y, column.width + 1.0, 1.0]);
+
+        // If each bar represents a single value, center the ticks under the bars instead of at their edges.
+        let tick_offset = if axes.values.bin_width == 1 { axes.bar_width() / 2.0 } else { 0.0 };
+        for tick in axes.values.ticks(MAX_TICKS) {
+            let x = axes.x_of(tick) + tick_offset;
+            self.draw_rect("edge", [x - 1.0, y, 1.0, 5.0]);
+            self.write_text("ink-2 middle", (x, y + 17.0), &(column.format_tick)(tick));
+        }
+
+        let center = column.left + column.width / 2.0;
+        self.write_text("ink middle", (center, y + 34.0), self.lang.say(column.axis_label));
     }
 
     fn draw_rect(&mut self, class: &str, bounds: [f32; 4]) {

@@ -1,7 +1,7 @@
 //! The results of a sweep as CSV or JSON, with one line per variant.
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
-use serde_json::{Map, json};
+use serde_json::{Map, Value, json};
 
 use super::{SweepResults, final_leaders};
 use crate::output::escape;
@@ -11,44 +11,53 @@ const CSV_COLUMNS: &str = "runs,unrecovered,unwritable_ms_min,unwritable_ms_medi
     unwritable_lower_bounds";
 
 pub(super) fn format_json(results: &SweepResults<'_>) -> String {
-    let format_record = |(variant, tally): (&Variant, &Tally)| {
-        let varied_settings: Map<_, _> =
-            variant.values.iter().map(|(name, value)| (name.clone(), json!(value))).collect();
-        let leaders: Map<_, _> =
-            final_leaders(variant, tally).map(|(name, runs)| (name.to_owned(), json!(runs))).collect();
-        let record = json!({
-            "vary": varied_settings,
-            "runs": tally.runs,
-            "unrecovered": tally.unrecovered(),
-            "unwritable_ms": tally.unwritable_ms.quantiles(),
-            "elections": tally.elections.quantiles(),
-            "leaders": leaders,
-            "partial": results.is_partial(),
-            "unwritable_lower_bounds": lower_bound_names(tally),
-        });
-        escape(&record.to_string()) + "\n"
-    };
-    results.rows().map(format_record).collect()
+    let records = results.rows().map(|(variant, tally)| json_record(variant, tally, results.is_partial()));
+    records.map(|record| escape(&record.to_string()) + "\n").collect()
+}
+
+fn json_record(variant: &Variant, tally: &Tally, is_partial: bool) -> Value {
+    let varied_settings: Map<_, _> = variant.values.iter().map(|(name, value)| (name.clone(), json!(value))).collect();
+    let leaders: Map<_, _> = final_leaders(variant, tally).map(|(name, runs)| (name.to_owned(), json!(runs))).collect();
+    json!({
+        "vary": varied_settings,
+        "runs": tally.runs,
+        "unrecovered": tally.unrecovered(),
+        "unwritable_ms": tally.unwritable_ms.quantiles(),
+        "elections": tally.elections.quantiles(),
+        "leaders": leaders,
+        "partial": is_partial,
+        "unwritable_lower_bounds": lower_bound_names(tally),
+    })
 }
 
 pub(super) fn format_csv(results: &SweepResults<'_>) -> String {
-    let quantile_fields = |distribution: &Distribution| {
-        distribution
-            .quantiles()
-            .into_iter()
-            .flat_map(|stats| [stats.min, stats.median, stats.p95, stats.max].map(|n| n.to_string()))
-    };
-    let mut records = vec![results.varied_settings().chain([CSV_COLUMNS.to_owned()]).collect::<Vec<_>>()];
+    let header: Vec<_> = results.varied_settings().chain([CSV_COLUMNS.to_owned()]).collect();
+    let mut text = header.join(",") + "\n";
     for (variant, tally) in results.rows() {
-        let leaders: Vec<_> = final_leaders(variant, tally).map(|(name, runs)| format!("{name}={runs}")).collect();
-        let mut fields: Vec<_> = variant.values.iter().map(|(_, value)| escape_csv_field(value)).collect();
-        fields.extend([tally.runs.to_string(), tally.unrecovered().to_string()]);
-        fields.extend(quantile_fields(&tally.unwritable_ms).chain(quantile_fields(&tally.elections)));
-        fields.extend([escape_csv_field(&leaders.join(" ")), results.is_partial().to_string()]);
-        fields.push(lower_bound_names(tally).join(" "));
-        records.push(fields);
+        text += &csv_fields(variant, tally, results.is_partial()).join(",");
+        text.push('\n');
     }
-    records.iter().map(|fields| fields.join(",") + "\n").collect()
+    text
+}
+
+/// Returns the values of the varied settings, followed by those of [`CSV_COLUMNS`].
+fn csv_fields(variant: &Variant, tally: &Tally, is_partial: bool) -> Vec<String> {
+    let leaders: Vec<_> = final_leaders(variant, tally).map(|(name, runs)| format!("{name}={runs}")).collect();
+
+    let mut fields: Vec<_> = variant.values.iter().map(|(_, value)| escape_csv_field(value)).collect();
+    fields.push(tally.runs.to_string());
+    fields.push(tally.unrecovered().to_string());
+    fields.extend(quantile_fields(&tally.unwritable_ms));
+    fields.extend(quantile_fields(&tally.elections));
+    fields.push(escape_csv_field(&leaders.join(" ")));
+    fields.push(is_partial.to_string());
+    fields.push(lower_bound_names(tally).join(" "));
+    fields
+}
+
+fn quantile_fields(distribution: &Distribution) -> Vec<String> {
+    let Some(stats) = distribution.quantiles() else { return Vec::new() };
+    [stats.min, stats.median, stats.p95, stats.max].map(|value| value.to_string()).into()
 }
 
 /// Returns the names of the outage statistics, such as `p95`, that are only lower bounds.

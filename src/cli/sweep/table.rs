@@ -14,40 +14,62 @@ const QUANTILE_LABELS: [Phrase; 4] =
 /// Adjacent columns of the table, rendered as lines: a heading, the column names, then one line per variant.
 type ColumnGroup = Vec<String>;
 
-pub(super) fn render(results: &SweepResults<'_>, lang: Lang) -> Report {
-    let quantile_columns =
-        |heading: Phrase, distribution_of: fn(&Tally) -> &Distribution, format_value: fn(u64) -> String| {
-            let rows = results.tallies.iter().filter_map(|tally| distribution_of(tally).format_quantiles(format_value));
-            numeric_columns(lang.say(heading), QUANTILE_LABELS.map(|name| lang.say(name)), rows)
-        };
-    let mut column_groups: Vec<ColumnGroup> = Vec::new();
-    for (index, name) in results.varied_settings().enumerate() {
-        column_groups.push(text_column(&name, results.rows().map(|(variant, _)| variant.values[index].1.clone())));
-    }
-    let unrecovered_counts = results.tallies.iter().map(|tally| [tally.unrecovered().to_string()]);
-    column_groups.extend([
-        quantile_columns(Phrase::CliSweepBlocked, |tally| &tally.unwritable_ms, format_rounded_seconds),
-        quantile_columns(Phrase::CliSweepElections, |tally| &tally.elections, |count| count.to_string()),
-        numeric_columns("", [lang.say(Phrase::CliSweepUnrecovered)], unrecovered_counts),
-        text_column(lang.say(Phrase::CliSweepLeaders), results.rows().map(format_final_leaders)),
-    ]);
+/// The number of lines above the first variant: the heading and the column names.
+const HEADER_LINES: usize = 2;
 
+pub(super) fn render(results: &SweepResults<'_>, lang: Lang) -> Report {
     let mut report = Report::default();
     report.line(BOLD, results.title);
     for subtitle in results.subtitles(lang) {
         report.line(PLAIN, subtitle);
     }
     report.newline();
-    for line_index in 0..results.tallies.len() + 2 {
-        let cells: Vec<_> =
-            column_groups.iter().map(|group| pad_right(&group[line_index], max_width(group.iter()))).collect();
-        report.line(if line_index < 2 { BOLD } else { PLAIN }, cells.join("    ").trim_end());
+
+    let groups = column_groups(results, lang);
+    for line_index in 0..HEADER_LINES + results.tallies.len() {
+        let cells: Vec<_> = groups.iter().map(|group| pad_right(&group[line_index], max_width(group.iter()))).collect();
+        let style = if line_index < HEADER_LINES { BOLD } else { PLAIN };
+        report.line(style, cells.join("    ").trim_end());
     }
+
     report.newline().line(PLAIN, lang.say(Phrase::CliSweepLegend));
     if results.has_lower_bounds() {
         report.line(PLAIN, lang.say(Phrase::SweepLowerBound));
     }
     report
+}
+
+fn column_groups(results: &SweepResults<'_>, lang: Lang) -> Vec<ColumnGroup> {
+    let mut groups = Vec::new();
+    for (index, name) in results.varied_settings().enumerate() {
+        let values = results.rows().map(|(variant, _)| {
+            let (_, value) = &variant.values[index];
+            value.clone()
+        });
+        groups.push(text_column(&name, values));
+    }
+
+    let outages = results.tallies.iter().map(|tally| &tally.unwritable_ms);
+    groups.push(quantile_columns(Phrase::CliSweepBlocked, outages, format_rounded_seconds, lang));
+
+    let elections = results.tallies.iter().map(|tally| &tally.elections);
+    groups.push(quantile_columns(Phrase::CliSweepElections, elections, |count| count.to_string(), lang));
+
+    let unrecovered_counts = results.tallies.iter().map(|tally| [tally.unrecovered().to_string()]);
+    groups.push(numeric_columns("", [lang.say(Phrase::CliSweepUnrecovered)], unrecovered_counts));
+
+    groups.push(text_column(lang.say(Phrase::CliSweepLeaders), results.rows().map(format_final_leaders)));
+    groups
+}
+
+fn quantile_columns<'a>(
+    heading: Phrase,
+    distributions: impl Iterator<Item = &'a Distribution>,
+    format_value: fn(u64) -> String,
+    lang: Lang,
+) -> ColumnGroup {
+    let rows = distributions.filter_map(|distribution| distribution.format_quantiles(format_value));
+    numeric_columns(lang.say(heading), QUANTILE_LABELS.map(|name| lang.say(name)), rows)
 }
 
 fn text_column(name: &str, rows: impl Iterator<Item = String>) -> ColumnGroup {
@@ -61,11 +83,18 @@ fn numeric_columns<const N: usize>(
     rows: impl Iterator<Item = [String; N]>,
 ) -> ColumnGroup {
     let rows: Vec<_> = [column_names.map(str::to_owned)].into_iter().chain(rows).collect();
-    let align_right = |(column_index, cell): (usize, &String)| {
-        " ".repeat(max_width(rows.iter().map(|row| &row[column_index])) - width(cell)) + cell
-    };
-    let lines = rows.iter().map(|row| row.iter().enumerate().map(align_right).collect::<Vec<_>>().join("  "));
-    [heading.to_owned()].into_iter().chain(lines).collect()
+    let column_widths: Vec<_> = (0..N).map(|index| max_width(rows.iter().map(|row| &row[index]))).collect();
+
+    let mut lines = vec![heading.to_owned()];
+    for row in &rows {
+        let cells: Vec<_> = row.iter().zip(&column_widths).map(|(cell, columns)| pad_left(cell, *columns)).collect();
+        lines.push(cells.join("  "));
+    }
+    lines
+}
+
+fn pad_left(text: &str, columns: usize) -> String {
+    " ".repeat(columns - width(text)) + text
 }
 
 fn max_width<'a>(cells: impl Iterator<Item = &'a String>) -> usize {
