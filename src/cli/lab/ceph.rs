@@ -9,7 +9,7 @@ use std::time::Duration;
 use std::{env, fs};
 
 use monscope_core::mon::release::options::{OPTIONS, OptionInfo, Unit};
-use monscope_core::mon::{MonId, Options, RankSet};
+use monscope_core::mon::{MonId, Options, Rank, RankSet};
 
 use super::plan::Plan;
 use super::relay::Endpoint;
@@ -49,30 +49,32 @@ impl Ceph {
             Some(folder) => (vec![folder.to_owned(), folder.join("bin")], format!("`{}`", folder.display())),
             None => (env::var_os("PATH").iter().flat_map(env::split_paths).collect(), "PATH".to_owned()),
         };
-        let find_program = |name: &str| {
-            let program_path = search_dirs
-                .iter()
-                .filter_map(|folder| path::absolute(folder.join(name)).ok())
-                .find(|path| path.is_file());
-            program_path.ok_or_else(|| {
-                Error::new(format!("cannot find `{name}` in {search_label}"))
-                    .help("install the packages ceph-mon and ceph-base; on Debian: `apt install ceph-mon ceph-base`")
-                    .help("for your own build, pass the folder that has `ceph-mon` and `monmaptool` with `--ceph`")
-            })
-        };
-        Ok(Self { ceph_mon: find_program("ceph-mon")?, monmaptool: find_program("monmaptool")? })
+        Ok(Self {
+            ceph_mon: find_program("ceph-mon", &search_dirs, &search_label)?,
+            monmaptool: find_program("monmaptool", &search_dirs, &search_label)?,
+        })
     }
+}
+
+fn find_program(name: &str, search_dirs: &[PathBuf], search_label: &str) -> Result<PathBuf> {
+    let mut candidates = search_dirs.iter().filter_map(|folder| path::absolute(folder.join(name)).ok());
+    candidates.find(|path| path.is_file()).ok_or_else(|| {
+        Error::new(format!("cannot find `{name}` in {search_label}"))
+            .help("install the packages ceph-mon and ceph-base; on Debian: `apt install ceph-mon ceph-base`")
+            .help("for your own build, pass the folder that has `ceph-mon` and `monmaptool` with `--ceph`")
+    })
 }
 
 /// Builds a command for a Ceph program that reads only the configuration in `folder`.
 pub(super) fn isolated_command(program: &Path, folder: &Path) -> Command {
     let mut command = Command::new(program);
     command.current_dir(folder).arg("--conf").arg("ceph.conf");
+
     // Clear Ceph's environment variables, except `CEPH_LIB`, which only locates a development build's plugins.
-    for (name, _) in
-        env::vars_os().filter(|(name, _)| name.to_string_lossy().starts_with("CEPH_") && name != "CEPH_LIB")
-    {
-        command.env_remove(name);
+    for (name, _) in env::vars_os() {
+        if name.to_string_lossy().starts_with("CEPH_") && name != "CEPH_LIB" {
+            command.env_remove(name);
+        }
     }
     command
 }
@@ -80,18 +82,27 @@ pub(super) fn isolated_command(program: &Path, folder: &Path) -> Command {
 /// Returns the name and value of each non-default option, in `ceph.conf` syntax.
 pub(super) fn non_default_settings(plan: &Plan, options: Options) -> Vec<(&'static str, String)> {
     let options = Options { mon_election_default_strategy: plan.scenario.strategy as u64, ..options };
-    let format_setting = |option: &OptionInfo| {
-        let value = option.get(&options);
-        let text = match option.unit {
-            Unit::Seconds | Unit::Margin => (value as f64 / 1e6).to_string(),
-            Unit::Factor => (value as f64 / 1e3).to_string(),
-            Unit::Count | Unit::Strategy => value.to_string(),
-            Unit::Flag => (value != 0).to_string(),
-            Unit::Names => Vec::from_iter(RankSet(value).iter().map(|bit| plan.name(MonId(bit.0)))).join(","),
-        };
-        (value != option.get(&Options::default())).then_some((option.name, text))
-    };
-    OPTIONS.iter().filter_map(format_setting).collect()
+    let defaults = Options::default();
+    OPTIONS
+        .iter()
+        .filter(|option| option.get(&options) != option.get(&defaults))
+        .map(|option| (option.name, format_value(option, &options, plan)))
+        .collect()
+}
+
+fn format_value(option: &OptionInfo, options: &Options, plan: &Plan) -> String {
+    let value = option.get(options);
+    match option.unit {
+        Unit::Seconds | Unit::Margin => (value as f64 / 1e6).to_string(),
+        Unit::Factor => (value as f64 / 1e3).to_string(),
+        Unit::Count | Unit::Strategy => value.to_string(),
+        Unit::Flag => (value != 0).to_string(),
+        Unit::Names => {
+            // Each bit is the index of a monitor in the scenario.
+            let names: Vec<&str> = RankSet(value).iter().map(|Rank(index)| plan.name(MonId(index))).collect();
+            names.join(",")
+        }
+    }
 }
 
 pub(super) fn format_config(plan: &Plan, options: Options, fsid: &str, endpoints: &[Endpoint]) -> String {
@@ -100,7 +111,7 @@ pub(super) fn format_config(plan: &Plan, options: Options, fsid: &str, endpoints
         text += &format!("{name} = {value}\n");
     }
     for Endpoint { mon, public_addr, bind_addr } in endpoints {
-        text += &format!("[mon.{}]\nadmin_socket = {}.asok\n", plan.name(*mon), mon.0);
+        text += &format!("[mon.{}]\nadmin_socket = {}.asok\n", plan.name(*mon), mon.index());
         text += &format!("public_addr = v2:{public_addr}\npublic_bind_addr = v2:{bind_addr}\n");
     }
     text
@@ -120,12 +131,16 @@ pub(super) fn format_keyring(random_hex: &str) -> String {
 pub(super) fn send_admin_command(folder: &Path, mon: MonId, command: &'static str) -> io::Result<()> {
     // Connect through `/proc/self/fd`, because the folder's path can exceed the length limit of a socket address.
     let folder = fs::File::open(folder)?;
-    let mut socket = UnixStream::connect(format!("/proc/self/fd/{}/{}.asok", folder.as_raw_fd(), mon.0))?;
+    let mut socket = UnixStream::connect(format!("/proc/self/fd/{}/{}.asok", folder.as_raw_fd(), mon.index()))?;
     socket.set_read_timeout(Some(ADMIN_TIMEOUT))?;
     socket.write_all(format!("{{\"prefix\":\"{command}\"}}\0").as_bytes())?;
-    let (mut length_bytes, mut reply) = ([0; 4], String::new());
+
+    let mut length_bytes = [0; 4];
     socket.read_exact(&mut length_bytes)?;
-    socket.take(u32::from_be_bytes(length_bytes).min(MAX_REPLY_BYTES).into()).read_to_string(&mut reply)?;
+    let reply_length = u32::from_be_bytes(length_bytes).min(MAX_REPLY_BYTES);
+    let mut reply = String::new();
+    socket.take(reply_length.into()).read_to_string(&mut reply)?;
+
     if reply.starts_with("ERROR") { Err(io::Error::other(reply)) } else { Ok(()) }
 }
 
@@ -133,5 +148,10 @@ pub(super) fn send_admin_command(folder: &Path, mon: MonId, command: &'static st
 /// connections without a score. The simulator's `modern` edition does not reproduce this.
 pub(super) fn skips_first_pings(version: &str) -> bool {
     let version_parts: Vec<u32> = version.split(['.', '-']).map_while(|part| part.parse().ok()).collect();
-    matches!(version_parts[..], [..=17, ..] | [18, 2, ..=7, ..] | [19, 2, ..=3, ..])
+    match version_parts[..] {
+        [18, 2, patch, ..] => patch <= 7,
+        [19, 2, patch, ..] => patch <= 3,
+        [major, ..] => major <= 17,
+        [] => false,
+    }
 }

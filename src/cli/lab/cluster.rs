@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::os::unix::fs::symlink;
-use std::path::{self, Path};
+use std::path::{self, Path, PathBuf};
+use std::process::ExitStatus;
 use std::time::Duration;
 use std::{io, thread};
 
@@ -45,6 +46,22 @@ fn io_context(operation: &str) -> impl Fn(io::Error) -> Error {
     move |error| Error::new(format!("cannot {operation}: {error}"))
 }
 
+fn links_between(side: &[MonId], other_side: &[MonId]) -> impl Iterator<Item = (MonId, MonId)> {
+    side.iter().flat_map(move |mon| other_side.iter().map(move |peer| (*mon, *peer)))
+}
+
+/// Creates the file `out_path`, and replaces `log_path` with a link to it.
+fn redirect_log(log_path: &Path, out_path: &Path) -> io::Result<()> {
+    File::create_new(out_path)?;
+    fs::remove_file(log_path)?;
+    symlink(path::absolute(out_path)?, log_path)
+}
+
+/// Compares two values of an option. Ceph may print a number in another form, such as `5.000000` for `5`.
+fn is_same_value(a: &str, b: &str) -> bool {
+    a == b || matches!((a.parse::<f64>(), b.parse::<f64>()), (Ok(a), Ok(b)) if a == b)
+}
+
 impl<'a> Cluster<'a> {
     /// Creates the monmap and the monitors' stores.
     pub fn create(ceph: &'a Ceph, plan: &'a Plan) -> Result<Self> {
@@ -59,35 +76,46 @@ impl<'a> Cluster<'a> {
             clock: Clock::start(),
             warnings: Vec::new(),
         };
+
         output::write_file(&cluster.folder.path().join("keyring"), ceph::format_keyring(&random_token()?))?;
         cluster.reset(plan.scenario.options, None)?;
         cluster.action_record.version = cluster.read_version()?;
         cluster.check_settings()?;
-        let mut args = ["monmap", "--create", "--fsid", &cluster.fsid].map(str::to_owned).to_vec();
-        for endpoint in &cluster.relay.endpoints[..plan.scenario.seats()] {
-            args.extend([
-                "--addv".to_owned(),
-                plan.name(endpoint.mon).to_owned(),
-                format!("[v2:{}]", endpoint.public_addr),
-            ]);
-        }
-        cluster.run_tool(&ceph.monmaptool, &Vec::from_iter(args.iter().map(String::as_str)))?;
-        for monitor in &plan.scenario.monitors {
-            cluster.run_tool(
-                &ceph.ceph_mon,
-                &["-i", &monitor.name, "--mkfs", "--monmap", "monmap", "--keyring", "keyring"],
-            )?;
-        }
+        cluster.create_monmap()?;
+        cluster.create_stores()?;
         Ok(cluster)
+    }
+
+    fn create_monmap(&mut self) -> Result<()> {
+        let mut args = ["monmap", "--create", "--fsid", &self.fsid].map(str::to_owned).to_vec();
+        for endpoint in &self.relay.endpoints[..self.plan.scenario.seats()] {
+            let name = self.plan.name(endpoint.mon).to_owned();
+            args.extend(["--addv".to_owned(), name, format!("[v2:{}]", endpoint.public_addr)]);
+        }
+
+        let args: Vec<&str> = args.iter().map(String::as_str).collect();
+        self.run_tool(&self.ceph.monmaptool, &args)?;
+        Ok(())
+    }
+
+    fn create_stores(&mut self) -> Result<()> {
+        for monitor in &self.plan.scenario.monitors {
+            let args = ["-i", &monitor.name, "--mkfs", "--monmap", "monmap", "--keyring", "keyring"];
+            self.run_tool(&self.ceph.ceph_mon, &args)?;
+        }
+        Ok(())
     }
 
     fn read_version(&mut self) -> Result<String> {
         let output = self.run_tool(&self.ceph.ceph_mon, &["--version"])?;
         let (_, rest) = output.split_once("ceph version ").unwrap_or_default();
         let version_chars = rest.chars().take_while(|c| c.is_ascii_alphanumeric() || ".-+~_".contains(*c));
-        Some(String::from_iter(version_chars.take(MAX_VERSION_CHARS)))
-            .filter(|version| !version.is_empty())
-            .ok_or_else(|| Error::new(format!("`{} --version` printed no Ceph version", self.ceph.ceph_mon.display())))
+        let version: String = version_chars.take(MAX_VERSION_CHARS).collect();
+
+        if version.is_empty() {
+            return Err(Error::new(format!("`{} --version` printed no Ceph version", self.ceph.ceph_mon.display())));
+        }
+        Ok(version)
     }
 
     /// Verifies that Ceph uses each option, because it silently ignores unknown options and invalid values.
@@ -96,10 +124,9 @@ impl<'a> Cluster<'a> {
             let message = format!("Ceph {} does not accept `option {name} {value}`", self.action_record.version);
             let output = self.run_tool(&self.ceph.ceph_mon, &["--show-config-value", name]);
             let output = output.map_err(|error| Error::new(&message).help(error.to_string()))?;
+
             let actual_value = output.lines().last().unwrap_or_default();
-            if actual_value != value
-                && !actual_value.parse::<f64>().is_ok_and(|actual_value| value.parse() == Ok(actual_value))
-            {
+            if !is_same_value(actual_value, &value) {
                 return Err(Error::new(format!("{message}; it would use {actual_value}")));
             }
         }
@@ -111,34 +138,41 @@ impl<'a> Cluster<'a> {
     pub fn reset(&mut self, options: Options, out_dir: Option<&Path>) -> Result<()> {
         self.processes.clear();
         self.action_record.events.clear();
+
         let config = ceph::format_config(self.plan, options, &self.fsid, &self.relay.endpoints);
         output::write_file(&self.folder.path().join("ceph.conf"), config)?;
-        for log_name in self.plan.scenario.monitors.iter().map(|monitor| logs::file_name(&monitor.name)) {
+
+        for monitor in &self.plan.scenario.monitors {
+            let log_name = logs::file_name(&monitor.name);
             let log_path = self.folder.path().join(&log_name);
             output::write_file(&log_path, "")?;
-            if let Some(out_path) = out_dir.map(|folder| folder.join(&log_name)) {
-                let create_result = File::create_new(&out_path).and_then(|_| fs::remove_file(&log_path));
-                create_result
-                    .and_then(|()| symlink(path::absolute(&out_path)?, &log_path))
-                    .map_err(|error| Error::cannot_write(&out_path, error))?;
+            if let Some(out_dir) = out_dir {
+                let out_path = out_dir.join(&log_name);
+                redirect_log(&log_path, &out_path).map_err(|error| Error::cannot_write(&out_path, error))?;
             }
         }
+
         self.clock = Clock::start();
         Ok(())
     }
 
     /// Starts one of Ceph's programs, with its output in the file `{label}.out`.
     fn spawn(&self, program: &Path, args: &[&str], label: &str) -> Result<Process> {
-        let spawn_result = File::create(self.folder.path().join(format!("{label}.out"))).and_then(|file| {
-            Process::spawn(
-                ceph::isolated_command(program, self.folder.path()).args(args).stdout(file.try_clone()?).stderr(file),
-            )
-        });
-        spawn_result.map_err(io_context(&format!("start `{}`", program.display())))
+        let operation = format!("start `{}`", program.display());
+        let stderr = File::create(self.output_path(label)).map_err(io_context(&operation))?;
+        let stdout = stderr.try_clone().map_err(io_context(&operation))?;
+
+        let mut command = ceph::isolated_command(program, self.folder.path());
+        command.args(args).stdout(stdout).stderr(stderr);
+        Process::spawn(&mut command).map_err(io_context(&operation))
+    }
+
+    fn output_path(&self, label: &str) -> PathBuf {
+        self.folder.path().join(format!("{label}.out"))
     }
 
     fn read_output(&self, label: &str) -> String {
-        let bytes = fs::read(self.folder.path().join(format!("{label}.out"))).unwrap_or_default();
+        let bytes = fs::read(self.output_path(label)).unwrap_or_default();
         String::from_utf8_lossy(&bytes).into_owned()
     }
 
@@ -149,11 +183,13 @@ impl<'a> Cluster<'a> {
 
     /// Runs a Ceph program to completion and returns its output.
     fn run_tool(&mut self, program: &Path, args: &[&str]) -> Result<String> {
-        let (mut process, mut status) = (self.spawn(program, args, "tool")?, None);
+        let mut process = self.spawn(program, args, "tool")?;
+        let mut status = None;
         self.wait_until(self.clock.now() + STARTUP_TIMEOUT, |_| {
             status = process.exit_status().map_err(io_context("wait for a child process"))?;
             Ok(status.is_some())
         })?;
+
         let reason = match status {
             Some(status) if status.success() => return Ok(self.read_output("tool")),
             Some(status) => status.to_string(),
@@ -166,29 +202,40 @@ impl<'a> Cluster<'a> {
     /// if a monitor exits.
     pub fn wait_until(&mut self, deadline: Time, mut is_done: impl FnMut(&Self) -> Result<bool>) -> Result<bool> {
         while !workers::is_interrupted() {
-            let exited_monitor =
-                self.processes.iter_mut().find_map(|(mon, process)| Some((*mon, process.exit_status().ok()??)));
-            if let Some((mon, status)) = exited_monitor {
+            if let Some((mon, status)) = self.find_exited_monitor() {
                 self.kill(mon);
                 let name = format!("mon.{}", self.plan.name(mon));
                 return Err(self.error_with_output(format!("{name} exited unexpectedly ({status})"), &name));
             }
-            let (is_done, time_left) = (is_done(self)?, deadline.since(self.clock.now()));
-            if is_done || time_left == Span::ZERO {
-                return Ok(is_done);
+            if is_done(self)? {
+                return Ok(true);
             }
-            thread::sleep(Duration::from_micros(time_left.min(POLL_INTERVAL).0));
+
+            let time_left = deadline.since(self.clock.now());
+            if time_left == Span::ZERO {
+                return Ok(false);
+            }
+            thread::sleep(Duration::from_micros(time_left.min(POLL_INTERVAL).as_micros()));
         }
         Err(Error::new("interrupted"))
+    }
+
+    fn find_exited_monitor(&mut self) -> Option<(MonId, ExitStatus)> {
+        for (mon, process) in &mut self.processes {
+            if let Ok(Some(status)) = process.exit_status() {
+                return Some((*mon, status));
+            }
+        }
+        None
     }
 
     /// Returns the events of the run so far. Reads them from the logs, because polling `mon_status` would cause Paxos
     /// commits and so disturb the run.
     pub fn observe(&self) -> Result<RealRun> {
         let action_record = RealRun { end: self.clock.now(), ..self.action_record.clone() };
-        let logs: Result<Vec<_>> =
-            self.plan.scenario.monitors.iter().map(|monitor| self.read_log(&monitor.name)).collect();
-        logs::merge_events(action_record, self.plan, &logs?, self.clock.wall_clock_start)
+        let monitors = &self.plan.scenario.monitors;
+        let logs = monitors.iter().map(|monitor| self.read_log(&monitor.name)).collect::<Result<Vec<_>>>()?;
+        logs::merge_events(action_record, self.plan, &logs, self.clock.wall_clock_start)
     }
 
     fn read_log(&self, name: &str) -> Result<Vec<u8>> {
@@ -198,24 +245,33 @@ impl<'a> Cluster<'a> {
     /// Applies a scenario action. As in the simulator, an inapplicable action (such as killing a stopped monitor) has
     /// no effect.
     pub fn apply(&mut self, action: &Action) -> Result<()> {
-        let all_mons = self.plan.scenario.by_rank();
         match action {
-            Action::Boot(mons) => mons.iter().try_for_each(|mon| self.start(*mon))?,
-            Action::Kill(mons) => mons.iter().for_each(|mon| self.kill(*mon)),
+            Action::Boot(mons) => self.start_all(mons)?,
+            Action::Kill(mons) => self.kill_all(mons),
             Action::Restart(mons) => {
-                mons.iter().for_each(|mon| self.kill(*mon));
-                mons.iter().try_for_each(|mon| self.start(*mon))?;
+                self.kill_all(mons);
+                self.start_all(mons)?;
             }
-            Action::Pause(mons) => mons.iter().try_for_each(|mon| self.set_paused(*mon, true))?,
-            Action::Resume(mons) => mons.iter().try_for_each(|mon| self.set_paused(*mon, false))?,
+            Action::Pause(mons) | Action::Resume(mons) => {
+                let is_paused = matches!(action, Action::Pause(_));
+                for mon in mons {
+                    self.set_paused(*mon, is_paused)?;
+                }
+            }
             Action::QuorumExit(mon) => self.send_admin_command(*mon, "quorum exit", RealEvent::QuorumExit)?,
             Action::QuorumEnter(mon) => self.send_admin_command(*mon, "quorum enter", RealEvent::QuorumEnter)?,
-            Action::Cut { from, to, .. } => self.set_links_cut(&[*from], &[*to], true),
+            Action::Cut { from, to, .. } => self.cut_links(&[*from], &[*to]),
             Action::Partition { groups, .. } => {
-                (1..groups.len()).for_each(|index| self.set_links_cut(&groups[..index].concat(), &groups[index], true));
+                for (index, group) in groups.iter().enumerate() {
+                    let earlier_groups = groups[..index].concat();
+                    self.cut_links(&earlier_groups, group);
+                }
             }
-            Action::Heal(Some(link)) => self.set_links_cut(&[link.from], &[link.to], false),
-            Action::Heal(None) => self.set_links_cut(&all_mons, &all_mons, false),
+            Action::Heal(Some(link)) => self.heal_links(&[link.from], &[link.to]),
+            Action::Heal(None) => {
+                let all_mons = self.plan.scenario.by_rank();
+                self.heal_links(&all_mons, &all_mons);
+            }
             _ => return Err(Error::new(format!("cannot apply `{}`", self.plan.scenario.action_words(action)))),
         }
         Ok(())
@@ -225,17 +281,34 @@ impl<'a> Cluster<'a> {
         self.action_record.events.push((self.clock.now(), mon, event));
     }
 
-    fn start(&mut self, mon: MonId) -> Result<()> {
-        if !self.processes.contains_key(&mon) {
-            self.record(mon, RealEvent::Start);
-            let name = self.plan.name(mon);
-            self.processes.insert(mon, self.spawn(&self.ceph.ceph_mon, &["-i", name, "-f"], &format!("mon.{name}"))?);
+    fn start_all(&mut self, mons: &[MonId]) -> Result<()> {
+        for mon in mons {
+            self.start(*mon)?;
         }
         Ok(())
     }
 
+    fn start(&mut self, mon: MonId) -> Result<()> {
+        if self.processes.contains_key(&mon) {
+            return Ok(());
+        }
+
+        self.record(mon, RealEvent::Start);
+        let name = self.plan.name(mon);
+        let process = self.spawn(&self.ceph.ceph_mon, &["-i", name, "-f"], &format!("mon.{name}"))?;
+        self.processes.insert(mon, process);
+        Ok(())
+    }
+
+    fn kill_all(&mut self, mons: &[MonId]) {
+        for mon in mons {
+            self.kill(*mon);
+        }
+    }
+
     fn kill(&mut self, mon: MonId) {
         if let Some(process) = self.processes.remove(&mon) {
+            // Dropping the process kills it, and waits for it to exit.
             drop(process);
             self.record(mon, RealEvent::Stop);
         }
@@ -244,22 +317,29 @@ impl<'a> Cluster<'a> {
     /// Waits for a starting monitor to log its first state, and returns whether it is running. The wait is needed
     /// because scenarios assume that monitors start instantly.
     fn wait_for_start(&mut self, mon: MonId) -> Result<bool> {
-        let start_event = self
-            .action_record
-            .events
-            .iter()
-            .rfind(|(_, event_mon, event)| *event_mon == mon && *event == RealEvent::Start);
-        let started_at = self.clock.wall_clock_start.plus(start_event.map_or(0, |(time, ..)| time.0 as i64));
-        let has_started = |cluster: &Self| {
-            Ok(logged_roles(&cluster.read_log(cluster.plan.name(mon))?).iter().any(|(time, _)| *time > started_at))
-        };
-        Ok(self.processes.get(&mon).is_some_and(|process| !process.is_paused)
-            && self.wait_until(self.clock.now() + STARTUP_TIMEOUT, has_started)?)
+        let is_running = self.processes.get(&mon).is_some_and(|process| !process.is_paused);
+        if !is_running {
+            return Ok(false);
+        }
+
+        let started_at = self.clock.wall_clock_start.plus(self.last_start_time(mon).as_micros() as i64);
+        self.wait_until(self.clock.now() + STARTUP_TIMEOUT, |cluster| {
+            let log = cluster.read_log(cluster.plan.name(mon))?;
+            Ok(logged_roles(&log).iter().any(|(time, _)| *time > started_at))
+        })
+    }
+
+    fn last_start_time(&self, mon: MonId) -> Time {
+        let mut events = self.action_record.events.iter();
+        let last_start = events.rfind(|(_, event_mon, event)| *event_mon == mon && *event == RealEvent::Start);
+        last_start.map_or(Time::ZERO, |(time, ..)| *time)
     }
 
     fn set_paused(&mut self, mon: MonId, is_paused: bool) -> Result<()> {
         self.wait_for_start(mon)?;
-        if let Some(process) = self.processes.get_mut(&mon).filter(|process| process.is_paused != is_paused) {
+        if let Some(process) = self.processes.get_mut(&mon)
+            && process.is_paused != is_paused
+        {
             process.set_paused(is_paused).map_err(io_context("signal a monitor"))?;
             self.record(mon, if is_paused { RealEvent::Pause } else { RealEvent::Resume });
         }
@@ -268,18 +348,30 @@ impl<'a> Cluster<'a> {
 
     fn send_admin_command(&mut self, mon: MonId, command: &'static str, event: RealEvent) -> Result<()> {
         let operation = format!("send `{command}` to mon.{}", self.plan.name(mon));
-        if !self.wait_for_start(mon)? {
+        let is_running = self.wait_for_start(mon)?;
+        if !is_running {
             self.warnings.push(format!("did not {operation}, because it was down or paused"));
             return Ok(());
         }
+
         self.record(mon, event);
         ceph::send_admin_command(self.folder.path(), mon, command).map_err(io_context(&operation))
     }
 
-    fn set_links_cut(&mut self, side: &[MonId], other_side: &[MonId], is_cut: bool) {
-        for (&mon, &peer) in side.iter().flat_map(|mon| other_side.iter().map(move |peer| (mon, peer))) {
-            if self.relay.set_cut(mon, peer, is_cut) {
-                self.record(mon, if is_cut { RealEvent::Cut(peer) } else { RealEvent::Heal(peer) });
+    fn cut_links(&mut self, side: &[MonId], other_side: &[MonId]) {
+        for (mon, peer) in links_between(side, other_side) {
+            let has_changed = self.relay.set_cut(mon, peer, true);
+            if has_changed {
+                self.record(mon, RealEvent::Cut(peer));
+            }
+        }
+    }
+
+    fn heal_links(&mut self, side: &[MonId], other_side: &[MonId]) {
+        for (mon, peer) in links_between(side, other_side) {
+            let has_changed = self.relay.set_cut(mon, peer, false);
+            if has_changed {
+                self.record(mon, RealEvent::Heal(peer));
             }
         }
     }

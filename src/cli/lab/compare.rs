@@ -24,24 +24,37 @@ pub(super) struct Outcome {
     pub end_states: Vec<State>,
 }
 
-/// The times from the start of a step to its first and last victory.
-type Delays = Option<[Span; 2]>;
+/// One step of one run.
+struct StepObservation {
+    outcome: Outcome,
+    /// The times from the start of the step to its first and last victory, if it had one.
+    delays: Option<[Span; 2]>,
+}
+
+/// The shortest and the longest time from the start of a step to a victory, over one or more runs.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct DelayRange {
+    pub min: Span,
+    pub max: Span,
+}
 
 /// Statistics on one step, over one or more runs.
 #[derive(Debug, Default)]
 pub(super) struct StepSummary {
     pub runs_by_outcome: BTreeMap<Outcome, u64>,
-    /// Two `(min, max)` ranges of time since the start of the step: one for its first victory, and one for its last.
-    pub delay_ranges: Option<[(Span, Span); 2]>,
+    /// The ranges for the step's first victory and for its last.
+    pub delay_ranges: Option<[DelayRange; 2]>,
 }
 
 impl StepSummary {
-    fn add_run(&mut self, (outcome, delays): (Outcome, Delays)) {
-        *self.runs_by_outcome.entry(outcome).or_default() += 1;
-        let Some(delays) = delays else { return };
-        let ranges = self.delay_ranges.get_or_insert(delays.map(|delay| (delay, delay)));
+    fn add_run(&mut self, step: &StepObservation) {
+        *self.runs_by_outcome.entry(step.outcome.clone()).or_default() += 1;
+
+        let Some(delays) = step.delays else { return };
+        let ranges = self.delay_ranges.get_or_insert(delays.map(|delay| DelayRange { min: delay, max: delay }));
         for (range, delay) in ranges.iter_mut().zip(delays) {
-            *range = (range.0.min(delay), range.1.max(delay));
+            range.min = range.min.min(delay);
+            range.max = range.max.max(delay);
         }
     }
 }
@@ -65,19 +78,29 @@ pub(super) struct StepComparison {
 
 impl StepComparison {
     pub fn verdict(&self) -> Verdict {
-        if !self.real.runs_by_outcome.keys().any(|outcome| self.simulated.runs_by_outcome.contains_key(outcome)) {
+        let Self { real, simulated } = self;
+        if !real.runs_by_outcome.keys().any(|outcome| simulated.runs_by_outcome.contains_key(outcome)) {
             return Verdict::DifferentResult;
         }
-        let delays = self.real.delay_ranges.iter().flatten().zip(self.simulated.delay_ranges.iter().flatten());
-        let (early, late) = delays.fold((0, 0), |(early, late), ((real, _), (min, max))| {
-            (min.0.saturating_sub(real.0).max(early), real.0.saturating_sub(max.0).max(late))
-        });
-        if early.max(late) <= TOLERANCE.0 {
+        let (Some(real_ranges), Some(simulated_ranges)) = (real.delay_ranges, simulated.delay_ranges) else {
+            return Verdict::Agrees;
+        };
+
+        let mut early = Span::ZERO;
+        let mut late = Span::ZERO;
+        for (real_range, simulated_range) in real_ranges.iter().zip(simulated_ranges) {
+            // There is one real run, so its range is a single delay. The subtractions saturate at zero.
+            let real_delay = real_range.min;
+            early = early.max(simulated_range.min - real_delay);
+            late = late.max(real_delay - simulated_range.max);
+        }
+
+        if early.max(late) <= TOLERANCE {
             Verdict::Agrees
         } else if early > late {
-            Verdict::Earlier(Span(early))
+            Verdict::Earlier(early)
         } else {
-            Verdict::Later(Span(late))
+            Verdict::Later(late)
         }
     }
 
@@ -90,44 +113,58 @@ pub(super) fn compare(plan: &Plan, trial: &Trial) -> Vec<StepComparison> {
     let real_history = History::of_real_run(plan, &trial.real_run);
     let real_steps: Vec<_> =
         step_periods(plan, trial, Span::ZERO).map(|(start, end)| observe_step(&real_history, start, end)).collect();
-    let simulate_steps = |seed| {
-        let (history, step_delay) = history::simulate(plan, trial, seed);
-        let steps = step_periods(plan, trial, step_delay).zip(&real_steps).map(|((start, end), (real, _))| {
-            let (mut outcome, delays) = observe_step(&history, start, end);
-            // A step can end while the real monitors are in brief states that the simulated ones have just left.
-            if history.states_before(end, TOLERANCE).any(|states| *states == real.end_states) {
-                outcome.end_states.clone_from(&real.end_states);
-            }
-            (outcome, delays)
-        });
-        Vec::from_iter(steps)
-    };
-    let simulated_runs: Vec<_> = (0..RUNS).into_par_iter().map(simulate_steps).collect();
-    let compare_step = |(index, real_step): (usize, _)| {
+    let simulated_runs: Vec<_> =
+        (0..RUNS).into_par_iter().map(|seed| simulate_steps(plan, trial, seed, &real_steps)).collect();
+
+    let mut comparisons = Vec::new();
+    for (index, real_step) in real_steps.iter().enumerate() {
         let mut comparison = StepComparison::default();
         comparison.real.add_run(real_step);
-        simulated_runs.iter().for_each(|steps| comparison.simulated.add_run(steps[index].clone()));
-        comparison
-    };
-    real_steps.into_iter().enumerate().map(compare_step).collect()
+        for simulated_steps in &simulated_runs {
+            comparison.simulated.add_run(&simulated_steps[index]);
+        }
+        comparisons.push(comparison);
+    }
+    comparisons
+}
+
+fn simulate_steps(plan: &Plan, trial: &Trial, seed: u64, real_steps: &[StepObservation]) -> Vec<StepObservation> {
+    let (history, step_delay) = history::simulate(plan, trial, seed);
+
+    let mut steps = Vec::new();
+    for ((start, end), real_step) in step_periods(plan, trial, step_delay).zip(real_steps) {
+        let mut step = observe_step(&history, start, end);
+        // A step can end while the real monitors are in brief states that the simulated ones have just left.
+        let real_states = &real_step.outcome.end_states;
+        if history.states_before(end, TOLERANCE).any(|states| states == real_states) {
+            step.outcome.end_states.clone_from(real_states);
+        }
+        steps.push(step);
+    }
+    steps
 }
 
 /// Returns the start and end of each step, in a run that delayed the steps after the boot by `step_delay`.
 fn step_periods(plan: &Plan, trial: &Trial, step_delay: Span) -> impl Iterator<Item = (Time, Time)> {
-    let starts = trial
-        .steps
-        .iter()
-        .map(move |step| step.started_at + if step.scheduled_at > plan.boot_time { step_delay } else { Span::ZERO });
-    starts.clone().zip(starts.skip(1).chain([trial.real_run.end + step_delay]))
+    let starts = trial.steps.iter().map(move |step| {
+        let is_after_boot = step.scheduled_at > plan.boot_time;
+        if is_after_boot { step.started_at + step_delay } else { step.started_at }
+    });
+    let ends = starts.clone().skip(1).chain([trial.real_run.end + step_delay]);
+    starts.zip(ends)
 }
 
-fn observe_step(history: &History, start: Time, end: Time) -> (Outcome, Delays) {
-    let [from, to] = [start, end].map(|at| history.victories.partition_point(|victory| victory.at < at));
-    let victories = &history.victories[from..to];
+fn observe_step(history: &History, start: Time, end: Time) -> StepObservation {
+    let count_before = |at| history.victories.partition_point(|victory| victory.at < at);
+    let victories = &history.victories[count_before(start)..count_before(end)];
+
     let outcome = Outcome {
         last_victory: victories.last().map(|last| (last.leader, last.quorum.clone())),
         end_states: history.states_before(end, Span::ZERO).next().cloned().unwrap_or_default(),
     };
-    let delays = victories.first().zip(victories.last()).map(|(first, last)| [first.at, last.at]);
-    (outcome, delays.map(|times| times.map(|at| at.since(start))))
+    let delays = match (victories.first(), victories.last()) {
+        (Some(first), Some(last)) => Some([first.at.since(start), last.at.since(start)]),
+        _ => None,
+    };
+    StepObservation { outcome, delays }
 }

@@ -33,48 +33,58 @@ pub(super) struct CheckResult {
 }
 
 pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> CheckResult {
-    let (real_run, evaluator) = (&trial.real_run, ConditionEvaluator { plan, trial });
+    let evaluator = ConditionEvaluator { plan, trial };
     let scheduled_at = evaluator.real_time(expect.when.time());
-    if expect.what.iter().any(|condition| evaluator.holds(condition, Time::ZERO, &RealState::default()).is_none()) {
+    if !expect.what.iter().all(|condition| evaluator.can_decide(condition)) {
         return CheckResult { status: Status::Undecidable, scheduled_at, held_period: None };
     }
-    let all_hold =
-        |at, state: &RealState| expect.what.iter().all(|condition| evaluator.holds(condition, at, state) == Some(true));
-    // Check an upper limit, such as a maximum outage, only at its due time, because it always holds at the start of a
-    // run.
-    let is_upper_limit = |condition: &Condition| {
-        matches!(condition, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Elections { .. })
-    };
-    let held_periods: Vec<(Time, Time)> = match expect.what.iter().any(is_upper_limit) {
-        true => Vec::from_iter(
-            (scheduled_at <= real_run.end && all_hold(scheduled_at, &real_run.state_at(scheduled_at)))
-                .then_some((scheduled_at, scheduled_at)),
-        ),
-        false => real_run.periods(all_hold).into_iter().map(|(from, to)| (from, to.unwrap_or(real_run.end))).collect(),
-    };
+
+    let held_periods = evaluator.held_periods(&expect.what, scheduled_at);
     let (held_period, held_in_time) = match expect.when {
         When::By(_) => {
             let last_before_due = held_periods.iter().rfind(|(from, _)| *from <= scheduled_at);
-            (last_before_due.or(held_periods.first()), last_before_due.is_some())
+            (last_before_due.or(held_periods.first()).copied(), last_before_due.is_some())
         }
         When::At(_) => {
-            let nearest_period =
-                held_periods.iter().min_by_key(|(from, to)| from.since(scheduled_at).max(scheduled_at.since(*to)));
-            (nearest_period, scheduled_at <= real_run.end && all_hold(scheduled_at, &real_run.state_at(scheduled_at)))
+            let distance = |(from, to): &(Time, Time)| from.since(scheduled_at).max(scheduled_at.since(*to));
+            let nearest_period = held_periods.iter().copied().min_by_key(distance);
+            (nearest_period, evaluator.all_hold_at(&expect.what, scheduled_at))
         }
     };
+
+    let status = status_of(expect, trial, scheduled_at, held_period, held_in_time);
+    CheckResult { status, scheduled_at, held_period }
+}
+
+fn status_of(
+    expect: &Expect,
+    trial: &Trial,
+    scheduled_at: Time,
+    held_period: Option<(Time, Time)>,
+    held_in_time: bool,
+) -> Status {
+    if held_in_time {
+        return if expect.never { Status::NotMet } else { Status::Met };
+    }
+    if scheduled_at > trial.real_run.end {
+        return Status::NotDue;
+    }
+    if expect.never {
+        return Status::Met;
+    }
+
     let step_at = |at: Time| trial.steps.partition_point(|step| step.started_at <= at);
-    let start_in_same_step = held_period
-        .map(|(from, _)| *from)
-        .filter(|from| matches!(expect.when, When::At(_)) && !expect.never && step_at(*from) == step_at(scheduled_at));
-    let status = match held_in_time {
-        false if scheduled_at > real_run.end => Status::NotDue,
-        false if start_in_same_step.is_some_and(|from| from <= scheduled_at) => Status::Early,
-        false if start_in_same_step.is_some() => Status::Late,
-        _ if held_in_time == expect.never => Status::NotMet,
-        _ => Status::Met,
-    };
-    CheckResult { status, scheduled_at, held_period: held_period.copied() }
+    if let When::At(_) = expect.when
+        && let Some((held_from, _)) = held_period
+        && step_at(held_from) == step_at(scheduled_at)
+    {
+        return if held_from <= scheduled_at { Status::Early } else { Status::Late };
+    }
+    Status::NotMet
+}
+
+const fn is_upper_limit(condition: &Condition) -> bool {
+    matches!(condition, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Elections { .. })
 }
 
 /// Returns two monitors that are both the leader of the same epoch.
@@ -98,26 +108,43 @@ impl ConditionEvaluator<'_> {
     /// which they finished.
     fn real_time(&self, at: Time) -> Time {
         let at = self.shift_time(at);
-        self.trial.steps.iter().rfind(|step| step.scheduled_at <= at).map_or(at, |step| step.finished_at.max(at))
+        let latest_step = self.trial.steps.iter().rfind(|step| step.scheduled_at <= at);
+        latest_step.map_or(at, |step| step.finished_at.max(at))
+    }
+
+    /// Returns the start and end of each period in which all `conditions` held.
+    fn held_periods(&self, conditions: &[Condition], due_at: Time) -> Vec<(Time, Time)> {
+        // Check an upper limit, such as a maximum outage, only at its due time, because it always holds at the start of
+        // a run.
+        if conditions.iter().any(is_upper_limit) {
+            return if self.all_hold_at(conditions, due_at) { vec![(due_at, due_at)] } else { Vec::new() };
+        }
+
+        let real_run = &self.trial.real_run;
+        let periods = real_run.periods(|at, state| self.all_hold(conditions, at, state));
+        periods.into_iter().map(|(from, to)| (from, to.unwrap_or(real_run.end))).collect()
+    }
+
+    /// Returns whether the run reached the time `at`, and all `conditions` held then.
+    fn all_hold_at(&self, conditions: &[Condition], at: Time) -> bool {
+        let real_run = &self.trial.real_run;
+        at <= real_run.end && self.all_hold(conditions, at, &real_run.state_at(at))
+    }
+
+    fn all_hold(&self, conditions: &[Condition], at: Time, state: &RealState) -> bool {
+        conditions.iter().all(|condition| self.holds(condition, at, state) == Some(true))
+    }
+
+    /// The answer depends only on the kind of condition, so any time and state will do.
+    fn can_decide(&self, condition: &Condition) -> bool {
+        self.holds(condition, Time::ZERO, &RealState::default()).is_some()
     }
 
     /// Returns whether `condition` holds, or `None` if the logs cannot decide this kind of condition.
     fn holds(&self, condition: &Condition, at: Time, state: &RealState) -> Option<bool> {
-        let real_run = &self.trial.real_run;
         let quorum = state.leader().map_or(&[][..], |leader| state.quorum_of(leader));
         let members = || self.plan.members().into_iter().chain(state.ever_in_quorum.iter().copied());
-        let count_elections = |from, to| {
-            let period = self.shift_time(from)..=self.shift_time(to).min(at);
-            real_run
-                .events
-                .iter()
-                .filter(|event| period.contains(&event.0) && matches!(event.2, RealEvent::Victory { .. }))
-                .count()
-        };
-        let longest_time_without = |find_leader: fn(&RealState) -> Option<MonId>| {
-            let gaps = real_run.periods(|_, state| find_leader(state).is_none()).into_iter();
-            gaps.map(|(from, to)| to.unwrap_or(at).min(at).since(from)).max().unwrap_or(Span::ZERO)
-        };
+
         Some(match *condition {
             Condition::Leader(leader) => state.leader() == leader,
             Condition::Quorum(ranks) => {
@@ -133,11 +160,23 @@ impl ConditionEvaluator<'_> {
             Condition::LeftOut => {
                 !quorum.is_empty() && members().any(|mon| state.is_running(mon) && !quorum.contains(&mon))
             }
-            Condition::Elections { count, from, to } => count_elections(from, to) == count as usize,
-            Condition::ElectionsAtLeast { count, from, to } => count_elections(from, to) >= count as usize,
-            Condition::Outage(limit) => longest_time_without(RealState::leader) <= limit,
-            Condition::Unwritable(limit) => longest_time_without(RealState::serving_leader) <= limit,
+            Condition::Elections { count, from, to } => self.count_elections(from, to, at) == count as usize,
+            Condition::ElectionsAtLeast { count, from, to } => self.count_elections(from, to, at) >= count as usize,
+            Condition::Outage(limit) => self.longest_time_without(RealState::leader, at) <= limit,
+            Condition::Unwritable(limit) => self.longest_time_without(RealState::serving_leader, at) <= limit,
             _ => return None,
         })
+    }
+
+    /// Counts the victories between two scenario times, as of the real time `now`.
+    fn count_elections(&self, from: Time, to: Time, now: Time) -> usize {
+        let period = self.shift_time(from)..=self.shift_time(to).min(now);
+        let events = self.trial.real_run.events.iter();
+        events.filter(|(at, _, event)| period.contains(at) && matches!(event, RealEvent::Victory { .. })).count()
+    }
+
+    fn longest_time_without(&self, find_leader: fn(&RealState) -> Option<MonId>, now: Time) -> Span {
+        let gaps = self.trial.real_run.periods(|_, state| find_leader(state).is_none());
+        gaps.into_iter().map(|(from, to)| to.unwrap_or(now).min(now).since(from)).max().unwrap_or(Span::ZERO)
     }
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use monscope_core::internal::{RealEvent, RealRun, Simulation};
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::scenario::{Action, By, HealLink, How, Scripted, Session};
-use monscope_core::sim::{Chance, Purpose};
+use monscope_core::sim::{Chance, Cluster, Purpose, World};
 
 use super::plan::{LOOPBACK_LATENCY, Plan, full_quorum};
 use super::runner::{SETTLE_TIME, Trial, quorum_timeout};
@@ -52,8 +52,10 @@ impl History {
 
     /// Returns the states that the monitors had during the `period` before `end`, latest first.
     pub fn states_before(&self, end: Time, period: Span) -> impl Iterator<Item = &Vec<State>> {
-        let index_before = |margin| self.states.partition_point(|(at, _)| *at + margin < end).saturating_sub(1);
-        self.states[index_before(period)..=index_before(Span::ZERO)].iter().rev().map(|(_, states)| states)
+        let last_change_before = |margin| self.states.partition_point(|(at, _)| *at + margin < end).saturating_sub(1);
+        let first = last_change_before(period);
+        let last = last_change_before(Span::ZERO);
+        self.states[first..=last].iter().rev().map(|(_, states)| states)
     }
 
     /// Advances a simulation, and appends its victories and states.
@@ -62,27 +64,30 @@ impl History {
         while simulation.step_if_due(until) {
             let world = &simulation.world;
             self.record_states(world.now(), world.monitors().iter().map(|monitor| monitor.state));
-            if std::mem::replace(&mut victory_count, world.victories()) == victory_count {
-                continue;
-            }
-            for monitor in world.monitors().iter().filter(|monitor| monitor.state == State::Leader) {
-                let epoch = monitor.elector.epoch();
-                if self
-                    .victories
-                    .iter()
-                    .rfind(|victory| victory.leader == monitor.id)
-                    .is_none_or(|last| last.epoch != epoch)
-                {
-                    let quorum =
-                        monitor.quorum.iter().filter_map(|rank| world.owner(monitor.monmap.addr(rank)?)).collect();
-                    self.victories.push(Victory { at: world.now(), epoch, leader: monitor.id, quorum });
-                }
+            if world.victories() != victory_count {
+                victory_count = world.victories();
+                self.record_victories(world);
             }
         }
     }
 
+    /// Appends a victory for each leader whose current epoch has not been recorded yet.
+    fn record_victories(&mut self, world: &World) {
+        for leader in world.monitors().iter().filter(|monitor| monitor.state == State::Leader) {
+            let epoch = leader.elector.epoch();
+            let last_victory = self.victories.iter().rfind(|victory| victory.leader == leader.id);
+            if last_victory.is_some_and(|victory| victory.epoch == epoch) {
+                continue;
+            }
+
+            let quorum = leader.quorum.iter().filter_map(|rank| world.owner(leader.monmap.addr(rank)?)).collect();
+            self.victories.push(Victory { at: world.now(), epoch, leader: leader.id, quorum });
+        }
+    }
+
     fn record_states(&mut self, at: Time, states: impl Iterator<Item = State> + Clone) {
-        if self.states.last().is_none_or(|(_, last)| states.clone().ne(last.iter().copied())) {
+        let is_unchanged = self.states.last().is_some_and(|(_, last)| states.clone().eq(last.iter().copied()));
+        if !is_unchanged {
             self.states.push((at, states.collect()));
         }
     }
@@ -100,18 +105,21 @@ pub(super) fn real_victories(real_run: &RealRun) -> Vec<Victory> {
 /// monitor's first logged state, because a real process takes time to load.
 fn script_from_real_run(real_run: &RealRun, rng: &mut Chance) -> Vec<Scripted> {
     let mut start_time_by_mon = BTreeMap::new();
-    let script = real_run.events.iter().filter_map(|&(mut at, mon, ref event)| {
+    let mut script = Vec::new();
+    for &(mut at, mon, ref event) in &real_run.events {
         let action = match *event {
             RealEvent::Start => {
                 start_time_by_mon.insert(mon, at);
-                return None;
+                continue;
             }
             RealEvent::Role { .. } => {
-                let max_log_delay = MAX_BOOT_LOG_DELAY.min(at.since(start_time_by_mon.remove(&mon)?));
-                at.0 -= rng.span(Span::ZERO, max_log_delay).0;
+                // Only the first state after a start marks a boot.
+                let Some(started_at) = start_time_by_mon.remove(&mon) else { continue };
+                let max_log_delay = MAX_BOOT_LOG_DELAY.min(at.since(started_at));
+                at = at - rng.span(Span::ZERO, max_log_delay);
                 Action::Boot(vec![mon])
             }
-            RealEvent::Victory { .. } => return None,
+            RealEvent::Victory { .. } => continue,
             RealEvent::Stop => Action::Kill(vec![mon]),
             RealEvent::Pause => Action::Pause(vec![mon]),
             RealEvent::Resume => Action::Resume(vec![mon]),
@@ -120,9 +128,9 @@ fn script_from_real_run(real_run: &RealRun, rng: &mut Chance) -> Vec<Scripted> {
             RealEvent::Cut(to) => Action::Cut { from: mon, to, both: true, how: How::Drop },
             RealEvent::Heal(to) => Action::Heal(Some(HealLink { from: mon, to, both: true })),
         };
-        Some(Scripted { at, action, by: By::Author })
-    });
-    let mut script = Vec::from_iter(script);
+        script.push(Scripted { at, action, by: By::Author });
+    }
+
     script.sort_by_key(|scripted| scripted.at);
     script
 }
@@ -133,41 +141,60 @@ pub(super) fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (History, Span)
     // Seed the generator with a link ID that no cluster has, so that its numbers are independent of those that the
     // simulation draws.
     let mut rng = Chance::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));
-    let mut cluster = plan.scenario.cluster();
-    cluster.seed = seed;
-    cluster.network.latency.1 = rng.span(LOOPBACK_LATENCY.1, MAX_LATENCY);
-    // Alternate between the two session models, because the lab resembles both: the relay delivers held data after a
-    // heal (`Lossless`), and real monitors reconnect (`Messenger`).
-    cluster.network.session = if seed.is_multiple_of(2) { Session::Lossless } else { Session::Messenger };
-
+    let cluster = randomized_cluster(plan, seed, &mut rng);
     let script = script_from_real_run(&trial.real_run, &mut rng);
-    let boot_end = trial
-        .steps
-        .iter()
-        .find(|step| step.scheduled_at > plan.boot_time)
-        .map_or(trial.real_run.end, |step| step.started_at);
+
+    let first_step_after_boot = trial.steps.iter().find(|step| step.scheduled_at > plan.boot_time);
+    let boot_end = first_step_after_boot.map_or(trial.real_run.end, |step| step.started_at);
     let (boot_actions, later_actions) = script.split_at(script.partition_point(|scripted| scripted.at < boot_end));
-    let (mut simulation, mut history) = (Simulation::new(&cluster, boot_actions.to_vec()), History::new(plan));
+
+    let mut simulation = Simulation::new(&cluster, boot_actions.to_vec());
+    let mut history = History::new(plan);
     let mut now = boot_end;
     history.record(&mut simulation, now);
     if !plan.first_quorum.is_empty() {
-        while full_quorum(&simulation.world).is_none() && now < Time::ZERO + quorum_timeout(plan) {
+        // Wait for the first quorum, as the lab did.
+        let deadline = Time::ZERO + quorum_timeout(plan);
+        while full_quorum(&simulation.world).is_none() && now < deadline {
             now += SETTLE_TIME;
             history.record(&mut simulation, now);
         }
         // Add a random delay, because a real fault can occur at any point between two lease renewals.
         now += rng.span(Span::ZERO, cluster.options.mon_lease);
     }
+
     let step_delay = now.since(boot_end);
     let end = trial.real_run.end + step_delay;
-    let mut script: Vec<_> =
+    let mut later_script: Vec<_> =
         later_actions.iter().map(|scripted| Scripted { at: scripted.at + step_delay, ..scripted.clone() }).collect();
     let should_add_commits = rng.below(2) == 0;
-    while should_add_commits && now < end {
-        now += rng.span(Span::ZERO, MAX_COMMIT_INTERVAL);
-        script.push(Scripted { at: now, action: Action::Commit { count: 1, mon: None }, by: By::Author });
+    if should_add_commits {
+        add_random_commits(&mut later_script, now, end, &mut rng);
     }
-    script.sort_by_key(|scripted| scripted.at);
-    history.record(&mut simulation.with_script(script), end);
+    later_script.sort_by_key(|scripted| scripted.at);
+
+    history.record(&mut simulation.with_script(later_script), end);
     (history, step_delay)
+}
+
+fn randomized_cluster(plan: &Plan, seed: u64, rng: &mut Chance) -> Cluster {
+    let mut cluster = plan.scenario.cluster();
+    cluster.seed = seed;
+
+    let (_, max_loopback_latency) = LOOPBACK_LATENCY;
+    let (_, max_latency) = &mut cluster.network.latency;
+    *max_latency = rng.span(max_loopback_latency, MAX_LATENCY);
+
+    // Alternate between the two session models, because the lab resembles both: the relay delivers held data after a
+    // heal (`Lossless`), and real monitors reconnect (`Messenger`).
+    cluster.network.session = if seed.is_multiple_of(2) { Session::Lossless } else { Session::Messenger };
+    cluster
+}
+
+fn add_random_commits(script: &mut Vec<Scripted>, start: Time, end: Time, rng: &mut Chance) {
+    let mut at = start;
+    while at < end {
+        at += rng.span(Span::ZERO, MAX_COMMIT_INTERVAL);
+        script.push(Scripted { at, action: Action::Commit { count: 1, mon: None }, by: By::Author });
+    }
 }

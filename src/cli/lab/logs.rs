@@ -4,8 +4,8 @@
 use std::time::{self, SystemTime};
 
 use monscope_core::input::{Instant, Reader};
-use monscope_core::internal::{LoggedRole, RealEvent, RealRun, logged_roles};
-use monscope_core::mon::{Rank, Time};
+use monscope_core::internal::{LoggedRole, Reading, RealEvent, RealRun, logged_roles};
+use monscope_core::mon::{MonId, Rank, Time};
 
 use super::plan::Plan;
 use crate::error::{Error, Result};
@@ -39,44 +39,74 @@ pub(super) fn merge_events(
     logs: &[Vec<u8>],
     wall_clock_start: Instant,
 ) -> Result<RealRun> {
-    let mons = plan.mons();
-    // Drop the incomplete last line that a running monitor may be writing.
-    let logs = logs
-        .iter()
-        .map(|log| &log[..log.iter().rposition(|byte| *byte == b'\n').map_or(0, |newline_index| newline_index + 1)]);
+    let logs: Vec<(MonId, &[u8])> = plan.mons().zip(logs).map(|(mon, log)| (mon, complete_lines(log))).collect();
     let mut reader = Reader::default();
-    for (mon, log) in mons.clone().zip(logs.clone()) {
-        reader.begin(&file_name(plan.name(mon)));
+    for (mon, log) in &logs {
+        reader.begin(&file_name(plan.name(*mon)));
         reader.feed(log);
     }
-    let log_run = reader.into_reading().run;
-    let to_run_time = |at: Instant| Time(at.since(wall_clock_start).try_into().unwrap_or_default());
-    let mon_at_index = |index: usize| mons.clone().find(|mon| plan.name(*mon) == log_run.name(index));
-    let mon_with_rank =
-        |rank: Rank| log_run.monitors.iter().position(|monitor| monitor.rank == Some(rank.0)).and_then(mon_at_index);
-    for (at, election) in
-        log_run.elections.iter().filter_map(|election| Some((to_run_time(election.won_at?), election)))
-    {
-        let quorum = election.quorum.as_ref().and_then(|quorum| quorum.iter().copied().map(mon_at_index).collect());
-        match (election.won_by.and_then(mon_at_index), election.epoch, quorum) {
-            (Some(leader), Some(epoch), Some(quorum)) => {
-                real_run.events.push((at, leader, RealEvent::Victory { epoch, quorum }));
-            }
-            // Skip an unfinished election: a peon has received the victory message, but the winner is not leader yet.
-            _ if election.quorum.is_none() => {}
-            _ => return Err(Error::new(format!("cannot identify the monitors in the victory logged at {at} s"))),
-        }
+
+    let converter = LogConverter { plan, reading: reader.into_reading(), wall_clock_start };
+    converter.add_victories(&mut real_run)?;
+    for (mon, log) in logs {
+        converter.add_roles(mon, log, &mut real_run);
     }
-    for (mon, log) in mons.clone().zip(logs) {
-        for (at, LoggedRole { state, epoch, supports }) in logged_roles(log) {
-            real_run.events.push((
-                to_run_time(at),
-                mon,
-                RealEvent::Role { state, epoch, leader: supports.and_then(mon_with_rank) },
-            ));
-        }
-    }
+
     real_run.events.retain(|(at, ..)| *at <= real_run.end);
     real_run.events.sort_by_key(|(at, ..)| *at);
     Ok(real_run)
+}
+
+/// Drops the incomplete last line that a running monitor may be writing.
+fn complete_lines(log: &[u8]) -> &[u8] {
+    let end = log.iter().rposition(|byte| *byte == b'\n').map_or(0, |newline_index| newline_index + 1);
+    &log[..end]
+}
+
+/// Converts the times and monitors in the logs to those of the real run.
+struct LogConverter<'a> {
+    plan: &'a Plan,
+    reading: Reading,
+    wall_clock_start: Instant,
+}
+
+impl LogConverter<'_> {
+    fn add_victories(&self, real_run: &mut RealRun) -> Result<()> {
+        for election in &self.reading.run.elections {
+            let Some(won_at) = election.won_at else { continue };
+            // Skip an unfinished election: a peon has received the victory message, but the winner is not leader yet.
+            let Some(quorum) = &election.quorum else { continue };
+
+            let at = self.run_time(won_at);
+            let leader = election.won_by.and_then(|index| self.mon_at_index(index));
+            let quorum: Option<Vec<MonId>> = quorum.iter().map(|index| self.mon_at_index(*index)).collect();
+            let (Some(leader), Some(epoch), Some(quorum)) = (leader, election.epoch, quorum) else {
+                return Err(Error::new(format!("cannot identify the monitors in the victory logged at {at} s")));
+            };
+            real_run.events.push((at, leader, RealEvent::Victory { epoch, quorum }));
+        }
+        Ok(())
+    }
+
+    fn add_roles(&self, mon: MonId, log: &[u8], real_run: &mut RealRun) {
+        for (at, LoggedRole { state, epoch, supports }) in logged_roles(log) {
+            let leader = supports.and_then(|rank| self.mon_with_rank(rank));
+            real_run.events.push((self.run_time(at), mon, RealEvent::Role { state, epoch, leader }));
+        }
+    }
+
+    /// A timestamp before the start of the run becomes 0 s.
+    fn run_time(&self, at: Instant) -> Time {
+        Time(at.since(self.wall_clock_start).try_into().unwrap_or_default())
+    }
+
+    /// Finds a monitor by its index in `reading`.
+    fn mon_at_index(&self, index: usize) -> Option<MonId> {
+        self.plan.mons().find(|mon| self.plan.name(*mon) == self.reading.run.name(index))
+    }
+
+    fn mon_with_rank(&self, Rank(rank): Rank) -> Option<MonId> {
+        let index = self.reading.run.monitors.iter().position(|monitor| monitor.rank == Some(rank))?;
+        self.mon_at_index(index)
+    }
 }

@@ -41,36 +41,20 @@ impl Plan {
     /// Validates a scenario, and keeps only the parts that the lab runs. `source` is its text, and `label` its name in
     /// errors.
     pub fn new(original: &Scenario, source: &[u8], label: &str, until: Option<Time>) -> Result<Self> {
-        if let Some((feature, line_number)) = find_unsupported(original, syntax_tree(source).as_ref()) {
-            let location = line_number.map(|line| format!("line {line}: ")).unwrap_or_default();
-            return Err(Error::new(format!("{label}: {location}the lab does not support {feature}"))
-                .help(SUPPORTED_ACTIONS_HELP));
-        }
-        if let Some(rule) = original.rules_off.iter().next() {
-            return Err(Error::new(format!("{label}: real monitors cannot turn off the rule `{}`", rule.name()))
-                .help("turn every election rule on, or simulate the scenario with `monscope run`"));
-        }
-        let monitor_count = original.monitors.len();
-        if monitor_count > MAX_MONITORS {
-            return Err(Error::new(format!(
-                "{label}: the lab supports up to {MAX_MONITORS} monitors, found {monitor_count}"
-            )));
-        }
-        if let Some(MonSpec { name, .. }) = original.monitors.iter().find(|monitor| !is_valid_name(&monitor.name)) {
-            return Err(Error::new(format!("{label}: the lab cannot start a monitor named `{name}`"))
-                .help("begin with a letter, end with a letter or digit, and do not use `+` or the prefix `noname-`"));
-        }
+        check_features(original, source, label)?;
+        check_monitors(&original.monitors, label)?;
+
         let end = until.unwrap_or_else(|| original.default_end());
         if end == Time::ZERO || end > MAX_END_TIME {
             return Err(Error::new(format!("the run must end after 0 s and within one hour, but it ends at {end} s"))
                 .help("set another end with `--until`"));
         }
+
         let scenario = reduce_scenario(original, end);
-        let starts_monitor =
-            |action: &Action| matches!(action, Action::Boot(mons) | Action::Restart(mons) if !mons.is_empty());
         if !scenario.script.iter().any(|scripted| starts_monitor(&scripted.action)) {
             return Err(Error::new(format!("{label}: no monitor boots before the run ends at {end} s")));
         }
+
         let (boot_time, first_quorum) = find_first_quorum(&scenario, end).unwrap_or_default();
         Ok(Self {
             scenario,
@@ -97,12 +81,41 @@ impl Plan {
     }
 }
 
+fn check_features(scenario: &Scenario, source: &[u8], label: &str) -> Result<()> {
+    if let Some((feature, line_number)) = find_unsupported(scenario, syntax_tree(source).as_ref()) {
+        let location = line_number.map(|line| format!("line {line}: ")).unwrap_or_default();
+        let message = format!("{label}: {location}the lab does not support {feature}");
+        return Err(Error::new(message).help(SUPPORTED_ACTIONS_HELP));
+    }
+    if let Some(rule) = scenario.rules_off.iter().next() {
+        return Err(Error::new(format!("{label}: real monitors cannot turn off the rule `{}`", rule.name()))
+            .help("turn every election rule on, or simulate the scenario with `monscope run`"));
+    }
+    Ok(())
+}
+
+fn check_monitors(monitors: &[MonSpec], label: &str) -> Result<()> {
+    let count = monitors.len();
+    if count > MAX_MONITORS {
+        return Err(Error::new(format!("{label}: the lab supports up to {MAX_MONITORS} monitors, found {count}")));
+    }
+    if let Some(MonSpec { name, .. }) = monitors.iter().find(|monitor| !is_valid_name(&monitor.name)) {
+        return Err(Error::new(format!("{label}: the lab cannot start a monitor named `{name}`"))
+            .help("begin with a letter, end with a letter or digit, and do not use `+` or the prefix `noname-`"));
+    }
+    Ok(())
+}
+
 /// Returns whether `name` is safe to pass to Ceph: it must not look like an option, a rank or a `noname-` placeholder.
 fn is_valid_name(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphabetic())
         && name.ends_with(|c: char| c.is_ascii_alphanumeric())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
         && !name.starts_with("noname-")
+}
+
+fn starts_monitor(action: &Action) -> bool {
+    matches!(action, Action::Boot(mons) | Action::Restart(mons) if !mons.is_empty())
 }
 
 const fn is_supported(action: &Action) -> bool {
@@ -123,22 +136,33 @@ const fn is_supported(action: &Action) -> bool {
 
 /// Returns a description and the line number of the first action or setting that the lab cannot apply.
 fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String, Option<u32>)> {
-    if let Some(action) =
-        scenario.timeline().into_iter().map(|scripted| scripted.action).find(|action| !is_supported(action))
-    {
-        let defines_action = |object: &Value, field: &Field| {
-            const TIMING_FIELDS: [&str; 7] = ["at_ms", "after_ms", "every_ms", "from_ms", "to_ms", "then", "by"];
-            let action_fields =
-                object.fields().iter().filter(|field| !TIMING_FIELDS.contains(&field.name.as_str())).cloned();
-            field.name == "do" && read_action(&Vec::from_iter(action_fields).into(), scenario).as_ref() == Ok(&action)
-        };
+    let mut actions = scenario.timeline().into_iter().map(|scripted| scripted.action);
+    if let Some(action) = actions.find(|action| !is_supported(action)) {
         let kind = match action {
             Action::Cut { both: false, .. } | Action::Heal(_) => "one-way action",
             _ => "action",
         };
         let feature = format!("the {kind} `{}`", scenario.action_words(&action));
-        return Some((feature, tree.and_then(|tree| find_line_number(tree, &defines_action))));
+        let is_its_field =
+            |object: &Value, field: &Field| field.name == "do" && defines_action(object, &action, scenario);
+        return Some((feature, tree.and_then(|tree| find_line_number(tree, &is_its_field))));
     }
+
+    let name = find_unsupported_setting(scenario)?;
+    let line_number = tree.and_then(|tree| find_line_number(tree, &|_, field| field.name.starts_with(name)));
+    Some((format!("the setting `{name}`"), line_number))
+}
+
+/// Returns whether an object of the syntax tree describes `action`, at any time.
+fn defines_action(object: &Value, action: &Action, scenario: &Scenario) -> bool {
+    const TIMING_FIELDS: [&str; 7] = ["at_ms", "after_ms", "every_ms", "from_ms", "to_ms", "then", "by"];
+
+    let action_fields: Vec<Field> =
+        object.fields().iter().filter(|field| !TIMING_FIELDS.contains(&field.name.as_str())).cloned().collect();
+    read_action(&action_fields.into(), scenario).as_ref() == Ok(action)
+}
+
+fn find_unsupported_setting(scenario: &Scenario) -> Option<&'static str> {
     let any_monitor = |is_set: fn(&MonSpec) -> bool| scenario.monitors.iter().any(is_set);
     let unsupported_settings = [
         ("disallowed", !scenario.disallowed.is_empty()),
@@ -157,35 +181,45 @@ fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String
         ("joined", any_monitor(|mon| mon.joined.is_some())),
         ("last_committed", any_monitor(|mon| mon.last_committed.is_some())),
     ];
-    let (name, _) = unsupported_settings.into_iter().find(|(_, is_set)| *is_set)?;
-    let line_number = tree.and_then(|tree| find_line_number(tree, &|_, field| field.name.starts_with(name)));
-    Some((format!("the setting `{name}`"), line_number))
+    unsupported_settings.into_iter().find(|(_, is_set)| *is_set).map(|(name, _)| name)
 }
 
 /// Returns the line number of the innermost field for which `predicate(enclosing_object, field)` is true.
 fn find_line_number(value: &Value, predicate: &dyn Fn(&Value, &Field) -> bool) -> Option<u32> {
-    let fields = value.fields().iter().filter(|field| !["compare", "expect"].contains(&field.name.as_str()));
+    // The lab applies nothing from these two sections, so they cannot be the cause of an error.
+    let mut fields = value.fields().iter().filter(|field| !["compare", "expect"].contains(&field.name.as_str()));
+
     let mut children = fields.clone().map(|field| &field.value).chain(value.items());
-    let find_in_own_fields =
-        || fields.clone().find(|field| predicate(value, field)).map(|field| field.at.line.max(field.value.at.line));
-    children.find_map(|child| find_line_number(child, predicate)).or_else(find_in_own_fields)
+    if let Some(line) = children.find_map(|child| find_line_number(child, predicate)) {
+        return Some(line);
+    }
+
+    let field = fields.find(|field| predicate(value, field))?;
+    Some(field.at.line.max(field.value.at.line))
 }
 
 /// Returns a copy of `original` with only the settings that the lab applies and the actions up to `end`.
 fn reduce_scenario(original: &Scenario, end: Time) -> Scenario {
-    let boots_by_default =
-        |mon: &MonId| matches!(original.monitors[mon.index()], MonSpec { seat: true, starts: Starts::Up, .. });
     let mut script = original.plain().timeline();
     script.retain(|scripted| scripted.at <= end);
-    for scripted in script.iter_mut().filter(|scripted| scripted.action == Action::Boot(Vec::new())) {
-        scripted.action = Action::Boot(original.by_rank().into_iter().filter(boots_by_default).collect());
+
+    let boots_by_default =
+        |mon: &MonId| matches!(original.monitors[mon.index()], MonSpec { seat: true, starts: Starts::Up, .. });
+    for scripted in &mut script {
+        if let Action::Boot(mons) = &mut scripted.action
+            && mons.is_empty()
+        {
+            *mons = original.by_rank().into_iter().filter(boots_by_default).collect();
+        }
     }
+
     let strip_ignored_settings =
         |monitor: &MonSpec| MonSpec { epoch: None, release: None, location: None, state: None, ..monitor.clone() };
     Scenario {
         title: original.title.clone(),
         monitors: original.monitors.iter().map(strip_ignored_settings).collect(),
         rank_order: original.rank_order,
+        // Keep only whether the cluster is new (epoch 0).
         monmap_epoch: original.monmap_epoch.min(1),
         edition: Edition::Modern,
         strategy: original.strategy,
@@ -210,9 +244,13 @@ fn ignored_setting_notes(original: &Scenario) -> Vec<String> {
     ];
     let ignored_names: Vec<&str> =
         ignored_settings.into_iter().filter_map(|(name, is_set)| is_set.then_some(name)).collect();
+
     let general_note = "the lab ignores `edition`, `seed` and `latency`, and simulates Pacific at loopback latency";
-    let extra_note = (!ignored_names.is_empty()).then(|| format!("the lab also ignores {}", ignored_names.join(", ")));
-    [general_note.to_owned()].into_iter().chain(extra_note).collect()
+    let mut notes = vec![general_note.to_owned()];
+    if !ignored_names.is_empty() {
+        notes.push(format!("the lab also ignores {}", ignored_names.join(", ")));
+    }
+    notes
 }
 
 /// Finds the first boot after which, in simulation, all running monitors can join a quorum before the next action.
@@ -220,19 +258,25 @@ fn ignored_setting_notes(original: &Scenario) -> Vec<String> {
 fn find_first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>)> {
     // Try several seeds, because a race can delay the election in any one run.
     const SEED_COUNT: u64 = 10;
-    let startup_actions = scenario
-        .script
-        .iter()
-        .take_while(|scripted| scripted.at == Time::ZERO || matches!(scripted.action, Action::Boot(_)));
-    BTreeSet::from_iter(startup_actions.map(|scripted| scripted.at)).into_iter().find_map(|boot_time| {
+
+    let script = &scenario.script;
+    let startup_actions =
+        script.iter().take_while(|scripted| scripted.at == Time::ZERO || matches!(scripted.action, Action::Boot(_)));
+    let boot_times: BTreeSet<Time> = startup_actions.map(|scripted| scripted.at).collect();
+
+    for boot_time in boot_times {
         let (boot_actions, later_actions) =
-            scenario.script.split_at(scenario.script.partition_point(|scripted| scripted.at <= boot_time));
-        (0..SEED_COUNT).find_map(|seed| {
+            script.split_at(script.partition_point(|scripted| scripted.at <= boot_time));
+        let deadline = later_actions.first().map_or(end, |next| next.at);
+        for seed in 0..SEED_COUNT {
             let mut simulation = Simulation::new(&Cluster { seed, ..scenario.cluster() }, boot_actions.to_vec());
-            simulation.advance_to(later_actions.first().map_or(end, |next| next.at));
-            Some((boot_time, full_quorum(&simulation.world)?))
-        })
-    })
+            simulation.advance_to(deadline);
+            if let Some(quorum) = full_quorum(&simulation.world) {
+                return Some((boot_time, quorum));
+            }
+        }
+    }
+    None
 }
 
 /// Returns the running monitors if all of them are in an active quorum, and `None` otherwise.

@@ -57,10 +57,13 @@ impl Process {
     }
 
     pub fn set_paused(&mut self, is_paused: bool) -> io::Result<()> {
-        kill_process_group(self.watchdog.pid(), if is_paused { Signal::STOP } else { Signal::CONT })?;
+        let signal = if is_paused { Signal::STOP } else { Signal::CONT };
+        kill_process_group(self.watchdog.pid(), signal)?;
         self.is_paused = is_paused;
+
         // Keep the watchdog running, so that it can still clean up while the rest of its group is paused.
-        Ok(kill_process(self.watchdog.pid(), Signal::CONT)?)
+        kill_process(self.watchdog.pid(), Signal::CONT)?;
+        Ok(())
     }
 
     pub fn exit_status(&mut self) -> io::Result<Option<ExitStatus>> {
@@ -87,7 +90,8 @@ impl TempFolder {
     pub fn create() -> io::Result<Self> {
         let dir =
             tempfile::Builder::new().prefix("monscope-lab-").permissions(Permissions::from_mode(0o700)).tempdir()?;
-        Ok(Self { _watchdog: Watchdog::start(REMOVE_FOLDER_SCRIPT, Some(dir.path().as_os_str()))?, dir })
+        let watchdog = Watchdog::start(REMOVE_FOLDER_SCRIPT, Some(dir.path().as_os_str()))?;
+        Ok(Self { dir, _watchdog: watchdog })
     }
 
     pub fn path(&self) -> &Path {

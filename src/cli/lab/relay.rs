@@ -16,6 +16,7 @@ use tokio::runtime::{Builder, Runtime};
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
+const ANY_PORT: u16 = 0;
 const BUFFER_BYTES: usize = 64 << 10;
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
@@ -46,12 +47,14 @@ impl Relay {
     pub fn start(mons_by_rank: &[MonId]) -> io::Result<Self> {
         let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
         let [second_octet, third_octet, ..] = getrandom::u32().map_err(io::Error::other)?.to_le_bytes();
-        let (mut endpoints, mut reserved_ports) = (Vec::<Endpoint>::new(), Vec::new());
+
+        let mut endpoints: Vec<Endpoint> = Vec::new();
+        let mut reserved_ports = Vec::new();
         for (last_octet, &mon) in (11..).zip(mons_by_rank) {
             let ip = Ipv4Addr::new(127, second_octet.max(1), third_octet, last_octet);
-            let public_socket =
-                reserve_port((ip, endpoints.first().map_or(0, |first| first.public_addr.port())).into())?;
-            let bind_socket = reserve_port((ip, 0).into())?;
+            let public_port = endpoints.first().map_or(ANY_PORT, |first| first.public_addr.port());
+            let public_socket = reserve_port((ip, public_port).into())?;
+            let bind_socket = reserve_port((ip, ANY_PORT).into())?;
             endpoints.push(Endpoint {
                 mon,
                 public_addr: public_socket.local_addr()?,
@@ -59,6 +62,7 @@ impl Relay {
             });
             reserved_ports.extend([public_socket, bind_socket]);
         }
+
         let cut_links = watch::Sender::new(BTreeSet::new());
         for target in &endpoints {
             runtime.spawn(serve(*target, endpoints.clone(), cut_links.subscribe()));
@@ -83,7 +87,8 @@ struct LinkGate {
 
 impl LinkGate {
     async fn wait_until_open(&mut self) -> io::Result<()> {
-        self.cut_links.wait_for(|cut_links| !cut_links.contains(&self.link)).await.map(drop).map_err(io::Error::other)
+        self.cut_links.wait_for(|cut_links| !cut_links.contains(&self.link)).await.map_err(io::Error::other)?;
+        Ok(())
     }
 }
 
@@ -91,7 +96,13 @@ impl LinkGate {
 fn reserve_port(address: SocketAddr) -> io::Result<TcpSocket> {
     let socket = TcpSocket::new_v4()?;
     socket.set_reuseaddr(true)?;
-    socket.bind(address).map(|()| socket)
+    socket.bind(address)?;
+    Ok(socket)
+}
+
+/// Binding a monitor's port fails while the monitor is listening on it.
+fn is_listening(monitor: Endpoint) -> bool {
+    reserve_port(monitor.bind_addr).is_err()
 }
 
 /// Relays connections to `target`, listening only while that monitor listens.
@@ -100,8 +111,7 @@ fn reserve_port(address: SocketAddr) -> io::Result<TcpSocket> {
 /// and so would take longer to reconnect after a restart.
 async fn serve(target: Endpoint, endpoints: Vec<Endpoint>, cut_links: watch::Receiver<BTreeSet<Link>>) {
     loop {
-        // Binding the monitor's port fails while the monitor is listening on it.
-        if reserve_port(target.bind_addr).is_err() {
+        if is_listening(target) {
             // Ignore errors and retry, because they are temporary (such as running out of file descriptors).
             let _ = accept_connections(target, &endpoints, &cut_links).await;
         }
@@ -115,7 +125,7 @@ async fn accept_connections(
     cut_links: &watch::Receiver<BTreeSet<Link>>,
 ) -> io::Result<()> {
     let listener = TcpListener::bind(target.public_addr).await?;
-    while reserve_port(target.bind_addr).is_err() {
+    while is_listening(target) {
         let Ok(accept_result) = timeout(POLL_INTERVAL, listener.accept()).await else { continue };
         let (client, client_addr) = accept_result?;
         if let Some(source) = endpoints.iter().find(|endpoint| endpoint.public_addr.ip() == client_addr.ip()) {
@@ -140,12 +150,16 @@ async fn relay_connection(mut client: TcpStream, target: SocketAddr, mut gate: L
             },
         }
     }
+
     let mut server = TcpStream::connect(target).await?;
     client.set_nodelay(true)?;
     server.set_nodelay(true)?;
     server.write_all(&pending_data).await?;
-    let ((from_client, to_client), (from_server, to_server)) = (client.split(), server.split());
-    tokio::try_join!(forward(from_client, to_server, gate.clone()), forward(from_server, to_client, gate)).map(drop)
+
+    let (from_client, to_client) = client.split();
+    let (from_server, to_server) = server.split();
+    tokio::try_join!(forward(from_client, to_server, gate.clone()), forward(from_server, to_client, gate))?;
+    Ok(())
 }
 
 async fn forward(

@@ -8,7 +8,7 @@ use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::scenario::{By, Change, Condition, ENGINE, Expect, Note, Scenario, Scripted, limits};
 use serde_json::{Value, json};
 
-use super::compare::{self, Outcome, RUNS, StepComparison, StepSummary, TOLERANCE, Verdict};
+use super::compare::{self, DelayRange, Outcome, RUNS, StepComparison, StepSummary, TOLERANCE, Verdict};
 use super::expect::{self, CheckResult, Status};
 use super::history::{self, History, Victory};
 use super::plan::Plan;
@@ -34,71 +34,81 @@ impl LabReport {
     }
 
     pub fn to_text(&self) -> Report {
-        let (mut report, Trial { real_run: real, shift, .. }) = (Report::default(), &self.trial);
-        let Scenario { title, monitors, strategy, .. } = &self.plan.scenario;
+        let mut report = Report::default();
         if let Some(goal) = self.reproduced_goal() {
             report.line(SUCCESS, format!("Reproduced: {goal}.")).newline();
         }
+        self.write_heading(&mut report);
+        self.write_victories(report.newline());
+        for (step, comparison) in self.compared_steps() {
+            self.write_step(report.newline(), step, comparison);
+        }
+        if !self.plan.expectations.is_empty() {
+            self.write_expectations(report.newline());
+        }
+        report.newline().line(if self.agrees() { SUCCESS } else { FAILURE }, self.conclusion());
+        report
+    }
+
+    fn write_heading(&self, report: &mut Report) {
+        let Scenario { title, monitors, strategy, .. } = &self.plan.scenario;
         if !title.is_empty() {
             report.line(BOLD, title);
         }
-        let (monitor_count, strategy, end_seconds) = (monitors.len(), strategy.name(), format_seconds(real.end.0));
-        report.line(PLAIN, format!("Ceph {} · monitors: {monitor_count} · {strategy} · {end_seconds} s", real.version));
-        if *shift > Span::ZERO {
+
+        let RealRun { version, end, .. } = &self.trial.real_run;
+        let end = format_seconds(end.as_micros());
+        report.line(PLAIN, format!("Ceph {version} · monitors: {} · {} · {end} s", monitors.len(), strategy.name()));
+
+        let shift = self.trial.shift;
+        if shift > Span::ZERO {
             report.line(
                 PLAIN,
                 format!("The lab waited for the first quorum to settle, which shifted later times by {shift} s."),
             );
         }
-        let victories = history::real_victories(real);
-        report.newline().line(BOLD, format!("Real victories: {}", victories.len()));
+    }
+
+    fn write_victories(&self, report: &mut Report) {
+        let victories = history::real_victories(&self.trial.real_run);
+        report.line(BOLD, format!("Real victories: {}", victories.len()));
         for Victory { at, epoch, leader, quorum } in victories {
             let outcome = self.describe_victory(leader, &quorum);
             report.line(PLAIN, format!("{:>10} s  epoch {epoch}: {outcome}", format_precise_time(at)));
         }
-        self.compared_steps().for_each(|(step, comparison)| self.write_step(report.newline(), step, comparison));
-        if !self.plan.expectations.is_empty() {
-            report.newline().line(BOLD, "Expectations in the real run (they do not affect the exit status)");
-        }
-        for (expect, mut expect_line, CheckResult { status, scheduled_at, held_period }) in self.check_expectations() {
-            if *shift > Span::ZERO {
-                expect_line += &format!(" (due at {} s)", format_seconds(scheduled_at.0));
+    }
+
+    fn write_expectations(&self, report: &mut Report) {
+        report.line(BOLD, "Expectations in the real run (they do not affect the exit status)");
+        for expect in &self.plan.expectations {
+            let result = expect::check(expect, &self.plan, &self.trial);
+            let mut line = self.plan.scenario.expect_line(expect);
+            if self.trial.shift > Span::ZERO {
+                line += &format!(" (due at {} s)", format_seconds(result.scheduled_at.as_micros()));
             }
-            let detail = match (status, held_period) {
-                (Status::Undecidable, _) => "the logs cannot decide it".to_owned(),
-                (Status::NotMet, Some((from, to))) if !expect.never => {
-                    format!(
-                        "the condition did hold at another time, from {} to {} s",
-                        format_precise_time(from),
-                        format_precise_time(to)
-                    )
-                }
-                (_, Some((from, to))) if from == to => format!("the condition held at {} s", format_precise_time(from)),
-                (_, Some((from, to))) => {
-                    format!("the condition held from {} to {} s", format_precise_time(from), format_precise_time(to))
-                }
-                (Status::NotDue, None) => "the run ended first".to_owned(),
-                (_, None) => "the condition did not hold".to_owned(),
-            };
-            let style = if matches!(status, Status::NotMet | Status::Early | Status::Late) { WARNING } else { PLAIN };
-            report.span(style, format!("  {:9}", status_name(status))).line(PLAIN, format!("{expect_line}: {detail}"));
+
+            let is_missed = matches!(result.status, Status::NotMet | Status::Early | Status::Late);
+            report.span(if is_missed { WARNING } else { PLAIN }, format!("  {:9}", status_name(result.status)));
+            report.line(PLAIN, format!("{line}: {}", describe_check(expect, &result)));
         }
-        report.newline().line(if self.agrees() { SUCCESS } else { FAILURE }, self.conclusion());
-        report
     }
 
     /// Describes the goal, if the real run reached it. The goal is a scenario's only expectation, as `find` writes it.
     fn reproduced_goal(&self) -> Option<String> {
         let [goal] = &self.plan.expectations[..] else { return None };
         let CheckResult { status, held_period, .. } = expect::check(goal, &self.plan, &self.trial);
+
+        let wants_two_leaders = !goal.never && goal.what == [Condition::TwoLeaders];
+        if wants_two_leaders && let Some((from, _)) = held_period {
+            let state = self.trial.real_run.state_at(from);
+            let [first, second] = expect::leaders_of_one_epoch(&state)?;
+            let epoch = state.monitor(first).epoch;
+            let [first, second] = [first, second].map(|mon| self.plan.name(mon));
+            return Some(format!("mon.{first} and mon.{second} both won epoch {epoch}"));
+        }
+
         let line = self.plan.scenario.expect_line(goal);
         match (status, held_period) {
-            (_, Some((from, _))) if !goal.never && goal.what == [Condition::TwoLeaders] => {
-                let state = self.trial.real_run.state_at(from);
-                let leaders = expect::leaders_of_one_epoch(&state)?;
-                let [first, second] = leaders.map(|mon| self.plan.name(mon));
-                Some(format!("mon.{first} and mon.{second} both won epoch {}", state.monitor(leaders[0]).epoch))
-            }
             (Status::Met, _) => Some(format!("`{line}`")),
             (Status::Early | Status::Late, Some((from, to))) => {
                 let [from, to] = [from, to].map(format_precise_time);
@@ -109,116 +119,153 @@ impl LabReport {
     }
 
     fn write_step(&self, report: &mut Report, step: &Step, comparison: &StepComparison) {
-        let StepComparison { real, simulated } = comparison;
         let (style, verdict) = match comparison.verdict() {
             Verdict::Agrees => (SUCCESS, "agrees".to_owned()),
-            Verdict::Earlier(gap) => (WARNING, format!("same result, {} s earlier", format_seconds(gap.0))),
-            Verdict::Later(gap) => (WARNING, format!("same result, {} s later", format_seconds(gap.0))),
+            Verdict::Earlier(gap) => (WARNING, format!("same result, {} s earlier", format_seconds(gap.as_micros()))),
+            Verdict::Later(gap) => (WARNING, format!("same result, {} s later", format_seconds(gap.as_micros()))),
             Verdict::DifferentResult => (FAILURE, "DIFFERENT RESULT".to_owned()),
         };
-        let after_actions = self.trial.real_run.state_at(step.finished_at);
         report.span(BOLD, format!("After {}: ", self.describe_step(step))).line(style, verdict);
+
+        let after_actions = self.trial.real_run.state_at(step.finished_at);
+        write_labeled_rows(report, "real", &self.real_rows(&comparison.real, &after_actions));
+        write_labeled_rows(report, "simulated", &self.simulated_rows(comparison, &after_actions));
+    }
+
+    fn real_rows(&self, real: &StepSummary, after_actions: &RealState) -> Vec<String> {
+        let outcomes = real.runs_by_outcome.keys().map(|outcome| self.describe_outcome(outcome, after_actions));
+        outcomes.chain(format_delays(real)).collect()
+    }
+
+    /// Lists the outcome that matches the real run first, and then the most frequent ones.
+    fn simulated_rows(&self, comparison: &StepComparison, after_actions: &RealState) -> Vec<String> {
+        let StepComparison { real, simulated } = comparison;
         let mut outcomes: Vec<_> = simulated.runs_by_outcome.iter().collect();
-        outcomes
-            .sort_by_key(|(outcome, run_count)| (!real.runs_by_outcome.contains_key(outcome), Reverse(**run_count)));
-        let listed_outcomes = outcomes
-            .iter()
-            .take(MAX_LISTED_OUTCOMES)
-            .map(|(outcome, run_count)| (self.describe_outcome(outcome, &after_actions), **run_count));
-        let unlisted_runs: u64 = outcomes.iter().skip(MAX_LISTED_OUTCOMES).map(|(_, run_count)| **run_count).sum();
-        let listed_outcomes =
-            listed_outcomes.chain((unlisted_runs > 0).then(|| ("other outcomes".to_owned(), unlisted_runs)));
-        let simulated_rows =
-            listed_outcomes.map(|(outcome, run_count)| format!("{outcome} ({run_count} of {RUNS} runs)")).collect();
-        let real_rows: Vec<String> =
-            real.runs_by_outcome.keys().map(|outcome| self.describe_outcome(outcome, &after_actions)).collect();
-        for (mut label, rows, summary) in [("real", real_rows, real), ("simulated", simulated_rows, simulated)] {
-            for row in rows.into_iter().chain(format_delays(summary)) {
-                report.line(PLAIN, format!("  {:11}{row}", std::mem::take(&mut label)));
-            }
+        outcomes.sort_by_key(|(outcome, runs)| (!real.runs_by_outcome.contains_key(outcome), Reverse(**runs)));
+
+        let mut rows = Vec::new();
+        for (outcome, runs) in outcomes.iter().take(MAX_LISTED_OUTCOMES) {
+            rows.push(format!("{} ({runs} of {RUNS} runs)", self.describe_outcome(outcome, after_actions)));
         }
+        let unlisted_runs: u64 = outcomes.iter().skip(MAX_LISTED_OUTCOMES).map(|(_, runs)| **runs).sum();
+        if unlisted_runs > 0 {
+            rows.push(format!("other outcomes ({unlisted_runs} of {RUNS} runs)"));
+        }
+        rows.extend(format_delays(simulated));
+        rows
     }
 
     fn conclusion(&self) -> String {
-        let verdicts = self.comparisons.iter().map(StepComparison::verdict);
-        let different_count = verdicts.clone().filter(|verdict| *verdict == Verdict::DifferentResult).count();
-        let mismatch_count = verdicts.filter(|verdict| *verdict != Verdict::Agrees).count();
+        if let Some(failure) = &self.trial.failure {
+            return format!("The real run did not finish: {failure}");
+        }
+
         let step_count = self.comparisons.len();
-        match &self.trial.failure {
-            Some(failure) => format!("The real run did not finish: {failure}"),
-            None if different_count > 0 => format!(
+        let different_count = self.comparisons.iter().filter(|step| step.verdict() == Verdict::DifferentResult).count();
+        if different_count > 0 {
+            return format!(
                 "In {different_count} of {step_count} steps, none of {RUNS} simulated runs had the real result."
-            ),
-            None if mismatch_count > 0 => format!(
+            );
+        }
+
+        let mismatch_count = self.comparisons.iter().filter(|step| !step.agrees()).count();
+        if mismatch_count > 0 {
+            return format!(
                 "The results match, but the real times are outside the simulated range in {mismatch_count} of \
                 {step_count} steps."
-            ),
-            None => format!(
-                "The real run is within the range of {RUNS} simulated runs (±{} s). It is only one sample.",
-                format_seconds(TOLERANCE.0)
-            ),
+            );
         }
+
+        let tolerance = format_seconds(TOLERANCE.as_micros());
+        format!("The real run is within the range of {RUNS} simulated runs (±{tolerance} s). It is only one sample.")
     }
 
     pub fn to_json(&self) -> Value {
-        let Trial { real_run: real, shift, failure, .. } = &self.trial;
-        let victory_json = |victory: Victory| {
-            let (leader, quorum) = (self.plan.name(victory.leader), self.monitor_names(&victory.quorum));
-            json!({ "at_ms": victory.at.0 / 1_000, "epoch": victory.epoch, "leader": leader, "quorum": quorum })
-        };
-        let step_json = |(step, result): (&Step, &StepComparison)| {
-            json!({
-                "at_ms": step.started_at.0 / 1_000, "actions": self.action_names(step), "agrees": result.agrees(),
-                "same_result": result.verdict() != Verdict::DifferentResult,
-                "real": self.summary_json(&result.real), "simulated": self.summary_json(&result.simulated),
-            })
-        };
-        let check_json = |(_, line, CheckResult { status, scheduled_at, held_period }): (_, String, CheckResult)| {
-            let held_ms = held_period.map(|(from, to)| [from.0 / 1_000, to.0 / 1_000]);
-            let status = if matches!(status, Status::Early | Status::Late) { Status::NotMet } else { status };
-            let status = status_name(status).replace(' ', "_");
-            json!({ "expect": line, "status": status, "due_ms": scheduled_at.0 / 1_000, "held_ms": held_ms })
-        };
+        let Trial { real_run: real, shift, failure, warnings, .. } = &self.trial;
         let mut replay = History::new(&self.plan);
         replay.record(&mut Simulation::from_scenario(&self.replay_scenario()), real.end);
+
+        let steps = self.compared_steps().map(|(step, comparison)| self.step_json(step, comparison));
+        let expectations = self.plan.expectations.iter().map(|expect| self.expectation_json(expect));
         json!({
-            "agrees": self.agrees(), "warnings": self.trial.warnings,
+            "agrees": self.agrees(),
+            "warnings": warnings,
             "real": {
-                "version": real.version, "shift_ms": shift.0 / 1_000, "end_ms": real.end.0 / 1_000, "failure": failure,
-                "victories": Value::from_iter(history::real_victories(real).into_iter().map(victory_json)),
+                "version": real.version,
+                "shift_ms": span_ms(*shift),
+                "end_ms": time_ms(real.end),
+                "failure": failure,
+                "victories": self.victories_json(&history::real_victories(real)),
             },
             "simulated": {
-                "edition": self.plan.scenario.edition.name(), "runs": RUNS, "tolerance_ms": TOLERANCE.0 / 1_000,
-                "victories": Value::from_iter(replay.victories.into_iter().map(victory_json)),
+                "edition": self.plan.scenario.edition.name(),
+                "runs": RUNS,
+                "tolerance_ms": span_ms(TOLERANCE),
+                "victories": self.victories_json(&replay.victories),
             },
-            "steps": Value::from_iter(self.compared_steps().map(step_json)),
-            "expectations": Value::from_iter(self.check_expectations().map(check_json)),
+            "steps": Value::from_iter(steps),
+            "expectations": Value::from_iter(expectations),
+        })
+    }
+
+    fn victories_json(&self, victories: &[Victory]) -> Value {
+        let victory_json = |victory: &Victory| {
+            json!({
+                "at_ms": time_ms(victory.at),
+                "epoch": victory.epoch,
+                "leader": self.plan.name(victory.leader),
+                "quorum": self.monitor_names(&victory.quorum),
+            })
+        };
+        victories.iter().map(victory_json).collect()
+    }
+
+    fn step_json(&self, step: &Step, comparison: &StepComparison) -> Value {
+        json!({
+            "at_ms": time_ms(step.started_at),
+            "actions": self.action_names(step),
+            "agrees": comparison.agrees(),
+            "same_result": comparison.verdict() != Verdict::DifferentResult,
+            "real": self.summary_json(&comparison.real),
+            "simulated": self.summary_json(&comparison.simulated),
+        })
+    }
+
+    fn expectation_json(&self, expect: &Expect) -> Value {
+        let CheckResult { status, scheduled_at, held_period } = expect::check(expect, &self.plan, &self.trial);
+        let status = if matches!(status, Status::Early | Status::Late) { Status::NotMet } else { status };
+        json!({
+            "expect": self.plan.scenario.expect_line(expect),
+            "status": status_name(status).replace(' ', "_"),
+            "due_ms": time_ms(scheduled_at),
+            "held_ms": held_period.map(|(from, to)| [time_ms(from), time_ms(to)]),
         })
     }
 
     fn summary_json(&self, summary: &StepSummary) -> Value {
-        let (mut runs_by_victory, mut runs_by_states) = (BTreeMap::<_, u64>::new(), BTreeMap::<_, u64>::new());
+        let mut runs_by_victory = BTreeMap::<_, u64>::new();
+        let mut runs_by_states = BTreeMap::<_, u64>::new();
         for (Outcome { last_victory, end_states }, runs) in &summary.runs_by_outcome {
             *runs_by_victory.entry(last_victory.as_ref()).or_default() += runs;
             *runs_by_states.entry(end_states).or_default() += runs;
         }
+
+        let outcomes = runs_by_victory.into_iter().map(|(victory, runs)| {
+            let leader = victory.map(|(leader, _)| self.plan.name(*leader));
+            let quorum = victory.map(|(_, quorum)| self.monitor_names(quorum));
+            json!({ "leader": leader, "quorum": quorum, "runs": runs })
+        });
         let end_states = runs_by_states.into_iter().map(|(states, runs)| {
             let states = self.plan.mons().map(|mon| (self.plan.name(mon), states[mon.index()].name()));
             json!({ "states": Value::from_iter(states), "runs": runs })
         });
-        let outcomes = runs_by_victory.into_iter().map(|(victory, runs)| {
-            let (leader, quorum) =
-                victory.map(|(leader, quorum)| (self.plan.name(*leader), self.monitor_names(quorum))).unzip();
-            json!({ "leader": leader, "quorum": quorum, "runs": runs })
-        });
-        let delay_range_ms = |index: usize| {
-            summary.delay_ranges.map(|ranges| [ranges[index].0, ranges[index].1].map(|delay| delay.0 / 1_000))
-        };
+        let range_ms = |range: DelayRange| [span_ms(range.min), span_ms(range.max)];
+
         json!({
             "outcomes": Value::from_iter(outcomes),
             "end_states": Value::from_iter(end_states),
-            "first_victory_ms": delay_range_ms(0),
-            "last_victory_ms": delay_range_ms(1),
+            "first_victory_ms": summary.delay_ranges.map(|[first, _]| range_ms(first)),
+            "last_victory_ms": summary.delay_ranges.map(|[_, last]| range_ms(last)),
         })
     }
 
@@ -230,6 +277,7 @@ impl LabReport {
             step.actions.iter().map(|action| Scripted { at: step.scheduled_at, action: action.clone(), by: By::Author })
         });
         let mut scenario = Scenario { script: script.collect(), engine: Some(ENGINE), ..self.plan.scenario.clone() };
+
         let recording = RealRun { scenario_hash: RealRun::fingerprint(&scenario), ..real.clone() };
         scenario.compare = vec![Change::Real(recording.to_string())];
         Scenario { notes: self.replay_notes(), ..scenario }
@@ -241,46 +289,59 @@ impl LabReport {
         let Trial { real_run: real, steps, .. } = &self.trial;
         let introduction = "The same actions were applied to simulated and real monitors. The real run shows those \
             actions, and the states and votes in the logs. It shows no messages or timers.";
-        let later_steps = steps.iter().filter(|step| step.scheduled_at > Time::ZERO);
-        let action_notes =
-            later_steps.map(|step| (step.finished_at, format!("Scenario action: {}.", self.describe_step(step))));
+
+        let mut notes = vec![(Time::ZERO, introduction.to_owned())];
+        for step in steps.iter().filter(|step| step.scheduled_at > Time::ZERO) {
+            notes.push((step.finished_at, format!("Scenario action: {}.", self.describe_step(step))));
+        }
+        notes.extend(self.victory_notes());
+        // Leave room for the conclusion.
+        notes.truncate(limits::LINES_MAX - 1);
+        notes.push((real.end, self.conclusion()));
+
+        // The recording has millisecond resolution. If several notes share a millisecond, keep the last.
+        let mut notes_by_time = BTreeMap::new();
+        for (at, text) in notes {
+            let at = at.round_down(Span::from_ms(1));
+            notes_by_time.insert(at, Note { at, text: text.chars().take(limits::NOTE_MAX).collect() });
+        }
+        notes_by_time.into_values().collect()
+    }
+
+    /// Returns the time and text of a note for each real victory.
+    fn victory_notes(&self) -> Vec<(Time, String)> {
+        let real = &self.trial.real_run;
         let victories = history::real_victories(real);
         let serving_periods = real.periods(|_, state| state.serving_leader().is_some());
-        let victory_notes = victories.iter().map(|Victory { at, epoch, leader, quorum }| {
-            let (leader_name, voters) = (self.plan.name(*leader), self.monitor_names(quorum).join(", "));
-            let earlier_victory = victories.iter().find(|other| other.epoch == *epoch && other.at < *at);
-            let earlier_victory_text = earlier_victory
-                .map(|victory| format!(" mon.{} had already won the same epoch.", self.plan.name(victory.leader)));
-            let text = format!(
-                "In the real run, mon.{leader_name} won epoch {epoch} at {} s (votes: {voters}).",
-                format_precise_time(*at)
+
+        let mut notes = Vec::new();
+        for &Victory { at, epoch, leader, ref quorum } in &victories {
+            let mut text = format!(
+                "In the real run, mon.{} won epoch {epoch} at {} s (votes: {}).",
+                self.plan.name(leader),
+                format_precise_time(at),
+                self.monitor_names(quorum).join(", "),
             );
+            if let Some(earlier) = victories.iter().find(|other| other.epoch == epoch && other.at < at) {
+                text += &format!(" mon.{} had already won the same epoch.", self.plan.name(earlier.leader));
+                notes.push((at, text));
+                continue;
+            }
+
             // Delay the note until the peons have joined, unless playback would then miss a second leader.
             let settled_at =
-                serving_periods.iter().map(|(from, _)| *from).find(|from| (*at..*at + TOLERANCE).contains(from));
-            let can_delay_to =
-                |at: &Time| earlier_victory_text.is_none() && real.state_at(*at).monitor(*leader).epoch == *epoch;
-            (settled_at.filter(can_delay_to).unwrap_or(*at), text + &earlier_victory_text.unwrap_or_default())
-        });
-        let notes = [(Time::ZERO, introduction.to_owned())].into_iter().chain(action_notes).chain(victory_notes);
-        // The recording has millisecond resolution. If several notes share a millisecond, keep the last.
-        let notes = notes.take(limits::LINES_MAX - 1).chain([(real.end, self.conclusion())]);
-        let notes_by_time = BTreeMap::from_iter(notes.map(|(at, text)| (Time::from_ms(at.0 / 1_000), text)));
-        notes_by_time
-            .into_iter()
-            .map(|(at, text)| Note { at, text: text.chars().take(limits::NOTE_MAX).collect() })
-            .collect()
+                serving_periods.iter().map(|(from, _)| *from).find(|from| (at..at + TOLERANCE).contains(from));
+            let note_at = match settled_at {
+                Some(settled_at) if real.state_at(settled_at).monitor(leader).epoch == epoch => settled_at,
+                _ => at,
+            };
+            notes.push((note_at, text));
+        }
+        notes
     }
 
     fn compared_steps(&self) -> impl Iterator<Item = (&Step, &StepComparison)> {
         self.trial.steps.iter().zip(&self.comparisons)
-    }
-
-    fn check_expectations(&self) -> impl Iterator<Item = (&Expect, String, CheckResult)> {
-        let Self { plan, trial, .. } = self;
-        plan.expectations
-            .iter()
-            .map(|expect| (expect, plan.scenario.expect_line(expect), expect::check(expect, plan, trial)))
     }
 
     fn monitor_names(&self, mons: &[MonId]) -> Vec<&str> {
@@ -292,7 +353,7 @@ impl LabReport {
     }
 
     fn describe_step(&self, step: &Step) -> String {
-        format!("`{}` at {} s", self.action_names(step).join("`, `"), format_seconds(step.started_at.0))
+        format!("`{}` at {} s", self.action_names(step).join("`, `"), format_seconds(step.started_at.as_micros()))
     }
 
     fn describe_victory(&self, leader: MonId, quorum: &[MonId]) -> String {
@@ -302,25 +363,64 @@ impl LabReport {
     /// Describes a real or simulated outcome. `after_actions` supplies what all runs share: the paused monitors, and
     /// those that have joined the monmap.
     fn describe_outcome(&self, outcome: &Outcome, after_actions: &RealState) -> String {
+        // The key `None` groups the paused monitors.
         let mut mons_by_state = BTreeMap::<Option<State>, Vec<MonId>>::new();
         for (mon, state) in self.plan.mons().zip(&outcome.end_states) {
-            mons_by_state.entry((!after_actions.monitor(mon).is_paused).then_some(*state)).or_default().push(mon);
+            let state = if after_actions.monitor(mon).is_paused { None } else { Some(*state) };
+            mons_by_state.entry(state).or_default().push(mon);
         }
+
         let count = |state| mons_by_state.get(&Some(state)).map_or(0, Vec::len);
-        let member_count = after_actions.ever_in_quorum.union(&self.plan.members().into_iter().collect()).count();
-        let has_quorum = count(State::Leader) > 0 && 1 + count(State::Peon) > member_count / 2;
+        let initial_members = self.plan.members().into_iter().collect();
+        let member_count = after_actions.ever_in_quorum.union(&initial_members).count();
+        let quorum_size = 1 + count(State::Peon);
+        let has_quorum = count(State::Leader) > 0 && quorum_size > member_count / 2;
+
         let summary = match &outcome.last_victory {
             Some((leader, quorum)) if has_quorum => self.describe_victory(*leader, quorum),
             Some((leader, quorum)) => self.describe_victory(*leader, quorum) + ", then no quorum",
             None if has_quorum => "quorum unchanged".to_owned(),
             None => "no quorum".to_owned(),
         };
+        format!("{summary} [{}]", self.describe_states(mons_by_state))
+    }
+
+    /// Lists the groups in the order of their first monitors, as in `a b paused, c peon`.
+    fn describe_states(&self, mons_by_state: BTreeMap<Option<State>, Vec<MonId>>) -> String {
         let mut groups = Vec::from_iter(mons_by_state);
         groups.sort_by_key(|(_, mons)| mons[0]);
-        let groups = groups.iter().map(|(state, mons)| {
+
+        let descriptions = groups.iter().map(|(state, mons)| {
             format!("{} {}", self.monitor_names(mons).join(" "), state.map_or("paused", State::name))
         });
-        format!("{summary} [{}]", Vec::from_iter(groups).join(", "))
+        descriptions.collect::<Vec<_>>().join(", ")
+    }
+}
+
+/// Writes indented rows, with `label` beside the first.
+fn write_labeled_rows(report: &mut Report, label: &str, rows: &[String]) {
+    for (index, row) in rows.iter().enumerate() {
+        let label = if index == 0 { label } else { "" };
+        report.line(PLAIN, format!("  {label:11}{row}"));
+    }
+}
+
+fn describe_check(expect: &Expect, result: &CheckResult) -> String {
+    if result.status == Status::Undecidable {
+        return "the logs cannot decide it".to_owned();
+    }
+    let Some((from, to)) = result.held_period else {
+        let text = if result.status == Status::NotDue { "the run ended first" } else { "the condition did not hold" };
+        return text.to_owned();
+    };
+
+    let [from_text, to_text] = [from, to].map(format_precise_time);
+    if result.status == Status::NotMet && !expect.never {
+        format!("the condition did hold at another time, from {from_text} to {to_text} s")
+    } else if from == to {
+        format!("the condition held at {from_text} s")
+    } else {
+        format!("the condition held from {from_text} to {to_text} s")
     }
 }
 
@@ -336,10 +436,7 @@ const fn status_name(status: Status) -> &'static str {
 }
 
 fn format_delays(summary: &StepSummary) -> Option<String> {
-    let [first, last] = summary.delay_ranges?.map(|(min, max)| match (format_seconds(min.0), format_seconds(max.0)) {
-        (min, max) if min == max => min,
-        (min, max) => format!("{min} to {max}"),
-    });
+    let [first, last] = summary.delay_ranges?.map(format_delay_range);
     Some(if first == last {
         format!("victory after {last} s")
     } else {
@@ -347,10 +444,24 @@ fn format_delays(summary: &StepSummary) -> Option<String> {
     })
 }
 
+fn format_delay_range(range: DelayRange) -> String {
+    let min = format_seconds(range.min.as_micros());
+    let max = format_seconds(range.max.as_micros());
+    if min == max { min } else { format!("{min} to {max}") }
+}
+
 fn format_seconds(micros: u64) -> String {
     format!("{:.1}", micros as f64 / 1e6)
 }
 
 fn format_precise_time(at: Time) -> String {
-    format!("{:.3}", (at.0 / 1_000) as f64 / 1e3)
+    format!("{:.3}", time_ms(at) as f64 / 1e3)
+}
+
+const fn time_ms(at: Time) -> u64 {
+    at.as_micros() / 1_000
+}
+
+const fn span_ms(span: Span) -> u64 {
+    span.as_micros() / 1_000
 }
