@@ -96,14 +96,20 @@ pub(super) enum PictureKind {
 
 impl Args {
     pub(super) fn kind(&self) -> PictureKind {
-        match self {
-            Self { moving: true, .. } | Self { for_page: true, .. } => PictureKind::Animation,
-            Self { steps: Some(_), .. } => PictureKind::Slides,
-            Self { sequence: true, .. } => PictureKind::Sequence,
-            _ if self.sample_name().is_some() => PictureKind::LayoutSample,
-            Self { whole: true, .. } => PictureKind::Full,
-            Self { strip: true, .. } => PictureKind::Timeline,
-            _ => PictureKind::Cluster,
+        if self.moving || self.for_page {
+            PictureKind::Animation
+        } else if self.steps.is_some() {
+            PictureKind::Slides
+        } else if self.sequence {
+            PictureKind::Sequence
+        } else if self.sample_name().is_some() {
+            PictureKind::LayoutSample
+        } else if self.whole {
+            PictureKind::Full
+        } else if self.strip {
+            PictureKind::Timeline
+        } else {
+            PictureKind::Cluster
         }
     }
 
@@ -119,6 +125,7 @@ impl Args {
     /// any combination.
     pub(super) fn unused_option_warnings(&self) -> Vec<String> {
         use PictureKind::{Animation, Cluster, Full, LayoutSample, Sequence, Slides, Timeline};
+
         let kind = self.kind();
         let kind_phrase = match kind {
             Animation if self.for_page => "with `--for-page`",
@@ -130,6 +137,24 @@ impl Args {
             Timeline => "with `--strip`",
             Cluster => "on a static image",
         };
+        let mut warnings: Vec<_> =
+            self.unused_options().map(|name| format!("`{name}` has no effect {kind_phrase}")).collect();
+
+        if self.monitors.is_some() && kind != LayoutSample {
+            warnings.push("`--monitors` has no effect: the scenario sets the number of monitors".into());
+        }
+        if self.size.is_some() && self.width.is_some() && !matches!(kind, Slides | Sequence) {
+            let (ignored_option, used_option) =
+                if kind == Animation { ("--size", "--width") } else { ("--width", "--size") };
+            warnings.push(format!("`{ignored_option}` has no effect with `{used_option}`"));
+        }
+        warnings
+    }
+
+    fn unused_options(&self) -> impl Iterator<Item = &'static str> {
+        use PictureKind::{Animation, Cluster, Full, LayoutSample, Sequence, Slides, Timeline};
+
+        let kind = self.kind();
         // Each row is (option name, whether it was given, whether it applies to this kind of picture).
         let options = [
             ("--at", self.at.is_some(), !matches!(kind, Slides | LayoutSample | Sequence) && !self.for_page),
@@ -146,17 +171,6 @@ impl Args {
             ("--from", self.from.is_some(), matches!(kind, Animation | Slides | Sequence)),
             ("--to", self.to.is_some(), matches!(kind, Animation | Slides | Sequence)),
         ];
-        let unused_options = options.iter().filter(|(_, is_given, applies)| *is_given && !applies);
-        let mut warnings: Vec<_> =
-            unused_options.map(|(name, ..)| format!("`{name}` has no effect {kind_phrase}")).collect();
-        if self.monitors.is_some() && kind != LayoutSample {
-            warnings.push("`--monitors` has no effect: the scenario sets the number of monitors".into());
-        }
-        if self.size.is_some() && self.width.is_some() && !matches!(kind, Slides | Sequence) {
-            let (ignored_option, used_option) =
-                if kind == Animation { ("--size", "--width") } else { ("--width", "--size") };
-            warnings.push(format!("`{ignored_option}` has no effect with `{used_option}`"));
-        }
-        warnings
+        options.into_iter().filter(|(_, is_given, applies)| *is_given && !applies).map(|(name, ..)| name)
     }
 }

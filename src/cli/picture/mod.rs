@@ -20,15 +20,21 @@ use args::PictureKind;
 use render::Renderer;
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    args.unused_option_warnings().iter().for_each(output::warn);
+    for warning in args.unused_option_warnings() {
+        output::warn(warning);
+    }
     let output_path = args.output.as_deref().filter(|path| path.as_os_str() != "-");
     if let Some(output_path) = output_path {
         output::check_svg_path(output_path, &args.scenario)?;
     }
+
     let kind = args.kind();
     let mut scenario =
         if kind == PictureKind::LayoutSample { Scenario::of(0) } else { input::load_scenario(&args.scenario, lang)? };
-    scenario.seed = args.seed.unwrap_or(scenario.seed);
+    if let Some(seed) = args.seed {
+        scenario.seed = seed;
+    }
+
     let mut renderer = Renderer::new(&scenario, args, lang);
     let progress = Progress::start("Drawing", None);
     if let (PictureKind::Slides, Some(folder)) = (kind, &args.steps) {
@@ -44,7 +50,10 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             None => output::print_raw(svg.as_bytes())?,
         }
     }
-    renderer.warnings.iter().for_each(output::warn);
+
+    for warning in &renderer.warnings {
+        output::warn(warning);
+    }
     Ok(ExitCode::SUCCESS)
 }
 
@@ -68,15 +77,19 @@ fn write_slides(folder: &Path, slides: &[(String, String)]) -> Result<()> {
 /// user's own.
 fn old_slides_warning(folder: &Path, slides: &[(String, String)]) -> Option<String> {
     let names = fs::read_dir(folder).ok()?.filter_map(|entry| entry.ok()?.file_name().into_string().ok());
-    let mut old_slides: Vec<(u32, String)> = names
-        .filter(|name| slides.iter().all(|(written_name, _)| written_name != name))
-        .filter_map(|name| Some((name.strip_suffix(".svg")?.parse().ok()?, name)))
-        .collect();
+    let is_new = |name: &String| slides.iter().any(|(written_name, _)| written_name == name);
+    let mut old_slides: Vec<(u32, String)> =
+        names.filter(|name| !is_new(name)).filter_map(|name| Some((slide_number(&name)?, name))).collect();
     old_slides.sort();
+
     let (description, pronoun) = match &old_slides[..] {
         [] => return None,
         [(_, name)] => (format!("an older slide ({name})"), "it"),
         [(_, first), .., (_, last)] => (format!("{} older slides ({first} to {last})", old_slides.len()), "them"),
     };
     Some(format!("`{}` still contains {description}; delete {pronoun}, or use an empty folder", folder.display()))
+}
+
+fn slide_number(file_name: &str) -> Option<u32> {
+    file_name.strip_suffix(".svg")?.parse().ok()
 }

@@ -17,13 +17,15 @@ use crate::run::simulation::limit_warning;
 
 /// The factor applied to text width estimates, which assume the widest common font.
 const FONT_SCALE: f32 = 0.9;
-const DEFAULT_IMAGE_SIZE: (f32, f32) = (864.0, 564.0);
+const DEFAULT_IMAGE_WIDTH: f32 = 864.0;
+const DEFAULT_IMAGE_HEIGHT: f32 = 564.0;
 /// The minimum image height, in pixels, when the height is derived from `--width`. Keeps the cluster legible.
 const MIN_SCALED_HEIGHT: f32 = 280.0;
 const DEFAULT_ANIMATION_WIDTH: u16 = 680;
 const DEFAULT_SEQUENCE_WIDTH: u16 = 700;
 /// Close to the proportions of the page's stage, so that the monitors move little when the cluster replaces a preview.
-const PREVIEW_SIZE: (u16, f32) = (760, 480.0);
+const PREVIEW_SIZE: (u16, u16) = (760, 480);
+const DEFAULT_SAMPLE_MONITORS: u8 = 5;
 
 /// The maximum number of keyframes in an animation. Bounds memory use, because the position of every timer and message
 /// is stored at every step.
@@ -43,14 +45,14 @@ impl<'a> Renderer<'a> {
 
     /// Renders an animation, a sequence diagram or a static image as SVG.
     pub fn render(&mut self) -> Result<String> {
-        if self.args.kind() == PictureKind::Animation {
-            return self.render_animation();
+        match self.args.kind() {
+            PictureKind::Animation => self.render_animation(),
+            PictureKind::Sequence => self.render_sequence(),
+            _ => {
+                let image = self.render_image();
+                Ok(self.to_svg(&image))
+            }
         }
-        if self.args.kind() == PictureKind::Sequence {
-            return self.render_sequence();
-        }
-        let image = self.render_image();
-        Ok(self.to_svg(&image))
     }
 
     /// Returns each slide's file name and SVG.
@@ -69,46 +71,67 @@ impl<'a> Renderer<'a> {
     }
 
     fn render_image(&mut self) -> Picture {
-        let (width, height) = match (self.args.size, self.args.width.map(f32::from)) {
-            (Some((width, height)), _) => (width.into(), height.into()),
-            (None, Some(width)) => {
-                (width, (width * DEFAULT_IMAGE_SIZE.1 / DEFAULT_IMAGE_SIZE.0).round().max(MIN_SCALED_HEIGHT))
-            }
-            (None, None) => DEFAULT_IMAGE_SIZE,
-        };
-        let image_options =
+        let (width, height) = self.image_size();
+        let options =
             Still { width, height, text: FONT_SCALE, window: Window::default(), calm: false, lang: self.lang };
         if let Some(name) = self.args.sample_name() {
-            return still::ring(&scenes::scene(name, self.args.monitors.unwrap_or(5)), &image_options);
+            let scene = scenes::scene(name, self.args.monitors.unwrap_or(DEFAULT_SAMPLE_MONITORS));
+            return still::ring(&scene, &options);
         }
-        let at = self.args.at.unwrap_or_else(|| film::busiest(self.scenario));
+
+        let at = self.image_time();
+        let player = self.play_to(at);
+        match self.args.kind() {
+            PictureKind::Full => still::picture(&player, &options),
+            PictureKind::Timeline => draw_timeline(&player, &options),
+            _ => self.draw_cluster(&player, at, &options),
+        }
+    }
+
+    fn image_size(&self) -> (f32, f32) {
+        if let Some((width, height)) = self.args.size {
+            return (width.into(), height.into());
+        }
+        let Some(width) = self.args.width.map(f32::from) else { return (DEFAULT_IMAGE_WIDTH, DEFAULT_IMAGE_HEIGHT) };
+
+        let scaled_height = (width * DEFAULT_IMAGE_HEIGHT / DEFAULT_IMAGE_WIDTH).round();
+        (width, scaled_height.max(MIN_SCALED_HEIGHT))
+    }
+
+    fn image_time(&self) -> Time {
+        self.args.at.unwrap_or_else(|| film::busiest(self.scenario))
+    }
+
+    fn play_to(&mut self, at: Time) -> Player {
         let mut player = Player::new(self.scenario.clone());
         while player.next_at().is_some_and(|next_time| next_time <= at) {
             player.go_on();
         }
         self.warnings.extend(limit_warning(&player, self.lang));
         player.advance_to(at);
-        match self.args.kind() {
-            PictureKind::Full => still::picture(&player, &image_options),
-            PictureKind::Timeline => draw_timeline(&player, &image_options),
-            _ if self.args.notes && player.note().is_some() => {
-                let animation =
-                    self.record_animation(&Shot { width, height: Some(height), ..self.clip_options(at, at, at) });
-                Picture::new(animation.size, animation.title, animation.still)
+        player
+    }
+
+    fn draw_cluster(&mut self, player: &Player, at: Time, options: &Still) -> Picture {
+        if self.args.notes {
+            if player.note().is_some() {
+                // Animations can draw notes, so use the fallback frame of one that has no duration.
+                let clip = Shot { width: options.width, height: Some(options.height), ..self.clip_options(at, at, at) };
+                let animation = self.record_animation(&clip);
+                return Picture::new(animation.size, animation.title, animation.still);
             }
-            _ => {
-                if self.args.notes {
-                    self.warnings.push(format!("`--notes` has no effect: the scenario shows no note at {at} s"));
-                }
-                still::ring(&Scene::with_focus(&player), &image_options)
-            }
+            self.warnings.push(format!("`--notes` has no effect: the scenario shows no note at {at} s"));
         }
+        still::ring(&Scene::with_focus(player), options)
     }
 
     fn render_sequence(&mut self) -> Result<String> {
         let Args { from, to, width, .. } = *self.args;
         let start = from.unwrap_or(Time::ZERO);
-        to.map_or(Ok(()), |to| check_time_range(start, to))?;
+        if let Some(to) = to {
+            check_time_range(start, to)?;
+        }
+
         let sequence = Sequence::from_scenario(self.scenario, from, to);
         if sequence.is_empty() {
             let period_text = match to {
@@ -118,12 +141,14 @@ impl<'a> Renderer<'a> {
             return Err(Error::new(format!("there is no election {period_text}"))
                 .help("choose another period with `--from` and `--to`"));
         }
+
         let width = f32::from(width.unwrap_or(DEFAULT_SEQUENCE_WIDTH));
         let options =
             SequenceOptions { width, text_scale: FONT_SCALE, lang: self.lang, is_touch: false, expanded_rows: None };
         let layout = SequenceLayout::new(&sequence, &options);
-        if layout.size.0 > width {
-            self.warnings.push(format!("`--width` is too small; using {} pixels", layout.size.0));
+        let (actual_width, _) = layout.size;
+        if actual_width > width {
+            self.warnings.push(format!("`--width` is too small; using {actual_width} pixels"));
         }
         Ok(layout.to_svg(still::title(self.scenario, self.lang), self.lang, &theme::palette(self.args.is_dark())))
     }
@@ -131,32 +156,44 @@ impl<'a> Renderer<'a> {
     fn render_animation(&mut self) -> Result<String> {
         let mut clip = self.requested_clip()?;
         let lead_in =
-            (self.args.for_page && self.args.from.is_none()).then(|| LeadIn::for_scenario(self.scenario)).flatten();
-        clip.from = lead_in.map_or(clip.from, |lead_in| lead_in.start.min(clip.from));
+            if self.args.for_page && self.args.from.is_none() { LeadIn::for_scenario(self.scenario) } else { None };
+        if let Some(lead_in) = lead_in {
+            clip.from = clip.from.min(lead_in.start);
+        }
         if self.args.at.is_some_and(|at| at != clip.still) {
             self.warnings.push(format!("`--at` is outside the animation; using {} s", clip.still));
         }
         self.check_keyframe_limit(&clip)?;
-        let (light_palette, dark_palette) = (theme::palette(false), theme::palette(true));
-        let colors = match self.args.theme {
-            _ if self.args.for_page => Colours::OfPage,
-            _ if self.args.is_dark() => Colours::Own(&dark_palette, None),
-            Some(Theme::Light) => Colours::Own(&light_palette, None),
-            _ => Colours::Own(&light_palette, Some(&dark_palette)),
+
+        let animation = self.record_animation(&clip);
+        let svg = self.animation_to_svg(&animation);
+        let Some(lead_in) = lead_in else { return Ok(svg) };
+
+        // Store the time at which playback opens in the root element's `data-lead-in`, so that the page can start the
+        // preview at that time.
+        let start_ms = lead_in.start.as_micros() / 1_000;
+        Ok(svg.replacen('>', &format!(" data-lead-in=\"{start_ms}\">"), 1))
+    }
+
+    fn animation_to_svg(&self, animation: &draw::film::Film) -> String {
+        let [light_palette, dark_palette] = [false, true].map(theme::palette);
+        let colors = if self.args.for_page {
+            Colours::OfPage
+        } else if self.args.is_dark() {
+            Colours::Own(&dark_palette, None)
+        } else if self.args.theme == Some(Theme::Light) {
+            Colours::Own(&light_palette, None)
+        } else {
+            Colours::Own(&light_palette, Some(&dark_palette))
         };
-        let svg = draw::film::svg(&self.record_animation(&clip), colors);
-        // Store the time at which playback opens in `data-lead-in`, so that the page can start the preview at that
-        // time.
-        Ok(match lead_in {
-            Some(LeadIn { start, .. }) => svg.replacen('>', &format!(" data-lead-in=\"{}\">", start.0 / 1_000), 1),
-            None => svg,
-        })
+        draw::film::svg(animation, colors)
     }
 
     fn record_animation(&mut self, clip: &Shot) -> draw::film::Film {
         let animation = film::film(self.scenario, clip);
-        if self.args.size.is_some() && clip.height.is_some_and(|height| animation.size.1 > height) {
-            self.warnings.push(format!("`--size` is too small; using a height of {} pixels", animation.size.1));
+        let (_, actual_height) = animation.size;
+        if self.args.size.is_some() && clip.height.is_some_and(|height| actual_height > height) {
+            self.warnings.push(format!("`--size` is too small; using a height of {actual_height} pixels"));
         }
         animation
     }
@@ -166,19 +203,18 @@ impl<'a> Renderer<'a> {
     fn check_keyframe_limit(&mut self, clip: &Shot) -> Result<()> {
         let mut player = Player::new(self.scenario.clone());
         let mut keyframe_count = 0;
-        while let Some(next_time) = player.next_at().filter(|next_time| *next_time <= clip.to) {
+        while let Some(next_time) = player.next_at()
+            && next_time <= clip.to
+        {
             player.advance_to(next_time);
             if next_time >= clip.from {
                 keyframe_count += self.scenario.monitors.len() + player.world().wire().in_flight();
             }
             if keyframe_count > MAX_KEYFRAMES {
-                let (limit_millions, max_end_ms) = (MAX_KEYFRAMES / 1_000_000, next_time.0.saturating_sub(1) / 1_000);
-                return Err(Error::new(format!(
-                    "the animation exceeds the limit of {limit_millions} million keyframes"
-                ))
-                .help(format!("use `--to {}s` or earlier, or a later `--from`", max_end_ms as f64 / 1e3)));
+                return Err(keyframe_limit_error(next_time));
             }
         }
+
         self.warnings.extend(limit_warning(&player, self.lang));
         Ok(())
     }
@@ -189,32 +225,41 @@ impl<'a> Renderer<'a> {
             PictureKind::Slides => SlideDeck::default_period(self.scenario),
             _ => film::whole_story(self.scenario),
         };
-        let (from, to) = (self.args.from.unwrap_or(start), self.args.to.unwrap_or(end));
+        let from = self.args.from.unwrap_or(start);
+        let to = self.args.to.unwrap_or(end);
         check_time_range(from, to)?;
-        Ok(self.clip_options(from, to, self.args.at.unwrap_or_else(|| film::busiest(self.scenario)).clamp(from, to)))
+
+        Ok(self.clip_options(from, to, self.image_time().clamp(from, to)))
     }
 
     fn clip_options(&self, from: Time, to: Time, fallback_frame_time: Time) -> Shot {
         let Args { notes, for_page, .. } = *self.args;
-        let (width, height) = match (self.args.width, self.args.size) {
+        let default_size = if for_page { Some(PREVIEW_SIZE) } else { None };
+        let (width, height) = match (self.args.width, self.args.size.or(default_size)) {
             (Some(width), _) => (width, None),
             (None, Some((width, height))) => (width, Some(height.into())),
-            (None, None) if for_page => (PREVIEW_SIZE.0, Some(PREVIEW_SIZE.1)),
             (None, None) => (DEFAULT_ANIMATION_WIDTH, None),
         };
-        let width = width.into();
+
         Shot {
             from,
             to,
             still: fallback_frame_time,
             notes,
             as_on_page: for_page,
-            width,
+            width: width.into(),
             height,
             text: FONT_SCALE,
             lang: self.lang,
         }
     }
+}
+
+fn keyframe_limit_error(exceeded_at: Time) -> Error {
+    let limit_millions = MAX_KEYFRAMES / 1_000_000;
+    let max_end_ms = exceeded_at.just_before().as_micros() / 1_000;
+    Error::new(format!("the animation exceeds the limit of {limit_millions} million keyframes"))
+        .help(format!("use `--to {}s` or earlier, or a later `--from`", max_end_ms as f64 / 1e3))
 }
 
 fn check_time_range(from: Time, to: Time) -> Result<()> {
@@ -227,17 +272,26 @@ fn check_time_range(from: Time, to: Time) -> Result<()> {
 
 /// Draws the timeline up to one second after the player's current time.
 fn draw_timeline(player: &Player, options: &Still) -> Picture {
+    const NOTICE_HEIGHT: f32 = 20.0;
+    const RIGHT_MARGIN: f32 = 8.0;
+
     let mut history = timeline::facts_of(player);
     history.read(player);
-    let width = options.width - timeline::picture::GUTTER;
+
     let notice = still::rules_notice(player.scenario().rules_off, options.width, options.text, options.lang);
-    let top = if notice.is_some() { 20.0 } else { 0.0 };
+    let top = if notice.is_some() { NOTICE_HEIGHT } else { 0.0 };
+    let width = options.width - timeline::picture::GUTTER;
     let bounds = timeline::Room { width, height: options.height - top, text: options.text, bare: false };
-    let zoom = timeline::Scale::fitting(history.folding(), true, width - 8.0, player.now() + Span::from_secs(1));
-    let scale = timeline::Scale::new(history.folding(), true, zoom, player.now());
-    let lanes = timeline::Strip::new(player, &history, scale, 0, bounds, options.lang);
-    let mut shapes = lanes.shapes("bg");
-    shapes.iter_mut().for_each(|shape| shape.move_by(0.0, top));
+
+    let is_compressed = true;
+    let end = player.now() + Span::SECOND;
+    let zoom = timeline::Scale::fitting(history.folding(), is_compressed, width - RIGHT_MARGIN, end);
+    let scale = timeline::Scale::new(history.folding(), is_compressed, zoom, player.now());
+
+    let mut shapes = timeline::Strip::new(player, &history, scale, 0, bounds, options.lang).shapes("bg");
+    for shape in &mut shapes {
+        shape.move_by(0.0, top);
+    }
     shapes.extend(notice);
     Picture::new((options.width, options.height), String::new(), shapes)
 }

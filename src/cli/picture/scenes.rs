@@ -5,6 +5,8 @@ use monscope_core::scenario::{Action, By, StateName};
 use monscope_core::view::{DeedScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
 
 const NOW: Time = Time(25_482_000);
+/// How long each message is in flight.
+const LATENCY: Span = Span::from_ms(40);
 
 fn monitor_scene(rank: u8, state: StateName, epoch: u32) -> MonScene {
     let letter = if rank < 26 { b'a' + rank } else { b'A' + rank - 26 };
@@ -35,21 +37,26 @@ fn timer_scene(timer: Timer, remaining_ms: u64, length_ms: u64) -> Option<TimerS
 
 fn form_quorum(monitors: &mut [MonScene], leader: u8, quorum: RankSet, epoch: u32) {
     for monitor in monitors.iter_mut().filter(|monitor| monitor.rank.is_some_and(|rank| quorum.contains(rank))) {
-        let is_leader = monitor.id.0 == leader;
+        let is_leader = monitor.id == MonId(leader);
         monitor.state = Some(if is_leader { StateName::Leader } else { StateName::Peon });
-        (monitor.epoch, monitor.leader, monitor.quorum) = (Some(epoch), Some(Rank(leader)), quorum);
+        monitor.epoch = Some(epoch);
+        monitor.leader = Some(Rank(leader));
+        monitor.quorum = quorum;
         monitor.timer = if is_leader { None } else { timer_scene(Timer::LeaseTimeout, 7_000, 10_000) };
     }
 }
 
 fn make_candidate(monitor: &mut MonScene, voter_ranks: &[u8], epoch: u32) {
-    (monitor.state, monitor.epoch, monitor.electing_me) = (Some(StateName::Electing), Some(epoch), true);
+    monitor.state = Some(StateName::Electing);
+    monitor.epoch = Some(epoch);
+    monitor.electing_me = true;
     monitor.acked_me = voter_ranks.iter().map(|rank| Rank(*rank)).collect();
     monitor.timer = timer_scene(Timer::Election, 4_960, 5_000);
 }
 
 fn defer_to(monitor: &mut MonScene, candidate: u8, epoch: u32) {
-    (monitor.state, monitor.epoch) = (Some(StateName::Electing), Some(epoch));
+    monitor.state = Some(StateName::Electing);
+    monitor.epoch = Some(epoch);
     monitor.leader_acked = Some(Rank(candidate));
     monitor.electing_me = false;
     monitor.timer = timer_scene(Timer::Election, 5_990, 6_000);
@@ -61,14 +68,15 @@ fn kill(monitor: &mut MonScene) {
 }
 
 fn add_message(scene: &mut Scene, kind: Kind, from: u8, to: u8, progress_permille: u64, epoch: u32) {
+    let sent = NOW - LATENCY.times_milli(progress_permille);
     scene.flights.push(FlightScene {
         id: scene.flights.len() as u32,
         from: MonId(from),
         to: MonId(to),
         kind,
         epoch: Some(epoch),
-        sent: Time(NOW.0 - progress_permille * 40),
-        due: Some(Time(NOW.0 + (1000 - progress_permille) * 40)),
+        sent,
+        due: Some(sent + LATENCY),
         held_at: 0,
     });
 }
@@ -95,7 +103,10 @@ fn build_partition(scene: &mut Scene, monitor_count: u8) {
     let minority_size = monitor_count * 2 / 5;
     form_quorum(&mut scene.monitors, minority_size, (minority_size..monitor_count).map(Rank).collect(), 6);
     make_candidate(&mut scene.monitors[0], &[0, 1], 5);
-    (1..minority_size).for_each(|i| defer_to(&mut scene.monitors[usize::from(i)], 0, 5));
+    for rank in 1..minority_size {
+        defer_to(&mut scene.monitors[usize::from(rank)], 0, 5);
+    }
+
     scene.groups = vec![(0..minority_size).map(MonId).collect(), (minority_size..monitor_count).map(MonId).collect()];
     for a in 0..minority_size {
         for b in minority_size..monitor_count {
@@ -119,14 +130,19 @@ fn build_cut_links(scene: &mut Scene, monitor_count: u8) {
 fn build_unknown_states(scene: &mut Scene, monitor_count: u8) {
     form_quorum(&mut scene.monitors, 0, RankSet::below(monitor_count.into()), 4);
     for monitor in scene.monitors.iter_mut().skip(1).step_by(2) {
-        (monitor.state, monitor.epoch, monitor.timer, monitor.leader) = (None, None, None, None);
+        monitor.state = None;
+        monitor.epoch = None;
+        monitor.timer = None;
+        monitor.leader = None;
         monitor.quorum = RankSet::EMPTY;
     }
     scene.monitors[usize::from(monitor_count) - 1].epoch = None;
-    let large_message_mask = 1 << Kind::Begin as u32 | 1 << Kind::Sync as u32;
+
+    let large_message_mask = (1 << Kind::Begin as u32) | (1 << Kind::Sync as u32);
     scene.filters = vec![(MonId(0), MonId(2), large_message_mask), (MonId(2), MonId(0), large_message_mask)];
 }
 
+/// Builds a scene with a leader and a peon, in which the remaining monitors cycle through seven other appearances.
 fn build_mixed_states(scene: &mut Scene) {
     let monitor_count = scene.monitors.len();
     let quorum = RankSet::below(monitor_count);
@@ -150,15 +166,16 @@ fn build_mixed_states(scene: &mut Scene) {
 
 fn build_election(scene: &mut Scene, monitor_count: u8) {
     kill(&mut scene.monitors[0]);
-    scene.unwritable_since = Some(Time(NOW.0 - 40_000));
+    scene.unwritable_since = Some(NOW - Span::from_ms(40));
     scene.because = Some(DeedScene {
         at: Time::from_ms(12_000),
         action: Action::Kill(vec![MonId(0)]),
         by: By::User,
         unwritable: Span::from_ms(12_500),
     });
-    for i in 1..monitor_count {
-        make_candidate(&mut scene.monitors[usize::from(i)], &[i], 9);
+
+    for rank in 1..monitor_count {
+        make_candidate(&mut scene.monitors[usize::from(rank)], &[rank], 9);
     }
     if monitor_count >= 5 {
         make_candidate(&mut scene.monitors[3], &[3], 7);
@@ -173,13 +190,20 @@ fn build_election(scene: &mut Scene, monitor_count: u8) {
     }
     if monitor_count > 5 {
         make_candidate(&mut scene.monitors[1], &[1, 2, 4, 6], 9);
-        (5..monitor_count).for_each(|i| defer_to(&mut scene.monitors[usize::from(i)], 1, 9));
-        for i in 2..monitor_count {
-            let (progress_permille, kind) =
-                (u64::from(i) * 137 % 900 + 50, if i % 2 == 0 { Kind::Ack } else { Kind::Propose });
-            add_message(scene, kind, i, 1 + i % 3, progress_permille, 9);
-            add_message(scene, Kind::Propose, i, (i * 7 + 3) % monitor_count, 1000 - progress_permille, 9);
+        for rank in 5..monitor_count {
+            defer_to(&mut scene.monitors[usize::from(rank)], 1, 9);
         }
-        scene.flights.retain(|message| message.from != message.to);
+        scatter_messages(scene, monitor_count);
     }
+}
+
+/// Fills a large cluster with messages. The arithmetic only spreads them over the links, and along each link.
+fn scatter_messages(scene: &mut Scene, monitor_count: u8) {
+    for from in 2..monitor_count {
+        let progress_permille = u64::from(from) * 137 % 900 + 50;
+        let kind = if from % 2 == 0 { Kind::Ack } else { Kind::Propose };
+        add_message(scene, kind, from, 1 + from % 3, progress_permille, 9);
+        add_message(scene, Kind::Propose, from, (from * 7 + 3) % monitor_count, 1000 - progress_permille, 9);
+    }
+    scene.flights.retain(|message| message.from != message.to);
 }

@@ -7,7 +7,8 @@ use monscope_page::THEME_CSS;
 fn default_value(name: &str) -> &'static str {
     let prefix = format!("--{name}: var(--monscope-{name},");
     let declaration = THEME_CSS.split_once(&prefix).and_then(|(_, rest)| rest.split_once(");"));
-    declaration.unwrap_or_else(|| panic!("the style sheet does not define --{name}")).0.trim()
+    let Some((value, _)) = declaration else { panic!("the style sheet does not define --{name}") };
+    value.trim()
 }
 
 /// Returns the default value of a color property in the light or dark theme.

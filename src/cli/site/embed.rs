@@ -25,8 +25,10 @@ pub(super) enum Layout {
 
 pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
     let folder = parent_dir.join(EMBED_FOLDER);
-    write_site(&folder, site, if figures_only { Layout::FigurePackage } else { Layout::Full })?;
+    let layout = if figures_only { Layout::FigurePackage } else { Layout::Full };
+    write_site(&folder, site, layout)?;
     output::print_line(folder.to_string_lossy())?;
+
     if !figures_only {
         output::note("to use monscope, open index.html in this folder; it needs no web server");
     }
@@ -42,23 +44,28 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
 }
 
 pub(super) fn write_site(folder: &Path, site: Site, layout: Layout) -> Result<()> {
-    let (files, packs) = if layout == Layout::Full {
-        (site.files()?.iter().map(|&(name, contents)| (name, contents.into())).collect(), &Pack::ALL[..])
+    let files = if layout == Layout::Full {
+        site.files()?.iter().map(|&(name, contents)| (name, contents.into())).collect()
     } else {
         figures::check_folder(folder)?;
-        (figures::files(site, layout)?, &[Pack::Figure][..])
+        figures::files(site, layout)?
     };
     for (name, contents) in &files {
         output::write_file(&folder.join(name), contents)?;
     }
+
+    let packs: &[Pack] = if layout == Layout::Full { &Pack::ALL } else { &[Pack::Figure] };
     for pack in packs {
         let script = pack.render(&files).map_err(|error| Error::new(error.to_string()))?;
         output::write_file(&folder.join(pack.file_name()), script)?;
     }
+
     if layout == Layout::Full {
-        let missing_previews = Preview::all().filter(|preview| files.iter().all(|(name, _)| *name != preview.path()));
-        previews::write(folder, &missing_previews.collect::<Vec<_>>())?;
+        let is_written = |preview: &Preview| files.iter().any(|(name, _)| *name == preview.path());
+        let missing_previews: Vec<_> = Preview::all().filter(|preview| !is_written(preview)).collect();
+        previews::write(folder, &missing_previews)?;
     }
+
     if !site.optimized {
         output::warn("monscope was built without `wasm-opt`, so the files work but are larger than necessary");
         output::help("run `npm install --global binaryen`, then reinstall monscope from a clean build");

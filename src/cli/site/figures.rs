@@ -48,6 +48,7 @@ pub(super) fn files(site: Site, layout: Layout) -> Result<Vec<File>> {
     if layout == Layout::FigureElement {
         return Ok(files);
     }
+
     for name in ["figure.d.ts", "figure.jsx", "monscope.d.ts"] {
         files.push((name, site.file(name)?.into()));
     }

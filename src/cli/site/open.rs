@@ -35,6 +35,7 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     }
     // Fail early if this build has no web interface, because loading the inputs may block on standard input.
     site.files()?;
+
     let mut query_params = Vec::new();
     let files = match args.inputs.iter().find_map(|path| input::find_built_in(path)) {
         Some(built_in) if args.inputs.len() > 1 => {
@@ -46,7 +47,9 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
         }
         None => load_inputs(&args.inputs, lang.unwrap_or_default())?,
     };
-    Server::bind(site, args.port, args.no_browser)?.serve(query_params, files, lang, output::print_line)
+
+    let server = Server::bind(site, args.port, args.no_browser)?;
+    server.serve(query_params, files, lang, output::print_line)
 }
 
 /// A server that is bound to its port, but is not serving yet.
@@ -94,6 +97,7 @@ impl Server {
             output::warn(format!("cannot open a browser: {error}"));
             output::help("open the URL above in your browser");
         }
+
         let Err(error) = server::serve(self.listener, Routes { site_files: self.site_files, token, user_files });
         Err(to_start_error(error))
     }
@@ -103,12 +107,7 @@ impl Server {
 fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     let mut files = Vec::new();
     let mut has_logs = false;
-    let mut errors = Vec::new();
-    let paths: Vec<PathBuf> = inputs.iter().flat_map(|path| input::expand_folder(path, &mut errors)).collect();
-    let fatal_error = if paths.is_empty() { errors.pop() } else { None };
-    errors.iter().for_each(|error| _ = error.report());
-    fatal_error.map_or(Ok(()), Err)?;
-    for path in paths {
+    for path in expand_folders(inputs)? {
         let piped_bytes = read_if_pipe(&path, lang)?;
         has_logs |= match &piped_bytes {
             Some(bytes) => is_log(bytes),
@@ -116,37 +115,71 @@ fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
         };
         files.push(UserFile { path, pipe_contents: piped_bytes.map(Into::into) });
     }
-    if has_logs {
-        return Ok(files);
-    }
-    let read_contents = |file: &UserFile| {
-        file.pipe_contents.as_ref().map_or_else(|| input::read(&file.path, lang), |bytes| Ok(bytes.to_vec()))
-    };
-    let mut reader = Reader::default();
-    for file in files.iter().filter(|_| files.len() > 1) {
-        reader.begin(&input::label(&file.path));
-        reader.feed(&read_contents(file)?);
-    }
-    if let Some(first_file) =
-        files.first().filter(|_| !reader.into_reading().cluster.is_ok_and(|document| document.is_status()))
-    {
-        let label = input::label(&first_file.path);
-        let bytes = read_contents(first_file)?;
-        let document = input::parse(&bytes, &label, lang)?;
-        if !document.is_status() {
-            input::print_warnings(&document, &bytes, &label, lang);
-        }
-        if files.len() > 1 {
-            output::warn(format!("opening only `{label}`: multiple inputs must be status output or logs"));
-        }
+
+    if !has_logs {
+        validate_documents(&files, lang)?;
     }
     Ok(files)
+}
+
+/// Lists the files of all inputs, and prints the errors. If there is no file to open, the last error is fatal.
+fn expand_folders(inputs: &[PathBuf]) -> Result<Vec<PathBuf>> {
+    let mut paths = Vec::new();
+    let mut errors = Vec::new();
+    for path in inputs {
+        paths.extend(input::expand_folder(path, &mut errors));
+    }
+
+    let fatal_error = if paths.is_empty() { errors.pop() } else { None };
+    for error in &errors {
+        error.report();
+    }
+    match fatal_error {
+        Some(error) => Err(error),
+        None => Ok(paths),
+    }
+}
+
+/// Validates files that are not logs. The page combines status output, and otherwise opens only the first file.
+fn validate_documents(files: &[UserFile], lang: Lang) -> Result<()> {
+    let Some(first_file) = files.first() else { return Ok(()) };
+    if files.len() > 1 && is_status_output(files, lang)? {
+        return Ok(());
+    }
+
+    let label = input::label(&first_file.path);
+    let bytes = read_contents(first_file, lang)?;
+    let document = input::parse(&bytes, &label, lang)?;
+    if !document.is_status() {
+        input::print_warnings(&document, &bytes, &label, lang);
+    }
+    if files.len() > 1 {
+        output::warn(format!("opening only `{label}`: multiple inputs must be status output or logs"));
+    }
+    Ok(())
+}
+
+fn is_status_output(files: &[UserFile], lang: Lang) -> Result<bool> {
+    let mut reader = Reader::default();
+    for file in files {
+        reader.begin(&input::label(&file.path));
+        reader.feed(&read_contents(file, lang)?);
+    }
+    Ok(reader.into_reading().cluster.is_ok_and(|document| document.is_status()))
+}
+
+fn read_contents(file: &UserFile, lang: Lang) -> Result<Vec<u8>> {
+    match &file.pipe_contents {
+        Some(bytes) => Ok(bytes.to_vec()),
+        None => input::read(&file.path, lang),
+    }
 }
 
 /// Reads a pipe into memory, because a pipe can be read only once. Returns `None` for a regular file.
 fn read_if_pipe(path: &Path, lang: Lang) -> Result<Option<Vec<u8>>> {
     input::prompt_if_interactive(path, "a scenario, status output or a log");
-    input::file_size(path).is_none().then(|| input::read(path, lang)).transpose()
+    let is_regular_file = input::file_size(path).is_some();
+    if is_regular_file { Ok(None) } else { input::read(path, lang).map(Some) }
 }
 
 /// Returns 32 random hexadecimal digits.

@@ -50,15 +50,24 @@ pub(crate) fn write_all(folder: &Path) -> Result<()> {
 pub(super) fn write(folder: &Path, previews: &[Preview]) -> Result<()> {
     let progress = Progress::start("Drawing previews", Some(previews.len() as u64));
     let next_index = AtomicUsize::new(0);
-    let drain_queue = || loop {
-        let index = next_index.fetch_add(1, Ordering::Relaxed);
-        let Some(preview) = previews.get(index) else { return Ok(()) };
-        output::write_file(&folder.join(preview.path()), preview.render()?)?;
-        progress.advance_to(index as u64);
+    let drain_queue = || -> Result<()> {
+        loop {
+            let index = next_index.fetch_add(1, Ordering::Relaxed);
+            let Some(preview) = previews.get(index) else { return Ok(()) };
+            output::write_file(&folder.join(preview.path()), preview.render()?)?;
+            progress.advance_to(index as u64);
+        }
     };
+
     thread::scope(|scope| {
         let core_count = thread::available_parallelism().map_or(1, usize::from);
         let workers: Vec<_> = (0..core_count).map(|_| scope.spawn(drain_queue)).collect();
-        workers.into_iter().try_for_each(|worker| worker.join().unwrap_or_else(|payload| panic::resume_unwind(payload)))
+        for worker in workers {
+            match worker.join() {
+                Ok(result) => result?,
+                Err(payload) => panic::resume_unwind(payload),
+            }
+        }
+        Ok(())
     })
 }

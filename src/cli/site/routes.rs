@@ -54,6 +54,7 @@ impl Routes {
             response.headers_mut().insert(header::ALLOW, HeaderValue::from_static("GET, HEAD"));
             return response;
         }
+
         let path = percent_decode_str(request.uri().path()).decode_utf8_lossy();
         let path = path.trim_start_matches('/');
         let response = match path.strip_prefix("open/").and_then(|rest| rest.split_once('/')) {
@@ -70,6 +71,8 @@ impl Routes {
         if let Some((_, contents)) = self.site_files.iter().find(|(name, _)| *name == path) {
             return Some(ok_response(content_type(path), full_body(*contents)));
         }
+
+        // Packs and previews are generated on demand.
         let site_files = self.site_files;
         let rendering = if let Some(pack) = Pack::from_file_name(path) {
             spawn_blocking(move || pack.render(site_files).ok())
@@ -89,13 +92,7 @@ impl Routes {
             ok_response(MIME_JSON, full_body(serde_json::Value::from(self.file_names()).to_string()))
         } else {
             let file = self.user_files.get(file_index.parse::<usize>().ok()?)?;
-            match &file.pipe_contents {
-                Some(bytes) => ok_response(MIME_BINARY, full_body(bytes.clone())),
-                None => match tokio::fs::File::open(&file.path).await {
-                    Ok(file) => ok_response(MIME_BINARY, streaming_body(file)),
-                    Err(error) => error_response(StatusCode::NOT_FOUND, &format!("{}: {error}", file.path.display())),
-                },
-            }
+            file_response(file).await
         };
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
         Some(response)
@@ -103,21 +100,31 @@ impl Routes {
 
     /// Returns the files' paths relative to their common folder, so that `a/mon.log` and `b/mon.log` stay distinct.
     fn file_names(&self) -> Vec<String> {
-        let paths = || self.user_files.iter().map(|file| file.path.as_path());
-        let mut ancestors = paths().take(1).flat_map(|first| first.ancestors().skip(1));
-        let common_folder =
-            ancestors.find(|folder| paths().all(|path| path.starts_with(folder))).unwrap_or(Path::new(""));
-        paths().map(|path| input::label(path.strip_prefix(common_folder).unwrap_or(path)).into_owned()).collect()
+        let paths: Vec<&Path> = self.user_files.iter().map(|file| file.path.as_path()).collect();
+        let Some(first_path) = paths.first() else { return Vec::new() };
+
+        let contains_all = |folder: &&Path| paths.iter().all(|path| path.starts_with(folder));
+        let common_folder = first_path.ancestors().skip(1).find(contains_all).unwrap_or(Path::new(""));
+        paths.iter().map(|path| input::label(path.strip_prefix(common_folder).unwrap_or(path)).into_owned()).collect()
+    }
+}
+
+async fn file_response(file: &UserFile) -> Response {
+    if let Some(bytes) = &file.pipe_contents {
+        return ok_response(MIME_BINARY, full_body(bytes.clone()));
+    }
+    match tokio::fs::File::open(&file.path).await {
+        Ok(opened_file) => ok_response(MIME_BINARY, streaming_body(opened_file)),
+        Err(error) => error_response(StatusCode::NOT_FOUND, &format!("{}: {error}", file.path.display())),
     }
 }
 
 /// Returns whether the Host header names the loopback interface, which guards against DNS rebinding. Any port is
 /// accepted, because an SSH tunnel may change it.
 fn has_loopback_host(request: &Request<Incoming>) -> bool {
-    let authority = request.headers().get(header::HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
-    authority.is_some_and(|authority| {
-        matches!(authority.host().to_ascii_lowercase().as_str(), "127.0.0.1" | "localhost" | "[::1]")
-    })
+    let Some(host) = request.headers().get(header::HOST) else { return false };
+    let Ok(authority) = Authority::try_from(host.as_bytes()) else { return false };
+    matches!(authority.host().to_ascii_lowercase().as_str(), "127.0.0.1" | "localhost" | "[::1]")
 }
 
 fn content_type(path: &str) -> &'static str {
@@ -145,9 +152,15 @@ fn streaming_body(mut file: tokio::fs::File) -> Body {
         loop {
             let mut chunk = Vec::with_capacity(CHUNK_BYTES);
             if let Err(error) = file.read_buf(&mut chunk).await {
-                return sender.abort(error);
+                sender.abort(error);
+                return;
             }
-            if chunk.is_empty() || sender.send_data(chunk.into()).await.is_err() {
+            if chunk.is_empty() {
+                return;
+            }
+
+            let has_client_left = sender.send_data(chunk.into()).await.is_err();
+            if has_client_left {
                 return;
             }
         }

@@ -18,18 +18,22 @@ const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// Serves HTTP requests until the process ends. Returns only if the server cannot start.
 pub(super) fn serve(listener: std::net::TcpListener, routes: Routes) -> io::Result<Infallible> {
-    let routes = Arc::new(routes);
     listener.set_nonblocking(true)?;
-    tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
-        let listener = TcpListener::from_std(listener)?;
-        loop {
-            match listener.accept().await {
-                Ok((stream, _)) => drop(tokio::spawn(serve_connection(stream, Arc::clone(&routes), IDLE_TIMEOUT))),
-                // Sleep to avoid a busy loop: `accept` keeps failing while the process is out of file descriptors.
-                Err(_) => tokio::time::sleep(ACCEPT_RETRY_DELAY).await,
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    runtime.block_on(accept_connections(listener, Arc::new(routes)))
+}
+
+async fn accept_connections(listener: std::net::TcpListener, routes: Arc<Routes>) -> io::Result<Infallible> {
+    let listener = TcpListener::from_std(listener)?;
+    loop {
+        match listener.accept().await {
+            Ok((stream, _)) => {
+                tokio::spawn(serve_connection(stream, Arc::clone(&routes), IDLE_TIMEOUT));
             }
+            // Sleep to avoid a busy loop: `accept` keeps failing while the process is out of file descriptors.
+            Err(_) => tokio::time::sleep(ACCEPT_RETRY_DELAY).await,
         }
-    })
+    }
 }
 
 async fn serve_connection(stream: impl AsyncRead + AsyncWrite + Unpin, routes: Arc<Routes>, idle_timeout: Duration) {

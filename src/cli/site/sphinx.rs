@@ -12,11 +12,8 @@ const PACKAGE_NAME: &str = "sphinx_monscope";
 
 pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
     let package_dir = parent_dir.join(PACKAGE_NAME);
-    embed::write_site(
-        &package_dir.join("dist"),
-        site,
-        if figures_only { Layout::FigureElement } else { Layout::Full },
-    )?;
+    let layout = if figures_only { Layout::FigureElement } else { Layout::Full };
+    embed::write_site(&package_dir.join("dist"), site, layout)?;
     for (name, contents) in site.sphinx_extension {
         output::write_file(&package_dir.join(name), contents)?;
     }
