@@ -29,6 +29,10 @@ impl NodeData {
         if let Self::Element { name, .. } = self { &name.local } else { "" }
     }
 
+    pub fn is_element(&self) -> bool {
+        !self.tag().is_empty()
+    }
+
     /// The line on which the start tag ends.
     pub fn line(&self) -> u64 {
         if let Self::Element { line, .. } = self { *line } else { 0 }
@@ -50,7 +54,9 @@ impl NodeData {
     /// Whether this is an SVG link that has `xlink:href` instead of `href`.
     pub fn has_only_xlink(&self) -> bool {
         let Self::Element { attributes, .. } = self else { return false };
-        self.has_attribute("href") && !attributes.iter().any(|it| &*it.name.local == "href" && it.name.ns.is_empty())
+        let is_plain_href = |attribute: &Attribute| &*attribute.name.local == "href" && attribute.name.ns.is_empty();
+        // `has_attribute` ignores namespaces.
+        self.has_attribute("href") && !attributes.iter().any(is_plain_href)
     }
 
     pub fn has_class(&self, name: &str) -> bool {
@@ -67,6 +73,11 @@ pub(super) fn parse(html: &str) -> Tree<NodeData> {
 pub(super) fn text_content(node: Node) -> String {
     let texts = node.descendants().map(|node| if let NodeData::Text(text) = node.value() { &**text } else { "" });
     texts.collect()
+}
+
+/// The elements with this tag among `root` and its descendants, in document order.
+pub(super) fn elements_with_tag<'a>(root: Node<'a>, tag: &'static str) -> impl Iterator<Item = Node<'a>> {
+    root.descendants().filter(move |node| node.value().tag() == tag)
 }
 
 /// The nearest of `node` and its ancestors that matches.
@@ -188,6 +199,7 @@ impl TreeSink for Sink {
     }
 
     fn parse_error(&self, message: Cow<'static, str>) {
+        // The parser reports this error just after it has created the element.
         if message == "Unacknowledged self-closing tag"
             && let Some(NodeData::Element { is_left_open, .. }) = self.tree.borrow_mut().values_mut().next_back()
         {

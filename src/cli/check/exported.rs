@@ -17,17 +17,24 @@ pub(super) fn has_content_element(html: &str) -> bool {
 
 pub(super) fn check(scenario: Result<String, DocError>, file: &PageFile, lang: Lang) -> PageResult {
     let mut problems = match scenario {
-        Ok(text) => check_application(&text, &|_| None).into_iter().map(|it| to_problem(it, lang)).collect(),
+        Ok(text) => {
+            let findings = check_application(&text, &|_| None);
+            findings.into_iter().map(|finding| to_problem(finding, lang)).collect()
+        }
         Err(error) if file.is_whole_site && error.said == Phrase::ExportedEmpty.into() => {
             output::note(format!("skipping `{}`: it is an exported web page without a scenario", file.label));
             return PageResult::default();
         }
         Err(error) => vec![Problem::new(ProblemKind::Invalid, error.said.text(lang))],
     };
+
     // Earlier releases ignored these files, so they must not fail a site's build.
     if file.is_whole_site {
-        problems.iter_mut().for_each(|problem| problem.kind = ProblemKind::Warning);
+        for problem in &mut problems {
+            problem.kind = ProblemKind::Warning;
+        }
     }
+
     let figure =
         FigureResult { tag: "mon-scope", id: None, line: 1, src: None, start: None, links: Vec::new(), problems };
     PageResult { file: file.label.clone(), figures: vec![figure], ..PageResult::default() }

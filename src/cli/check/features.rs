@@ -39,16 +39,24 @@ impl Feature {
     /// The features of a script without its imports, or `None` if it is not monscope's. The name is not enough, because
     /// `monscope-blocks.js` differs between folders and releases.
     pub fn provided_by(name: &str, code: &str) -> Option<Vec<Self>> {
-        let (converts_blocks, call) = match name {
-            "monscope-figure.js" | "monscope-element.js" => (false, "define("),
-            "monscope-blocks.js" | "figure-blocks.js" => (true, ""),
+        let converts_blocks = match name {
+            "monscope-figure.js" | "monscope-element.js" => false,
+            "monscope-blocks.js" | "figure-blocks.js" => true,
             "monscope.js" if code.contains("\"./monscope-page.js\"") => return Some(Vec::new()),
             _ => return None,
         };
-        let mut features = Self::ALL.to_vec();
-        features
-            .retain(|it| it.is_for_blocks() == converts_blocks && code.contains(&format!("{call}\"{}\"", it.tag())));
+
+        let features: Vec<Self> = Self::ALL
+            .into_iter()
+            .filter(|feature| feature.is_for_blocks() == converts_blocks && code.contains(&feature.signature()))
+            .collect();
         (!features.is_empty()).then_some(features)
+    }
+
+    /// The text that shows that one of monscope's scripts provides the feature.
+    fn signature(self) -> String {
+        let tag = self.tag();
+        if self.is_for_blocks() { format!("\"{tag}\"") } else { format!("define(\"{tag}\"") }
     }
 
     /// Whether another script appears to implement the feature, as a bundle does.

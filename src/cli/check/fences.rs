@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use ego_tree::NodeId;
 use url::form_urlencoded;
 
-use super::dom::{Node, NodeData, closest};
+use super::dom::{Node, NodeData, closest, elements_with_tag};
 use super::markup::{Figure, Position};
 use super::text;
 
@@ -43,27 +43,36 @@ pub(super) struct Block<'a> {
 /// Returns each block under the ID of the node that its element replaces.
 pub(super) fn find_blocks(document: Node) -> BTreeMap<NodeId, Block> {
     let kinds = [&FIGURE_BLOCK, &SCOPE_BLOCK].map(|kind| (kind, kind.default_options(document)));
-    let codes = document.descendants().filter(|node| node.value().tag() == "code");
-    let codes = codes.filter(|code| closest(*code, |node| matches!(node.tag(), "mon-figure" | "mon-scope")).is_none());
-    let blocks = codes.filter_map(|code| {
-        let pre = code.parent().filter(|parent| parent.value().tag() == "pre")?;
-        kinds.iter().find_map(|(kind, defaults)| {
-            let mark = [code].into_iter().chain(code.ancestors()).find(|node| kind.is_mark(*node))?;
-            let options = kind.own_options(mark.value());
-            let frame = closest(code, |node| kind.is_frame(node));
-            Some((frame.unwrap_or(pre).id(), Block { kind, code, options, defaults: defaults.clone() }))
-        })
-    });
-    blocks.collect()
+
+    let mut blocks = BTreeMap::new();
+    for code in elements_with_tag(document, "code") {
+        let Some(pre) = code.parent().filter(|parent| parent.value().tag() == "pre") else { continue };
+        let is_in_figure = closest(code, |node| matches!(node.tag(), "mon-figure" | "mon-scope")).is_some();
+        if is_in_figure {
+            continue;
+        }
+
+        for (kind, defaults) in &kinds {
+            if let Some(mark) = kind.find_mark(code) {
+                let replaced = closest(code, |node| kind.is_frame(node)).unwrap_or(pre);
+                let options = kind.own_options(mark.value());
+                blocks.insert(replaced.id(), Block { kind, code, options, defaults: defaults.clone() });
+                break;
+            }
+        }
+    }
+    blocks
 }
 
 /// Whether a block has `:name:` or a bare class on its code, which the scripts of older folders do not read.
 pub(super) fn has_recent_syntax(block: Node) -> bool {
-    block.descendants().filter(|node| node.value().tag() == "code").any(|code| {
-        let mut classes = code.value().attribute("class").unwrap_or_default().split([' ', ',']);
-        classes.any(|class| [FIGURE_BLOCK.language, SCOPE_BLOCK.language].contains(&class))
-            || text::read_text(code.children()).contains(":name:")
-    })
+    elements_with_tag(block, "code")
+        .any(|code| has_bare_class(code.value()) || text::read_text(code.children()).contains(":name:"))
+}
+
+fn has_bare_class(code: &NodeData) -> bool {
+    let mut classes = code.attribute("class").unwrap_or_default().split([' ', ',']);
+    classes.any(|class| class == FIGURE_BLOCK.language || class == SCOPE_BLOCK.language)
 }
 
 impl BlockKind {
@@ -75,76 +84,122 @@ impl BlockKind {
         node.attribute("class").is_some_and(|classes| classes.contains(&format!("language-{}", self.language)))
     }
 
+    /// Returns the nearest element that marks `code` as a block of this kind.
+    fn find_mark<'a>(&self, code: Node<'a>) -> Option<Node<'a>> {
+        [code].into_iter().chain(code.ancestors()).find(|node| self.is_mark(*node))
+    }
+
     /// Tools put the language on the code, on an ancestor, or (MkDocs, reveal.js) in a bare class.
     fn is_mark(&self, node: Node) -> bool {
         let element = node.value();
-        let has_options = |class: &str| class.split_once(',').is_some_and(|(language, _)| language == self.language);
-        let is_bare_code = element.tag() == "code"
-            && (element.has_class(self.language) || element.attribute("class").is_some_and(has_options));
-        // Outside a deck, `<code class="monscope">` may be a listing of commands.
-        let is_in_deck = || node.ancestors().any(|ancestor| ancestor.value().has_class("reveal"));
-        self.has_language_class(element)
+        if self.has_language_class(element)
             || element.attribute("data-language").is_some_and(|language| language.starts_with(self.language))
-            || (element.tag() == "pre" && element.has_class(self.language))
-            || (is_bare_code && (self.tag == FIGURE_BLOCK.tag || is_in_deck()))
+        {
+            return true;
+        }
+
+        match element.tag() {
+            "pre" => element.has_class(self.language),
+            "code" if element.has_class(self.language) || self.has_class_with_options(element) => {
+                // Outside a deck, `<code class="monscope">` may be a listing of commands.
+                self.tag == FIGURE_BLOCK.tag || node.ancestors().any(|ancestor| ancestor.value().has_class("reveal"))
+            }
+            _ => false,
+        }
     }
 
+    /// Whether the class is the language followed by options, as in `monscope,seed=2`.
+    fn has_class_with_options(&self, element: &NodeData) -> bool {
+        let class = element.attribute("class").unwrap_or_default();
+        class.split_once(',').is_some_and(|(language, _)| language == self.language)
+    }
+
+    /// Whether a node is a highlighter's wrapper around the block, which the element replaces as well.
     fn is_frame(&self, node: &NodeData) -> bool {
         (node.tag() == "div" && self.has_language_class(node)) || node.has_class("expressive-code")
     }
 
     fn default_options(&self, document: Node) -> Options {
-        let scripts = document.descendants().map(|node| node.value()).filter(|node| node.tag() == "script");
-        let urls: Vec<&str> = scripts.filter_map(|script| script.attribute("src")?.split('#').next()).collect();
-        let query = self.scripts.iter().find_map(|script| urls.iter().find_map(|url| Some(url.split_once(script)?.1)));
-        let pairs = form_urlencoded::parse(query.unwrap_or_default().as_bytes()).into_owned();
-        pairs.filter(|(name, _)| self.has_option(name)).collect()
+        let query = self.script_query(document).unwrap_or_default();
+        form_urlencoded::parse(query.as_bytes()).into_owned().filter(|(name, _)| self.has_option(name)).collect()
+    }
+
+    fn script_query<'a>(&self, document: Node<'a>) -> Option<&'a str> {
+        let urls: Vec<&str> = elements_with_tag(document, "script")
+            .filter_map(|script| script.value().attribute("src")?.split('#').next())
+            .collect();
+        for script in self.scripts {
+            if let Some((_, query)) = urls.iter().find_map(|url| url.split_once(script)) {
+                return Some(query);
+            }
+        }
+        None
     }
 
     /// The options after the language. Tools turn them into classes or attributes.
     fn own_options(&self, mark: &NodeData) -> Options {
         let lists = ["class", "data-language"].into_iter().filter_map(|name| mark.attribute(name));
         let words = lists.flat_map(|list| list.split(|c: char| c == ',' || c.is_whitespace()));
+
         let mut options = Options::new();
+        // highlight.js adds the class `hljs`, which would otherwise look like a part of `show`.
         for word in words.filter(|word| !matches!(*word, "" | "hljs")) {
             let mut parts = word.split('=');
-            if let Some(name) = parts.next().filter(|name| self.has_option(name)) {
-                options.push((name.to_owned(), parts.next().unwrap_or_default().to_owned()));
-            } else if let Some((_, parts)) = options.last_mut().filter(|(name, _)| name == "show")
+            let name = parts.next().unwrap_or_default();
+            let value = parts.next().unwrap_or_default();
+            if self.has_option(name) {
+                options.push((name.to_owned(), value.to_owned()));
+            } else if let Some((last_name, last_value)) = options.last_mut()
+                && last_name == "show"
                 && word.bytes().all(|byte| byte.is_ascii_lowercase())
             {
                 // `show=stage,transport` was split at its comma.
-                parts.extend([",", word]);
+                last_value.extend([",", word]);
             }
         }
+
         let attributes = mark.attributes().filter(|(name, _)| self.has_option(name));
         options.extend(attributes.map(|(name, value)| (name.to_owned(), value.to_owned())));
         options
     }
 }
 
+/// Adds the leading `:option: value` lines of a figure's block to `attributes`, and returns the remaining text.
+fn read_option_lines<'a>(mut text: &'a str, attributes: &mut BTreeMap<String, String>) -> &'a str {
+    while let Some(line) = text.trim_start().strip_prefix(':')
+        && let Some((name, after_name)) = line.split_once(':')
+    {
+        let name = if name == "name" { "id" } else { name };
+        // An unknown option stays in the text, where the figure reports it.
+        if !FIGURE_BLOCK.has_option(name) {
+            break;
+        }
+
+        let (value, rest) = after_name.split_once('\n').unwrap_or((after_name, ""));
+        attributes.insert(name.to_owned(), value.trim().to_owned());
+        text = rest;
+    }
+    text
+}
+
 impl Block<'_> {
     pub fn read(self, position: Position) -> Figure {
         let mut attributes = BTreeMap::new();
         attributes.extend(self.options);
+
         let block_text = text::read_text(self.code.children());
-        let mut rest = block_text.as_str();
-        // An unknown option stays in the text, where the figure reports it.
-        while self.kind.tag == FIGURE_BLOCK.tag
-            && let Some((name, after_name)) = rest.trim_start().strip_prefix(':').and_then(|line| line.split_once(':'))
-            && let name = if name == "name" { "id" } else { name }
-            && self.kind.has_option(name)
-        {
-            let value;
-            (value, rest) = after_name.split_once('\n').unwrap_or((after_name, ""));
-            attributes.insert(name.to_owned(), value.trim().to_owned());
+        let mut scenario = block_text.as_str();
+        if self.kind.tag == FIGURE_BLOCK.tag {
+            scenario = read_option_lines(scenario, &mut attributes);
         }
+
         for (name, value) in self.defaults {
             // A figure with steps waits for its links.
-            if name != "autoplay" || !attributes.contains_key("steps") {
-                attributes.entry(name).or_insert(value);
+            if name == "autoplay" && attributes.contains_key("steps") {
+                continue;
             }
+            attributes.entry(name).or_insert(value);
         }
-        Figure { position, tag: self.kind.tag, attributes, text: text::dedent(rest) }
+        Figure { position, tag: self.kind.tag, attributes, text: text::dedent(scenario) }
     }
 }

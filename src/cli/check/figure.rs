@@ -25,6 +25,7 @@ pub(super) fn check(figure: &Figure, links: &[Node], resolver: &Resolver, lang: 
         links: links.iter().map(describe).collect(),
         problems: check_markup(figure, links, resolver),
     };
+
     match read_scenario(figure, resolver, &mut result.problems) {
         Ok(text) => run(figure, &text, links, lang, &mut result),
         Err(problem) => result.problems.push(problem),
@@ -37,6 +38,7 @@ fn read_scenario(figure: &Figure, resolver: &Resolver, problems: &mut Vec<Proble
     let Some(src) = figure.attribute("src") else {
         return Ok(if figure.attribute("scenario").is_some() { String::new() } else { figure.text.clone() });
     };
+
     let bytes = resolver.read_src(src, problems)?;
     // A byte order mark selects UTF-16.
     let (text, _, has_errors) = UTF_8.decode(&bytes);
@@ -45,18 +47,22 @@ fn read_scenario(figure: &Figure, resolver: &Resolver, problems: &mut Vec<Proble
             format!("`{}` is not valid UTF-8, so readers see `\u{fffd}` for some characters", urls::display(src));
         problems.push(Problem::new(ProblemKind::Warning, message).in_attribute("src").help("save the file as UTF-8"));
     }
+
     // An empty file must not select the default scenario.
     Ok(if text.is_empty() { "#".to_owned() } else { text.into_owned() })
 }
 
 fn run(figure: &Figure, text: &str, links: &[Node], lang: Lang, result: &mut FigureResult) {
     let get_attribute = |name: &str| figure.attributes.get(name).cloned();
-    let is_fatal = |finding: &Finding| finding.kind == FindingKind::Invalid && finding.link.is_none();
     let findings = if figure.is_mon_figure() {
-        let read_link = |link: &Node| LinkAttributes::read(&|name| link.value().attribute(name).map(str::to_owned));
-        let report = check_figure(text, &get_attribute, &links.iter().map(read_link).collect::<Vec<_>>(), lang);
-        result.links.iter_mut().zip(report.captions).for_each(|(link, caption)| link.caption = caption);
-        result.start = (!report.findings.iter().any(is_fatal)).then_some(report.start);
+        let links: Vec<_> = links.iter().map(read_link).collect();
+        let report = check_figure(text, &get_attribute, &links, lang);
+        for (link, caption) in result.links.iter_mut().zip(report.captions) {
+            link.caption = caption;
+        }
+        if !report.findings.iter().any(is_fatal) {
+            result.start = Some(report.start);
+        }
         report.findings
     } else {
         check_application(text, &get_attribute)
@@ -64,18 +70,32 @@ fn run(figure: &Figure, text: &str, links: &[Node], lang: Lang, result: &mut Fig
     result.problems.extend(findings.into_iter().map(|finding| to_problem(finding, lang)));
 }
 
+fn read_link(link: &Node) -> LinkAttributes {
+    LinkAttributes::read(&|name| link.value().attribute(name).map(str::to_owned))
+}
+
+/// Whether the figure itself is invalid, rather than one of its links.
+fn is_fatal(finding: &Finding) -> bool {
+    finding.kind == FindingKind::Invalid && finding.link.is_none()
+}
+
+/// Checks the attributes and the scenario of a `<mon-scope>`.
 pub(super) fn check_application(text: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Vec<Finding> {
     let invalid = |error| Finding { link: None, kind: FindingKind::Invalid, error };
     let (options, errors) = PageOptions::from_attributes(get_attribute);
     let mut findings: Vec<Finding> = errors.into_iter().map(invalid).collect();
-    if !text.trim().is_empty() {
-        match input::read(text) {
-            Ok(mut scenario) => {
-                scenario.seed = options.seed.unwrap_or(scenario.seed);
-                findings.extend(check_scenario(text, &scenario));
-            }
-            Err(error) => {
-                findings.extend(source_errors(text.as_bytes(), error).into_iter().map(|it| invalid(it.error)))
+    if text.trim().is_empty() {
+        return findings;
+    }
+
+    match input::read(text) {
+        Ok(mut scenario) => {
+            scenario.seed = options.seed.unwrap_or(scenario.seed);
+            findings.extend(check_scenario(text, &scenario));
+        }
+        Err(error) => {
+            for source_error in source_errors(text.as_bytes(), error) {
+                findings.push(invalid(source_error.error));
             }
         }
     }
@@ -91,8 +111,8 @@ pub(super) fn to_problem(Finding { link, kind, error }: Finding, lang: Lang) -> 
     };
     Problem {
         link,
-        path: Some(error.path.clone()).filter(|path| !path.is_empty()),
-        scenario_line: Some(error.line).filter(|line| *line > 0),
+        path: (!error.path.is_empty()).then(|| error.path.clone()),
+        scenario_line: (error.line > 0).then_some(error.line),
         ..Problem::new(kind, error.said.text(lang))
     }
 }
@@ -102,20 +122,18 @@ fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Pro
     let options = if figure.is_mon_figure() { FIGURE_BLOCK.options } else { SCOPE_BLOCK.options };
     let known: Vec<&str> = options.split(' ').chain(["scenario", "src"]).collect();
     let mut problems: Vec<Problem> = figure.attributes.keys().filter_map(|name| find_typo(name, &known)).collect();
-    let known = [&CONTROL_ATTRIBUTES[..], &["data-expect"]].concat();
+
     for (index, link) in links.iter().enumerate() {
-        let typos = link.value().attributes().filter_map(|(name, _)| find_typo(name, &known));
-        let duplicate = matches!(link.value(), NodeData::Element { has_duplicate_attributes: true, .. }).then(|| {
-            Problem::new(ProblemKind::ProbableMistake, "an attribute is repeated, and only its first value is used")
-                .help("separate actions or claims with `;`")
-        });
-        let xlink = link.value().has_only_xlink().then(|| {
-            Problem::new(ProblemKind::Warning, "a link with `xlink:href` does not control a figure").help("use `href`")
-        });
-        problems.extend(typos.chain(duplicate).chain(xlink).map(|problem| Problem { link: Some(index), ..problem }));
+        for problem in check_link_markup(link.value()) {
+            problems.push(Problem { link: Some(index), ..problem });
+        }
     }
-    let page = figure.attribute("page").filter(|_| figure.is_mon_figure()).and_then(|page| resolver.resolve(page));
-    if page.is_some_and(|url| !matches!(url.scheme(), "http" | "https")) {
+
+    if figure.is_mon_figure()
+        && let Some(page) = figure.attribute("page")
+        && let Some(url) = resolver.resolve(page)
+        && !matches!(url.scheme(), "http" | "https")
+    {
         problems.push(Problem::new(ProblemKind::Invalid, "expected an HTTP or HTTPS URL").in_attribute("page"));
     }
     if has_lost_its_pre(figure) {
@@ -123,18 +141,46 @@ fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Pro
         problems.push(Problem::new(ProblemKind::ProbableMistake, message).help("wrap the element in a <div>"));
     }
     // In XHTML, `/>` does close an element, so the browser's tree differs from ours.
-    problems.extend(content::check(figure).filter(|_| !resolver.is_xhtml()));
+    if !resolver.is_xhtml() {
+        problems.extend(content::check(figure));
+    }
+    problems
+}
+
+fn check_link_markup(link: &NodeData) -> Vec<Problem> {
+    let known = [&CONTROL_ATTRIBUTES[..], &["data-expect"]].concat();
+    let mut problems: Vec<Problem> = link.attributes().filter_map(|(name, _)| find_typo(name, &known)).collect();
+
+    if matches!(link, NodeData::Element { has_duplicate_attributes: true, .. }) {
+        let message = "an attribute is repeated, and only its first value is used";
+        problems.push(Problem::new(ProblemKind::ProbableMistake, message).help("separate actions or claims with `;`"));
+    }
+    if link.has_only_xlink() {
+        let message = "a link with `xlink:href` does not control a figure";
+        problems.push(Problem::new(ProblemKind::Warning, message).help("use `href`"));
+    }
     problems
 }
 
 /// Browsers ignore a misspelled attribute, so a claim in it would never be tested.
-pub(super) fn find_typo(name: &str, known: &[&str]) -> Option<Problem> {
-    let is_similar = |known: &str| known.len() > 2 && strsim::osa_distance(name, known) == 1;
-    let closest = known.iter().find(|known| is_similar(known) || known.strip_prefix("data-") == Some(name));
-    let intended = closest.or_else(|| known.iter().find(|known| is_variant(name, known)))?;
-    let kind = if closest.is_some() { ProblemKind::ProbableMistake } else { ProblemKind::Warning };
-    let message = format!("the attribute `{name}` has no effect; did you mean `{intended}`?");
-    (!known.contains(&name)).then(|| Problem::new(kind, message))
+pub(super) fn find_typo(name: &str, known_names: &[&str]) -> Option<Problem> {
+    if known_names.contains(&name) {
+        return None;
+    }
+
+    let message = |intended| format!("the attribute `{name}` has no effect; did you mean `{intended}`?");
+    if let Some(intended) = known_names.iter().find(|known| is_misspelling(name, known)) {
+        return Some(Problem::new(ProblemKind::ProbableMistake, message(intended)));
+    }
+    let intended = known_names.iter().find(|known| is_variant(name, known))?;
+    Some(Problem::new(ProblemKind::Warning, message(intended)))
+}
+
+/// Whether `name` is one edit away from `known`, or lacks only its `data-` prefix. Edits of a short name such as `id`
+/// do not count, because many unrelated words are one edit away from it.
+fn is_misspelling(name: &str, known: &str) -> bool {
+    let is_one_edit_away = known.len() > 2 && strsim::osa_distance(name, known) == 1;
+    is_one_edit_away || known.strip_prefix("data-") == Some(name)
 }
 
 /// Whether `name` extends or resembles `known`. Short names are exempt: `data-id` and `data-domain` are not `data-do`.
@@ -143,10 +189,19 @@ fn is_variant(name: &str, known: &str) -> bool {
     (length > 2 && name.starts_with(known)) || (length > 5 && strsim::osa_distance(name, known) == 2)
 }
 
-/// Markdown tools wrap unknown elements in `<p>`.
+/// Whether the `<pre>` with the figure's scenario ended up outside the figure. Markdown tools wrap unknown elements in
+/// `<p>`, and a `<pre>` closes the paragraph.
 fn has_lost_its_pre(figure: &Figure) -> bool {
-    let paragraph = figure.position.node.parent().filter(|parent| parent.value().tag() == "p");
-    let has_scenario = !figure.text.is_empty() || figure.attribute("src").or(figure.attribute("scenario")).is_some();
-    let next = paragraph.and_then(|paragraph| paragraph.next_siblings().find(|node| !node.value().tag().is_empty()));
-    !has_scenario && next.is_some_and(|next| next.value().tag() == "pre")
+    let has_scenario =
+        !figure.text.is_empty() || figure.attribute("src").is_some() || figure.attribute("scenario").is_some();
+    if has_scenario {
+        return false;
+    }
+
+    let Some(parent) = figure.position.node.parent() else { return false };
+    if parent.value().tag() != "p" {
+        return false;
+    }
+    let next_element = parent.next_siblings().find(|node| node.value().is_element());
+    next_element.is_some_and(|next| next.value().tag() == "pre")
 }

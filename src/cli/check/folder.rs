@@ -44,7 +44,8 @@ impl PageFile {
     }
 
     pub fn site_has_file(&self, path: &Path) -> bool {
-        self.root.as_ref().is_some_and(|root| root.join(path).metadata().is_ok_and(|metadata| !metadata.is_dir()))
+        let Some(root) = &self.root else { return false };
+        root.join(path).metadata().is_ok_and(|metadata| !metadata.is_dir())
     }
 
     pub fn size_in_site(&self, path: &Path) -> io::Result<u64> {
@@ -68,14 +69,22 @@ impl PageFile {
 }
 
 fn contains_monscope(folder: &Path) -> bool {
-    let children = || fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
-    Feature::SCRIPTS.iter().any(|name| folder.join(name).exists())
-        || (!folder.is_symlink() && children().any(|child| child.is_dir() && contains_monscope(&child)))
+    if Feature::SCRIPTS.iter().any(|name| folder.join(name).exists()) {
+        return true;
+    }
+    // Do not descend through links, which can form a cycle.
+    if folder.is_symlink() {
+        return false;
+    }
+
+    let Ok(entries) = fs::read_dir(folder) else { return false };
+    entries.flatten().map(|entry| entry.path()).any(|child| child.is_dir() && contains_monscope(&child))
 }
 
 fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    if reader.take(FILE_MAX as u64 + 1).read_to_end(&mut bytes)? > FILE_MAX {
+    reader.take(FILE_MAX as u64 + 1).read_to_end(&mut bytes)?;
+    if bytes.len() > FILE_MAX {
         return Err(io::Error::other(format!("it is larger than {} MB", FILE_MAX >> 20)));
     }
     Ok(bytes)
@@ -88,6 +97,7 @@ pub(super) fn find_pages(path: &Path, skipped: &mut Vec<PageResult>) -> Result<V
         input::prompt_if_interactive(path, "an HTML page");
         return Ok(vec![PageFile { label, ..PageFile::default() }]);
     }
+
     let canonical = path.canonicalize().map_err(|error| Error::cannot_read(path, error))?;
     if canonical.is_dir() {
         let site = PageFile { label, root: Some(canonical), is_whole_site: true, ..PageFile::default() };
@@ -95,11 +105,13 @@ pub(super) fn find_pages(path: &Path, skipped: &mut Vec<PageResult>) -> Result<V
         collect_pages(&site, &mut pages, skipped).map_err(|error| Error::cannot_read(path, error))?;
         return Ok(pages);
     }
+
     if !is_html(path) {
         return Err(Error::new(format!("`{label}` is not an HTML file or a folder"))
             .help("build your site, and specify its output folder; to check a scenario file, use `monscope run`"));
     }
-    let (root, name) = (canonical.parent().map(Path::to_owned), canonical.file_name().unwrap_or_default());
+    let root = canonical.parent().map(Path::to_owned);
+    let name = canonical.file_name().unwrap_or_default();
     Ok(vec![PageFile { label, root, path: name.into(), ..PageFile::default() }])
 }
 
@@ -112,20 +124,24 @@ fn collect_pages(folder: &PageFile, pages: &mut Vec<PageFile>, skipped: &mut Vec
     let location = folder.confine(&folder.path)?;
     let mut entries = fs::read_dir(&location)?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_cached_key(fs::DirEntry::file_name);
+
     // Our own figures would bury the author's, and hide that the site has none.
     let is_subfolder = folder.path.file_name().is_some();
     if is_subfolder && ["monscope-element.js", "manual.css"].iter().all(|name| location.join(name).exists()) {
         output::note(format!("skipping monscope's own primer and manual in `{}`", folder.label));
         entries.retain(|entry| !BUNDLED_PAGES.iter().any(|name| entry.file_name() == *name));
     }
+
     for entry in entries {
         let label = Path::new(&folder.label).join(entry.file_name()).display().to_string();
         let child = PageFile { label, path: folder.path.join(entry.file_name()), ..folder.clone() };
         if entry.path().is_dir() {
-            // A linked folder inside the site is searched under its real name.
-            let is_link = entry.path().is_symlink();
-            let result =
-                if is_link { child.confine(&child.path).map(drop) } else { collect_pages(&child, pages, skipped) };
+            let result = if entry.path().is_symlink() {
+                // A linked folder inside the site is searched under its real name, so only check where it leads.
+                child.confine(&child.path).map(drop)
+            } else {
+                collect_pages(&child, pages, skipped)
+            };
             if let Err(error) = result {
                 skipped.push(PageResult::unchecked(child.label, format!("cannot read the folder: {error}")));
             }

@@ -34,15 +34,25 @@ fn skip_comments(mut code: &str) -> &str {
     }
 }
 
+/// Reads an `import`, an `export … from` or an `import()` at the start of `code`. Also returns the code after it.
 fn read_import(code: &str) -> Option<(Import<'_>, &str)> {
-    let (clause, rest) = code.strip_prefix("import").or_else(|| code.strip_prefix("export"))?.split_once(QUOTES)?;
-    let (specifier, rest) = rest.split_once(QUOTES).filter(|(specifier, _)| !specifier.contains(['$', '\\']))?;
+    let after_keyword = code.strip_prefix("import").or_else(|| code.strip_prefix("export"))?;
+    let (clause, after_quote) = after_keyword.split_once(QUOTES)?;
+    let (specifier, rest) = after_quote.split_once(QUOTES)?;
+    // Template substitutions and escape sequences are not evaluated.
+    if specifier.contains(['$', '\\']) {
+        return None;
+    }
+
     let clause = clause.trim();
     if clause == "(" {
-        return Some((Import { specifier, is_static: false }, rest.trim_start().strip_prefix(')')?));
+        let rest = rest.trim_start().strip_prefix(')')?;
+        return Some((Import { specifier, is_static: false }, rest));
     }
-    let is_import = clause.is_empty() || (clause.ends_with("from") && !clause.contains(['(', '=', '/']));
-    is_import.then_some((Import { specifier, is_static: true }, rest))
+
+    // These characters show that the quote belongs to other code, or to a comment.
+    let is_from_clause = clause.ends_with("from") && !clause.contains(['(', '=', '/']);
+    if clause.is_empty() || is_from_clause { Some((Import { specifier, is_static: true }, rest)) } else { None }
 }
 
 /// The specifiers that the page maps, each with a URL that is relative to the page.
@@ -57,25 +67,37 @@ impl ImportMap {
     /// Like a browser, ignores invalid JSON.
     pub fn add(&mut self, json: &str, page: &Url) {
         let map: Value = serde_json::from_str(json).unwrap_or_default();
-        let entries = map["imports"].as_object().into_iter().flatten();
-        self.entries.extend(entries.filter_map(|(key, href)| Some((normalize(key, page), href.as_str()?.to_owned()))));
+        if let Some(imports) = map["imports"].as_object() {
+            for (key, href) in imports {
+                if let Some(href) = href.as_str() {
+                    self.entries.push((normalize(key, page), href.to_owned()));
+                }
+            }
+        }
         self.has_scopes |= map["scopes"].as_object().is_some_and(|scopes| !scopes.is_empty());
     }
 
+    /// Applies the longest key that equals the specifier, or that ends with `/` and is a prefix of it.
     pub fn lookup(&self, specifier: &str, importer: &Url) -> Option<String> {
         let specifier = normalize(specifier, importer);
         let matches = self.entries.iter().filter_map(|(key, href)| {
-            Some((href, specifier.strip_prefix(key).filter(|rest| rest.is_empty() || key.ends_with('/'))?))
+            let rest = specifier.strip_prefix(key)?;
+            (rest.is_empty() || key.ends_with('/')).then_some((href, rest))
         });
-        matches.min_by_key(|(_, rest)| rest.len()).map(|(href, rest)| format!("{href}{rest}"))
+        let (href, rest) = matches.min_by_key(|(_, rest)| rest.len())?;
+        Some(format!("{href}{rest}"))
     }
 }
 
 /// Whether a specifier is a package name, which a browser cannot fetch.
 pub(super) fn is_bare(specifier: &str) -> bool {
-    !["/", "./", "../"].iter().any(|start| specifier.starts_with(start)) && Url::parse(specifier).is_err()
+    let is_path = ["/", "./", "../"].iter().any(|start| specifier.starts_with(start));
+    !is_path && Url::parse(specifier).is_err()
 }
 
 fn normalize(specifier: &str, base: &Url) -> String {
-    base.join(specifier).ok().filter(|_| !is_bare(specifier)).map_or_else(|| specifier.to_owned(), String::from)
+    match base.join(specifier) {
+        Ok(url) if !is_bare(specifier) => url.into(),
+        _ => specifier.to_owned(),
+    }
 }

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::dom::{Node, text_content};
+use super::dom::{Node, NodeData, text_content};
 use super::markup::{CONTROL_ATTRIBUTES, Figure, Position};
 use super::results::{Problem, ProblemKind};
 use super::urls::{self, LinkTarget, Resolver};
@@ -14,50 +14,90 @@ const MAX_TEXT_CHARS: usize = 200;
 /// to another script.
 pub(super) fn find_figure(link: Position, figures: &[Figure], resolver: &Resolver) -> Result<usize, Option<Problem>> {
     let element = link.node.value();
-    let is_anchor = element.tag() == "a";
-    let problem = |kind, message: &str| {
-        let noun = if is_anchor { "link".to_owned() } else { format!("<{}>", element.tag()) };
-        Problem::new(kind, format!("{noun} \"{}\": {message}", link_text(link.node)))
-    };
     let href = element.attribute("href").unwrap_or_default();
     let fragment = href.trim().split_once('#').map_or("", |(_, fragment)| fragment);
-    let controls = CONTROL_ATTRIBUTES.into_iter().find(|name| element.has_attribute(name));
-    // Media players and forms also use `data-play` and `data-reset`.
-    let is_ours = ["data-do", "data-mon", "data-expect"].iter().any(|name| element.has_attribute(name));
-    let has_figures = figures.iter().any(Figure::is_mon_figure);
-    if !is_anchor || fragment.is_empty() || controls.is_none() {
-        let is_error = has_figures && (is_ours || figures.iter().any(|figure| figure.attribute("id") == Some(href)));
-        let kind = if is_error { ProblemKind::Invalid } else { ProblemKind::ProbableMistake };
-        let message =
-            format!("`{}` has no effect, because this is not a figure link", controls.unwrap_or("data-expect"));
-        let advice = "a figure link is an <a> with href=\"#ID\" and data-do, data-play, data-reset or data-mon";
-        let is_reported = is_error || (has_figures && is_anchor) || element.has_attribute("data-expect");
-        return Err(is_reported.then(|| problem(kind, &message).help(advice)));
+    let is_figure_link = element.tag() == "a" && !fragment.is_empty() && control_attribute(element).is_some();
+    if !is_figure_link {
+        return Err(check_stray_attribute(link.node, href, figures));
     }
-    let kind = if is_ours || !figures.is_empty() { ProblemKind::Invalid } else { ProblemKind::ProbableMistake };
+
     let id = urls::decode(fragment);
-    Err(Some(match resolver.link_target(href) {
+    let is_error = has_own_attribute(element) || !figures.is_empty();
+    let kind = if is_error { ProblemKind::Invalid } else { ProblemKind::ProbableMistake };
+    let problem = match resolver.link_target(href) {
         LinkTarget::ThisPage => {
-            let has_id = |figure: &Figure| figure.attribute("id").is_some_and(|own| own == id || own == fragment);
-            let candidates = figures.iter().enumerate().filter(|(_, figure)| figure.is_mon_figure() && has_id(figure));
-            if let Some((index, _)) = candidates.min_by_key(|(_, figure)| distance(link, figure.position)) {
+            if let Some(index) = nearest_figure(link, figures, [&id, fragment]) {
                 return Ok(index);
             }
-            problem(kind, &format!("this page has no figure with the id `{id}`")).help(advice_for_id(&id, figures))
+            let message = format!("this page has no figure with the id `{id}`");
+            link_problem(link.node, kind, &message).help(advice_for_id(&id, figures))
         }
         LinkTarget::OtherPage => {
-            let page = urls::display(href);
-            problem(ProblemKind::Unchecked, &format!("it opens another page, `{page}`, so it does not control `{id}`"))
+            let message = format!("it opens another page, `{}`, so it does not control `{id}`", urls::display(href));
+            link_problem(link.node, ProblemKind::Unchecked, &message)
         }
-        LinkTarget::Missing => problem(kind, &format!("the site has no page `{}`", urls::display(href)))
-            .help(format!("to control a figure on this page, use href=\"#{id}\"")),
-    }))
+        LinkTarget::Missing => {
+            let message = format!("the site has no page `{}`", urls::display(href));
+            link_problem(link.node, kind, &message)
+                .help(format!("to control a figure on this page, use href=\"#{id}\""))
+        }
+    };
+    Err(Some(problem))
 }
 
-/// Ranks the figures that have the same id.
+/// Reports an element that has an attribute of a figure link, but is not one.
+fn check_stray_attribute(node: Node, href: &str, figures: &[Figure]) -> Option<Problem> {
+    let element = node.value();
+    let has_figures = figures.iter().any(Figure::is_mon_figure);
+    let is_bare_id = figures.iter().any(|figure| figure.attribute("id") == Some(href));
+    let kind = if has_figures && (has_own_attribute(element) || is_bare_id) {
+        ProblemKind::Invalid
+    } else if (has_figures && element.tag() == "a") || element.has_attribute("data-expect") {
+        ProblemKind::ProbableMistake
+    } else {
+        return None;
+    };
+
+    let attribute = control_attribute(element).unwrap_or("data-expect");
+    let message = format!("`{attribute}` has no effect, because this is not a figure link");
+    let advice = "a figure link is an <a> with href=\"#ID\" and data-do, data-play, data-reset or data-mon";
+    Some(link_problem(node, kind, &message).help(advice))
+}
+
+fn control_attribute(element: &NodeData) -> Option<&'static str> {
+    CONTROL_ATTRIBUTES.into_iter().find(|name| element.has_attribute(name))
+}
+
+/// Whether an element has an attribute that only monscope uses. Media players and forms also use `data-play` and
+/// `data-reset`.
+fn has_own_attribute(element: &NodeData) -> bool {
+    ["data-do", "data-mon", "data-expect"].iter().any(|name| element.has_attribute(name))
+}
+
+fn link_problem(link: Node, kind: ProblemKind, message: &str) -> Problem {
+    let noun = match link.value().tag() {
+        "a" => "link".to_owned(),
+        tag => format!("<{tag}>"),
+    };
+    Problem::new(kind, format!("{noun} \"{}\": {message}", link_text(link)))
+}
+
+/// Returns the index of the nearest `<mon-figure>` that has one of `ids`.
+fn nearest_figure(link: Position, figures: &[Figure], ids: [&str; 2]) -> Option<usize> {
+    let has_id = |figure: &Figure| figure.attribute("id").is_some_and(|id| ids.contains(&id));
+    let candidates = figures.iter().enumerate().filter(|(_, figure)| figure.is_mon_figure() && has_id(figure));
+    let (index, _) = candidates.min_by_key(|(_, figure)| distance(link, figure.position))?;
+    Some(index)
+}
+
+/// Ranks the figures that have the same id, as `nearestFigure` in `monscope-figure.js` does. The following figure wins
+/// a tie.
 fn distance(link: Position, figure: Position) -> impl Ord + use<> {
-    let [first, second] = [link.node, figure.node].map(|node| node.ancestors().map(|up| up.id()).collect::<Vec<_>>());
-    let shared_depth = first.iter().rev().zip(second.iter().rev()).take_while(|(a, b)| a == b).count();
+    let link_ancestors: Vec<_> = link.node.ancestors().map(|ancestor| ancestor.id()).collect();
+    let figure_ancestors: Vec<_> = figure.node.ancestors().map(|ancestor| ancestor.id()).collect();
+    let pairs_from_root = link_ancestors.iter().rev().zip(figure_ancestors.iter().rev());
+    let shared_depth = pairs_from_root.take_while(|(a, b)| a == b).count();
+
     let is_before = figure.index < link.index;
     (Reverse(shared_depth), link.chapter.abs_diff(figure.chapter), link.index.abs_diff(figure.index), is_before)
 }
@@ -66,6 +106,7 @@ fn advice_for_id(id: &str, figures: &[Figure]) -> String {
     if figures.iter().any(|figure| figure.attribute("id") == Some(id)) {
         return "links control only <mon-figure>, not <mon-scope>".into();
     }
+
     let ids = figures.iter().filter(|figure| figure.is_mon_figure()).filter_map(|figure| figure.attribute("id"));
     // mdBook's print page numbers repeated headings, and rewrites the links to them.
     if let Some((stem, number)) = id.rsplit_once('-')
@@ -74,6 +115,7 @@ fn advice_for_id(id: &str, figures: &[Figure]) -> String {
     {
         return format!("did you mean `#{stem}`? If the build added `-{number}`, choose an id that no heading has");
     }
+
     match ids.min_by_key(|other| strsim::osa_distance(id, other)) {
         Some(nearest) => format!("did you mean `#{nearest}`?"),
         None if figures.is_empty() => "in MkDocs, a `mon-figure` block needs an entry in `custom_fences`".into(),
@@ -82,16 +124,22 @@ fn advice_for_id(id: &str, figures: &[Figure]) -> String {
 }
 
 pub(super) fn link_text(link: Node) -> String {
-    let text = text_content(link);
-    let label =
-        || link.descendants().find_map(|node| node.value().attribute("aria-label").or(node.value().attribute("alt")));
-    let text = if text.trim().is_empty() { label().unwrap_or_default() } else { &text };
+    let content = text_content(link);
+    let text = if content.trim().is_empty() { accessible_label(link).unwrap_or_default() } else { &content };
+
     // Cut between words, so that a secret key stays whole and is masked.
+    let mut words = Vec::new();
     let mut length = 0;
-    let words = text.split_whitespace().take_while(|word| {
-        let fits = length < MAX_TEXT_CHARS;
+    for word in text.split_whitespace() {
+        if length >= MAX_TEXT_CHARS {
+            break;
+        }
         length += word.chars().count() + 1;
-        fits
-    });
-    words.collect::<Vec<_>>().join(" ")
+        words.push(word);
+    }
+    words.join(" ")
+}
+
+fn accessible_label(link: Node<'_>) -> Option<&str> {
+    link.descendants().find_map(|node| node.value().attribute("aria-label").or(node.value().attribute("alt")))
 }

@@ -29,6 +29,7 @@ impl Figure<'_> {
         self.attributes.get(name).map(String::as_str)
     }
 
+    /// Whether the figure is written as a fenced block.
     pub fn is_block(&self) -> bool {
         self.position.node.value().tag() != self.tag
     }
@@ -53,35 +54,57 @@ impl<'a> Markup<'a> {
     pub fn find(document: Node<'a>) -> Self {
         let mut blocks = fences::find_blocks(document);
         let mut markup = Self::default();
-        let (mut index, mut chapter) = (0, 0);
+        let mut index = 0;
+        let mut chapter = 0;
+
         let mut pending = vec![(document, false)];
         while let Some((node, is_in_figure)) = pending.pop() {
-            let element = node.value();
-            index += usize::from(!is_in_figure);
-            chapter += usize::from(!is_in_figure && element.tag() == "h1");
-            let position = Position { node, index, chapter };
-            let figure = blocks.remove(&node.id()).map(|block| block.read(position)).or_else(|| read_element(position));
-            if element.attributes().any(|(name, _)| name == "data-expect" || CONTROL_ATTRIBUTES.contains(&name)) {
-                markup.links.push(position);
-            } else if element.tag() == "a" {
-                markup.plain_links.push(node);
+            if !is_in_figure {
+                index += 1;
+                if node.value().tag() == "h1" {
+                    chapter += 1;
+                }
             }
-            markup.frames.extend(is_monscope_frame(element).then_some(node));
-            let children = node.children().rev().filter(|child| !child.value().tag().is_empty());
-            pending.extend(children.map(|child| (child, is_in_figure || figure.is_some())));
+            let position = Position { node, index, chapter };
+            markup.add_link_or_frame(position);
+
+            let figure = match blocks.remove(&node.id()) {
+                Some(block) => Some(block.read(position)),
+                None => read_element(position),
+            };
+            let are_children_in_figure = is_in_figure || figure.is_some();
             markup.figures.extend(figure);
+
+            // Push the children in reverse, so that they are visited in document order.
+            let children = node.children().rev().filter(|child| child.value().is_element());
+            pending.extend(children.map(|child| (child, are_children_in_figure)));
         }
         markup
+    }
+
+    fn add_link_or_frame(&mut self, position: Position<'a>) {
+        let element = position.node.value();
+        if element.attributes().any(|(name, _)| name == "data-expect" || CONTROL_ATTRIBUTES.contains(&name)) {
+            self.links.push(position);
+        } else if element.tag() == "a" {
+            self.plain_links.push(position.node);
+        }
+        if is_monscope_frame(element) {
+            self.frames.push(position.node);
+        }
     }
 }
 
 fn read_element(position: Position) -> Option<Figure> {
     let element = position.node.value();
     let tag = ["mon-figure", "mon-scope"].into_iter().find(|tag| *tag == element.tag())?;
-    let attributes = element.attributes().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-    let figure = Figure { position, tag, attributes, text: text::dedent(&text::inline_text(position.node)) };
     // The standalone page gets its scenario from the reader's URL.
-    (!element.has_attribute("from-address")).then_some(figure)
+    if element.has_attribute("from-address") {
+        return None;
+    }
+
+    let attributes = element.attributes().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    Some(Figure { position, tag, attributes, text: text::dedent(&text::inline_text(position.node)) })
 }
 
 fn is_monscope_frame(element: &NodeData) -> bool {

@@ -55,19 +55,23 @@ enum Format {
 }
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    let (mut files, mut skipped) = (Vec::new(), Vec::new());
+    let mut files = Vec::new();
+    let mut skipped = Vec::new();
     for path in &args.paths {
         files.extend(folder::find_pages(path, &mut skipped)?);
     }
+
     let progress = Progress::start("Checking", None);
     let mut pages: Vec<PageResult> = files.par_iter().map(|file| page::check(file, lang)).collect();
     drop(progress);
     pages.extend(skipped);
+
     match args.format {
         Format::Text => print::print_text(&pages, files.len())?,
         Format::Json => print::print_json(&pages)?,
     }
     print::warn_if_no_figure(&pages, files.len());
+
     Ok(if results::count(&pages, ProblemKind::Invalid) > 0 {
         ExitCode::from(Error::EXIT_STATUS)
     } else if results::count(&pages, ProblemKind::FalseClaim) > 0 {

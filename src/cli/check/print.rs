@@ -11,38 +11,62 @@ use crate::output::{self, BOLD, PLAIN, Report};
 pub(super) fn print_text(pages: &[PageResult], page_count: usize) -> Result<()> {
     let mut report = Report::default();
     for page in pages {
-        for (index, figure) in page.figures.iter().enumerate() {
-            report.line(BOLD, masked(&format!("{}:{}: {}", page.file, figure.line, figure_name(figure, index))));
-            for link in &figure.links {
-                let caption = link.caption.as_ref().map(|caption| format!(": {}", caption.replace('\n', " ")));
-                report.line(PLAIN, masked(&format!("  \"{}\"{}", link.text, caption.unwrap_or_default())));
-            }
-        }
+        list_figures(&mut report, page);
     }
     report.print()?;
-    pages.iter().for_each(|page| print_problems(page, |_| true));
+
+    for page in pages {
+        print_problems(page, |_| true);
+    }
     output::print_line(summary(pages, page_count))
+}
+
+fn list_figures(report: &mut Report, page: &PageResult) {
+    for (index, figure) in page.figures.iter().enumerate() {
+        report.line(BOLD, masked(&format!("{}:{}: {}", page.file, figure.line, figure_name(figure, index))));
+        for link in &figure.links {
+            let line = match &link.caption {
+                Some(caption) => format!("  \"{}\": {}", link.text, caption.replace('\n', " ")),
+                None => format!("  \"{}\"", link.text),
+            };
+            report.line(PLAIN, masked(&line));
+        }
+    }
 }
 
 fn figure_name(figure: &FigureResult, index: usize) -> String {
     let noun = if figure.tag == "mon-figure" { "figure" } else { figure.tag };
-    figure.id.as_ref().map_or_else(|| format!("{noun} {}", index + 1), |id| format!("{noun} `{id}`"))
+    match &figure.id {
+        Some(id) => format!("{noun} `{id}`"),
+        None => format!("{noun} {}", index + 1),
+    }
 }
 
 fn print_problems(page: &PageResult, is_shown: fn(&Problem) -> bool) {
     for (index, figure) in page.figures.iter().enumerate() {
         for problem in figure.problems.iter().filter(|problem| is_shown(problem)) {
-            let link = problem.link.and_then(|link| figure.links.get(link));
-            let line = link.map_or(figure.line, |link| link.line);
-            let mut place = format!("{}:{line}: {}", page.file, figure_name(figure, index));
-            place.extend(link.map(|link| format!(", link \"{}\"", link.text)));
-            let source = figure.src.as_ref().map_or_else(|| "the scenario".to_owned(), |src| format!("`{src}`"));
-            place.extend(problem.scenario_line.map(|line| format!(", line {line} of {source}")));
-            print_problem(&place, problem);
+            print_problem(&place_in_figure(&page.file, figure, index, problem), problem);
         }
     }
     for (line, problem) in page.problems.iter().filter(|(_, problem)| is_shown(problem)) {
-        print_problem(&line.map_or_else(|| page.file.clone(), |line| format!("{}:{line}", page.file)), problem);
+        match line {
+            Some(line) => print_problem(&format!("{}:{line}", page.file), problem),
+            None => print_problem(&page.file, problem),
+        }
+    }
+}
+
+fn place_in_figure(file: &str, figure: &FigureResult, figure_index: usize, problem: &Problem) -> String {
+    let name = figure_name(figure, figure_index);
+    let place = match problem.link.and_then(|index| figure.links.get(index)) {
+        Some(link) => format!("{file}:{}: {name}, link \"{}\"", link.line, link.text),
+        None => format!("{file}:{}: {name}", figure.line),
+    };
+
+    let Some(line) = problem.scenario_line else { return place };
+    match &figure.src {
+        Some(src) => format!("{place}, line {line} of `{src}`"),
+        None => format!("{place}, line {line} of the scenario"),
     }
 }
 
@@ -54,11 +78,23 @@ fn print_problem(place: &str, problem: &Problem) {
         ProblemKind::ProbableMistake | ProblemKind::Warning => output::warn(message),
         ProblemKind::Unchecked => output::warn(format!("not checked: {message}")),
     }
-    problem.help.iter().for_each(|advice| output::help(masked(advice)));
+    if let Some(advice) = &problem.help {
+        output::help(masked(advice));
+    }
 }
 
 fn summary(pages: &[PageResult], page_count: usize) -> String {
     let figures = || pages.iter().flat_map(|page| &page.figures);
+    format!(
+        "Found {} and {} in {}: {}.",
+        counted(figures().count(), "figure"),
+        counted(figures().map(|figure| figure.links.len()).sum(), "link"),
+        counted(page_count, "page"),
+        summarize_problems(pages),
+    )
+}
+
+fn summarize_problems(pages: &[PageResult]) -> String {
     let nouns = [
         (ProblemKind::Invalid, "error"),
         (ProblemKind::FalseClaim, "false claim"),
@@ -66,26 +102,25 @@ fn summary(pages: &[PageResult], page_count: usize) -> String {
         (ProblemKind::Warning, "warning"),
         (ProblemKind::Unchecked, "unchecked item"),
     ];
-    let counts = nouns.into_iter().map(|(kind, noun)| (results::count(pages, kind), noun));
-    let mut problems: Vec<_> =
-        counts.filter(|(count, _)| *count > 0).map(|(count, noun)| counted(count, noun)).collect();
-    let mut unchecked = pages.iter().filter_map(|page| Some((&page.file, page.unchecked_reason?)));
-    if let Some((file, reason)) = unchecked.next() {
-        let count = unchecked.count() + 1;
-        let lead_in = if count > 1 { "such as " } else { "" };
-        problems.push(masked(&format!(
-            "{} ({lead_in}{}: {reason})",
-            counted(count, "unchecked page"),
-            output::escape(file)
-        )));
+
+    let mut parts = Vec::new();
+    for (kind, noun) in nouns {
+        let count = results::count(pages, kind);
+        if count > 0 {
+            parts.push(counted(count, noun));
+        }
     }
-    format!(
-        "Found {} and {} in {}: {}.",
-        counted(figures().count(), "figure"),
-        counted(figures().map(|figure| figure.links.len()).sum(), "link"),
-        counted(page_count, "page"),
-        if problems.is_empty() { "no problems".to_owned() } else { problems.join(", ") }
-    )
+    parts.extend(summarize_unchecked_pages(pages));
+
+    if parts.is_empty() { "no problems".to_owned() } else { parts.join(", ") }
+}
+
+/// Counts the unchecked pages, and gives the reason for the first.
+fn summarize_unchecked_pages(pages: &[PageResult]) -> Option<String> {
+    let (file, reason) = pages.iter().find_map(|page| Some((&page.file, page.unchecked_reason?)))?;
+    let count = pages.iter().filter(|page| page.unchecked_reason.is_some()).count();
+    let lead_in = if count > 1 { "such as " } else { "" };
+    Some(masked(&format!("{} ({lead_in}{}: {reason})", counted(count, "unchecked page"), output::escape(file))))
 }
 
 pub(super) fn warn_if_no_figure(pages: &[PageResult], page_count: usize) {
@@ -108,6 +143,7 @@ pub(super) fn print_json(pages: &[PageResult]) -> Result<()> {
         if figures.is_empty() && problems.is_empty() && unchecked_reason.is_none() {
             continue;
         }
+
         print_problems(page, |problem| problem.kind == ProblemKind::Warning);
         let figures: Value = figures.iter().map(figure_json).collect();
         let (warnings, findings) = split_warnings(problems.iter().map(|(line, problem)| (*line, problem)));
@@ -125,12 +161,13 @@ fn split_warnings<'a>(problems: impl Iterator<Item = (Option<u64>, &'a Problem)>
 }
 
 fn figure_json(figure: &FigureResult) -> Value {
-    let (warnings, findings) = split_warnings(figure.problems.iter().map(|it| (it.scenario_line.map(u64::from), it)));
+    let problems = figure.problems.iter().map(|problem| (problem.scenario_line.map(u64::from), problem));
+    let (warnings, findings) = split_warnings(problems);
     json!({
         "element": figure.tag,
         "id": figure.id.as_deref().map(masked),
         "line": figure.line,
-        "start_ms": figure.start.map(|start| start.0 as f64 / 1_000.0),
+        "start_ms": figure.start.map(|start| start.as_micros() as f64 / 1_000.0),
         "links": figure.links.iter().map(link_json).collect::<Value>(),
         "findings": findings,
         "warnings": warnings,

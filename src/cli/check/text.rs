@@ -13,6 +13,7 @@ const BLOCK_TAGS: [&str; 13] =
 /// Highlighters wrap each line in an element with one of these classes.
 const LINE_CLASSES: [&str; 2] = ["line", "token-line"];
 
+/// The scenario inside an element: its JSON script if it has one, and otherwise its text.
 pub(super) fn inline_text(element: Node) -> String {
     let is_json = |node: &NodeData| {
         node.tag() == "script"
@@ -31,33 +32,49 @@ pub(super) fn without_fallback(element: Node) -> String {
 /// The text of some nodes, with the line breaks that their markup implies.
 pub(super) fn read_text<'a>(nodes: impl Iterator<Item = Node<'a>>) -> String {
     let is_control = |node: Node| CONTROL_TAGS.contains(&node.value().tag());
-    let is_block =
-        |node: &NodeData| BLOCK_TAGS.contains(&node.tag()) || LINE_CLASSES.iter().any(|name| node.has_class(name));
-    let (mut lines, mut control_depth) = (Lines::default(), 0);
+
+    let mut lines = Lines::default();
+    let mut control_depth = 0;
     for edge in nodes.flat_map(|node| node.traverse()) {
         match edge {
             Edge::Open(node) if is_control(node) => control_depth += 1,
             Edge::Close(node) if is_control(node) => control_depth -= 1,
-            _ if control_depth > 0 => {}
-            Edge::Open(node) => match node.value() {
-                NodeData::Text(text) => lines.append(text),
-                element if element.tag() == "br" => lines.text.push('\n'),
-                element if is_block(element) => lines.start_line(),
-                _ => {}
-            },
-            Edge::Close(node) => lines.is_after_block |= is_block(node.value()),
+            Edge::Open(node) if control_depth == 0 => lines.open(node.value()),
+            Edge::Close(node) if control_depth == 0 => lines.close(node.value()),
+            Edge::Open(_) | Edge::Close(_) => {}
         }
     }
     lines.text
 }
 
+fn is_block(node: &NodeData) -> bool {
+    BLOCK_TAGS.contains(&node.tag()) || LINE_CLASSES.iter().any(|name| node.has_class(name))
+}
+
 #[derive(Default)]
 struct Lines {
     text: String,
+    /// Whether a block has ended, so that the next text must start on a new line.
     is_after_block: bool,
 }
 
 impl Lines {
+    fn open(&mut self, node: &NodeData) {
+        if let NodeData::Text(text) = node {
+            self.append(text);
+        } else if node.tag() == "br" {
+            self.text.push('\n');
+        } else if is_block(node) {
+            self.start_line();
+        }
+    }
+
+    fn close(&mut self, node: &NodeData) {
+        if is_block(node) {
+            self.is_after_block = true;
+        }
+    }
+
     /// Starts a new line, or reuses the current one if it is blank.
     fn start_line(&mut self) {
         let line_start = self.text.rfind('\n').map_or(0, |index| index + 1);
@@ -78,14 +95,20 @@ impl Lines {
                 self.start_line();
             }
         }
-        self.is_after_block &= text.is_empty();
-        self.text.push_str(text);
+
+        if !text.is_empty() {
+            self.is_after_block = false;
+            self.text.push_str(text);
+        }
     }
 }
 
 /// Removes the blank lines and the indentation that come from the surrounding HTML.
 pub(super) fn dedent(text: &str) -> String {
     let lines: Vec<&str> = text.trim_end().split('\n').skip_while(|line| line.trim().is_empty()).collect();
-    let indent = lines.first().and_then(|line| line.split(|c| c != ' ' && c != '\t').next()).unwrap_or_default();
+    let Some(first_line) = lines.first() else { return String::new() };
+
+    let indent_length = first_line.len() - first_line.trim_start_matches([' ', '\t']).len();
+    let indent = &first_line[..indent_length];
     lines.iter().map(|line| line.strip_prefix(indent).unwrap_or(line)).collect::<Vec<_>>().join("\n")
 }

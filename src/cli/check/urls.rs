@@ -6,7 +6,7 @@ use monscope_core::internal::EMBED_FOLDER;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, percent_encode};
 use url::Url;
 
-use super::dom::Node;
+use super::dom::{Node, elements_with_tag};
 use super::features::Feature;
 use super::folder::PageFile;
 use super::results::{Problem, ProblemKind};
@@ -48,23 +48,19 @@ pub(super) struct Resolver<'a> {
 impl<'a> Resolver<'a> {
     pub fn new(file: &'a PageFile, document: Node) -> Self {
         let page = site_url(&file.path);
-        let elements = |tag| document.descendants().map(|node| node.value()).filter(move |node| node.tag() == tag);
-        let base_href = elements("base").find_map(|base| base.attribute("href")).unwrap_or_default();
+        let base_href =
+            elements_with_tag(document, "base").find_map(|base| base.value().attribute("href")).unwrap_or_default();
         let base = page.join(base_href).unwrap_or(page);
-        let canonical = elements("link").find(|link| link.attribute("rel") == Some("canonical"));
-        let canonical = canonical.and_then(|link| Url::parse(link.attribute("href")?).ok());
-        let assets = elements("link").chain(elements("script"));
-        let assets = assets.filter_map(|node| base.join(node.attribute("href").or(node.attribute("src"))?).ok());
-        let known_urls = assets.filter(is_local).chain([base.clone()]).chain(canonical.clone());
-        let known_paths = known_urls.map(|url| url.path().to_owned()).collect();
-        let sheets =
-            elements("link").filter(|link| link.attribute("rel").is_some_and(|rel| rel.contains("stylesheet")));
-        let hrefs =
-            sheets.chain(elements("script")).filter_map(|node| node.attribute("href").or(node.attribute("src")));
-        let absolute_assets = hrefs.filter(|href| is_root_relative(href)).filter_map(|href| base.join(href).ok());
-        let absolute_assets =
-            absolute_assets.filter(|url| is_local(url) && !Feature::SCRIPTS.contains(&file_name(url.path()))).collect();
-        Self { file, base, has_absolute_base: is_root_relative(base_href), known_paths, canonical, absolute_assets }
+        let canonical = canonical_url(document);
+
+        Self {
+            file,
+            has_absolute_base: is_root_relative(base_href),
+            known_paths: known_paths(document, &base, canonical.as_ref()),
+            absolute_assets: absolute_assets(document, &base),
+            base,
+            canonical,
+        }
     }
 
     pub const fn base(&self) -> &Url {
@@ -91,12 +87,13 @@ impl<'a> Resolver<'a> {
         if self.leaves_site(href, &url) {
             return LinkTarget::OtherPage;
         }
-        let site_prefix = self.published_prefix().filter(|_| !is_relative(&url));
-        match self.locate(&url).filter(|(prefix, _)| site_prefix.is_none_or(|known| known == *prefix)) {
-            Some((_, path)) if path == self.file.path => LinkTarget::ThisPage,
-            None if is_local(&url) && self.file.is_whole_site => LinkTarget::Missing,
-            _ => LinkTarget::OtherPage,
+
+        if let Some((prefix, path)) = self.locate(&url)
+            && self.required_prefix(&url).is_none_or(|required| required == prefix)
+        {
+            return if path == self.file.path { LinkTarget::ThisPage } else { LinkTarget::OtherPage };
         }
+        if is_local(&url) && self.file.is_whole_site { LinkTarget::Missing } else { LinkTarget::OtherPage }
     }
 
     /// Reads the file that a `src` attribute names, and adds any warning to `problems`.
@@ -108,11 +105,11 @@ impl<'a> Resolver<'a> {
         let Some(url) = self.resolve(src).filter(is_local) else {
             return Err(problem(ProblemKind::Unchecked, "is not a file in the site, and is not downloaded"));
         };
-        let is_relative = is_relative(&url);
-        let is_known = |prefix: &str| self.known_paths.iter().any(|path| path.starts_with(prefix));
-        let found = self.locate(&url).filter(|(prefix, _)| is_known(prefix));
-        let lacks_root = self.file.root.is_none() || (!self.file.is_whole_site && !is_relative && found.is_none());
-        if lacks_root || self.leaves_site(src, &url) {
+
+        let found = self.locate(&url).filter(|(prefix, _)| self.is_known_prefix(prefix));
+        let is_standard_input = self.file.root.is_none();
+        let may_be_above_folder = !self.file.is_whole_site && !is_relative(&url) && found.is_none();
+        if is_standard_input || may_be_above_folder || self.leaves_site(src, &url) {
             return Err(problem(ProblemKind::Unchecked, "is outside the folder that is being checked")
                 .help("specify the folder of the whole site"));
         }
@@ -121,8 +118,11 @@ impl<'a> Resolver<'a> {
             return Err(problem(ProblemKind::Invalid, &format!("was not found: the site has no file `{path}`"))
                 .help(self.advice_for_missing(&path)));
         };
-        if let Some(published) = self.published_prefix().filter(|published| !is_relative && *published != prefix) {
-            let text = format!("does not start with `{published}`, where the canonical URL places the site");
+
+        if let Some(required) = self.required_prefix(&url)
+            && required != prefix
+        {
+            let text = format!("does not start with `{required}`, where the canonical URL places the site");
             problems.push(problem(ProblemKind::ProbableMistake, &text).help("use a relative URL"));
         }
         self.file
@@ -133,96 +133,144 @@ impl<'a> Resolver<'a> {
     /// `base` is the page's base, or the URL of an earlier [`Asset::File`].
     pub fn find_asset(&self, href: &str, base: &Url) -> Asset {
         let Ok(url) = base.join(href) else { return Asset::Unknown };
-        let missing = |kind, text: &str, advice: &str| {
-            Asset::Missing(Problem::new(kind, format!("`{}` {text}", display(href))).help(advice))
-        };
         if url.scheme() == "file" {
-            return missing(ProblemKind::Invalid, "is a local file, which a page cannot load", "use a relative URL");
+            let text = "is a local file, which a page cannot load";
+            return missing_asset(href, ProblemKind::Invalid, text, "use a relative URL");
         }
-        if !is_local(&url) || self.leaves_site(href, &url) || !(is_relative(&url) || self.file.is_whole_site) {
+
+        let may_be_above_folder = !self.file.is_whole_site && !is_relative(&url);
+        if !is_local(&url) || may_be_above_folder || self.leaves_site(href, &url) {
             return Asset::Unknown;
         }
-        let Some((prefix, path)) = self.locate(&url) else {
-            let path = path_in_site(&url);
-            // A server can have only the compressed file.
-            if ["gz", "br"].iter().any(|extension| self.served_file(&format!("{path}.{extension}")).is_some()) {
-                return Asset::Unknown;
-            }
-            let is_proven = is_relative(&url) && !path.contains(TEMPLATE_CHARACTERS) && self.file.site_has_monscope();
-            let usual_path = format!("{EMBED_FOLDER}/{}", file_name(&path));
-            let copy = [&path, &usual_path].into_iter().find_map(|path| self.find_above(path));
-            let advice = copy.filter(|_| is_proven && *base == self.base).map_or_else(
-                || "check the URL, and that the published site has the whole folder from `monscope embed`".to_owned(),
-                |href| format!("did you mean `{href}`?"),
-            );
-            let kind = if is_proven { ProblemKind::Invalid } else { ProblemKind::Warning };
-            return missing(kind, &format!("was not found: the site has no file `{path}`"), &advice);
-        };
+        let Some((prefix, path)) = self.locate(&url) else { return self.asset_without_file(href, &url, base) };
+
         let prefixes = if is_relative(&url) { vec![SITE_FOLDER] } else { self.expected_prefixes(&url) };
-        match prefixes.first() {
-            Some(expected) if !prefixes.contains(&prefix) => missing(
-                ProblemKind::Warning,
-                &format!("may not load, because the page's other URLs place the site at `{expected}`"),
-                &format!("if the site is published there, use `{expected}{}`", &url.path()[prefix.len()..]),
-            ),
-            _ => Asset::File { url: site_url(&path), is_assumed: prefixes.is_empty() },
+        if let Some(expected) = prefixes.first()
+            && !prefixes.contains(&prefix)
+        {
+            let text = format!("may not load, because the page's other URLs place the site at `{expected}`");
+            let advice = format!("if the site is published there, use `{expected}{}`", &url.path()[prefix.len()..]);
+            return missing_asset(href, ProblemKind::Warning, &text, &advice);
         }
+        Asset::File { url: site_url(&path), is_assumed: prefixes.is_empty() }
+    }
+
+    /// Classifies a local URL for which the site has no file.
+    fn asset_without_file(&self, href: &str, url: &Url, base: &Url) -> Asset {
+        let path = path_in_site(url);
+        // A server can have only the compressed file.
+        if ["gz", "br"].iter().any(|extension| self.served_file(&format!("{path}.{extension}")).is_some()) {
+            return Asset::Unknown;
+        }
+
+        let is_proven = is_relative(url) && !path.contains(TEMPLATE_CHARACTERS) && self.file.site_has_monscope();
+        let is_named_by_page = *base == self.base;
+        let advice = if is_proven
+            && is_named_by_page
+            && let Some(other_href) = self.find_misplaced_asset(&path)
+        {
+            format!("did you mean `{other_href}`?")
+        } else {
+            "check the URL, and that the published site has the whole folder from `monscope embed`".to_owned()
+        };
+
+        let kind = if is_proven { ProblemKind::Invalid } else { ProblemKind::Warning };
+        missing_asset(href, kind, &format!("was not found: the site has no file `{path}`"), &advice)
+    }
+
+    fn find_misplaced_asset(&self, path: &str) -> Option<String> {
+        let usual_path = format!("{EMBED_FOLDER}/{}", file_name(path));
+        self.find_above(path).or_else(|| self.find_above(&usual_path))
     }
 
     pub fn asset_size(&self, url: &Url) -> Option<u64> {
-        self.file.size_in_site(&self.locate(url)?.1).ok()
+        let (_, path) = self.locate(url)?;
+        self.file.size_in_site(&path).ok()
     }
 
     pub fn read_asset(&self, url: &Url) -> Option<String> {
-        let bytes = self.file.read_in_site(&self.locate(url)?.1).ok()?;
+        let (_, path) = self.locate(url)?;
+        let bytes = self.file.read_in_site(&path).ok()?;
         Some(String::from_utf8_lossy(&bytes).into_owned())
     }
 
     /// The paths at which the page expects the site. Files next to `asset` would repeat its mistake.
     fn expected_prefixes(&self, asset: &Url) -> Vec<&str> {
-        let others = self.absolute_assets.iter().filter(|other| other.join(".") != asset.join("."));
-        let in_use: Vec<_> = others.filter_map(|other| Some(self.locate(other)?.0)).chain(self.base_prefix()).collect();
-        if in_use.is_empty() { Vec::from_iter(self.published_prefix()) } else { in_use }
+        let in_other_folders = self.absolute_assets.iter().filter(|other| other.join(".") != asset.join("."));
+        let mut prefixes: Vec<&str> =
+            in_other_folders.filter_map(|other| self.locate(other)).map(|(prefix, _)| prefix).collect();
+        prefixes.extend(self.base_prefix());
+        if prefixes.is_empty() {
+            prefixes.extend(self.published_prefix());
+        }
+        prefixes
     }
 
     /// The path at which an absolute `<base>` expects the site.
     fn base_prefix(&self) -> Option<&str> {
-        let folder = self.has_absolute_base.then(|| self.base.path().trim_end_matches(|c| c != '/'))?;
-        let mut splits = folder.match_indices('/').map(|(index, _)| folder.split_at(index + 1));
-        splits.find(|(_, rest)| self.file.site_has_folder(Path::new(&decode(rest)))).map(|(prefix, _)| prefix)
+        if !self.has_absolute_base {
+            return None;
+        }
+
+        let base_folder = self.base.path().trim_end_matches(|c| c != '/');
+        let (prefix, _) =
+            split_after_slashes(base_folder).find(|(_, rest)| self.file.site_has_folder(Path::new(&decode(rest))))?;
+        Some(prefix)
     }
 
+    fn is_known_prefix(&self, prefix: &str) -> bool {
+        self.known_paths.iter().any(|path| path.starts_with(prefix))
+    }
+
+    /// Whether `href` is a relative URL that climbs out of the site's folder with `../`. `url` is its resolved form.
     fn leaves_site(&self, href: &str, url: &Url) -> bool {
         is_local(url) && !is_relative(url) && !is_root_relative(href) && !self.has_absolute_base
     }
 
     /// The path at which the site is published, such as `/docs/`, if the page has a canonical URL.
     fn published_prefix(&self) -> Option<&str> {
-        self.locate(self.canonical.as_ref()?).filter(|(_, path)| *path == self.file.path).map(|(prefix, _)| prefix)
+        let (prefix, path) = self.locate(self.canonical.as_ref()?)?;
+        (path == self.file.path).then_some(prefix)
+    }
+
+    /// The path with which `url` must start to reach the published site. A relative URL works under any path.
+    fn required_prefix(&self, url: &Url) -> Option<&str> {
+        if is_relative(url) { None } else { self.published_prefix() }
     }
 
     /// Splits a URL's path into the site's prefix and an existing file. For an absolute path, the prefix is the
     /// shortest that leaves such a file.
     fn locate<'u>(&self, url: &'u Url) -> Option<(&'u str, PathBuf)> {
-        let path = url.path();
-        let splits = path.match_indices('/').map(|(index, _)| path.split_at(index + 1));
-        let mut splits = splits.filter(|(prefix, _)| *prefix == SITE_FOLDER || !path.starts_with(SITE_FOLDER));
-        splits.find_map(|(prefix, rest)| Some((prefix, self.served_file(&decode(rest))?)))
+        if let Some(rest) = url.path().strip_prefix(SITE_FOLDER) {
+            return Some((SITE_FOLDER, self.served_file(&decode(rest))?));
+        }
+        split_after_slashes(url.path()).find_map(|(prefix, rest)| Some((prefix, self.served_file(&decode(rest))?)))
     }
 
     fn served_file(&self, path: &str) -> Option<PathBuf> {
         // Decoding can produce `../` or a leading slash.
         let is_plain = Path::new(path).components().all(|part| matches!(part, Component::Normal(_)));
-        let candidates = [path.into(), Path::new(path).join("index.html"), format!("{path}.html").into()];
-        candidates.into_iter().find(|candidate: &PathBuf| is_plain && self.file.site_has_file(candidate))
+        if !is_plain {
+            return None;
+        }
+
+        let candidates: [PathBuf; 3] = [path.into(), Path::new(path).join("index.html"), format!("{path}.html").into()];
+        candidates.into_iter().find(|candidate| self.file.site_has_file(candidate))
     }
 
     /// Looks for the file in the folders above the page, because directory URLs move `page.md` to `page/index.html`.
     fn find_above(&self, path: &str) -> Option<String> {
-        let suffixes = || [path].into_iter().chain(path.match_indices('/').map(|(index, _)| &path[index + 1..]));
-        let levels = 0..self.file.path.iter().count();
-        let mut candidates = levels.flat_map(|level| suffixes().map(move |suffix| "../".repeat(level) + suffix));
-        candidates.find(|src| self.resolve(src).is_some_and(|url| is_relative(&url) && self.locate(&url).is_some()))
+        let page_depth = self.file.path.iter().count();
+        for levels_up in 0..page_depth {
+            let shorter_paths = split_after_slashes(path).map(|(_, rest)| rest);
+            for suffix in [path].into_iter().chain(shorter_paths) {
+                let href = "../".repeat(levels_up) + suffix;
+                if self.resolve(&href).is_some_and(|url| is_relative(&url) && self.locate(&url).is_some()) {
+                    return Some(href);
+                }
+            }
+        }
+        None
     }
 
     fn advice_for_missing(&self, path: &str) -> String {
@@ -237,6 +285,49 @@ impl<'a> Resolver<'a> {
     }
 }
 
+fn canonical_url(document: Node) -> Option<Url> {
+    let link = elements_with_tag(document, "link").find(|link| link.value().attribute("rel") == Some("canonical"))?;
+    Url::parse(link.value().attribute("href")?).ok()
+}
+
+fn known_paths(document: Node, base: &Url, canonical: Option<&Url>) -> Vec<String> {
+    let mut paths: Vec<String> = elements_with_tag(document, "link")
+        .chain(elements_with_tag(document, "script"))
+        .filter_map(asset_href)
+        .filter_map(|href| base.join(href).ok())
+        .filter(is_local)
+        .map(|url| url.path().to_owned())
+        .collect();
+    paths.push(base.path().to_owned());
+    paths.extend(canonical.map(|url| url.path().to_owned()));
+    paths
+}
+
+fn absolute_assets(document: Node, base: &Url) -> Vec<Url> {
+    let is_style_sheet = |link: &Node| link.value().attribute("rel").is_some_and(|rel| rel.contains("stylesheet"));
+    elements_with_tag(document, "link")
+        .filter(is_style_sheet)
+        .chain(elements_with_tag(document, "script"))
+        .filter_map(asset_href)
+        .filter(|href| is_root_relative(href))
+        .filter_map(|href| base.join(href).ok())
+        .filter(|url| is_local(url) && !Feature::SCRIPTS.contains(&file_name(url.path())))
+        .collect()
+}
+
+fn asset_href(element: Node<'_>) -> Option<&str> {
+    element.value().attribute("href").or(element.value().attribute("src"))
+}
+
+fn missing_asset(href: &str, kind: ProblemKind, text: &str, advice: &str) -> Asset {
+    Asset::Missing(Problem::new(kind, format!("`{}` {text}", display(href))).help(advice))
+}
+
+/// Splits a path after each of its slashes, from left to right.
+fn split_after_slashes(path: &str) -> impl Iterator<Item = (&str, &str)> {
+    path.match_indices('/').map(|(index, _)| path.split_at(index + 1))
+}
+
 fn site_url(path: &Path) -> Url {
     let segments = path.iter().map(|name| percent_encode(name.as_encoded_bytes(), ENCODED));
     let path = segments.map(String::from_iter).collect::<Vec<_>>().join("/");
@@ -247,6 +338,7 @@ fn is_local(url: &Url) -> bool {
     url.host_str() == Some(SITE_HOST)
 }
 
+/// Whether `url` was resolved from a relative URL that stays inside the site.
 fn is_relative(url: &Url) -> bool {
     url.path().starts_with(SITE_FOLDER)
 }
@@ -264,13 +356,19 @@ pub(super) fn decode(text: &str) -> String {
 }
 
 pub(super) fn file_name(href: &str) -> &str {
-    href.split(['?', '#']).next().and_then(|path| path.rsplit('/').next()).unwrap_or_default().trim()
+    without_query_or_fragment(href).rsplit('/').next().unwrap_or_default().trim()
+}
+
+fn without_query_or_fragment(href: &str) -> &str {
+    href.split(['?', '#']).next().unwrap_or_default()
 }
 
 /// A URL for messages, without the parts that can contain credentials.
 pub(super) fn display(href: &str) -> String {
-    let href = href.split(['?', '#']).next().unwrap_or_default().trim();
+    let href = without_query_or_fragment(href).trim();
     let Some((scheme, rest)) = href.split_once("//") else { return href.to_owned() };
+
     let authority = rest.split('/').next().unwrap_or_default();
-    format!("{scheme}//{}", &rest[authority.rfind('@').map_or(0, |index| index + 1)..])
+    let host_start = authority.rfind('@').map_or(0, |index| index + 1);
+    format!("{scheme}//{}", &rest[host_start..])
 }
