@@ -94,6 +94,7 @@ pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
 
     // A pipe's size is unknown in advance, so also enforce the limit while reading.
     if file_size(path).is_none_or(|size| size <= FILE_MAX as u64) {
+        // One extra byte shows whether the input exceeds the limit.
         let bytes = read_prefix(path, FILE_MAX as u64 + 1)?;
         if bytes.len() <= FILE_MAX {
             return Ok(bytes);

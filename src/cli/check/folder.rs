@@ -83,6 +83,7 @@ fn contains_monscope(folder: &Path) -> bool {
 
 fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
+    // One extra byte shows whether the input exceeds the limit.
     reader.take(FILE_MAX as u64 + 1).read_to_end(&mut bytes)?;
     if bytes.len() > FILE_MAX {
         return Err(io::Error::other(format!("it is larger than {} MB", FILE_MAX >> 20)));

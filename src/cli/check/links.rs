@@ -134,6 +134,7 @@ pub(super) fn link_text(link: Node) -> String {
         if length >= MAX_TEXT_CHARS {
             break;
         }
+        // Count the space after the word too.
         length += word.chars().count() + 1;
         words.push(word);
     }

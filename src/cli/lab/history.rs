@@ -150,15 +150,11 @@ pub(super) fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (History, Span)
 
     let mut simulation = Simulation::new(&cluster, boot_actions.to_vec());
     let mut history = History::new(plan);
+    history.record(&mut simulation, boot_end);
+
     let mut now = boot_end;
-    history.record(&mut simulation, now);
     if !plan.first_quorum.is_empty() {
-        // Wait for the first quorum, as the lab did.
-        let deadline = Time::ZERO + quorum_timeout(plan);
-        while full_quorum(&simulation.world).is_none() && now < deadline {
-            now += SETTLE_TIME;
-            history.record(&mut simulation, now);
-        }
+        now = wait_for_first_quorum(plan, &mut simulation, &mut history, boot_end);
         // Add a random delay, because a real fault can occur at any point between two lease renewals.
         now += rng.span(Span::ZERO, cluster.options.mon_lease);
     }
@@ -175,6 +171,18 @@ pub(super) fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (History, Span)
 
     history.record(&mut simulation.with_script(later_script), end);
     (history, step_delay)
+}
+
+/// Advances the simulation from `start` until it has a full quorum or times out, as the lab did. Returns the time
+/// reached.
+fn wait_for_first_quorum(plan: &Plan, simulation: &mut Simulation, history: &mut History, start: Time) -> Time {
+    let deadline = Time::ZERO + quorum_timeout(plan);
+    let mut now = start;
+    while full_quorum(&simulation.world).is_none() && now < deadline {
+        now += SETTLE_TIME;
+        history.record(simulation, now);
+    }
+    now
 }
 
 fn randomized_cluster(plan: &Plan, seed: u64, rng: &mut Chance) -> Cluster {

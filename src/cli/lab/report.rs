@@ -233,6 +233,7 @@ impl LabReport {
 
     fn expectation_json(&self, expect: &Expect) -> Value {
         let CheckResult { status, scheduled_at, held_period } = expect::check(expect, &self.plan, &self.trial);
+        // The JSON format has no status for early or late. Its readers can compare `held_ms` with `due_ms`.
         let status = if matches!(status, Status::Early | Status::Late) { Status::NotMet } else { status };
         json!({
             "expect": self.plan.scenario.expect_line(expect),
@@ -283,8 +284,8 @@ impl LabReport {
         Scenario { notes: self.replay_notes(), ..scenario }
     }
 
-    /// Returns the notes at which the replay pauses. Every victory gets a note, so that playback does not skip over two
-    /// leaders that coexist for only milliseconds.
+    /// Returns the notes at which the replay pauses, up to a scenario's limit. Victories get notes so that playback
+    /// does not skip over two leaders that coexist for only milliseconds.
     fn replay_notes(&self) -> Vec<Note> {
         let Trial { real_run: real, steps, .. } = &self.trial;
         let introduction = "The same actions were applied to simulated and real monitors. The real run shows those \
@@ -315,25 +316,25 @@ impl LabReport {
         let serving_periods = real.periods(|_, state| state.serving_leader().is_some());
 
         let mut notes = Vec::new();
-        for &Victory { at, epoch, leader, ref quorum } in &victories {
+        for victory in &victories {
+            let &Victory { at, epoch, leader, ref quorum } = victory;
             let mut text = format!(
                 "In the real run, mon.{} won epoch {epoch} at {} s (votes: {}).",
                 self.plan.name(leader),
                 format_precise_time(at),
                 self.monitor_names(quorum).join(", "),
             );
-            if let Some(earlier) = victories.iter().find(|other| other.epoch == epoch && other.at < at) {
+
+            let earlier_victory = victories.iter().find(|other| other.epoch == epoch && other.at < at);
+            if let Some(earlier) = earlier_victory {
                 text += &format!(" mon.{} had already won the same epoch.", self.plan.name(earlier.leader));
-                notes.push((at, text));
-                continue;
             }
 
-            // Delay the note until the peons have joined, unless playback would then miss a second leader.
-            let settled_at =
-                serving_periods.iter().map(|(from, _)| *from).find(|from| (at..at + TOLERANCE).contains(from));
-            let note_at = match settled_at {
-                Some(settled_at) if real.state_at(settled_at).monitor(leader).epoch == epoch => settled_at,
-                _ => at,
+            // Show an epoch's second leader at once, because the two may coexist only briefly. Any other note waits
+            // for the peons to join.
+            let note_at = match earlier_victory {
+                Some(_) => at,
+                None => settled_time(real, victory, &serving_periods).unwrap_or(at),
             };
             notes.push((note_at, text));
         }
@@ -363,18 +364,8 @@ impl LabReport {
     /// Describes a real or simulated outcome. `after_actions` supplies what all runs share: the paused monitors, and
     /// those that have joined the monmap.
     fn describe_outcome(&self, outcome: &Outcome, after_actions: &RealState) -> String {
-        // The key `None` groups the paused monitors.
-        let mut mons_by_state = BTreeMap::<Option<State>, Vec<MonId>>::new();
-        for (mon, state) in self.plan.mons().zip(&outcome.end_states) {
-            let state = if after_actions.monitor(mon).is_paused { None } else { Some(*state) };
-            mons_by_state.entry(state).or_default().push(mon);
-        }
-
-        let count = |state| mons_by_state.get(&Some(state)).map_or(0, Vec::len);
-        let initial_members = self.plan.members().into_iter().collect();
-        let member_count = after_actions.ever_in_quorum.union(&initial_members).count();
-        let quorum_size = 1 + count(State::Peon);
-        let has_quorum = count(State::Leader) > 0 && quorum_size > member_count / 2;
+        let mons_by_state = self.group_by_state(outcome, after_actions);
+        let has_quorum = self.has_quorum(&mons_by_state, after_actions);
 
         let summary = match &outcome.last_victory {
             Some((leader, quorum)) if has_quorum => self.describe_victory(*leader, quorum),
@@ -385,16 +376,67 @@ impl LabReport {
         format!("{summary} [{}]", self.describe_states(mons_by_state))
     }
 
+    fn group_by_state(&self, outcome: &Outcome, after_actions: &RealState) -> MonsByState {
+        let mut mons_by_state = MonsByState::new();
+        for (mon, state) in self.plan.mons().zip(&outcome.end_states) {
+            let is_paused = after_actions.monitor(mon).is_paused;
+            let state = if is_paused { EndState::Paused } else { EndState::Unpaused(*state) };
+            mons_by_state.entry(state).or_default().push(mon);
+        }
+        mons_by_state
+    }
+
+    /// Whether there is a leader, and it and the peons are a majority of the monmap. Paused monitors do not count.
+    fn has_quorum(&self, mons_by_state: &MonsByState, after_actions: &RealState) -> bool {
+        let count = |state| mons_by_state.get(&EndState::Unpaused(state)).map_or(0, Vec::len);
+        if count(State::Leader) == 0 {
+            return false;
+        }
+
+        let initial_members = self.plan.members().into_iter().collect();
+        let monmap_size = after_actions.ever_in_quorum.union(&initial_members).count();
+        // A quorum has one leader, even if several monitors claim to lead.
+        let quorum_size = 1 + count(State::Peon);
+        quorum_size > monmap_size / 2
+    }
+
     /// Lists the groups in the order of their first monitors, as in `a b paused, c peon`.
-    fn describe_states(&self, mons_by_state: BTreeMap<Option<State>, Vec<MonId>>) -> String {
+    fn describe_states(&self, mons_by_state: MonsByState) -> String {
         let mut groups = Vec::from_iter(mons_by_state);
         groups.sort_by_key(|(_, mons)| mons[0]);
 
-        let descriptions = groups.iter().map(|(state, mons)| {
-            format!("{} {}", self.monitor_names(mons).join(" "), state.map_or("paused", State::name))
-        });
+        let descriptions =
+            groups.iter().map(|(state, mons)| format!("{} {}", self.monitor_names(mons).join(" "), state.name()));
         descriptions.collect::<Vec<_>>().join(", ")
     }
+}
+
+/// The state that the text report shows for a monitor at the end of a step.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum EndState {
+    Paused,
+    Unpaused(State),
+}
+
+impl EndState {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Paused => "paused",
+            Self::Unpaused(state) => state.name(),
+        }
+    }
+}
+
+type MonsByState = BTreeMap<EndState, Vec<MonId>>;
+
+/// Returns when a quorum first began to serve after `victory`. Returns `None` if none did within [`TOLERANCE`], or if
+/// the winner was in another epoch by then.
+fn settled_time(real: &RealRun, victory: &Victory, serving_periods: &[(Time, Option<Time>)]) -> Option<Time> {
+    let soon_after = victory.at..victory.at + TOLERANCE;
+    let settled_at = serving_periods.iter().map(|(from, _)| *from).find(|from| soon_after.contains(from))?;
+
+    let is_same_epoch = real.state_at(settled_at).monitor(victory.leader).epoch == victory.epoch;
+    is_same_epoch.then_some(settled_at)
 }
 
 /// Writes indented rows, with `label` beside the first.

@@ -206,6 +206,7 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     let (second_run, second_violations) = simulation::replay(comparison.second().clone(), end, lang);
 
     report.newline();
+    // If the second run ended earlier, replay the first up to the same time.
     let truncated_first_run;
     let first_run = if second_run.now() < first_run.now() {
         report.line(PLAIN, Phrase::CompareCliEnd.with("at", second_run.now().to_string()).text(lang));
@@ -215,22 +216,16 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
         first_run
     };
 
-    let ComparisonSummary { sentence, rows } = match comparison.real_run() {
+    let summary = match comparison.real_run() {
         Some(real_run) => ComparisonSummary::with_real_run(first_run, real_run, lang),
         None => ComparisonSummary::new(first_run, &second_run, lang),
     };
-    report.line(BOLD, sentence);
-    for row in &rows {
-        let line = Phrase::CompareCliRow
-            .with("run", &row.label)
-            .with("leader", row.leader_text(lang))
-            .with("n", u64::from(row.elections))
-            .with("span", row.blocked_text(lang));
-        report.line(PLAIN, line.text(lang));
-    }
+    write_comparison_summary(report, &summary, lang);
 
-    let about_second_run =
-        |warning: String| Phrase::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning).text(lang);
+    let [_, second_row] = &summary.rows;
+    let about_second_run = |warning: String| {
+        Phrase::CompareCliSecondRun.with("run", &second_row.label).with("warning", warning).text(lang)
+    };
     for sentence in second_violations.sentences(&second_run, lang) {
         report.line(FAILURE, about_second_run(sentence));
     }
@@ -240,6 +235,18 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
         warnings.push(about_second_run(warning));
     }
     warnings
+}
+
+fn write_comparison_summary(report: &mut Report, summary: &ComparisonSummary, lang: Lang) {
+    report.line(BOLD, &summary.sentence);
+    for row in &summary.rows {
+        let line = Phrase::CompareCliRow
+            .with("run", &row.label)
+            .with("leader", row.leader_text(lang))
+            .with("n", u64::from(row.elections))
+            .with("span", row.blocked_text(lang));
+        report.line(PLAIN, line.text(lang));
+    }
 }
 
 fn describe_state(player: &Player, phases: &Phases, lang: Lang) -> String {
