@@ -54,7 +54,7 @@ pub(super) fn build_lines(
         lines.push(line);
 
         if let Some(parsed_line) = parsed_line {
-            line_start += parsed_line.len() + 1;
+            line_start += parsed_line.len() + '\n'.len_utf8();
         }
     }
     Some(lines)

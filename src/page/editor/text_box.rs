@@ -46,6 +46,20 @@ impl Suggestions {
         let has_prefix = !self.completion.range.is_empty();
         has_prefix.then_some(0)
     }
+
+    /// Chooses the next suggestion, wrapping around, or the first one if none is selected.
+    fn choose_next(self) -> Self {
+        let count = self.completion.words.len();
+        let index = self.selected_index().map_or(0, |index| (index + 1) % count);
+        Self { chosen_index: Some(index), ..self }
+    }
+
+    /// Chooses the previous suggestion, wrapping around, or the first one if none is selected.
+    fn choose_previous(self) -> Self {
+        let count = self.completion.words.len();
+        let index = self.selected_index().map_or(0, |index| (index + count - 1) % count);
+        Self { chosen_index: Some(index), ..self }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -138,18 +152,19 @@ impl Controller {
             return;
         }
 
-        // The list handles only keys without a modifier.
+        self.on_suggestion_key(&event);
+    }
+
+    /// Opens, navigates or closes the suggestion list. A key that the list does not use keeps its default action.
+    fn on_suggestion_key(&self, event: &KeyboardEvent) {
+        // Apart from Ctrl+Space, the list handles only keys without a modifier.
         let has_modifier = event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key();
         let popup = if has_modifier { None } else { (*self.suggestions).clone() };
         let selected_index = popup.as_ref().and_then(Suggestions::selected_index);
         match (event.key().as_str(), popup, selected_index) {
             (" ", ..) if event.ctrl_key() => self.update_suggestions(true),
-            (key @ ("ArrowDown" | "ArrowUp"), Some(popup), _) => {
-                let count = popup.completion.words.len();
-                let step = if key == "ArrowDown" { 1 } else { count - 1 };
-                let chosen_index = Some(selected_index.map_or(0, |index| (index + step) % count));
-                self.suggestions.set(Some(Suggestions { chosen_index, ..popup }));
-            }
+            ("ArrowDown", Some(popup), _) => self.suggestions.set(Some(popup.choose_next())),
+            ("ArrowUp", Some(popup), _) => self.suggestions.set(Some(popup.choose_previous())),
             ("Tab", _, Some(index)) => self.accept_suggestion(index),
             ("Enter", Some(Suggestions { chosen_index: Some(index), .. }), _) => self.accept_suggestion(index),
             ("Escape", Some(_), _) => self.update_suggestions(false),

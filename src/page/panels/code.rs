@@ -56,6 +56,17 @@ impl CodeState {
     }
 }
 
+/// Makes the shown monitor the selected one, once the run has reached its position.
+#[hook]
+fn use_confirm_followed(page: &PageHandle, shown_mon: MonId, is_seeking: bool) {
+    let page = page.clone();
+    use_effect_with((shown_mon, page.followed.is_some(), is_seeking), move |_| {
+        if !is_seeking {
+            page.dispatch(Change::ConfirmFollowed(followed(&page)));
+        }
+    });
+}
+
 #[component]
 fn CodeView() -> Html {
     let page = &use_page();
@@ -64,15 +75,7 @@ fn CodeView() -> Html {
         let page = page.clone();
         move |run| CodeState::new(&page, run)
     });
-    // Make the shown monitor the selected one, once the run has reached its position.
-    use_effect_with((mon, page.followed.is_some(), is_seeking), {
-        let page = page.clone();
-        move |_| {
-            if !is_seeking {
-                page.dispatch(Change::ConfirmFollowed(followed(&page)));
-            }
-        }
-    });
+    use_confirm_followed(page, mon, is_seeking);
 
     let lang = page.lang;
     let decision = run.with_player(|player| player.known_event(event?).copied());
@@ -85,6 +88,7 @@ fn CodeView() -> Html {
             page.run.go_to_decision(&decision);
             page.dispatch(Change::SelectEvent(None));
             page.select_decision(decision.id);
+            // In this tab, no decision is out of range.
             true
         }
     };

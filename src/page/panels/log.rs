@@ -80,6 +80,7 @@ fn LogView() -> Html {
     let viewport = use_state(|| Viewport { first_row: 0, row_count: 40 });
     let list = use_node_ref();
     let cache = use_mut_ref(LogCache::default);
+
     let mut cache = cache.borrow_mut();
     cache.update(&page.run, &filter);
     let rows = cache.log.rows();
@@ -97,10 +98,7 @@ fn LogView() -> Html {
     };
     let rendered = viewport.rendered_rows(row_count);
     let row_view = RowView { page, cursor, past_row_count, last_logged };
-    let visible_rows = page.run.with_player(|player| {
-        let indexed_rows = rendered.clone().zip(&rows[rendered.clone()]);
-        indexed_rows.map(|(index, row)| row_view.render(player, index, row)).collect::<Html>()
-    });
+    let visible_rows = row_view.render_range(rows, rendered.clone());
 
     let onscroll = on_scroll(&list, &viewport);
     let on_user_scroll = stop_following_on_scroll(&list, follow_state.setter());
@@ -187,6 +185,13 @@ struct RowView<'a> {
 }
 
 impl RowView<'_> {
+    fn render_range(&self, rows: &[LogRow], range: Range<usize>) -> Html {
+        self.page.run.with_player(|player| {
+            let indexed_rows = range.clone().zip(&rows[range]);
+            indexed_rows.map(|(index, row)| self.render(player, index, row)).collect()
+        })
+    }
+
     /// Renders a row. Keying rows by index lets yew reuse those that stay visible.
     fn render(&self, player: &Player, index: usize, row: &LogRow) -> Html {
         let lang = self.page.lang;
@@ -339,8 +344,10 @@ fn reveal_row(list: &NodeRef, index: usize) {
 /// Updates `viewport` if the list was resized or has scrolled far enough to need new rows.
 fn update_viewport(list: &Element, viewport: &UseStateHandle<Viewport>) {
     let first_row = list.scroll_top().max(0) as usize / row_height();
+    // Count the partly visible row at the bottom too.
     let row_count = list.client_height().max(0) as usize / row_height() + 1;
-    if viewport.first_row.abs_diff(first_row) >= OVERSCAN_ROWS / 2 || viewport.row_count != row_count {
+    let has_used_half_of_overscan = viewport.first_row.abs_diff(first_row) >= OVERSCAN_ROWS / 2;
+    if has_used_half_of_overscan || viewport.row_count != row_count {
         viewport.set(Viewport { first_row, row_count });
     }
 }
@@ -360,6 +367,7 @@ fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
         filter.kinds = Kinds::ALL.get(index).copied().unwrap_or_default();
     });
 
+    // The first option stands for all monitors, so each monitor's option is at its index plus one.
     let mut monitors = page.full_names();
     monitors.insert(0, lang.owned(Phrase::LogAllMonitors));
     let monitor_index = filter.mon.map_or(0, |mon| mon.index() + 1);

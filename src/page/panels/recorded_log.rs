@@ -30,15 +30,6 @@ pub fn RecordedLog() -> Html {
     });
 
     let scene = page.run.scene();
-    // A stable key keeps the focus and open details on their row while the list moves. It consists of the event's time
-    // and its position among the events of that millisecond.
-    let mut previous_at_ms = None;
-    let mut position = 0;
-    let render_row = |(index, event): (usize, &Told)| {
-        position = if previous_at_ms == Some(event.at_ms) { position + 1 } else { 0 };
-        previous_at_ms = Some(event.at_ms);
-        event_row(page, event, format!("{}-{position}", event.at_ms), current_index == Some(index))
-    };
 
     let clear_filter = {
         let list = list.clone();
@@ -63,7 +54,7 @@ pub fn RecordedLog() -> Html {
                 <p>{ lang.say(Phrase::RecordedNoEvents) }</p>
             }
             <ol ref={list} tabindex="-1" aria-label={lang.say(Phrase::RecordedEvents)}>
-                { for rows.iter().enumerate().map(render_row) }
+                { for event_rows(page, &rows, current_index) }
             </ol>
         </div>
     }
@@ -81,6 +72,19 @@ fn reveal_current_row(list: &NodeRef) {
     let space_above = row_bounds.top() - list_bounds.top();
     let offset = overflow_below.min(space_above);
     list.set_scroll_top(list.scroll_top() + offset as i32);
+}
+
+fn event_rows(page: &PageHandle, events: &[Told], current_index: Option<usize>) -> impl Iterator<Item = Html> {
+    let mut previous_at_ms = None;
+    let mut position_in_ms = 0;
+    events.iter().enumerate().map(move |(index, event)| {
+        position_in_ms = if previous_at_ms == Some(event.at_ms) { position_in_ms + 1 } else { 0 };
+        previous_at_ms = Some(event.at_ms);
+
+        // Unlike the index, this key keeps the focus and open details on their row while the list moves.
+        let key = format!("{}-{position_in_ms}", event.at_ms);
+        event_row(page, event, key, current_index == Some(index))
+    })
 }
 
 fn event_row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> Html {

@@ -36,6 +36,16 @@ pub fn use_refresh(page: &PageHandle) {
     });
 }
 
+/// Keeps the latest text in view. Only the panel scrolls, because on a phone the cluster is above it.
+#[hook]
+fn use_scroll_to_end(page: &PageHandle, root: &NodeRef, current: Option<&EpisodeText>, shows_details: bool) {
+    let progress = current.map(|episode| (episode.start, episode.steps.len(), episode.conclusion.is_some()));
+    use_element(root, (progress, repair_label(page), shows_details), |root: Element| {
+        // Observe the parent, because opening an earlier episode can add a scrollbar, which resizes the panel.
+        SizeObserver::new(&root.parent_element()?, move || root.set_scroll_top(root.scroll_height()))
+    });
+}
+
 #[component]
 fn WhyView() -> Html {
     let page = &use_page();
@@ -45,14 +55,9 @@ fn WhyView() -> Html {
     let mut episodes = recent_episodes(page);
     let current = episodes.pop();
     let root = use_node_ref();
-    // Keep the latest text in view. Only the panel scrolls, because on a phone the cluster is above it.
-    let progress = current.as_ref().map(|episode| (episode.start, episode.steps.len(), episode.conclusion.is_some()));
-    use_element(&root, (progress, repair_label(page), shows_details), |root: Element| {
-        // Observe the parent, because opening an earlier episode can add a scrollbar, which resizes the panel.
-        SizeObserver::new(&root.parent_element()?, move || root.set_scroll_top(root.scroll_height()))
-    });
+    use_scroll_to_end(page, &root, current.as_ref(), shows_details);
 
-    let set_following = |is_following: bool| {
+    let on_follow_events = |is_following: bool| {
         let follows_events = follows_events.setter();
         page.callback(move |page, ()| {
             follows_events.set(is_following);
@@ -60,7 +65,7 @@ fn WhyView() -> Html {
         })
     };
     if shows_details {
-        return html! { <EventDetails on_close={set_following(false)} /> };
+        return html! { <EventDetails on_close={on_follow_events(false)} /> };
     }
     let Some(EpisodeText { start, title, steps, conclusion }) = &current else {
         return html! { <div class="panel why"><p class="dim">{ page.lang.say(Phrase::WhyNothing) }</p></div> };
@@ -90,7 +95,7 @@ fn WhyView() -> Html {
                     }
                 }
                 if !page.run.is_playing() {
-                    <button type="button" class="text-button" onclick={set_following(true).reform(|_| ())}>
+                    <button type="button" class="text-button" onclick={on_follow_events(true).reform(|_| ())}>
                         { page.lang.say(Phrase::EpisodeLatestEvent) }
                     </button>
                 }

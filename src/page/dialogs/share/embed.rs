@@ -70,6 +70,32 @@ fn supports_figure(page: &PageHandle, shared: &Shared, host: Host) -> bool {
         && shared.scenario.compare.is_empty()
 }
 
+/// The URLs that a snippet refers to.
+struct SnippetUrls {
+    /// The folder with monscope's files.
+    assets: String,
+    /// The page that an `<iframe>` shows.
+    page: String,
+    /// Whether this site works only on this computer. The URLs then refer to a copy of its files next to the host page.
+    is_local: bool,
+}
+
+impl SnippetUrls {
+    fn new(site_folder_url: &str, props: &ShareProps) -> Self {
+        if is_local_url(site_folder_url) {
+            Self { assets: format!("{EMBED_FOLDER}/"), page: format!("{EMBED_FOLDER}/index.html"), is_local: true }
+        } else {
+            Self { assets: site_folder_url.to_owned(), page: base_url(props.standalone), is_local: false }
+        }
+    }
+
+    fn figure_snippet(&self, host: Host, options: &PageOptions) -> String {
+        // `monscope embed --figures` writes no preview images.
+        let has_previews = !self.is_local;
+        host.figure_snippet(&self.assets, options, has_previews)
+    }
+}
+
 /// The DOM events that `<mon-scope>` dispatches to the page that embeds it.
 const ELEMENT_EVENTS: [&str; 5] =
     ["monscope-ready", "monscope-events", "monscope-victory", "monscope-violation", "monscope-error"];
@@ -122,30 +148,18 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     let shared = use_memo(load_count, |_| shared(page, Opening::Now));
     let element_options = use_memo(load_count, |_| element_options(page, &shared));
     let frame_url = use_memo(load_count, |_| frame_url(&element_options));
-
-    // If this site works only on this computer, the snippet refers to a copy of monscope's files next to the host page.
     let folder_url = site::folder_url().unwrap_or_default();
-    let is_local = is_local_url(&folder_url);
-    let (assets_url, page_url) = if is_local {
-        (format!("{EMBED_FOLDER}/"), format!("{EMBED_FOLDER}/index.html"))
-    } else {
-        (folder_url.clone(), base_url(props.standalone))
-    };
-    let link = use_link(&frame_url, &page_url);
-
+    let urls = SnippetUrls::new(&folder_url, props);
+    let link = use_link(&frame_url, &urls.page);
     let host = use_state(Host::default);
     let prefers_figure = use_state(|| true);
     let figure_options = use_memo(load_count, |_| figure_options(page, &shared));
+
     let supports_figure = supports_figure(page, &shared, *host);
     let is_figure = supports_figure && *prefers_figure;
     let options = if is_figure { figure_options } else { element_options };
-    let embed_code = if is_figure {
-        // `monscope embed --figures` writes no preview images.
-        let has_previews = !is_local;
-        host.figure_snippet(&assets_url, &options, has_previews)
-    } else {
-        snippet(*host, &assets_url, &link, &options)
-    };
+    let embed_code =
+        if is_figure { urls.figure_snippet(*host, &options) } else { snippet(*host, &urls.assets, &link, &options) };
 
     let copy_button = use_copy_button(page, &embed_code);
     let preview_node = use_node_ref();
@@ -169,7 +183,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
                     <script type="module" src={folder_url + "monscope-figure.js"}></script>
                 }
             </div>
-            { render_instructions(*host, is_figure, is_local, lang) }
+            { render_instructions(*host, is_figure, urls.is_local, lang) }
             { omissions(page, &shared, None) }
             <textarea rows="6" readonly=true spellcheck="false" autofocus=true
                 aria-label={lang.say(Phrase::EmbedLines)} value={embed_code}

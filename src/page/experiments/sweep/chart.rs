@@ -56,6 +56,7 @@ impl Metric {
         match self {
             Self::BlockedTime => Phrase::SweepBarBlocked.with("range", format_range_to(bin_start + bin_width)),
             Self::ElectionCount if bin_width == 1 => Phrase::SweepBarElections.with("range", bin_start),
+            // Counts are whole numbers, so the range ends one before the start of the next bin.
             Self::ElectionCount => Phrase::SweepBarElections.with("range", format_range_to(bin_start + bin_width - 1)),
         }
     }

@@ -39,22 +39,17 @@ pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
     use_list_focus(page, &heading, &search_field);
     let exported_entry = use_memo((), |()| item::exported_entry());
 
-    let mut topics = Vec::new();
-    if let Some(entry) = &*exported_entry
-        && entry.matches(&page.query, lang)
-    {
-        topics.push((Phrase::LearnThisFile, vec![entry.clone()]));
-    }
     // Wait for the lessons, or the stories would shift under the pointer when they arrive.
     let is_waiting = course.is_loading && page.query.is_empty();
+    let mut topics = exported_topics(page, (*exported_entry).as_ref());
     if !is_waiting {
         topics.extend(LearnEntry::by_topic(&course.lessons, &page.query, lang));
     }
-
     let articles = item::find_articles(page);
-    let status = if topics.is_empty() { empty_list_status(&course, &articles) } else { None };
+
     let first_entry = topics.first().and_then(|(_, entries)| entries.first()).cloned();
     let first_article_url = if is_waiting { None } else { articles.first().map(|(_, url)| url.clone()) };
+    let status = if topics.is_empty() { empty_list_status(&course, &articles) } else { None };
     let article_list = render_articles(articles, lang);
     let current_id = super::course::entry_id(page);
     let context = ItemContext { page, page_url, on_home, progress: &progress, current_id };
@@ -66,7 +61,7 @@ pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
             retry_count.set(*retry_count + 1);
         }
     };
-    let clear_progress = {
+    let on_clear_progress = {
         let heading = heading.clone();
         let progress = progress.clone();
         move |_| {
@@ -75,11 +70,7 @@ pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
             progress.set(storage::load());
         }
     };
-    let oninput = page.callback(|page, event: InputEvent| {
-        if let Some(search_field) = event.target_dyn_into::<HtmlInputElement>() {
-            page.dispatch(Change::Search(search_field.value()));
-        }
-    });
+    let oninput = page.callback(update_query);
     let onsubmit = open_first_result(page, first_entry, first_article_url, on_home.clone());
 
     html! {
@@ -113,12 +104,27 @@ pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
             if !progress.is_empty() && !topics.is_empty() {
                 <p>
                     { lang.say(Phrase::CourseStored) }
-                    <button type="button" class="line" onclick={clear_progress}>
+                    <button type="button" class="line" onclick={on_clear_progress}>
                         { lang.say(Phrase::CourseForget) }
                     </button>
                 </p>
             }
         </section>
+    }
+}
+
+/// Returns one topic with the content of an exported web page, or none if there is no such content or the search
+/// excludes it.
+fn exported_topics(page: &PageHandle, exported_entry: Option<&LearnEntry>) -> Vec<(Phrase, Vec<LearnEntry>)> {
+    match exported_entry {
+        Some(entry) if entry.matches(&page.query, page.lang) => vec![(Phrase::LearnThisFile, vec![entry.clone()])],
+        _ => Vec::new(),
+    }
+}
+
+fn update_query(page: &PageHandle, event: InputEvent) {
+    if let Some(search_field) = event.target_dyn_into::<HtmlInputElement>() {
+        page.dispatch(Change::Search(search_field.value()));
     }
 }
 
