@@ -31,7 +31,8 @@ pub struct Diagnosis {
     pub says: Vec<String>,
     /// Simulated ways to restore the quorum.
     pub cures: Vec<Cure>,
-    /// The monitors that are out of quorum.
+    /// The monitors that are out of quorum, each with a reason. Omits a monitor whose finding concerns the whole
+    /// cluster, such as a broken link, and one that has no explanation but is not known to be unresponsive.
     pub outside: Vec<Outside>,
     /// The simulated effect of losing each member. The leader is last.
     pub losses: Vec<Loss>,

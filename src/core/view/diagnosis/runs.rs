@@ -166,20 +166,7 @@ fn simulate_losses(
         return Vec::new();
     }
 
-    // Exclude monitors with an error finding: the simulator has no disk faults, so it would show a successful restart
-    // where a real one may fail.
-    let has_error_finding = |name: &str| {
-        report.findings.iter().any(|finding| {
-            finding.severity == Severity::Error && finding.monitors.iter().any(|monitor| monitor == name)
-        })
-    };
-    let peons = members.iter().map(String::as_str).filter(|member| Some(*member) != leader);
-    let mons_to_stop: Vec<MonId> = peons
-        .chain(leader)
-        .filter(|name| !has_error_finding(name))
-        .filter_map(|name| simulator.find_mon(name))
-        .collect();
-
+    let mons_to_stop = stoppable_members(simulator, report, leader);
     // Omit the first monitors of a large quorum, because the leader is last.
     let omitted_count = mons_to_stop.len().saturating_sub(MAX_SIMULATED_LOSSES);
     let losses = mons_to_stop[omitted_count..].iter().map(|&monitor| {
@@ -189,6 +176,19 @@ fn simulate_losses(
         simulate_loss(simulator, monitor, breaks_quorum, lang)
     });
     losses.collect()
+}
+
+/// Returns the quorum members whose loss can be simulated. The leader is last.
+fn stoppable_members(simulator: &Simulator<'_>, report: &Report, leader: Option<&str>) -> Vec<MonId> {
+    // Exclude monitors with an error finding: the simulator has no disk faults, so it would show a successful restart
+    // where a real one may fail.
+    let has_error_finding = |name: &str| {
+        report.findings.iter().any(|finding| {
+            finding.severity == Severity::Error && finding.monitors.iter().any(|monitor| monitor == name)
+        })
+    };
+    let peons = report.quorum.members.iter().map(String::as_str).filter(|member| Some(*member) != leader);
+    peons.chain(leader).filter(|name| !has_error_finding(name)).filter_map(|name| simulator.find_mon(name)).collect()
 }
 
 fn simulate_loss(simulator: &Simulator<'_>, monitor: MonId, breaks_quorum: bool, lang: Lang) -> Loss {

@@ -250,19 +250,21 @@ impl Names<'_> {
             sentences.push(lang.owned(if was_blocked { Phrase::EndBriefFault } else { Phrase::EndLeasesArrive }));
         }
 
+        if matches!(quorum.reason, LeaderReason::OnlyMonitor { has_exited: true }) {
+            sentences.push(lang.owned(Phrase::EndExitedAlone));
+        }
+
         let mut has_cut_lowered_score = false;
-        match &quorum.reason {
-            LeaderReason::OnlyMonitor { has_exited: true } => sentences.push(lang.owned(Phrase::EndExitedAlone)),
-            LeaderReason::Score(scores) if conclusion.had_election => {
-                for &(penalty, mons) in scores.iter().flat_map(|scores| &scores.penalties).take(MAX_LISTED_ITEMS) {
-                    has_cut_lowered_score |= matches!(penalty, Penalty::Cut(_));
-                    sentences.push(self.explain_penalty(penalty, mons).text(lang));
-                }
-                if !quorum.disallowed.is_empty() {
-                    sentences.push(Phrase::EndDisallowed.with("mons", self.mons(quorum.disallowed)).text(lang));
-                }
+        if conclusion.had_election
+            && let LeaderReason::Score(scores) = &quorum.reason
+        {
+            for &(penalty, mons) in scores.iter().flat_map(|scores| &scores.penalties).take(MAX_LISTED_ITEMS) {
+                has_cut_lowered_score |= matches!(penalty, Penalty::Cut(_));
+                sentences.push(self.explain_penalty(penalty, mons).text(lang));
             }
-            _ => {}
+            if !quorum.disallowed.is_empty() {
+                sentences.push(Phrase::EndDisallowed.with("mons", self.mons(quorum.disallowed)).text(lang));
+            }
         }
 
         for &(absence, mons) in &quorum.absent {

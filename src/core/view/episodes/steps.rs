@@ -129,7 +129,9 @@ impl Names<'_> {
                 phrase.with("advantage", advantage_phrase(advantage))
             }
             StepKind::Proposed(ProposalReason::Outsider) => {
-                phrase.with("older", u64::from(step.epoch.saturating_sub(1)))
+                // The step's epoch is that of the new election, which directly follows the quorum's.
+                let quorum_epoch = step.epoch.saturating_sub(1);
+                phrase.with("older", u64::from(quorum_epoch))
             }
             StepKind::DelayedProposal { quorum_epoch: Some(epoch) } => phrase.with("older", u64::from(epoch)),
             StepKind::Acked { voters, blocked, .. } => {

@@ -89,14 +89,15 @@ pub fn short_name(player: &Player, mon: MonId) -> String {
 
 /// Drops the domain from a name. If the host name is still too long, replaces its start with an ellipsis.
 fn shorten(name: &str) -> String {
+    // The ellipsis takes up one character.
     const KEPT_CHAR_COUNT: usize = MAX_NAME_LEN - 1;
 
     let host = name.split('.').next().unwrap_or(name);
-    match host.char_indices().nth_back(KEPT_CHAR_COUNT - 1) {
-        // An ellipsis in place of a single character would save nothing.
-        Some((start, _)) if start > 1 => format!("…{}", &host[start..]),
-        _ => host.to_owned(),
-    }
+    let kept_len: usize = host.chars().rev().take(KEPT_CHAR_COUNT).map(char::len_utf8).sum();
+    let (dropped, kept) = host.split_at(host.len() - kept_len);
+
+    // An ellipsis in place of a single character would save nothing.
+    if dropped.len() > 1 { format!("…{kept}") } else { host.to_owned() }
 }
 
 /// Returns the monitor's state after an event, or `None` for an action, which takes effect only in later events.

@@ -172,9 +172,7 @@ impl Practice {
             decisions = exercise::select(&decisions, seed);
         }
 
-        let event_ids: String = decisions.iter().map(|decision| decision.event.id.get().to_string()).collect();
-        let hash = stable_hash(&event_ids);
-        let mon_field = mon.map(|mon| mon.0.to_string()).unwrap_or_default();
+        let bookmark = new_bookmark(format, mon, start, &decisions);
         let mut practice = Self {
             mon,
             start,
@@ -186,7 +184,7 @@ impl Practice {
             has_skipped_questions: false,
             position: (start, 0),
             lesson_stop: player.question_time(),
-            bookmark: format!("{},{mon_field},{},{hash},", format as u8, start.as_micros()),
+            bookmark,
         };
 
         practice.questions = vec![practice.next_question(player)?];
@@ -408,4 +406,12 @@ impl Practice {
         }
         Some(practice)
     }
+}
+
+/// Returns the bookmark of a practice that has had no commands yet.
+fn new_bookmark(format: Format, mon: Option<MonId>, start: Time, decisions: &[Decision]) -> String {
+    let event_ids: String = decisions.iter().map(|decision| decision.event.id.get().to_string()).collect();
+    let hash = stable_hash(&event_ids);
+    let mon_field = mon.map(|MonId(id)| id.to_string()).unwrap_or_default();
+    format!("{},{mon_field},{},{hash},", format as u8, start.as_micros())
 }

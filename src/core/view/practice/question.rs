@@ -178,11 +178,12 @@ fn row(name: &'static str, value: impl ToString) -> Story {
     Story { name, words: Line::plain(value.to_string()) }
 }
 
-/// Lists the variables on which the answer can depend.
+/// Lists the variables on which the answer can depend. `message` is `None` if the input is a timer.
 fn list_variables(names: Names<'_>, message: Option<Kind>, transition: &Watched) -> Vec<Story> {
     let Watched { before, after, said, .. } = transition;
     let is_proposal = message == Some(Kind::Propose);
     let is_vote_count = matches!(message, None | Some(Kind::Ack));
+
     // The elector, if its strategy matters: counting votes works the same way under every strategy.
     let strategy_elector =
         before.elector.modern().filter(|elector| !is_vote_count && elector.logic.strategy != Strategy::Classic);

@@ -89,6 +89,7 @@ pub(super) fn add_logged_details(scene: &mut Scene, state: &RealState) {
         // Require an odd epoch, because a monitor with an even epoch has not joined the new election yet.
         let is_voting =
             logged_mon.state == State::Electing && !logged_mon.has_exited_quorum && !logged_mon.epoch.is_multiple_of(2);
+        // During an election, the logged `leader` is the monitor's vote.
         let candidate = if is_voting { logged_mon.leader } else { None };
         mon.electing_me = candidate == Some(mon.id);
         mon.leader_acked = if mon.electing_me { None } else { candidate.and_then(rank_of) };

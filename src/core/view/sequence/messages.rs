@@ -22,10 +22,14 @@ const CONNECTOR_GAP: f32 = 19.0;
 const CONNECTOR_RADIUS: f32 = 6.0;
 /// The distance between the marks for different outcomes on a shared lifeline.
 const MARK_SPACING: f32 = 14.0;
+/// How far before its mark's position a message's line ends.
+const MARK_CLEARANCE: f32 = 7.0;
 /// The radius of the dot at a message's sender.
 const SENDER_RADIUS: f32 = 4.5;
 /// The maximum number of monitors whose votes get separate boxes. Above this limit, the votes are drawn as one bar.
 const MAX_VOTE_BOXES: usize = 9;
+/// The gap between neighboring vote boxes.
+const VOTE_BOX_GAP: f32 = 3.0;
 const VOTE_BAR_WIDTH: f32 = 48.0;
 const VOTE_BAR_HEIGHT: f32 = 7.0;
 /// The distance between vote boxes that hold the voters' names, and between plain ones.
@@ -149,7 +153,7 @@ impl<'a> ArrowPainter<'a> {
                 to_x - direction * (CONNECTOR_GAP + CONNECTOR_RADIUS)
             } else {
                 marks.push(outcome_mark(outcome, color, (mark_x, y), direction));
-                mark_x - direction * 7.0
+                mark_x - direction * MARK_CLEARANCE
             };
             left = left.min(line_end_x).min(from_x);
             right = right.max(line_end_x).max(from_x);
@@ -276,18 +280,14 @@ impl<'a> ArrowPainter<'a> {
     /// threshold.
     fn draw_votes(&mut self, votes: &Votes, candidate_x: f32, voter_x: f32, y: f32) {
         let is_voter_on_right = voter_x >= candidate_x;
-        // Let the boxes extend into the left margin, which holds at most a short phase name in this row.
-        let min_x = if self.is_wide { 48.0 } else { 4.0 };
-        let (_, max_x) = self.x_bounds;
-        let distance_to_edge = if is_voter_on_right { candidate_x - min_x } else { max_x - candidate_x };
-        let available_width = distance_to_edge - 14.0;
+        let available_width = self.width_for_votes(candidate_x, is_voter_on_right);
 
         let member_count = votes.eligible_voters.len().max(1) as f32;
         let style = self.vote_style(votes, available_width);
         let (box_spacing, box_size) = match style {
             VoteStyle::Bar => (VOTE_BAR_WIDTH / member_count, VOTE_BAR_HEIGHT),
-            VoteStyle::NamedBoxes => (NAMED_BOX_SPACING, NAMED_BOX_SPACING - 3.0),
-            VoteStyle::PlainBoxes => (PLAIN_BOX_SPACING, PLAIN_BOX_SPACING - 3.0),
+            VoteStyle::NamedBoxes => (NAMED_BOX_SPACING, NAMED_BOX_SPACING - VOTE_BOX_GAP),
+            VoteStyle::PlainBoxes => (PLAIN_BOX_SPACING, PLAIN_BOX_SPACING - VOTE_BOX_GAP),
         };
         let width = box_spacing * member_count + THRESHOLD_GAP;
 
@@ -312,6 +312,17 @@ impl<'a> ArrowPainter<'a> {
         let half_height = box_size / 2.0 + 3.0;
         let pen = Pen::line("ink", 1.5);
         self.shapes.push(Shape::line(pen, (threshold_x, y - half_height), (threshold_x, y + half_height)));
+    }
+
+    /// Returns the width that is available on the side of the candidate's lifeline that faces away from the voter.
+    fn width_for_votes(&self, candidate_x: f32, is_voter_on_right: bool) -> f32 {
+        const PADDING: f32 = 14.0;
+
+        // Let the boxes extend into the left margin, which holds at most a short phase name in this row.
+        let min_x = if self.is_wide { 48.0 } else { 4.0 };
+        let (_, max_x) = self.x_bounds;
+        let distance_to_edge = if is_voter_on_right { candidate_x - min_x } else { max_x - candidate_x };
+        distance_to_edge - PADDING
     }
 
     fn vote_style(&self, votes: &Votes, available_width: f32) -> VoteStyle {

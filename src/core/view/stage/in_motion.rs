@@ -376,6 +376,18 @@ impl Moving {
         shapes
     }
 
+    /// Returns the width and opacity of the trails of the messages with this emphasis, or `None` if they have none.
+    fn trail_style_for(&self, emphasis: Emphasis, message_count: usize) -> Option<(f32, f32)> {
+        match emphasis {
+            Emphasis::Dimmed => None,
+            Emphasis::Normal => self.trail_style,
+            Emphasis::Strong => {
+                let width = if message_count > 10 { 1.25 } else { 2.5 };
+                Some((width, 1.0))
+            }
+        }
+    }
+
     /// Draws the messages that have this emphasis: first all trails, then the halos, and the glyphs on top.
     fn add_message_shapes(&self, emphasis: Emphasis, shapes: &mut Vec<Shape>) {
         let messages: Vec<_> = self.marks.iter().filter(|message| message.emphasis == emphasis).collect();
@@ -383,11 +395,7 @@ impl Moving {
             return;
         }
         let scale = self.scale * emphasis.scale();
-        let trail_style = match emphasis {
-            Emphasis::Dimmed => None,
-            Emphasis::Normal => self.trail_style,
-            Emphasis::Strong => Some((if messages.len() > 10 { 1.25 } else { 2.5 }, 1.0)),
-        };
+        let trail_style = self.trail_style_for(emphasis, messages.len());
 
         // Messages that look alike share one shape.
         let mut glyphs = Vec::new();

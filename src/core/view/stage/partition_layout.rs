@@ -74,6 +74,7 @@ pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option
     let mut extents: Vec<Vec<Extent>> = Vec::new();
     let mut measured_detail = None;
     for (detail, node_radius) in layout_candidates(monitor_count) {
+        // Consecutive candidates with the same detail share their measurements.
         if measured_detail != Some(detail) {
             let measure_labels =
                 |side: &Vec<MonId>| side.iter().map(|id| extent(*id, detail, context, viewport.text)).collect();
@@ -233,6 +234,11 @@ impl RingRow<'_> {
 
     /// Moves each side into its column. Returns `None` if a monitor, label, caption or wall would meet an obstacle.
     fn place_sides(&self, sides: &[SideLayout], row: RowGeometry) -> Option<Layout> {
+        // The fraction of a column's spare width that goes to the left of its content.
+        const ALIGN_LEFT: f32 = 0.0;
+        const ALIGN_CENTER: f32 = 0.5;
+        const ALIGN_RIGHT: f32 = 1.0;
+
         let (caption_width, caption_height) = self.caption_size;
         let caption = Rect { left: 0.0, top: 0.0, right: caption_width, bottom: caption_height };
         let mut layout = Layout { spots: Vec::new(), ..sides[0].layout.clone() };
@@ -242,8 +248,14 @@ impl RingRow<'_> {
             let column =
                 Rect { left, top: row.top, right: left + self.column_width(side), bottom: row.top + row.height };
             // With two sides, align each ring and caption toward the wall. With more, center them in their columns.
-            let align_fraction = if sides.len() == 2 { 1.0 - index as f32 } else { 0.5 };
+            let align_fraction = match (sides.len(), index) {
+                (2, 0) => ALIGN_RIGHT,
+                (2, _) => ALIGN_LEFT,
+                _ => ALIGN_CENTER,
+            };
             let aligned_left = |width: f32| left + (column.right - left - width) * align_fraction;
+
+            // The center of the ring. Its bounds are relative to that point, and are centered in the row's body.
             let x = aligned_left(side.width()) - side.bounds.left;
             let y = row.top + row.header_height + (row.body_height - side.bounds.top - side.bounds.bottom) / 2.0;
             let caption_bounds = caption.translated(aligned_left(caption_width), row.top);

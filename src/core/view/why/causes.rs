@@ -82,32 +82,55 @@ fn winning_acks<'p>(player: &'p Player, event: &'p Event) -> impl Iterator<Item 
     })
 }
 
+/// Tracks which events descend from a root event, directly or indirectly.
+struct Descendants {
+    root: EventId,
+    /// Indexed by the offset of an event's ID from the root's. The root counts as its own descendant.
+    is_descendant_by_offset: Vec<bool>,
+}
+
+impl Descendants {
+    fn of(root: EventId) -> Self {
+        Self { root, is_descendant_by_offset: vec![true] }
+    }
+
+    /// Records the event with the next ID, and returns whether it descends from the root.
+    fn record(&mut self, event: &Event) -> bool {
+        let cause = blocking_event(event).or(event.cause);
+        let is_descendant = cause.is_some_and(|cause| self.contains(cause));
+        self.is_descendant_by_offset.push(is_descendant);
+        is_descendant
+    }
+
+    fn contains(&self, id: EventId) -> bool {
+        let Some(offset) = id.get().checked_sub(self.root.get()) else { return false };
+        self.is_descendant_by_offset.get(offset as usize) == Some(&true)
+    }
+}
+
 /// Returns the known direct effects of an event in chronological order, followed by the victory that it led to.
 pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
     let Some(event) = player.known_event(id) else {
         return Vec::new();
     };
     let later_events = player.known_between(id.get(), id.get().saturating_add(MAX_SCANNED_EVENTS));
-    // The offsets below are valid only if the later events begin directly after this one.
+    // `Descendants` needs every event, starting directly after this one.
     if later_events.first().is_none_or(|next| next.id.get() != id.get() + 1) {
         return Vec::new();
     }
 
     let names = Names { player, lang };
     let mut effects: Vec<(&Event, Cause)> = Vec::new();
-    // Whether each event descends from `event`, by the offset of its ID. Offset 0 is `event` itself.
-    let mut is_effect_by_offset = vec![true];
+    let mut descendants = Descendants::of(id);
     for later_event in later_events {
-        let cause_id = blocking_event(later_event).or(later_event.cause);
-        let cause_offset = cause_id.and_then(|cause| cause.get().checked_sub(id.get()));
-        let is_effect = cause_offset.is_some_and(|offset| is_effect_by_offset.get(offset as usize) == Some(&true));
-        is_effect_by_offset.push(is_effect);
-        if !is_effect {
+        let is_descendant = descendants.record(later_event);
+        if !is_descendant {
             continue;
         }
 
         let is_direct = direct_cause(names, later_event).is_some_and(|(cause, _)| cause.id == id);
         if later_event.kind == EventKind::Victory && !is_direct {
+            // Leave room for the victory.
             effects.truncate(MAX_EFFECTS - 1);
             effects.push((later_event, cause_entry(names, later_event, false)));
             break;
