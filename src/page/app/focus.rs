@@ -45,15 +45,25 @@ fn fallback_for(element: &Element) -> Option<&'static str> {
     Some(selector)
 }
 
+/// The root element's handlers for [`use_focus_retention`], and access to the focus that they track.
+pub struct FocusTracker {
+    pub onfocusin: Callback<FocusEvent>,
+    pub onfocusout: Callback<FocusEvent>,
+    focused_control: Rc<RefCell<Option<FocusedControl>>>,
+}
+
+impl FocusTracker {
+    /// Whether the keyboard placed the current focus. This is also true if no control has the focus.
+    pub fn is_keyboard_focus(&self) -> bool {
+        self.focused_control.borrow().as_ref().is_none_or(|control| control.is_keyboard_focus)
+    }
+}
+
 /// Moves the focus to a fallback control, or else to `root`, when the focused control is removed, disabled or hidden.
-/// Returns the handlers for `focusin` and `focusout`, and a check for whether the keyboard placed the current focus.
 ///
 /// A change of `layout` triggers the check for a hidden control, so include all state that can hide one through CSS.
 #[hook]
-pub fn use_focus_retention<T: PartialEq + 'static>(
-    root: &NodeRef,
-    layout: T,
-) -> (Callback<FocusEvent>, Callback<FocusEvent>, Callback<(), bool>) {
+pub fn use_focus_retention<T: PartialEq + 'static>(root: &NodeRef, layout: T) -> FocusTracker {
     // Track the focused control on `focusin`, because Firefox and Safari fire no `focusout` for a removed element.
     let focused_control = use_mut_ref(|| None::<FocusedControl>);
     {
@@ -82,10 +92,6 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
         });
     }
 
-    let is_keyboard_focus = {
-        let focused_control = focused_control.clone();
-        Callback::from(move |()| focused_control.borrow().as_ref().is_none_or(|control| control.is_keyboard_focus))
-    };
     let onfocusin = {
         let focused_control = focused_control.clone();
         Callback::from(move |event: FocusEvent| {
@@ -94,9 +100,10 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
     };
     let onfocusout = {
         let root = root.clone();
+        let focused_control = focused_control.clone();
         Callback::from(move |event| on_focus_out(&event, root.clone(), focused_control.clone()))
     };
-    (onfocusin, onfocusout, is_keyboard_focus)
+    FocusTracker { onfocusin, onfocusout, focused_control }
 }
 
 fn on_focus_out(event: &FocusEvent, root: NodeRef, focused_control: Rc<RefCell<Option<FocusedControl>>>) {

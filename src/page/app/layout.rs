@@ -49,6 +49,45 @@ impl ColumnContent {
     }
 }
 
+/// Whether the page has the stage, a column of text, or both.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum MainAreas {
+    StageAndColumn,
+    StageOnly,
+    ColumnOnly,
+}
+
+impl MainAreas {
+    pub(super) const fn attribute_value(self) -> &'static str {
+        match self {
+            Self::StageAndColumn => "both",
+            Self::StageOnly => "stage",
+            Self::ColumnOnly => "panels",
+        }
+    }
+}
+
+/// What guides the user through the run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Guidance {
+    Practice,
+    /// The run follows a story or lesson, or a lesson's task is open.
+    Story,
+    /// The run has no story, or the user has left it.
+    Unguided,
+}
+
+impl Guidance {
+    /// Returns the value of `data-story`.
+    pub(super) const fn attribute_value(self) -> &'static str {
+        match self {
+            Self::Practice => "practice",
+            Self::Story => "told",
+            Self::Unguided => "left",
+        }
+    }
+}
+
 /// Where the sentence about the current phase is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum CaptionPlace {
@@ -105,26 +144,32 @@ impl Layout {
         }
     }
 
-    /// Returns the value of `data-layout`: whether the page has the stage, a column of text, or both.
-    pub(super) fn main_areas(self, page: &PageHandle) -> &'static str {
+    pub(super) fn main_areas(self, page: &PageHandle) -> MainAreas {
         let has_text_column = self.has_panels || !self.is_run_view;
         match (page.parts.has(Panel::Stage), has_text_column) {
-            (true, true) => "both",
-            (true, false) => "stage",
-            (false, _) => "panels",
+            (true, true) => MainAreas::StageAndColumn,
+            (true, false) => MainAreas::StageOnly,
+            (false, _) => MainAreas::ColumnOnly,
         }
     }
 
-    /// Returns the value of `data-story`. It is `left` if the run follows no story.
-    pub(super) fn story_state(self, page: &PageHandle) -> &'static str {
+    pub(super) fn guidance(self, page: &PageHandle) -> Guidance {
         let story = page.run.story();
         if self.column == ColumnContent::Practice {
-            "practice"
+            Guidance::Practice
         } else if story.is_followed() || story.is_task_open() {
-            "told"
+            Guidance::Story
         } else {
-            "left"
+            Guidance::Unguided
         }
+    }
+
+    /// Whether presenter mode has its own text beside the stage. An open panel takes the place of that text.
+    pub(super) fn has_presenter_text(self, page: &PageHandle) -> bool {
+        page.is_presenting
+            && self.is_run_view
+            && self.main_areas(page) == MainAreas::StageAndColumn
+            && self.guidance(page) == Guidance::Unguided
     }
 
     /// Returns the value of `data-drawer`: whether the panels beside a story are expanded.

@@ -39,6 +39,7 @@ use super::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, UiState, V
 use super::story::{self, Course, PracticeView, PresenterText, Story};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
+use focus::{FocusTracker, use_focus_retention};
 use layout::{CaptionPlace, ColumnContent, Layout};
 
 /// Must match the style sheet.
@@ -82,29 +83,17 @@ pub fn App(props: &AppProps) -> Html {
     let root = use_node_ref();
     let clock = use_node_ref();
     let (revision, _) = use_run(run, |run| (run.revision(), run.export_progress()));
+
+    let second_page = page.for_second_run();
+    let inspected_page = page.for_inspected_run();
     let layout = Layout::from_page(&page);
     let Layout { column, in_story, is_question_open, shows_panels, .. } = layout;
 
     use_playback(initial, &root);
-    let second_page = page.for_second_run();
-    let inspected_page = page.for_inspected_run();
     let second_ring = comparison::use_second_ring(second_page.as_ref(), &initial.ring);
-    comparison::use_comparison_height(&root, &page);
-    use_clock(run, page.lang, &clock, layout.has_transport);
-    troubleshoot::use_case(&page, standalone);
-    use_editor(&page);
-    use_history(&page, standalone, initial.is_restored);
-    transfer::use_paste(&page, &root, standalone);
-    let (onfocusin, onfocusout, is_keyboard_focus) = focus::use_focus_retention(
-        &root,
-        (column, is_question_open, page.is_presenting, page.open_sheet_name(), page.is_screen_blank),
-    );
-    use_scroll_on_open(&root, ".tools", page.shows_all_tools);
-    use_scroll_on_open(&root, ".time-menu", page.shows_time_controls);
-    use_scroll_on_open(&root, ".stops", page.shows_breakpoints);
-    // Scroll only on the standalone page. An embedded element that starts with one of these panels open would otherwise
-    // scroll its host page.
-    use_scroll_on_open(&root, ".body", standalone && (panels::shows_tall_panel(&page) || layout.shows_editor));
+    use_page_effects(&page, initial, layout, &root, &clock);
+    let focus = use_focus(&page, layout, &root);
+    use_scroll_to_opened_areas(&page, layout, &root, standalone);
     let is_phone = use_is_phone(&root);
     let initial_load_count = *use_memo((), |()| revision.loads);
 
@@ -114,33 +103,25 @@ pub fn App(props: &AppProps) -> Html {
         Some(second_ring) if inspected_page.run.is_second() => second_ring,
         _ => &initial.ring,
     };
-
     let headline = headline(&page);
-    let areas = Areas {
-        page: &page,
-        second_page: second_page.as_ref(),
-        layout,
-        caption_place: layout.caption_place(&page, second_page.is_some(), is_phone),
-    };
-
-    let main_areas = layout.main_areas(&page);
-    let story_state = layout.story_state(&page);
-    let shows_presenter_text =
-        page.is_presenting && main_areas == "both" && layout.is_run_view && story_state == "left";
+    let caption_place = layout.caption_place(&page, second_page.is_some(), is_phone);
+    let areas = Areas { page: &page, second_page: second_page.as_ref(), layout, caption_place };
     let has_rules_off = run.with_player(|player| !player.scenario().rules_off.is_empty());
     let has_conflict =
         comparison::conflict(&page).is_some() || second_page.as_ref().and_then(comparison::conflict).is_some();
 
-    let onkeydown = page.callback(move |page, event| keyboard::on_key(page, event, is_keyboard_focus.emit(())));
+    let onfocusin = focus.onfocusin.clone();
+    let onfocusout = focus.onfocusout.clone();
+    let onkeydown = page.callback(move |page, event| keyboard::on_key(page, event, focus.is_keyboard_focus()));
 
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root}
             data-theme={page.theme_name()}
-            data-layout={main_areas}
+            data-layout={layout.main_areas(&page).attribute_value()}
             data-column={column.attribute_value()}
             data-view={page.view.mode().map_or("run", Mode::name)}
-            data-story={in_story.then_some(story_state)}
+            data-story={in_story.then_some(layout.guidance(&page).attribute_value())}
             data-compares={bool_attr(second_page.is_some())}
             data-course={bool_attr(run.story().has_questions())}
             data-rules-off={bool_attr(has_rules_off)}
@@ -179,7 +160,7 @@ pub fn App(props: &AppProps) -> Html {
             // The panels come after the playback controls, so that Tab reaches Pause before their many links.
             if shows_panels {
                 { with_page_context(&inspected_page, html! { <Panels {in_story} /> }) }
-            } else if shows_presenter_text {
+            } else if layout.has_presenter_text(&page) {
                 <PresenterText />
             }
             // Keep this permanent element after the panels. Yew panics if it inserts them before an empty component
@@ -378,6 +359,34 @@ fn render_start_button(page: &PageHandle) -> Html {
     }
 }
 
+/// Runs the effects of the page's features that return nothing to render.
+#[hook]
+fn use_page_effects(page: &PageHandle, initial: &InitialState, layout: Layout, root: &NodeRef, clock: &NodeRef) {
+    comparison::use_comparison_height(root, page);
+    use_clock(&page.run, page.lang, clock, layout.has_transport);
+    troubleshoot::use_case(page, initial.standalone);
+    use_editor(page);
+    use_history(page, initial.standalone, initial.is_restored);
+    transfer::use_paste(page, root, initial.standalone);
+}
+
+#[hook]
+fn use_focus(page: &PageHandle, layout: Layout, root: &NodeRef) -> FocusTracker {
+    let state_that_hides_controls =
+        (layout.column, layout.is_question_open, page.is_presenting, page.open_sheet_name(), page.is_screen_blank);
+    use_focus_retention(root, state_that_hides_controls)
+}
+
+#[hook]
+fn use_scroll_to_opened_areas(page: &PageHandle, layout: Layout, root: &NodeRef, standalone: bool) {
+    use_scroll_on_open(root, ".tools", page.shows_all_tools);
+    use_scroll_on_open(root, ".time-menu", page.shows_time_controls);
+    use_scroll_on_open(root, ".stops", page.shows_breakpoints);
+    // Scroll only on the standalone page. An embedded element that starts with one of these panels open would otherwise
+    // scroll its host page.
+    use_scroll_on_open(root, ".body", standalone && (panels::shows_tall_panel(page) || layout.shows_editor));
+}
+
 /// Scrolls controls into view when they expand, because on a small screen they open below the viewport.
 #[hook]
 fn use_scroll_on_open(root: &NodeRef, selector: &'static str, is_open: bool) {
@@ -399,7 +408,9 @@ fn use_is_phone(root: &NodeRef) -> bool {
     *is_phone
 }
 
-/// Starts playback, and suspends it while the page is off screen.
+/// After the first render, gives the standalone page the keyboard focus, and starts playback if `initial.autoplay` is
+/// set and the user does not prefer reduced motion. Suspends playback while the page is off screen, and stops it when
+/// the page is unmounted.
 #[hook]
 fn use_playback(initial: &InitialState, root: &NodeRef) {
     let run = initial.run.clone();

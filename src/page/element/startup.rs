@@ -56,18 +56,8 @@ impl Page {
         let is_restored = saved_run.is_some();
         let requested_view = saved_run.as_ref().map_or(View::for_mode(config.url.requested_mode()), SavedRun::view);
 
-        let is_paused_story = config.url.story_start(standalone) == Some(StoryStart::Paused);
-        let mut ui = UiState {
-            lang,
-            view: requested_view,
-            theme: config.url.options.theme,
-            parts: VisibleParts::from_options(&config.url.options, standalone),
-            editor: EditorHandle::new(standalone, requested_config.url.options.text.clone()),
-            auto_advance: is_paused_story && config.url.should_autoplay(standalone) && !is_restored,
-            is_presenting: config.url.options.presents,
-            ..UiState::default()
-        };
-
+        let editor = EditorHandle::new(standalone, requested_config.url.options.text.clone());
+        let mut ui = initial_ui(&config, lang, requested_view, editor, is_restored);
         let (mut scenario, text) = read_scenario(&mut config).map_err(|error| Problem::new(&error, lang))?;
         let (default_start, notice) = prepare_document(&mut scenario, lang);
         // After a reload, the notice has already been shown.
@@ -91,9 +81,7 @@ impl Page {
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.report_errors(&config.errors);
         if let Some(preview_ms) = preview_ms {
-            // Catch up with the preview animation by simulating rather than seeking, so that listeners receive every
-            // event. Ignore the error for a time that has already passed.
-            let _ = run.handle_call(Call::RunUntil(Time::from_ms(preview_ms as u64)));
+            catch_up_with_preview(&run, preview_ms);
         }
 
         if standalone {
@@ -103,8 +91,7 @@ impl Page {
             SavedRun::offer_previous_for_undo(&run);
         }
         let autoplay = should_play && !run.is_practicing();
-        let is_front_page = config.url.story_start(standalone) == Some(StoryStart::Playing);
-        let last_run = if is_front_page { SavedRun::load_last_changed().map(Rc::new) } else { None };
+        let last_run = last_run_to_offer(&config);
 
         let dispatcher = OnceCell::new();
         let initial_state =
@@ -233,6 +220,22 @@ fn restore_after_reload(config: &mut ElementConfig) -> Option<SavedRun> {
     Some(saved_run)
 }
 
+/// Returns the UI state that the options ask for.
+fn initial_ui(config: &ElementConfig, lang: Lang, view: View, editor: EditorHandle, is_restored: bool) -> UiState {
+    let url = &config.url;
+    let is_paused_story = url.story_start(config.standalone) == Some(StoryStart::Paused);
+    UiState {
+        lang,
+        view,
+        theme: url.options.theme,
+        parts: VisibleParts::from_options(&url.options, config.standalone),
+        editor,
+        auto_advance: is_paused_story && url.should_autoplay(config.standalone) && !is_restored,
+        is_presenting: url.options.presents,
+        ..UiState::default()
+    }
+}
+
 /// Returns the scenario to open, and its text unless only part of that could be parsed.
 fn read_scenario(config: &mut ElementConfig) -> Result<(Scenario, Option<Rc<str>>), DocError> {
     let text = config.url.options.text.as_deref();
@@ -291,6 +294,19 @@ fn prepend_errors(errors: &[DocError], ui: &mut UiState) {
         notice.lines.extend(earlier_notice.lines);
     }
     ui.notice = Some(notice);
+}
+
+/// Advances to the time of the preview animation by simulating rather than seeking, so that listeners receive every
+/// event.
+fn catch_up_with_preview(run: &RunHandle, preview_ms: f64) {
+    // Ignore the error for a time that has already passed.
+    let _ = run.handle_call(Call::RunUntil(Time::from_ms(preview_ms as u64)));
+}
+
+/// Returns the run from a previous visit, which only the front page offers to resume.
+fn last_run_to_offer(config: &ElementConfig) -> Option<Rc<SavedRun>> {
+    let is_front_page = config.url.story_start(config.standalone) == Some(StoryStart::Playing);
+    if is_front_page { SavedRun::load_last_changed().map(Rc::new) } else { None }
 }
 
 fn render_app(container: &HtmlElement, initial_state: &Rc<InitialState>) -> Option<Root> {

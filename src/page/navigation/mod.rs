@@ -76,7 +76,7 @@ fn open_sandbox(page: &PageHandle) {
 /// Restores a saved run and its position. `lesson_bookmark` is empty if the run is not a lesson.
 pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str) {
     let run = &page.run;
-    let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved_run.position;
+    let PageOptions { at, events, autoplay, .. } = saved_run.position;
     let at = at.unwrap_or_default();
     run.stop_practice();
 
@@ -88,18 +88,7 @@ pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmar
         run.show_recording(None);
     }
 
-    let pauses_at_notes = waits_at_notes == Some(true);
-    let is_loaded = run.with_player(Player::as_made) == saved_run.scenario
-        && run.story().with_lesson(Lesson::bookmark) == lesson_bookmark
-        && run.story().pauses_at_notes() == pauses_at_notes;
-    if !is_loaded {
-        run.story().set_pauses_at_notes(pauses_at_notes.then_some(Time::ZERO));
-        run.story().load_saved(&saved_run.scenario, saved_run.held_story.as_ref(), lesson_bookmark);
-        run.story().skip_startup_before(at);
-        run.set_src(saved_run.src.as_deref().map(Into::into));
-        page.dispatch(Change::RunLoaded);
-    }
-
+    load_unless_current(page, saved_run, lesson_bookmark, at);
     for change in saved_run.case_changes(run) {
         page.dispatch(Change::Case(change));
     }
@@ -113,6 +102,24 @@ pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmar
     if saved_run.view == View::Run && requests_editor(&saved_run.url) {
         page.edit_run(saved_run.is_changed);
     }
+}
+
+/// Loads the scenario and story of `saved_run`, which will open at `at`, unless the page already has them.
+fn load_unless_current(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str, at: Time) {
+    let run = &page.run;
+    let pauses_at_notes = saved_run.position.waits_at_notes == Some(true);
+    let is_loaded = run.with_player(Player::as_made) == saved_run.scenario
+        && run.story().with_lesson(Lesson::bookmark) == lesson_bookmark
+        && run.story().pauses_at_notes() == pauses_at_notes;
+    if is_loaded {
+        return;
+    }
+
+    run.story().set_pauses_at_notes(pauses_at_notes.then_some(Time::ZERO));
+    run.story().load_saved(&saved_run.scenario, saved_run.held_story.as_ref(), lesson_bookmark);
+    run.story().skip_startup_before(at);
+    run.set_src(saved_run.src.as_deref().map(Into::into));
+    page.dispatch(Change::RunLoaded);
 }
 
 fn requests_editor(url: &PageUrl) -> bool {

@@ -38,17 +38,20 @@ struct Position {
     history_revision: u32,
 }
 
+impl Position {
+    fn of(run: &RunHandle) -> Self {
+        let revision = run.revision();
+        Self { time: run.now(), last_logged_event: revision.last_logged_event, history_revision: revision.history }
+    }
+}
+
 impl AnnouncerState {
     fn update(&mut self, run: &RunHandle, ui: &UiHandle) {
-        let revision = run.revision();
-        let position = Position {
-            time: run.now(),
-            last_logged_event: revision.last_logged_event,
-            history_revision: revision.history,
-        };
+        let position = Position::of(run);
         let is_playing = run.is_playing();
         let has_history_changed = position.history_revision != self.last_position.history_revision;
-        let has_stepped = !is_playing && (position != self.last_position || self.was_playing);
+        let has_stepped = !is_playing && position != self.last_position;
+        let has_just_paused = !is_playing && self.was_playing;
         self.last_position = position;
         self.was_playing = is_playing;
 
@@ -62,7 +65,7 @@ impl AnnouncerState {
         let is_due = has_history_changed || now - self.last_announced_ms >= MIN_ANNOUNCEMENT_INTERVAL_MS;
         self.announcer.omits_notes = run.story().is_shown();
         let text = run.phases(|phases, player| {
-            if has_stepped {
+            if has_stepped || has_just_paused {
                 return Some(self.announcer.announce_position(player, &phases.episodes, ui.lang));
             }
             if is_playing && !is_due {

@@ -163,7 +163,8 @@ fn on_click(props: &StageProps, page: &PageHandle, pointer: &PointerHandler, cli
     Callback::from(move |event: MouseEvent| {
         let is_consumed = pointer.consume_click();
         // A double click must not apply a tool twice.
-        if is_consumed || (ui.tool != Tool::Select && click == Click::Primary && is_repeated_click(&event)) {
+        let repeats_tool = ui.tool != Tool::Select && click == Click::Primary && is_repeated_click(&event);
+        if is_consumed || repeats_tool {
             event.prevent_default();
             return;
         }

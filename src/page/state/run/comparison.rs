@@ -70,7 +70,7 @@ impl SecondRun {
 impl RunHandle {
     /// Returns the first run of the comparison, or this run if it is not a second run.
     pub fn first(&self) -> Self {
-        self.0.first().map_or_else(|| self.clone(), Self)
+        self.0.first_if_second().map_or_else(|| self.clone(), Self)
     }
 
     /// Returns the second run, if one is currently shown beside this run.
@@ -99,7 +99,7 @@ impl RunHandle {
 
 impl RunState {
     /// The first run, if this is the second.
-    pub(super) fn first(&self) -> Option<Rc<Self>> {
+    pub(super) fn first_if_second(&self) -> Option<Rc<Self>> {
         match &self.role {
             ComparisonRole::First(_) => None,
             ComparisonRole::Second(first_run) => first_run.upgrade(),
@@ -187,7 +187,8 @@ impl RunState {
         }
     }
 
-    /// Seeks the first run to `now`, after the user has stepped through the second run's events.
+    /// Seeks the first run to `now`, after the user has stepped through the second run's events. Then updates both runs
+    /// and their subscribers, as after any seek.
     pub(super) fn follow_second(&self, now: Time) {
         let mut first_run = self.player.borrow_mut();
         first_run.seek(now);

@@ -205,7 +205,7 @@ impl RunHandle {
     /// Returns the change counters. The second run of a comparison takes most of them from the first.
     pub fn revision(&self) -> Revision {
         let own_revision = self.0.revision.get();
-        let Some(first_revision) = self.0.first().map(|first_run| first_run.revision.get()) else {
+        let Some(first_revision) = self.0.first_if_second().map(|first_run| first_run.revision.get()) else {
             return own_revision;
         };
         Revision {
@@ -255,8 +255,8 @@ impl RunHandle {
     }
 
     pub fn set_playing(&self, is_playing: bool) {
-        if let Some(first) = self.0.first() {
-            Self(first).set_playing(is_playing);
+        if let Some(first_run) = self.0.first_if_second() {
+            Self(first_run).set_playing(is_playing);
             return;
         }
 
@@ -455,8 +455,9 @@ impl RunState {
 
     /// Updates the comparison, log and all subscribers immediately, regardless of the refresh schedule.
     fn after_command(&self) {
-        if let Some(first) = self.first() {
-            first.follow_second(self.with_source(|source| source.now()));
+        if let Some(first_run) = self.first_if_second() {
+            // The first run updates both: `follow_second` ends by calling this method on it.
+            first_run.follow_second(self.with_source(|source| source.now()));
             return;
         }
 
