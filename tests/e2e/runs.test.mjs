@@ -64,6 +64,23 @@ test("Escape stops on the way and says where, and the run goes on from there", (
     page.assertNoComplaints();
   }));
 
+test("playback continues after a long seek is interrupted by a restart or an action", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.page.addInitScript(slowDownJobs);
+    for (const interrupt of [() => page.page.keyboard.press("Home"), () => kill(page, "c")]) {
+      await page.page.goto("about:blank");
+      await page.open(`?t=864000000&autoplay=1${hash(CLUSTER)}`);
+      await page.region.getByRole("progressbar").waitFor();
+      await interrupt();
+      await finishJobs(page);
+      assert.equal(await page.region.getByRole("progressbar").count(), 0);
+      await page.button("Pause the run").waitFor();
+      const interrupted = await page.now();
+      await page.until(async () => (await page.now()) > interrupted, "the clock advances");
+    }
+    page.assertNoComplaints();
+  }));
+
 test("what somebody made is there again after a reload", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=peon-dies&t=9000&autoplay=0");

@@ -42,7 +42,7 @@ impl RunHandle {
 
     /// Seeks to a [`Player::moment`].
     pub fn go_to_moment(&self, to: Time, event_count: Option<u32>) {
-        self.0.background_seek.take();
+        self.0.end_background_seek();
         if self.0.seek_within_budget(to, MAX_BLOCKING_MS) {
             self.0.player.borrow_mut().go_to_moment(to, event_count);
         } else {
@@ -85,10 +85,9 @@ impl RunHandle {
 
     /// Completes the background seek synchronously, because API calls expect the state at its target.
     pub(super) fn finish_seek(&self) {
-        if let Some(BackgroundSeek { target_time, event_count, .. }) = self.0.background_seek.take() {
+        if let Some(BackgroundSeek { target_time, event_count, .. }) = self.0.end_background_seek() {
             self.0.player.borrow_mut().go_to_moment(target_time, event_count);
             self.0.after_seek();
-            reschedule_frames(&self.0);
         }
     }
 }
@@ -140,9 +139,18 @@ impl RunState {
         self.background_seek.borrow().is_some()
     }
 
+    /// Removes the background seek before it has arrived, and resumes the playback that it had suspended.
+    fn end_background_seek(&self) -> Option<BackgroundSeek> {
+        let seek = self.background_seek.take()?;
+        if let Some(this) = self.weak_self.upgrade() {
+            reschedule_frames(&this);
+        }
+        Some(seek)
+    }
+
     /// Ends the background seek at the time that it has reached. Returns whether there was one.
     pub(super) fn abort_seek(&self) -> bool {
-        let was_seeking = self.background_seek.take().is_some();
+        let was_seeking = self.end_background_seek().is_some();
         if was_seeking {
             let mut player = self.player.borrow_mut();
             let now = player.now();
