@@ -69,3 +69,20 @@ test("a lesson keeps the URL's seed in another language, also after a visit to t
     await switchTo("中文");
     page.assertNoComplaints();
   }));
+
+test("a lesson keeps the URL's seed after the Learn list was reached with Forward", () =>
+  withPage({ reducedMotion: "reduce" }, async (page) => {
+    await page.page.route("**/own.txt", (route) => route.fulfill({ body: LESSON }));
+    await page.open("?src=own.txt&seed=5");
+    await page.gallery();
+    await page.page.goBack();
+    await page.steps.waitFor();
+    await page.page.goForward();
+    await page.steps.waitFor({ state: "hidden" });
+    await page.page.keyboard.press("Escape");
+    await page.steps.waitFor();
+    await page.page.reload();
+    await page.ready();
+    assert.equal((await scenarioOf(page)).seed, 5, page.page.url());
+    page.assertNoComplaints();
+  }));

@@ -377,9 +377,11 @@ fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>
         return;
     };
 
+    let mut earlier_reseeded_src = None;
     if let Some(mut entry) = current_entry.take() {
         entry.update(page);
         entry.save();
+        earlier_reseeded_src = entry.reseeded_src;
     }
 
     restore_saved_run(page, &saved_run, &written_state.lesson_bookmark);
@@ -390,5 +392,9 @@ fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>
     }
 
     let url_scenario = (!saved_run.is_changed).then(|| page.run.with_player(Player::as_made));
-    current_entry.replace(Some(HistoryEntry { written_state, ..HistoryEntry::new(page, index, url_scenario) }));
+    let mut entry = HistoryEntry { written_state, ..HistoryEntry::new(page, index, url_scenario) };
+    if entry.reseeded_src.is_none() {
+        entry.reseeded_src = earlier_reseeded_src;
+    }
+    current_entry.replace(Some(entry));
 }
