@@ -138,6 +138,25 @@ test("the log is read by keyboard: up, Enter, and Why says it", () =>
     page.assertNoComplaints();
   }));
 
+test("PageUp and PageDown move by one line in a log that shows only one", () =>
+  withPage({}, async (page) => {
+    await page.open(`${LEADER_DIES}&panel=log`);
+    const list = panel(page, "Log").getByRole("listbox", { name: "Log" });
+    await list.evaluate((element) => (element.style.maxHeight = "30px"));
+    await page.settle();
+    const rowAfter = async (key) => {
+      await list.press(key);
+      await page.settle();
+      return list.getAttribute("aria-activedescendant");
+    };
+    const first = await rowAfter("Home");
+    const second = await rowAfter("ArrowDown");
+    assert.notEqual(second, first);
+    assert.equal(await rowAfter("PageUp"), first);
+    assert.equal(await rowAfter("PageDown"), second);
+    page.assertNoComplaints();
+  }));
+
 test("a wide page shows one panel, which is Why unless the URL names another", () =>
   withPage({ viewport: { width: 1920, height: 1080 } }, async (page) => {
     for (const [search, name] of [["", "Why"], ["&panel=log", "Log"]]) {

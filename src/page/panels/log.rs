@@ -288,7 +288,8 @@ fn on_key(
     on_select: &Callback<EventId>,
 ) -> Callback<KeyboardEvent> {
     let rows_per_page = match list.cast::<Element>() {
-        Some(list) => list.client_height() as isize / row_height() as isize - 1,
+        // Keep one row in view, but always move: `move_cursor` needs a direction to leave a gap.
+        Some(list) => (list.client_height() as isize / row_height() as isize - 1).max(1),
         None => 10,
     };
     let target_by_key = [
