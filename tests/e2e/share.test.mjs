@@ -129,6 +129,32 @@ test("served locally, a link has a warning, and snippets use the folder that a c
     page.assertNoComplaints();
   }));
 
+test("an answer in the preview of a snippet is not reported to the page around it", () =>
+  withPage({ reducedMotion: "reduce" }, async (page) => {
+    const server = page.origin;
+    page.origin = "http://docs.test";
+    await mirror(page, `${page.origin}/`, `${server}/`);
+    const lesson = 'monitors 3\nask 5s "Who leads?" first* second\nnote 6s "The first one."\n';
+    await page.open(`?autoplay=0#s=${encodeURIComponent(lesson)}`);
+    await page.page.evaluate(() => {
+      window.answers = 0;
+      document.addEventListener("monscope-answer", () => (window.answers += 1));
+    });
+    await page.share("Embed");
+    const answerIn = async (story) => {
+      await story.getByRole("button", { name: "Continue" }).click();
+      await story.getByRole("listitem").getByRole("button", { name: "first" }).click();
+      await story.getByText("The first one.").first().waitFor();
+    };
+    await answerIn(page.region.getByRole("group", { name: "Preview" }).getByRole("region", { name: "Story" }));
+    assert.equal(await page.page.evaluate(() => window.answers), 0);
+
+    await page.button("Close").click();
+    await answerIn(page.region.getByRole("region", { name: "Story" }));
+    await page.page.waitForFunction(() => window.answers === 1);
+    page.assertNoComplaints();
+  }));
+
 test("on a public site, a snippet has a preview, and works in another page", () =>
   withPage({}, async (page) => {
     const server = page.origin;

@@ -97,8 +97,14 @@ impl SnippetUrls {
 }
 
 /// The DOM events that `<mon-scope>` dispatches to the page that embeds it.
-const ELEMENT_EVENTS: [&str; 5] =
-    ["monscope-ready", "monscope-events", "monscope-victory", "monscope-violation", "monscope-error"];
+const ELEMENT_EVENTS: [&str; 6] = [
+    "monscope-ready",
+    "monscope-events",
+    "monscope-victory",
+    "monscope-violation",
+    "monscope-answer",
+    "monscope-error",
+];
 
 /// Stops the preview's events from bubbling, so that the host page does not mistake them for this element's.
 #[hook]
