@@ -80,6 +80,22 @@ fn the_event_log_lists_events_with_their_causes_and_evidence() {
 }
 
 #[test]
+fn a_victory_without_its_own_log_line_is_inferred() {
+    let log = "\
+2024-05-01T10:00:00.000000+0000 mon.a (mon.0) 10 : cluster [INF] mon.a calling monitor election
+2024-05-01T10:00:20.000000+0000 mon.a (mon.0) 14 : cluster [DBG] osdmap e12: 3 total, 3 up, 3 in
+2024-05-01T10:05:00.000000+0000 mon.a (mon.0) 15 : cluster [INF] mon.a calling monitor election
+2024-05-01T10:05:05.000000+0000 mon.a (mon.0) 16 : cluster [INF] mon.a is new leader, mons a,b in quorum (ranks 0,1)
+";
+    let recorded = Recorded::new(super::read([("ceph.log", log.as_bytes())]));
+    let (rows, _) = recorded.told(recorded.end(), None, 100, Lang::En);
+
+    let victories = rows.iter().filter(|row| row.text.contains("won the election") && !row.because.is_empty());
+    let evidence: Vec<_> = victories.map(|row| (row.known, row.lines.first().map(|line| line.number))).collect();
+    assert_eq!(evidence, [(Known::Concluded, None), (Known::InLog, Some(4))]);
+}
+
+#[test]
 fn the_timeline_fits_the_whole_run_and_zooms_around_the_pinned_time() {
     let recorded = load_recording();
     let full_window = Window { width: 900.0, height: 170.0, text: 1.0, zoom: None, pinned: (0, 0.0), squeezed: true };

@@ -225,8 +225,8 @@ fn describe_victory(log_run: &Run, election: &Election, lang: Lang) -> Descripti
         .with("quorum", peon_names)
         .text(lang);
 
-    // An election's lines are its first call and its victory, if logged. If only the call was, this takes that line.
-    let victory_line = election.lines.get(1).or(election.lines.last()).copied();
+    // Only a logged victory has a time. Without one, the election's last line is its call.
+    let victory_line = if election.won_at.is_some() { election.lines.last().copied() } else { None };
     let certainty = if victory_line.is_some() { Known::InLog } else { Known::Concluded };
     Description { text, certainty, line_indices: victory_line.into_iter().collect() }
 }
