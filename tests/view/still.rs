@@ -1,6 +1,9 @@
 //! Static SVG images, for print and for browsers without JavaScript.
 
+use std::collections::BTreeSet;
+
 pub use monscope_cli::theme;
+use monscope_core::internal::{LearnEntry, entry_thumbnail};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
@@ -19,6 +22,20 @@ fn render_svg(text: &str, dark: bool) -> String {
         Still { width: 864.0, height: 564.0, text: 0.9, window: Window::default(), calm: false, lang: Lang::En };
     let ring = ring(&gather(&player), &still);
     svg::file(&ring.shapes, ring.size, "", &theme::palette(dark))
+}
+
+#[test]
+fn a_thumbnail_gives_each_existing_monitor_its_own_place() {
+    // mon.d does not exist yet, but has a lower id than mon.e.
+    let text = "monitors 3\nat 0s boot\nat 500s boot d\nat 1s boot e\nask 5s \"Who leads?\" a* b";
+    let scenario = scenario::read(text).expect("a valid scenario");
+    let svg = entry_thumbnail(&LearnEntry::Exported { scenario: scenario.into(), src: None }).expect("a thumbnail");
+
+    let circles: Vec<_> = svg.split("<circle").skip(1).collect();
+    let center =
+        |circle: &str| circle.split(' ').filter(|word| word.starts_with("cx=") || word.starts_with("cy=")).collect();
+    let centers: BTreeSet<String> = circles.iter().map(|circle| center(circle)).collect();
+    assert_eq!((circles.len(), centers.len()), (4, 4), "{svg}");
 }
 
 #[test]

@@ -20,7 +20,7 @@ use super::timeline::{Scale, Strip, VERTICAL_MARGINS};
 use super::verdict::Verdict;
 use super::wording::{Lang, Line, Phrase, Said};
 use super::{Known, Provenance, Source};
-use crate::mon::{MonId, RulesOff, Time};
+use crate::mon::{RulesOff, Time};
 use crate::player::Player;
 use crate::player::phases::Phases;
 use crate::scenario::gallery::Entry;
@@ -251,23 +251,23 @@ pub(crate) fn render_thumbnail(scenario: Scenario, at: Time) -> String {
     scene.monitors.retain(MonScene::exists);
 
     let monitor_count = scene.monitors.len();
-    let position_of = |mon: MonId| {
-        let (x, y) = unit_vector(f32::from(mon.0) / monitor_count as f32);
+    let position_of = |index: usize| {
+        let (x, y) = unit_vector(index as f32 / monitor_count as f32);
         let radius = if monitor_count > 1 { 17.0 } else { 0.0 };
         (SIGN / 2.0 + x * radius, SIGN / 2.0 + y * radius)
     };
 
     let mut shapes = Vec::new();
-    for (index, a) in scene.monitors.iter().enumerate() {
-        for b in &scene.monitors[index + 1..] {
+    for (a_index, a) in scene.monitors.iter().enumerate() {
+        for (b_index, b) in scene.monitors.iter().enumerate().skip(a_index + 1) {
             if let Some(pen) = thumbnail_link_pen(a, b, &scene) {
-                shapes.push(Shape::line(pen, position_of(a.id), position_of(b.id)));
+                shapes.push(Shape::line(pen, position_of(a_index), position_of(b_index)));
             }
         }
     }
     let is_small = true;
-    for mon in &scene.monitors {
-        shapes.push(Shape::circle(Look::from_monitor(mon).pen(is_small), position_of(mon.id), 5.0));
+    for (index, mon) in scene.monitors.iter().enumerate() {
+        shapes.push(Shape::circle(Look::from_monitor(mon).pen(is_small), position_of(index), 5.0));
     }
     shapes.iter().map(svg::element).collect()
 }
@@ -409,6 +409,7 @@ fn timeline_shapes(source: &dyn Source, phase_bar: Option<&PhaseBar>, options: &
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::mon::MonId;
     use crate::scenario::{gallery, read};
     use crate::view::draw::{Palette, svg};
 
