@@ -298,6 +298,27 @@ fn a_partial_picture_has_the_same_labels_as_the_full_picture() {
 }
 
 #[test]
+fn a_partial_picture_continues_the_dashes_of_the_full_picture() {
+    // mon.a is probing, and the others are down.
+    let scenario = scenario::read("monitors 3\nat 0s boot\nat 1s kill b\nat 1s kill c").expect("a valid scenario");
+    let (player, facts) = play(scenario, 200);
+    let view = strip(&player, &facts, false, ZOOM_ONE);
+    let whole = draw_all(&view, &player);
+    let width = view.x(player.known_until());
+
+    for (layer, period) in [(Layer::Probing, 6.1), (Layer::Down, 8.0)] {
+        let final_bar_start = |picture: &Picture| {
+            let mut bars = picture.strokes[layer as usize].iter();
+            bars.find(|[_, _, right, _]| *right > width - 2.0).expect("a bar that reaches the end")[0]
+        };
+        for from in [0.6, 0.7, 0.8, 0.9].map(|fraction| fraction * width) {
+            let periods = (final_bar_start(&view.picture(from, width)) - final_bar_start(&whole)) / period;
+            assert!(periods > 1.0 && (periods - periods.round()).abs() < 0.01, "{layer:?} from {from}: {periods}");
+        }
+    }
+}
+
+#[test]
 fn axis_labels_do_not_overlap() {
     for entry in GALLERY {
         for (squeezed, zoom) in

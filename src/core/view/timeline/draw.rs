@@ -11,8 +11,8 @@ use crate::view::wording::Phrase;
 /// The extra width in pixels that is drawn to the left of the requested range of a lane.
 const LANE_OVERSCAN: f32 = 30.0;
 
-/// A multiple of the dash pattern's length for a monitor that is down or probing, in pixels.
-const DASH_PERIOD: f32 = 24.0;
+/// How many pixels a bar may extend beyond the painted range.
+const BAR_OVERSCAN: f32 = 24.0;
 
 /// The minimum width at which the bar of an electing monitor is outlined rather than filled, in pixels.
 const MIN_OUTLINED_BAR_WIDTH: f32 = 3.0;
@@ -272,9 +272,10 @@ impl Strip<'_> {
         let mut left = start_x;
         if start_x < from_x {
             // Advance by a multiple of the dash pattern's length, so that the dashes line up across partial repaints.
-            left += ((from_x - start_x) / DASH_PERIOD).floor() * DASH_PERIOD;
+            let step = Layer::of_state(state).dash_period().unwrap_or(BAR_OVERSCAN);
+            left += ((from_x - start_x) / step).floor() * step;
         }
-        let right = end_x.min(to_x + DASH_PERIOD);
+        let right = end_x.min(to_x + BAR_OVERSCAN);
         if right <= left {
             return;
         }

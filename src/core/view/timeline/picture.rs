@@ -98,6 +98,12 @@ impl Layer {
         }
     }
 
+    /// Returns the length of a dash and its gap, or `None` if the layer is solid.
+    pub(super) fn dash_period(self) -> Option<f32> {
+        let (dash, gap) = LAYER_PENS[self as usize].dash;
+        (gap > 0.0).then_some(dash + gap)
+    }
+
     pub const fn of_kind(kind: Kind) -> Self {
         match kind {
             Kind::Probe => Self::Probe,
