@@ -319,6 +319,21 @@ fn a_partial_picture_continues_the_dashes_of_the_full_picture() {
 }
 
 #[test]
+fn an_arrow_between_the_bars_of_dense_messages_can_be_clicked() {
+    let scenario = scenario::read("monitors 3\nlatency 400ms..900ms").expect("a valid scenario");
+    for (until_s, has_arrows) in [(1_000, true), (20_000, false)] {
+        let (player, facts) = play(scenario.clone(), until_s);
+        let zoom = Scale::fitting(facts.folding(), false, PAGE_WIDTH, player.known_until());
+        let view = strip(&player, &facts, false, zoom);
+        assert!(!view.picture(100.0, 900.0).strokes[Layer::ManyPaxos as usize].is_empty());
+
+        let mut points = (100..900_u16).flat_map(|x| (0..192_u8).step_by(8).map(move |y| (x.into(), y.into())));
+        let can_click = points.any(|(x, y)| view.hit_mark(x, y).is_some_and(|hit| hit.message));
+        assert_eq!(can_click, has_arrows, "{until_s} s");
+    }
+}
+
+#[test]
 fn axis_labels_do_not_overlap() {
     for entry in GALLERY {
         for (squeezed, zoom) in

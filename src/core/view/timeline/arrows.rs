@@ -97,8 +97,14 @@ impl Strip<'_> {
         self.sent_between(tile_start, tile_end).len() > MAX_ARROWS_PER_TILE
     }
 
-    pub(super) fn is_dense_at(&self, at: Time) -> bool {
+    fn is_dense_at(&self, at: Time) -> bool {
         self.is_tile_dense(self.scale.x(at) / SUB / TILE_WIDTH)
+    }
+
+    /// Whether the messages that were sent at `at` are drawn as a bar instead of arrows.
+    pub(super) fn is_bar_at(&self, at: Time) -> bool {
+        let column_px = self.scale.x(at) / SUB / COLUMN_WIDTH * COLUMN_WIDTH;
+        self.is_dense_at(at) && self.sent_between(column_px, column_px + COLUMN_WIDTH).len() > MAX_ARROWS_PER_COLUMN
     }
 
     /// Whether the end of the timeline has too many messages for arrows. When this becomes true, the arrows already

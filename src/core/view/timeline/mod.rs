@@ -280,14 +280,14 @@ impl<'a> Strip<'a> {
         (distance < HIT_TOLERANCE).then_some(Found { event, message: true })
     }
 
-    /// Whether a message has an arrow that can be selected. None in a dense tile can, even if it is drawn.
+    /// Whether a message is drawn as an arrow, which can be selected.
     fn has_arrow(&self, flight: &Flight) -> bool {
         if self.viewport.bare {
             return false;
         }
         match self.scale.phase_axis {
             Some(axis) => axis.shows_message(flight),
-            None => !self.is_dense_at(flight.sent),
+            None => !self.is_bar_at(flight.sent),
         }
     }
 
