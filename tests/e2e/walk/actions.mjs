@@ -55,6 +55,8 @@ async function actOnMonitor(walk) {
 
 /** Draws a loop around a monitor. With `startsOnMonitor`, it looks like an attempt to drag the monitor. */
 export async function drawLoop(walk, mon, startsOnMonitor = false) {
+  // After a partition or a heal, the monitors slide to their new places in real time, whatever the page's clock does.
+  await walk.app.settle();
   const { x, y, width, height } = await walk.monitor(mon).boundingBox();
   const [{ mouse }, inset] = [walk.page, startsOnMonitor ? width / 2 : 0];
   await mouse.move(x + inset, y + inset);
