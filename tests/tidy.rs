@@ -99,6 +99,10 @@ fn collect_files(folder: &Path, prefix: &str, found: &mut Vec<File>) {
         if SKIPPED.contains(&name.as_str()) || LOCK_FILES.contains(&name.as_str()) {
             continue;
         }
+        // These fixtures keep the bytes that a release wrote.
+        if prefix == "tests/stored/" && full_path.is_dir() {
+            continue;
+        }
         let is_text = full_path.extension().is_some_and(|ext| TEXT_EXTENSIONS.iter().any(|text| ext == *text));
         if full_path.is_dir() {
             collect_files(&full_path, &format!("{path}/"), found);

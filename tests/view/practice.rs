@@ -296,10 +296,10 @@ fn the_hint_shows_the_rule_that_drops_an_outsiders_proposal() {
 
 #[test]
 fn the_released_exercise_starts_over_with_all_current_questions() {
-    let saved = include_str!("../released/data/74ba0a94/pages/saved.json");
+    let saved = include_str!("../stored/practice-1/74ba0a94-exercise.json");
     let saved: serde_json::Value = serde_json::from_str(saved).expect("JSON");
-    let bookmark = saved["exercise"]["entry"].as_str().and_then(|entry| entry.split(' ').nth(2)).expect("a bookmark");
-    let run = saved["exercise"]["session"]["monscope-run-2"].as_str().and_then(|run| run.splitn(3, '\n').nth(2));
+    let bookmark = saved["entry"].as_str().and_then(|entry| entry.split(' ').nth(2)).expect("a bookmark");
+    let run = saved["session"]["monscope-run-2"].as_str().and_then(|run| run.splitn(3, '\n').nth(2));
     let (mut practice, mut player) = start_exercise(3);
     let expected = complete(&mut practice, &mut player, true);
     for text in [run.expect("a scenario"), &Practice::exercise(3).to_text()] {
