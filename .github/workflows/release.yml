@@ -49,4 +49,4 @@ jobs:
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
-          NOTES: See docs/releasing.md for the purpose of each file, and docs/compatibility.md for upgrade notes.
+          NOTES: See docs/releasing.md for the purpose of each file, and CHANGELOG.md for upgrade notes.

@@ -7,18 +7,20 @@ use fs_err as fs;
 
 use crate::files::{copy_dir, list_files};
 use crate::markdown::chapter_lang;
-use crate::{figures, listings, stories};
+use crate::{chapters, figures, listings, stories};
 
-/// Copies `docs_dir` to `output_dir`, makes its figures live, and marks the language of translated chapters.
+/// Copies `docs_dir` and the changelog to `output_dir`, makes the figures live, and marks the language of translated
+/// chapters.
 pub fn write_book_sources(docs_dir: &Path, output_dir: &Path) -> Result<()> {
     copy_dir(docs_dir, output_dir)?;
 
     let listings = fs::read_to_string(docs_dir.join("../src/core").join(listings::PATH))?;
-    for (name, path) in list_files(docs_dir)? {
+    let names = list_files(docs_dir)?.into_iter().map(|(name, _)| name);
+    for name in names.chain([chapters::CHANGELOG.to_owned()]) {
         let Some(stem) = name.strip_suffix(".md") else { continue };
         let lang = chapter_lang(stem);
 
-        let markdown = stories::expand_links(&fs::read_to_string(path)?, "monscope/", lang);
+        let markdown = stories::expand_links(&chapters::read(docs_dir, &name)?, "monscope/", lang);
         let mut markdown = figures::expand(&markdown, docs_dir, &listings, lang)?;
         if lang != "en" {
             markdown = format!("<div lang=\"{lang}\">\n\n{markdown}\n\n</div>\n");

@@ -5,6 +5,7 @@
 mod article;
 mod assets;
 mod book;
+mod chapters;
 mod course;
 mod figures;
 mod files;

@@ -8,7 +8,7 @@ use pulldown_cmark::{Event, Parser, Tag};
 
 use crate::files::copy_file;
 use crate::markdown::{Page, chapter_lang, chapter_path};
-use crate::{Profile, figures, html, stories};
+use crate::{Profile, chapters, figures, html, stories};
 
 pub(crate) fn write(docs_dir: &Path, listings: &str, site_dir: &Path, profile: Profile) -> Result<()> {
     let manual_dir = site_dir.join("manual");
@@ -20,7 +20,7 @@ pub(crate) fn write(docs_dir: &Path, listings: &str, site_dir: &Path, profile: P
         Ok(fs::write(site_dir.join(chapter_path(stem)), page)?)
     };
 
-    let summary = fs::read_to_string(docs_dir.join("SUMMARY.md"))?;
+    let summary = chapters::read(docs_dir, "SUMMARY.md")?;
     // In mdBook's summary, the title of each part is also a top-level heading.
     let index = summary.replace("\n# ", "\n## ").replacen("Summary", "Manual", 1);
     write_page("index", &index)?;
@@ -32,7 +32,7 @@ pub(crate) fn write(docs_dir: &Path, listings: &str, site_dir: &Path, profile: P
             continue;
         }
 
-        let markdown = fs::read_to_string(docs_dir.join(&chapter))?;
+        let markdown = chapters::read(docs_dir, &chapter)?;
         write_page(stem, &markdown)?;
         for file in local_link_targets(&markdown).filter(|target| !target.contains(".md")) {
             copy_file(&docs_dir.join(&file), &manual_dir.join(&file))?;

@@ -47,9 +47,9 @@ fn exists(path: &str) -> bool {
 }
 
 fn pages() -> Vec<Page> {
-    let readmes =
-        ["CONTRIBUTING.md", "README.md", "README.zh.md", "src/README.md", "www/README.md", "www/sphinx/README.md"];
-    let mut paths: Vec<String> = readmes.map(str::to_owned).into();
+    let guides = ["CHANGELOG.md", "CONTRIBUTING.md"];
+    let readmes = ["README.md", "README.zh.md", "src/README.md", "www/README.md", "www/sphinx/README.md"];
+    let mut paths: Vec<String> = guides.into_iter().chain(readmes).map(str::to_owned).collect();
     collect_pages("docs", &mut paths);
     collect_pages("examples/embed", &mut paths);
     let page = |path: String| Page { text: read_file(&path), path };

@@ -10,7 +10,7 @@ const withPage = harness();
 
 const docs = new URL("../../docs/", import.meta.url);
 const read = (name) => readFileSync(new URL(name, docs), "utf8");
-const chapters = [...read("SUMMARY.md").matchAll(/\]\((.+)\.md\)/g)].map(([, name]) => name);
+const chapters = [...read("SUMMARY.md").matchAll(/([\w.-]+)\.md\)/g)].map(([, name]) => name);
 
 const open = (page, chapter) => page.page.goto(`${page.origin}/docs/book/${chapter}.html`);
 
@@ -31,10 +31,10 @@ const timeOf = (element) => element.evaluate((host) => host.cluster.snapshot().a
 const expectationsOf = (element) => element.evaluate((host) => host.cluster.scenario().expect);
 
 describe("the book", () => {
-  test("every page of docs/ is a chapter, except the pointers to renamed pages", () => {
+  test("the chapters are the pages of docs/ and the changelog", () => {
     const pages = readdirSync(docs).filter((name) => name.endsWith(".md") && name !== "SUMMARY.md");
-    const full = pages.filter((name) => read(name).includes("\n## ") || read(name).includes("\n|"));
-    assert.deepEqual(full.map((name) => name.replace(/\.md$/, "")).sort(), chapters.toSorted());
+    const stems = pages.map((name) => name.replace(/\.md$/, ""));
+    assert.deepEqual([...stems, "CHANGELOG"].sort(), chapters.toSorted());
   });
 
   test("every chapter fits a phone, and requests nothing from other hosts", () =>

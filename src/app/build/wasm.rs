@@ -13,7 +13,8 @@ pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// Paths in the page's package that trigger a rebuild when they change. `www` and the other crates are watched
 /// separately.
-pub const SOURCE_PATHS: [&str; 9] = [
+pub const SOURCE_PATHS: [&str; 10] = [
+    "CHANGELOG.md",
     "Cargo.lock",
     "Cargo.toml",
     "docs",
