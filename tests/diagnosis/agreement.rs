@@ -51,7 +51,7 @@ fn assert_agreement(files: &[File], name: &str) {
     assert!(format!("{} {}", page.verdict, page.detail.clone().unwrap_or_default()).starts_with(verdict), "{name}");
     assert!(markdown.contains(verdict) && json[0]["text"].as_str().is_some_and(|it| it.ends_with(verdict)), "{name}");
 
-    let is_verdict_first = !page.findings_come_first();
+    let is_verdict_first = !page.findings_come_first;
     let count = report.findings.len();
     assert!(!is_verdict_first || report.quorum.state != QuorumState::Unknown || count == 0, "{name}");
     assert_eq!(&text[if is_verdict_first { 0 } else { count }], verdict, "{name}");

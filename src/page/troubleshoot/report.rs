@@ -105,7 +105,7 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
     let render_heading = |phrase| html! { <h3>{ lang.say(phrase) }</h3> };
     let has_findings = !report.findings.is_empty();
     let needs_more_evidence = !report.next.is_empty();
-    let has_findings_first = report.findings_come_first() && has_findings;
+    let has_findings_first = report.findings_come_first;
     // A single finding needs no summary, because its details start with the same line.
     let has_summary = has_findings_first || report.findings.len() > 1;
     // This heading shares a row with the method selector. Without findings, it also heads the steps that follow.

@@ -20,6 +20,8 @@ pub struct CaseReport {
     pub detail: Option<String>,
     pub has_no_fault: bool,
     pub findings: Vec<Entry>,
+    /// Whether there are findings, and they are shown before the verdict.
+    pub findings_come_first: bool,
     /// Steps for collecting more evidence, if the evidence is inconclusive.
     pub next: Vec<NextStep>,
     /// How many elections the logs show, and whether that is normal.
@@ -44,9 +46,6 @@ pub struct Entry {
     pub when: Option<String>,
     /// The start time in the recording, in microseconds.
     at_us: Option<u64>,
-    /// Whether the report shows its findings before the verdict. This belongs in [`CaseReport`], but a new field there
-    /// would break the public API's struct literals.
-    precedes_verdict: bool,
     pub evidence: Vec<Quote>,
     /// The total number of evidence lines, including those that `evidence` omits.
     line_count: usize,
@@ -91,6 +90,7 @@ impl CaseReport {
             findings: (0..report.findings.len())
                 .map(|index| context.build_finding_entry(report, index, lang))
                 .collect(),
+            findings_come_first: report.findings_come_first() && !report.findings.is_empty(),
             next: report.next.clone(),
             monitors: report.monitors.clone(),
             restart_plan: report.shown_restart_plan().cloned(),
@@ -126,11 +126,6 @@ impl CaseReport {
             self.headline = Some(headline.trim_end().to_owned());
         }
     }
-
-    /// Whether the findings are shown before the verdict.
-    pub fn findings_come_first(&self) -> bool {
-        self.findings.first().is_some_and(|finding| finding.precedes_verdict)
-    }
 }
 
 /// Formats a date range as `2026-11-23` or `2026-11-23 to 2026-11-25`.
@@ -155,7 +150,6 @@ impl ReportContext<'_> {
             likely: finding.likely.clone(),
             when: finding.when.as_ref().map(|when| when.text.clone()),
             at_us: start_time.and_then(|start| self.recording_time_us(start)),
-            precedes_verdict: report.findings_come_first(),
             evidence: finding.evidence.clone(),
             line_count: finding.evidence.len(),
             next: finding.next.clone(),
@@ -171,7 +165,6 @@ impl ReportContext<'_> {
             likely: None,
             when: None,
             at_us: self.recording_time_us(event.start()),
-            precedes_verdict: false,
             evidence: event.episode.lines.iter().map(|line| self.quote_line(*line)).collect(),
             line_count: event.episode.line_count,
             next: event.steps(self.log_run, options),
