@@ -48,6 +48,10 @@ fn item<'m>(menu: &'m Menu, label: &str) -> &'m Item {
     found.unwrap_or_else(|| panic!("{}: no {label}", menu.title.text()))
 }
 
+fn refusal(item: &Item) -> String {
+    item.refused.as_ref().expect("a disabled item").text(Lang::En)
+}
+
 fn action(item: &Item) -> Action {
     match &item.does {
         Does::Act(action) => action.clone(),
@@ -84,7 +88,7 @@ fn every_enabled_action_has_a_name_and_can_be_applied_and_undone() {
             let before = player.world().hash();
             for menu in menus(&player) {
                 assert!(!menu.title.is_empty() && !menu.name.is_empty());
-                for item in items(&menu).filter(|item| item.refused.is_empty()) {
+                for item in items(&menu).filter(|item| item.refused.is_none()) {
                     let Does::Act(action) = &item.does else {
                         continue;
                     };
@@ -158,19 +162,19 @@ fn a_disabled_item_gives_its_reason() {
     let dead = menu::monitor(&player, MonId(0), Lang::En).expect("a monitor menu");
     assert_eq!(dead.title.text(), "mon.a · down");
     for label in ["Kill", "Pause", "Quorum exit", "100"] {
-        assert_eq!(item(&dead, label).refused, "mon.a is not running.", "{label}");
+        assert_eq!(refusal(item(&dead, label)), "mon.a is not running.", "{label}");
     }
-    assert_eq!(item(&dead, "Restart").refused, "");
-    assert!(item(&dead, "Disallow as leader").refused.starts_with("Luminous"));
+    assert_eq!(item(&dead, "Restart").refused, None);
+    assert!(refusal(item(&dead, "Disallow as leader")).starts_with("Luminous"));
     let link = menu::link(&player, MonId(1), MonId(2), Lang::En);
-    assert!(item(&link, "10 %").refused.contains("cannot be dropped in a lossless session"));
+    assert!(refusal(item(&link, "10 %")).contains("cannot be dropped in a lossless session"));
     assert!(item(&link, "0 %").in_force && item(&link, "20–60 ms").in_force);
 
     let mut scenario = read_built_in("leader-dies");
     scenario.network.session = Session::Lossy;
     let lossy = player_at(scenario, 15_000);
     let link = menu::link(&lossy, MonId(1), MonId(2), Lang::En);
-    assert_eq!(item(&link, "10 %").refused, "");
+    assert_eq!(item(&link, "10 %").refused, None);
 }
 
 #[test]
@@ -183,7 +187,7 @@ fn a_message_waiting_for_a_paused_monitor_cannot_be_changed() {
     let id = to_b.expect("a message for the paused monitor").sent_by.get();
     let menu = menu::message(&player, id, Lang::En).expect("a message in flight");
     assert_eq!(menu.about, "Waiting for mon.b, which is paused.");
-    assert!(items(&menu).all(|item| item.refused == "The message has already arrived."));
+    assert!(items(&menu).all(|item| refusal(item) == "The message has already arrived."));
 }
 
 #[test]
@@ -228,7 +232,7 @@ fn cutting_off_monitors_subdivides_an_existing_partition() {
     assert_eq!(groups(&player, &[]).len(), 2, "an empty selection should keep the partition");
     assert!(menu::cut_off(&player, &ids(&[0, 1, 2, 3, 4])).is_none());
     let menu = menu::several(&player, &ids(&[0, 1, 2, 3, 4]), Lang::En);
-    assert!(!item(&menu, "Cut off").refused.is_empty());
+    assert!(item(&menu, "Cut off").refused.is_some());
 }
 
 #[test]

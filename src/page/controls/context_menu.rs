@@ -7,7 +7,7 @@ use monscope_core::sim::EventId;
 use monscope_core::view::Direction;
 use monscope_core::view::inspect::flight::{self, Coming};
 use monscope_core::view::menu::{self, Does, Group, Item};
-use monscope_core::view::wording::Phrase;
+use monscope_core::view::wording::{Phrase, Said};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -70,7 +70,7 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
 fn belongs_in_submenu(item: &Item) -> bool {
     match item.does {
         Does::Link(..) | Does::Act(Action::Wipe(_) | Action::Commit { .. } | Action::Clock { .. }) => true,
-        Does::Act(Action::Allow(_) | Action::Disallow(_)) => !item.refused.is_empty(),
+        Does::Act(Action::Allow(_) | Action::Disallow(_)) => item.refused.is_some(),
         _ => false,
     }
 }
@@ -257,7 +257,6 @@ fn submenu_button(page: &PageHandle, label: Phrase, submenu: Menu) -> Html {
 }
 
 /// Renders the menu items. Each reason for disabling an item is shown once, in the first group that it applies to.
-/// Reasons are matched by their text, because the released `Item` cannot gain a field.
 fn render_groups(page: &PageHandle, groups: &[Group]) -> Html {
     // Hide the "What if" items unless the full interface is shown, because they open a panel that exists only then.
     let is_what_if = |group: &Group| group.items.iter().any(|item| matches!(item.does, Does::WhatIf(_)));
@@ -268,29 +267,29 @@ fn render_groups(page: &PageHandle, groups: &[Group]) -> Html {
 }
 
 /// Renders a group's items, followed by the reasons that are not yet in `disabled_reasons`, and adds those to it.
-fn render_group<'a>(page: &PageHandle, group: &'a Group, disabled_reasons: &mut Vec<&'a str>) -> Html {
+fn render_group<'a>(page: &PageHandle, group: &'a Group, disabled_reasons: &mut Vec<&'a Said>) -> Html {
     let shown_reason_count = disabled_reasons.len();
-    for item in &group.items {
-        let reason = item.refused.as_str();
-        if !reason.is_empty() && !disabled_reasons.contains(&reason) {
+    for reason in group.items.iter().filter_map(|item| item.refused.as_ref()) {
+        if !disabled_reasons.contains(&reason) {
             disabled_reasons.push(reason);
         }
     }
     let new_reasons = &disabled_reasons[shown_reason_count..];
 
-    let reason_id = |reason: &str| {
+    let reason_id = |reason: &Said| {
         let index = disabled_reasons.iter().position(|existing| *existing == reason)?;
         Some(format!("menu-why-{index}"))
     };
+    let item_reason_id = |item: &Item| item.refused.as_ref().and_then(reason_id);
     let label = (!group.title.is_empty()).then_some(group.title);
     html! {
         <div role="group" aria-label={label}>
             if let Some(title) = label {
                 <span aria-hidden="true">{ title }</span>
             }
-            { for group.items.iter().map(|item| item_button(page, group, item, reason_id(&item.refused))) }
+            { for group.items.iter().map(|item| item_button(page, group, item, item_reason_id(item))) }
             { for new_reasons.iter().map(|reason| html! {
-                <span class="reason" id={reason_id(reason)}>{ *reason }</span>
+                <span class="reason" id={reason_id(reason)}>{ reason.text(page.lang) }</span>
             }) }
         </div>
     }

@@ -12,7 +12,7 @@ use super::inspect::flight;
 use super::stage::label::state_line;
 use super::stage::scene_of_player::mon_scene;
 use super::verdict::{loss_words, range_words};
-use super::wording::{Lang, Line, Phrase, Role};
+use super::wording::{Lang, Line, Phrase, Role, Said};
 use crate::mon::{ClockOffset, MonId, Monitor, Span};
 use crate::player::Player;
 use crate::scenario::{Action, Address, Deed, HealLink, How, Session, Share, Starts, Strategy};
@@ -63,8 +63,8 @@ pub struct Item {
     pub does: Does,
     /// Whether this item is the current value of its radio group.
     pub in_force: bool,
-    /// The reason why the item is disabled. Empty if it is enabled.
-    pub refused: String,
+    /// The reason why the item is disabled, or `None` if it is enabled.
+    pub refused: Option<Said>,
 }
 
 /// The effect of selecting a menu item.
@@ -79,15 +79,12 @@ pub enum Does {
 
 impl Item {
     fn new(label: impl Into<String>, effect: Does) -> Self {
-        Self { words: label.into(), does: effect, in_force: false, refused: String::new() }
+        Self { words: label.into(), does: effect, in_force: false, refused: None }
     }
 
-    /// Disables the item with `reason`, unless `reason` is empty or the item is already disabled.
-    fn with_disabled_reason(mut self, reason: &str) -> Self {
-        if self.refused.is_empty() {
-            self.refused.push_str(reason);
-        }
-        self
+    /// Disables the item if there is a `reason`.
+    fn with_disabled_reason(self, reason: Option<Said>) -> Self {
+        Self { refused: reason, ..self }
     }
 }
 
@@ -224,20 +221,20 @@ impl MenuBuilder<'_> {
             Some(action) => self.action_item(action),
             None => self
                 .action_item(Action::Partition { groups: Vec::new(), how: How::Drop })
-                .with_disabled_reason(self.translate(Phrase::RefusedEverybody)),
+                .with_disabled_reason(Some(Phrase::RefusedEverybody.into())),
         };
 
         let processes = mons.iter().map(|id| self.player.world().process(*id));
         let mut running = processes.filter(|process| process.up);
         let is_any_running = running.clone().next().is_some();
-        let down_reason = if is_any_running { "" } else { self.translate(Phrase::RefusedNoneRuns) };
+        let down_reason = if is_any_running { None } else { Some(Phrase::RefusedNoneRuns.into()) };
         let are_all_paused = is_any_running && running.all(|process| process.paused_by.is_some());
 
         let targets = || mons.to_vec();
         let pause_or_resume = if are_all_paused { Action::Resume(targets()) } else { Action::Pause(targets()) };
         untitled_group(vec![
             cut_off_item,
-            self.action_item(Action::Kill(targets())).with_disabled_reason(down_reason),
+            self.action_item(Action::Kill(targets())).with_disabled_reason(down_reason.clone()),
             self.action_item(Action::Restart(targets())),
             self.action_item(pause_or_resume).with_disabled_reason(down_reason),
         ])
@@ -284,29 +281,29 @@ impl MenuBuilder<'_> {
         group
     }
 
-    /// Returns the reason why a monitor cannot accept commands, or an empty string if it can.
-    fn command_disabled_reason(&self, monitor: &Monitor) -> String {
+    /// Returns the reason why a monitor cannot accept commands, or `None` if it can.
+    fn command_disabled_reason(&self, monitor: &Monitor) -> Option<Said> {
         let process = self.player.world().process(monitor.id);
         let phrase = match (process.up, process.paused_by) {
             (false, _) => Phrase::RefusedDown,
             (true, Some(_)) => Phrase::RefusedPaused,
-            (true, None) => return String::new(),
+            (true, None) => return None,
         };
-        self.format_with_names(phrase, Some(monitor.id), None)
+        Some(phrase.with("mon", name(self.player, monitor.id)))
     }
 
     fn process_control_group(&self, monitor: &Monitor) -> Group {
         let process = self.player.world().process(monitor.id);
         let target = || vec![monitor.id];
-        let down_reason = if process.up { String::new() } else { self.command_disabled_reason(monitor) };
+        let down_reason = if process.up { None } else { self.command_disabled_reason(monitor) };
         let pause_or_resume = match process.paused_by {
             Some(_) => Action::Resume(target()),
             None => Action::Pause(target()),
         };
         untitled_group(vec![
-            self.action_item(Action::Kill(target())).with_disabled_reason(&down_reason),
+            self.action_item(Action::Kill(target())).with_disabled_reason(down_reason.clone()),
             self.action_item(Action::Restart(target())),
-            self.action_item(pause_or_resume).with_disabled_reason(&down_reason),
+            self.action_item(pause_or_resume).with_disabled_reason(down_reason),
             self.action_item(Action::Wipe(target())),
         ])
     }
@@ -321,10 +318,10 @@ impl MenuBuilder<'_> {
         let monmap = self.player.world().newest_map();
         let is_disallowed = monmap.is_some_and(|monmap| monmap.rules.disallowed.contains(monitor.name));
         let eligibility_action = if is_disallowed { Action::Allow(monitor.id) } else { Action::Disallow(monitor.id) };
-        let eligibility_disabled_reason = self.eligibility_refusal(monitor).map_or("", |phrase| self.translate(phrase));
+        let eligibility_disabled_reason = self.eligibility_refusal(monitor).map(Said::from);
 
         untitled_group(vec![
-            self.action_item(quorum_action).with_disabled_reason(&self.command_disabled_reason(monitor)),
+            self.action_item(quorum_action).with_disabled_reason(self.command_disabled_reason(monitor)),
             self.action_item(eligibility_action).with_disabled_reason(eligibility_disabled_reason),
         ])
     }
@@ -352,7 +349,7 @@ impl MenuBuilder<'_> {
         let commit_preset = |count: u32| (count.to_string(), Action::Commit { count, mon });
         let mut group = self.preset_group(COMMIT_COUNT_PRESETS.map(commit_preset).into());
         let disabled_reason = self.command_disabled_reason(monitor);
-        group.items = group.items.into_iter().map(|item| item.with_disabled_reason(&disabled_reason)).collect();
+        group.items = group.items.into_iter().map(|item| item.with_disabled_reason(disabled_reason.clone())).collect();
         group
     }
 
@@ -428,7 +425,7 @@ impl MenuBuilder<'_> {
         if !network.session().may_lose() {
             let no_loss = Does::Act(Action::Loss { link, share: Share::NONE });
             for item in group.items.iter_mut().filter(|item| item.does != no_loss) {
-                item.refused = self.translate(Phrase::RefusedLossless).to_owned();
+                item.refused = Some(Phrase::RefusedLossless.into());
             }
         }
         group
@@ -462,7 +459,7 @@ impl MenuBuilder<'_> {
 
         if flight::has_arrived(self.player, flight) {
             for item in groups.iter_mut().flat_map(|group| &mut group.items) {
-                item.refused = self.translate(Phrase::RefusedArrived).to_owned();
+                item.refused = Some(Phrase::RefusedArrived.into());
             }
         }
         Some(groups)
