@@ -166,7 +166,7 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
     for (index, ask) in original.asks.iter().enumerate().rev() {
         let actions = original.answer_script(index, lesson.chosen(index));
         if is_skipped(ask.at) && actions != original.answer_script(index, None) {
-            run.remove_question(index);
+            run.asks.remove(index);
             // These describe the run with the correct answer.
             run.expects.retain(|expect| expect.when.time() <= ask.at);
             continue;

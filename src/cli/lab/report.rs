@@ -304,7 +304,8 @@ impl LabReport {
         let mut notes_by_time = BTreeMap::new();
         for (at, text) in notes {
             let at = at.round_down(Span::from_ms(1));
-            notes_by_time.insert(at, Note { at, text: text.chars().take(limits::NOTE_MAX).collect() });
+            let text = text.chars().take(limits::NOTE_MAX).collect();
+            notes_by_time.insert(at, Note { at, text, ..Note::default() });
         }
         notes_by_time.into_values().collect()
     }

@@ -42,10 +42,10 @@ pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<A
     let Some(question) = scenario.asks.get(ask_index) else { return Vec::new() };
 
     let mut labels = Vec::new();
-    for (index, answer) in question.answers.iter().enumerate() {
+    for answer in &question.answers {
         let monitor = find_monitor(scenario, &answer.text);
         let range = parse_range(&answer.text, question.at);
-        let text = if let Some(translated) = scenario.translated_answer(ask_index, index, lang) {
+        let text = if let Some(translated) = answer.translated_text(lang) {
             translated.to_owned()
         } else if let Some(range) = range {
             format_range(Phrase::AnswerRange, range, lang)
@@ -176,10 +176,11 @@ impl<'a> LabeledQuestion<'a> {
     /// Returns each distinct explanation other than `omitted`, prefixed with the answers that share it.
     fn distinct_explanations(&self, omitted: Option<&str>) -> Vec<String> {
         let is_graded = !self.correct_labels().is_empty();
+        let answers = &self.scenario.asks[self.ask_index].answers;
         let mut explanations = Vec::new();
         for answer in 0..self.labels.len() {
             let Some(text) = self.explanation_of(answer) else { continue };
-            let shares_explanation = |other: usize| self.scenario.share_explanation(self.ask_index, answer, other);
+            let shares_explanation = |other: usize| answers[answer].shares_explanation(&answers[other]);
             let is_already_listed = (0..answer).any(shares_explanation);
             if is_already_listed || omitted == Some(text) {
                 continue;

@@ -330,11 +330,11 @@ impl Lesson {
     }
 
     fn plan_replay(&self, ask_index: usize, player: &Player) -> Option<Plan> {
-        let scenario = player.scenario();
         let note_at = self.current_step(player)?.at;
-        let start = match scenario.question_spec(ask_index).and_then(|spec| spec.replay) {
+        let ask = &player.scenario().asks[ask_index];
+        let start = match ask.replay {
             Some(replay_start) if replay_start < note_at => replay_start,
-            _ => scenario.asks[ask_index].at,
+            _ => ask.at,
         };
         Some(Plan::play_from(start))
     }

@@ -86,7 +86,7 @@ impl TaskAttempt {
 
     fn find_rule_violation(&self, player: &Player) -> Option<Said> {
         let scenario = player.scenario();
-        let rules = &scenario.question_spec(self.ask_index)?.rules;
+        let rules = &scenario.asks.get(self.ask_index)?.rules;
         let user_entries =
             player.script().iter().filter(|scripted| scripted.by == By::User && scripted.at <= player.now());
         let user_actions: Vec<&Action> = user_entries.map(|scripted| &scripted.action).collect();

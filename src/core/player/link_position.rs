@@ -53,7 +53,12 @@ impl Player {
 
     /// Whether the run has the title and notes of a built-in story, whatever its settings and the user's actions.
     pub(crate) fn tells_built_in_story(&self) -> bool {
-        let Scenario { title, notes, .. } = &self.scenario;
-        GALLERY.iter().any(|entry| entry.title() == title && entry.scenario().notes == *notes)
+        let has_same_notes =
+            |entry: &Entry| untranslated_notes(&entry.scenario()).eq(untranslated_notes(&self.scenario));
+        GALLERY.iter().any(|entry| entry.title() == self.scenario.title && has_same_notes(entry))
     }
+}
+
+fn untranslated_notes(scenario: &Scenario) -> impl Iterator<Item = (Time, &str)> {
+    scenario.notes.iter().map(|note| (note.at, note.text.as_str()))
 }

@@ -148,8 +148,12 @@ impl Player {
 
     /// Returns a scenario that replays this run, including the actions passed to [`Self::apply`].
     pub fn document(&self) -> Scenario {
-        let mut document =
-            Scenario { lesson: self.scenario.lesson.without_answer_scripts(), ..self.single_run_document() };
+        let mut document = self.single_run_document();
+        // The script already contains the actions of the chosen answers.
+        for answer in document.asks.iter_mut().flat_map(|ask| &mut ask.answers) {
+            answer.script.clear();
+        }
+
         if let Some(at) = self.takeover_time() {
             document.truncate_story(at);
         }

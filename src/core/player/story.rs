@@ -2,7 +2,7 @@
 
 use super::Player;
 use crate::mon::{MonId, Time};
-use crate::scenario::{Action, Note};
+use crate::scenario::{Action, Ask, Note};
 use crate::text::Lang;
 
 #[doc(hidden)]
@@ -74,7 +74,7 @@ impl Player {
         let mentions = |action: &Action| action.monitors().any(|id| id == mon);
         let scripted_actions = self.scenario.script.iter().map(|entry| &entry.action);
         is_newcomer
-            && scripted_actions.chain(self.scenario.lesson.actions()).any(mentions)
+            && scripted_actions.chain(self.scenario.asks.iter().flat_map(Ask::actions)).any(mentions)
             && !self.script().iter().any(|entry| mentions(&entry.action))
     }
 

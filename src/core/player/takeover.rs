@@ -122,8 +122,6 @@ impl Scenario {
 
         self.notes.retain(|note| note.at <= end);
         self.asks.retain(|ask| ask.at <= end);
-        self.lesson.notes.retain(|index, _| *index < self.notes.len());
-        self.lesson.questions.retain(|index, _| *index < self.asks.len());
         self.expects.retain(|expect| expect.when.time() <= end && !expect.what.iter().any(is_dropped));
         self.loops.retain(|section| section.to <= end);
         self.compare = self.changes_until(end);

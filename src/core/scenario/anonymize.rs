@@ -3,7 +3,7 @@
 //! Free text can spell a name in any way, so it is dropped. The result is built with `..*original`, which compiles only
 //! if all remaining fields are `Copy`. A new field that can hold text therefore has to be handled here.
 
-use super::lesson_spec::LessonSpec;
+use super::lesson::Translations;
 use super::{Change, Every, MonSpec, Origin, Scenario, Scripted, Then, addr_key, default_name};
 use crate::mon::MonId;
 use crate::sim::Action;
@@ -43,10 +43,10 @@ impl Scenario {
         let sites = &mut Placeholders::new("site");
         Self {
             title: String::new(),
+            title_translations: Translations::new(),
             fsid: None,
             notes: Vec::new(),
             asks: Vec::new(),
-            lesson: LessonSpec::default(),
             import_remarks: Vec::new(),
             monitors: anonymize_monitors(self, sites),
             script: script

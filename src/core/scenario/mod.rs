@@ -12,7 +12,7 @@ mod anonymize;
 mod ceph_limits;
 pub mod format;
 pub mod gallery;
-pub(crate) mod lesson_spec;
+pub(crate) mod lesson;
 pub mod limits;
 pub mod links;
 pub(crate) mod mistakes;

@@ -1,6 +1,6 @@
 //! The scenario data model, independent of the file format.
 
-use super::lesson_spec::LessonSpec;
+use super::lesson::{QuestionKind, TaskRules, Translations};
 use super::{Change, Overlays};
 pub use crate::mon::Edition;
 pub use crate::mon::State as StateName;
@@ -21,6 +21,8 @@ pub const ENGINE: u32 = 1;
 pub struct Scenario {
     /// The title; may be empty.
     pub title: String,
+    #[doc(hidden)]
+    pub title_translations: Translations,
     /// The monitors in document order, indexed by [`MonId`]. Monitors outside the initial monmap come last.
     #[doc(hidden)]
     pub monitors: Vec<MonSpec>,
@@ -68,9 +70,6 @@ pub struct Scenario {
     /// Questions for the reader. The page pauses at each one until it is answered.
     #[doc(hidden)]
     pub asks: Vec<Ask>,
-    /// Ids, translations, rules and actions for the title, notes and questions.
-    #[doc(hidden)]
-    pub lesson: LessonSpec,
     /// The time ranges that the page plays repeatedly.
     #[doc(hidden)]
     pub loops: Vec<Loop>,
@@ -184,11 +183,12 @@ impl Every {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Note {
     pub at: Time,
     /// Plain text, never interpreted as markup.
     pub text: String,
+    pub translations: Translations,
 }
 
 /// An `expect` line: conditions that must all hold at or by a time.
@@ -266,19 +266,32 @@ pub enum Condition {
 }
 
 /// A question for the reader.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ask {
     pub at: Time,
+    /// The key under which the learner's progress is saved, so that progress survives a rewording of the question.
+    pub id: Option<String>,
+    /// The explicit kind. If `None`, the kind is inferred from the answers.
+    pub kind: Option<QuestionKind>,
     pub question: String,
+    pub translations: Translations,
     pub answers: Vec<Answer>,
+    /// The time from which the *Replay* button replays the run, just before the event that decides the answer.
+    /// Defaults to the time of the question.
+    pub replay: Option<Time>,
+    pub rules: TaskRules,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
     pub text: String,
+    pub text_translations: Translations,
     pub right: bool,
     /// The explanation shown when this answer is chosen.
     pub because: Option<String>,
+    pub because_translations: Translations,
+    /// The actions to apply if this answer is chosen, sorted by time. All are later than the question.
+    pub script: Vec<Scripted>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

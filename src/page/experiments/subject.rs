@@ -56,7 +56,7 @@ impl Subject {
             scenario.script.push(question.fault.clone());
             if !self.keeps_title {
                 scenario.title = question.text.text(self.lang);
-                scenario.lesson.title.clear();
+                scenario.title_translations.clear();
             }
         }
         scenario

@@ -91,9 +91,7 @@ impl SavedRun {
     pub fn translate(&mut self, lesson: Scenario) {
         let story = self.held_story.as_mut().unwrap_or(&mut self.scenario);
         if self.url.src != address::current_url().src && has_same_outline(story, &lesson) {
-            story.title = lesson.title;
-            story.notes = lesson.notes;
-            story.asks = lesson.asks;
+            replace_text(story, lesson);
         }
     }
 
@@ -200,6 +198,26 @@ fn has_same_outline(a: &Scenario, b: &Scenario) -> bool {
     a.notes.len() == b.notes.len()
         && a.asks.len() == b.asks.len()
         && a.asks.iter().zip(&b.asks).all(|(a, b)| a.answers.len() == b.answers.len())
+}
+
+/// Gives `story` the wording of `lesson`, which has the same outline. The answers' actions are not copied, because the
+/// script of a saved run can already contain them.
+fn replace_text(story: &mut Scenario, lesson: Scenario) {
+    story.title = lesson.title;
+    for (note, new_note) in story.notes.iter_mut().zip(lesson.notes) {
+        note.at = new_note.at;
+        note.text = new_note.text;
+    }
+
+    for (ask, new_ask) in story.asks.iter_mut().zip(lesson.asks) {
+        ask.at = new_ask.at;
+        ask.question = new_ask.question;
+        for (answer, new_answer) in ask.answers.iter_mut().zip(new_ask.answers) {
+            answer.text = new_answer.text;
+            answer.right = new_answer.right;
+            answer.because = new_answer.because;
+        }
+    }
 }
 
 /// Reads a field that the position has in storage, but not in a URL.

@@ -173,7 +173,7 @@ impl Search {
         scenario.script.extend(faults.iter().cloned());
         scenario.expects.push(self.goal.expectation(at));
         scenario.title = Phrase::FindTitle.with("goal", shorten(&self.goal_text())).text(lang);
-        scenario.lesson.title.clear();
+        scenario.title_translations.clear();
         Some(Found { scenario, faults, at })
     }
 

@@ -7,7 +7,7 @@ use crate::mon::release::options::{OPTIONS, Unit};
 use crate::mon::{
     ClockOffset, ElectionRule, Features, Kind, LeaseState, MonId, Options, Rank, RankSet, Release, RulesOff, Span, Time,
 };
-use crate::scenario::lesson_spec::LessonSpec;
+use crate::scenario::lesson::Translations;
 use crate::scenario::{
     Action, Address, Answer, Ask, By, Condition, Deed, DocError, Edition, Every, Expect, HealLink, How, Led, Loop,
     MonSpec, Network, Note, Origin, Overlay, RankOrder, Scenario, Scripted, Session, Share, Starts, StateName, Then,
@@ -362,9 +362,9 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
         let actor = prop_oneof![Just(By::Author), Just(By::User)];
         let scripted =
             (arb_time(), arb_action(mon_count), actor).prop_map(|(at, action, by)| Scripted { at, action, by });
-        let note = (arb_time(), arb_text()).prop_map(|(at, text)| Note { at, text });
+        let note = (arb_time(), arb_text()).prop_map(|(at, text)| Note { at, text, ..Note::default() });
         let answer = (arb_text(), any::<bool>(), proptest::option::of(arb_text()));
-        let answer = answer.prop_map(|(text, right, because)| Answer { text, right, because });
+        let answer = answer.prop_map(|(text, right, because)| Answer { text, right, because, ..Answer::default() });
         let ask = (arb_time(), arb_text(), vec(answer, 1..4)).prop_map(|(at, question, mut answers)| {
             // Clear the explanations of duplicate answers: a `because` line always attaches to the first match.
             for index in 1..answers.len() {
@@ -373,7 +373,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
                     rest[0].because = None;
                 }
             }
-            Ask { at, question, answers }
+            Ask { at, question, answers, ..Ask::default() }
         });
         let loops = arb_time_range().prop_map(|(from, to)| Loop { from, to });
         let cluster = (
@@ -419,7 +419,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
                     notes: story.0,
                     expects: story.1,
                     asks: story.2,
-                    lesson: LessonSpec::default(),
+                    title_translations: Translations::new(),
                     loops: story.3,
                     overlays: run_settings.5.into_iter().collect(),
                     compare: Vec::new(),

@@ -6,7 +6,7 @@ use crate::mon::release::options::{OPTIONS, Unit};
 use crate::mon::{Edition, ElectionRule, MonId, Options, Rank, Release, Span, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
 use crate::scenario::{
-    Action, By, Change, Condition, Every, Led, Network, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
+    Action, Ask, By, Change, Condition, Every, Led, Network, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
 };
 use crate::text::{Lang, Phrase};
 
@@ -296,8 +296,10 @@ fn adapt_story(scenario: &mut Scenario, original: &Scenario, remapping: &Monitor
         expectation.what.iter_mut().all(|condition| try_remap_condition(condition, remapping, &new_ranks))
     });
     let has_dropped_expectation = scenario.expects.len() < original.expects.len();
+    let has_affected_question =
+        scenario.asks.iter().flat_map(Ask::actions).any(|action| !is_unaffected(action, scenario, remapping));
 
-    if has_dropped_expectation || !scenario.lesson.actions().all(|action| is_unaffected(action, scenario, remapping)) {
+    if has_dropped_expectation || has_affected_question {
         dropped.story = scenario.forget_story();
     }
 }
@@ -345,14 +347,12 @@ impl Scenario {
         self.loops.clear();
         self.notes.clear();
         self.asks.clear();
-        self.lesson.notes.clear();
-        self.lesson.questions.clear();
         had_story
     }
 
     /// Replaces the title with that of Sandbox. It is stored in English, and translated when it is displayed.
     pub(crate) fn use_sandbox_title(&mut self) {
         self.title = Lang::En.owned(Phrase::NavSandboxTitle);
-        self.lesson.title.clear();
+        self.title_translations.clear();
     }
 }

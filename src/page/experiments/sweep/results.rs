@@ -113,7 +113,7 @@ fn scenario_with_run_title(
     let mut scenario = sweep.scenario(variant_index, run_index);
     scenario.title = title.text(lang);
     // Clear the translations of the old title, which would override the new one.
-    scenario.lesson.title.clear();
+    scenario.title_translations.clear();
     scenario
 }
 

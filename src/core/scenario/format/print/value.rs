@@ -4,7 +4,7 @@ use super::Names;
 use crate::mon::{ElectionRule, Features, MonId, Release, State};
 use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{FORMAT_VERSION, NO_FEATURES, command_shows_quorum, escape_mon_prefix};
-use crate::scenario::lesson_spec::{AnswerSpec, QuestionKind, Translations};
+use crate::scenario::lesson::{QuestionKind, Translations};
 use crate::scenario::syntax::{Data, Field, Number, Value};
 use crate::scenario::{
     Answer, Ask, By, Every, Led, MonSpec, Network, Note, Origin, Overlay, Scripted, Share, Starts, When,
@@ -52,7 +52,7 @@ pub fn encode_scenario(names: &Names<'_>) -> Value {
     doc.push_if_some("engine", scenario.engine);
     if !scenario.title.is_empty() {
         doc.push("title", scenario.title.as_str());
-        doc.push_translations("title_in", &scenario.lesson.title);
+        doc.push_translations("title_in", &scenario.title_translations);
     }
 
     push_cluster(names, &mut doc);
@@ -111,13 +111,13 @@ fn push_timed_statements(names: &Names<'_>, doc: &mut ObjectBuilder) {
     let every: Value = scenario.every.iter().map(|every| encode_every(names, every)).collect();
     doc.push_non_empty("every", every);
 
-    let notes: Value = scenario.notes.iter().enumerate().map(|(index, note)| encode_note(names, index, note)).collect();
+    let notes: Value = scenario.notes.iter().map(encode_note).collect();
     doc.push_non_empty("notes", notes);
 
     let expectations: Value = scenario.expects.iter().map(|expect| names.expectation_fields(expect)).collect();
     doc.push_non_empty("expect", expectations);
 
-    let questions = scenario.asks.iter().enumerate().map(|(index, ask)| encode_question(names, index, ask));
+    let questions = scenario.asks.iter().map(|ask| encode_question(names, ask));
     doc.push_non_empty("ask", questions.collect::<Value>());
 
     let loops =
@@ -149,13 +149,11 @@ fn encode_every(names: &Names<'_>, every: &Every) -> ObjectBuilder {
     object
 }
 
-fn encode_note(names: &Names<'_>, index: usize, note: &Note) -> ObjectBuilder {
+fn encode_note(note: &Note) -> ObjectBuilder {
     let mut object = ObjectBuilder::default();
     object.push("at_ms", note.at);
     object.push("text", note.text.as_str());
-    if let Some(translations) = names.scenario.lesson.notes.get(&index) {
-        object.push_translations("text_in", translations);
-    }
+    object.push_translations("text_in", &note.translations);
     object
 }
 
@@ -270,23 +268,19 @@ fn encode_features(features: Features) -> Value {
     if features == Features::NONE { Value::from_iter([NO_FEATURES]) } else { features.names().collect() }
 }
 
-fn encode_question(names: &Names<'_>, index: usize, ask: &Ask) -> ObjectBuilder {
-    let spec = names.scenario.question_spec(index).cloned().unwrap_or_default();
+fn encode_question(names: &Names<'_>, ask: &Ask) -> ObjectBuilder {
     let mut object = ObjectBuilder::default();
     object.push("at_ms", ask.at);
-    object.push_if_some("id", spec.id.as_deref());
-    object.push_if_some("kind", spec.kind.map(QuestionKind::name));
+    object.push_if_some("id", ask.id.as_deref());
+    object.push_if_some("kind", ask.kind.map(QuestionKind::name));
     object.push("question", ask.question.as_str());
-    object.push_translations("question_in", &spec.question);
+    object.push_translations("question_in", &ask.translations);
 
-    let answers = ask.answers.iter().enumerate().map(|(index, answer)| {
-        let answer_spec = spec.answers.get(&index).cloned().unwrap_or_default();
-        encode_answer(names, answer, &answer_spec)
-    });
+    let answers = ask.answers.iter().map(|answer| encode_answer(names, answer));
     object.push("answers", answers.collect::<Value>());
-    object.push_if_some("replay_ms", spec.replay);
+    object.push_if_some("replay_ms", ask.replay);
 
-    let rules = &spec.rules;
+    let rules = &ask.rules;
     object.push_non_empty("forbid", rules.forbid.iter().copied().collect::<Value>());
     object.push_non_empty("only", rules.only.iter().copied().collect::<Value>());
     object.push_if_some("limit", rules.limit);
@@ -295,17 +289,17 @@ fn encode_question(names: &Names<'_>, index: usize, ask: &Ask) -> ObjectBuilder 
     object
 }
 
-fn encode_answer(names: &Names<'_>, answer: &Answer, spec: &AnswerSpec) -> ObjectBuilder {
+fn encode_answer(names: &Names<'_>, answer: &Answer) -> ObjectBuilder {
     let mut object = ObjectBuilder::default();
     object.push("text", answer.text.as_str());
-    object.push_translations("text_in", &spec.text);
+    object.push_translations("text_in", &answer.text_translations);
     if answer.right {
         object.push("right", true);
     }
     object.push_if_some("because", answer.because.as_deref());
-    object.push_translations("because_in", &spec.because);
+    object.push_translations("because_in", &answer.because_translations);
 
-    let script = spec.script.iter().map(|entry| actions::to_timed_fields("at_ms", entry.at, &entry.action, names));
+    let script = answer.script.iter().map(|entry| actions::to_timed_fields("at_ms", entry.at, &entry.action, names));
     object.push_non_empty("script", script.collect::<Value>());
     object
 }

@@ -2,7 +2,7 @@
 
 use super::{MonResolver, read_list, read_text, read_time};
 use crate::scenario::format::grammar::actions;
-use crate::scenario::lesson_spec::{AnswerSpec, QuestionKind, QuestionSpec, TaskRules, Translations};
+use crate::scenario::lesson::{QuestionKind, TaskRules, Translations};
 use crate::scenario::syntax::{DocError, Node};
 use crate::scenario::{Answer, Ask, By, Note, Scenario, Scripted, limits, read_conditions};
 use crate::text::Phrase;
@@ -10,18 +10,15 @@ use crate::text::Phrase;
 /// The fields that restrict which actions may be used to solve a task.
 const TASK_RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
 
-/// A list of notes or questions, each paired with the extra data that lessons need, such as translations.
-type ItemsWithSpecs<T, S> = Vec<(T, S)>;
-
-pub(super) fn read_notes(doc: &Node<'_>) -> Result<ItemsWithSpecs<Note, Translations>, DocError> {
+pub(super) fn read_notes(doc: &Node<'_>) -> Result<Vec<Note>, DocError> {
     let mut notes = read_list(doc, "notes", |node| {
         node.check_fields(Phrase::DocNoteField, &["at_ms", "text", "text_in"])?;
         let at = read_time(node, "at_ms")?;
         let text = read_text(&node.require_field("text")?, Phrase::DocNote, limits::NOTE_MAX)?;
         let translations = read_translations(node, "text", Phrase::DocNote, limits::NOTE_MAX)?;
-        Ok((Note { at, text }, translations))
+        Ok(Note { at, text, translations })
     })?;
-    notes.sort_by_cached_key(|(note, _)| note.at.as_micros());
+    notes.sort_by_cached_key(|note| note.at.as_micros());
     Ok(notes)
 }
 
@@ -29,20 +26,11 @@ pub(super) fn read_questions(
     doc: &Node<'_>,
     mons: &MonResolver<'_>,
     scenario: &Scenario,
-) -> Result<ItemsWithSpecs<Ask, QuestionSpec>, DocError> {
+) -> Result<Vec<Ask>, DocError> {
     let mut reader = QuestionReader { mons, scenario, seen_ids: Vec::new() };
     let mut questions = read_list(doc, "ask", |node| reader.read_question(node))?;
-    questions.sort_by_cached_key(|(ask, _)| ask.at.as_micros());
+    questions.sort_by_cached_key(|ask| ask.at.as_micros());
     Ok(questions)
-}
-
-/// Splits pairs into a list of items and a map from item index to spec. Default specs are omitted.
-pub(super) fn split_specs<T, S: Default + PartialEq, M: FromIterator<(usize, S)>>(
-    pairs: ItemsWithSpecs<T, S>,
-) -> (Vec<T>, M) {
-    let (items, specs): (Vec<T>, Vec<S>) = pairs.into_iter().unzip();
-    let specs_by_index = specs.into_iter().enumerate().filter(|(_, spec)| *spec != S::default()).collect();
-    (items, specs_by_index)
 }
 
 /// Reads the translations of `field`, which are stored under its name plus `_in`, such as `title_in`.
@@ -98,33 +86,33 @@ struct QuestionReader<'a> {
 }
 
 impl QuestionReader<'_> {
-    fn read_question(&mut self, node: &Node<'_>) -> Result<(Ask, QuestionSpec), DocError> {
+    fn read_question(&mut self, node: &Node<'_>) -> Result<Ask, DocError> {
         let fields = ["at_ms", "question", "answers", "id", "kind", "question_in", "replay_ms"];
         node.check_fields(Phrase::DocQuestionField, &[&fields[..], &TASK_RULE_FIELDS].concat())?;
 
-        let answers_with_specs = read_list(node, "answers", |answer| self.read_answer(answer, node))?;
-        let (answers, answer_specs) = split_specs(answers_with_specs);
+        let answers = read_list(node, "answers", |answer| self.read_answer(answer, node))?;
         if answers.is_empty() {
             return Err(node.error(Phrase::DocNoAnswers));
         }
         let at = read_time(node, "at_ms")?;
         let question = read_text(&node.require_field("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?;
-        let ask = Ask { at, question, answers };
 
-        let spec = QuestionSpec {
+        let ask = Ask {
+            at,
             id: node.get("id").map(|id| self.read_id(&id)).transpose()?,
             kind: node.get("kind").map(|kind| read_question_kind(&kind)).transpose()?,
-            question: read_translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
+            question,
+            translations: read_translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
+            answers,
             replay: node.get("replay_ms").map(|_| read_time(node, "replay_ms")).transpose()?,
             rules: self.read_rules(node)?,
-            answers: answer_specs,
         };
 
-        if spec.replay.is_some_and(|from| from < at) {
+        if ask.replay.is_some_and(|from| from < at) {
             return Err(node.require_field("replay_ms")?.error(Phrase::DocReplayTooEarly));
         }
-        self.check_fields_match_kind(node, &ask, &spec)?;
-        Ok((ask, spec))
+        self.check_fields_match_kind(node, &ask)?;
+        Ok(ask)
     }
 
     fn read_id(&mut self, node: &Node<'_>) -> Result<String, DocError> {
@@ -141,24 +129,20 @@ impl QuestionReader<'_> {
         Ok(id)
     }
 
-    fn read_answer(&self, node: &Node<'_>, question: &Node<'_>) -> Result<(Answer, AnswerSpec), DocError> {
+    fn read_answer(&self, node: &Node<'_>, question: &Node<'_>) -> Result<Answer, DocError> {
         node.check_fields(Phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
 
         let text = read_text(&node.require_field("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?;
         let right = node.read_flag("right")?;
         let because =
             node.get("because").map(|node| read_text(&node, Phrase::DocNote, limits::NOTE_MAX)).transpose()?;
-        let answer = Answer { text, right, because };
 
         let mut script = read_list(node, "script", |entry| self.read_answer_action(entry, question))?;
         script.sort_by_cached_key(|scripted| scripted.at.as_micros());
 
-        let spec = AnswerSpec {
-            text: read_translations(node, "text", Phrase::DocAnswer, limits::NOTE_MAX)?,
-            because: read_translations(node, "because", Phrase::DocNote, limits::NOTE_MAX)?,
-            script,
-        };
-        Ok((answer, spec))
+        let text_translations = read_translations(node, "text", Phrase::DocAnswer, limits::NOTE_MAX)?;
+        let because_translations = read_translations(node, "because", Phrase::DocNote, limits::NOTE_MAX)?;
+        Ok(Answer { text, text_translations, right, because, because_translations, script })
     }
 
     fn read_answer_action(&self, node: &Node<'_>, question: &Node<'_>) -> Result<Scripted, DocError> {
@@ -183,8 +167,8 @@ impl QuestionReader<'_> {
     }
 
     /// Checks that a multiple-choice question has no task rules, and that a task has exactly one answer: its goal.
-    fn check_fields_match_kind(&self, node: &Node<'_>, ask: &Ask, spec: &QuestionSpec) -> Result<(), DocError> {
-        if spec.kind.unwrap_or_else(|| QuestionKind::infer(ask)) == QuestionKind::Choice {
+    fn check_fields_match_kind(&self, node: &Node<'_>, ask: &Ask) -> Result<(), DocError> {
+        if !ask.is_task() {
             for name in TASK_RULE_FIELDS {
                 if let Some(rule) = node.get(name) {
                     return Err(rule.error(Phrase::DocRuleOfChoice.with("name", name)));
@@ -192,11 +176,11 @@ impl QuestionReader<'_> {
             }
             return Ok(());
         }
-        self.check_task_goal(node, ask, spec)
+        self.check_task_goal(node, ask)
     }
 
     /// Checks that a task's only answer is marked as correct, has no script, and consists of valid conditions.
-    fn check_task_goal(&self, node: &Node<'_>, ask: &Ask, spec: &QuestionSpec) -> Result<(), DocError> {
+    fn check_task_goal(&self, node: &Node<'_>, ask: &Ask) -> Result<(), DocError> {
         let answers = node.require_field("answers")?;
         let goal = match &ask.answers[..] {
             [goal] if goal.right => goal,
@@ -213,7 +197,7 @@ impl QuestionReader<'_> {
         // such as `outage >= 10s`, which only the player's breakpoint parser accepts.
         let is_breakpoint_syntax =
             ["outage", "unwritable", "branch any"].iter().any(|prefix| goal.text.starts_with(prefix));
-        if spec.kind.is_some() && !is_breakpoint_syntax {
+        if ask.kind.is_some() && !is_breakpoint_syntax {
             read_conditions(&goal.text, self.scenario).map_err(|error| answer.error(error.said.clone()))?;
         }
         Ok(())

@@ -25,8 +25,7 @@ pub fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
     let doc = Node::root(value);
     let mons_by_rank = scenario.by_rank();
     let mons = MonResolver::new(&scenario.monitors, &mons_by_rank);
-    let questions = lesson::read_questions(&doc, &mons, &scenario)?;
-    (scenario.asks, scenario.lesson.questions) = lesson::split_specs(questions);
+    scenario.asks = lesson::read_questions(&doc, &mons, &scenario)?;
 
     if let Some(node) = doc.get("compare") {
         read_comparison(&node, &mut scenario)?;
@@ -76,7 +75,7 @@ pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
     }
     check_script_length(&doc, &scenario)?;
 
-    (scenario.notes, scenario.lesson.notes) = lesson::split_specs(lesson::read_notes(&doc)?);
+    scenario.notes = lesson::read_notes(&doc)?;
     scenario.expects = read_list(&doc, "expect", |node| read_expectation(node, &mons))?;
     scenario.expects.sort_by_cached_key(|expect| expect.when.time().as_micros());
     scenario.loops = read_list(&doc, "loop", read_loop)?;
@@ -94,7 +93,7 @@ fn read_title(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
     if let Some(node) = doc.get("title") {
         scenario.title = read_text(&node, Phrase::DocTitle, limits::TITLE_MAX)?;
     }
-    scenario.lesson.title = lesson::read_translations(doc, "title", Phrase::DocTitle, limits::TITLE_MAX)?;
+    scenario.title_translations = lesson::read_translations(doc, "title", Phrase::DocTitle, limits::TITLE_MAX)?;
     Ok(())
 }
 

@@ -13,7 +13,7 @@ use crate::mon::{ElectionRule, Kind as MessageKind, LeaseState};
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{MON_FIELDS, spell_mon_name};
-use crate::scenario::lesson_spec::QuestionKind;
+use crate::scenario::lesson::QuestionKind;
 use crate::scenario::{Edition, Overlay, RankOrder, Scenario, Session, Starts, StateName, Strategy};
 use crate::text::Phrase;
 

@@ -1,0 +1,125 @@
+//! The parts of a scenario that lessons need: translations, kinds of question, task rules and the actions of answers.
+
+use std::collections::BTreeMap;
+
+use super::{Action, Answer, Ask, Scenario, Scripted};
+use crate::mon::named;
+use crate::text::Lang;
+
+/// The translations of one text, keyed by language tag, such as `zh`.
+pub type Translations = BTreeMap<String, String>;
+
+named! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum QuestionKind by name {
+        /// The learner chooses an answer.
+        Choice => "choice",
+        /// The learner applies actions until a goal condition holds. The goal is stored as the question's only answer.
+        Task => "task",
+    }
+}
+
+/// Constraints on the actions with which the learner may solve a task. The strings are [`Action::name`] values.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TaskRules {
+    pub forbid: Vec<&'static str>,
+    /// The allowed actions. If empty, any action that is not forbidden is allowed.
+    pub only: Vec<&'static str>,
+    /// The maximum number of actions.
+    pub limit: Option<u32>,
+    /// The actions that a solution must include.
+    pub require: Vec<Action>,
+}
+
+impl Ask {
+    /// Whether the question is a task. Without an explicit kind, it is one if its only answer is correct and looks like
+    /// a condition: it has a space, as in `leader a`, or an underscore, as in `two_leaders`.
+    pub(crate) fn is_task(&self) -> bool {
+        if let Some(kind) = self.kind {
+            return kind == QuestionKind::Task;
+        }
+        matches!(&self.answers[..], [answer] if answer.right && answer.text.contains([' ', '_']))
+    }
+
+    /// Returns the actions of all answers and rules.
+    pub(crate) fn actions(&self) -> impl Iterator<Item = &Action> {
+        let scripts = self.answers.iter().flat_map(|answer| &answer.script);
+        scripts.map(|scripted| &scripted.action).chain(&self.rules.require)
+    }
+}
+
+impl Answer {
+    /// Returns the translated label, if there is one.
+    pub(crate) fn translated_text(&self, lang: Lang) -> Option<&str> {
+        find_translation(&self.text_translations, lang)
+    }
+
+    /// Whether the author gave both answers the same explanation. The result does not depend on the page's language.
+    pub(crate) fn shares_explanation(&self, other: &Self) -> bool {
+        self.because == other.because && self.because_translations == other.because_translations
+    }
+}
+
+fn find_translation(translations: &Translations, lang: Lang) -> Option<&str> {
+    translations.iter().find(|(tag, _)| Lang::from_tag(tag) == Some(lang)).map(|(_, text)| text.as_str())
+}
+
+/// Localized accessors. A missing translation falls back to the original text, and an invalid index gives no text.
+#[doc(hidden)]
+impl Scenario {
+    pub fn title_in(&self, lang: Lang) -> &str {
+        find_translation(&self.title_translations, lang).unwrap_or_else(|| lang.told(&self.title))
+    }
+
+    pub fn note_in(&self, note_index: usize, lang: Lang) -> &str {
+        let Some(note) = self.notes.get(note_index) else { return "" };
+        find_translation(&note.translations, lang).unwrap_or_else(|| lang.told(&note.text))
+    }
+
+    pub fn question_in(&self, question_index: usize, lang: Lang) -> &str {
+        let Some(ask) = self.asks.get(question_index) else { return "" };
+        find_translation(&ask.translations, lang).unwrap_or(&ask.question)
+    }
+
+    /// Returns the explanation of an answer in `lang`, or `None` if the answer has no explanation.
+    pub fn because_in(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
+        let answer = self.asks.get(question_index)?.answers.get(answer_index)?;
+        let untranslated_text = answer.because.as_deref()?;
+        Some(find_translation(&answer.because_translations, lang).unwrap_or(untranslated_text))
+    }
+
+    pub fn question_id(&self, question_index: usize) -> Option<&str> {
+        self.asks.get(question_index)?.id.as_deref()
+    }
+
+    pub fn is_task(&self, question_index: usize) -> bool {
+        self.asks.get(question_index).is_some_and(Ask::is_task)
+    }
+
+    /// Returns the actions of the answer with the given index. `None` selects the first correct answer, whose actions
+    /// run unless the learner chooses another.
+    pub(crate) fn answer_script(&self, question_index: usize, answer: Option<usize>) -> &[Scripted] {
+        let Some(ask) = self.asks.get(question_index) else { return &[] };
+        let answer = match answer {
+            Some(answer_index) => ask.answers.get(answer_index),
+            None => ask.answers.iter().find(|answer| answer.right),
+        };
+        answer.map_or(&[], |answer| &answer.script)
+    }
+
+    /// Returns the actions of each question's first correct answer, in the order of the questions.
+    pub(super) fn correct_answer_actions(&self) -> impl Iterator<Item = &Scripted> {
+        (0..self.asks.len()).flat_map(|question_index| self.answer_script(question_index, None))
+    }
+
+    /// Whether the scenario is a story, which has at least two notes, or a lesson, which has a question.
+    pub const fn has_steps(&self) -> bool {
+        self.notes.len() > 1 || !self.asks.is_empty()
+    }
+
+    /// Replaces each quiz question with the actions of its correct answer. The editor plays the result, because an
+    /// unanswered question would hide the rest of the run.
+    pub fn without_questions(&self) -> Self {
+        Self { script: self.plain().script, asks: Vec::new(), ..self.clone() }
+    }
+}
