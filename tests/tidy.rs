@@ -23,7 +23,7 @@ const CORE_DEPENDENCIES: DependencyRules = &[
     ("player", &["mon", "scenario", "sim", "text"]),
     ("editor", &["input", "mon", "player", "scenario", "text"]),
     ("lesson", &["mon", "player", "scenario", "text"]),
-    ("share", &["editor", "figure", "lesson", "mon", "player", "scenario", "text"]),
+    ("share", &["editor", "figure", "lesson", "mon", "page_url", "player", "scenario", "text"]),
 ];
 
 const PAGE_DEPENDENCIES: DependencyRules = &[

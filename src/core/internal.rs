@@ -34,7 +34,7 @@ pub use crate::input::status::FILE_MAX;
 pub use crate::input::warnings::file_warnings;
 pub use crate::lesson::outline::{LearnEntry, ListedLesson};
 pub use crate::lesson::screens::Screen;
-pub use crate::page_url::{AddressBar, ExportedPage, PageUrl, StoryStart};
+pub use crate::page_url::{AddressBar, ExportedPage, Mode, PageUrl, StoryStart};
 pub use crate::player::conditions::all_conditions_hold;
 pub use crate::player::episodes::blame::Blame;
 pub use crate::player::episodes::conclusion::{
@@ -56,7 +56,6 @@ pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
 pub use crate::scenario::format::text::outline::TokenRole;
 pub use crate::scenario::format::usage::{action_usages, condition_usages};
 pub use crate::scenario::links::hosting::{EMBED_FOLDER, embed_command, is_local_hostname};
-pub use crate::scenario::links::mode::Mode;
 pub use crate::scenario::mistakes::has_joined_lines;
 pub use crate::scenario::syntax::time::{parse_time, parse_time_with_default_unit};
 pub use crate::share::{Opening, Sender, Shared};

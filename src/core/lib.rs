@@ -74,7 +74,8 @@ pub mod input;
 pub mod internal;
 #[doc(hidden)]
 pub mod lesson;
-mod page_url;
+#[doc(hidden)]
+pub mod page_url;
 #[doc(hidden)]
 pub mod player;
 #[doc(hidden)]

@@ -4,9 +4,9 @@ use crate::editor::Draft;
 use crate::figure::spec::{FigureSpec, without_secrets};
 use crate::lesson::Lesson;
 use crate::mon::Time;
+use crate::page_url::PageUrl;
 use crate::player::Player;
 use crate::scenario::gallery::Entry;
-use crate::scenario::links::page_options::PageOptions;
 use crate::scenario::{ENGINE, Scenario};
 use crate::text::{Phrase, Said};
 
@@ -135,12 +135,12 @@ impl Shared {
     }
 
     /// Returns the options that open the run. An unchanged built-in scenario is named instead of included.
-    pub fn options(&self) -> PageOptions {
+    pub fn options(&self) -> PageUrl {
         let seed = self.scenario.seed;
         let has_other_seed = self.built_in.is_some_and(|entry| entry.seed() != seed);
         let is_story = self.scenario.has_steps();
 
-        PageOptions {
+        PageUrl {
             text: self.built_in.is_none().then(|| self.text.clone()),
             scenario: self.built_in.map(|entry| entry.slug),
             seed: has_other_seed.then_some(seed),
@@ -149,7 +149,7 @@ impl Shared {
             waits_at_notes: is_story.then_some(true),
             // A story pauses by itself.
             autoplay: (!is_story).then_some(false),
-            ..PageOptions::default()
+            ..PageUrl::default()
         }
     }
 }

@@ -3,9 +3,9 @@
 use monscope_core::internal::{Draft, FigureSpec, Opening, Sender, Shared};
 use monscope_core::lesson::{Command, Lesson, Phase};
 use monscope_core::mon::{ElectionRule, MonId, Span, Time};
+use monscope_core::page_url::AddressBar;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{self, GALLERY};
-use monscope_core::scenario::links::page_options::read_url;
 use monscope_core::scenario::{Action, Scenario, read};
 use monscope_core::sim::Event;
 use monscope_core::text::{Lang, Phrase};
@@ -50,7 +50,8 @@ impl Session {
 
     /// Opens a link as the page does.
     fn receive(shared: &Shared) -> Self {
-        let (options, errors) = read_url("", &shared.options().to_fragment(None));
+        let fragment = &shared.options().to_fragment(None);
+        let (options, errors) = AddressBar { query: "", fragment, exported_page: None }.read();
         assert_eq!(errors, []);
         let scenario = match (&options.text, options.scenario.and_then(gallery::find)) {
             (Some(text), _) => read(text).unwrap_or_else(|error| panic!("{error}\n{text}")),

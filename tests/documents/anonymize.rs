@@ -71,7 +71,7 @@ proptest! {
         player.advance_to(Time::from_ms(25_000));
         // Also check the player's document, which is what the page shares.
         for anonymized in [original.without_names(), player.document().without_names()] {
-            let (mut opened, problems) = open_link(&format!("#{}", share_link(&Player::new(anonymized.clone()))));
+            let (mut opened, problems) = open_link(&share_link(&Player::new(anonymized.clone())));
             prop_assert!(problems.is_empty(), "{problems:?}\n{}", anonymized.to_text());
             let outputs = [anonymized.to_text(), anonymized.to_json(), format!("{:?}", opened.scenario())];
             prop_assert!(!outputs.concat().to_lowercase().contains("acme"), "{outputs:?}");

@@ -7,13 +7,15 @@ use flate2::Compression;
 use flate2::write::ZlibEncoder;
 use monscope_core::internal::MAX_EVENTS_PER_SECOND;
 use monscope_core::mon::{MonId, Time};
+use monscope_core::page_url::PageUrl;
 use monscope_core::paste::FILE_MAX;
 use monscope_core::player::{FLIGHTS_MAX, Player};
 use monscope_core::scenario::limits::*;
-use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::links::share_link::read_in_part;
 use monscope_core::scenario::syntax::value::DEPTH_MAX;
 use monscope_core::scenario::{Action, read};
+
+use super::links::read_link;
 
 /// Formats a number with thousands separators: `10,000`.
 fn format_count(n: u64) -> String {
@@ -169,8 +171,8 @@ fn assert_round_trips(label: &str, player: &Player) {
         assert!(read == document, "{label}");
     }
     let compressed = compress(&text);
-    let options = PageOptions { text: Some(text), at: Some(player.now()), ..PageOptions::default() };
-    let (opened, problems) = read_url("", &options.to_fragment(Some(&compressed)));
+    let options = PageUrl { text: Some(text), at: Some(player.now()), ..PageUrl::default() };
+    let (opened, problems) = read_link(&options.to_fragment(Some(&compressed)));
     assert_eq!(problems, [], "{label}");
     assert_eq!(opened.at, options.at, "{label}");
     let (scenario, problems) = read_in_part(opened.text.as_deref().unwrap_or_default());

@@ -5,11 +5,12 @@ use std::io::Write;
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
 use monscope_core::mon::{MonId, Time};
+use monscope_core::page_url::{AddressBar, PageUrl};
 use monscope_core::player::api::json_lines::line;
 use monscope_core::player::{Player, Target};
-use monscope_core::scenario::links::page_options::{Named, PageOptions, Panel, Theme, read_url};
+use monscope_core::scenario::links::page_options::{Named, Panel, Theme};
 use monscope_core::scenario::links::share_link::read_in_part;
-use monscope_core::scenario::{Action, ENGINE, gallery, read};
+use monscope_core::scenario::{Action, DocError, ENGINE, gallery, read};
 
 /// Uses the same format as the browser: zlib.
 fn compress(text: &str) -> Vec<u8> {
@@ -23,14 +24,19 @@ pub(super) fn share_link(player: &Player) -> String {
     let (at, events) = player.moment();
     let text = player.document().to_text();
     let compressed = compress(&text);
-    let options = PageOptions { text: Some(text), at: Some(at), events, ..PageOptions::default() };
+    let options = PageUrl { text: Some(text), at: Some(at), events, ..PageUrl::default() };
     options.to_fragment(Some(&compressed))
+}
+
+/// Parses `?query#fragment` as the page does.
+pub(super) fn read_link(link: &str) -> (PageUrl, Vec<DocError>) {
+    let (query, fragment) = link.split_once('#').unwrap_or((link, ""));
+    AddressBar { query, fragment, exported_page: None }.read()
 }
 
 /// Opens a link as the page does. Returns the player and any warnings.
 pub(super) fn open_link(link: &str) -> (Player, Vec<String>) {
-    let (query, fragment) = link.split_once('#').unwrap_or((link, ""));
-    let (options, mut problems) = read_url(query, fragment);
+    let (options, mut problems) = read_link(link);
     let mut scenario = options.text.as_deref().map_or_else(
         || {
             let entry = options.scenario.and_then(gallery::find);
@@ -68,7 +74,7 @@ fn a_link_restores_the_same_state() {
         player.advance_to(Time::from_ms(21_000));
         let _result = player.apply(Action::Kill(vec![MonId(1)]));
         for _ in 0..8 {
-            let (reopened, problems) = open_link(&["#", &share_link(&player)].concat());
+            let (reopened, problems) = open_link(&share_link(&player));
             assert_eq!(problems, [""; 0], "{}", entry.slug);
             assert_eq!(line(&reopened.snapshot()), line(&player.snapshot()), "{}", entry.slug);
             assert_eq!(reopened.world().hash(), player.world().hash(), "{}", entry.slug);
@@ -82,7 +88,7 @@ fn a_link_can_point_between_two_simultaneous_events() {
     let mut player = Player::new(gallery::first());
     let mut between = 0;
     for _ in 0..40 {
-        let (reopened, _) = open_link(&["#", &share_link(&player)].concat());
+        let (reopened, _) = open_link(&share_link(&player));
         assert_eq!(line(&reopened.snapshot()), line(&player.snapshot()));
         between += u32::from(player.moment().1.is_some());
         player.step();
@@ -92,7 +98,7 @@ fn a_link_can_point_between_two_simultaneous_events() {
 
 #[test]
 fn page_options_round_trip_through_the_url() {
-    let options = PageOptions {
+    let options = PageUrl {
         scenario: Some("leader-dies"),
         text: None,
         seed: Some(7),
@@ -108,26 +114,26 @@ fn page_options_round_trip_through_the_url() {
         embed: true,
         waits_at_notes: Some(true),
         presents: true,
+        ..PageUrl::default()
     };
     let fragment = options.to_fragment(None);
-    assert_eq!(read_url("", &fragment), (options, vec![]), "{fragment}");
-    let with_text =
-        PageOptions { text: Some("title 100 % & more + 一#\nmonitors 3".to_owned()), ..PageOptions::default() };
+    assert_eq!(read_link(&fragment), (options, vec![]), "{fragment}");
+    let with_text = PageUrl { text: Some("title 100 % & more + 一#\nmonitors 3".to_owned()), ..PageUrl::default() };
     for compressed in [None, Some(compress(with_text.text.as_deref().unwrap_or_default()))] {
         let fragment = with_text.to_fragment(compressed.as_deref());
         let is_url_safe = |b: u8| b.is_ascii_alphanumeric() || b"-_=%&".contains(&b);
-        assert!(fragment.bytes().all(is_url_safe), "{fragment}");
-        assert_eq!(read_url("", &fragment), (with_text.clone(), vec![]));
+        assert!(fragment.strip_prefix('#').expect("a fragment").bytes().all(is_url_safe), "{fragment}");
+        assert_eq!(read_link(&fragment), (with_text.clone(), vec![]));
     }
 }
 
 #[test]
 fn a_truncated_link_loads_partially_with_a_warning() {
     let full_link = share_link(&sample_run());
-    let (player, _) = open_link(&["#", &full_link].concat());
+    let (player, _) = open_link(&full_link);
     let (mut opened, mut failed) = (0, 0);
     for end in full_link.find("s=").map_or(0, |at| at + 3)..full_link.len() {
-        let (partial, problems) = open_link(&["#", &full_link[..end]].concat());
+        let (partial, problems) = open_link(&full_link[..end]);
         assert!(problems[0].contains("corrupt or incomplete"), "{end}: {problems:?}");
         if partial.scenario().monitors.len() == 5 && problems[0].contains("only part of") {
             opened += 1;
@@ -147,7 +153,7 @@ fn a_corrupted_link_is_reported() {
         let mut bytes = full_link.clone().into_bytes();
         bytes[index] = if bytes[index] == b'A' { b'B' } else { b'A' };
         let damaged = String::from_utf8(bytes).expect("ASCII");
-        let (_, problems) = open_link(&["#", &damaged].concat());
+        let (_, problems) = open_link(&damaged);
         assert!(!problems.is_empty(), "{index}: {damaged}");
     }
     let (_, problems) = open_link("#s=title%20Three%0Amonitors%203%0Aat%205s%20kil%2");
@@ -206,11 +212,11 @@ fn old_links_keep_opening() {
 #[test]
 #[ignore = "prints links for tests/links, when a version is released"]
 fn print_links() {
-    println!("#{}", share_link(&sample_run()));
+    println!("{}", share_link(&sample_run()));
 }
 
 #[test]
 fn the_file_token_of_the_cli_is_not_reported_as_an_unknown_option() {
-    let (_, problems) = read_url("?lang=zh", "#open=0123456789abcdef0123456789abcdef");
+    let (_, problems) = read_link("?lang=zh#open=0123456789abcdef0123456789abcdef");
     assert!(problems.is_empty(), "{problems:?}");
 }

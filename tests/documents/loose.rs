@@ -1,7 +1,7 @@
 //! Scenarios with informal syntax, and how release `18415e13` parsed them.
 
 use monscope_core::internal::{Document, source_errors};
-use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::page_url::PageUrl;
 use serde_json::Value;
 
 use super::text::read;
@@ -38,7 +38,7 @@ fn an_error_quotes_what_was_typed() {
 #[test]
 fn the_start_time_of_a_page_is_in_milliseconds_unless_it_has_a_unit() {
     for time in ["90000", "1.5m", "1 min 30 s"] {
-        let mut options = PageOptions::default();
+        let mut options = PageUrl::default();
         assert_eq!(options.set("t", time).map(|()| options.at.map(|at| at.0)), Ok(Some(90_000_000)), "{time}");
     }
 }

@@ -6,8 +6,8 @@ use std::path::Path;
 
 use monscope_core::mon::release::options::{OPTIONS, Unit};
 use monscope_core::mon::{Options, Span, Time};
+use monscope_core::page_url::AddressBar;
 use monscope_core::player::{Breakpoint, Met, Player};
-use monscope_core::scenario::links::page_options::read_url;
 use monscope_core::scenario::{gallery, read, read_conditions};
 use monscope_core::text::{Lang, parse_catalog};
 
@@ -443,7 +443,7 @@ fn every_inline_url_option_parses() {
                 Some('#') if span.contains('=') => ("", span.as_str()),
                 _ => continue,
             };
-            let (_, problems) = read_url(query, fragment);
+            let (_, problems) = AddressBar { query, fragment, exported_page: None }.read();
             assert!(problems.is_empty(), "{location}: {span}: {problems:?}");
             checked += 1;
         }

@@ -129,9 +129,9 @@ pub(crate) fn open(url: &PageUrl) -> Scenario {
         let lesson = LessonPath::parse(src).expect("a lesson of the course");
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/course").join(lesson.name).join("lesson.txt");
         let script = fs::read_to_string(path).expect("a lesson");
-        url.options.text = Some(localize_lesson(&script, "en").expect("a valid lesson"));
+        url.text = Some(localize_lesson(&script, "en").expect("a valid lesson"));
     }
-    url.scenario().unwrap_or_else(|error| panic!("{url:?}: {error}"))
+    url.load_scenario().unwrap_or_else(|error| panic!("{url:?}: {error}"))
 }
 
 #[test]
@@ -143,13 +143,13 @@ fn links_open_the_same_run_at_the_same_moment() {
 
         let scenario = open(&url);
         let mut player = Player::new(scenario.clone());
-        player.go_to_moment(url.options.at.unwrap_or_default(), url.options.events);
+        player.go_to_moment(url.at.unwrap_or_default(), url.events);
 
-        let selected = url.options.mon.as_ref().map(|mon| mon.find(&scenario).expect("a monitor of the scenario"));
+        let selected = url.mon.as_ref().map(|mon| mon.find(&scenario).expect("a monitor of the scenario"));
         let mut facts = run_facts(&player);
         facts["error"] = (!errors.is_empty()).into();
         facts["plays"] = url.should_autoplay(true).into();
-        facts["speed_milli"] = url.options.speed_milli.into();
+        facts["speed_milli"] = url.speed_milli.into();
         facts["mon"] = selected.map(|mon| scenario.monitors[mon.index()].name.as_str()).into();
 
         // The browser test checks the open panel and the hidden parts of the page.

@@ -3,7 +3,7 @@
 use encoding_rs::UTF_8;
 use monscope_core::input;
 use monscope_core::internal::{Finding, FindingKind, LinkAttributes, check_figure, check_scenario, source_errors};
-use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::page_url::PageUrl;
 use monscope_core::text::Lang;
 
 use super::content;
@@ -82,7 +82,7 @@ fn is_fatal(finding: &Finding) -> bool {
 /// Checks the attributes and the scenario of a `<mon-scope>`.
 pub(super) fn check_application(text: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Vec<Finding> {
     let invalid = |error| Finding { link: None, kind: FindingKind::Invalid, error };
-    let (options, errors) = PageOptions::from_attributes(get_attribute);
+    let (options, errors) = PageUrl::from_attributes(get_attribute);
     let mut findings: Vec<Finding> = errors.into_iter().map(invalid).collect();
     if text.trim().is_empty() {
         return findings;

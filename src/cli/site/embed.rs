@@ -4,8 +4,8 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use monscope_core::internal::EMBED_FOLDER;
-use monscope_core::scenario::links::embed::Host;
-use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::page_url::PageUrl;
+use monscope_core::scenario::links::hosting::Host;
 use monscope_site::Pack;
 
 use super::previews::{self, Preview};
@@ -33,7 +33,7 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
         output::note("to use monscope, open index.html in this folder; it needs no web server");
     }
     output::note("to embed a figure, add this to a page next to the folder:");
-    let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
+    let options = PageUrl { scenario: Some("leader-dies"), autoplay: Some(true), ..PageUrl::default() };
     let snippet = Host::Html.figure_snippet(&format!("{EMBED_FOLDER}/"), &options, !figures_only);
     let _ = writeln!(io::stderr(), "\n{snippet}");
     if !figures_only {

@@ -8,7 +8,8 @@ use crate::scenario::Scenario;
 #[doc(hidden)]
 #[deprecated(note = "use `scenario::links::embed`")]
 pub mod embed {
-    pub use crate::scenario::links::embed::{Host, snippet};
+    pub use crate::page_url::embed::snippet;
+    pub use crate::scenario::links::hosting::Host;
 }
 
 #[doc(hidden)]
@@ -26,7 +27,7 @@ pub mod link {
 #[doc(hidden)]
 #[deprecated(note = "use `scenario::links::page_options`")]
 pub mod url {
-    pub use crate::scenario::links::page_options::{PageOptions, Panel, Theme, read_url};
+    pub use crate::scenario::links::page_options::{Panel, Theme};
 }
 
 #[doc(hidden)]

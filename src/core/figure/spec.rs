@@ -12,7 +12,7 @@ use crate::player::phases::{PhaseKind, Phases};
 use crate::scenario::format::read::read_single_run;
 use crate::scenario::format::text::statement_keyword;
 use crate::scenario::gallery::{self, Entry};
-use crate::scenario::links::page_options::{PageOptions, parse_choice, parse_flag};
+use crate::scenario::links::page_options::{find_built_in_slug, parse_choice, parse_flag, parse_seed, parse_theme};
 use crate::scenario::syntax::{self, Node, Value, quoted};
 use crate::scenario::{Action, By, DocError, Place, Scenario, limits, parse_with};
 use crate::text::{Phrase, Said};
@@ -167,13 +167,22 @@ impl TimeRange {
     }
 }
 
+/// The page's options that also apply to the run of a figure.
+struct RunOptions {
+    scenario: Option<&'static str>,
+    seed: Option<u64>,
+    autoplay: Option<bool>,
+}
+
 /// Reads the page's options that a figure supports, and rejects those that it does not.
-fn parse_page_options(get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<PageOptions, DocError> {
-    let mut options = PageOptions::default();
-    for name in ["scenario", "seed", "autoplay", "theme"] {
-        if let Some(value) = get_attribute(name) {
-            options.set(name, &value)?;
-        }
+fn parse_page_options(get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<RunOptions, DocError> {
+    let options = RunOptions {
+        scenario: get_attribute("scenario").map(|slug| find_built_in_slug(&slug)).transpose()?,
+        seed: get_attribute("seed").map(|seed| parse_seed(&seed)).transpose()?,
+        autoplay: parse_flag_attribute("autoplay", get_attribute)?,
+    };
+    if let Some(theme) = get_attribute("theme") {
+        parse_theme(&theme)?;
     }
 
     if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| get_attribute(name).is_some()) {
@@ -240,7 +249,7 @@ fn read_figure_scenario(value: &Value) -> Result<Scenario, DocError> {
     Ok(scenario)
 }
 
-fn load_scenario(text: &str, built_in: Option<&Entry>, options: &PageOptions) -> Result<Scenario, DocError> {
+fn load_scenario(text: &str, built_in: Option<&Entry>, options: &RunOptions) -> Result<Scenario, DocError> {
     let mut scenario = match built_in {
         Some(entry) => parse_with(entry.text, read_figure_scenario).map_err(|error| error.at(Place::NOWHERE))?,
         None if text.trim().is_empty() => return Err(attribute_error("", Phrase::FigureNoScenario)),

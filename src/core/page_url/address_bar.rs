@@ -1,10 +1,10 @@
 //! Reads and rewrites the browser's address, whose query the page shares with its host.
 
-use super::{PageUrl, with_prefix};
+use super::PageUrl;
+use super::print::{join_pairs, with_prefix};
+use super::read::is_option_name;
+use super::url_pair::UrlPair;
 use crate::scenario::DocError;
-use crate::scenario::links::page_options::is_option_name;
-use crate::scenario::links::share_link::join_pairs;
-use crate::scenario::links::url_pair::UrlPair;
 use crate::text::Lang;
 
 /// The query and the fragment of the page's address, with or without their `?` and `#`.
@@ -42,7 +42,7 @@ impl ExportedPage {
     /// Adds the text of the file's scenario to `url`, if its `src` refers to that scenario.
     fn with_own_text(&self, mut url: PageUrl) -> PageUrl {
         if url.src.is_some() && url.src == self.parse_start().src {
-            url.options.text = Some(self.scenario_text.clone());
+            url.text = Some(self.scenario_text.clone());
         }
         url
     }
@@ -61,12 +61,12 @@ impl ExportedPage {
     /// Whether the file can use this pair of `query`. Hosts use names such as `t`, `s` and `mode` too.
     fn accepts(&self, pair: UrlPair<'_>, query: &str) -> bool {
         let mut url = PageUrl::default();
-        if url.set(pair).is_err() {
+        if url.set_pair(pair).is_err() {
             return false;
         }
 
         match pair.name {
-            "s" => url.options.text.is_some() && url.scenario().is_ok(),
+            "s" => url.text.is_some() && url.load_scenario().is_ok(),
             "src" => url.src == self.parse_start().src || url.src.as_deref().is_some_and(self.has_lesson),
             "mon" => self.has_monitor(&url, query),
             "example" => url.example.is_some(),
@@ -84,7 +84,7 @@ impl ExportedPage {
         let (url, _errors) = self.read(&other_options);
         let url = self.with_own_text(url);
 
-        match (&selection.options.mon, url.scenario()) {
+        match (&selection.mon, url.load_scenario()) {
             (Some(mon), Ok(scenario)) => mon.find(&scenario).is_ok(),
             _ => false,
         }
@@ -146,7 +146,7 @@ impl AddressBar<'_> {
 fn has_wanted_value(pair: UrlPair<'_>, wanted_pairs: &[(&str, String)]) -> bool {
     // Parse the pair and print it again, to get its standard spelling.
     let mut url = PageUrl::default();
-    if url.set(pair).is_err() {
+    if url.set_pair(pair).is_err() {
         return false;
     }
     value_of(pair.name, &url.encoded_pairs(None)) == value_of(pair.name, wanted_pairs)

@@ -1,25 +1,49 @@
 //! The URL of the standalone page, as one value. [`AddressBar`] separates it from the parameters of the page's host.
+//! The attributes of `<mon-scope>` have the same names and values.
 
 mod address_bar;
+pub mod embed;
+mod mode;
 mod opening;
+mod print;
+mod read;
+mod snippets;
 #[cfg(test)]
 mod tests;
+mod url_pair;
 
 pub use address_bar::{AddressBar, ExportedPage};
+pub use mode::Mode;
 pub use opening::StoryStart;
 
-use crate::scenario::DocError;
-use crate::scenario::links::mode::Mode;
-use crate::scenario::links::page_options::{PageOptions, option_error, parse_flag};
-use crate::scenario::links::share_link::{encode_document, join_pairs, percent_encode};
-use crate::scenario::links::url_pair::UrlPair;
-use crate::text::{Lang, Phrase};
+use crate::mon::Time;
+use crate::scenario::links::page_options::{Named, Panel, Theme};
+use crate::text::Lang;
 use crate::view::case::Symptom;
 
-/// Everything that the page reads from its URL.
+/// Everything that the page reads from its URL, or an element from its attributes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PageUrl {
-    pub options: PageOptions,
+    /// The slug of a built-in scenario.
+    pub scenario: Option<&'static str>,
+    pub text: Option<String>,
+    pub seed: Option<u64>,
+    pub at: Option<Time>,
+    /// The number of events played so far. Needed when several events share the time `at`, to select a position between
+    /// them.
+    pub events: Option<u32>,
+    pub autoplay: Option<bool>,
+    pub speed_milli: Option<u32>,
+    pub show: Option<Vec<Panel>>,
+    pub panel: Option<Panel>,
+    pub mon: Option<Named>,
+    pub event: Option<u32>,
+    pub theme: Theme,
+    pub embed: bool,
+    /// Whether playback pauses at each note.
+    pub waits_at_notes: Option<bool>,
+    /// Whether to use presentation mode, which shows only the cluster and the note, enlarged.
+    pub presents: bool,
     /// The URL of a scenario file.
     pub src: Option<String>,
     pub mode: Option<Mode>,
@@ -30,12 +54,6 @@ pub struct PageUrl {
     /// The token with which the CLI serves the files on its command line.
     pub open_token: Option<String>,
     pub lang: Option<Lang>,
-}
-
-impl From<PageOptions> for PageUrl {
-    fn from(options: PageOptions) -> Self {
-        Self { options, ..Self::default() }
-    }
 }
 
 impl From<Mode> for PageUrl {
@@ -54,120 +72,19 @@ impl PageUrl {
 
     /// Returns the URL of a built-in story, which pauses at each note.
     pub fn for_story(slug: &'static str) -> Self {
-        PageOptions { scenario: Some(slug), waits_at_notes: Some(true), ..PageOptions::default() }.into()
-    }
-
-    /// Applies the pairs in order, so that the last value of a name wins.
-    fn from_pairs(pairs: &[UrlPair<'_>]) -> (Self, Vec<DocError>) {
-        let mut url = Self::default();
-        let mut errors = Vec::new();
-        for pair in pairs {
-            if is_replaced_by_fragment(pair, pairs) {
-                continue;
-            }
-            if let Err(error) = url.set(*pair) {
-                errors.push(error);
-            }
-        }
-
-        // Keep only one source of the scenario: its text, or else `src`, or else the name of a built-in one.
-        let has_text = url.options.text.is_some();
-        if has_text && url.src.is_some() {
-            url.src = None;
-            errors.push(option_error("src", Phrase::LinkTwo));
-        }
-        if (has_text || url.src.is_some()) && url.options.scenario.is_some() {
-            url.options.scenario = None;
-            errors.push(option_error("scenario", Phrase::LinkTwo));
-        }
-        (url, errors)
-    }
-
-    fn set(&mut self, pair: UrlPair<'_>) -> Result<(), DocError> {
-        match pair.name {
-            "src" => self.src = Some(pair.value()?),
-            "mode" => self.mode = Some(Mode::parse(&pair.value()?)?),
-            "example" => {
-                let id = pair.value()?;
-                self.example = Symptom::ALL.into_iter().find(|symptom| symptom.id() == id);
-            }
-            "practice" => self.opens_practice = parse_flag(pair.name, &pair.value()?)?,
-            "open" => self.open_token = Some(pair.value()?),
-            // An empty value selects no language, but an unsupported language selects English.
-            "lang" if pair.encoded_value.is_empty() => self.lang = None,
-            "lang" => self.lang = Some(Lang::from_tag(&pair.value()?).unwrap_or(Lang::En)),
-            _ => self.options.set_pair(pair)?,
-        }
-        Ok(())
-    }
-
-    /// Returns the fragment with its `#`, or nothing if the URL has no parameters. `compressed` is the scenario's text,
-    /// compressed with zlib.
-    pub fn to_fragment(&self, compressed: Option<&[u8]>) -> String {
-        with_prefix('#', &join_pairs(&self.encoded_pairs(compressed)))
-    }
-
-    fn encoded_pairs(&self, compressed: Option<&[u8]>) -> Vec<(&'static str, String)> {
-        let encode = |value: &str| percent_encode(value, b"-_./");
-        let mut pairs = Vec::new();
-
-        if let Some(mode) = self.mode {
-            pairs.push(("mode", mode.name().to_owned()));
-        }
-        if let Some(example) = self.example {
-            pairs.push(("example", example.id().to_owned()));
-        }
-        if let Some(token) = &self.open_token {
-            pairs.push(("open", encode(token)));
-        }
-        if self.opens_practice {
-            pairs.push(("practice", "1".to_owned()));
-        }
-        if let Some(src) = &self.src {
-            pairs.push(("src", encode(src)));
-        }
-        pairs.extend(self.options.told());
-        if let Some(lang) = self.lang {
-            pairs.push(("lang", lang.code().to_owned()));
-        }
-
-        // The scenario comes last, so that a truncated link loses as little as possible.
-        if let Some(text) = &self.options.text {
-            pairs.push(("s", encode_document(text, compressed)));
-        }
-        pairs
+        Self { scenario: Some(slug), waits_at_notes: Some(true), ..Self::default() }
     }
 
     /// Whether the URL has a scenario, or says where to find one.
     pub const fn names_scenario(&self) -> bool {
-        self.options.scenario.is_some() || self.options.text.is_some() || self.src.is_some()
+        self.scenario.is_some() || self.text.is_some() || self.src.is_some()
     }
 
     /// Returns the parameters that are kept when the user opens another run or mode.
     pub fn presentation_only(self) -> Self {
-        let PageOptions { theme, show, embed, presents, speed_milli, autoplay, .. } = self.options;
+        let Self { theme, show, embed, presents, speed_milli, autoplay, lang, .. } = self;
         // `autoplay=0` also applies to the runs that are opened later, but `autoplay=1` only to the first.
         let autoplay = if autoplay == Some(false) { autoplay } else { None };
-        let options = PageOptions { theme, show, embed, presents, speed_milli, autoplay, ..PageOptions::default() };
-        Self { options, lang: self.lang, ..Self::default() }
+        Self { theme, show, embed, presents, speed_milli, autoplay, lang, ..Self::default() }
     }
-}
-
-/// Whether `pair` is in the query, and the fragment selects another scenario in place of it. The scripts of the page
-/// apply the same rule to `src`.
-fn is_replaced_by_fragment(pair: &UrlPair<'_>, pairs: &[UrlPair<'_>]) -> bool {
-    if pair.is_in_fragment {
-        return false;
-    }
-
-    let rival_names: &[&str] = match pair.name {
-        "src" => &["scenario", "s"],
-        "scenario" | "s" => &["src"],
-        _ => return false,
-    };
-    pairs.iter().any(|other| other.is_in_fragment && rival_names.contains(&other.name))
-}
-
-fn with_prefix(prefix: char, url_part: &str) -> String {
-    if url_part.is_empty() { String::new() } else { format!("{prefix}{url_part}") }
 }

@@ -1,11 +1,9 @@
 //! What a URL opens, and how playback starts. The attributes of an embedded element follow the same rules, except where
 //! `is_standalone` says otherwise.
 
-use super::PageUrl;
+use super::{Mode, PageUrl};
 use crate::experiment::opening::sandbox_scenario;
 use crate::input;
-use crate::scenario::links::mode::Mode;
-use crate::scenario::links::page_options::PageOptions;
 use crate::scenario::{DocError, Scenario, gallery};
 use crate::view::practice::Practice;
 
@@ -19,13 +17,13 @@ pub enum StoryStart {
 }
 
 impl PageUrl {
-    /// Returns the scenario to load. The caller must have put the file at `src` into `options.text`.
-    pub fn scenario(&self) -> Result<Scenario, DocError> {
-        let mut scenario = match &self.options.text {
+    /// Returns the scenario to load. The caller must have put the file at `src` into `text`.
+    pub fn load_scenario(&self) -> Result<Scenario, DocError> {
+        let mut scenario = match &self.text {
             Some(text) => input::read(text)?,
             None => self.built_in_scenario(),
         };
-        if let Some(seed) = self.options.seed {
+        if let Some(seed) = self.seed {
             scenario.seed = seed;
         }
         Ok(scenario)
@@ -33,14 +31,14 @@ impl PageUrl {
 
     /// Returns the built-in scenario that the URL names, or else the default for its mode.
     fn built_in_scenario(&self) -> Scenario {
-        if let Some(entry) = self.options.scenario.and_then(gallery::find) {
+        if let Some(entry) = self.scenario.and_then(gallery::find) {
             return entry.scenario();
         }
         if self.mode == Some(Mode::Sandbox) {
             return sandbox_scenario();
         }
         if self.opens_practice {
-            return Practice::exercise(self.options.seed.unwrap_or(1));
+            return Practice::exercise(self.seed.unwrap_or(1));
         }
         gallery::first()
     }
@@ -56,13 +54,13 @@ impl PageUrl {
         let shows_run = matches!(self.requested_mode(), None | Some(Mode::Sandbox));
         let plays_by_default =
             is_standalone && shows_run && self.story_start(is_standalone) != Some(StoryStart::Paused);
-        self.options.autoplay.unwrap_or(plays_by_default)
+        self.autoplay.unwrap_or(plays_by_default)
     }
 
     /// Returns how the story starts, or `None` if the run does not pause at its notes. A URL without parameters opens
     /// the default story.
     pub fn story_start(&self, is_standalone: bool) -> Option<StoryStart> {
-        if let Some(waits_at_notes) = self.options.waits_at_notes {
+        if let Some(waits_at_notes) = self.waits_at_notes {
             return waits_at_notes.then_some(StoryStart::Paused);
         }
         if !is_standalone || self.opens_practice || self.specifies_run() {
@@ -81,12 +79,12 @@ impl PageUrl {
     /// False for embedded pages. Also false with `autoplay=0`, because a link shared at 0 s has no `t` parameter and
     /// must still open at 0 s.
     pub fn skips_startup(&self, is_standalone: bool) -> bool {
-        is_standalone && !self.options.embed && self.options.autoplay != Some(false)
+        is_standalone && !self.embed && self.autoplay != Some(false)
     }
 
     /// Whether an imported cluster should open in the simulator rather than as a diagnosis report.
     pub fn prefers_run_view(&self) -> bool {
-        let PageOptions { at, panel, autoplay, presents, .. } = self.options;
+        let Self { at, panel, autoplay, presents, .. } = *self;
         at.is_some() || panel.is_some() || autoplay == Some(true) || presents
     }
 
@@ -96,6 +94,6 @@ impl PageUrl {
     }
 
     const fn specifies_run(&self) -> bool {
-        self.names_scenario() || self.options.at.is_some()
+        self.names_scenario() || self.at.is_some()
     }
 }

@@ -2,11 +2,10 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use super::{AddressBar, ExportedPage, PageUrl};
+use super::{AddressBar, ExportedPage, Mode, PageUrl};
 use crate::mon::Time;
 use crate::scenario::gallery::GALLERY;
-use crate::scenario::links::mode::Mode;
-use crate::scenario::links::page_options::{Named, PANELS, PageOptions, Theme};
+use crate::scenario::links::page_options::{Named, PANELS, Theme};
 use crate::test_cases::scaled;
 use crate::text::Lang;
 use crate::view::case::Symptom;
@@ -40,13 +39,13 @@ prop_compose! {
         panel in maybe(&PANELS[3..]),
         mon in maybe(&[Named::Rank(2), Named::Name("oak".to_owned()), Named::Name("7".to_owned())]),
         theme in proptest::sample::select(Theme::ALL.to_vec()),
-    ) -> PageOptions {
-        PageOptions {
+    ) -> PageUrl {
+        PageUrl {
             at: at.map(|micros| Time(micros.into())),
             show: show.map(|parts| parts.iter().map(|(_, part)| *part).collect()),
             panel: panel.map(|(_, panel)| panel),
             seed, events, event, autoplay, waits_at_notes, embed, presents, speed_milli, mon, theme,
-            ..PageOptions::default()
+            ..PageUrl::default()
         }
     }
 }
@@ -59,10 +58,10 @@ prop_compose! {
         opens_practice in any::<bool>(),
         open_token in proptest::option::of("[0-9a-f]{32}"),
     ) -> PageUrl {
-        let mut url = PageUrl { options, src: None, mode, example, opens_practice, open_token, lang };
+        let mut url = PageUrl { mode, example, opens_practice, open_token, lang, ..options };
         match source {
-            0 => url.options.scenario = Some(GALLERY[entry].slug),
-            1 => url.options.text = Some(format!("monitors 3\n# {text}")),
+            0 => url.scenario = Some(GALLERY[entry].slug),
+            1 => url.text = Some(format!("monitors 3\n# {text}")),
             2 => url.src = Some(text),
             _ => {}
         }
@@ -80,7 +79,7 @@ proptest! {
 
     #[test]
     fn a_printed_url_is_parsed_unchanged(url in any_url()) {
-        let compressed = url.options.text.as_ref().map(|text| compress_to_vec_zlib(text.as_bytes(), 6));
+        let compressed = url.text.as_ref().map(|text| compress_to_vec_zlib(text.as_bytes(), 6));
         for fragment in [url.to_fragment(None), url.to_fragment(compressed.as_deref())] {
             prop_assert_eq!(address_bar(&fragment, None).read(), (url.clone(), Vec::new()));
         }
@@ -109,7 +108,7 @@ fn a_rewritten_address_keeps_its_query_and_its_compressed_scenario() {
     let document = "s=eNqrVlDKzc8rTs4vSFWyUjDUUVAqySzJAbGVEhW0FZKUdMAKMkvyi4qBgsYKtQB6eA6C";
     let text = format!("?theme=dark&t=9s&embed=0#{document}");
     let mut url = PageUrl::parse(&text);
-    url.options.at = Some(Time::from_ms(12_000));
+    url.at = Some(Time::from_ms(12_000));
     assert_eq!(address_bar(&text, None).rewrite(&url), format!("?theme=dark&embed=0#t=12000&{document}"));
 }
 

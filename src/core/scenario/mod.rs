@@ -46,7 +46,7 @@ use crate::text::Phrase;
 pub const SAVED_MAX: usize = 32 << 20;
 /// The maximum timestamp in a saved run, in microseconds. It is far above `limits::TIME_MAX`, because an interactive
 /// run can be played past that limit.
-const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
+pub(crate) const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
 
 /// Returns the document without its byte order mark if it is in the text format, or `None` if it is JSON. Fails if the
 /// document is empty or too large.

@@ -1,7 +1,6 @@
 //! Reads an element's configuration from its attributes, its text content, or the page's URL.
 
 use monscope_core::internal::{PageUrl, has_joined_lines};
-use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::scenario::{DocError, Scenario};
 use monscope_core::text::{Lang, Phrase};
 use web_sys::HtmlElement;
@@ -31,18 +30,18 @@ impl ElementConfig {
             address::read()
         } else {
             warn_about_joined_lines(host, document);
-            let (options, errors) = PageOptions::from_attributes(&|name| host.get_attribute(name));
-            (PageUrl { src: host.get_attribute("src"), ..options.into() }, errors)
+            let (options, errors) = PageUrl::from_attributes(&|name| host.get_attribute(name));
+            (PageUrl { src: host.get_attribute("src"), ..options }, errors)
         };
-        if url.options.text.is_none() && !document.trim().is_empty() {
-            url.options.text = Some(document.to_owned());
+        if url.text.is_none() && !document.trim().is_empty() {
+            url.text = Some(document.to_owned());
         }
         Self { url, errors, standalone }
     }
 
     /// Whether the two configurations differ in scenario, seed or document.
     pub fn has_different_run(&self, other: &Self) -> bool {
-        let (own, other) = (&self.url.options, &other.url.options);
+        let (own, other) = (&self.url, &other.url);
         own.scenario != other.scenario || own.seed != other.seed || own.text != other.text
     }
 
@@ -50,7 +49,7 @@ impl ElementConfig {
     pub fn scenario(&self) -> Result<Scenario, DocError> {
         match self.errors.iter().find(|error| error.path == "scenario") {
             Some(error) if !self.standalone => Err(error.clone()),
-            _ => self.url.scenario(),
+            _ => self.url.load_scenario(),
         }
     }
 }

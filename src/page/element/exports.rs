@@ -55,7 +55,7 @@ pub fn mount(
 /// Returns the parameters of the page's URL that the scripts need, as a fragment.
 pub fn script_params() -> String {
     let mut url = address::current_url();
-    url.options.text = None;
+    url.text = None;
     url.to_fragment(None)
 }
 

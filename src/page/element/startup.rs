@@ -6,8 +6,8 @@ use std::rc::Rc;
 
 use monscope_core::internal::{Practice, StoryStart};
 use monscope_core::mon::Time;
+use monscope_core::page_url::PageUrl;
 use monscope_core::player::api::calls::{Call, Problem};
-use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::scenario::links::share_link::read_in_part;
 use monscope_core::scenario::{DocError, Place, Scenario, gallery};
 use monscope_core::sim::EventId;
@@ -56,7 +56,7 @@ impl Page {
         let is_restored = saved_run.is_some();
         let requested_view = saved_run.as_ref().map_or(View::for_mode(config.url.requested_mode()), SavedRun::view);
 
-        let editor = EditorHandle::new(standalone, requested_config.url.options.text.clone());
+        let editor = EditorHandle::new(standalone, requested_config.url.text.clone());
         let mut ui = initial_ui(&config, lang, requested_view, editor, is_restored);
         let (mut scenario, text) = read_scenario(&mut config).map_err(|error| Problem::new(&error, lang))?;
         let (default_start, notice) = prepare_document(&mut scenario, lang);
@@ -73,10 +73,10 @@ impl Page {
 
         let run = create_run(scenario, &config, saved_run.as_ref(), &mut ui);
         let should_play = open_url(&config.url, &run, default_start, standalone, requested_view == View::Run);
-        select_from_url(&config.url.options, &run, &mut ui);
+        select_from_url(&config.url, &run, &mut ui);
         let ring = Ring::new(container, &run, lang).ok_or_else(|| cannot_render_error(lang))?;
         prepend_errors(&config.errors, &mut ui);
-        run.set_autoplay_disabled(requested_config.url.options.autoplay == Some(false));
+        run.set_autoplay_disabled(requested_config.url.autoplay == Some(false));
 
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.report_errors(&config.errors);
@@ -138,8 +138,8 @@ impl Page {
                 Err(error) => errors.push(error),
             }
         }
-        self.update_playback(&config, &previous_config.url.options, new_run_start);
-        self.update_appearance(&config, &previous_config.url.options);
+        self.update_playback(&config, &previous_config.url, new_run_start);
+        self.update_appearance(&config, &previous_config.url);
 
         if let Some(notice) = error_notice(&errors, self.lang()) {
             self.dispatch(Change::Notice(Some(notice)));
@@ -155,20 +155,20 @@ impl Page {
         let run = self.run();
         run.show_recording(None);
         run.load(scenario);
-        self.initial_state.ui.editor.set_source(url.options.text.clone());
+        self.initial_state.ui.editor.set_source(url.text.clone());
         run.set_src(url.src.as_deref().map(Into::into));
 
         self.dispatch(Change::RunLoaded);
         self.dispatch(Change::Notice(notice));
-        let text = url.options.text.as_deref().map(Rc::from);
+        let text = url.text.as_deref().map(Rc::from);
         self.dispatch(Change::Case(CaseChange::DocumentLoaded { stays_in_run_view: url.prefers_run_view(), text }));
         default_start
     }
 
     /// `new_run_start` is the result of [`Self::load`], if this update has replaced the run.
-    fn update_playback(&self, config: &ElementConfig, old: &PageOptions, new_run_start: Option<Time>) {
+    fn update_playback(&self, config: &ElementConfig, old: &PageUrl, new_run_start: Option<Time>) {
         let run = self.run();
-        let new = &config.url.options;
+        let new = &config.url;
         let is_new_run = new_run_start.is_some();
 
         run.set_autoplay_disabled(new.autoplay == Some(false));
@@ -192,8 +192,8 @@ impl Page {
         }
     }
 
-    fn update_appearance(&self, config: &ElementConfig, old: &PageOptions) {
-        let new = &config.url.options;
+    fn update_appearance(&self, config: &ElementConfig, old: &PageUrl) {
+        let new = &config.url;
         if new.presents != old.presents {
             self.dispatch(Change::SetPresenting(new.presents));
         }
@@ -216,7 +216,7 @@ fn restore_after_reload(config: &mut ElementConfig) -> Option<SavedRun> {
     if let Ok(lesson) = config.scenario() {
         saved_run.translate(lesson);
     }
-    config.url.options = saved_run.page_options(&config.url.options);
+    config.url = saved_run.page_options(&config.url);
     Some(saved_run)
 }
 
@@ -227,18 +227,18 @@ fn initial_ui(config: &ElementConfig, lang: Lang, view: View, editor: EditorHand
     UiState {
         lang,
         view,
-        theme: url.options.theme,
-        parts: VisibleParts::from_options(&url.options, config.standalone),
+        theme: url.theme,
+        parts: VisibleParts::from_options(url, config.standalone),
         editor,
         auto_advance: is_paused_story && url.should_autoplay(config.standalone) && !is_restored,
-        is_presenting: url.options.presents,
+        is_presenting: url.presents,
         ..UiState::default()
     }
 }
 
 /// Returns the scenario to open, and its text unless only part of that could be parsed.
 fn read_scenario(config: &mut ElementConfig) -> Result<(Scenario, Option<Rc<str>>), DocError> {
-    let text = config.url.options.text.as_deref();
+    let text = config.url.text.as_deref();
     match config.scenario() {
         Ok(scenario) => Ok((scenario, text.map(Rc::from))),
         // If the scenario in a URL is damaged, load its valid part. Embedded elements report the error instead, so
@@ -275,11 +275,11 @@ fn create_run(scenario: Scenario, config: &ElementConfig, saved_run: Option<&Sav
             ui.case.apply(change);
         }
     }
-    run.set_real_time_speed(config.url.options.speed_milli);
+    run.set_real_time_speed(config.url.speed_milli);
     run
 }
 
-fn select_from_url(options: &PageOptions, run: &RunHandle, ui: &mut UiState) {
+fn select_from_url(options: &PageUrl, run: &RunHandle, ui: &mut UiState) {
     share::apply_selection(options, run, ui);
     if run.seek_progress().is_some() {
         // Select the linked event even though it does not exist yet: the background seek will produce it.
@@ -328,7 +328,7 @@ fn open_practice(config: &ElementConfig, run: &RunHandle, ui: &mut UiState) {
         return;
     }
 
-    let from = config.url.options.at.unwrap_or_default();
+    let from = config.url.at.unwrap_or_default();
     let has_started = run.start_practice(|player| Practice::new(player, ui.selected, from));
     if !has_started {
         let refusal = ui.lang.plain(run.with_player(Practice::refusal));

@@ -8,7 +8,7 @@ use monscope_core::internal::{Mode, PageUrl};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
-use monscope_core::scenario::links::page_options::{PageOptions, Panel};
+use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::view::case::Symptom;
 use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
@@ -81,12 +81,12 @@ struct HistoryEntry {
 impl HistoryEntry {
     fn new(page: &PageHandle, index: u32, url_scenario: Option<Scenario>) -> Self {
         let url = address::current_url();
-        let reseeded_src = url.src.clone().zip(url.options.seed);
+        let reseeded_src = url.src.clone().zip(url.seed);
         let saved_run = SavedRun {
             is_changed: false,
             is_storable: false,
             url,
-            position: PageOptions::default(),
+            position: PageUrl::default(),
             view: page.view,
             src: None,
             simulation_label: None,
@@ -173,13 +173,13 @@ impl HistoryEntry {
         let (at, events) = run.target_moment();
         self.saved_run.src = run.src().map(|src| src.to_string());
         self.saved_run.simulation_label = page.case.simulation_label(run.revision().loads).map(str::to_owned);
-        self.saved_run.position = PageOptions {
+        self.saved_run.position = PageUrl {
             at: Some(at),
             events,
             autoplay: Some(run.is_playing()),
             speed_milli: run.real_time_speed(),
             waits_at_notes: Some(run.story().pauses_at_notes()),
-            ..PageOptions::default()
+            ..PageUrl::default()
         };
     }
 
@@ -201,7 +201,7 @@ impl HistoryEntry {
         if !url.names_scenario() {
             // The front page plays to its first step automatically. Keep its URL bare for bookmarking.
             let is_past_first_step = page.run.with_player(Player::step_told).is_some_and(|step| step > 0);
-            if !is_past_first_step && url.options.at.is_none() {
+            if !is_past_first_step && url.at.is_none() {
                 return;
             }
             (url, _) = url_for_page(page, self.reseeded_src.as_ref());
@@ -218,7 +218,7 @@ impl HistoryEntry {
         self.is_presenting = page.is_presenting;
 
         let mut url = address::current_url();
-        url.options.presents = page.is_presenting;
+        url.presents = page.is_presenting;
         self.replace_url(&url, history);
     }
 
@@ -231,7 +231,7 @@ impl HistoryEntry {
 
         let mut url = address::current_url();
         if requests_editor(&url) != is_editor_open {
-            url.options.panel = is_editor_open.then_some(Panel::Editor);
+            url.panel = is_editor_open.then_some(Panel::Editor);
             self.replace_url(&url, history);
         }
     }
@@ -272,7 +272,7 @@ fn url_for_page(page: &PageHandle, reseeded_src: Option<&(String, u64)>) -> (Pag
     }
     if let Some(seed) = page.run.exercise_seed() {
         url.opens_practice = true;
-        url.options.seed = Some(seed);
+        url.seed = Some(seed);
         return (url, unchanged_scenario());
     }
 
@@ -280,10 +280,10 @@ fn url_for_page(page: &PageHandle, reseeded_src: Option<&(String, u64)>) -> (Pag
     if let Some(src) = page.run.src() {
         url.src = Some(src.to_string());
         if reseeded_src == Some(&(src.to_string(), seed)) {
-            url.options.seed = Some(seed);
+            url.seed = Some(seed);
         }
     } else if let Some(entry) = page.run.with_player(Player::built_in).filter(|entry| entry.seed() == seed) {
-        url.options.scenario = Some(entry.slug);
+        url.scenario = Some(entry.slug);
     } else {
         url.mode = Some(Mode::Sandbox);
         return (url, Some(Player::new(sandbox_scenario()).as_made()));

@@ -10,7 +10,7 @@ use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
-use monscope_core::scenario::links::page_options::{PageOptions, Panel};
+use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::Lang;
 use monscope_core::view::case::Symptom;
 use web_sys::window;
@@ -76,7 +76,7 @@ fn open_sandbox(page: &PageHandle) {
 /// Restores a saved run and its position. `lesson_bookmark` is empty if the run is not a lesson.
 pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str) {
     let run = &page.run;
-    let PageOptions { at, events, autoplay, .. } = saved_run.position;
+    let PageUrl { at, events, autoplay, .. } = saved_run.position;
     let at = at.unwrap_or_default();
     run.stop_practice();
 
@@ -123,14 +123,14 @@ fn load_unless_current(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark:
 }
 
 fn requests_editor(url: &PageUrl) -> bool {
-    url.options.panel == Some(Panel::Editor)
+    url.panel == Some(Panel::Editor)
 }
 
 /// Adds the options that open the current step of a story or lesson.
 fn with_step(mut url: PageUrl, page: &PageHandle) -> PageUrl {
-    url.options.at = page.run.story().step_time().or(url.options.at);
-    url.options.events = None;
-    url.options.waits_at_notes = Some(true);
+    url.at = page.run.story().step_time().or(url.at);
+    url.events = None;
+    url.waits_at_notes = Some(true);
     url
 }
 
@@ -168,14 +168,14 @@ fn url_for_reload(page: &PageHandle, translated_src: Option<String>, mut link: P
             PageUrl { src: src.or(current.src), ..current }
         }
         (Mode::Learn, View::Run, Some(src)) => {
-            let seed = current.options.seed;
+            let seed = current.seed;
             let mut url = PageUrl { src: Some(src), ..current.presentation_only() };
-            url.options.seed = seed;
+            url.seed = seed;
             with_step(url, page)
         }
         (Mode::Learn | Mode::Sandbox, View::Run, _) => {
             // The host of a frame has added this.
-            link.options.embed = current.options.embed;
+            link.embed = current.embed;
             link
         }
         // On disk, the case is not stored, but an exported cluster can be read again.

@@ -25,12 +25,12 @@ pub fn open_url(url: &PageUrl, run: &RunHandle, default_start: Time, is_standalo
     let mut should_play = url.should_autoplay(is_standalone);
 
     run.set_src(url.src.as_deref().map(Into::into));
-    if let Some(at) = url.options.at {
+    if let Some(at) = url.at {
         if is_standalone && story_start.is_some() {
             story.skip_startup_before(at);
         }
         story.skip_questions_before(at);
-        run.go_to_moment(at, url.options.events);
+        run.go_to_moment(at, url.events);
     } else if default_start > Time::ZERO {
         run.go_to(default_start);
     } else if url.skips_startup(is_standalone)
@@ -43,7 +43,7 @@ pub fn open_url(url: &PageUrl, run: &RunHandle, default_start: Time, is_standalo
     story.set_pauses_at_notes(story_start.map(|_| Time::ZERO));
 
     // A lesson plays only if `autoplay` was set explicitly.
-    should_play && (!story.has_questions() || url.options.autoplay.is_some())
+    should_play && (!story.has_questions() || url.autoplay.is_some())
 }
 
 /// Returns the change that opens the example named in `url`, or closes the example if it names none. Returns `None` if
@@ -83,9 +83,9 @@ pub fn go_home(page: &PageHandle) {
 
 fn replace_run(page: &PageHandle, url: &PageUrl) {
     // The page has reported this error when it started.
-    let Ok(mut scenario) = url.scenario() else { return };
+    let Ok(mut scenario) = url.load_scenario() else { return };
     let (default_start, _) = troubleshoot::prepare_document(&mut scenario, page.lang);
-    let mon = url.options.mon.as_ref().and_then(|mon| mon.find(&scenario).ok());
+    let mon = url.mon.as_ref().and_then(|mon| mon.find(&scenario).ok());
 
     page.run.show_recording(None);
     page.run.replace(scenario);
@@ -97,7 +97,7 @@ fn replace_run(page: &PageHandle, url: &PageUrl) {
     page.dispatch(Change::Case(CaseChange::DocumentLoaded { stays_in_run_view: url.prefers_run_view(), text: None }));
 
     if url.opens_practice {
-        page.start_practice(mon, url.options.at.unwrap_or_default());
+        page.start_practice(mon, url.at.unwrap_or_default());
     } else {
         page.run.set_playing(should_play && !page.run.is_autoplay_disabled() && !prefers_reduced_motion());
     }

@@ -9,7 +9,6 @@ use std::cell::RefCell;
 use js_sys::{Reflect, decode_uri_component, encode_uri_component};
 use monscope_core::internal::{Mode, PageUrl, stable_hash};
 use monscope_core::lesson::LessonPath;
-use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::scenario::{Scenario, parse};
 use monscope_core::view::case::cluster_key;
 use web_sys::{Storage, window};
@@ -37,7 +36,7 @@ pub struct SavedRun {
     /// False for a real cluster in a page on disk, whose storage other local files can read.
     pub(super) is_storable: bool,
     pub(super) url: PageUrl,
-    pub(super) position: PageOptions,
+    pub(super) position: PageUrl,
     pub(super) view: View,
     pub(super) src: Option<String>,
     /// The label of the fix that this run simulates, if any.
@@ -52,15 +51,15 @@ impl SavedRun {
         let (url, text) = text.split_once('\n')?;
         let (position, scenario_text) = text.split_once('\n')?;
         let fields = position.trim_start_matches('#');
-        let position = PageUrl::parse(&format!("#{fields}"));
+        let mut position = PageUrl::parse(&format!("#{fields}"));
 
         Some(Self {
             is_changed: changed_flag == "+",
             is_storable: true,
             url: PageUrl::parse(url),
-            position: position.options,
-            view: View::for_mode(position.mode),
-            src: position.src,
+            view: View::for_mode(position.mode.take()),
+            src: position.src.take(),
+            position,
             simulation_label: read_field(fields, "simulation"),
             scenario: parse(scenario_text).ok()?,
             held_story: read_field(fields, "story").and_then(|text| parse(&text).ok()),
@@ -68,7 +67,7 @@ impl SavedRun {
     }
 
     fn to_text(&self) -> String {
-        let position = PageUrl { mode: self.view.mode(), src: self.src.clone(), ..self.position.clone().into() };
+        let position = PageUrl { mode: self.view.mode(), src: self.src.clone(), ..self.position.clone() };
         let mut fields = position.to_fragment(None).trim_start_matches('#').to_owned();
         if let Some(label) = &self.simulation_label {
             fields += &format_field("simulation", label);
@@ -96,11 +95,11 @@ impl SavedRun {
     }
 
     /// Returns the options that open this run, with the appearance settings of `base_options`.
-    pub fn page_options(&self, base_options: &PageOptions) -> PageOptions {
-        let PageOptions { at, events, autoplay, speed_milli, waits_at_notes, .. } = self.position;
+    pub fn page_options(&self, base_options: &PageUrl) -> PageUrl {
+        let PageUrl { at, events, autoplay, speed_milli, waits_at_notes, .. } = self.position;
         let text = Some(self.scenario.to_text());
         let waits_at_notes = waits_at_notes.or(base_options.waits_at_notes);
-        PageOptions {
+        PageUrl {
             scenario: None,
             seed: None,
             text,

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use monscope_core::internal::Mode;
 use monscope_core::mon::{Branch, MonId, Time};
+use monscope_core::page_url::PageUrl;
+use monscope_core::scenario::links::page_options::Panel;
 pub use monscope_core::scenario::links::page_options::Theme;
-use monscope_core::scenario::links::page_options::{PageOptions, Panel};
 use monscope_core::sim::EventId;
 use monscope_core::view::wording::{Lang, Line};
 use yew::prelude::*;
@@ -145,7 +146,7 @@ pub struct VisibleParts {
 
 impl VisibleParts {
     /// Derives the parts from the options. An embedded element that selects only some parts has no top bar.
-    pub fn from_options(options: &PageOptions, is_standalone: bool) -> Self {
+    pub fn from_options(options: &PageUrl, is_standalone: bool) -> Self {
         let requested_panels = options.show.clone();
         let hides_top_bar = options.embed || (!is_standalone && requested_panels.is_some());
         Self { requested_panels, hides_top_bar }

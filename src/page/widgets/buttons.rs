@@ -1,7 +1,6 @@
 //! Buttons, links, dropdowns and their tooltips.
 
 use monscope_core::internal::PageUrl;
-use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
@@ -117,7 +116,7 @@ pub fn link(url: Option<String>, aria_current: Option<&'static str>, on_open: Ca
 }
 
 /// Renders a link that opens the current run in the standalone page at `url`.
-pub fn page_link(url: String, label: Phrase, lang: Lang, current_options: impl Fn() -> PageOptions + 'static) -> Html {
+pub fn page_link(url: String, label: Phrase, lang: Lang, current_options: impl Fn() -> PageUrl + 'static) -> Html {
     let href = url.clone();
     let label = lang.say(label);
 
@@ -125,7 +124,7 @@ pub fn page_link(url: String, label: Phrase, lang: Lang, current_options: impl F
     let update_href = Callback::from(move |event: Event| {
         let Some(target) = event.target_dyn_into::<Element>() else { return };
         let Ok(Some(link)) = target.closest("a") else { return };
-        let fragment = PageUrl { lang: Some(lang), ..current_options().into() }.to_fragment(None);
+        let fragment = PageUrl { lang: Some(lang), ..current_options() }.to_fragment(None);
         let _ = link.set_attribute("href", &format!("{url}{fragment}"));
     });
 

@@ -1,9 +1,18 @@
 //! Where an embedding page gets monscope's files from.
 
-use super::embed::Host;
-
 /// The name of the folder that `monscope embed` writes.
 pub const EMBED_FOLDER: &str = concat!("monscope-", env!("CARGO_PKG_VERSION"));
+
+/// The kind of document in which a simulation is embedded.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Host {
+    #[default]
+    Html,
+    Sphinx,
+    MdBook,
+    /// An HTML page that uses an `<iframe>`.
+    Frame,
+}
 
 /// Whether `hostname` always refers to the reader's own computer. It must be normalized, as `URL.hostname` is.
 pub fn is_local_hostname(hostname: &str) -> bool {

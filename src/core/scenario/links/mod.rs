@@ -1,9 +1,5 @@
-//! URLs and embed snippets that contain or refer to a scenario.
+//! The building blocks of URLs and embed snippets that contain or refer to a scenario.
 
-pub mod embed;
-pub(crate) mod hosting;
-pub(crate) mod mode;
+pub mod hosting;
 pub mod page_options;
 pub mod share_link;
-mod snippets;
-pub(crate) mod url_pair;

@@ -117,23 +117,23 @@ fn start_url(page: &PageHandle, shared: &Shared) -> PageUrl {
     } else if page.view == View::Troubleshoot {
         PageUrl { src: Some(SCENARIO_FILE.to_owned()), mode: page.view.mode(), ..PageUrl::default() }
     } else if is_whole_story {
-        shared.options().into()
+        shared.options()
     } else {
-        share::link_options(page, shared).into()
+        share::link_options(page, shared)
     };
 
     // The file contains the scenario, so the URL refers to it instead of repeating its text.
-    if url.options.text.is_some() {
+    if url.text.is_some() {
         // A lesson of the course keeps its path, and so its translations and its place in the course.
         let course_src = if is_whole_story { story::built_in_src(page) } else { None };
         url.src = Some(course_src.unwrap_or_else(|| SCENARIO_FILE.to_owned()));
-        url.options.text = None;
+        url.text = None;
     }
 
     // The file opens as the whole page, with the editor closed.
-    url.options.show = None;
-    if url.options.panel == Some(Panel::Editor) {
-        url.options.panel = None;
+    url.show = None;
+    if url.panel == Some(Panel::Editor) {
+        url.panel = None;
     }
     url
 }

@@ -1,8 +1,9 @@
 //! The Embed dialog: a snippet to paste into another page, and a live preview.
 
 use monscope_core::internal::{EMBED_FOLDER, Opening, PageUrl, Shared, embed_command};
-use monscope_core::scenario::links::embed::{Host, snippet};
-use monscope_core::scenario::links::page_options::{PageOptions, Panel};
+use monscope_core::page_url::embed::snippet;
+use monscope_core::scenario::links::hosting::Host;
+use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::Element;
 use yew::prelude::*;
@@ -25,10 +26,10 @@ const HOSTS: [(Host, Phrase, Phrase); 4] = [
 ];
 
 /// Returns the options for an element that starts at the current moment, and plays if this run is playing.
-fn element_options(page: &PageHandle, shared: &Shared) -> PageOptions {
+fn element_options(page: &PageHandle, shared: &Shared) -> PageUrl {
     let options = link_options(page, shared);
     let opens_at_first_step = shared.moment.is_none() && shared.scenario.has_steps();
-    PageOptions {
+    PageUrl {
         // Embedded elements start paused by default, so set `autoplay` only to turn it on.
         autoplay: (page.run.is_playing() && !opens_at_first_step).then_some(true),
         // The host page has its own text, so default to a minimal layout.
@@ -45,7 +46,7 @@ fn element_options(page: &PageHandle, shared: &Shared) -> PageOptions {
 
 /// Returns the options for a `<mon-figure>`. Omits the start time if the election is already over, because a figure
 /// cannot rewind past its start and would never show the election.
-fn figure_options(page: &PageHandle, shared: &Shared) -> PageOptions {
+fn figure_options(page: &PageHandle, shared: &Shared) -> PageUrl {
     let is_election_over = page.run.phases(|phases, player| {
         phases.all()[phases.current_index(player)].kind.is_steady() && player.last_deed().is_some()
     });
@@ -58,8 +59,8 @@ fn figure_options(page: &PageHandle, shared: &Shared) -> PageOptions {
 }
 
 /// Returns the URL for an `<iframe>` that shows the same as an element with `options`.
-fn frame_url(options: &PageOptions) -> PageUrl {
-    PageUrl::from(PageOptions { embed: true, autoplay: Some(options.autoplay.is_some()), ..options.clone() })
+fn frame_url(options: &PageUrl) -> PageUrl {
+    PageUrl { embed: true, autoplay: Some(options.autoplay.is_some()), ..options.clone() }
 }
 
 /// Whether `<mon-figure>` is an option. It is not for an `<iframe>`, a report, a lesson or a comparison.
@@ -89,7 +90,7 @@ impl SnippetUrls {
         }
     }
 
-    fn figure_snippet(&self, host: Host, options: &PageOptions) -> String {
+    fn figure_snippet(&self, host: Host, options: &PageUrl) -> String {
         // `monscope embed --figures` writes no preview images.
         let has_previews = !self.is_local;
         host.figure_snippet(&self.assets, options, has_previews)
@@ -112,7 +113,7 @@ fn use_event_isolation(node: &NodeRef) {
     use_element(node, (), |node: Element| listen(&node, &ELEMENT_EVENTS, Event::stop_propagation));
 }
 
-fn render_preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
+fn render_preview(options: &PageUrl, is_figure: bool, lang: Lang) -> Html {
     let (tag_name, attributes) =
         if is_figure { ("mon-figure", options.figure_attributes()) } else { ("mon-scope", options.told()) };
 

@@ -5,7 +5,7 @@ use std::num::NonZeroU32;
 use monscope_core::internal::{Opening, PageUrl, Shared, is_local_hostname};
 use monscope_core::mon::MonId;
 use monscope_core::player::Player;
-use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
+use monscope_core::scenario::links::page_options::{Named, PANELS};
 use monscope_core::sim::EventId;
 use monscope_core::view::wording::Line;
 use wasm_bindgen_futures::spawn_local;
@@ -20,11 +20,11 @@ use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
 /// Returns the URL with which the page reloads itself in another language.
 pub fn reload_url(page: &PageHandle) -> PageUrl {
     let mut url = practice_url(page).unwrap_or_else(|| link_options(page, &shared(page, Opening::Now)).into());
-    if url.options.text.is_some() && !page.is_editing() {
+    if url.text.is_some() && !page.is_editing() {
         // Unlike a recipient, the user keeps the story. The lesson's bookmark restores their answers.
         let read_scenario = if page.run.story().is_shown() { Player::as_made } else { Player::document };
         let scenario = page.run.with_player(read_scenario);
-        url.options.text = Some(scenario.to_text());
+        url.text = Some(scenario.to_text());
     }
     url
 }
@@ -32,8 +32,8 @@ pub fn reload_url(page: &PageHandle) -> PageUrl {
 /// During Practice, returns the URL of its first question.
 pub fn practice_url(page: &PageHandle) -> Option<PageUrl> {
     let options = page.run.practice(|practice, player| match practice.exercise_seed {
-        Some(seed) => PageOptions { seed: Some(seed), theme: page.theme, ..PageOptions::default() },
-        None => PageOptions {
+        Some(seed) => PageUrl { seed: Some(seed), theme: page.theme, ..PageUrl::default() },
+        None => PageUrl {
             at: Some(practice.start),
             events: None,
             event: None,
@@ -41,7 +41,7 @@ pub fn practice_url(page: &PageHandle) -> Option<PageUrl> {
             ..link_options(page, &shared(page, Opening::Replay))
         },
     })?;
-    Some(PageUrl { opens_practice: true, ..options.into() })
+    Some(PageUrl { opens_practice: true, ..options })
 }
 
 /// Returns a link that opens `url` on the standalone page, or `None` if that page is not deployed.
@@ -51,7 +51,7 @@ pub fn page_url(standalone: bool, url: &PageUrl) -> Option<String> {
 }
 
 /// Returns the options that open `shared` with the sender's panels and selection.
-pub fn link_options(page: &PageHandle, shared: &Shared) -> PageOptions {
+pub fn link_options(page: &PageHandle, shared: &Shared) -> PageUrl {
     page.run.with_player(|player| {
         // The selection belongs to the sender's moment.
         let opens_at_first_step = shared.moment.is_none() && shared.scenario.has_steps();
@@ -60,7 +60,7 @@ pub fn link_options(page: &PageHandle, shared: &Shared) -> PageOptions {
         // When two runs are compared, links can refer only to events of the first run.
         let inspects_second_run = page.for_inspected_run().run.is_second();
 
-        PageOptions {
+        PageUrl {
             speed_milli: page.run.real_time_speed(),
             show: page.parts.requested_panels.clone(),
             panel: if is_default_panel { None } else { panels::url_panel_for_id(page.tab) },
@@ -89,7 +89,7 @@ fn name_in_link(player: &Player, mon: MonId) -> Named {
 }
 
 /// Opens the panel and selects the monitor and event that a link names. Shows an error for an unknown monitor.
-pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState) {
+pub fn apply_selection(options: &PageUrl, run: &RunHandle, ui: &mut UiState) {
     let panel = PANELS.iter().find(|(_, panel)| Some(*panel) == options.panel);
     ui.tab = panel.map_or("", |(id, _)| id);
 
@@ -122,14 +122,14 @@ pub fn is_local_url(url: &str) -> bool {
 /// Returns a minimal link to the current moment, for printing, if a suitable one exists.
 pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
     let shared = shared(page, Opening::Now);
-    let PageOptions { text, scenario, seed, at, .. } = shared.options();
-    let mut url = PageUrl::from(PageOptions { text, scenario, seed, at, ..PageOptions::default() });
+    let PageUrl { text, scenario, seed, at, .. } = shared.options();
+    let mut url = PageUrl { text, scenario, seed, at, ..PageUrl::default() };
 
     let is_unchanged_file = standalone && page.run.src().is_some() && page.run.with_player(Player::by_hand) == 0;
     if is_unchanged_file {
         url.src = page.run.src().map(|src| src.to_string());
-        url.options.text = None;
-        url.options.scenario = None;
+        url.text = None;
+        url.scenario = None;
     } else if !shared.scenario.asks.is_empty() {
         // Print no link for a quiz, because the scenario text in the URL would reveal the answers.
         return None;
@@ -151,7 +151,7 @@ pub(super) fn use_link(url: &PageUrl, base_url: &str) -> String {
     let compressed = use_state(|| None::<Compressed>);
     {
         let compressed = compressed.setter();
-        use_effect_with(url.options.text.clone(), move |text| {
+        use_effect_with(url.text.clone(), move |text| {
             let text = text.clone();
             spawn_local(async move {
                 let bytes = compress::deflate(text.as_deref().unwrap_or_default()).await;
@@ -161,6 +161,6 @@ pub(super) fn use_link(url: &PageUrl, base_url: &str) -> String {
     }
 
     // The latest result may be that of an earlier text.
-    let compressed = compressed.as_ref().filter(|compressed| compressed.text == url.options.text);
+    let compressed = compressed.as_ref().filter(|compressed| compressed.text == url.text);
     base_url.to_owned() + &url.to_fragment(compressed.map(|compressed| &compressed.bytes[..]))
 }

@@ -7,7 +7,6 @@ mod link;
 use monscope_core::internal::{Draft, Mode, Opening, PageUrl, Sender, Shared};
 use monscope_core::mon::Time;
 use monscope_core::scenario::Origin;
-use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::wording::{Phrase, Said, thousandths};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
@@ -143,7 +142,7 @@ pub fn standalone_link(page: &PageHandle) -> Html {
 
     let lang = page.lang;
     let page = page.clone();
-    page_link(url, Phrase::ShareOpen, lang, move || PageOptions {
+    page_link(url, Phrase::ShareOpen, lang, move || PageUrl {
         show: None,
         ..link_options(&page, &shared(&page, Opening::Now))
     })
@@ -237,10 +236,9 @@ fn anonymize_button(page: &PageHandle, dialog: Dialog) -> Html {
 /// Returns what the Share dialog links to.
 fn shared_url(page: &PageHandle, shared: &Shared) -> PageUrl {
     if shows_real_cluster(page) {
-        let options = PageOptions { text: shared.options().text, theme: page.theme, ..PageOptions::default() };
-        return PageUrl { options, ..Mode::Troubleshoot.into() };
+        return PageUrl { text: shared.options().text, theme: page.theme, ..Mode::Troubleshoot.into() };
     }
-    mode_url(page).or_else(|| practice_url(page)).unwrap_or_else(|| link_options(page, shared).into())
+    mode_url(page).or_else(|| practice_url(page)).unwrap_or_else(|| link_options(page, shared))
 }
 
 #[component]
@@ -259,7 +257,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
 
     let is_real_cluster = shows_real_cluster(page);
     let shares_run = mode_url(page).is_none();
-    let start_time_text = thousandths(url.options.at.unwrap_or(Time::ZERO).as_micros());
+    let start_time_text = thousandths(url.at.unwrap_or(Time::ZERO).as_micros());
 
     let children = html! {
         <div class="paste">

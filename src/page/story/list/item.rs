@@ -132,7 +132,7 @@ pub(super) fn exported_entry() -> Option<LearnEntry> {
     if !url.names_scenario() && !url.opens_practice {
         return None;
     }
-    Some(LearnEntry::Exported { scenario: Rc::new(url.scenario().ok()?), src: url.src })
+    Some(LearnEntry::Exported { scenario: Rc::new(url.load_scenario().ok()?), src: url.src })
 }
 
 /// Returns the articles that match the search, with their URLs. A bundle or an exported web page has none.

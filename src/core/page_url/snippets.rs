@@ -1,8 +1,8 @@
 //! Generates the code that embeds `<mon-scope>` or `<mon-figure>` in HTML, Sphinx or Markdown.
 
-use super::embed::Host;
-use super::page_options::PageOptions;
+use super::PageUrl;
 use crate::scenario::gallery;
+use crate::scenario::links::hosting::Host;
 use crate::scenario::syntax::Number;
 use crate::text::xml::{escape_markup, escape_text};
 
@@ -32,7 +32,7 @@ const MON_FIGURE: ElementSpec = ElementSpec {
     has_option_lines: true,
 };
 
-impl PageOptions {
+impl PageUrl {
     /// Returns the options that a figure supports, as attributes, followed by `steps`. A flag has an empty value.
     pub fn figure_attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.told();
@@ -48,7 +48,7 @@ impl PageOptions {
 impl Host {
     /// Returns the embed code for a `<mon-figure>`. `folder` is the URL of monscope's files. Set `has_previews` if that
     /// folder contains preview images of the built-in scenarios.
-    pub fn figure_snippet(self, folder: &str, options: &PageOptions, has_previews: bool) -> String {
+    pub fn figure_snippet(self, folder: &str, options: &PageUrl, has_previews: bool) -> String {
         let snippet = Snippet { element: &MON_FIGURE, attributes: options.figure_attributes(), options };
         snippet.render(self, folder, has_previews)
     }
@@ -57,7 +57,7 @@ impl Host {
 pub(super) struct Snippet<'a> {
     pub element: &'a ElementSpec,
     pub attributes: Vec<(&'static str, String)>,
-    pub options: &'a PageOptions,
+    pub options: &'a PageUrl,
 }
 
 impl Snippet<'_> {

@@ -1,23 +1,13 @@
 //! Generates the snippet that embeds a simulation in another page.
 
-use super::page_options::PageOptions;
+use super::PageUrl;
 use super::snippets::{MON_SCOPE, Snippet};
+use crate::scenario::links::hosting::Host;
 use crate::text::xml::escape_markup;
-
-/// The kind of document in which a simulation is embedded.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Host {
-    #[default]
-    Html,
-    Sphinx,
-    MdBook,
-    /// An HTML page that uses an `<iframe>`.
-    Frame,
-}
 
 /// Returns the embed code for `host`. `assets_url` is the URL of monscope's files, with a trailing `/`. `page_url` is
 /// the URL of the page with these options, and is used only for an iframe.
-pub fn snippet(host: Host, assets_url: &str, page_url: &str, options: &PageOptions) -> String {
+pub fn snippet(host: Host, assets_url: &str, page_url: &str, options: &PageUrl) -> String {
     if host == Host::Frame {
         let page_url = escape_markup(page_url);
         return format!("<iframe src=\"{page_url}\" title=\"monscope\" width=\"100%\" height=\"440\"></iframe>\n");
@@ -34,7 +24,7 @@ mod tests {
 
     #[test]
     fn a_built_in_scenario_is_embedded_by_name() {
-        let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
+        let options = PageUrl { scenario: Some("leader-dies"), autoplay: Some(true), ..PageUrl::default() };
         let expected_html = "<link rel=\"preload\" as=\"fetch\" crossorigin \
                     href=\"monscope-0.1.0/monscope-page_bg.wasm\">\n\
                     <script type=\"module\" blocking=\"render\" src=\"monscope-0.1.0/monscope-element.js\"></script>\n\
@@ -56,13 +46,13 @@ mod tests {
     #[test]
     fn a_figure_sets_steps_and_its_own_options() {
         let text = Some("monitors 3\n".to_owned());
-        let options = PageOptions { text, at: Some(Time::from_ms(9_000)), ..PageOptions::default() };
+        let options = PageUrl { text, at: Some(Time::from_ms(9_000)), ..PageUrl::default() };
         let render = |host: Host| host.figure_snippet("", &options, true);
         assert!(render(Host::Html).ends_with("<mon-figure from=\"9s\" steps><pre>\nmonitors 3\n</pre></mon-figure>\n"));
         assert_eq!(render(Host::Sphinx), ".. mon-figure::\n   :from: 9s\n   :steps:\n\n   monitors 3\n");
         assert_eq!(render(Host::MdBook), "```mon-figure\n:from: 9s\n:steps:\nmonitors 3\n```\n");
 
-        let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
+        let options = PageUrl { scenario: Some("leader-dies"), autoplay: Some(true), ..PageUrl::default() };
         let expected_block = "```mon-figure\n:scenario: leader-dies\n:autoplay:\n:steps:\n```\n";
         assert_eq!(Host::MdBook.figure_snippet("", &options, true), expected_block);
     }
@@ -70,8 +60,7 @@ mod tests {
     #[test]
     fn sphinx_snippet_replaces_unicode_line_breaks() {
         let line_breaks = "\r\u{b}\u{c}\u{1c}\u{1d}\u{1e}\u{85}\u{2028}\u{2029}";
-        let options =
-            PageOptions { text: Some(format!("title One{line_breaks}two\nmonitors 3\n")), ..PageOptions::default() };
+        let options = PageUrl { text: Some(format!("title One{line_breaks}two\nmonitors 3\n")), ..PageUrl::default() };
         let spaces = " ".repeat(line_breaks.chars().count());
         assert_eq!(
             snippet(Host::Sphinx, "", "", &options),
@@ -81,10 +70,10 @@ mod tests {
 
     #[test]
     fn custom_scenario_cannot_inject_markup() {
-        let options = PageOptions {
+        let options = PageUrl {
             text: Some("monitors 3\nnote 1s \"</mon-scope> & ``` <b>\"\n".to_owned()),
             at: Some(Time::from_ms(12_000)),
-            ..PageOptions::default()
+            ..PageUrl::default()
         };
         let render = |host| snippet(host, "", "", &options);
         let html = render(Host::Html);

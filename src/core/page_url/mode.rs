@@ -1,8 +1,8 @@
 //! The values of the URL's `mode` parameter.
 
-use super::page_options::parse_choice;
 use crate::mon::named;
 use crate::scenario::DocError;
+use crate::scenario::links::page_options::parse_choice;
 use crate::text::Phrase;
 
 named! {
@@ -24,7 +24,7 @@ impl Mode {
         }
     }
 
-    pub(crate) fn parse(value: &str) -> Result<Self, DocError> {
+    pub(super) fn parse(value: &str) -> Result<Self, DocError> {
         // Older links have this name.
         if value == "stories" {
             return Ok(Self::Learn);

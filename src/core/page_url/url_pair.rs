@@ -1,12 +1,12 @@
 //! Splits a URL's query and fragment into parameters.
 
-use super::page_options::{option_error, percent_decode};
 use crate::scenario::DocError;
+use crate::scenario::links::page_options::{option_error, percent_decode};
 use crate::text::Phrase;
 
 /// One `name=value` of a URL.
 #[derive(Clone, Copy)]
-pub(crate) struct UrlPair<'a> {
+pub(super) struct UrlPair<'a> {
     /// The whole pair, as the URL spells it.
     pub text: &'a str,
     pub name: &'a str,
