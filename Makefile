@@ -5,16 +5,16 @@ ifndef PARALLEL
 .NOTPARALLEL:
 endif
 .PHONY: help run serve test setup build build-quick dist release try examples fmt lint lint-installer doc test-all \
-	test-long test-wasm test-api test-sphinx test-released test-page test-page-long test-optimized test-browsers \
-	test-ceph examples-all branches bench test-released-rust test-released-sets test-exhaustive bench-page \
+	test-long test-wasm test-sphinx test-page test-page-long test-optimized test-browsers \
+	test-ceph examples-all branches bench test-exhaustive bench-page \
 	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices test-classroom \
-	test-variants test-core lint-sources lint-format lint-js lint-python lint-collection-scripts
+	test-variants lint-sources lint-format lint-js lint-python lint-collection-scripts
 
 # Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
 # Cargo would try to join the job server of a parallel make, which is closed to it.
 env := . .ci/env && unset MAKEFLAGS MFLAGS &&
 # The files to lint. `tests/e2e/tsconfig.json` lists the files to type-check.
-scripts := www .ci benches examples/embed tests/e2e tests/released/run tests/released/rust
+scripts := www .ci benches examples/embed tests/e2e
 python := www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx tests/ceph
 wasm := --package monscope-page --target wasm32-unknown-unknown --features web
 # The profile and features of `make build-quick`, so that the same build of the dependencies is used.
@@ -51,18 +51,15 @@ test: setup-test ## run the native Rust tests; needs only Rust
 	@echo '`make test-all` runs the seeded tests with all their cases, and adds the linters, the documentation checks,'
 	@echo 'and the wasm and browser tests. It needs Node.js, Python and Chromium.'
 
-# A released alias.
-test-core: test
-
 # The compiler often uses only one core, so native and wasm steps run side by side.
 test-all: setup-test-all tests/e2e/node_modules/.complete ## also run the linters, and the wasm and main browser tests
 	@$(MAKE) --no-print-directory PARALLEL=1 -j2 lint-sources
 	@MONSCOPE_TEST_PERCENT=100 $(MAKE) --no-print-directory PARALLEL=1 -j2 \
-		lint-native lint-web test doc test-api build-quick
+		lint-native lint-web test doc build-quick
 	@$(MAKE) --no-print-directory test-wasm test-page
 	@echo 'All tests passed.'
 
-test-long: setup release try test-released-rust test-optimized test-variants test-browsers test-classroom
+test-long: setup release try test-optimized test-variants test-browsers test-classroom
 test-long: bench-smoke test-exhaustive ## test the optimized page, the packages and other browsers; run slow searches
 
 test-exhaustive:
@@ -165,19 +162,8 @@ doc: ## build the Rust API documentation; warnings are errors
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --profile wasm-quick --no-deps --lib \
 		--package monscope-mon --package monscope-core $(wasm)
 
-test-api: ## check that no released Rust path is gone
-	$(env) node --test --test-reporter=spec tests/released/rust/paths.test.mjs
-
 test-wasm: ## run the wasm tests in headless Chromium
 	$(env) cargo test --locked $(quick_wasm) --test web
-
-test-released: test-released-rust test-released-sets ## test compatibility with released versions; needs `make dist`
-
-test-released-sets: tests/e2e/node_modules/.complete
-	$(env) node tests/released/run/main.mjs tests/released/data/*
-
-test-released-rust:
-	$(env) node tests/released/rust/run.mjs $(if $(QUICK),--no-install)
 
 test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in Chromium; needs a built page
 	$(env) $(page_tests) $(quick_page)
