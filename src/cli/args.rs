@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use clap::builder::Styles;
 use clap::error::{ContextKind, ErrorKind};
-use clap::{ArgGroup, Parser, Subcommand, ValueHint};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand, ValueHint};
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
@@ -99,34 +99,11 @@ pub(crate) enum Command {
     WritePreviews { folder: PathBuf },
 }
 
-/// `monscope run` with a mandatory end time
-#[derive(Parser)]
-#[command(name = "headless")]
-#[command(group = ArgGroup::new("end").args(["until", "until_ms", "log"]).multiple(true).required(true))]
-pub(crate) struct HeadlessCli {
-    #[command(flatten)]
-    pub args: run::Args,
-    #[command(flatten)]
-    pub global: GlobalArgs,
-}
-
-/// The same as `monscope picture`
-#[derive(Parser)]
-#[command(name = "still")]
-pub(crate) struct StillCli {
-    #[command(flatten)]
-    pub args: picture::Args,
-    #[command(flatten)]
-    pub global: GlobalArgs,
-}
-
 /// Parses the arguments of this process, passes them to `execute` and reports any error.
-pub(crate) fn parse_and_execute<T: Parser>(execute: impl FnOnce(T) -> Result<ExitCode>) -> ExitCode {
-    let command = T::command().styles(STYLES).args_override_self(true);
-    let name = command.get_name().to_owned();
-    let command = command.bin_name(name);
+pub(crate) fn parse_and_execute(execute: impl FnOnce(Cli) -> Result<ExitCode>) -> ExitCode {
+    let command = Cli::command().styles(STYLES).args_override_self(true).bin_name("monscope");
 
-    let parse_result = command.clone().try_get_matches().and_then(|matches| T::from_arg_matches(&matches));
+    let parse_result = command.clone().try_get_matches().and_then(|matches| Cli::from_arg_matches(&matches));
     let result = match parse_result {
         Ok(args) => execute(args),
         Err(error) => print_help_or_error(command, &error),
@@ -142,8 +119,7 @@ fn print_help_or_error(mut command: clap::Command, error: &clap::Error) -> Resul
     }
 
     let args: Vec<String> = env::args_os().map(|arg| output::escape(&arg.to_string_lossy())).collect();
-    if command.has_subcommands()
-        && let Some(first_arg) = args.get(1)
+    if let Some(first_arg) = args.get(1)
         && !first_arg.starts_with('-')
     {
         // For compatibility, `help` succeeds even with an unknown topic.

@@ -27,7 +27,7 @@ use std::process::ExitCode;
 
 use clap::CommandFactory;
 
-use args::{Cli, Command, HeadlessCli, StillCli};
+use args::{Cli, Command};
 use error::{Error, Result};
 #[doc(hidden)]
 pub use picture::{scenes, theme};
@@ -36,16 +36,6 @@ pub use site::Site;
 /// Runs the command given in the arguments of this process.
 pub fn main(site: Site) -> ExitCode {
     args::parse_and_execute(|cli| dispatch(cli, site))
-}
-
-/// The entry point of the `headless` example: `monscope run` with a mandatory end time.
-pub fn headless() -> ExitCode {
-    args::parse_and_execute(|cli: HeadlessCli| run::execute(&cli.args, cli.global.lang.unwrap_or_default()))
-}
-
-/// The entry point of the `still` example: `monscope picture`.
-pub fn still() -> ExitCode {
-    args::parse_and_execute(|cli: StillCli| picture::execute(&cli.args, cli.global.lang.unwrap_or_default()))
 }
 
 /// Returns the argument parser. Public so that tests can check the manual's examples.

@@ -45,15 +45,6 @@ fn a_message_loop_stops_with_a_warning_that_names_the_limit() {
 }
 
 #[test]
-fn example_programs_match_the_equivalent_subcommands() {
-    let run_example = |name, args| capture(monscope(args).env("MONSCOPE_FIXTURE", name));
-    assert_eq!(run_example("headless", "cold-start --until-ms 900"), run("run cold-start --until 900ms"));
-    assert_eq!(run_example("headless", "--log logs"), run("run --log logs"));
-    assert_eq!(run_example("headless", "cold-start").status, 2);
-    assert_eq!(run_example("still", "cold-start --dark"), run("picture cold-start --dark"));
-}
-
-#[test]
 fn missing_page_error_suggests_a_fix() {
     for args in ["--no-browser", "--no-browser leader-dies", "embed out", "embed --figures out", "embed --sphinx out"] {
         let output = capture(monscope(args).env("MONSCOPE_FIXTURE", "no-page"));
