@@ -95,7 +95,7 @@ links: ## check the links and anchors of the Markdown files
 
 notices: setup-notices ## update the third-party license notices after a change to Cargo.lock
 	$(env) cargo fetch --locked
-	$(env) cargo about generate --frozen --fail --manifest-path src/app/Cargo.toml --features web \
+	$(env) cargo about generate --frozen --fail --manifest-path src/app/Cargo.toml --features monscope-page/web \
 		--config .ci/notices/about.toml --output-file www/page/THIRD-PARTY-NOTICES.txt .ci/notices/template.hbs
 
 release: dist book ## build all release files into one folder, with checksums
@@ -116,7 +116,7 @@ examples-all: setup-docs dist ## build and test all example sites, including the
 	$(env) $(page_tests) ./embeds.test.mjs
 
 check: setup-run ## check that the CLI and the page compile with the installed Rust version
-	$(env) cargo check --locked --package monscope --features dev-targets
+	$(env) cargo check --locked --package monscope --features skip-page
 	$(env) cargo check --locked $(wasm)
 
 fmt: ## format the Rust code
@@ -156,7 +156,7 @@ lint-collection-scripts:
 	.ci/lint-collection-scripts
 
 lint-installer: ## lint the build script that compiles the page for `cargo install`
-	$(env) cargo clippy --locked --no-deps --package monscope --all-targets -- -D warnings
+	$(env) cargo clippy --locked --no-deps --package monscope --features skip-page -- -D warnings
 
 doc: ## build the Rust API documentation; warnings are errors
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --profile wasm-quick --no-deps --lib \

@@ -42,10 +42,8 @@ fn site_expression(out_dir: &Path) -> Result<String> {
 
 #[cfg(feature = "build-page")]
 fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<String> {
-    if cfg!(feature = "dev-targets") && env::var("PROFILE")? == "debug" {
-        return Ok(omitted_site_expression(
-            "it was built together with tests or examples; run `cargo build` or `cargo run`",
-        ));
+    if cfg!(feature = "skip-page") {
+        return Ok(omitted_site_expression("build it again without the feature `skip-page`"));
     }
 
     if !wasm::is_target_installed()? {
