@@ -2,7 +2,6 @@
 
 use js_sys::Error;
 use monscope_core::input::{read, read_object};
-use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call, Problem};
 use monscope_core::scenario::{DocError, Place};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -74,33 +73,6 @@ impl Mounted {
     pub fn unmount(self) {
         self.page.unmount();
         self.container.remove();
-    }
-}
-
-/// JavaScript methods that are kept for backward compatibility. The page does not call them.
-#[wasm_bindgen]
-impl Run {
-    /// Skips the questions before `from_ms`, and starts or pauses playback.
-    #[wasm_bindgen(js_name = goOn)]
-    pub fn go_on(&self, from_ms: f64, plays: bool) {
-        self.run.story().skip_questions_before(Time((from_ms * 1_000.0) as u64));
-        self.run.set_playing(plays);
-    }
-
-    /// Returns to the story after the user has left it by applying an action.
-    pub fn again(&self) {
-        self.run.story().return_to_story();
-    }
-
-    /// Adds a breakpoint, in the syntax of an `expect` condition. Returns `false` if it is invalid or over the limit.
-    #[wasm_bindgen(js_name = stopWhen)]
-    pub fn stop_when(&self, text: &str) -> bool {
-        self.run.add_breakpoint(text).is_ok()
-    }
-
-    /// Whether the run has stopped at a breakpoint.
-    pub fn stopped(&self) -> bool {
-        self.run.with_player(|player| player.stopped().is_some())
     }
 }
 
