@@ -19,11 +19,6 @@ pub(crate) fn format_seconds(time: Time) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-pub(crate) fn parse_millis(text: &str) -> ParseResult<Time> {
-    let micros = text.parse::<u64>().ok().and_then(|millis| millis.checked_mul(1_000));
-    micros.map(Time).ok_or("expected a whole number of milliseconds")
-}
-
 /// Parses a time zone to an offset in minutes east of UTC.
 pub(crate) fn parse_zone(text: &str) -> ParseResult<i64> {
     const ERROR_MESSAGE: &str = "expected `UTC` or an offset from -23:59 to +23:59, such as `+02:00`";

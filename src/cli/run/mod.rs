@@ -37,16 +37,13 @@ pub(crate) struct Args {
     inputs: Vec<PathBuf>,
     /// Stop at this simulated time, such as 45s or 2m [default: 30s after the last time in the scenario; text
     /// output continues until the cluster has settled]
-    #[arg(long, value_name = "TIME", value_parser = values::parse_time, overrides_with = "until_ms")]
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time)]
     until: Option<Time>,
-    /// Same as --until, in milliseconds
-    #[arg(long, value_name = "N", value_parser = values::parse_millis)]
-    until_ms: Option<Time>,
     /// Print JSON lines or a readable summary
     #[arg(long, value_enum, default_value = "json")]
     format: Format,
     /// Read monitor logs, plain or gzipped, instead of a scenario
-    #[arg(long, conflicts_with_all = ["until", "until_ms"])]
+    #[arg(long, conflicts_with = "until")]
     log: bool,
     /// Time zone to assume for log timestamps without one, such as +02:00 [default: UTC]
     #[arg(long, value_parser = values::parse_zone, allow_hyphen_values = true)]
@@ -77,8 +74,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
 
     let mut player = Player::new(scenario);
-    let requested_end = args.until.or(args.until_ms);
-    let until = requested_end.unwrap_or_else(|| player.scenario().default_end());
+    let until = args.until.unwrap_or_else(|| player.scenario().default_end());
     // Hide the progress line when JSON events go to the terminal, because the two would overwrite each other.
     let streams_to_terminal = args.format == Format::Json && io::stdout().is_terminal();
     let progress =
@@ -99,7 +95,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             }
         }
         Format::Text => {
-            let (outcome, report) = text::summarize(&mut player, requested_end, lang, &progress);
+            let (outcome, report) = text::summarize(&mut player, args.until, lang, &progress);
             drop(progress);
             report.print()?;
             outcome

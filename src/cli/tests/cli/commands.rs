@@ -15,7 +15,7 @@ fn json_line_from_end(text: &str, index: usize) -> Value {
 #[test]
 fn equivalent_spellings_give_the_same_output() {
     let expected = stdout_of("run lone-monitor --until 120s");
-    for args in ["--until=2m --", "--until-ms 120000", "--until 1s --until 2m", "--until 1s --until-ms 120000"] {
+    for args in ["--until=2m --", "--until 120000ms", "--until 1s --until 2m"] {
         assert_eq!(stdout_of(&format!("run {args} lone-monitor")), expected, "{args}");
     }
     assert_eq!(stdout_of("run --log logs/mon.b.log --log logs/mon.c.log"), stdout_of("run logs --log"));
@@ -199,7 +199,7 @@ fn a_closed_pipe_is_not_an_error() -> io::Result<()> {
 fn completions_cover_the_options() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
         let script = stdout_of(&format!("completions {shell}"));
-        for option in ["until-ms", "no-browser", "lang", "version", "vary", "max-faults"] {
+        for option in ["until", "no-browser", "lang", "version", "vary", "max-faults"] {
             assert!(script.contains(option), "{shell}: {option}");
         }
         assert!(!script.contains("write-previews"), "{shell}");
