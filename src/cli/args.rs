@@ -112,27 +112,21 @@ pub(crate) fn parse_and_execute(execute: impl FnOnce(Cli) -> Result<ExitCode>) -
 }
 
 /// Prints the help, version or usage error that ended parsing, and returns the exit status.
-fn print_help_or_error(mut command: clap::Command, error: &clap::Error) -> Result<ExitCode> {
+fn print_help_or_error(command: clap::Command, error: &clap::Error) -> Result<ExitCode> {
     if !error.use_stderr() {
         output::check_stdout_write(error.print())?;
         return Ok(ExitCode::SUCCESS);
     }
 
     let args: Vec<String> = env::args_os().map(|arg| output::escape(&arg.to_string_lossy())).collect();
-    if let Some(first_arg) = args.get(1)
+    // Check the first argument before blaming an option: in `monscope rnu x --until 5s`, the error is `rnu`.
+    if error.kind() == ErrorKind::UnknownArgument
+        && let Some(first_arg) = args.get(1)
         && !first_arg.starts_with('-')
+        && command.find_subcommand(first_arg).is_none()
     {
-        // For compatibility, `help` succeeds even with an unknown topic.
-        if first_arg == "help" {
-            output::warn(format!("no help topic named `{}`", args[2..].join(" ")));
-            output::check_stdout_write(command.print_help())?;
-            return Ok(ExitCode::SUCCESS);
-        }
-        // Check the first argument before blaming an option: in `monscope rnu x --until 5s`, the error is `rnu`.
-        if error.kind() == ErrorKind::UnknownArgument && command.find_subcommand(first_arg).is_none() {
-            require_known_input(Path::new(first_arg))?;
-            reject_subcommand_option(&command, error)?;
-        }
+        require_known_input(Path::new(first_arg))?;
+        reject_subcommand_option(&command, error)?;
     }
 
     // Parse again with escaped arguments, because clap's error would otherwise echo control characters to the terminal.

@@ -19,8 +19,17 @@ fn equivalent_spellings_give_the_same_output() {
         assert_eq!(stdout_of(&format!("run {args} lone-monitor")), expected, "{args}");
     }
     assert_eq!(stdout_of("run --log logs/mon.b.log --log logs/mon.c.log"), stdout_of("run logs --log"));
-    for args in ["help", "-h", "help me"] {
+    for args in ["help", "-h"] {
         assert_eq!(stdout_of(args), stdout_of("--help"), "{args}");
+    }
+}
+
+#[test]
+fn help_for_an_unknown_command_is_a_usage_error() {
+    for args in ["help me", "help run me"] {
+        let output = run(args);
+        assert_eq!((output.status, output.stdout.as_str()), (2, ""), "{args}");
+        assert!(output.stderr.starts_with("error: unrecognized subcommand 'me'"), "{args}: {}", output.stderr);
     }
 }
 
