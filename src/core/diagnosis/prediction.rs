@@ -32,8 +32,6 @@ pub struct Prediction {
 #[derive(Clone, Copy)]
 pub(crate) struct Outage {
     pub leader: MonId,
-    /// The outage's duration when the actions start with no delay, as they do when the user replays them.
-    pub duration_ms: u64,
     pub range_ms: [u64; 2],
 }
 
@@ -92,7 +90,7 @@ impl<'a> Simulator<'a> {
         }
 
         let range_ms = [shortest_ms / 1_000 * 1_000, (longest_ms / 1_000 + 1) * 1_000];
-        Some(Outage { leader, duration_ms, range_ms })
+        Some(Outage { leader, range_ms })
     }
 
     /// Delays `actions` by `phase`, and returns the resulting leader and the outage in milliseconds.

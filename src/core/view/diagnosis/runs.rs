@@ -30,11 +30,9 @@ pub struct Show {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cure {
     pub start: Vec<String>,
-    /// The time until maps can be updated in the run that `show` replays, or `None` if the quorum is not restored.
-    pub takes_ms: Option<u64>,
     pub text: String,
     pub show: Show,
-    /// The range of `takes_ms` over several runs.
+    /// The shortest and longest time until maps can be updated, or `None` if the quorum is not restored.
     pub takes_range_ms: Option<[u64; 2]>,
 }
 
@@ -44,15 +42,11 @@ pub struct Loss {
     pub mon: String,
     /// Whether losing this monitor breaks the quorum.
     pub fatal: bool,
-    /// How long map updates are blocked if the monitor restarts, or `None` if they do not resume.
-    pub restart_ms: Option<u64>,
-    /// How long map updates are blocked if the monitor stays down, or `None` if they stay blocked until it returns.
-    pub stop_ms: Option<u64>,
     pub text: String,
     pub show: Show,
-    /// The range of `restart_ms` over several runs.
+    /// The shortest and longest time for which a restart blocks map updates, or `None` if they do not resume.
     pub restart_range_ms: Option<[u64; 2]>,
-    /// The range of `stop_ms` over several runs.
+    /// The same range if the monitor stays down, or `None` if map updates stay blocked until it returns.
     pub stop_range_ms: Option<[u64; 2]>,
 }
 
@@ -146,7 +140,6 @@ fn simulate_fix(simulator: &Simulator<'_>, monitors: &[MonId], lang: Lang) -> Cu
     let outage = simulator.simulate_outage(&actions);
     Cure {
         start: monitors.iter().map(|monitor| simulator.name(*monitor).to_owned()).collect(),
-        takes_ms: outage.map(|outage| outage.duration_ms),
         takes_range_ms: outage.map(|outage| outage.range_ms),
         text: simulator.describe_start(monitors, outage.as_ref()).text(lang),
         show: build_replay(simulator, Phrase::DiagnosisStart, monitors, &actions, lang),
@@ -206,8 +199,6 @@ fn simulate_loss(simulator: &Simulator<'_>, monitor: MonId, breaks_quorum: bool,
     Loss {
         mon: simulator.name(monitor).to_owned(),
         fatal: breaks_quorum,
-        restart_ms: restart_outage.map(|outage| outage.duration_ms),
-        stop_ms: stop_outage.map(|outage| outage.duration_ms),
         restart_range_ms: restart_outage.map(|outage| outage.range_ms),
         stop_range_ms: stop_outage.map(|outage| outage.range_ms),
         text: text.text(lang),
