@@ -26,11 +26,7 @@ impl CodeSpec {
                 .map_err(|error| error.with_path("mon".into()))?,
             None => default_monitor(player),
         };
-        let function = get_attribute("function").map(|name| match name.trim() {
-            // A released version used this name.
-            "_ms_dispatch" => "dispatch_op".to_owned(),
-            name => name.to_owned(),
-        });
+        let function = get_attribute("function").map(|name| name.trim().to_owned());
         Ok(Self { mon, function })
     }
 

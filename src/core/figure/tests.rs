@@ -402,7 +402,7 @@ fn a_code_figure_follows_the_named_monitor_or_the_last_running_one() -> Result<(
 fn the_checker_reports_wrong_monitors_and_functions() {
     use FindingKind::{Invalid, ProbableMistake};
     let findings = |view, attribute| check("monitors 3", &[("view", view), ("from", "5s"), attribute], &[]).findings;
-    for name in ["defer", "dispatch_op", "_ms_dispatch"] {
+    for name in ["defer", "dispatch_op"] {
         assert_eq!(findings("code", ("function", name)), []);
     }
     for (view, attribute, kind, expected) in [
