@@ -64,17 +64,6 @@ pub(super) fn find_blocks(document: Node) -> BTreeMap<NodeId, Block> {
     blocks
 }
 
-/// Whether a block has `:name:` or a bare class on its code, which the scripts of older folders do not read.
-pub(super) fn has_recent_syntax(block: Node) -> bool {
-    elements_with_tag(block, "code")
-        .any(|code| has_bare_class(code.value()) || text::read_text(code.children()).contains(":name:"))
-}
-
-fn has_bare_class(code: &NodeData) -> bool {
-    let mut classes = code.attribute("class").unwrap_or_default().split([' ', ',']);
-    classes.any(|class| class == FIGURE_BLOCK.language || class == SCOPE_BLOCK.language)
-}
-
 impl BlockKind {
     fn has_option(&self, name: &str) -> bool {
         self.options.split(' ').any(|option| option == name)

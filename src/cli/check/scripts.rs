@@ -9,7 +9,6 @@ use url::Url;
 
 use super::dom::{Node, NodeData, elements_with_tag, text_content};
 use super::features::Feature;
-use super::fences::has_recent_syntax;
 use super::imports::{ImportMap, QUOTES, is_bare, split_imports};
 use super::markup::Figure;
 use super::results::{PageResult, Problem, ProblemKind};
@@ -119,7 +118,6 @@ struct Scripts<'a> {
     /// The code that is not monscope's, with the URL against which it resolves imports.
     other_code: Vec<(Url, String)>,
     has_unread_code: bool,
-    reads_recent_syntax: bool,
 }
 
 pub(super) fn check(document: Node, figures: &[Figure], resolver: &Resolver, page: &mut PageResult) {
@@ -130,19 +128,13 @@ pub(super) fn check(document: Node, figures: &[Figure], resolver: &Resolver, pag
     // A figure's later problems would have the same cause.
     let is_lacking = |feature: &Feature| !matches!(availability[feature].status, Status::Loaded);
     let first_lacking = |figure| Feature::needed_by(figure).find(is_lacking);
-    let working_figures: Vec<&Figure> = figures.iter().filter(|figure| first_lacking(figure).is_none()).collect();
-    let has_working_figure = !working_figures.is_empty();
+    let has_working_figure = figures.iter().any(|figure| first_lacking(figure).is_none());
 
     for figure in figures {
         if let Some(feature) = first_lacking(figure) {
             let may_be_listing = scripts.may_be_listing(figure, feature, has_working_figure);
             report_lacking_feature(&availability[&feature], may_be_listing, page);
         }
-    }
-
-    let mut working_blocks = working_figures.iter().filter(|figure| figure.is_block());
-    if !scripts.reads_recent_syntax && working_blocks.any(|block| has_recent_syntax(block.position.node)) {
-        page.unchecked_reason = Some("its blocks may need a newer folder from `monscope embed`");
     }
 
     // A policy also blocks a script that the build or the server supplies.
@@ -231,7 +223,6 @@ impl<'a> Scripts<'a> {
             graphs: Vec::new(),
             other_code: Vec::new(),
             has_unread_code: false,
-            reads_recent_syntax: false,
         };
 
         for element in document.descendants().map(|node| node.value()) {
@@ -340,8 +331,6 @@ impl<'a> Scripts<'a> {
         // The imports of monscope's scripts are monscope's too.
         self.other_code.truncate(other_code_count);
         graph.has_own_script = true;
-        // Support for reveal.js and for `:name:` was added in the same release.
-        self.reads_recent_syntax |= features.contains(&Feature::FigureBlocks) && code.contains(".reveal");
         for feature in features {
             graph.features.push((feature, self.check_files(feature, code, url)));
         }

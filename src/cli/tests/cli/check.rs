@@ -297,16 +297,16 @@ fn a_script_that_is_loaded_lazily_gets_no_warning() {
 }
 
 #[test]
-fn blocks_that_an_older_folder_cannot_read_are_unchecked() {
+fn a_block_can_have_a_name_or_a_bare_class() {
     let project = Project::new();
-    for (code, summary) in [
-        ("<code class=language-mon-figure>:id: f", "no problems"),
-        ("<code class=language-mon-figure>:name: f", "may need a newer folder"),
-        ("<code class=mon-figure>", "may need a newer folder"),
+    for code in [
+        "<code class=language-mon-figure>:id: f",
+        "<code class=language-mon-figure>:name: f",
+        "<code class=mon-figure>",
     ] {
         project.write_page(format!("<pre>{code}\nmonitors 3</code></pre>"));
         project.write("site/guide/monscope-blocks.js", r#"import "./monscope-figure.js"; "mon-figure""#);
-        project.check("site", 0, &[summary]);
+        project.check("site", 0, &["1 figure", "no problems"]);
     }
 }
 
