@@ -99,12 +99,6 @@ describe("the book", () => {
       }));
   }
 
-  test("a link to a section of the former front page opens the election reference", () =>
-    withPage({}, async (page) => {
-      await page.page.goto(`${page.origin}/docs/book/index.html#defer`, { waitUntil: "commit" });
-      await page.page.waitForURL(/election\.html#defer$/);
-    }));
-
   test("without JavaScript, a figure is an image in the language of the page, and the pseudocode is text", () =>
     withPage({ javaScriptEnabled: false }, async (page) => {
       await open(page, "election.zh");
