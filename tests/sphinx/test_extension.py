@@ -37,6 +37,7 @@ BOTH = """
 
 #: Stands for the program: draws what it was asked for.
 PROGRAM = """#!/bin/sh
+if [ "$1" = check ]; then echo '{"figures": []}' && exit; fi
 echo "<svg xmlns='http://www.w3.org/2000/svg'><title>$*: $(cat)</title></svg>"
 """
 
@@ -155,8 +156,7 @@ class Extension(Documentation):
             self.build("latex", latex_documents=[("deep/index", "book.tex", "Monitors", "", "manual")])
             program.write_text("#!/bin/sh\necho 'line 1: no' >&2\nexit 2\n")
             self.write("index", "Title\n=====\n\n.. monscope::\n\n   monitors 4\n")
-            with self.assertRaisesRegex(AssertionError, r"index.rst:4: WARNING: monscope: line 1: no"):
-                self.build("html")
+            self.build("html", "`monscope check` failed: line 1: no", "index.rst:4: WARNING: monscope: line 1: no")
 
     def test_books_have_a_picture_the_text_and_a_link(self) -> None:
         self.write("index", BOTH)

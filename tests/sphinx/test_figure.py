@@ -57,7 +57,7 @@ class Figures(FigureDocumentation):
         self.assertIn('id="failover" steps="">', html)
         self.assertIn('<a data-mon="b" href="#failover">', html)
 
-    def test_a_new_warning_of_the_checker_does_not_fail_a_figure_with_steps(self) -> None:
+    def test_a_warning_of_the_checker_does_not_fail_a_figure_with_steps(self) -> None:
         self.write("index", ":mon-do:`boot all`\n\n.. mon-figure::\n   :steps:\n\n   monitors 3\n")
         self.assertIn('data-do="boot all"', self.html())
 

@@ -20,9 +20,9 @@ MISTAKES = """
        expect at 9s leader b
 """
 
-#: Has neither `check` nor `picture --seed`.
-OLD_CLI = """#!/bin/sh
-case "$*" in check* | *--seed*) echo "error: unexpected argument" >&2 && exit 2 ;; esac
+#: Stands for a CLI whose `check` command prints no report.
+BROKEN_CLI = """#!/bin/sh
+if [ "$1" = check ]; then {failure}; fi
 exec "$0.real" "$@"
 """
 
@@ -54,7 +54,7 @@ class Steps(FigureDocumentation):
         self.build("text", *(f"index.rst:{line}: WARNING" for line in (1, 3, 5, 12)), "other.rst:7: WARNING")
         self.assertRegex(self.complaints.getvalue(), r'index.rst:1: .*mon\.b.*\(link "Kill it"\)')
 
-    def test_a_new_warning_is_only_information_even_with_steps(self) -> None:
+    def test_a_lesser_problem_is_only_information_even_with_steps(self) -> None:
         self.write("index", """
             .. mon-figure::
                :steps:
@@ -109,12 +109,11 @@ class Steps(FigureDocumentation):
         for builder, pattern in outputs.items():
             self.assertIn("Failover to b", next(self.build(builder, numfig=True, **EPUB).glob(pattern)).read_text())
 
-    def test_an_older_cli_draws_pictures_and_warns_only_about_steps_and_errors(self) -> None:
+    def test_a_failed_check_is_reported_and_the_picture_is_still_drawn(self) -> None:
         self.cli.rename(self.cli.with_suffix(".real"))
-        self.cli.write_text(OLD_CLI)
-        self.cli.chmod(0o755)
-        self.write("index", f".. mon-figure::\n   :seed: 7\n\n   monitors 3\n{BUILT_IN}   :steps:\n\n"
-                            ".. mon-figure::\n\n   monitors 3\n   at 1s kill z\n")
-        html = self.html("index.rst:6: WARNING: monscope: cannot check", "index.rst:12: WARNING: monscope: `z` is not")
-        self.assertIn("upgrade it", self.complaints.getvalue())
-        self.assertIn('monitors 3</pre><img src="_images/', html)
+        self.write("index", ".. mon-figure::\n   :seed: 7\n\n   monitors 3\n")
+        warning = "index.rst:1: WARNING: monscope: cannot check this page, because `monscope check` failed: "
+        for failure, reason in (("echo 'no memory' >&2; exit 2", "no memory"), ("echo text; exit", "Expecting value")):
+            self.cli.write_text(BROKEN_CLI.format(failure=failure))
+            self.cli.chmod(0o755)
+            self.assertIn('monitors 3</pre><img src="_images/', self.html(warning + reason))

@@ -38,7 +38,8 @@ def load_elements(app: Sphinx, _page: str, _template: str, context: dict[str, An
         if not uses:
             continue
         folder = page.assets_address(app.config)
-        if files.has_offline_loader(app.config):
+        # A published folder is not on the reader's disk.
+        if not app.config.monscope_url:
             # Deferred scripts run in order, so it precedes the modules. Sphinx adds it only once.
             app.add_js_file(folder + files.OFFLINE_LOADER, loading_method="defer")
         # Without `blocking`, the fallback picture would flash before the element is defined.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-import shutil
 from dataclasses import dataclass, field
 from html import escape
 from typing import TYPE_CHECKING, Any
@@ -20,9 +19,10 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger(__name__)
 
-UNCHECKED = 'cannot check this scenario, because {}, or add "monscope.unchecked" to suppress_warnings in conf.py'
-MISSING_CLI = UNCHECKED.format("the `monscope` CLI is not on PATH; install it")
-OLD_CLI = UNCHECKED.format("the `monscope` CLI has no `check` command; upgrade it")
+MISSING_CLI = (
+    "cannot check this scenario, because the `monscope` CLI is not on PATH; install it, or add "
+    '"monscope.unchecked" to suppress_warnings in conf.py'
+)
 
 
 @dataclass
@@ -31,7 +31,6 @@ class Figure:
 
     node: monscope
     links: list[mon_link] = field(default_factory=list)
-    is_checked: bool = False
     has_valid_scenario: bool = True
     #: The time at which a figure with steps opens, which depends on its links.
     start: str = ""
@@ -48,20 +47,19 @@ def check(env: BuildEnvironment, figures: list[Figure]) -> None:
     html = "".join(to_html(figure, f"figure-{index}") for index, figure in enumerate(figures))
     try:
         output = files.run("monscope", ["check", "--format=json", "-"], html, statuses=(0, 1, 2))
-    except files.CommandError as error:
+        report = None if output is None else json.loads(output)
+    except (files.CommandError, json.JSONDecodeError) as error:
         warn("unchecked", f"cannot check this page, because `monscope check` failed: {error}", figures[0].node)
         env.note_reread()
         return
-    if not output or not output.startswith(b"{"):
+    if report is None:
         for figure in figures:
-            report_unchecked(env, figure)
+            report_missing_cli(env, figure)
         return
-    for figure, result in zip(figures, json.loads(output)["figures"]):
-        figure.is_checked = True
+    for figure, result in zip(figures, report["figures"]):
         if figure.has_steps and result["start_ms"] is not None:
             figure.start = f"{result['start_ms']}ms"
-        # An older CLI has no warnings.
-        for finding in result["findings"] + result.get("warnings", []):
+        for finding in result["findings"] + result["warnings"]:
             report_finding(figure, finding)
 
 
@@ -90,17 +88,13 @@ def leading_blank_lines(node: monscope) -> str:
     return found[0] if found else ""
 
 
-def report_unchecked(env: BuildEnvironment, figure: Figure) -> None:
-    """Warns only where that cannot break a released project that builds with -W."""
-    is_figure, has_cli = isinstance(figure.node, mon_figure), bool(shutil.which("monscope"))
-    if is_figure:
-        # Installing or upgrading the CLI then takes effect without a clean build.
-        env.note_reread()
-    if figure.has_steps and (has_cli or figure.links):
-        warn("unchecked", OLD_CLI if has_cli else MISSING_CLI, figure.node)
-    elif has_cli:
-        logger.info("monscope: %s", OLD_CLI, location=figure.node)
-    elif is_figure and figure.node["scenario"]:
+def report_missing_cli(env: BuildEnvironment, figure: Figure) -> None:
+    """Warns only about a figure with its own scenario or with steps to check: the rest must build without the CLI."""
+    if not isinstance(figure.node, mon_figure):
+        return
+    # Installing the CLI then takes effect without a clean build.
+    env.note_reread()
+    if figure.node["scenario"] or (figure.has_steps and figure.links):
         warn("unchecked", MISSING_CLI, figure.node)
 
 
@@ -122,7 +116,7 @@ def report_finding(figure: Figure, finding: dict[str, Any]) -> None:
     if is_invalid or (figure.has_steps and finding["kind"] != "warning"):
         warn(kind, message, location)
     else:
-        # The figure runs, and released projects build with -W.
+        # The figure still runs, so this must not fail a build with -W.
         logger.info("monscope: %s", message, location=location)
 
 

@@ -40,7 +40,6 @@ def add_fallback(env: BuildEnvironment, figure: Figure) -> None:
         try:
             picture = draw_figure(env, figure) if is_figure else draw_application(env, figure)
         except files.CommandError as error:
-            # With a CLI that has no `check`, this is also how an invalid scenario is reported.
             for line, message in CLI_ERROR.findall(str(error)) or [("", str(error))]:
                 warn("scenario", *locate(node, message, int(line or 0)))
     node["has_poster"] = bool(picture)
@@ -69,8 +68,6 @@ def lesson_notice(config: Config, title: str) -> nodes.paragraph:
 
 def draw_application(env: BuildEnvironment, figure: Figure) -> str:
     attributes, scenario, seed = figure.node["attributes"], figure.node["scenario"], seed_options(figure)
-    if "seed" in attributes and not seed:
-        return ""
     if not scenario:
         return files.draw(env, [attributes["scenario"], *seed], "") if seed and "scenario" in attributes else ""
     # A question can come at any time, so only the start is certain to precede its answer.
@@ -97,8 +94,7 @@ def with_start(figure: Figure) -> dict[str, str]:
 
 def seed_options(figure: Figure) -> list[str]:
     seed = figure.node["attributes"].get("seed")
-    # A CLI without `check` also lacks `--seed`.
-    return [f"--seed={seed}"] if seed and figure.is_checked else []
+    return [f"--seed={seed}"] if seed else []
 
 
 def view_options(config: Config, attributes: dict[str, str]) -> list[str]:

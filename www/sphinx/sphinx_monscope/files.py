@@ -53,11 +53,6 @@ def has_element(config: Config, tag: str) -> bool:
     return bool(config.monscope_url) or Path(config[SETTING], ELEMENTS[tag][0]).exists()
 
 
-def has_offline_loader(config: Config) -> bool:
-    """A published folder is not on the reader's disk, and an older CLI does not write the loader."""
-    return not config.monscope_url and Path(config[SETTING], OFFLINE_LOADER).exists()
-
-
 def version(config: Config) -> str:
     """The version of the page's files; empty if they are missing."""
     found = folder(config)
@@ -142,7 +137,8 @@ def run(name: str, arguments: list[str], text: str = "", statuses: tuple[int, ..
         done = subprocess.run([program, *arguments], input=text.encode(), capture_output=True, timeout=60, check=False)
     except (OSError, subprocess.TimeoutExpired) as error:
         raise CommandError(str(error)) from error
-    if done.returncode not in statuses:
+    has_failed_without_output = done.returncode != 0 and not done.stdout
+    if done.returncode not in statuses or has_failed_without_output:
         raise CommandError(done.stderr.decode(errors="replace").strip())
     return done.stdout
 
