@@ -28,7 +28,7 @@ pub(super) fn check(scenario: Result<String, DocError>, file: &PageFile, lang: L
         Err(error) => vec![Problem::new(ProblemKind::Invalid, error.said.text(lang))],
     };
 
-    // Earlier releases ignored these files, so they must not fail a site's build.
+    // An exported page that merely lies in a site's folder must not fail the site's build.
     if file.is_whole_site {
         for problem in &mut problems {
             problem.kind = ProblemKind::Warning;

@@ -37,7 +37,7 @@ impl Feature {
     }
 
     /// The features of a script without its imports, or `None` if it is not monscope's. The name is not enough, because
-    /// `monscope-blocks.js` differs between folders and releases.
+    /// `monscope-blocks.js` differs in a folder written with `--figures`.
     pub fn provided_by(name: &str, code: &str) -> Option<Vec<Self>> {
         let converts_blocks = match name {
             "monscope-figure.js" | "monscope-element.js" => false,

@@ -357,7 +357,7 @@ impl<'a> Scripts<'a> {
 
     fn check_files(&self, feature: Feature, code: &str, script: &Url) -> Status {
         for name in feature.files() {
-            // Other releases need other files.
+            // Only the script itself proves that it needs the file.
             let is_used = code.contains(&format!("\"{name}\"")) || code.contains(&format!("\"./{name}\""));
             if !is_used {
                 continue;

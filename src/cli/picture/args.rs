@@ -121,8 +121,7 @@ impl Args {
         self.dark || self.theme == Some(Theme::Dark)
     }
 
-    /// Returns a warning for each option that does not apply. These are not errors, because earlier releases accepted
-    /// any combination.
+    /// Returns a warning for each option that does not apply. These are not errors, because the picture can be drawn.
     pub(super) fn unused_option_warnings(&self) -> Vec<String> {
         use PictureKind::{Animation, Cluster, Full, LayoutSample, Sequence, Slides, Timeline};
 

@@ -28,7 +28,7 @@ pub enum FindingKind {
     Invalid,
     FalseClaim,
     ProbableMistake,
-    /// A probable mistake that a released version accepted silently, so it must not fail a build.
+    /// A lesser problem, which must not fail a build.
     Warning,
 }
 
@@ -150,7 +150,7 @@ fn check_call_is_shown(
         return None;
     }
 
-    // A released version did not check figures with `steps`, so they get only a warning.
+    // With `steps`, Sphinx would fail the build on a probable mistake, although the figure works.
     let kind = if spec.has_steps { FindingKind::Warning } else { FindingKind::ProbableMistake };
     Some(Finding::about_figure(kind, attribute_error("function", Phrase::FigureNoCall)))
 }

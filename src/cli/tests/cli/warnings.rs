@@ -1,4 +1,4 @@
-//! Warnings about scenarios that released versions accepted silently. They change no exit status and no finding.
+//! Warnings about scenarios that are valid but probably mistaken. They change no exit status and no finding.
 
 use std::fs;
 
