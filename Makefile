@@ -8,7 +8,7 @@ endif
 	test-long test-wasm test-sphinx test-page test-page-long test-optimized test-browsers \
 	test-ceph examples-all branches bench test-exhaustive bench-page \
 	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices test-classroom \
-	test-variants lint-sources lint-format lint-js lint-python lint-collection-scripts
+	test-variants test-install lint-sources lint-format lint-js lint-python lint-collection-scripts
 
 # Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
 # Cargo would try to join the job server of a parallel make, which is closed to it.
@@ -59,7 +59,7 @@ test-all: setup-test-all tests/e2e/node_modules/.complete ## also run the linter
 	@$(MAKE) --no-print-directory test-wasm test-page
 	@echo 'All tests passed.'
 
-test-long: setup release try test-optimized test-variants test-browsers test-classroom
+test-long: setup release try test-install test-optimized test-variants test-browsers test-classroom
 test-long: bench-smoke test-exhaustive ## test the optimized page, the packages and other browsers; run slow searches
 
 test-exhaustive:
@@ -103,6 +103,9 @@ release: dist book ## build all release files into one folder, with checksums
 
 try: ## install and test the packages from `make release` in an empty folder
 	.ci/try
+
+test-install: ## test `cargo install --git` on a toolchain without the wasm target
+	.ci/try-install
 
 test-sphinx: ## test the Sphinx extension, and `monscope check` on built sites; needs `make examples`
 	$(sphinx_tests)

@@ -12,6 +12,7 @@ mod packet_loss;
 mod playback;
 mod properties;
 mod releases;
+mod rust_api;
 mod settings;
 mod simulator;
 mod sites;
