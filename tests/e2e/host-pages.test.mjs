@@ -55,6 +55,26 @@ test("elements and fenced blocks read their text by the rules that `monscope che
     }
   }));
 
+test("the options of a monscope block become attributes, whether a tool keeps their commas or not", () =>
+  withPage({}, async (host) => {
+    await withholdWasm(host);
+    const classes = [
+      "language-monscope autoplay=0 t=30000 seed=5 speed=0.5 show=stage transport theme=dark lang=en",
+      "language-monscope,embed,t=9000,show=stage,log hljs",
+      "language-text",
+    ];
+    const page = await open(host, classes.map((name) => `<pre><code class="${name}">monitors 3</code></pre>`).join(""));
+
+    const names = ["autoplay", "t", "seed", "speed", "show", "theme", "lang", "embed"];
+    const values = await page
+      .locator("mon-scope")
+      .evaluateAll((elements, all) => elements.map((element) => all.map((name) => element.getAttribute(name))), names);
+    assert.deepEqual(values, [
+      ["0", "30000", "5", "0.5", "stage,transport", "dark", "en", null],
+      [null, "9000", null, null, "stage,log", null, null, ""],
+    ]);
+  }));
+
 test("links choose their figure by the rules that `monscope check` shares", () =>
   withPage({}, async (host) => {
     await withholdWasm(host);

@@ -118,6 +118,31 @@ class Extension(Documentation):
             if other:
                 self.assertNotIn("monscope-element.js", (out / other).read_text())
 
+    def test_options_become_attributes(self) -> None:
+        self.write("index", """
+            .. monscope:: leader-dies
+               :t: 25000.5
+               :seed: 7
+               :speed: 0.5
+               :show: stage, log
+               :theme: light
+               :lang: en
+               :autoplay: false
+               :class: wide tall
+               :name: failover
+
+            .. monscope:: peon-dies
+               :autoplay:
+               :embed: 1
+        """)
+        html = (self.build("html") / "index.html").read_text()
+        first, second = (dict(re.findall(r'(\w+)="([^"]*)"', tag)) for tag in re.findall(r"<mon-scope [^>]*>", html))
+        self.assertLessEqual({
+            "scenario": "leader-dies", "t": "25000.5", "seed": "7", "speed": "0.5", "show": "stage,log",
+            "theme": "light", "lang": "en", "autoplay": "false", "class": "wide tall", "id": "failover",
+        }.items(), first.items())
+        self.assertLessEqual({"scenario": "peon-dies", "autoplay": "", "embed": "1"}.items(), second.items())
+
     def test_the_element_holds_a_picture_and_a_caption_for_pages_opened_from_disk(self) -> None:
         self.write("index", BOTH)
         out = self.build("html")

@@ -51,6 +51,24 @@ class Figures(FigureDocumentation):
         ):
             self.assertIn(part, html)
 
+    def test_options_become_attributes(self) -> None:
+        self.write("index", """
+            .. mon-figure:: even-split
+               :to: 40s
+               :autoplay:
+               :loop:
+               :seed: 7
+               :theme: dark
+               :lang: zh
+               :class: ours
+               :page: https://example.org/other/
+        """)
+        (tag,) = re.findall(r"<mon-figure [^>]*>", self.html(monscope_page_url="https://example.org/m/"))
+        self.assertLessEqual({
+            'scenario="even-split"', 'to="40s"', 'autoplay=""', 'loop=""', 'seed="7"', 'theme="dark"', 'lang="zh"',
+            'class="ours"', 'page="https://example.org/other/"',
+        }, set(tag.strip("<>").split()))
+
     def test_id_is_a_synonym_of_name(self) -> None:
         self.write("index", EXAMPLE.replace(":name:", ":id:"))
         html = self.html()

@@ -5,7 +5,7 @@ use std::io;
 
 use serde_json::Value;
 
-use crate::{STATUS_PATH, capture, monscope, run, stdout_of};
+use crate::{STATUS_PATH, capture, monscope, run, run_with_stdin, stdout_of};
 
 /// Parses one line of `text` as JSON. `index` counts from the end, so 0 is the last line.
 fn json_line_from_end(text: &str, index: usize) -> Value {
@@ -15,7 +15,9 @@ fn json_line_from_end(text: &str, index: usize) -> Value {
 #[test]
 fn equivalent_spellings_give_the_same_output() {
     let expected = stdout_of("run lone-monitor --until 120s");
-    for args in ["--until=2m --", "--until 120000ms", "--until 1s --until 2m"] {
+    for args in
+        ["--until=2m --", "--until 120000ms", "--until 1m60s", "--until 2.0m --format json", "--until 1s --until 2m"]
+    {
         assert_eq!(stdout_of(&format!("run {args} lone-monitor")), expected, "{args}");
     }
     assert_eq!(stdout_of("run --log logs/mon.b.log --log logs/mon.c.log"), stdout_of("run logs --log"));
@@ -30,6 +32,20 @@ fn help_for_an_unknown_command_is_a_usage_error() {
         let output = run(args);
         assert_eq!((output.status, output.stdout.as_str()), (2, ""), "{args}");
         assert!(output.stderr.starts_with("error: unrecognized subcommand 'me'"), "{args}: {}", output.stderr);
+    }
+}
+
+#[test]
+fn invalid_arguments_give_exit_status_2() {
+    for args in [
+        "run missing.txt",
+        "picture",
+        "picture no-such-story",
+        "picture leader-dies --at noon",
+        "picture leader-dies --size big",
+    ] {
+        let output = run(args);
+        assert!(output.status == 2 && output.stdout.is_empty() && output.stderr.starts_with("error: "), "{output:?}");
     }
 }
 
@@ -78,6 +94,46 @@ fn why_reads_several_files_as_one_input() {
 const FAULTS_DIR: &str = "../../../../tests/diagnosis/faults";
 
 #[test]
+fn why_reads_standard_input_and_succeeds_only_if_it_shows_a_quorum() {
+    for (input, status) in [
+        (include_str!("../../../../tests/pasted/mon_status.leader_down.json"), 0),
+        (include_str!("../../../../tests/pasted/mon_status.no_quorum.json"), 1),
+        (include_str!("../../../../tests/pasted/mon_dump.txt"), 1),
+        ("Two eggs, and some milk.\n", 2),
+        ("", 2),
+    ] {
+        for args in ["why", "why -"] {
+            assert_eq!(run_with_stdin(args, input).status, status, "{args}: {input}");
+        }
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn why_reads_an_archive_from_a_file_or_from_standard_input() -> io::Result<()> {
+    let archive = tempfile::Builder::new().suffix(".tar.gz").tempfile()?;
+    let mut tar = std::process::Command::new("tar");
+    tar.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/diagnosis/faults"));
+    assert!(tar.arg("-czf").arg(archive.path()).arg("majority-killed").status()?.success());
+
+    let from_folder = run(&format!("why {FAULTS_DIR}/majority-killed"));
+    let from_file = capture(monscope("why").arg(archive.path()));
+    let from_stdin = capture(monscope("why -").stdin(File::open(&archive)?));
+    for output in [from_file, from_stdin] {
+        assert_eq!((output.status, output.stdout.lines().next()), (1, from_folder.stdout.lines().next()));
+    }
+    Ok(())
+}
+
+#[test]
+fn run_log_reads_standard_input() {
+    let output = run_with_stdin("run --log - --zone +02:00", include_str!("../data/logs/mon.b.log"));
+    let from_file = stdout_of("run --log logs/mon.b.log --zone +02:00");
+    assert!(from_file.starts_with(r#"{"election":{"at":"2026-11-23T01:24:"#), "{from_file}");
+    assert_eq!((output.status, output.stdout.lines().next()), (0, from_file.lines().next()));
+}
+
+#[test]
 fn why_warns_about_an_unrecognized_file_beside_usable_input() {
     let output = run(&format!("why {STATUS_PATH} ../../Cargo.toml"));
     assert!(
@@ -97,13 +153,22 @@ fn why_prints_json_and_anonymizes_every_format() {
     );
     for format in ["text", "json", "markdown"] {
         let args = format!("why --format {format} {FAULTS_DIR}/changed-address");
-        let (original, anonymized) = (stdout_of(&args), stdout_of(&format!("{args} --anonymize --install cephadm")));
+        let original = stdout_of(&args);
+        let anonymized = stdout_of(&format!("{args} --anonymize --install cephadm"));
         assert!(original.contains("10.0.0.13") && anonymized.contains("192.0.2."), "{anonymized}");
         assert!(
             ["10.0.0.", "408c2882", "ceph-mon.c.log"].iter().all(|secret| !anonymized.contains(secret)),
             "{anonymized}"
         );
     }
+}
+
+#[test]
+fn why_uses_the_namespace_in_its_commands_unless_it_anonymizes() {
+    let args = format!("why {FAULTS_DIR}/majority-killed --install rook --namespace our-storage");
+    assert!(run(&args).stdout.contains("-n our-storage"));
+    let anonymized = run(&format!("{args} --anonymize")).stdout;
+    assert!(anonymized.contains("kubectl") && !anonymized.contains("our-storage"), "{anonymized}");
 }
 
 #[test]

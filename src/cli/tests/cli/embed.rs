@@ -3,7 +3,22 @@
 use std::fs;
 use std::path::MAIN_SEPARATOR;
 
-use crate::{capture, monscope};
+use crate::{capture, monscope, stdout_of};
+
+#[test]
+fn the_folder_has_the_version_in_its_name_and_a_preview_of_each_scenario() {
+    let project = tempfile::tempdir().expect("a temporary folder");
+    let output = capture(monscope("embed static").current_dir(&project));
+    let folder = format!("static{MAIN_SEPARATOR}{}", stdout_of("--version").trim().replace(' ', "-"));
+    assert_eq!((output.status, output.stdout.trim()), (0, folder.as_str()), "{}", output.stderr);
+
+    let stills_dir = project.path().join(folder).join("stills");
+    for name in stdout_of("list").lines().filter_map(|line| line.split_whitespace().next()) {
+        for extension in ["svg", "txt"] {
+            assert!(stills_dir.join(name).with_extension(extension).is_file(), "{name}.{extension}");
+        }
+    }
+}
 
 #[test]
 fn sphinx_writes_the_extension_and_prints_conf_py_setup() {

@@ -1,21 +1,9 @@
 //! Tests of `sweep` and `find` behavior that snapshot transcripts cannot cover.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io;
 
-use serde_json::Value;
-
-use crate::{Output, STATUS_PATH, capture, monscope, run, stdout_of};
-
-fn parse_json_lines(text: &str) -> Vec<Value> {
-    text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
-}
-
-fn run_with_stdin(args: &str, input: &str) -> Output {
-    let file = tempfile::NamedTempFile::new().expect("a temporary file");
-    fs::write(&file, input).expect("the file is writable");
-    capture(monscope(args).stdin(File::open(&file).expect("the file is readable")))
-}
+use crate::{STATUS_PATH, capture, monscope, parse_json_lines, run, run_with_stdin, stdout_of};
 
 #[test]
 fn a_sweep_reports_and_plots_each_variant() -> io::Result<()> {
@@ -34,6 +22,15 @@ fn a_sweep_reports_and_plots_each_variant() -> io::Result<()> {
     }
     assert!(svg.contains("<title>The leader dies</title>\n<desc>Runs per variant: 1000"));
     Ok(())
+}
+
+#[test]
+fn a_sweep_can_vary_a_rule() {
+    let args = "sweep - --vary voter_grace=on,off --runs 30 --until 150s --format json";
+    let rows = parse_json_lines(&run_with_stdin(args, "monitors 5\nlatency 20ms..60ms\nat 10s kill a").stdout);
+    let [on, off] = &rows[..] else { panic!("expected two variants: {rows:?}") };
+    assert!(on["vary"]["voter_grace"] == "on" && off["vary"]["voter_grace"] == "off", "{rows:?}");
+    assert!(off["elections"]["median"].as_u64() > on["elections"]["median"].as_u64(), "{rows:?}");
 }
 
 #[test]
@@ -182,6 +179,7 @@ mod interruption {
     use std::time::Duration;
 
     use super::*;
+    use crate::Output;
 
     /// The CPU time of a process in user mode, in hundredths of a second.
     fn user_cpu_ticks(pid: u32) -> u64 {

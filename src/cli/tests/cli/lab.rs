@@ -7,7 +7,7 @@ use std::{fs, thread};
 use rustix::process::{Pid, Signal, kill_process};
 use tempfile::TempDir;
 
-use crate::{capture, monscope};
+use crate::{capture, monscope, parse_json_lines, run_with_stdin};
 
 /// A temporary folder in which `monscope lab` runs with a stub `ceph-mon`.
 struct LabFixture(TempDir);
@@ -75,9 +75,25 @@ fn a_run_ignores_the_environment_and_never_overwrites_logs() {
     lab.wait_until_clean();
     let replay = capture(monscope("run --format text").arg(out_dir.0.path().join("replay.txt")));
     assert!(replay.stdout.contains("Real Ceph 1.2.3: active leader: mon.a"), "{replay:?}");
+    let replay_text = fs::read_to_string(out_dir.0.path().join("replay.txt")).expect("the replay was written");
+    let edited = run_with_stdin("run - --format text", &format!("{replay_text}\nat 900ms kill a"));
+    assert_eq!((replay.stderr.as_str(), edited.status), ("", 0));
+    assert!(edited.stderr.contains("The scenario has changed since the real run"), "{edited:?}");
 
     let rerun = capture(&mut command);
     assert!(rerun.status == 2 && rerun.stderr.contains("ceph-mon.a.log`: the file already exists"), "{rerun:?}");
+}
+
+#[test]
+fn the_report_can_be_json() {
+    let lab = LabFixture::new();
+    let output = capture(&mut lab.command("lab/idle.txt --until 1s --format json"));
+    let report = &parse_json_lines(&output.stdout)[0];
+    assert!(report["real"]["version"] == "1.2.3" && report["real"]["victories"][0]["leader"] == "a", "{report}");
+    for field in ["agrees", "warnings", "simulated", "steps", "expectations"] {
+        assert!(!report[field].is_null(), "{field}: {report}");
+    }
+    lab.wait_until_clean();
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod evidence;
 mod experiments;
 mod experiments_manual;
 mod figures;
+mod json;
 #[cfg(target_os = "linux")]
 mod lab;
 mod page;
@@ -17,7 +18,10 @@ mod server;
 mod snapshots;
 mod warnings;
 
+use std::fs::{self, File};
 use std::process::{self, Command, Stdio};
+
+use serde_json::Value;
 
 /// The path of a `mon_status` fixture in which mon.b is the leader and mon.a is down.
 const STATUS_PATH: &str = "../../../../tests/pasted/mon_status.leader_down.json";
@@ -61,4 +65,14 @@ fn stdout_of(args: &str) -> String {
     let output = run(args);
     assert_eq!(output.status, 0, "{args}: {}", output.stderr);
     output.stdout
+}
+
+fn run_with_stdin(args: &str, input: &str) -> Output {
+    let file = tempfile::NamedTempFile::new().expect("a temporary file");
+    fs::write(&file, input).expect("the file is writable");
+    capture(monscope(args).stdin(File::open(&file).expect("the file is readable")))
+}
+
+fn parse_json_lines(text: &str) -> Vec<Value> {
+    text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
 }

@@ -2,7 +2,7 @@
 
 use std::{fs, io};
 
-use crate::{capture, monscope, run, stdout_of};
+use crate::{capture, monscope, run, run_with_stdin, stdout_of};
 
 #[test]
 fn every_option_changes_the_result_or_gets_a_warning() -> io::Result<()> {
@@ -52,6 +52,18 @@ fn images_and_animations_have_the_requested_size() {
         let svg = stdout_of(&format!("picture cold-start --size 600x500 {mode_args}"));
         assert!(svg.contains(r#"viewBox="0 0 600 500""#), "{mode_args}");
     }
+}
+
+#[test]
+fn only_an_animation_moves_and_it_has_only_the_notes_of_its_period() {
+    let scenario = "monitors 3\nat 12s kill 0\nnote 12s \"Bang.\"\nnote 30s \"Recovered.\"";
+    let draw = |options| run_with_stdin(&format!("picture - {options}"), scenario).stdout;
+    let (image, animation) = (draw("--at 12s --notes"), draw("--moving --from 11500ms --to 26s --notes"));
+    for svg in [&image, &animation] {
+        assert!(svg.contains("Bang.") && !svg.contains("Recovered.") && !svg.contains("<script"), "{svg}");
+    }
+    assert!(animation.contains("<animate") && !image.contains("<animate"));
+    assert!(animation.contains("prefers-color-scheme"), "an animation follows the reader's theme");
 }
 
 #[test]
