@@ -3,9 +3,9 @@
 use divan::Bencher;
 use divan::counter::ItemsCount;
 use monscope_core::experiment::{Sweep, SweepSpec};
+use monscope_core::input;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario;
 
 /// `make bench-smoke` sets the variable.
 const RUNS: u32 = if option_env!("BENCH_SMOKE").is_some() { 2 } else { 100 };
@@ -16,7 +16,7 @@ fn main() {
 }
 
 fn leader_failure(vary: &str) -> Sweep {
-    let scenario = scenario::read(include_str!("leader-failure.txt")).expect("the scenario is valid");
+    let scenario = input::read(include_str!("leader-failure.txt")).expect("the scenario is valid");
     let spec = SweepSpec { vary: vec![vary.to_owned()], runs: RUNS, until: Some(Time::from_ms(60_000)) };
     Sweep::new(&scenario, &spec).expect("the sweep is valid")
 }

@@ -4,6 +4,7 @@
 //! cargo run --release --example memory
 //! ```
 
+use monscope_core::input;
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario;
@@ -37,7 +38,7 @@ fn main() {
     for monitors in [5, 9, 31] {
         for (name, lines) in CLUSTERS {
             let text = format!("monitors {monitors}\nseed 1\nlatency 20ms..60ms\n{lines}");
-            match scenario::read(&text) {
+            match input::read(&text) {
                 Ok(scenario) => {
                     let (hour, events, day) = measure(scenario);
                     println!("{hour:5.1} {day:5.1} {events:5.2}  {monitors} monitors {name}");

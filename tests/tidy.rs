@@ -177,8 +177,7 @@ fn dependencies(root: &str, crate_path: &str) -> BTreeMap<(String, String), Stri
         let mut referenced = referenced_modules(&file.text, crate_path);
         referenced.extend(referenced_modules(&file.text, &"super::".repeat(modules.len())));
         for to in referenced {
-            // Any module may re-export its released paths from `compat`.
-            if to != *from && to != "compat" && top_modules.contains(to.as_str()) {
+            if to != *from && top_modules.contains(to.as_str()) {
                 dependencies.insert(((*from).to_owned(), to), file.path.clone());
             }
         }

@@ -61,7 +61,6 @@
 //! ```
 
 // Dependencies between these modules point one way. See docs/architecture.md for their order.
-mod compat;
 #[doc(hidden)]
 pub mod diagnosis;
 mod editor;
@@ -96,15 +95,13 @@ pub mod text;
 pub mod view;
 
 #[doc(hidden)]
-#[allow(deprecated, reason = "released paths")]
-pub use compat::{frame, logs, order, paste, phrase, play, words};
-#[doc(hidden)]
 pub use monscope_mon as mon;
 #[doc(inline)]
 pub use {
+    input::read as parse_scenario,
     mon::{MonId, Span, Time},
     player::Player,
     player::api::snapshot::{LinkView, MessageView, MonitorView, Snapshot, TimerView, ViolationView},
-    scenario::{DocError, Mistake, Scenario, read as parse_scenario},
+    scenario::{DocError, Mistake, Scenario},
     sim::{Action, BadAction, HealLink, How},
 };

@@ -95,7 +95,6 @@
 
 pub mod branches;
 mod clock;
-mod compat;
 pub mod decision;
 pub mod effect;
 mod election_rule;
@@ -113,7 +112,6 @@ pub mod tracker;
 
 pub use branches::Branch;
 pub use clock::{ClockOffset, LeaseState};
-pub use compat::*;
 pub use election_rule::{ElectionRule, RulesOff};
 pub use elector::modern::Strategy;
 pub use message::Features;

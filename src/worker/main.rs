@@ -53,7 +53,6 @@ pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u
     let response = match job {
         Job::Diagnose { known_files } => Response::Diagnosed(diagnose::files(&files, known_files, &host, lang).await),
         Job::Example(symptom) => Response::Diagnosed(diagnose::example(symptom, lang)),
-        Job::Manual(_) => return Err(JsError::new("the worker does not contain the manual")),
         Job::Animation { run, light, dark } => file_response(pictures::render_animation(&run, light, dark, lang)),
         Job::Slides { run, colours, name } => {
             file_response(pictures::render_slide_archive(&run, &colours, &name, &host, lang).await)

@@ -10,10 +10,11 @@ pub(crate) mod random;
 mod votes;
 mod wording;
 
+use monscope_core::input::read;
 use monscope_core::internal::{ChipKind, Episodes, Outcome, PhaseBar, PhaseClock, Phases, SegmentKind, StepKind};
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, gallery, read};
+use monscope_core::scenario::{Action, gallery};
 use monscope_core::text::Lang;
 use monscope_test_support::dice::Dice;
 

@@ -6,8 +6,8 @@
 
 use std::path::PathBuf;
 
+use monscope_core::input::read;
 use monscope_core::player::Player;
-use monscope_core::scenario::read;
 use monscope_test_support::field::compare::{Comparison, compare};
 use monscope_test_support::field::outcome::{COUNT_COLUMNS, NUMERIC_COLUMNS};
 use monscope_test_support::field::recording::Run;

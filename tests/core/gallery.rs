@@ -1,18 +1,19 @@
 //! Checks the expectations, notes and metadata of the built-in scenarios.
 
+use monscope_core::input;
 use monscope_core::internal::{LearnEntry, ListedLesson};
 use monscope_core::lesson::LessonPath;
 use monscope_core::mon::{ElectionRule, MonId, Rank, RankSet, Span, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{FIRST, GALLERY, Group, find, first};
-use monscope_core::scenario::{self, Action, Scenario, When};
+use monscope_core::scenario::{Action, Scenario, When};
 use monscope_core::view::wording::{Lang, Phrase};
 use monscope_core::view::{gather, verdict};
 use monscope_test_support::cases::scaled;
 
 fn read_story(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
-    scenario::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
+    input::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
 }
 
 /// Plays until one second after the last expectation, and returns those that failed.
@@ -84,8 +85,8 @@ fn every_story_has_notes_expectations_and_a_unique_title_and_round_trips() {
         assert!(scenario.notes.len() >= 2 && scenario.expects.len() >= 2, "{}", entry.slug);
         assert!(GALLERY[..index].iter().all(|other| other.title() != entry.title()));
         assert!(GALLERY[..index].iter().all(|other| other.headline() != entry.headline()));
-        assert_eq!(scenario::read(&scenario.to_text()).as_ref(), Ok(&scenario), "{}", entry.slug);
-        assert_eq!(scenario::read(&scenario.to_json()).as_ref(), Ok(&scenario), "{}", entry.slug);
+        assert_eq!(input::read(&scenario.to_text()).as_ref(), Ok(&scenario), "{}", entry.slug);
+        assert_eq!(input::read(&scenario.to_json()).as_ref(), Ok(&scenario), "{}", entry.slug);
     }
 }
 

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use monscope_core::input::read;
 use monscope_core::internal::{LeadIn, Outcome, PhaseBar, PhaseClock, PhaseKind, Phases, SegmentKind};
 use monscope_core::mon::{Kind, MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, How, gallery, read};
+use monscope_core::scenario::{Action, How, gallery};
 use monscope_core::sim::EventKind;
 use monscope_core::text::Lang;
 

@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 
 use monscope_core::experiment::{Search, SearchSpec, Sweep, SweepSpec, Tally, WhatIf};
 use monscope_core::internal::{
-    DecisionCode, Episodes, Listings, Phases, Practice, Sequence, SequenceLayout, SequenceOptions, stage_verdict,
+    DecisionCode, Document, Episodes, Listings, Phases, Practice, Sequence, SequenceLayout, SequenceOptions,
+    stage_verdict,
 };
 use monscope_core::mon::{ElectionRule, MonId, RulesOff, Span, State, Time};
 use monscope_core::player::{Met, Player};
+use monscope_core::scenario;
 use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::scenario::{Action, Change, Scenario};
 use monscope_core::sim::{EventKind, Property};
@@ -17,7 +19,6 @@ use monscope_core::view::draw::{Form, Shape};
 use monscope_core::view::stage::label::{Around, Detail, label};
 use monscope_core::view::still::{self, Still, Window};
 use monscope_core::view::{Scene, gather, why};
-use monscope_core::{input, scenario};
 use monscope_test_support::cases::scaled;
 
 use crate::soak::faults;
@@ -27,7 +28,9 @@ const FAILOVER: &str = "monitors 5; at 10s kill a";
 const LATECOMER: &str = "monitors 3; mon a epoch 40; mon b epoch 40; at 0s boot a b; at 20s boot c";
 
 fn try_read(text: &str) -> Result<Scenario, String> {
-    input::open_text(&text.replace("; ", "\n")).map(|opened| opened.scenario).map_err(|error| error.to_string())
+    Document::open(text.replace("; ", "\n").as_bytes())
+        .map(|document| document.scenario)
+        .map_err(|error| error.to_string())
 }
 
 fn read(text: &str) -> Scenario {

@@ -9,9 +9,10 @@ pub(crate) mod faults;
 use std::collections::BTreeMap;
 
 use faults::{Flavour, Run, end_time, flavours, minimize, play};
+use monscope_core::input;
 use monscope_core::mon::{Branch, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{self, Action, Edition, How, Scenario, Scripted, Session, Share, Strategy};
+use monscope_core::scenario::{Action, Edition, How, Scenario, Scripted, Session, Share, Strategy};
 use monscope_core::sim::EventKind;
 use monscope_core::sim::trace::{EVENTS_KEPT, MARKS_KEPT};
 
@@ -155,7 +156,7 @@ fn random_scenarios_round_trip_through_text() {
         for seed in 0..20 {
             let scenario = faults::scenario(flavour, seed);
             let text = scenario.to_text();
-            assert!(scenario::read(&text) == Ok(scenario), "{text}");
+            assert!(input::read(&text) == Ok(scenario), "{text}");
         }
     }
 }
@@ -177,7 +178,7 @@ fn a_failure_is_reported_with_its_seed_and_a_minimized_scenario() {
         let seed = head.split_once(" seed ").and_then(|(_, rest)| rest.split_once(':'));
         let seed: u64 = seed.expect("the report names the seed").0.parse().expect("a number");
         let original = faults::scenario(flavour, seed);
-        let minimal = scenario::read(text).expect("a valid scenario");
+        let minimal = input::read(text).expect("a valid scenario");
         assert!(find_double_victory(&play(&original, end_time(&original))).is_some());
         assert!(find_double_victory(&play(&minimal, end_time(&original))).is_some(), "{report}");
         assert!(minimal.script.len() <= 5, "{report}");
@@ -282,7 +283,7 @@ fn seeking_back_and_forward_reproduces_the_state() {
             player.seek(until);
             assert_eq!(player.world().hash(), hash, "{session:?} seed {seed}");
             let text = scenario.to_text();
-            assert!(scenario::read(&text) == Ok(scenario), "{text}");
+            assert!(input::read(&text) == Ok(scenario), "{text}");
         }
     }
 }

@@ -1,10 +1,11 @@
 //! A user's action puts a story on hold.
 
 use monscope_core::experiment::Comparison;
+use monscope_core::input::read;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{self, GALLERY};
-use monscope_core::scenario::{Action, By, Scenario, read};
+use monscope_core::scenario::{Action, By, Scenario};
 use monscope_core::view::menu::cut_off;
 use monscope_test_support::dice::Dice;
 

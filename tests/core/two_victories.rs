@@ -1,8 +1,9 @@
 //! Compares the story `two-victories`, message by message, with the shortest trace that the model checker finds.
 
+use monscope_core::input;
 use monscope_core::mon::{Kind, Rank, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{self, gallery};
+use monscope_core::scenario::gallery;
 use monscope_core::sim::EventKind;
 use monscope_mon_test_support::model_checker::{Rules, SearchConfig, search};
 
@@ -28,7 +29,7 @@ type SentMessage = (Rank, Rank, Kind, u32);
 /// Returns the first election messages of a story. Epochs are renumbered from 1, as with an empty store.
 fn story_messages(slug: &str, limit: usize) -> Vec<SentMessage> {
     let entry = gallery::find(slug).expect("a built-in scenario");
-    let mut player = Player::new(scenario::read(entry.text).expect("a valid scenario"));
+    let mut player = Player::new(input::read(entry.text).expect("a valid scenario"));
     player.advance_to(Time::from_ms(60_000));
     let events = player.events().iter();
     let sends = events.filter(|event| event.kind == EventKind::Send);

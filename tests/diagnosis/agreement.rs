@@ -1,19 +1,14 @@
 //! Every output format renders the same report.
 
 use monscope_core::diagnosis::{Method, Options, QuorumState, Report};
-use monscope_core::input::Window;
 use monscope_core::internal::{Reading, ReportLine, full_reports};
 use monscope_core::text::Lang;
 use serde_json::Value;
 
 use super::page::build_case;
-use super::{File, feed_reader, fixture_path, load};
+use super::{File, fixture_path, load, read};
 
-fn read(files: &[File]) -> Reading {
-    feed_reader(files, Window::default()).into_reading()
-}
-
-fn full_report(input: &Reading) -> Report {
+pub fn full_report(input: &Reading) -> Report {
     let [report] = full_reports(input, &Options::new(&input.evidence, Lang::En), [input.evidence.install.method]);
     report
 }
@@ -29,7 +24,7 @@ pub fn text_report(files: &[File]) -> Vec<String> {
 }
 
 /// The `finding` lines of `run --log`.
-fn json_findings(input: &Reading) -> Vec<Value> {
+pub fn json_findings(input: &Reading) -> Vec<Value> {
     let (report, options) = (full_report(input), Options::default());
     let parse = |line: String| serde_json::from_str::<Value>(&line).expect("JSON").get("finding").cloned();
     report.log_lines(&input.run, &options).filter_map(parse).collect()

@@ -5,8 +5,8 @@ use std::io::read_to_string;
 
 use flate2::read::GzDecoder;
 use monscope_core::diagnosis::{Options, QuorumState, Report, diagnose};
-use monscope_core::input::Input;
-use monscope_core::logs::Instant;
+use monscope_core::input::logs::Instant;
+use monscope_core::internal::Reading;
 use monscope_core::text::Lang;
 use serde_json::Value;
 
@@ -164,7 +164,7 @@ fn format_variants(line: &str) -> Option<[String; 3]> {
 }
 
 /// The verdict, the findings and the incidents, without their times.
-fn summarize(input: &Input) -> Vec<String> {
+fn summarize(input: &Reading) -> Vec<String> {
     let report = diagnose(&input.evidence, &Options::new(&input.evidence, Lang::En));
     // Only the level marks an unknown message as an error, and the journal does not print it.
     let findings = report.findings.iter().filter(|finding| finding.cause != "unrecognized");
@@ -189,7 +189,7 @@ fn journals_give_the_same_answer_as_log_files() {
             }
         }
         let [file, stamped, bare] = variants.map(|files| read(&files));
-        let has_note = bare.assumptions().any(|note| note.text(Lang::En).contains("whole seconds"));
+        let has_note = super::agreement::full_report(&bare).notes.iter().any(|note| note.contains("whole seconds"));
         assert!(has_note || bare.run.outage_ms() == 0 || bare.run.elections.is_empty(), "{recording}");
         for (journal, tolerance_ms) in [(stamped, 0), (bare, 1_000 * file.run.outages.len().min(2) as u64)] {
             let [expected, found] = [&file, &journal].map(|input| (summarize(input), input.run.outage_ms()));

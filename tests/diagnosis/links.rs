@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use monscope_core::diagnosis::{Options, QuorumState, diagnose};
 use monscope_core::experiment::as_printed;
-use monscope_core::input::Evidence;
+use monscope_core::input::{self, Evidence};
+use monscope_core::internal::Document;
 use monscope_core::internal::{Opening, Sender, Shared};
 use monscope_core::lesson::Lesson;
 use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{Setting, Settings};
-use monscope_core::scenario::{self, Scenario};
 use monscope_core::text::Lang;
 use monscope_core::view::{Known, Recording, Replay, Source};
 
@@ -51,7 +52,7 @@ fn to_shared_text(mut scenario: Scenario) -> String {
 
 #[test]
 fn an_epoch_is_shown_only_if_ceph_printed_it() {
-    let imported = scenario::read(STATUS).expect("a cluster");
+    let imported = input::read(STATUS).expect("a cluster");
     let epochs = |text: &str| facts_of_link(text).into_iter().filter(|it| it.contains("epoch")).collect::<Vec<_>>();
     assert_eq!(epochs(STATUS), ["a epoch 14", "b epoch 14"]);
     assert_eq!(epochs(&imported.to_text()), epochs(STATUS));
@@ -72,7 +73,7 @@ fn a_link_adds_nothing_to_the_output_that_it_was_made_from() {
     let mut added = Vec::new();
     for files in files.chain(variants.map(pasted)).chain(faults.into_iter().map(status_of)) {
         let input = read(&files);
-        let Some(opened) = input.status() else { continue };
+        let Some(opened) = input.cluster.ok().filter(Document::is_status) else { continue };
         // The page derives no scenario from conflicting files, so it offers no link.
         if super::diagnose_files(&files).quorum.text.contains("the files conflict") {
             assert_eq!(super::page::build_case(&files).named.scenario, None);
@@ -81,7 +82,7 @@ fn a_link_adds_nothing_to_the_output_that_it_was_made_from() {
         let printed = collect_facts(&input.evidence);
         for link in [opened.scenario.to_text(), to_shared_text(opened.scenario.clone())] {
             let new: Vec<String> = facts_of_link(&link).into_iter().filter(|fact| !printed.contains(fact)).collect();
-            added.extend((!new.is_empty()).then(|| format!("{} {:?}: {new:?}\n{link}", files[0].0, opened.found)));
+            added.extend((!new.is_empty()).then(|| format!("{}: {new:?}\n{link}", files[0].0)));
         }
     }
     assert!(added.is_empty(), "{}", added.join("\n"));
@@ -89,8 +90,8 @@ fn a_link_adds_nothing_to_the_output_that_it_was_made_from() {
 
 #[test]
 fn monitors_that_only_the_simulation_starts_are_not_in_the_observed_quorum() {
-    let imported = scenario::read(STATUS).expect("a cluster");
-    let all_up = scenario::read(&STATUS.replacen('{', r#"{"as_now":false,"#, 1)).expect("a cluster");
+    let imported = input::read(STATUS).expect("a cluster");
+    let all_up = input::read(&STATUS.replacen('{', r#"{"as_now":false,"#, 1)).expect("a cluster");
     assert_eq!(all_up.import_remarks, []);
     let mut settings = Settings::of(&imported);
     settings.set(Setting::Monitors, "5");

@@ -32,7 +32,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use monscope_core::diagnosis::{Options, Report, Severity, diagnose};
-use monscope_core::input::{Assumed, Input, Reader, Window};
+use monscope_core::input::{Assumed, Reader, Window};
+use monscope_core::internal::Reading;
 use monscope_core::text::Lang;
 
 /// A file's name and contents.
@@ -70,11 +71,11 @@ fn feed_reader(files: &[File], window: Window) -> Reader {
     reader
 }
 
-fn read_in_window(files: &[File], window: Window) -> Input {
-    feed_reader(files, window).finish()
+fn read_in_window(files: &[File], window: Window) -> Reading {
+    feed_reader(files, window).into_reading()
 }
 
-fn read(files: &[File]) -> Input {
+fn read(files: &[File]) -> Reading {
     read_in_window(files, Window::default())
 }
 

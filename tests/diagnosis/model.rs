@@ -1,7 +1,8 @@
 //! The diagnosis and the imported scenario describe the same cluster, however the status output was pasted.
 
 use monscope_core::diagnosis::QuorumState;
-use monscope_core::scenario::{self, Scenario, Starts, Strategy};
+use monscope_core::input;
+use monscope_core::scenario::{Scenario, Starts, Strategy};
 
 use super::{diagnose_files, load_text, pasted};
 
@@ -10,7 +11,7 @@ const MON_DUMP: &str = "epoch 3\nfsid f\nelection_strategy: 3\n\
 const MONMAP_LINE: &str = "e3: 3 mons at {a=10.1.0.1:6789/0,b=10.1.0.2:6789/0,c=10.1.0.3:6789/0}";
 
 fn import(text: &str) -> Scenario {
-    scenario::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    input::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 fn wrap_anywhere(line: &str, width: usize) -> String {
@@ -33,7 +34,7 @@ fn mon_stat_gives_the_same_answer_at_every_width() {
     let analyze = |text: &str| {
         let text = format!("$ ceph mon stat\n{text}admin@host:~$ ");
         let quorum = diagnose_files(&pasted(&text)).quorum;
-        (quorum.state, quorum.text, scenario::read(&text).map_err(|error| error.said.clone()))
+        (quorum.state, quorum.text, input::read(&text).map_err(|error| error.said.clone()))
     };
     for line in [
         load_text("../pasted/mon_stat.leader_down.txt").trim(),
@@ -105,7 +106,7 @@ fn a_refusal_points_to_the_error_and_not_to_the_output_around_it() {
         ("[global]\n# failed before\nmon_host = 10.1.0.1\nmkdir: cannot create directory", 4),
         ("ceph version 18.2.7 (abc) reef (stable)\nError: no such container", 2),
     ] {
-        let error = scenario::read(text).expect_err("the text should be rejected");
+        let error = input::read(text).expect_err("the text should be rejected");
         assert!(error.line == line && error.to_string().contains("report an error"), "{error}");
     }
 }

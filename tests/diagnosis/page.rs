@@ -1,7 +1,7 @@
 //! The case that the Troubleshoot page shows.
 
 use monscope_core::diagnosis::Method;
-use monscope_core::scenario;
+use monscope_core::input;
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Case, Outcome, Session, cluster_key};
 
@@ -50,7 +50,7 @@ fn every_simulation_belongs_to_its_case() {
         for variant in [case.named, case.anonymous] {
             assert!(!variant.simulations.is_empty(), "{fault}");
             for text in variant.simulations.iter().map(|it| &it.scenario).chain(&variant.scenario) {
-                let scenario = scenario::read(text).expect("a valid scenario");
+                let scenario = input::read(text).expect("a valid scenario");
                 assert!(variant.keys.contains(&cluster_key(&scenario)), "{fault}: {text}");
             }
         }

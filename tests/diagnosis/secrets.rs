@@ -4,6 +4,7 @@ use std::io::Write;
 
 use flate2::write::GzEncoder;
 use monscope_core::diagnosis::{Options, diagnose};
+use monscope_core::internal::Document;
 use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
 use proptest::prelude::*;
@@ -74,10 +75,10 @@ fn collect_outputs(files: &[File]) -> String {
         _ => &[],
     };
     let stored: String = stored.iter().map(|(_, text)| String::from_utf8_lossy(text)).collect();
-    let error = monscope_core::input::open(&files[0].1).err();
+    let error = Document::open(&files[0].1).err();
     format!(
         "{report:?} {:?} {:?} {outcome:?} {error:?} {stored}",
-        report.log_findings(&input.run, &options),
+        super::agreement::json_findings(&input),
         input.problems
     )
 }
@@ -133,7 +134,7 @@ fn the_stored_copy_gives_the_same_report() {
 fn an_error_in_a_scenario_does_not_quote_a_key() {
     let key = "AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==";
     for text in [format!("monitors 3\nseed {key}"), format!(r#"{{"monscope": 1, "monitors": "{key}"}}"#)] {
-        let errors = [monscope_core::parse_scenario(&text).err(), monscope_core::input::open_text(&text).err()];
+        let errors = [monscope_core::parse_scenario(&text).err(), Document::open(text.as_bytes()).err()];
         for error in errors.map(|error| error.expect("an invalid scenario").to_string()) {
             assert!(error.contains("KEY_REDACTED"), "{error}");
         }

@@ -66,6 +66,7 @@ fn an_earlier_outage_is_not_called_normal() {
     let input = read(&load_recording("past-outage"));
     let options = Options::new(&input.evidence, Lang::En);
     let report = diagnose(&input.evidence, &options);
-    let summary = &report.log_findings(&input.run, &options)[0].text;
+    let findings = super::agreement::json_findings(&input);
+    let summary = findings[0]["text"].as_str().expect("a text");
     assert!(!summary.contains("normal") && !report.has_no_fault(), "{summary}");
 }

@@ -1,14 +1,18 @@
 //! The diagnosis claims only what its input shows, and its commands are safe to run.
 
+use monscope_core::diagnosis::{Method, Options};
+use monscope_core::input;
+use monscope_core::input::Evidence;
+use monscope_core::internal::diagnose_for;
+use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::diagnosis::{Diagnosis, Reason, diagnose};
-use monscope_core::{paste, scenario};
+use monscope_core::view::diagnosis::{Diagnosis, Reason};
 use monscope_test_support::cases::scaled;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::json;
 
-use super::text::{load, read};
+use super::text::{load, open, read};
 
 const UNKNOWN: &str = "input does not show whether there is a quorum";
 const INCOMPLETE: &str = "output is incomplete and does not show the quorum";
@@ -18,9 +22,17 @@ fn fixture(name: &str) -> String {
     load(&format!("pasted/{name}"))
 }
 
+/// Diagnoses an imported scenario as `monscope run` does. Returns `None` for any other scenario.
+pub(super) fn diagnose(scenario: &Scenario, lang: Lang) -> Option<Diagnosis> {
+    let evidence = Evidence::of_scenario(scenario);
+    let methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
+    let [report, reports_by_method @ ..] = diagnose_for(&evidence, &Options::new(&evidence, lang), methods);
+    Diagnosis::new(scenario, &report, reports_by_method.each_ref(), lang)
+}
+
 /// Also checks that a shared link or an export gives the same diagnosis.
 fn diagnosis(input: &str) -> Diagnosis {
-    let scenario = paste::read(input).unwrap_or_else(|error| panic!("{error}\n{input}"));
+    let scenario = open(input).unwrap_or_else(|error| panic!("{error}\n{input}"));
     let found = diagnose(&scenario, Lang::En);
     for saved in [scenario.to_text(), scenario.to_json()] {
         assert_eq!(diagnose(&read(&saved), Lang::En), found, "{saved}");
@@ -141,14 +153,14 @@ fn a_quorum_that_a_member_has_since_left_does_not_count() {
 #[test]
 fn truncated_health_detail_is_not_a_smaller_cluster() {
     let input = "HEALTH_WARN 2/5 mons down, quorum c,d,e\nmon.a (rank 0) addr 192.0.2.1:6789/0 is down (out of quorum)";
-    assert!(paste::read(input).is_err_and(|error| error.to_string().contains(INCOMPLETE)));
+    assert!(open(input).is_err_and(|error| error.to_string().contains(INCOMPLETE)));
 }
 
 #[test]
 fn truncated_output_never_shows_a_quorum() {
     let complete = fixture("advice/firewalled.json");
     for end in complete.find("\"quorum\"").expect("a quorum field")..complete.trim_end().len() {
-        let (verdict, expected) = match paste::read(&complete[..end]) {
+        let (verdict, expected) = match open(&complete[..end]) {
             Err(error) => (error.to_string(), INCOMPLETE),
             Ok(scenario) => {
                 let found = diagnose(&scenario, Lang::En).expect("Ceph output");
@@ -199,7 +211,7 @@ proptest! {
         fsid in tampered(UUID),
     ) {
         for status in [mon_status, awaiting_leader] {
-            let opened = paste::read(&status(&name, &address, &fsid)).and_then(|s| scenario::read(&s.to_json()));
+            let opened = open(&status(&name, &address, &fsid)).and_then(|s| input::read(&s.to_json()));
             prop_assume!(opened.is_ok());
             let found = diagnose(&opened?, Lang::En).expect("Ceph output");
             let clean = diagnosis(&status("b", "192.0.2.2:6789", UUID));

@@ -1,8 +1,8 @@
 //! Anonymizing a scenario before it is shared.
 
+use monscope_core::input::read;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario::read;
 use proptest::prelude::*;
 use proptest::sample::subsequence;
 use proptest::test_runner::RngSeed;

@@ -9,7 +9,6 @@ use monscope_core::experiment::as_printed;
 use monscope_core::internal::Document;
 use monscope_core::mon::MonId;
 use monscope_core::mon::{Span, Time};
-use monscope_core::paste;
 use monscope_core::player::Player;
 use monscope_core::scenario;
 use monscope_core::scenario::syntax::json;
@@ -18,13 +17,15 @@ use monscope_core::scenario::{Edition, Scenario, Starts};
 use monscope_core::text::Lang;
 use monscope_core::view::inspect::ceph_output::{Command, print as print_ceph_output};
 
+use super::text::open;
+
 fn load(file: &str) -> String {
     let path = [env!("CARGO_MANIFEST_DIR"), "/tests/pasted/", file].concat();
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
 fn read(document: &str) -> Scenario {
-    paste::read(document).unwrap_or_else(|error| panic!("{error}\n{document}"))
+    open(document).unwrap_or_else(|error| panic!("{error}\n{document}"))
 }
 
 fn remarks(document: &str) -> Vec<String> {
@@ -167,7 +168,7 @@ fn a_malformed_status_is_rejected_with_the_error_position() {
     ] {
         assert!(valid.contains(from), "{from}\n{valid}");
         let damaged = [prompt, &valid.replacen(from, to, 1)].concat();
-        let found = paste::read(&damaged).map(|scenario| scenario.to_text());
+        let found = open(&damaged).map(|scenario| scenario.to_text());
         let error = found.expect_err(to);
         let (reason, has_advice) = error.to_string().split_once("; run `ceph daemon mon.X mon_status`").map_or_else(
             || (error.to_string(), true),

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use monscope_core::paste;
+use monscope_core::internal::Document;
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 
@@ -82,7 +82,7 @@ fn corrupted_input_is_parsed_or_rejected_with_a_message() {
         for _ in 0..=dice.below(4) {
             corrupt(&mut bytes, &samples, &mut dice);
         }
-        match paste::open(&bytes) {
+        match Document::open(&bytes) {
             Ok(opened) => assert!(!opened.scenario.monitors.is_empty()),
             Err(error) => assert!(!error.text(Lang::En).is_empty()),
         }

@@ -5,15 +5,16 @@ use std::io::Write;
 
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
+use monscope_core::input::read;
+use monscope_core::internal::FILE_MAX;
 use monscope_core::internal::MAX_EVENTS_PER_SECOND;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::page_url::PageUrl;
-use monscope_core::paste::FILE_MAX;
 use monscope_core::player::{FLIGHTS_MAX, Player};
+use monscope_core::scenario::Action;
 use monscope_core::scenario::limits::*;
 use monscope_core::scenario::links::share_link::read_in_part;
 use monscope_core::scenario::syntax::value::DEPTH_MAX;
-use monscope_core::scenario::{Action, read};
 
 use super::links::read_link;
 

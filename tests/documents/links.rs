@@ -4,13 +4,14 @@ use std::io::Write;
 
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
+use monscope_core::input::read;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::page_url::{AddressBar, PageUrl};
 use monscope_core::player::api::json_lines::line;
 use monscope_core::player::{Player, Target};
 use monscope_core::scenario::links::page_options::{Named, Panel, Theme};
 use monscope_core::scenario::links::share_link::read_in_part;
-use monscope_core::scenario::{Action, DocError, ENGINE, gallery, read};
+use monscope_core::scenario::{Action, DocError, ENGINE, gallery};
 
 /// Uses the same format as the browser: zlib.
 fn compress(text: &str) -> Vec<u8> {

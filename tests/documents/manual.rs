@@ -4,11 +4,12 @@
 use std::fs;
 use std::path::Path;
 
+use monscope_core::input::read;
 use monscope_core::mon::release::options::{OPTIONS, Unit};
 use monscope_core::mon::{Options, Span, Time};
 use monscope_core::page_url::AddressBar;
 use monscope_core::player::{Breakpoint, Met, Player};
-use monscope_core::scenario::{gallery, read, read_conditions};
+use monscope_core::scenario::{gallery, read_conditions};
 use monscope_core::text::{Lang, parse_catalog};
 
 const GRAMMAR_PATH: &str = "docs/scenarios.md";

@@ -1,16 +1,19 @@
 //! Importing pasted Ceph output and scenarios.
 
-use monscope_core::mon::MonId;
-use monscope_core::paste::{self, Installed};
+use monscope_core::diagnosis::{self, Method, Options};
+use monscope_core::input::Evidence;
+use monscope_core::internal::Document;
+use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::{Edition, Led, MonSpec, Origin, RankOrder, Scenario, Starts};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::diagnosis::diagnose;
+use monscope_core::view::{Known, Recording};
 
-use super::text::{check_cases, load, read, read_error};
+use super::advice::diagnose;
+use super::text::{check_cases, load, load_cases, open, read, read_error};
 
 /// Summarizes an imported file in one line: the monitors in rank order, those that start down, and the stored epoch.
 fn summarize_file(file: &str) -> String {
-    let s = match paste::read(&load(&format!("pasted/{file}"))) {
+    let s = match open(&load(&format!("pasted/{file}"))) {
         Ok(s) => Scenario { import_remarks: Vec::new(), ..s },
         Err(error) => return error.to_string(),
     };
@@ -65,10 +68,10 @@ fn every_entry_point_reads_the_same_cluster() {
         let text = String::from_utf8_lossy(&bytes);
         // `new Cluster()` and the element use the first, `run` the second, and `why` and the page the third.
         let expected = monscope_core::parse_scenario(&text).ok();
-        assert_eq!(paste::read_bytes(&bytes).ok(), expected, "{text}");
+        assert_eq!(Document::open(&bytes).ok().map(|document| document.scenario), expected, "{text}");
         let mut reader = monscope_core::input::Reader::default();
         reader.feed(&bytes);
-        assert_eq!(reader.finish().cluster.ok().map(|opened| opened.scenario), expected, "{text}");
+        assert_eq!(reader.into_reading().cluster.ok().map(|opened| opened.scenario), expected, "{text}");
     }
 }
 
@@ -83,7 +86,7 @@ fn format_own_map(s: &Scenario, mon: &MonSpec) -> String {
 
 /// Summarizes the imported cluster, or the error, in one line.
 fn summarize_sample(sample: &str) -> String {
-    let opened = match paste::open(sample.as_bytes()) {
+    let opened = match Document::open(sample.as_bytes()) {
         Ok(opened) => opened,
         Err(error) => {
             let message = error.said.text(Lang::En);
@@ -109,7 +112,7 @@ fn summarize_sample(sample: &str) -> String {
         format!("{marker}{}={}{release}{}", mon.name, mon.addr, format_own_map(s, mon))
     };
     let mons: Vec<String> = s.by_rank().iter().map(mon).collect();
-    let mut summary = format!("{} | e{} {}", opened.found.join(", "), s.monmap_epoch, mons.join(" "));
+    let mut summary = format!("e{} {}", s.monmap_epoch, mons.join(" "));
     match s.origin {
         Origin::Ceph { led: Led::Mon(id), .. } => summary += &format!(", {} leads", s.monitors[id.index()].name),
         Origin::Ceph { led: Led::Nobody, .. } => summary += ", nobody leads",
@@ -118,22 +121,32 @@ fn summarize_sample(sample: &str) -> String {
     if let Some(epoch) = s.monitors[0].epoch {
         summary += &format!(", epoch {epoch}");
     }
-    let format_view =
-        |view: &paste::View| format!("{} {}{}", view.mon, view.state, view.release.as_deref().unwrap_or_default());
-    let views: Vec<String> = opened.views.iter().map(format_view).collect();
-    if views.is_empty() {
+    if !matches!(&s.origin, Origin::Ceph { command, .. } if command.ends_with("mon_status")) {
         return summary;
     }
-    // Include the reasons for being out of quorum only if several monitors responded.
-    let several = opened.views.len() > 1 && opened.views.iter().any(|view| !view.state.is_empty());
-    let found = diagnose(s, Lang::En).filter(|_| several).unwrap_or_default();
-    let reasons = found.outside.iter().map(|outside| format!("; {} {:?}", outside.mon, outside.reason));
-    format!("{summary} | {}{}", views.join(", "), reasons.collect::<String>())
+
+    let reasons = diagnose(s, Lang::En).unwrap_or_default().outside;
+    let reasons = reasons.iter().map(|outside| format!("; {} {:?}", outside.mon, outside.reason));
+    let states = observed_states(&opened.evidence("", sample.as_bytes()));
+    format!("{summary} | {}{}", states.join(", "), reasons.collect::<String>())
+}
+
+/// Formats the name and state of each monitor whose state the evidence shows.
+fn observed_states(evidence: &Evidence) -> Vec<String> {
+    let report = diagnosis::diagnose(evidence, &Options::new(evidence, Lang::En));
+    let recording = Recording::of_report(&report, evidence).expect("the report names monitors");
+    let monitors = recording.scene(Time::ZERO).monitors.into_iter().zip(recording.provenance(Time::ZERO));
+    let observed = monitors.filter(|(_, provenance)| provenance.known == Known::InLog);
+    observed.filter_map(|(mon, _)| Some(format!("{} {}", mon.name, mon.state?.name()))).collect()
 }
 
 #[test]
 fn every_command_of_every_release_is_read() {
-    check_cases("pasted/variants.txt", summarize_sample);
+    for (sample, expected) in load_cases("pasted/variants.txt") {
+        // A unit test in `input::status::outputs` checks the first column, which lists the commands.
+        let expected = expected.split_once(" | ").map_or(expected.as_str(), |(_, cluster)| cluster);
+        assert_eq!(summarize_sample(&sample), expected, "{sample}");
+    }
 }
 
 #[test]
@@ -197,7 +210,7 @@ fn guessed_or_ignored_input_is_reported() {
             vec!["The output that starts near line 4 is malformed and was ignored."],
         ),
     ] {
-        let opened = paste::open(text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        let opened = Document::open(text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let actual: Vec<String> = opened.scenario.import_remarks.iter().map(|remark| remark.text(Lang::En)).collect();
         assert_eq!(actual, remarks, "{text}");
     }
@@ -207,11 +220,12 @@ fn guessed_or_ignored_input_is_reported() {
 fn the_deployment_type_is_detected_from_the_prompt() {
     let status = "mon: 2 daemons, quorum a,b (age 5m)";
     for (prefix, installed) in [
-        ("# ceph -s\n", Installed::Packages),
-        ("[ceph: root@a /]# ceph -s\n", Installed::Cephadm),
-        ("$ kubectl exec deploy/rook-ceph-tools -- ceph -s\n", Installed::Rook),
+        ("# ceph -s\n", Method::Packages),
+        ("[ceph: root@a /]# ceph -s\n", Method::Cephadm),
+        ("$ kubectl exec deploy/rook-ceph-tools -- ceph -s\n", Method::Rook),
     ] {
-        let found = paste::open([prefix, status].concat().as_bytes()).map(|opened| opened.installed);
+        let bytes = [prefix, status].concat().into_bytes();
+        let found = Document::open(&bytes).map(|document| document.evidence("", &bytes).install.method);
         assert_eq!(found, Ok(installed), "{prefix}");
     }
 }
@@ -250,7 +264,7 @@ fn formatting_variants_parse_to_the_same_scenario() {
         prefix_lines("- "),
         numbered,
     ] {
-        match paste::read(&saved) {
+        match open(&saved) {
             Ok(found) => {
                 let has_prose = saved.starts_with('T');
                 assert_eq!(found.import_remarks.len(), usize::from(has_prose), "{saved}");
@@ -274,7 +288,7 @@ fn formatting_variants_parse_to_the_same_scenario() {
     ]
     .map(|(from, to, expected)| (CLEAN.replace(from, to), expected))
     {
-        assert_eq!(paste::read(&invalid).map_err(|error| error.to_string()), Err(expected.to_owned()), "{invalid}");
+        assert_eq!(open(&invalid).map_err(|error| error.to_string()), Err(expected.to_owned()), "{invalid}");
     }
 }
 

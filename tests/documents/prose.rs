@@ -1,6 +1,6 @@
 //! A scenario inside an email or a ticket: statements are read or refused, and prose is skipped with a warning.
 
-use monscope_core::input::{Reader, open_text};
+use monscope_core::input::Reader;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
@@ -11,10 +11,10 @@ const BODY: &str = "monitors 5\nat 20s restart 1";
 
 /// The scenario and its warnings, or the error. The CLI's reader and the page's must agree.
 fn open(text: &str) -> Result<(Scenario, Vec<String>), String> {
-    let opened = open_text(text).map(|opened| opened.scenario);
+    let opened = super::text::open(text);
     let mut reader = Reader::default();
     reader.feed(text.as_bytes());
-    assert_eq!(reader.finish().cluster.map(|opened| opened.scenario), opened, "{text}");
+    assert_eq!(reader.into_reading().cluster.map(|opened| opened.scenario), opened, "{text}");
     let mut scenario = opened.map_err(|error| error.to_string())?;
     let warnings = std::mem::take(&mut scenario.import_remarks).iter().map(|it| it.text(Lang::En)).collect();
     Ok((scenario, warnings))
@@ -177,11 +177,11 @@ fn a_request_for_help_is_not_a_scenario() {
         for text in [sentence.to_owned(), format!("{sentence}\n{log}")] {
             let mut reader = Reader::default();
             reader.feed(text.as_bytes());
-            assert!(!reader.finish().cluster.is_ok_and(|opened| opened.found.is_empty()), "{text}");
+            assert!(!reader.into_reading().cluster.is_ok_and(|opened| !opened.is_status()), "{text}");
         }
     }
     let config = "[global]\nfsid = 3f1c\nmon initial members = a, b, c\nmon host = 10.0.0.1";
-    assert!(open_text(config).is_err_and(|error| error.to_string().contains("configuration file")));
+    assert!(open(config).is_err_and(|error| error.contains("configuration file")));
 }
 
 #[test]

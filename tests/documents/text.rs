@@ -1,23 +1,30 @@
 //! Parsing scenarios in text and JSON form, and the errors for invalid ones.
 
+use monscope_core::input;
+use monscope_core::internal::Document;
 use monscope_core::mon::message::Features;
 use monscope_core::mon::release::options::{OPTIONS, Unit};
 use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, Time};
 use monscope_core::scenario::{
-    self, Action, Address, By, Condition, Deed, DocError, Expect, HealLink, How, Network, Scenario, Session, Share,
-    Starts, StateName, When,
+    Action, Address, By, Condition, Deed, DocError, Expect, HealLink, How, Network, Scenario, Session, Share, Starts,
+    StateName, When,
 };
 use monscope_core::text::Lang;
 
 pub(super) fn read(document: &str) -> Scenario {
-    match scenario::read(document) {
+    match input::read(document) {
         Ok(scenario) => scenario,
         Err(error) => panic!("{error}\n{document}"),
     }
 }
 
+/// Opens a text as the CLI opens a file, which allows prose and markup around the statements.
+pub(super) fn open(text: &str) -> Result<Scenario, DocError> {
+    Document::open(text.as_bytes()).map(|document| document.scenario)
+}
+
 pub(super) fn read_error(document: &str) -> DocError {
-    match scenario::read(document) {
+    match input::read(document) {
         Ok(scenario) => panic!("expected an error, but parsed:\n{}", scenario.to_text()),
         Err(error) => error,
     }
@@ -321,7 +328,7 @@ fn whitespace_line_endings_and_comments_are_ignored() {
 }
 
 /// Loads a file of test cases. Each has input lines, followed by `=>` and the expected result.
-fn load_cases(file: &str) -> Vec<(String, String)> {
+pub(super) fn load_cases(file: &str) -> Vec<(String, String)> {
     let mut cases = Vec::new();
     let mut lines = Vec::new();
     for line in load(file).lines() {

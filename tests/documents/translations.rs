@@ -4,10 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use monscope_core::mon::Branch;
-use monscope_core::scenario;
+use monscope_core::input;
 use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::text::{Lang, Phrase, parse_catalog};
+use monscope_core::text::{Lang, parse_catalog};
 use monscope_core::view::wording::english_catalogs;
 
 /// Whether a template has words or punctuation outside its placeholders.
@@ -171,37 +170,9 @@ fn tags_select_a_language() {
 
 #[test]
 fn one_error_renders_in_either_language() {
-    let error = scenario::read("monitors 3\nat 5s kil 0").expect_err("a typo");
+    let error = input::read("monitors 3\nat 5s kil 0").expect_err("a typo");
     assert_eq!(error.text(Lang::Zh), "第 2 行第 7 列：操作中没有 `kil`；是否想写 `kill`？");
     assert_eq!(error.text(Lang::En), "line 2, column 7: `kil` is not an action; did you mean `kill`?");
-    let error = scenario::read(r#"{ "monscope": 2 }"#).expect_err("an unknown version");
+    let error = input::read(r#"{ "monscope": 2 }"#).expect_err("an unknown version");
     assert_eq!(error.text(Lang::Zh), "monscope（第 1 行第 15 列）：此处应为：格式版本 1；实际为：`2`");
-}
-
-#[test]
-#[allow(deprecated, reason = "tests the released API")]
-fn the_released_text_api_still_works() {
-    use monscope_core::text::{TABLES, translation};
-    use monscope_core::view::wording::branches::{EN, Reference, sentence};
-    use monscope_core::view::wording::{Role, Tone, Val};
-
-    let values = [("n", Val::Tenths(1_250_000)), ("tone", Val::Hue(Tone::Peon))];
-    let line = Lang::En.line(Phrase::of("{=tone}{n}{/} s"), &values);
-    assert_eq!((line.text().as_str(), line.0[0].role), ("1.3 s", Role::Tone(Tone::Peon)));
-    assert!(TABLES.iter().any(|(name, texts)| *name == "recorded" && texts.contains(&"Stop")));
-
-    let built_in = Lang::En.branch(Branch::Init2);
-    assert_eq!(Reference::new(EN.to_owned()).entry(Branch::Init2), built_in);
-    assert_eq!(sentence(EN, Branch::Init2), Some(built_in.sentence));
-    let custom = Reference::new("INIT-2 Is old. | {a} = {b} // outside → start, {c}; go on | {me} starts.".to_owned());
-    let entry = custom.entry(Branch::Init2);
-    assert_eq!((entry.sentence, entry.heading, entry.test), ("Is old.", "{a} = {b}", "outside"));
-    assert_eq!((entry.effect, entry.story), ("start, {c}; go on", "{me} starts."));
-
-    // `learn` lasts for the life of its thread.
-    let learned = std::thread::spawn(|| {
-        translation::learn("Cold start\tKaltstart\nStop\tHalt".to_owned());
-        [Lang::En.say(Phrase::RecordedStop), Lang::En.told("Cold start"), Lang::Zh.told("Cold start")]
-    });
-    assert_eq!(learned.join().expect("no panic"), ["Halt", "Kaltstart", "冷启动"]);
 }

@@ -5,11 +5,12 @@ use std::io::{Read, Write};
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
-use monscope_core::logs::{Reader, Trouble, is_log, json_lines, like_this};
+use monscope_core::input::Reader;
+use monscope_core::input::logs::{Trouble, is_log, like_this};
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 
-use super::{election_summaries, load, read};
+use super::{election_summaries, json_lines, load, read};
 use monscope_test_support::dice::Dice;
 
 const FUZZ_ITERATIONS: u32 = 3_000;
@@ -55,15 +56,15 @@ fn randomly_corrupted_logs_give_well_formed_results() {
         let mut reader = Reader::default();
         reader.begin(if dice.once_in(2) { "ceph-mon.a.log" } else { "" });
         log.chunks(dice.below(500) as usize + 1).for_each(|chunk| reader.feed(chunk));
-        let run = reader.finish();
-        let printed: String = json_lines::lines(&run, Lang::En).collect();
-        assert!(printed.ends_with("}}\n"));
+        let input = reader.into_reading();
+        assert!(json_lines(&input).last().is_some_and(|line| line["summary"].is_object()));
+        let run = input.run;
         for states in &run.states {
             assert!(states.windows(2).all(|pair| pair[0].to == pair[1].from), "{states:?}");
         }
         is_log(&log);
         if let Some(scenario) = like_this(&run) {
-            let reparsed = monscope_core::scenario::read(&scenario.to_text());
+            let reparsed = monscope_core::input::read(&scenario.to_text());
             assert!(reparsed.is_ok(), "{}\n{reparsed:?}", scenario.to_text());
         }
     }

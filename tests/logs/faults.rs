@@ -3,10 +3,12 @@
 use std::fs;
 use std::path::PathBuf;
 
-use monscope_core::logs::{Instant, Kind, Run, State};
-use serde_json::Value;
+use monscope_core::input::logs::{Instant, Kind, State};
+use monscope_core::internal::Reading;
+use serde_json::{Value, json};
 
-use super::{finding_summaries, findings_text, fixtures_dir, read_paths};
+use super::recorded::event_log;
+use super::{episode_summaries, episodes, findings, findings_text, fixtures_dir, join_names, read_paths};
 
 fn log_paths(fault: &str) -> Vec<PathBuf> {
     let entries = fs::read_dir(fixtures_dir().join("../diagnosis/faults").join(fault)).expect("a recording");
@@ -16,7 +18,7 @@ fn log_paths(fault: &str) -> Vec<PathBuf> {
     logs
 }
 
-fn read_fault(fault: &str) -> Run {
+fn read_fault(fault: &str) -> Reading {
     read_paths(&log_paths(fault))
 }
 
@@ -56,16 +58,17 @@ fn no_finding_contradicts_the_injected_fault() {
         let (victim_kinds, general_kinds) = allowed_kinds(&fault);
         let logs = log_paths(&fault);
         for files in logs.chunks(1).chain([&logs[..]]) {
-            let run = read_paths(files);
+            let run = read_paths(files).run;
             // A monitor whose name is not in the log is identified by its rank.
             let name = |mon: &usize| match run.name(*mon).parse::<usize>() {
                 Ok(rank) => truth["monitors"][rank].clone(),
                 Err(_) => run.name(*mon).into(),
             };
-            let findings = run.findings[1..].iter().map(|it| (it.kind, &it.monitors[..], it.when));
-            for (kind, monitors, when) in run.incidents().chain(findings) {
+            let episodes = episodes(&run);
+            let grouped = episodes.iter().map(|episode| (episode.kind, &episode.monitors[..], episode.when));
+            for (kind, monitors, when) in run.incidents().chain(grouped) {
                 let names_only_victims = monitors.iter().all(|mon| victims.contains(&name(mon)));
-                let context = format!("{kind:?} in {files:?}\n{}", findings_text(&run));
+                let context = format!("{kind:?} in {files:?}: {:?}", episode_summaries(&run));
                 assert!(
                     general_kinds.contains(&kind) || victim_kinds.contains(&kind) && names_only_victims,
                     "{context}"
@@ -79,10 +82,10 @@ fn no_finding_contradicts_the_injected_fault() {
 
 #[test]
 fn a_broken_link_finding_names_both_endpoints() {
-    assert_eq!(finding_summaries(&read_fault("link-cut")), ["broken_link a,b"]);
-    assert_eq!(finding_summaries(&read_fault("link-cut-of-five")), ["broken_link a,e"]);
+    assert_eq!(episode_summaries(&read_fault("link-cut").run), ["broken_link a,b"]);
+    assert_eq!(episode_summaries(&read_fault("link-cut-of-five").run), ["broken_link a,e"]);
     let logs = log_paths("link-cut-of-five");
-    assert_eq!(finding_summaries(&read_paths(&[logs[0].clone(), logs[4].clone()])), ["broken_link a,e"]);
+    assert_eq!(episode_summaries(&read_paths(&[logs[0].clone(), logs[4].clone()]).run), ["broken_link a,e"]);
 }
 
 #[test]
@@ -95,10 +98,11 @@ fn outage_time_before_the_first_election_is_reported_separately() {
 
 #[test]
 fn a_lone_survivor_has_no_quorum_after_its_timeout() {
-    let run = read_fault("majority-killed");
+    let input = read_fault("majority-killed");
+    let (run, text) = (&input.run, findings_text(&input));
     let outages: Vec<_> = run.outages.iter().map(|outage| (outage.from.time_of_day(), outage.to)).collect();
     assert_eq!(outages, [("00:27:46".to_owned(), None)]);
-    assert!(findings_text(&run).contains("record no quorum after 2026-12-25 00:27:46 UTC"), "{}", findings_text(&run));
+    assert!(text.contains("record no quorum after 2026-12-25 00:27:46 UTC"), "{text}");
     assert_eq!(run.last_quorum(), None);
     assert_eq!(run.states[0].last().map(|stretch| stretch.state), Some(State::Outside));
 }
@@ -110,8 +114,8 @@ fn measured_skew_identifies_the_monitor_and_corrects_the_event_order() {
         ("clock-peon-ahead", "The clock on mon.c is 8.0 s ahead of the time on mon.a."),
         ("clock-slight", "The clock on mon.c is 0.2 s ahead of the time on mon.a."),
     ] {
-        let run = read_fault(fault);
-        assert!(findings_text(&run).contains(sentence), "{}", findings_text(&run));
+        let (run, text) = (read_fault(fault).run, event_log(&log_paths(fault)));
+        assert!(text.contains(sentence), "{text}");
         assert_eq!((run.elections.len(), run.last_quorum().map(|(_, quorum)| quorum.len())), (1, Some(3)), "{fault}");
         let kinds: Vec<Kind> = run.incidents().map(|(kind, ..)| kind).collect();
         assert_eq!(kinds, [Kind::Shutdown, Kind::Restart, Kind::ClockSkew], "{fault}");
@@ -121,6 +125,10 @@ fn measured_skew_identifies_the_monitor_and_corrects_the_event_order() {
 #[test]
 fn a_monitor_missing_from_the_last_quorum_is_reported() {
     for fault in ["changed-address", "wrong-key", "wrong-mtu", "quorum-exit"] {
-        assert!(findings_text(&read_fault(fault)).contains("the last quorum does not include mon.c"), "{fault}");
+        let input = read_fault(fault);
+        let (_, quorum) = input.run.last_quorum().expect("a quorum");
+        assert_eq!(join_names(&input.run, quorum), "a,b", "{fault}");
+        let is_cause_of_c = |finding: &Value| finding["cause"].is_string() && finding["monitors"] == json!(["c"]);
+        assert!(findings(&input).iter().any(is_cause_of_c), "{fault}: {}", findings_text(&input));
     }
 }

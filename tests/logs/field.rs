@@ -5,7 +5,7 @@ use std::fs;
 use std::io::Read;
 
 use flate2::read::GzDecoder;
-use monscope_core::logs::{Run, Stretch};
+use monscope_core::input::logs::{Run, Stretch};
 use serde_json::Value;
 
 use super::truth::{DetectionCounts, Intervention, Victory, compare};

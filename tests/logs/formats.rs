@@ -1,8 +1,8 @@
 //! Tests with synthetic logs in the formats of different Ceph releases and tools.
 
-use monscope_core::logs::is_log;
+use monscope_core::input::logs::is_log;
 
-use super::{election_summaries, finding_summaries, read, remarks};
+use super::{election_summaries, episode_summaries, read, remarks};
 
 const EXPECTED_ELECTION: &str = "a: peon_lost; a wins with a,b in 5000 ms";
 
@@ -69,7 +69,7 @@ fn every_log_format_gives_the_same_election_and_finding() {
         for log in [log.clone(), log.replace('\n', "\r\n")] {
             let run = read([("log", log.as_bytes())]);
             assert_eq!(election_summaries(&run), [EXPECTED_ELECTION], "{release}\n{log}");
-            assert_eq!(finding_summaries(&run), ["lost c"], "{release}\n{log}");
+            assert_eq!(episode_summaries(&run), ["lost c"], "{release}\n{log}");
         }
     }
 }
@@ -108,7 +108,7 @@ fn logs_are_aligned_despite_clock_skew_or_different_time_zones() {
     assert_eq!(election_summaries(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
     let ahead = run.clocks.last().and_then(|clock| clock.ahead).expect("a known clock");
     assert!((ahead - 3_600_000_000).abs() < 5_000, "{ahead}");
-    assert!(finding_summaries(&run).contains(&"clock_skew b".to_owned()), "{:?}", finding_summaries(&run));
+    assert!(episode_summaries(&run).contains(&"clock_skew b".to_owned()), "{:?}", episode_summaries(&run));
     // At default debug levels, the election epochs are enough to detect the time zone difference.
     let remove_debug_lines = |log: &str| {
         log.lines().filter(|line| !line.contains("cd 10") && !line.contains("cd  5")).collect::<Vec<_>>().join("\n")
@@ -116,7 +116,7 @@ fn logs_are_aligned_despite_clock_skew_or_different_time_zones() {
     for (a, b) in [(a.clone(), b.clone()), (remove_debug_lines(a), remove_debug_lines(b))] {
         let run = read([("ceph-mon.a.log", a.as_bytes()), ("ceph-mon.b.log", b.as_bytes())]);
         assert_eq!(election_summaries(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
-        assert_eq!(finding_summaries(&run), [""; 0]);
+        assert_eq!(episode_summaries(&run), [""; 0]);
         assert!(remarks(&run).contains("mon.b are 1 h ahead of those in the other logs"), "{}", remarks(&run));
     }
 }
@@ -148,7 +148,7 @@ fn a_crash_loop_is_one_finding() {
         "{:?}",
         election_summaries(&run)
     );
-    assert_eq!(finding_summaries(&run), ["crash_loop c"]);
+    assert_eq!(episode_summaries(&run), ["crash_loop c"]);
     assert_eq!(run.release.as_deref(), Some("19.2.1"));
 }
 
@@ -164,7 +164,7 @@ fn a_logged_shutdown_and_restart_are_reported() {
 2025-05-30T10:03:31.100+0000 LOG mon.a is new leader, mons a,b in quorum (ranks 0,1)
 ";
     let run = read([("-", expand_log_prefix(log).as_bytes())]);
-    assert_eq!(finding_summaries(&run), ["shutdown a", "restart a"]);
+    assert_eq!(episode_summaries(&run), ["shutdown a", "restart a"]);
     assert_eq!(election_summaries(&run)[1], "a: restart; a wins with a,b in 100 ms");
 }
 
@@ -197,7 +197,7 @@ quorum 1,2
     assert!(is_log(log.as_bytes()));
     let run = read([("-", log.as_bytes())]);
     assert_eq!(election_summaries(&run), ["gull: unknown; tern wins with tern,gull in 10851 ms"]);
-    assert_eq!(finding_summaries(&run), ["lost 0", "clock_skew gull"]);
+    assert_eq!(episode_summaries(&run), ["lost 0", "clock_skew gull"]);
 }
 
 /// `ceph -w` prints the cluster's status first.

@@ -1,8 +1,8 @@
 //! Tests with log excerpts as users paste them. Names, addresses and dates are invented.
 
-use monscope_core::logs::{Run, is_log};
+use monscope_core::input::logs::{Run, is_log};
 
-use super::{election_summaries, finding_summaries, load, read};
+use super::{election_summaries, episode_summaries, load, read};
 
 fn read_fragment(file: &str) -> Run {
     let bytes = load(&format!("fragments/{file}.log"));
@@ -14,7 +14,7 @@ fn read_fragment(file: &str) -> Run {
 fn concurrent_calls_count_as_one_election() {
     let run = read_fragment("01-jewel-ceph.log");
     assert_eq!(election_summaries(&run), ["kelp: unknown; reed wins with reed,kelp,moss in 2075 ms"]);
-    assert_eq!(finding_summaries(&run), [""; 0]);
+    assert_eq!(episode_summaries(&run), [""; 0]);
 }
 
 /// The lines are wrapped by the mail client, and are not in chronological order.
@@ -23,13 +23,13 @@ fn every_victory_is_detected_in_a_log_quoted_in_an_email() {
     let run = read_fragment("02-2011-ceph-w-in-a-mail");
     assert_eq!(run.elections.len(), 9);
     assert!(run.elections.iter().all(|election| election.won_by.map(|winner| run.name(winner)) == Some("hub")));
-    let quorum = |election: &monscope_core::logs::Election| {
+    let quorum = |election: &monscope_core::input::logs::Election| {
         let members = election.quorum.iter().flatten().filter_map(|mon| run.monitors[*mon].rank);
         members.map(|rank| rank.to_string()).collect::<String>()
     };
     let quorums: Vec<String> = run.elections.iter().map(quorum).collect();
     assert_eq!(quorums, ["012", "01", "012", "01", "012", "012", "012", "02", "012"]);
-    assert_eq!(finding_summaries(&run), ["comes_and_goes store2", "lost store1", "back store1"]);
+    assert_eq!(episode_summaries(&run), ["comes_and_goes store2", "lost store1", "back store1"]);
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn a_stale_proposal_is_attributed_to_the_monitor_out_of_quorum() {
     let run = read_fragment("04-dumpling-debug10-quoted");
     assert_eq!(election_summaries(&run), ["1: outsider; cab152 wins [311012] with cab152,2 in 5002 ms"]);
     assert_eq!(run.elections[0].rounds, 2);
-    assert_eq!(finding_summaries(&run), ["left_out 1"]);
+    assert_eq!(episode_summaries(&run), ["left_out 1"]);
 }
 
 /// The name of rank 2 is inferred from the probing messages.
@@ -45,7 +45,7 @@ fn a_stale_proposal_is_attributed_to_the_monitor_out_of_quorum() {
 fn a_lease_timeout_is_reported_as_the_election_reason() {
     let run = read_fragment("05-jewel-debug10-with-remarks");
     assert_eq!(election_summaries(&run), ["hbtxr: lease; hbtxr wins [44] with hbtxr,dkgps in 5003 ms"]);
-    assert_eq!(finding_summaries(&run), ["lost 0"]);
+    assert_eq!(episode_summaries(&run), ["lost 0"]);
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn unanswered_election_rounds_are_reported_as_no_majority() {
     let run = read_fragment("07-nautilus-container-debug-in-front");
     assert_eq!(election_summaries(&run), ["c: unknown; nobody wins [565] with ?"]);
     assert_eq!(run.elections[0].rounds, 3);
-    assert_eq!(finding_summaries(&run), ["no_majority c"]);
+    assert_eq!(episode_summaries(&run), ["no_majority c"]);
     assert_eq!(run.outages.last().map(|outage| outage.to), Some(None));
 }
 
@@ -66,7 +66,7 @@ fn a_flapping_monitor_is_one_finding() {
     for (summary, quorum) in elections.iter().zip(quorums) {
         assert!(summary.contains(&format!("oak0 wins with {quorum}")), "{summary}");
     }
-    assert_eq!(finding_summaries(&run), ["comes_and_goes tinypi"]);
+    assert_eq!(episode_summaries(&run), ["comes_and_goes tinypi"]);
 }
 
 /// The same events appear in both `debug` and `cluster` lines.
@@ -74,7 +74,7 @@ fn a_flapping_monitor_is_one_finding() {
 fn duplicated_messages_count_once() {
     let run = read_fragment("10-pacific-kubectl-three-kinds");
     assert_eq!(election_summaries(&run), ["b: outsider; a wins [88] with a,b,c in 308 ms"]);
-    assert_eq!(finding_summaries(&run), ["back b"]);
+    assert_eq!(episode_summaries(&run), ["back b"]);
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn a_journal_without_ceph_timestamps_is_analyzed() {
     let run = read_fragment("12-reef-journal-without-stamps");
     let expected = ["a: peon_lost; a wins [14] with a,b in 5000 ms", "c: outsider; a wins [16] with a,b,c in 0 ms"];
     assert_eq!(election_summaries(&run), expected);
-    assert_eq!(finding_summaries(&run), ["lost c", "back c"]);
+    assert_eq!(episode_summaries(&run), ["lost c", "back c"]);
     assert!(run.files[0].lacks_year && run.remarks.len() == 3, "{:?}", run.remarks);
 }
 
@@ -91,7 +91,7 @@ fn a_slow_store_is_attributed_only_to_its_monitor() {
     let run = read_fragment("14-squid-six-logs-grepped");
     let victory = "bear wins with bear,hare,stoat,lynx,otter,wolf in 2009 ms";
     assert_eq!(election_summaries(&run), [format!("otter,wolf,lynx,hare,stoat: slow_store; {victory}")]);
-    assert_eq!(finding_summaries(&run), ["slow_store bear"]);
+    assert_eq!(episode_summaries(&run), ["slow_store bear"]);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn the_winner_is_identified_from_a_peons_debug_log() {
     let run = read_fragment("17-pacific-debug5");
     let first = "bay: unknown; bay wins [10] with bay,cob,dot,eve in 5000 ms";
     assert_eq!(election_summaries(&run), [first, "cob: unknown; ash wins [14] with ? in 195 ms"]);
-    assert_eq!(finding_summaries(&run), ["lost ash"]);
+    assert_eq!(episode_summaries(&run), ["lost ash"]);
 }
 
 #[test]

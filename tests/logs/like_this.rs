@@ -1,9 +1,9 @@
 //! Tests that the scenario that `like_this` derives from logs reproduces their pattern of elections.
 
-use monscope_core::logs::like_this;
+use monscope_core::input::logs::like_this;
+use monscope_core::input::read as read_scenario;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario::read as read_scenario;
 
 use super::{load, read};
 

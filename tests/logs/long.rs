@@ -1,9 +1,10 @@
 //! Tests with logs that span weeks or months.
 
-use monscope_core::logs::{Instant, Kind, Reader};
+use monscope_core::input::Reader;
+use monscope_core::input::logs::{Instant, Kind};
 
 use super::rewritten::load_recording;
-use super::{finding_summaries, remarks};
+use super::{episode_summaries, episodes, remarks};
 
 const MICROS_PER_DAY: i64 = 86_400_000_000;
 
@@ -25,10 +26,10 @@ fn a_link_that_breaks_on_30_days_is_30_incidents_and_one_finding() {
             reader.feed(line.as_bytes());
         }
     }
-    let run = reader.finish();
-    assert_eq!(finding_summaries(&run), ["broken_link a,b", "back a,b"]);
+    let run = reader.into_reading().run;
+    assert_eq!(episode_summaries(&run), ["broken_link a,b", "back a,b"]);
     assert_eq!(run.incidents().filter(|(kind, ..)| *kind == Kind::BrokenLink).count(), 30);
-    assert_eq!(run.findings[1].count, 30);
+    assert_eq!(episodes(&run)[0].occurrences, 30);
 }
 
 #[test]
@@ -42,9 +43,10 @@ fn at_the_event_limit_the_newest_period_of_all_files_is_kept() {
             reader.feed(format!("{} mon.{name} [INF] mon.{name} {message}\n", at(minute)).as_bytes());
         }
     }
-    let run = reader.finish();
-    let since = run.window().since.expect("a limit");
-    assert_eq!((run.from, run.to), (Some(since), Some(at(DURATION_MINUTES - 1))));
+    let run = reader.into_reading().run;
+    let since = run.from.expect("a start");
+    assert!(since > at(0), "the oldest events should be dropped");
+    assert_eq!(run.to, Some(at(DURATION_MINUTES - 1)));
     assert_eq!(run.elections.len() as i64, at(DURATION_MINUTES).since(since) / 60_000_000);
     assert!(run.elections.len() > 190_000 && run.elections.iter().all(|election| election.lines.len() == 2));
     let last = run.line(run.elections.last().expect("an election").lines[0]);

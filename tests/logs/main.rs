@@ -19,8 +19,12 @@ mod truth;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use monscope_core::logs::{Assumed, Election, Finding, Kind, Reader, Reason, Run};
+use monscope_core::diagnosis::{Options, Report};
+use monscope_core::input::Reader;
+use monscope_core::input::logs::{Assumed, Election, Episode, Kind, Reason, Run, Window};
+use monscope_core::internal::{Reading, full_reports};
 use monscope_core::text::Lang;
+use serde_json::Value;
 
 fn fixtures_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/logs")
@@ -32,17 +36,21 @@ fn load(path: &str) -> Vec<u8> {
 }
 
 /// Analyzes `(name, contents)` pairs. The chunk size is prime, so that chunks end at arbitrary points within lines.
-fn read<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Run {
-    let mut reader = Reader::new(Assumed { year: 2026, zone: 0 });
+fn read_all<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Reading {
+    let mut reader = Reader::new(Assumed { year: 2026, zone: 0 }, Window::default());
     for (name, bytes) in files {
         reader.begin(name);
         bytes.chunks(9_973).for_each(|chunk| reader.feed(chunk));
     }
-    reader.finish()
+    reader.into_reading()
+}
+
+fn read<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Run {
+    read_all(files).run
 }
 
 /// Reads a file, or the files in a folder.
-fn read_path(path: &str) -> Run {
+fn read_path(path: &str) -> Reading {
     let path = fixtures_dir().join(path);
     let list = |entries: fs::ReadDir| entries.map(|entry| entry.expect("an entry").path()).collect();
     let mut paths: Vec<PathBuf> = fs::read_dir(&path).map_or_else(|_| vec![path], list);
@@ -50,14 +58,37 @@ fn read_path(path: &str) -> Run {
     read_paths(&paths)
 }
 
-fn read_paths(paths: &[PathBuf]) -> Run {
+fn read_paths(paths: &[PathBuf]) -> Reading {
     let files: Vec<_> = paths.iter().map(|path| (path.to_string_lossy(), fs::read(path).expect("a file"))).collect();
-    read(files.iter().map(|(name, bytes)| (name.as_ref(), &bytes[..])))
+    read_all(files.iter().map(|(name, bytes)| (name.as_ref(), &bytes[..])))
 }
 
-/// Returns the text of each finding on its own line, starting with the overview.
-fn findings_text(run: &Run) -> String {
-    run.findings.iter().map(|finding| finding.text.text(Lang::En) + "\n").collect()
+fn report(input: &Reading) -> Report {
+    let [report] = full_reports(input, &Options::new(&input.evidence, Lang::En), [input.evidence.install.method]);
+    report
+}
+
+/// Returns the JSON lines that `monscope run --log` prints.
+fn json_lines(input: &Reading) -> Vec<Value> {
+    let (report, options) = (report(input), Options::new(&input.evidence, Lang::En));
+    report.log_lines(&input.run, &options).map(|line| serde_json::from_str(&line).expect("JSON")).collect()
+}
+
+/// Returns the report's findings, starting with the summary of the elections.
+fn findings(input: &Reading) -> Vec<Value> {
+    json_lines(input).iter().filter_map(|line| line.get("finding")).cloned().collect()
+}
+
+/// Returns the text of each finding on its own line.
+fn findings_text(input: &Reading) -> String {
+    findings(input)
+        .iter()
+        .map(|finding| {
+            finding["text"].as_str().expect("a text").to_owned()
+                + "
+"
+        })
+        .collect()
 }
 
 fn remarks(run: &Run) -> String {
@@ -82,10 +113,17 @@ fn election_summaries(run: &Run) -> Vec<String> {
     run.elections.iter().map(|election| summarize_election(run, election)).collect()
 }
 
-/// Formats each finding except the overview as `KIND MONITORS`, such as `lost a,b`.
-fn finding_summaries(run: &Run) -> Vec<String> {
-    let name = |finding: &Finding| format!("{} {}", finding.kind.name(), join_names(run, &finding.monitors));
-    run.findings.iter().map(name).filter(|name| name != "elections ").collect()
+/// Returns the episodes, most serious first, without the summary of the elections.
+fn episodes(run: &Run) -> Vec<Episode> {
+    let mut episodes = run.grouped_episodes();
+    assert_eq!(episodes.remove(0).kind, Kind::Elections);
+    episodes
+}
+
+/// Formats each episode as `KIND MONITORS`, such as `lost a,b`.
+fn episode_summaries(run: &Run) -> Vec<String> {
+    let summarize = |episode: &Episode| format!("{} {}", episode.kind.name(), join_names(run, &episode.monitors));
+    episodes(run).iter().map(summarize).collect()
 }
 
 #[test]

@@ -1,14 +1,14 @@
 //! Tests with short logs in the style of forum posts, each of which is easy to misinterpret.
 
-use monscope_core::logs::is_log;
+use monscope_core::input::logs::is_log;
 
-use super::{election_summaries, finding_summaries, read};
+use super::{election_summaries, episode_summaries, episodes, findings_text, read, read_all};
 
 /// Returns the summaries of a post's elections and findings.
 fn analyze_post(post: &str) -> (Vec<String>, Vec<String>) {
     assert!(is_log(post.as_bytes()), "{post}");
     let run = read([("-", post.as_bytes())]);
-    (election_summaries(&run), finding_summaries(&run))
+    (election_summaries(&run), episode_summaries(&run))
 }
 
 /// Expands `LOG` to the thread, level and channel that precede a cluster log message in a monitor's own log.
@@ -142,7 +142,7 @@ Dec 08 10:29:44 st3 ceph-mon[1880]: mon.a is new leader, mons a,b,c in quorum (r
 
 #[test]
 fn a_removal_detected_at_startup_is_reported_as_an_earlier_event() {
-    let run = read([(
+    let input = read_all([(
         "-",
         &b"\
 2024-01-09T16:40:10.201+0000 7f8a2f1f8d40  0 ceph version 17.2.7 (b1229) quincy (stable), process ceph-mon, pid 7
@@ -150,9 +150,9 @@ fn a_removal_detected_at_startup_is_reported_as_an_earlier_event() {
 have been removed
 "[..],
     )]);
-    assert_eq!(finding_summaries(&run), ["restart d", "monmap d"]);
-    let last = run.findings.last().expect("a finding").text.text(monscope_core::text::Lang::En);
-    assert!(last.contains("had already been removed"), "{last}");
+    assert_eq!(episode_summaries(&input.run), ["restart d", "monmap d"]);
+    let text = findings_text(&input);
+    assert!(text.contains("had already been removed"), "{text}");
 }
 
 /// At default debug levels, a peon's log does not name the winner.
@@ -194,8 +194,8 @@ Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09.020+0000 7fa3c0be2880
 pacific (stable), process ceph-mon, pid 7
 ";
     let run = read([("-", post.as_bytes())]);
-    assert_eq!(finding_summaries(&run), ["out_of_memory d", "restart d"]);
-    let killed_at = run.findings[1].when.from.to_string();
+    assert_eq!(episode_summaries(&run), ["out_of_memory d", "restart d"]);
+    let killed_at = episodes(&run)[0].when.from.to_string();
     assert_eq!(killed_at, "2022-01-18T02:41:55.000000Z", "the time zone should be inferred from double timestamps");
     let post: String =
         post.lines().filter(|line| !line.contains(" kernel: ")).map(|line| format!("{line}\n")).collect();
@@ -214,7 +214,7 @@ storage space (available: 0% 0 B)
 ";
     let (_, findings) = analyze_post(post);
     assert_eq!(findings, ["disk_full h7", "restart h7"]);
-    assert_eq!(read([("-", post.as_bytes())]).findings[1].count, 2);
+    assert_eq!(episodes(&read([("-", post.as_bytes())]))[0].occurrences, 2);
 }
 
 #[test]
@@ -235,9 +235,10 @@ fn faults_are_reported_in_a_log_without_elections() {
     ] {
         let line = |second: u32| format!("2021-09-30T09:11:{second}.610+0000 7fb0f1c12700 {text}\n");
         let post: String = [10, 25, 40].map(line).concat();
-        let run = read([("-", post.as_bytes())]);
-        assert_eq!(finding_summaries(&run), [finding]);
-        let first = run.findings[0].text.text(monscope_core::text::Lang::En);
+        let input = read_all([("-", post.as_bytes())]);
+        assert_eq!(episode_summaries(&input.run), [finding]);
+        let text = findings_text(&input);
+        let first = text.lines().next().expect("a summary");
         assert!(first.starts_with("No elections in these logs.") && !first.contains("normal"), "{first}");
     }
 }
@@ -256,8 +257,8 @@ Sep 02 07:{minute}:04 pve3 systemd[1]: ceph-mon@c.service: Main process exited, 
         )
     };
     let run = read([("-", (10..14).map(start).collect::<String>().as_bytes())]);
-    assert_eq!(finding_summaries(&run)[0], "crash_loop c");
-    assert_eq!(run.findings[1].when.from.to_string(), "2024-09-02T05:10:01.000000Z");
+    assert_eq!(episode_summaries(&run)[0], "crash_loop c");
+    assert_eq!(episodes(&run)[0].when.from.to_string(), "2024-09-02T05:10:01.000000Z");
     assert!(run.remarks.is_empty(), "{:?}", run.remarks);
 }
 

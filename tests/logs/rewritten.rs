@@ -3,9 +3,9 @@
 use std::io::read_to_string;
 
 use flate2::read::GzDecoder;
-use monscope_core::logs::{Instant, Kind, Run};
+use monscope_core::input::logs::{Instant, Kind, Run};
 
-use super::{finding_summaries, join_names, load, read, remarks};
+use super::{episode_summaries, join_names, load, read, remarks};
 
 const RECORDINGS: [&str; 9] = ["S1", "S2-S3", "S4-S5", "S6", "S8", "S9", "S11", "S14", "S19"];
 const MICROS_PER_HOUR: i64 = 3_600_000_000;
@@ -53,7 +53,7 @@ fn summarize(run: &Run) -> Vec<String> {
         let quorum = election.quorum.as_deref().unwrap_or_default();
         format!("{} with {}", join_names(run, election.won_by.as_slice()), join_names(run, quorum))
     });
-    let mut summary: Vec<String> = winners.chain(finding_summaries(run)).collect();
+    let mut summary: Vec<String> = winners.chain(episode_summaries(run)).collect();
     summary.sort();
     summary
 }
@@ -82,7 +82,7 @@ fn whole_second_timestamps_give_the_same_results() {
 fn a_hang_is_detected_wherever_the_second_boundaries_fall() {
     let name = "../inputs/hung-leader";
     let exact = read_rewritten(name, |_, log| vec![log.iter().map(format_native).collect()]);
-    assert!(finding_summaries(&exact).contains(&"freeze a".to_owned()));
+    assert!(episode_summaries(&exact).contains(&"freeze a".to_owned()));
     for boundary in load_recording(name).iter().flat_map(|(_, log)| log) {
         let time = |record: &Record| record.at.plus(-boundary.at.0 % 1_000_000).time_of_day();
         let line = |record: &Record| format_journal(&format!("Dec 29 {}", time(record)), record);

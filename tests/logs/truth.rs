@@ -1,7 +1,7 @@
 //! Compares the results of log analysis with a recording's known victories and interventions. Times are in
 //! microseconds.
 
-use monscope_core::logs::{Finding, Kind, Run};
+use monscope_core::input::logs::{Episode, Kind, Run};
 use serde_json::Value;
 
 /// The maximum difference between two timestamps of the same event.
@@ -80,7 +80,7 @@ impl Intervention {
         Some(Self { at, monitors: targets.collect(), kind, description })
     }
 
-    fn explains(&self, run: &Run, finding: &Finding) -> bool {
+    fn explains(&self, run: &Run, episode: &Episode) -> bool {
         let kinds: &[Kind] = match self.kind.as_str() {
             // Starting a new monitor also changes the monmap.
             "start" => &[Kind::Restart, Kind::Back, Kind::CrashLoop, Kind::ComesAndGoes, Kind::Monmap],
@@ -96,10 +96,10 @@ impl Intervention {
             "commit" => &[Kind::Writes],
             other => panic!("no finding kinds are listed for {other}"),
         };
-        let named_monitors: Vec<&str> = finding.monitors.iter().map(|monitor| run.name(*monitor)).collect();
+        let named_monitors: Vec<&str> = episode.monitors.iter().map(|monitor| run.name(*monitor)).collect();
         let is_in_period =
-            finding.when.from.0 - MAX_STARTUP_MICROS <= self.at && self.at <= finding.when.to.0 + TOLERANCE_MICROS;
-        kinds.contains(&finding.kind)
+            episode.when.from.0 - MAX_STARTUP_MICROS <= self.at && self.at <= episode.when.to.0 + TOLERANCE_MICROS;
+        kinds.contains(&episode.kind)
             && is_in_period
             && self.monitors.iter().all(|name| named_monitors.contains(&name.as_str()))
     }
@@ -119,7 +119,7 @@ pub(crate) fn compare(
     };
     let mut unmatched: Vec<_> = run.elections.iter().filter(|election| election.won_by.is_some()).collect();
     for victory in victories {
-        let is_match = |election: &&monscope_core::logs::Election| {
+        let is_match = |election: &&monscope_core::input::logs::Election| {
             let at = election.won_at.map_or(i64::MIN, |at| at.0);
             election.won_by.is_some_and(|winner| run.name(winner) == victory.winner)
                 && election.quorum.as_ref().is_some_and(|quorum| super::join_names(run, quorum) == victory.quorum)
@@ -139,23 +139,24 @@ pub(crate) fn compare(
         report_mismatch(format!("no such election: {}", super::summarize_election(run, election)));
     });
 
-    // A finding for repeated incidents covers the time between them, so the incidents are compared in its place.
-    let is_summary = |finding: &&Finding| matches!(finding.kind, Kind::CrashLoop | Kind::ComesAndGoes);
-    let summaries = run.findings.iter().filter(is_summary).cloned();
-    let findings: Vec<Finding> = (0..).map_while(|index| run.incident(index)).chain(summaries).collect();
+    // An episode of repeated incidents covers the time between them, so the incidents are compared in its place.
+    let is_summary = |episode: &&Episode| matches!(episode.kind, Kind::CrashLoop | Kind::ComesAndGoes);
+    let grouped = super::episodes(run);
+    let summaries = grouped.iter().filter(is_summary).cloned();
+    let incidents: Vec<Episode> = (0..).map_while(|index| run.episode(index)).chain(summaries).collect();
     for intervention in interventions {
-        let is_found = findings.iter().any(|finding| intervention.explains(run, finding));
+        let is_found = incidents.iter().any(|episode| intervention.explains(run, episode));
         counts.interventions_found += usize::from(is_found);
         if !is_found {
             report_mismatch(format!("not found: {}", intervention.description));
         }
     }
-    for finding in findings.iter().chain(&run.findings).filter(|finding| finding.kind != Kind::Elections) {
-        assert!(!finding.lines.is_empty(), "{finding:?} should cite log lines");
-        if !interventions.iter().any(|intervention| intervention.explains(run, finding)) {
+    for episode in incidents.iter().chain(&grouped) {
+        assert!(!episode.lines.is_empty(), "{episode:?} should cite log lines");
+        if !interventions.iter().any(|intervention| intervention.explains(run, episode)) {
             counts.false_findings += 1;
-            let named_monitors = super::join_names(run, &finding.monitors);
-            report_mismatch(format!("nobody did that: {} {named_monitors} {:?}", finding.kind.name(), finding.when));
+            let named_monitors = super::join_names(run, &episode.monitors);
+            report_mismatch(format!("nobody did that: {} {named_monitors} {:?}", episode.kind.name(), episode.when));
         }
     }
     counts

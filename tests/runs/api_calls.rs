@@ -1,12 +1,13 @@
 //! Player API calls in any order and with any arguments: none panics, a rejected call changes nothing, and the saved
 //! scenario replays the run.
 
+use monscope_core::input::{read, read_object};
 use monscope_core::mon::Time;
-use monscope_core::player::api::calls::{Call, read_object};
+use monscope_core::player::api::calls::{Call, Problem};
 use monscope_core::player::api::json_lines::line;
 use monscope_core::player::{Met, Player};
-use monscope_core::scenario::read;
 use monscope_core::scenario::syntax::json::parse;
+use monscope_core::text::Lang;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -105,4 +106,15 @@ proptest! {
         prop_assert_eq!(capture_state(&mut replayed).0, hash);
         prop_assert_eq!(capture_state(&mut replayed).1, snapshot);
     }
+}
+
+#[test]
+fn errors_in_an_object_have_a_path_but_no_line() {
+    let object = parse("{\n\"monscope\": 1, \"monitors\": 5, \"script\": [{\"at_ms\": 0, \"do\": \"kil\"}]}");
+    let error = read_object(&object.expect("JSON")).expect_err("`kil` is not an action");
+    let expected = concat!(
+        r#"{"message":"script[0].do: `kil` is not an action; did you mean `kill`?","#,
+        r#""path":"script[0].do","line":null,"column":null}"#
+    );
+    assert_eq!(line(&Problem::new(&error, Lang::En)).trim_end(), expected);
 }

@@ -1,9 +1,10 @@
 //! Clock skew. The 16 cases were measured on three real monitors, with libfaketime on one of them: each as a jump
 //! while it was running, and as a steady skew after a restart.
 
+use monscope_core::input;
 use monscope_core::mon::{ClockOffset, LeaseState, MonId, Span, State, Time, Timer};
 use monscope_core::player::{Met, Player};
-use monscope_core::scenario::{self, Action};
+use monscope_core::scenario::Action;
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Lang;
 use monscope_core::view::inspect::{self, ceph_output};
@@ -26,7 +27,7 @@ fn at(seconds: u64) -> Time {
 /// Plays three monitors, and checks the expectations and invariants.
 fn play(lines: &str, seconds: u64) -> Player {
     let document = format!("monitors 3\n{lines}\n");
-    let mut player = Player::new(scenario::read(&document).unwrap_or_else(|error| panic!("{document}{error}")));
+    let mut player = Player::new(input::read(&document).unwrap_or_else(|error| panic!("{document}{error}")));
     player.advance_to(at(seconds));
     for (expect, met) in player.score().rows() {
         assert_eq!(*met, Met::Yes, "{}\n{document}", player.scenario().expect_line(expect));
@@ -253,7 +254,7 @@ fn invalid_offsets_are_explained() {
         ("at 1s clock 2 +40us", "whole milliseconds"),
         ("expect at 1s lease 2 expird", "did you mean `expired`?"),
     ] {
-        let error = scenario::read(&format!("monitors 3\n{line}")).expect_err(line).to_string();
+        let error = input::read(&format!("monitors 3\n{line}")).expect_err(line).to_string();
         assert!(error.contains(expected), "{line}: {error}");
     }
 }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use monscope_core::input::read;
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::read;
 use monscope_core::sim::{EventKind, Loss};
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;

@@ -1,9 +1,10 @@
 //! Runs with very many messages per second: they stay small, stop at a limit, and can be repaired.
 
+use monscope_core::input;
 use monscope_core::internal::{Limit, MAX_EVENTS_PER_SECOND, Simulation, stage_verdict};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{self, Action};
+use monscope_core::scenario::Action;
 use monscope_core::text::Lang;
 use monscope_core::view::Source;
 
@@ -17,7 +18,7 @@ fn secs(seconds: u64) -> Time {
 
 /// Plays a scenario, and checks the size of the queue after every step.
 fn play(text: &str, until: Time) -> Player {
-    let mut player = Player::new(scenario::read(text).expect("a valid scenario"));
+    let mut player = Player::new(input::read(text).expect("a valid scenario"));
     while player.next_at().is_some_and(|at| at <= until) {
         player.go_on();
         assert!(player.world().queue_len() <= MAX_QUEUE_LEN, "{text}");
@@ -69,7 +70,7 @@ fn a_burst_of_commits_finishes() {
 
 #[test]
 fn the_largest_commit_in_the_largest_cluster_stays_below_the_limit() {
-    let scenario = scenario::read("monitors 31\nlatency 0ms\nat 5s commit 10000").expect("a valid scenario");
+    let scenario = input::read("monitors 31\nlatency 0ms\nat 5s commit 10000").expect("a valid scenario");
     let mut simulation = Simulation::from_scenario(&scenario);
     simulation.advance_to(secs(10));
     assert!(!simulation.has_reached_limit() && simulation.world.last_event() > 3_000_000);
@@ -92,7 +93,7 @@ fn an_action_after_a_stop_repairs_the_run_and_replays() {
     player.advance_to(secs(60));
     assert!(!player.is_full());
 
-    let mut replay = Player::new(scenario::read(&player.document().to_text()).expect("a valid scenario"));
+    let mut replay = Player::new(input::read(&player.document().to_text()).expect("a valid scenario"));
     replay.advance_to(secs(60));
     assert_eq!(replay.world().hash(), player.world().hash());
 }

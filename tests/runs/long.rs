@@ -1,8 +1,9 @@
 //! Runs that outgrow the event buffer: memory stays bounded, and seeking back restores the exact state.
 
+use monscope_core::input;
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::player::{Player, Target};
-use monscope_core::scenario::{self, Action, Scenario};
+use monscope_core::scenario::{Action, Scenario};
 use monscope_core::sim::network::HELD_MAX;
 use monscope_core::sim::trace::{EVENTS_KEPT, MARKS_KEPT};
 use monscope_core::sim::{EventId, EventKind};
@@ -16,7 +17,7 @@ fn secs(s: u64) -> Time {
 }
 
 fn read(text: &str) -> Scenario {
-    scenario::read(text).unwrap_or_else(|error| panic!("{text}: {error}"))
+    input::read(text).unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
 /// Nine monitors whose pings produce about 300 events per second.

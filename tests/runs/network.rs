@@ -2,9 +2,10 @@
 //!
 //! The expected timings were measured on real monitors, by cutting links and killing processes.
 
+use monscope_core::input::read;
 use monscope_core::mon::{Kind, MonId, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, Address, Deed, read};
+use monscope_core::scenario::{Action, Address, Deed};
 use monscope_core::sim::network::LinkState;
 use monscope_core::sim::trace::Loss;
 use monscope_core::sim::{Event, EventKind};

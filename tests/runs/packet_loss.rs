@@ -1,8 +1,8 @@
 //! Recovery of messenger sessions after random packet loss drops or ends.
 
+use monscope_core::input::read;
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::read;
 use monscope_core::sim::{Chance, Event, EventKind, Purpose};
 use monscope_test_support::cases::scaled;
 

@@ -1,14 +1,15 @@
 //! Playback: seeking, stepping, breakpoints and slow motion. The state at a given time never depends on how it was
 //! reached.
 
+use monscope_core::input;
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::player::{Clock, Player, Target};
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{self, Action, By, Scenario};
+use monscope_core::scenario::{Action, By, Scenario};
 
 fn built_in(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
-    scenario::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
+    input::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
 }
 
 fn secs(s: u64) -> Time {

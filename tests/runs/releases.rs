@@ -1,13 +1,13 @@
 //! Behavior that depends on a monitor's release.
 
+use monscope_core::input;
 use monscope_core::mon::{Branch, MonId, State, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario;
 use monscope_core::sim::EventKind;
 use monscope_core::text::Lang;
 
 fn play(lines: &str, seconds: u64) -> Player {
-    let mut player = Player::new(scenario::read(&format!("edition modern\n{lines}\n")).expect("a valid scenario"));
+    let mut player = Player::new(input::read(&format!("edition modern\n{lines}\n")).expect("a valid scenario"));
     player.advance_to(Time::from_ms(seconds * 1_000));
     player
 }

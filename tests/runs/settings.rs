@@ -1,14 +1,15 @@
 //! Restarting a run with new settings: user actions and notes are kept where they still apply.
 
+use monscope_core::input;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::settings::{Group, Kind, Setting, Settings};
-use monscope_core::scenario::{self, Action, Scenario};
+use monscope_core::scenario::{Action, Scenario};
 use monscope_core::view::wording::Lang;
 
 fn built_in(slug: &str) -> Scenario {
-    scenario::read(find(slug).expect("a built-in scenario").text).expect("a scenario")
+    input::read(find(slug).expect("a built-in scenario").text).expect("a scenario")
 }
 
 fn settings(player: &Player, changes: &[(Setting, &str)]) -> Settings {
@@ -74,7 +75,7 @@ fn user_actions_are_replayed_at_their_original_times() {
 
 #[test]
 fn a_manual_boot_does_not_suppress_the_implicit_boot() {
-    let mut player = Player::new(scenario::read("monitors 3\nmon c starts down").expect("a scenario"));
+    let mut player = Player::new(input::read("monitors 3\nmon c starts down").expect("a scenario"));
     player.advance_to(Time(20_000_000));
     player.apply(Action::Boot(vec![MonId(2)])).expect("a valid action");
     let (scenario, _) = player.again(&settings(&player, &[]), true).expect("valid settings");

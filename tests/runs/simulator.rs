@@ -4,9 +4,10 @@ use monscope_test_support::cluster;
 use monscope_test_support::golden;
 
 use cluster::scenario;
+use monscope_core::input::read;
 use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
 use monscope_core::player::{Clock, FLIGHTS_MAX, Met, Player, Target};
-use monscope_core::scenario::{Action, HealLink, How, read};
+use monscope_core::scenario::{Action, HealLink, How};
 use monscope_core::sim::{Event, EventKind};
 
 const A: MonId = MonId(0);

@@ -16,9 +16,10 @@
 
 use std::path::{Path, PathBuf};
 
+use monscope_core::input;
 use monscope_core::mon::{Branch, Kind, MonId, Monitor, State};
 use monscope_core::player::{Met, Player};
-use monscope_core::scenario::{self, Edition, Scenario};
+use monscope_core::scenario::{Edition, Scenario};
 use monscope_core::sim::{Event, EventId, EventKind};
 
 /// Beyond this many consecutive victories, a transcript lists only the last one.
@@ -119,7 +120,7 @@ impl Story {
     fn parts(&self) -> (Scenario, Vec<&str>) {
         let (scenario, words) = self.script.split_once("\n-- ").expect("a line with `--`");
         let (_, document) = scenario.split_once('\n').expect("a scenario");
-        let scenario = scenario::read(document).unwrap_or_else(|e| panic!("{}: {e}", self.name));
+        let scenario = input::read(document).unwrap_or_else(|e| panic!("{}: {e}", self.name));
         (scenario, words.split_whitespace().collect())
     }
 
@@ -128,7 +129,7 @@ impl Story {
     pub fn play(&self, mut on_step: impl FnMut(&Player, &[Event])) -> Player {
         let (scenario, words) = self.parts();
         let time_document = format!("monitors 1\nat {} boot", words[0]);
-        let until = scenario::read(&time_document).expect("a time after `--`").script[0].at;
+        let until = input::read(&time_document).expect("a time after `--`").script[0].at;
         let mut player = Player::new(scenario);
         while player.next_at().is_some_and(|at| at <= until) {
             let before = player.world().last_event();

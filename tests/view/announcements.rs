@@ -1,22 +1,24 @@
 //! Screen reader announcements.
 
+use monscope_core::input;
+use monscope_core::internal::{Announcer, Episodes};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::{Player, Target};
+use monscope_core::scenario::Action;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{self, Action};
 use monscope_core::view::wording::Lang;
-use monscope_core::view::{Aloud, gather};
 
 /// Plays a run and collects its announcements.
 struct Listener {
     player: Player,
-    aloud: Aloud,
+    episodes: Episodes,
+    announcer: Announcer,
 }
 
 impl Listener {
     fn new(document: &str) -> Self {
-        let scenario = scenario::read(document).unwrap_or_else(|error| panic!("{error}"));
-        Self { player: Player::new(scenario), aloud: Aloud::default() }
+        let scenario = input::read(document).unwrap_or_else(|error| panic!("{error}"));
+        Self { player: Player::new(scenario), episodes: Episodes::default(), announcer: Announcer::default() }
     }
 
     fn from_gallery(slug: &str) -> Self {
@@ -34,16 +36,16 @@ impl Listener {
                 }
                 None => self.player.advance_to(next_poll),
             }
-            let scene = gather(&self.player);
-            announced.extend(self.aloud.passes(&self.player, &scene, Lang::En));
+            self.episodes.complete(&self.player, 0);
+            announced.extend(self.announcer.announce_progress(&self.player, &self.episodes, Lang::En));
         }
         announced
     }
 
     /// Returns the announcement for a user who has stepped or jumped to the current time.
     fn announce_position(&mut self) -> String {
-        let scene = gather(&self.player);
-        self.aloud.arrives(&self.player, &scene, Lang::En)
+        self.episodes.complete(&self.player, 0);
+        self.announcer.announce_position(&self.player, &self.episodes, Lang::En)
     }
 
     fn act(&mut self, action: Action) {
@@ -153,7 +155,7 @@ fn announcements_do_not_repeat_and_their_number_is_bounded() {
         let announced = listener.play(120);
         assert!(announced.windows(2).all(|pair| pair[0] != pair[1]), "{}: {announced:#?}", entry.slug);
         let note_count = listener.player.scenario().notes.len();
-        let episode_count = monscope_core::internal::Episodes::new(&listener.player).begun(&listener.player).len();
+        let episode_count = listener.episodes.begun(&listener.player).len();
         assert!(
             announced.len() <= note_count + listener.player.script().len() + 8 * episode_count,
             "{}: {announced:#?}",
@@ -165,10 +167,11 @@ fn announcements_do_not_repeat_and_their_number_is_bounded() {
 #[test]
 fn a_note_is_announced_in_the_language_of_the_page() {
     for (lang, note) in [(Lang::En, "Watch closely."), (Lang::Zh, "请仔细观察。")] {
-        let Listener { mut player, mut aloud } =
+        let Listener { mut player, mut episodes, mut announcer } =
             Listener::new("monitors 3\nnote 1s \"Watch closely.\"\nin zh \"请仔细观察。\"");
         player.advance_to(Time::from_ms(2_000));
-        let announcement = aloud.arrives(&player, &gather(&player), lang);
+        episodes.complete(&player, 0);
+        let announcement = announcer.announce_position(&player, &episodes, lang);
         assert!(announcement.ends_with(note), "{announcement}");
     }
 }

@@ -1,11 +1,12 @@
-//! The released summary and forecast, which are adapters over episodes, and the effects of an event.
+//! The current episode's text and forecast, and the effects of an event.
 
+use monscope_core::internal::{EpisodeText, Episodes, Phases};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{Action, Scenario};
+use monscope_core::scenario::{Action, By, Scenario};
 use monscope_core::sim::EventKind;
-use monscope_core::view::why::{Ahead, answer, effects};
+use monscope_core::view::why::effects;
 use monscope_core::view::wording::Lang;
 
 fn scenario(slug: &str) -> Scenario {
@@ -18,41 +19,34 @@ fn player_at(slug: &str, ms: u64) -> Player {
     player
 }
 
-fn monitor_name(player: &Player, mon: MonId) -> String {
-    format!("mon.{}", player.scenario().monitors[mon.index()].name)
-}
-
-/// Extracts the numbers of seconds from a text such as `7.3 s until …, 5 s of …`.
-fn parse_seconds(text: &str) -> Vec<f64> {
-    let words: Vec<&str> = text.split(' ').collect();
-    let pairs = words.iter().zip(words.iter().skip(1));
-    let seconds = pairs.filter(|(_, unit)| unit.trim_end_matches(['.', ',', ':']) == "s");
-    seconds.filter_map(|(number, _)| number.parse().ok()).collect()
+pub(super) fn current_episode(player: &Player) -> EpisodeText {
+    let mut episodes = Episodes::default();
+    episodes.complete(player, 0);
+    episodes.current(player).expect("an episode").text(player, Lang::En)
 }
 
 #[test]
-fn the_summary_is_the_latest_step_or_the_conclusion() {
-    let summary = |slug, ms| {
-        let short = answer(&player_at(slug, ms), Lang::En);
-        [short.sentence, short.more]
-    };
-    assert_eq!(summary("leader-dies", 11_000)[0], "mon.a leads, because it has the lowest rank.");
-    let [step, action] = summary("leader-dies", 22_000);
-    assert!(
-        step.starts_with("With 4 of 5 votes, mon.b waited") && action == "The scenario killed mon.a.",
-        "{step} {action}"
-    );
-    assert_eq!(
-        summary("leader-dies", 36_000),
-        [
-            "mon.b leads, because it has the lowest rank in the quorum.",
-            "mon.a is down. Map updates were blocked for 12.4 s."
-        ]
-    );
-    assert!(
-        summary("even-split", 59_000)[1]
-            .starts_with("The network is partitioned: a b | c d. A leader needs 3 of 4 votes")
-    );
+fn an_episode_ends_with_its_latest_step_or_its_conclusion() {
+    let conclusion = |slug, ms| current_episode(&player_at(slug, ms)).conclusion.expect("a conclusion");
+    assert_eq!(conclusion("leader-dies", 11_000).summary, "mon.a leads, because it has the lowest rank.");
+
+    let election = current_episode(&player_at("leader-dies", 22_000));
+    assert_eq!((election.title.as_str(), &election.conclusion), ("The scenario killed mon.a", &None));
+    assert!(election.latest(Lang::En).starts_with("With 4 of 5 votes, mon.b waited"), "{election:?}");
+
+    let failover = conclusion("leader-dies", 36_000);
+    assert_eq!(failover.summary, "mon.b leads, because it has the lowest rank in the quorum.");
+    assert_eq!(failover.explanation, "mon.a is down. Map updates were blocked for 12.4 s.");
+
+    let split = conclusion("even-split", 59_000).explanation;
+    assert!(split.starts_with("The network is partitioned: a b | c d. A leader needs 3 of 4 votes"), "{split}");
+}
+
+#[test]
+fn the_caption_says_when_the_monitors_have_not_started() {
+    let player = Player::new(Scenario::of(5));
+    let caption = Phases::new(&player).caption(&player, Lang::En);
+    assert_eq!(caption.text(), "The monitors have not started yet.");
 }
 
 #[test]
@@ -63,15 +57,22 @@ fn a_forecast_of_a_leader_comes_true() {
             for action in [Action::Kill(vec![mon]), Action::QuorumExit(mon), Action::Restart(vec![mon])] {
                 let mut player = player_at(entry.slug, 8_000);
                 player.apply(action).expect("a valid action");
-                let forecast = Ahead::of(&player, Lang::En).expect("a recent action");
-                let text = forecast.say(player.now(), Lang::En).unwrap_or_default();
-                let Some(&seconds) = parse_seconds(&text).last() else { continue };
-                while forecast.say(player.now(), Lang::En).is_some() {
-                    player.advance_to(player.next_at().expect("the run continues"));
+                let mut episodes = Episodes::default();
+                episodes.complete(&player, 0);
+                let forecast_at = episodes.conclusion_time(&player).expect("a forecast");
+                if player
+                    .script()
+                    .iter()
+                    .any(|entry| (player.now()..=forecast_at).contains(&entry.at) && entry.by != By::User)
+                {
+                    continue;
                 }
-                let leader = player.world().serving().expect("a leader");
-                assert!(text.starts_with(&monitor_name(&player, leader)), "{}: {text}", entry.slug);
-                assert!((player.now().0 as f64 / 1e6 - seconds).abs() < 0.06, "{}: {text}", entry.slug);
+
+                // The episodes are not analyzed again, so the conclusion is the one that was forecast.
+                player.advance_to(forecast_at);
+                let conclusion = episodes.current(&player).and_then(|episode| episode.conclusion);
+                let Some(quorum) = conclusion.and_then(|conclusion| conclusion.quorum()) else { continue };
+                assert_eq!(player.world().serving(), Some(quorum.leader), "{}", entry.slug);
                 checked_count += 1;
             }
         }

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use monscope_core::input;
 use monscope_core::mon::{Branch, MonId, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{self, gallery};
+use monscope_core::scenario::gallery;
 use monscope_core::view::inspect::ceph_output::{Command, print};
 use monscope_core::view::inspect::{Before, Inspect, Known, inspect, latest};
 use monscope_core::view::wording::Lang;
@@ -13,7 +14,7 @@ use serde_json::Value;
 
 fn player_at(slug: &str, until_ms: u64) -> Player {
     let entry = gallery::find(slug).expect("a scenario of the gallery");
-    let mut scenario = scenario::read(entry.text).expect("a valid scenario");
+    let mut scenario = input::read(entry.text).expect("a valid scenario");
     if slug == "leader-dies" {
         scenario.seed = 21;
     }
@@ -156,7 +157,7 @@ fn status_output_matches_the_format_of_ceph() {
     assert_eq!(status["monmap"]["mons"][4]["addr"], "10.0.0.5:6789/0");
 
     // The recordings are from Pacific.
-    let pacific = scenario::read("monitors 5\nedition modern\nstrategy connectivity").expect("a valid scenario");
+    let pacific = input::read("monitors 5\nedition modern\nstrategy connectivity").expect("a valid scenario");
     let mut modern = Player::new(pacific);
     modern.advance_to(Time::from_ms(10_000));
     let status = json_output(&modern, 0, Command::MonStatus);
@@ -171,7 +172,7 @@ fn simulated_quorum_status_can_be_imported() {
     let player = player_at("leader-dies", 40_000);
     let lines = print(&player, MonId(1), Command::QuorumStatus).expect("the monitor is running");
     let text: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
-    let imported = scenario::read(&text.join("\n")).expect("valid Ceph output");
+    let imported = input::read(&text.join("\n")).expect("valid Ceph output");
     assert_eq!(imported.monitors.len(), 5);
     assert_eq!(imported.monitors[0].name, "a");
 }
@@ -203,7 +204,7 @@ fn mon_down_waits_for_the_grace_periods_of_the_release() {
     let health = |release: &str, script: &str, seconds: u64| {
         let edition =
             if release == "luminous" { String::new() } else { format!("edition modern\nmin_mon_release {release}") };
-        let mut player = Player::new(scenario::read(&format!("monitors 5\n{edition}\n{script}")).expect("a scenario"));
+        let mut player = Player::new(input::read(&format!("monitors 5\n{edition}\n{script}")).expect("a scenario"));
         player.advance_to(Time::from_ms(seconds * 1_000));
         let lines = print(&player, MonId(1), Command::HealthDetail).expect("the monitor is running");
         lines.into_iter().map(|line| line.text).collect::<Vec<_>>()

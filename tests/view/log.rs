@@ -106,8 +106,6 @@ fn the_headline_distinguishes_a_normal_startup_from_a_faulty_one() {
         verdict(&gather(&player), player.now(), Lang::En).headline.text()
     };
     assert_eq!(headline("monitors 5", 0), "Not started yet");
-    let why = monscope_core::view::why::answer(&Player::new(Scenario::of(5)), Lang::En);
-    assert_eq!(why.sentence, "The monitors have not started yet.");
     assert_eq!(headline("monitors 5", 10), "Starting up: electing a leader");
     assert_eq!(headline("monitors 5\nat 5ms kill 0", 10), "No quorum yet");
     assert_eq!(headline("monitors 5\nat 0s boot 0 1", 3_000), "No quorum yet");
@@ -130,7 +128,7 @@ fn votes_are_counted_against_the_monmap_of_their_election() {
                 let acks = player.events().iter().filter(|event| {
                     period.contains(&event.at) && event.branch().is_some_and(|branch| branch.outcome() == VOTE)
                 });
-                let counts: Vec<String> = acks.map(|event| log::outcome(&player, event, &[], Lang::En)).collect();
+                let counts: Vec<String> = acks.map(|event| log::outcome(&player, event, Lang::En)).collect();
                 assert_eq!(counts, expected, "{text}");
             }
         }

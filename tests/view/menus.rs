@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use monscope_core::input;
 use monscope_core::mon::{Kind, MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{self, Action, Deed, Scenario, Session};
+use monscope_core::scenario::{Action, Deed, Scenario, Session};
 use monscope_core::sim::EventKind;
 use monscope_core::view::inspect::flight;
 use monscope_core::view::log;
@@ -16,7 +17,7 @@ use monscope_core::view::wording::Lang;
 
 fn read_built_in(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
-    scenario::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
+    input::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
 }
 
 fn player_at(scenario: Scenario, ms: u64) -> Player {
@@ -70,7 +71,7 @@ fn menus_offer_what_if_for_running_monitors_and_pairs() {
         found.collect::<Vec<_>>()
     };
     let imported = include_str!("../pasted/quorum_status.peon_down.json");
-    let imported = player_at(scenario::read(imported).expect("valid Ceph output"), 0);
+    let imported = player_at(input::read(imported).expect("valid Ceph output"), 0);
     // Four of the five monitors are running, which gives three links and three pairs.
     assert_eq!(loss_counts(&imported), [[1; 4].as_slice(), &[2; 6]].concat());
     let built_in = player_at(read_built_in("leader-dies"), 0);
@@ -238,7 +239,7 @@ fn cutting_off_monitors_subdivides_an_existing_partition() {
 #[test]
 fn a_monitors_menu_heals_its_cut_links() {
     for (fault, label) in [("cut b -> a", "Heal the link to mon.b"), ("partition a | b c", "Heal all")] {
-        let mut player = player_at(scenario::read(&format!("monitors 3\nat 5s {fault}")).expect("a scenario"), 6_000);
+        let mut player = player_at(input::read(&format!("monitors 3\nat 5s {fault}")).expect("a scenario"), 6_000);
         let heal_item = |player: &Player| {
             let groups = menu::monitor(player, MonId(0), Lang::En)?.groups;
             groups.into_iter().flat_map(|group| group.items).find(|item| item.words.starts_with("Heal"))

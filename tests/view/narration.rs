@@ -3,14 +3,15 @@
 use std::fs;
 use std::path::Path;
 
+use monscope_core::input;
 use monscope_core::internal::{highlighted_monitor, icon_state};
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::{Kind, MonId, State, Time};
 use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{self, Scenario};
 use monscope_core::sim::{Event, EventKind};
-use monscope_core::view::why::{answer, explain};
+use monscope_core::view::why::explain;
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{Layout, Room, Scene, StagePicture, gather, log, verdict};
 
@@ -28,7 +29,7 @@ fn story(slug: &str, ms: u64) -> Player {
 
 fn lesson(name: &str) -> Scenario {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/course").join(name).join("lesson.txt");
-    scenario::read(&fs::read_to_string(path).expect("a lesson")).expect("a valid lesson")
+    input::read(&fs::read_to_string(path).expect("a lesson")).expect("a valid lesson")
 }
 
 fn last_victory(player: &Player) -> &Event {
@@ -72,7 +73,7 @@ fn a_victory_lists_its_acks() {
 #[test]
 fn the_headline_names_both_winners_of_an_epoch() {
     // The first winner already has its quorum when the second one wins.
-    let mut player = play(scenario::read(TWO_WINNERS).expect("a scenario"), 0);
+    let mut player = play(input::read(TWO_WINNERS).expect("a scenario"), 0);
     let winners = |player: &Player| player.world().monitors().iter().filter(|m| m.state == State::Leader).count();
     while winners(&player) < 2 && player.now() < Time::from_ms(20_000) {
         player.step().expect("the run continues");
@@ -92,7 +93,7 @@ fn why_attributes_the_leader_to_the_scores_that_the_overlay_shows() {
         gather(&player).monitors.iter().map(|mon| mon.overlay.score.expect("the overlay is on")).collect();
     assert!(scores[0].max(scores[1]) < scores[2]);
     assert_eq!(
-        answer(&player, Lang::En).sentence,
+        super::answers::current_episode(&player).conclusion.expect("a conclusion").summary,
         "mon.c leads, because it tied with mon.d and mon.e on connection score, and has the lower rank."
     );
 }
@@ -159,7 +160,7 @@ fn a_highlight_ends_with_the_step_of_its_note() {
 
 #[test]
 fn an_icon_shows_no_state_if_compared_runs_differ() {
-    let split = |text: &str| gather(&play(scenario::read(text).expect("a scenario"), 46_000));
+    let split = |text: &str| gather(&play(input::read(text).expect("a scenario"), 46_000));
     let (four, three) =
         (split("monitors 4\nat 20s partition 0 1 | 2 3"), split("monitors 3\nat 20s partition 0 1 | 2"));
     assert_eq!(icon_state(MonId(0), &four, None), Some(State::Electing));

@@ -1,8 +1,9 @@
 //! The cluster view's overlays: their content over time, and their visibility on small screens.
 
+use monscope_core::input::read;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario::{Overlay, read};
+use monscope_core::scenario::Overlay;
 use monscope_core::view::draw::Form;
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{Layout, Moving, Room, StagePicture, gather};

@@ -1,5 +1,6 @@
 //! Choosing and naming the simulated release, and the caveats about older releases.
 
+use monscope_core::input;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::settings::{Setting, Settings};
@@ -78,7 +79,7 @@ fn the_run_has_the_release_that_the_form_shows_after_any_changes() {
 fn returning_to_the_original_release_changes_nothing() {
     let stretch = gallery::find("two-sites").expect("a story").text;
     let imported = include_str!("../pasted/quorum_status.stretch_dc1_down.json");
-    let clusters = [stretch, imported].map(|text| scenario::read(text).expect("a cluster"));
+    let clusters = [stretch, imported].map(|text| input::read(text).expect("a cluster"));
     for original in NAMED_SCENARIOS.map(|(lines, _)| read(lines)).iter().chain(&clusters) {
         let mut settings = Settings::of(original);
         settings.release_choices().iter().for_each(|name| settings.select_release(name));

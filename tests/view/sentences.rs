@@ -20,5 +20,5 @@ fn no_count_is_a_fraction_of_the_majority() {
     let texts = english_catalogs().into_iter().flat_map(|(_, entries)| entries);
     let is_fraction = |text: &str| [" of {need", " of the {need", "/{need"].iter().any(|words| text.contains(words));
     let ids: Vec<String> = texts.filter(|(_, text)| is_fraction(text)).map(|(id, _)| id).collect();
-    assert_eq!(ids, ["OutcomeVote"], "only this deprecated phrase may");
+    assert_eq!(ids, [""; 0]);
 }

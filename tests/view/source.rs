@@ -5,41 +5,41 @@ use std::path::Path;
 use std::rc::Rc;
 
 use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::input::{Assumed, Input, Reader, Window};
+use monscope_core::input::Reader;
 use monscope_core::mon::{MonId, State, Time};
 use monscope_core::player::{Clock, Player};
 use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
+use monscope_core::view::case::{Outcome, Session};
 use monscope_core::view::draw::svg;
-use monscope_core::view::recorded::Recorded;
 use monscope_core::view::still::{self, Still, picture_of};
 use monscope_core::view::timeline::scale::{SUB, Scale};
 use monscope_core::view::{Direction, Known, Recording, Replay, Source, Stride};
 
 const FRAME_US: u64 = 16_667;
 
-fn read<'a>(files: impl IntoIterator<Item = (&'a str, Vec<u8>)>) -> Input {
-    let mut reader = Reader::new(Assumed { year: 2026, zone: 0 }, Window::default());
-    for (name, bytes) in files {
-        reader.begin(name);
-        reader.feed(&bytes);
-    }
-    reader.finish()
-}
-
 fn load(path: &str) -> Vec<u8> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(path);
     fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn recording_from_logs(input: Input) -> Recording {
-    Recording::of_logs(&Recorded::new(input.run), Lang::En)
+/// Returns the recording that the Troubleshoot page plays for these logs.
+fn recording_from_logs<'a>(files: impl IntoIterator<Item = (&'a str, Vec<u8>)>) -> Recording {
+    let mut session = Session::new(2026, Lang::En);
+    for (name, bytes) in files {
+        session.reader().begin(name);
+        session.reader().feed(&bytes);
+    }
+    match session.finish(|_| Vec::new()) {
+        Outcome::Case(case) => case.named.recording.expect("a recording"),
+        other => panic!("expected a diagnosis: {other:?}"),
+    }
 }
 
 /// The logs of all five monitors in a recorded experiment.
 fn field_recording(case: &str) -> Recording {
     let names = ["a", "b", "c", "d", "e"].map(|mon| format!("mon.{mon}.log.gz"));
-    recording_from_logs(read(names.iter().map(|name| (name.as_str(), load(&format!("logs/field/{case}/{name}"))))))
+    recording_from_logs(names.iter().map(|name| (name.as_str(), load(&format!("logs/field/{case}/{name}")))))
 }
 
 fn replay_status_file(file: &str) -> Replay {
@@ -47,7 +47,9 @@ fn replay_status_file(file: &str) -> Replay {
 }
 
 fn replay_output(output: Vec<u8>) -> Replay {
-    let evidence = read([("paste", output)]).evidence;
+    let mut reader = Reader::default();
+    reader.feed(&output);
+    let evidence = reader.into_reading().evidence;
     let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
     Replay::new(Rc::new(Recording::of_report(&report, &evidence).expect("the report names monitors")))
 }
@@ -225,7 +227,7 @@ fn elections(count: u64, gap_seconds: u64) -> Recording {
         line(100_000, "mon.a calling monitor election")
             + &line(400_000, "mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)")
     };
-    recording_from_logs(read([("ceph.log", (0..count).map(election).collect::<String>().into_bytes())]))
+    recording_from_logs([("ceph.log", (0..count).map(election).collect::<String>().into_bytes())])
 }
 
 #[test]
@@ -273,7 +275,7 @@ fn nothing_is_known_before_a_first_election_without_a_cause() {
     let log = "2026-03-01T00:00:00.000000+0000 mon.a (mon.0) 1 : cluster [INF] overall HEALTH_OK\n\
         2026-03-01T00:10:00.000000+0000 mon.a (mon.0) 2 : cluster [INF] mon.a calling monitor election\n\
         2026-03-01T00:10:01.000000+0000 mon.a (mon.0) 3 : cluster [INF] mon.a is new leader, mons a,b in quorum\n";
-    let mut replay = Replay::new(Rc::new(recording_from_logs(read([("ceph.log", log.into())]))));
+    let mut replay = Replay::new(Rc::new(recording_from_logs([("ceph.log", log.into())])));
     replay.seek(Time::ZERO);
     assert_eq!(headline(&replay), "Leader unknown at this time");
     assert!(replay.provenance().iter().all(|it| it.known == Known::Unknown));
@@ -286,7 +288,7 @@ fn a_killed_leader_is_not_shown_as_leader_during_the_next_election() {
         for names in [&logs[..], &logs[..3], &logs[..1], &logs[1..2], &logs[2..3]] {
             let files = names.iter().map(|name| (*name, load(&format!("diagnosis/{folder}/leader-killed/{name}"))));
             let mut has_election_begun = false;
-            at_each_change(recording_from_logs(read(files)), |replay| {
+            at_each_change(recording_from_logs(files), |replay| {
                 let monitors = replay.scene().monitors;
                 has_election_begun |= monitors.iter().any(|mon| mon.state == Some(State::Electing));
                 let is_leader = monitors.iter().any(|mon| mon.name == "a" && mon.state == Some(State::Leader));

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 pub use monscope_cli::theme;
+use monscope_core::input;
 use monscope_core::internal::{LearnEntry, entry_thumbnail};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario::{self, gallery};
+use monscope_core::scenario::gallery;
 use monscope_core::view::draw::svg;
 use monscope_core::view::film::busiest;
 use monscope_core::view::gather;
@@ -14,7 +15,7 @@ use monscope_core::view::still::{Still, Window, ring};
 use monscope_core::view::wording::Lang;
 
 fn render_svg(text: &str, dark: bool) -> String {
-    let scenario = scenario::read(text).expect("a valid scenario");
+    let scenario = input::read(text).expect("a valid scenario");
     let at = busiest(&scenario);
     let mut player = Player::new(scenario);
     player.advance_to(at);
@@ -28,7 +29,7 @@ fn render_svg(text: &str, dark: bool) -> String {
 fn a_thumbnail_gives_each_existing_monitor_its_own_place() {
     // mon.d does not exist yet, but has a lower id than mon.e.
     let text = "monitors 3\nat 0s boot\nat 500s boot d\nat 1s boot e\nask 5s \"Who leads?\" a* b";
-    let scenario = scenario::read(text).expect("a valid scenario");
+    let scenario = input::read(text).expect("a valid scenario");
     let svg = entry_thumbnail(&LearnEntry::Exported { scenario: scenario.into(), src: None }).expect("a thumbnail");
 
     let circles: Vec<_> = svg.split("<circle").skip(1).collect();
@@ -53,7 +54,7 @@ fn images_use_literal_colors_instead_of_css() {
 #[test]
 fn the_default_image_shows_the_outage_after_the_first_fault() {
     let entry = gallery::find("leader-dies").expect("a built-in scenario");
-    let scenario = scenario::read(entry.text).expect("a valid scenario");
+    let scenario = input::read(entry.text).expect("a valid scenario");
     let at = busiest(&scenario);
     assert!(Time::from_ms(12_000) < at && at < Time::from_ms(40_000));
     assert!(render_svg(entry.text, false).contains("Map updates blocked"));

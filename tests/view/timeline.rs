@@ -1,10 +1,11 @@
 //! The timeline: its data, drawing and hit testing, and its cost for long runs.
 
+use monscope_core::input;
 use monscope_core::internal::{PhaseBar, Phases};
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{self, Action, How, Scenario};
+use monscope_core::scenario::{Action, How, Scenario};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::view::draw::text_width::text_width;
 use monscope_core::view::draw::{Anchor, svg};
@@ -20,7 +21,7 @@ const WIDE_ROOM: Room = Room { width: 1.0e6, height: 192.0, text: 0.9, bare: fal
 
 pub(super) fn read_built_in(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
-    scenario::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
+    input::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
 }
 
 pub(super) fn play(scenario: Scenario, until_s: u64) -> (Player, Facts) {
@@ -205,7 +206,7 @@ fn messages_held_by_a_partition_show_a_cross_and_arrive_after_it_heals() {
 fn a_message_on_a_cut_link_shows_a_cross_as_soon_as_it_is_sent() {
     let cross_strokes = |fault: &str| {
         let text = format!("monitors 3\nlatency 40ms\n{fault}\nat 10.95s quorum enter a");
-        let (player, facts) = play(scenario::read(&text).expect("a valid scenario"), 11);
+        let (player, facts) = play(input::read(&text).expect("a valid scenario"), 11);
         draw_all(&strip(&player, &facts, true, ZOOM_ONE), &player).strokes[Layer::Cross as usize].len()
     };
     assert_eq!(cross_strokes(""), 0);
@@ -300,7 +301,7 @@ fn a_partial_picture_has_the_same_labels_as_the_full_picture() {
 #[test]
 fn a_partial_picture_continues_the_dashes_of_the_full_picture() {
     // mon.a is probing, and the others are down.
-    let scenario = scenario::read("monitors 3\nat 0s boot\nat 1s kill b\nat 1s kill c").expect("a valid scenario");
+    let scenario = input::read("monitors 3\nat 0s boot\nat 1s kill b\nat 1s kill c").expect("a valid scenario");
     let (player, facts) = play(scenario, 200);
     let view = strip(&player, &facts, false, ZOOM_ONE);
     let whole = draw_all(&view, &player);
@@ -320,7 +321,7 @@ fn a_partial_picture_continues_the_dashes_of_the_full_picture() {
 
 #[test]
 fn an_arrow_between_the_bars_of_dense_messages_can_be_clicked() {
-    let scenario = scenario::read("monitors 3\nlatency 400ms..900ms").expect("a valid scenario");
+    let scenario = input::read("monitors 3\nlatency 400ms..900ms").expect("a valid scenario");
     for (until_s, has_arrows) in [(1_000, true), (20_000, false)] {
         let (player, facts) = play(scenario.clone(), until_s);
         let zoom = Scale::fitting(facts.folding(), false, PAGE_WIDTH, player.known_until());
@@ -503,7 +504,7 @@ fn hit_testing_finds_nothing_after_the_end_of_the_run() {
 #[test]
 fn the_work_per_frame_stays_bounded_in_a_long_run() {
     let document = "monitors 5\nseed 1\nlatency 20ms..60ms\nat 0s boot\nat 12s cut 0 - 1";
-    let scenario = scenario::read(document).expect("a valid scenario");
+    let scenario = input::read(document).expect("a valid scenario");
     let measure_frame = |until_s: u64| {
         let (player, facts) = play(scenario.clone(), until_s);
         let scene = gather(&player);

@@ -3,6 +3,7 @@
 use std::fs;
 
 use monscope_core::experiment::{Baseline, Case, RUNS, WhatIf, as_printed};
+use monscope_core::input;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{self, Action, Led, Origin, Scenario};
@@ -10,7 +11,7 @@ use monscope_core::scenario::{self, Action, Led, Origin, Scenario};
 fn import(file: &str) -> Scenario {
     let path = format!("{}/tests/pasted/{file}", env!("CARGO_MANIFEST_DIR"));
     let text = fs::read_to_string(path).expect("a recording");
-    scenario::read(&text).expect("valid Ceph output")
+    input::read(&text).expect("valid Ceph output")
 }
 
 fn analyze(scenario: &Scenario) -> WhatIf {
@@ -117,7 +118,7 @@ fn work_is_done_in_slices() {
 }
 
 fn analyze_at(document: &str, seconds: u64) -> WhatIf {
-    let mut player = Player::new(scenario::read(document).expect("a scenario"));
+    let mut player = Player::new(input::read(document).expect("a scenario"));
     if seconds > 0 {
         player.advance_to(Time::from_ms(seconds * 1_000));
     }
@@ -199,7 +200,7 @@ fn a_loss_that_starts_repeated_elections_is_not_tolerated() {
 
 #[test]
 fn a_baseline_waits_for_a_slow_recovery() {
-    let baseline = Baseline::new(&scenario::read("monitors 3\noption mon_lease 60s").expect("a scenario"));
+    let baseline = Baseline::new(&input::read("monitors 3\noption mon_lease 60s").expect("a scenario"));
     let kill = |count| baseline.simulate(&[(Span::ZERO, Action::Kill((0..count).map(MonId).collect()))]);
     let (failover, total_loss) = (kill(1), kill(3));
     assert_eq!((failover.leads, failover.settles), (Some(MonId(1)), failover.outage));

@@ -1,10 +1,11 @@
 //! The Why view: the decision list of an event's handler, the state that it changed, and its causes.
 
+use monscope_core::input;
 use monscope_core::mon::branches::{BRANCHES, Level};
 use monscope_core::mon::{Branch, Kind, MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::settings::{Setting, Settings};
-use monscope_core::scenario::{self, Edition, Scenario, gallery};
+use monscope_core::scenario::{Edition, Scenario, gallery};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::view::why::{self, Answer, Reached, Row, Why};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -17,7 +18,7 @@ fn play_built_in(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
 
 fn read_built_in(name: &str) -> Scenario {
     let entry = gallery::find(name).expect("a scenario of the gallery");
-    scenario::read(entry.text).expect("a valid scenario")
+    input::read(entry.text).expect("a valid scenario")
 }
 
 /// Converts a scenario to another edition, dropping whatever that edition does not support.

@@ -7,10 +7,11 @@ use std::{fs, io, thread};
 
 use monscope_core::experiment::Comparison;
 use monscope_core::input::Instant;
+use monscope_core::input::read;
 use monscope_core::internal::{Document, RealEvent, RealRun};
 use monscope_core::mon::{MonId, Rank, Span, State, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, Edition, read};
+use monscope_core::scenario::{Action, Edition};
 use monscope_core::view::Recording;
 use serde_json::json;
 

@@ -2,9 +2,9 @@
 
 use std::io::{self, Write};
 
+use monscope_core::input;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario;
 use monscope_core::text::Lang;
 
 use super::json;
@@ -15,7 +15,7 @@ const LONG_SCENARIO: &str =
     "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s\nexpect at 9s leader 1";
 
 fn long_scenario_player() -> Player {
-    Player::new(scenario::read(LONG_SCENARIO).expect("a scenario"))
+    Player::new(input::read(LONG_SCENARIO).expect("a scenario"))
 }
 
 /// A writer that accepts a fixed number of bytes, then fails with a broken pipe.

@@ -26,10 +26,8 @@ pub(crate) use cause::Cause;
 pub use finding::{Finding, LearnMore, NextStep, Occurrence, Quote};
 pub use prediction::Prediction;
 pub use quorum::QuorumState;
-pub use render::json_lines::LogFinding;
-pub use report::{MonitorStatus, Options, Report, RestartPlan, causes, collection_steps, diagnose};
+pub use report::{MonitorStatus, Options, Report, RestartPlan, causes, diagnose};
 pub use rules::{Confidence, Severity};
 pub use verdict::QuorumSummary;
 
-pub use crate::compat::report::add_next_steps;
 pub use crate::shell::{Install, Method};

@@ -6,7 +6,7 @@ use super::Cause;
 use super::cluster::Cluster;
 use super::conflict::Conflict;
 use super::events::Event;
-use super::finding::{Finding, FindingWriter, NextStep, Quote, render_step};
+use super::finding::{Finding, FindingWriter, NextStep, Quote};
 use super::observed;
 use super::prediction::{self, Prediction};
 use super::quorum::QuorumState;
@@ -313,11 +313,6 @@ impl Report {
             self.notes.extend(warnings.iter().map(|warning| warning.text(lang)));
         }
     }
-}
-
-/// The commands that collect the input for a diagnosis.
-pub fn collection_steps(options: &Options) -> Vec<NextStep> {
-    COLLECTION_STEPS.iter().map(|step| render_step(step, &[], &[], None, &|_| None, options)).collect()
 }
 
 /// The identifier of every cause that a finding can have.

@@ -20,7 +20,7 @@ mod excerpt;
 pub(crate) mod exported_page;
 mod file_names;
 mod install;
-pub(crate) mod logs;
+pub mod logs;
 pub(crate) mod masked_copy;
 pub(crate) mod observation;
 mod own_report;
@@ -33,12 +33,8 @@ pub(crate) mod timeline;
 pub(crate) mod warnings;
 mod watch;
 
-pub(crate) use decode::encoding::decode as decode_text;
 pub(crate) use document::{mask_secret_keys, parse_scenario_only};
 pub use document::{read, read_object, read_value};
-pub(crate) use install::detect as detect_install;
 pub use logs::{Assumed, Instant, Window};
 pub use observation::Evidence;
 pub use reader::{Progress, Reader};
-
-pub use crate::compat::input::{Input, open, open_text};

@@ -58,16 +58,16 @@ impl Reader {
     /// Starts the next file. Its name may identify a monitor.
     pub fn begin(&mut self, name: &str) {
         self.end();
-        self.decoder = Some(Decoder::new(name, &mut self.collector));
+        self.decoder = Some(Decoder::new(name));
     }
 
     pub fn feed(&mut self, chunk: &[u8]) {
-        let decoder = self.decoder.get_or_insert_with(|| Decoder::new("", &mut self.collector));
+        let decoder = self.decoder.get_or_insert_with(|| Decoder::new(""));
         decoder.feed(chunk, &mut self.collector);
         self.collector.progress.bytes += chunk.len() as u64;
     }
 
-    /// Ends the current file. `begin` and `finish` call this automatically.
+    /// Ends the current file. `begin` and `into_reading` call this automatically.
     pub fn end(&mut self) {
         if let Some(decoder) = self.decoder.take() {
             decoder.finish(&mut self.collector);

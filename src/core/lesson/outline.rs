@@ -220,14 +220,14 @@ impl LearnEntry {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::read;
+    use crate::scenario::parse;
 
     const LESSON: &str = "monitors 3\nask 5s id q \"Zebra?\" yes* no\nask 6s id t kind task \"Go.\" \"leader none\"*";
 
     fn lessons(topics: &str) -> Vec<ListedLesson> {
         let paths = LessonPath::parse("v1/course/quiz/lesson.en.txt").into_iter().collect();
         let mut lessons = ListedLesson::list(paths, topics, Lang::Zh);
-        lessons[0].scenario = read(LESSON).ok().map(Rc::new);
+        lessons[0].scenario = parse(LESSON).ok().map(Rc::new);
         lessons
     }
 
@@ -274,7 +274,7 @@ mod tests {
     fn a_solved_task_is_kept_across_languages_and_is_not_a_guess() {
         let (entry, lesson_url) = (LearnEntry::Lesson(lessons("").remove(0)), "v2/course/quiz/lesson.zh.txt");
         let mut progress = Progress::parse(r#"{"course/quiz#q":false}"#);
-        progress.record_solved(&read(LESSON).expect("a lesson"), Some(lesson_url), 1);
+        progress.record_solved(&parse(LESSON).expect("a lesson"), Some(lesson_url), 1);
         assert!(!entry.is_finished(&progress));
         progress.record_finished(lesson_url);
         let progress = Progress::parse(&progress.to_json());

@@ -3,7 +3,7 @@
 use super::*;
 use crate::mon::MonId;
 use crate::player::Clock;
-use crate::scenario::{Action, gallery, read};
+use crate::scenario::{Action, gallery, parse};
 use crate::text::Lang;
 
 const QUIZ_LESSON: &str = r#"title Quiz
@@ -38,7 +38,7 @@ struct Session {
 
 impl Session {
     fn new(text: &str) -> Self {
-        let mut player = Player::new(read(text).expect("a scenario"));
+        let mut player = Player::new(parse(text).expect("a scenario"));
         let mut lesson = Lesson::new(player.scenario());
         lesson.attach(&mut player);
         let mut session = Self { lesson, player, is_playing: false };
@@ -203,7 +203,7 @@ fn the_run_plays_the_actions_of_the_chosen_answer() {
     let leaders = [0, 1, 2].map(|answer| session_at_last_step(QUIZ_LESSON, answer).player.world().leader());
     assert_eq!(leaders, [Some(MonId(0)), None, Some(MonId(1))]);
 
-    let mut default_run = Player::new(read(QUIZ_LESSON).expect("a scenario"));
+    let mut default_run = Player::new(parse(QUIZ_LESSON).expect("a scenario"));
     default_run.advance_to(Time::from_ms(50_000));
     assert_eq!(default_run.world().leader(), Some(MonId(0)), "the default is the right answer");
 }
@@ -212,7 +212,7 @@ fn the_run_plays_the_actions_of_the_chosen_answer() {
 fn the_chosen_actions_survive_a_restart_and_are_saved_once() {
     let mut session = session_at_last_step(QUIZ_LESSON, 1);
     session.apply_action(Action::Restart(vec![MonId(1)]));
-    let saved_scenario = read(&session.player.document().to_text()).expect("a saved run");
+    let saved_scenario = parse(&session.player.document().to_text()).expect("a saved run");
     assert_eq!(saved_scenario.timeline(), session.player.script());
     session.run_commands(&[Command::Return]);
     assert_eq!((session.time_and_phase(), session.player.world().leader()), ((50_000, Phase::Note), None));
@@ -319,7 +319,7 @@ fn a_task_can_allow_or_require_actions() {
 
 #[test]
 fn question_kind_is_inferred_unless_explicit() {
-    let is_task = |ask: &str| read(&format!("monitors 3\nask 5s {ask}")).expect("a scenario").is_task(0);
+    let is_task = |ask: &str| parse(&format!("monitors 3\nask 5s {ask}")).expect("a scenario").is_task(0);
     assert!(
         is_task("\"Go.\" \"leader 1\"*") && is_task("\"Go.\" two_leaders*") && is_task("kind task \"Go.\" serving*")
     );
@@ -356,7 +356,7 @@ fn seeking_or_acting_ends_a_loop() {
 
 #[test]
 fn verdicts_explain_the_choice_or_each_distinct_mistake() {
-    let scenario = read(QUIZ_LESSON).expect("a scenario");
+    let scenario = parse(QUIZ_LESSON).expect("a scenario");
     let verdict_lines = |chosen, lang| {
         let verdict = Verdict::new(&scenario, 0, chosen, lang);
         [vec![verdict.summary], verdict.explanations].concat()
@@ -372,7 +372,7 @@ fn verdicts_explain_the_choice_or_each_distinct_mistake() {
 
 #[test]
 fn texts_use_the_page_language_when_translated() {
-    let scenario = read(QUIZ_LESSON).expect("a scenario");
+    let scenario = parse(QUIZ_LESSON).expect("a scenario");
     let texts = |lang| [scenario.title_in(lang), scenario.note_in(0, lang), scenario.question_in(0, lang)];
     assert_eq!(texts(Lang::En), ["Quiz", "Setting.", "Who leads?"]);
     assert_eq!(texts(Lang::Zh), ["测验", "背景。", "谁是 leader？"]);
@@ -382,7 +382,7 @@ fn texts_use_the_page_language_when_translated() {
 
 #[test]
 fn answers_name_monitors_and_time_ranges() {
-    let scenario = read("monitors x y z\nask 12s \"?\" 0 mon.y z 7 12s..14.25s").expect("a scenario");
+    let scenario = parse("monitors x y z\nask 12s \"?\" 0 mon.y z 7 12s..14.25s").expect("a scenario");
     let labels = answer_labels(&scenario, 0, Lang::En);
     let labels: Vec<_> = labels.iter().map(|label| (label.text.as_str(), label.monitor.map(|mon| mon.0))).collect();
     assert_eq!(
@@ -393,8 +393,8 @@ fn answers_name_monitors_and_time_ranges() {
 
 #[test]
 fn progress_keeps_the_first_guess_across_languages_versions_and_rewording() {
-    let scenario = read(QUIZ_LESSON).expect("a scenario");
-    let reworded_scenario = read(&QUIZ_LESSON.replace("Who leads?", "Which monitor wins?")).expect("a scenario");
+    let scenario = parse(QUIZ_LESSON).expect("a scenario");
+    let reworded_scenario = parse(&QUIZ_LESSON.replace("Who leads?", "Which monitor wins?")).expect("a scenario");
     let mut progress = Progress::default();
     progress.record(&scenario, Some("v1/course/quiz/lesson.en.txt"), 0, 1);
     progress.record(&reworded_scenario, Some("v2/course/quiz/lesson.zh.txt"), 0, 0);
@@ -402,7 +402,7 @@ fn progress_keeps_the_first_guess_across_languages_versions_and_rewording() {
     assert_eq!(progress.score(&reworded_scenario, Some("course/quiz/lesson.zh.txt")), (1, 1));
     assert_eq!(progress.score(&scenario, Some("school/quiz/lesson.en.txt")), (0, 0));
 
-    let without_id = read(&QUIZ_LESSON.replace("id repair", "")).expect("a scenario");
+    let without_id = parse(&QUIZ_LESSON.replace("id repair", "")).expect("a scenario");
     progress.record(&without_id, None, 1, 2);
     assert!(progress.to_json().contains(r#""What now?":false"#));
     assert_eq!(progress.score(&scenario, None), (0, 1), "adding an id keeps the guess");
@@ -483,7 +483,7 @@ fn a_step_with_an_answer_and_a_question_has_two_screens() {
 
 #[test]
 fn a_verdict_separates_the_chosen_explanation_from_the_others() {
-    let (verdict, others) = Verdict::with_others(&read(QUIZ_LESSON).expect("a lesson"), 0, Some(2), false, Lang::En);
+    let (verdict, others) = Verdict::with_others(&parse(QUIZ_LESSON).expect("a lesson"), 0, Some(2), false, Lang::En);
     assert_eq!(verdict.explanations, ["Its rank is higher."]);
     assert_eq!(others, ["Why not “mon.a”? It is down."]);
 }
@@ -491,7 +491,7 @@ fn a_verdict_separates_the_chosen_explanation_from_the_others() {
 #[test]
 fn an_explanation_that_ends_with_the_chosen_one_is_kept() {
     let text = "monitors 3\nask 9s \"Who?\" 0* 1 2\nbecause 1 \"No.\"\nbecause 2 \"It is down. No.\"";
-    let (_, others) = Verdict::with_others(&read(text).expect("a lesson"), 0, Some(1), false, Lang::En);
+    let (_, others) = Verdict::with_others(&parse(text).expect("a lesson"), 0, Some(1), false, Lang::En);
     assert_eq!(others, ["Why not “mon.c”? It is down. No."]);
 }
 

@@ -268,7 +268,7 @@ mod tests {
 
     #[test]
     fn mon_option_accepts_a_rank_or_a_name() {
-        let scenario = crate::scenario::read("monitors c b a\nranks as_listed").expect("a scenario");
+        let scenario = crate::input::read("monitors c b a\nranks as_listed").expect("a scenario");
         let resolve = |query| {
             let (options, errors) = read(query, "");
             assert_eq!(errors, [], "{query}");
@@ -303,7 +303,7 @@ mod tests {
             let (options, errors) = read(&query, &fragment);
             assert_eq!(errors, [], "{query}{fragment}");
             assert_eq!(options.text.as_deref(), Some(json), "{query}{fragment}");
-            assert_eq!(crate::scenario::read(json).expect("a scenario").title, "a + b");
+            assert_eq!(crate::input::read(json).expect("a scenario").title, "a + b");
         }
         assert_eq!(read("?s=monitors+3%0Aseed+4", "").0.text.as_deref(), Some("monitors 3\nseed 4"));
     }

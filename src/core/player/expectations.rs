@@ -162,20 +162,20 @@ impl Score {
 mod tests {
     use super::*;
     use crate::mon::Kind;
-    use crate::scenario::read;
+    use crate::scenario::parse;
     use crate::sim::EventKind;
 
     /// Returns the status of each `expect` line in a run whose leader dies at 12 s.
     fn evaluate_expectations(expect_lines: &str) -> Vec<Met> {
         let document = format!("monitors 5\nat 12s kill 0\n{expect_lines}");
-        let mut player = Player::new(read(&document).expect("a valid scenario"));
+        let mut player = Player::new(parse(&document).expect("a valid scenario"));
         player.advance_to(Time::from_ms(31_000));
         player.score().rows().iter().map(|(_, status)| *status).collect()
     }
 
     #[test]
     fn messages_in_a_period_are_counted() {
-        let mut player = Player::new(read("monitors 5\nat 12s kill 0").expect("a valid scenario"));
+        let mut player = Player::new(parse("monitors 5\nat 12s kill 0").expect("a valid scenario"));
         player.advance_to(Time::from_ms(31_000));
         let period = Time::from_ms(12_000)..=Time::from_ms(30_000);
         let is_counted = |event: &&crate::sim::Event| {
@@ -199,7 +199,7 @@ mod tests {
         let text = "monitors 5\n\
             expect at 50000s never messages propose <= 3 from 0s to 9s elections == 1 from 0s to 9s\n\
             expect at 50000s elections == 1 from 0s to 9s\n";
-        let mut player = Player::new(read(text).expect("a valid scenario"));
+        let mut player = Player::new(parse(text).expect("a valid scenario"));
         player.advance_to(Time::from_ms(50_000_000));
         assert!(player.events()[0].at > Time::from_ms(9_000), "the oldest events should have been evicted");
         assert_eq!(player.score().rows().iter().map(|(_, status)| *status).collect::<Vec<Met>>(), [Met::Yes, Met::Yes]);
@@ -213,7 +213,7 @@ mod tests {
             ("messages propose <= 4", "expected `from`, found the end of the line"),
             ("messages propose <= 4 from 2s to 1s", "the end time (1 s) is before the start time (2 s)"),
         ] {
-            let error = read(&format!("monitors 3\nexpect at 5s {condition}")).expect_err("an invalid condition");
+            let error = parse(&format!("monitors 3\nexpect at 5s {condition}")).expect_err("an invalid condition");
             assert!(error.to_string().contains(expected_message), "{condition}: {error}");
         }
     }

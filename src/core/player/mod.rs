@@ -33,8 +33,6 @@ mod takeover;
 
 use std::sync::Arc;
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::compat::{tour, trial, what_if};
 use crate::mon::{MonId, Rank, Span, Time};
 use crate::scenario::{Action, BadAction, By, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
 pub use crate::sim::limits::FLIGHTS_MAX;

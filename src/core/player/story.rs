@@ -98,7 +98,7 @@ impl Player {
 mod tests {
     use super::*;
     use crate::player::Clock;
-    use crate::scenario::{gallery, read};
+    use crate::scenario::{gallery, parse};
 
     /// Plays until the next note or question, for at most ten minutes.
     fn play_until_pause(player: &mut Player) -> Time {
@@ -128,7 +128,7 @@ mod tests {
 
     #[test]
     fn playing_in_steps_at_high_speed_does_not_pass_a_note() {
-        let mut player = Player::new(read("monitors 3\nnote 2.5s \"Here.\"").expect("a scenario"));
+        let mut player = Player::new(parse("monitors 3\nnote 2.5s \"Here.\"").expect("a scenario"));
         let mut clock = Clock::default();
         clock.set_speed_milli(100_000);
         clock.slow_down = false;
@@ -140,7 +140,7 @@ mod tests {
     #[test]
     fn the_run_stops_at_an_unanswered_question() {
         let text = "monitors 3\nat 12s kill 0\nask 12s \"Who leads next?\" 0 1*\nask 40s \"And now?\" 1* 2";
-        let mut player = Player::new(read(text).expect("a scenario"));
+        let mut player = Player::new(parse(text).expect("a scenario"));
         player.ask_from(Time::ZERO);
         let question_at = Time::from_ms(12_000);
         player.seek(Time::from_ms(60_000));
@@ -155,7 +155,7 @@ mod tests {
 
     #[test]
     fn playback_does_not_pause_without_notes() {
-        let mut player = Player::new(read("monitors 3\nat 0s boot").expect("a scenario"));
+        let mut player = Player::new(parse("monitors 3\nat 0s boot").expect("a scenario"));
         player.wait_at_next_note(Time::ZERO);
         let mut clock = Clock::default();
         for _ in 0..300 {

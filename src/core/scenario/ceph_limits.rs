@@ -57,11 +57,11 @@ fn range_warning(range: &OptionRange, scenario: &Scenario) -> Option<Said> {
 
 #[cfg(test)]
 mod tests {
-    use crate::scenario::read;
+    use crate::scenario::parse;
     use crate::text::Lang;
 
     fn warnings_for(document: &str) -> Vec<String> {
-        let warnings = read(document).expect("a scenario").refused_by_ceph();
+        let warnings = parse(document).expect("a scenario").refused_by_ceph();
         warnings.iter().map(|warning| warning.text(Lang::En)).collect()
     }
 

@@ -26,7 +26,6 @@ pub mod settings;
 pub mod syntax;
 mod variant;
 
-pub use crate::compat::scenario::*;
 pub(crate) use anonymize::{is_placeholder_name, placeholder_name};
 pub use format::read::read_action;
 pub use model::*;

@@ -23,7 +23,6 @@ pub mod timeout_cause;
 pub mod trace;
 pub mod world;
 
-pub use crate::compat::sim::*;
 pub use action::{Action, Address, BadAction, Deed, HealLink};
 pub use cluster::{Cluster, MonSpec, Starts};
 pub use invariants::Property;

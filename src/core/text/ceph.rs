@@ -18,8 +18,6 @@ phrases! {
     PrintedNoStrategy = "unknown election strategy {number}",
     PrintedMons = "a list of monitors",
     PrintedRankOrder = "expected rank {expected}, found rank {found}",
-    #[deprecated]
-    PrintedTornOut = "the beginning or end of this output is missing or malformed; paste the complete output",
     PrintedBetween = "this Ceph output contains extra characters, such as `> ` at the start of each line; paste the \
         original output",
     PrintedMember = "a monitor name and address",
@@ -38,8 +36,6 @@ phrases! {
     PrintedNoAddresses = "`{command}` does not show addresses, so the simulation uses placeholder addresses.",
     PrintedRanksGuessed = "The simulation assumes that ranks are in address order and that all monitors are running.",
     PrintedNewest = "The input contains {count} monmaps; only the latest (epoch {epoch}) is used.",
-    #[deprecated]
-    PrintedAnswers = "The input contains {count} responses; only the one from {name} is used.",
     PrintedCutOff = "this output is incomplete and does not show the quorum; paste the complete output of `ceph daemon \
         mon.X mon_status` or `ceph quorum_status -f json`",
     PrintedNoTiebreaker = "Stretch mode cannot be simulated without a tiebreaker, so it is turned off in the \

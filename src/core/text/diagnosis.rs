@@ -42,8 +42,6 @@ phrases! {
     ReportObserved = "observed",
     ReportInferred = "inferred",
     ReportPossible = "possible: the evidence also fits other causes",
-    #[deprecated]
-    ReportNoFault = "No fault that monscope recognizes is current in the input.",
     ReportMonitors = "Monitors",
     ReportRestartPlan = "Restart plan",
     ReportTimes = "({count} times)",
@@ -124,20 +122,7 @@ phrases! {
     DiagnosisStop = "Stop {mons}",
     DiagnosisWatch = "Watch {mons}",
     DiagnosisShow = "Show me",
-    #[deprecated]
-    DiagnosisSimulated = "The diagram and the tabs show a simulation, based on a guess about which monitors are \
-        running.",
-    #[deprecated]
-    DiagnosisWhoIsOut = "Monitors out of quorum",
-    #[deprecated]
-    DiagnosisCosts = "Impact of a restart",
-    #[deprecated]
-    DiagnosisInstalled = "installed with",
     DiagnosisPackages = "packages",
-    #[deprecated]
-    DiagnosisAtNight = "Troubleshooting",
-    #[deprecated]
-    CheckTitle = "How to verify",
 
     SummaryConflict = "The quorum is unknown, because the files conflict.",
     ConflictFailed = "{mon} responds in {first}, but not in {second}.",

@@ -174,8 +174,6 @@ phrases! {
     MistakeNotCut = "there is no cut, partition or filter for it to undo at that time",
     MistakeMarkup = "Markup around the statements, such as bullets, quote markers or code fences, was ignored. Remove \
         it before you use the text in the editor or an element.",
-    #[deprecated]
-    RemarkKept = "`{word}` lines are preserved, but have no effect in this version.",
 
     // Ceph's options.
     DocOption = "an option",

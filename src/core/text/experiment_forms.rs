@@ -44,9 +44,6 @@ phrases! {
     SweepChartHint = "Select a bar to open one of its runs.",
     SweepChartName = "{variant}: {measure}",
     SweepChartRow = "{variant}: median {median}",
-    #[deprecated]
-    SweepUnfinished = "Some runs end with map updates blocked, and that outage counts only until the end of the run. \
-        To see whether they recover, use a later end time.",
     SweepBarBlocked = "blocked for {range} s",
     SweepBarElections = "elections: {range}",
     SweepBarRange = "{from} to {to}",

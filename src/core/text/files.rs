@@ -4,8 +4,6 @@ use super::Phrase;
 
 phrases! {
     // Choosing or pasting a scenario.
-    #[deprecated]
-    PickGallery = "Gallery",
     GalleryFirstSteps = "First steps",
     GalleryFailures = "Failures",
     GalleryNetworks = "Networks",

@@ -4,7 +4,6 @@ use std::sync::{LazyLock, OnceLock};
 
 use super::Phrase;
 use super::catalog::{self, Catalog};
-use crate::compat::text::override_english;
 
 /// Expands to the contents of the catalog files in `locales/<tag>/`.
 macro_rules! catalogs {
@@ -74,7 +73,7 @@ impl Lang {
 
     pub(crate) fn translate<'a>(self, id: &str, english: &'a str) -> &'a str {
         match self {
-            Self::En => override_english(english),
+            Self::En => english,
             _ => self.lookup(id).unwrap_or(english),
         }
     }

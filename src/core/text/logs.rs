@@ -3,10 +3,7 @@
 use super::Phrase;
 
 phrases! {
-    // The summary. The page shows the strong part as a heading.
-    LogsNone = "{=strong}No elections in these logs.{/} This alone does not show whether there is a quorum. If Ceph \
-        was installed from packages and these logs are from the systemd journal, use /var/log/ceph/ceph-mon.NAME.log \
-        instead.",
+    // The summary of the elections.
     LogsNoElection = "No elections in these logs.",
     LogsNoneLost = "{=strong}No elections in these logs.{/} {outage} A monitor that cannot reach a majority does not \
         call elections.",

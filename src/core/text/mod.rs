@@ -12,11 +12,8 @@
 //! ```
 
 /// Defines a table of phrases, as constants of [`Phrase`].
-///
-/// A released phrase cannot be renamed or removed. If only `compat` uses one, it is marked `#[deprecated]`.
 macro_rules! phrases {
     ($($(#[$attr:meta])* $name:ident = $text:literal,)*) => {
-        #[allow(deprecated, reason = "deprecated phrases keep their translations")]
         pub(crate) const ALL: &[Phrase] = &[$(Phrase::$name,)*];
 
         #[allow(
@@ -75,45 +72,40 @@ pub use lang::Lang;
 pub use template::{Arg, Said, decimal, push_decimal};
 pub(crate) use template::{TemplatePiece, parse_template};
 
-#[doc(hidden)]
-#[allow(deprecated, reason = "released paths")]
-pub use crate::compat::text::{TABLES, translation};
-
-/// Every phrase table, with the name that its source file and translation file share. Add new tables at the end,
-/// because the public `TABLES` constant exposes the first ten.
+/// Every phrase table, with the name that its source file and translation file share.
 pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
-    ("page", page::ALL),
-    ("run", run::ALL),
-    ("settings", settings::ALL),
-    ("files", files::ALL),
-    ("diagnosis", diagnosis::ALL),
-    ("document", document::ALL),
     ("ceph", ceph::ALL),
-    ("paste", paste::ALL),
-    ("logs", logs::ALL),
-    ("recorded", recorded::ALL),
     ("cli", cli::ALL),
     ("clock", clock::ALL),
+    ("code", code::ALL),
     ("comparison", comparison::ALL),
+    ("diagnosis", diagnosis::ALL),
+    ("document", document::ALL),
+    ("editor", editor::ALL),
+    ("episodes", episodes::ALL),
+    ("errors", errors::ALL),
     ("experiment", experiment::ALL),
     ("experiment_forms", experiment_forms::ALL),
-    ("findings", findings::ALL),
-    ("steps", steps::ALL),
-    ("lesson", lesson::ALL),
-    ("overlays", overlays::ALL),
-    ("troubleshoot", troubleshoot::ALL),
-    ("phases", phases::ALL),
-    ("sequence", sequence::ALL),
     ("figure", figure::ALL),
-    ("editor", editor::ALL),
-    ("errors", errors::ALL),
+    ("files", files::ALL),
+    ("findings", findings::ALL),
     ("history", history::ALL),
-    ("peers", peers::ALL),
-    ("episodes", episodes::ALL),
-    ("code", code::ALL),
-    ("practice", practice::ALL),
     ("legend", legend::ALL),
+    ("lesson", lesson::ALL),
+    ("logs", logs::ALL),
+    ("overlays", overlays::ALL),
+    ("page", page::ALL),
+    ("paste", paste::ALL),
+    ("peers", peers::ALL),
+    ("phases", phases::ALL),
+    ("practice", practice::ALL),
+    ("recorded", recorded::ALL),
     ("rules", rules::ALL),
+    ("run", run::ALL),
+    ("sequence", sequence::ALL),
+    ("settings", settings::ALL),
+    ("steps", steps::ALL),
+    ("troubleshoot", troubleshoot::ALL),
 ];
 
 /// A translatable template, in which `{name}` is a placeholder. An unmatched `}` is literal text, but `{` always starts

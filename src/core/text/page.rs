@@ -13,8 +13,6 @@ phrases! {
     PageSwitchName = "中文",
     PageYourCluster = "Your cluster",
     PageUntitled = "Untitled",
-    #[deprecated]
-    PageScenario = "Scenario",
     PageFactMonitors = "{n} monitors",
     PageFactMonitor = "1 monitor",
     PageFactSeed = "seed {seed}",
@@ -29,8 +27,6 @@ phrases! {
     PageMonitorOutside = "mon.{mon}, not in the monmap, {state}, epoch {epoch}",
     PageMonitorUnranked = "mon.{mon}, {state}, epoch {epoch}",
     PageMonitorUnrankedDown = "mon.{mon}, {state}",
-    #[deprecated]
-    PageMonitorRank = ", rank {rank}",
     PageMonitorPaused = ", paused",
     PageMonitorQuorum = ", quorum {quorum}",
     PageMonitorAcked = ", acked mon.{peer}",
@@ -72,10 +68,6 @@ phrases! {
     StorySkip = "Skip ahead",
     StoryBack = "Back",
     StoryByItself = "autoplay",
-    #[deprecated]
-    StoryShort = "In short:",
-    #[deprecated]
-    StoryNext = "Try next",
     StoryLeft = "The story is on hold.",
     StoryComparisonOnHold = "Its two runs have not diverged, so one is hidden.",
     StoryChanged = "This run differs from the story. Scripted actions still run.",
@@ -300,51 +292,6 @@ phrases! {
     NoticeOlder = "This run was saved by an older version of monscope, so some details may differ.",
     NoticeNewer = "This run was saved by a newer version of monscope, so some details may differ.",
 
-    // The tour.
-    #[deprecated]
-    TourTitle = "What am I looking at?",
-    #[deprecated]
-    TourMonitors = "Each circle is a monitor: a daemon that maintains the maps of a Ceph cluster. There are five, so \
-        the cluster can tolerate the loss of two.",
-    #[deprecated]
-    TourQuorum = "The monitors must agree on every map update: mon.a proposes a change, and the others accept it \
-        (these messages are shown as diamonds). This requires a quorum: more than half of all monitors.",
-    #[deprecated]
-    TourLeader = "One member of the quorum is the leader: mon.a, marked with a crown. Every 3 seconds it renews the \
-        other members' leases. Each renewal also tells them that the leader is still running.",
-    #[deprecated]
-    TourDeath = "What if the leader dies? Kill it and watch: each peon detects the failure 10 seconds after its last \
-        lease renewal.",
-    #[deprecated]
-    TourVotes = "Now they hold an election. Each monitor sends proposals (triangles). An ack (check mark) is a vote \
-        for a candidate with a lower rank than the voter. The boxes next to mon.b show the votes that it has \
-        received.",
-    #[deprecated]
-    TourVictory = "mon.b has a majority. It sends victory messages (stars), the other monitors become its peons, and \
-        map updates resume.",
-    #[deprecated]
-    TourWhy = "Why mon.b? This panel shows each decision that mon.b made and traces the chain of events back to \
-        mon.a's crash.",
-    #[deprecated]
-    TourTime = "The timeline shows the whole simulation, with a row for each monitor and a line for each message. \
-        Shading shows when map updates were blocked. Drag along the timeline to go back to any moment.",
-    #[deprecated]
-    TourYou = "Now it's your turn. Click a monitor to restart or kill it, or click a link to cut it. Then see which \
-        monitor becomes the leader.",
-    #[deprecated]
-    TourPlace = "{n} of {all}",
-    #[deprecated]
-    TourBack = "Back",
-    #[deprecated]
-    TourNext = "Next",
-    #[deprecated]
-    TourKill = "Kill mon.a",
-    #[deprecated]
-    TourEnd = "End the tour",
-    #[deprecated]
-    TourStay = "Done",
-    #[deprecated]
-    TourReturn = "Return to your run",
 
     // Help.
     HelpTitle = "Legend and keyboard shortcuts",

@@ -45,8 +45,6 @@ phrases! {
     GivenNothing = "monscope did not recognize the input as a scenario, or as Ceph output that lists the monitors",
 
     // Notes on assumptions and ignored input. These are complete sentences.
-    #[deprecated]
-    GivenFrom = "Imported from the output of {command}.",
     GivenLed = "In your cluster, {led} won the election because of the connection scores, which are not included in \
         the input. In the simulation, the leader is {leads}.",
     GivenUnplaced = "Monitors that have never joined the cluster have no address yet, so the simulation uses \

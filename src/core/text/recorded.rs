@@ -4,33 +4,11 @@ use super::Phrase;
 
 phrases! {
     RecordedTitle = "Your logs",
-    #[deprecated]
-    RecordedRead = "Read: {files}. {lines} lines, {from} to {to} UTC. No data has left your browser.",
-    #[deprecated]
-    RecordedReading = "Reading {name}: {done} of {all} MB",
-    #[deprecated]
-    RecordedStop = "Stop",
-    #[deprecated]
-    RecordedOmitted = "Findings not shown: {count}. Run `monscope run --log` to see all of them.",
-    #[deprecated]
-    RecordedStopped = "Log parsing was stopped before the end of the logs, so later events are missing.",
     RecordedNothing = "monscope did not recognize any monitor messages in this log. If Ceph was installed from \
         packages, use /var/log/ceph/ceph-mon.NAME.log on the monitor's host.",
-    #[deprecated]
-    RecordedAdd = "Add logs",
-    #[deprecated]
-    RecordedSimulate = "Simulate a run like this",
-    #[deprecated]
-    RecordedSimulated = "This simulation is based on the event times in your logs. Use the simulation to test fixes.",
-    #[deprecated]
-    RecordedFindings = "Findings",
-    #[deprecated]
-    RecordedCheck = "Check next",
     RecordedLine = "1 line",
     RecordedLines = "{count} lines",
     RecordedAll = "All monitors",
-    #[deprecated]
-    RecordedFit = "Show all",
     RecordedTime = "Time in the logs",
     RecordedMarks = "Source of information",
     RecordedInLog = "observed",
@@ -56,8 +34,6 @@ phrases! {
     RecordedCause = "Cause: {what}",
     RecordedSection = "looping from {from} to {to}",
     RecordedControls = "Time controls",
-    #[deprecated]
-    RecordedOwnLog = "its own log",
 
     // Event descriptions.
     RecordedNobody = "no other monitor",

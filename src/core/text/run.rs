@@ -195,8 +195,6 @@ phrases! {
     LostCut = "link cut",
     LostStale = "sent before the sender or receiver restarted",
     LostByHand = "dropped manually",
-    #[deprecated(note = "its total is the majority; use `OutcomeVoteMore`")]
-    OutcomeVote = "{votes} of {need} votes",
     OutcomeVoteMore = "{votes} votes ({need} needed)",
     OutcomeNotParticipating = "no election, not participating",
     OutcomeVoteAll = "vote {votes}: unanimous",
@@ -222,8 +220,6 @@ phrases! {
     // One-sentence explanations of which monitor leads and why.
     AnswerNotStarted = "The monitors have not started yet.",
 
-    // The forecast after an action.
-    AheadLeads = "{next} will lead a working quorum at {end} s.",
 
     // The Why panel.
     WhyTitle = "Why",

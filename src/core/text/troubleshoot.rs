@@ -8,16 +8,8 @@ phrases! {
     // The start screen.
     CaseStartTitle = "What is wrong with your cluster?",
     SymptomHangs = "`ceph -s` hangs",
-    #[deprecated]
-    SymptomHangsHow = "There may be no quorum. Run this command on every monitor host. It works without a quorum, and \
-        even its error messages are useful for diagnosis.",
     SymptomOut = "One monitor is out of quorum",
-    #[deprecated]
-    SymptomOutHow = "Save the cluster status. Then go to the affected monitor's host and save the monitor's log.",
     SymptomElections = "Repeated elections",
-    #[deprecated]
-    SymptomElectionsHow = "Collect the monitor log from every monitor host. Complete log files give better results and \
-        can be any size.",
     CaseExampleOf = "Show an example: {symptom}",
     CaseStartPaste = "Paste the output, or drop files anywhere on the page",
     CasePlaceholder = "Status output, monitor logs or a monscope scenario",

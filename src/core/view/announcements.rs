@@ -7,7 +7,6 @@ use super::episodes::sentence;
 use super::inspect::fields::Names;
 use super::log;
 use super::wording::{Lang, Line, Phrase, Role, thousandths};
-pub use crate::compat::narrators::Aloud;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::player::episodes::{Episode, Episodes};

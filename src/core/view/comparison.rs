@@ -2,7 +2,6 @@
 
 use super::verdict::{Telling, action};
 use super::wording::{Lang, Phrase};
-pub use crate::compat::views::comparison::{Difference, Row};
 use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
 use crate::mon::{MonId, RulesOff, Span, Time};

@@ -3,7 +3,6 @@
 use serde::{Deserialize, Serialize};
 
 use super::case::{Outcome, Symptom};
-use super::manual::{Section, Topic};
 use crate::experiment::{SearchSpec, SweepSpec, Tally};
 use crate::mon::Time;
 
@@ -23,8 +22,6 @@ pub enum Job {
     },
     /// Diagnoses a recorded example.
     Example(Symptom),
-    /// Unused, but released. The page now fetches the manual itself.
-    Manual(Topic),
     /// Renders an animated SVG. `light` and `dark` are the color palettes of the two themes.
     Animation { run: Drawing, light: Vec<String>, dark: Vec<String> },
     /// Renders one PNG per step and returns them in a ZIP file. The file names begin with `name`.
@@ -50,7 +47,6 @@ pub enum Response {
     /// How much of the evidence has been read.
     Progress(Progress),
     Diagnosed(Outcome),
-    Section(Section),
     File(Vec<u8>),
     /// Why the job failed or, as a progress report, why its result will be incomplete.
     Failed(String),

@@ -40,8 +40,6 @@ pub mod verdict;
 pub mod why;
 pub mod wording;
 
-pub use crate::compat::views::recorded;
-pub use announcements::Aloud;
 pub use draw::{Point, Shape};
 pub use recording::{Recording, Replay};
 pub use source::{Direction, Known, Proof, Provenance, Source, Stride, Told};

@@ -23,7 +23,6 @@ use super::{Known, Provenance, Source};
 use crate::mon::{RulesOff, Time};
 use crate::player::Player;
 use crate::player::phases::Phases;
-use crate::scenario::gallery::Entry;
 use crate::scenario::{Scenario, rules_off_notice};
 
 /// A self-contained image that any rendering backend can draw.
@@ -238,12 +237,6 @@ pub fn ring(scene: &Scene, still: &Still) -> Picture {
 /// The width and height of a built-in scenario's thumbnail, in pixels.
 pub const SIGN: f32 = 48.0;
 
-/// Returns the SVG elements of a built-in scenario's thumbnail: the unlabeled ring at the scenario's key moment. The
-/// page's style sheet supplies the colors.
-pub fn sign(entry: &Entry) -> String {
-    render_thumbnail(entry.scenario(), entry.moment)
-}
-
 pub(crate) fn render_thumbnail(scenario: Scenario, at: Time) -> String {
     let mut player = Player::new(scenario);
     player.advance_to(at);
@@ -409,8 +402,9 @@ fn timeline_shapes(source: &dyn Source, phase_bar: Option<&PhaseBar>, options: &
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::input::read;
     use crate::mon::MonId;
-    use crate::scenario::{gallery, read};
+    use crate::scenario::gallery;
     use crate::view::draw::{Palette, svg};
 
     fn player_with_title(title: &str, monitor_count: usize) -> Player {

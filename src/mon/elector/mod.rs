@@ -23,7 +23,6 @@ mod any;
 pub mod luminous;
 pub mod modern;
 
-pub use crate::compat::in_elector::*;
 pub use any::AnyElector;
 pub(crate) use any::ElectorCall;
 

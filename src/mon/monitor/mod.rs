@@ -24,7 +24,6 @@ mod request;
 mod stretch;
 mod sync;
 
-pub use crate::compat::in_monitor::*;
 use std::sync::Arc;
 
 use super::effect::{Effect, Outcome, Write};

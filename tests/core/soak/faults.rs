@@ -56,7 +56,7 @@ pub(crate) fn scenario(flavour: Flavour, seed: u64) -> Scenario {
         let old = scenario.clone();
         randomize_cluster(&mut scenario, monmap_size, &mut dice);
         // Discard random settings that the parser rejects.
-        if monscope_core::scenario::read(&scenario.to_text()).is_err() {
+        if monscope_core::input::read(&scenario.to_text()).is_err() {
             scenario = old;
         }
     }
@@ -141,7 +141,7 @@ fn random_message_fault(monitor_count: usize, session: Session, dice: &mut Dice)
 }
 
 fn round_trips(scenario: &Scenario) -> bool {
-    monscope_core::scenario::read(&scenario.to_text()).as_ref() == Ok(scenario)
+    monscope_core::input::read(&scenario.to_text()).as_ref() == Ok(scenario)
 }
 
 /// Adds spare monitors, lowers the Paxos limits so that trimming starts early, and varies features and epochs.

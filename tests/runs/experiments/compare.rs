@@ -1,7 +1,7 @@
 use monscope_core::experiment::{Comparison, Outcome};
 use monscope_core::player::Clock;
 use monscope_core::text::Lang;
-use monscope_core::view::comparison::{Difference, labels};
+use monscope_core::view::comparison::{ComparisonSummary, labels};
 use monscope_core::{Action, How, MonId, Player, Span, Time, parse_scenario};
 
 use super::{replay, scenario, seconds};
@@ -66,9 +66,9 @@ fn an_injected_fault_goes_to_both_runs() {
     let second = replay(comparison(&player).second(), seconds(40));
     player.advance_to(seconds(40));
     assert_eq!((player.world().serving(), second.world().serving()), (None, Some(MonId(2))));
-    let difference = Difference::of(&player, &second, Lang::En);
+    let difference = ComparisonSummary::new(&player, &second, Lang::En);
     assert!(difference.sentence.ends_with("longer with “3 monitors” than with “5 monitors”."), "{difference:?}");
-    let rows = difference.rows.map(|row| (row.leader, row.elections));
+    let rows = difference.rows.map(|row| (row.leader_text(Lang::En), row.elections));
     assert_eq!(rows, [("none".to_owned(), 0), ("mon.c".to_owned(), 1)]);
     assert_eq!(Outcome::of(player.world()).blocked, Span::from_secs(30));
     assert_eq!(scenario(&player.document().to_text()).compare.len(), 1, "the saved run is still a comparison");

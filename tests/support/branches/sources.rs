@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use monscope_core::input;
 use monscope_core::mon::{Branch, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_mon_test_support::conformance;
 
@@ -50,7 +50,7 @@ pub struct Source {
 pub fn all() -> Result<Vec<Source>, String> {
     let mut sources = recordings()?;
     for entry in GALLERY {
-        let scenario = scenario::read(entry.text).map_err(|error| format!("{}: {error}", entry.slug))?;
+        let scenario = input::read(entry.text).map_err(|error| format!("{}: {error}", entry.slug))?;
         let deadlines = scenario.expects.iter().map(|expect| expect.when.time());
         let until = deadlines.max().unwrap_or(Time::ZERO) + Span::from_secs(1);
         let taken = taken::collect(|| {

@@ -5,10 +5,8 @@ mod sentences;
 use super::finding::{Finding, NextStep, Occurrence, render_step};
 use super::report::{Options, Report};
 use super::rules::{Confidence, step_for_incident};
-use super::wording::name;
 use crate::input::logs::{Episode, Instant, Kind, Run, Sure, When};
-use crate::shell::{Command, Method};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, Phrase};
 pub(crate) use sentences::describe;
 
 const MAX_LISTED_EVENTS: usize = 60;
@@ -80,7 +78,7 @@ impl Report {
     fn build_event(&self, episode: Episode, log_run: &Run, lang: Lang) -> Event {
         let text = match episode.kind {
             // Don't say whether the elections were normal. Leave that to the findings, which use more evidence.
-            Kind::Elections if self.has_faults() || episode.count == 0 => summarize_elections(log_run),
+            Kind::Elections if self.has_faults() || episode.count == 0 => sentences::describe_elections(log_run),
             _ => describe(log_run, &episode),
         };
         let explained_by = explaining_findings(&episode, &self.findings, log_run);
@@ -94,7 +92,7 @@ impl Report {
             self.notes.push(lang.owned(Phrase::EventsWithheld));
         }
         if let Some(episode) = episodes.into_iter().next() {
-            let text = summarize_elections(log_run).text(lang).trim_end().to_owned();
+            let text = sentences::describe_elections(log_run).text(lang).trim_end().to_owned();
             self.events.push(Event { episode, text, explained_by: Vec::new() });
         }
         self.has_logs = !log_run.is_empty();
@@ -133,24 +131,6 @@ fn departure_time(finding_index: usize, events: &[Event], zone: i64, lang: Lang)
         text: sentences::format_time_range(span, zone).text(lang),
         span,
     })
-}
-
-fn summarize_elections(log_run: &Run) -> Said {
-    let is_uneventful = log_run.elections.is_empty() && log_run.quorum_lost_at().is_none();
-    if is_uneventful { Phrase::LogsNoElection.into() } else { sentences::describe_elections(log_run) }
-}
-
-/// Returns the untranslated text and the commands of the next step to take on `monitor`. `first_monitor` is the first
-/// monitor involved in the incident.
-pub(crate) fn first_step(
-    kind: Kind,
-    method: Method,
-    monitor: &str,
-    first_monitor: &str,
-) -> Option<(Said, &'static [Command])> {
-    let step = step_for_incident(kind)?;
-    let host = Phrase::ReportHost.with("mon", name(monitor));
-    Some((step.describe(method, host, name(monitor), name(first_monitor)), step.commands))
 }
 
 /// Returns a finding's monitor names in the timeline's format, in which an unnamed monitor is `2` rather than `rank 2`.

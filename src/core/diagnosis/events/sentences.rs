@@ -101,7 +101,7 @@ pub(super) fn describe_elections(log_run: &Run) -> Said {
     if log_run.elections.is_empty() {
         return match ongoing_outage_text {
             Some(outage_text) => Phrase::LogsNoneLost.with("outage", outage_text),
-            None => Phrase::LogsNone.into(),
+            None => Phrase::LogsNoElection.into(),
         };
     }
 

@@ -7,23 +7,22 @@ use crate::diagnosis::{Cause, Confidence, Finding, NextStep, Options, Report};
 use crate::input::logs::{Election, Instant, Kind, Outage, Run};
 use crate::text::{Lang, Phrase};
 
-/// The causes that are never merged into an event's line, because existing scripts select them by their own `kind`.
+/// The causes that are never merged into an event's line, because scripts select them by their own `kind`.
 const UNMERGED_CAUSES: [Cause; 6] =
     [Cause::Partition, Cause::Unreachable, Cause::Mtu, Cause::WrongKey, Cause::Hung, Cause::Netsplit];
 
 /// A `finding` line of `run --log`.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
-pub struct LogFinding {
+struct LogFinding {
     /// The kind of timeline event, or the cause's ID if no kind corresponds to it.
-    pub kind: &'static str,
-    pub monitors: Vec<String>,
-    pub text: String,
+    kind: &'static str,
+    monitors: Vec<String>,
+    text: String,
     /// When the finding began, or `None` if no log line has a timestamp.
-    pub from: Option<String>,
-    pub to: Option<String>,
-    pub confidence: Confidence,
-    pub next: Vec<NextStep>,
+    from: Option<String>,
+    to: Option<String>,
+    confidence: Confidence,
+    next: Vec<NextStep>,
     /// The cause that `monscope why` reports for this finding.
     cause: Option<&'static str>,
 }
@@ -45,6 +44,7 @@ enum JsonLine<'a> {
         from: String,
         to: Option<String>,
     },
+    Finding(LogFinding),
     Summary {
         elections: usize,
         outage_ms: u64,
@@ -56,13 +56,16 @@ enum JsonLine<'a> {
 impl Report {
     /// Returns newline-terminated JSON lines for the elections, outages and findings, followed by the summary.
     pub fn log_lines(&self, log_run: &Run, options: &Options) -> impl Iterator<Item = String> {
-        with_findings(log_run, log_findings(self, log_run, options).into_iter().map(|line| finding(&line)))
+        let elections = log_run.elections.iter().map(|election| election_line(log_run, election));
+        let outages = log_run.outages.iter().map(outage_line);
+        let findings = log_findings(self, log_run, options).into_iter().map(JsonLine::Finding);
+        elections.chain(outages).chain(findings).chain([summary_line(log_run)]).map(|line| to_json_line(&line))
     }
 }
 
 /// Returns the election summary, then the causes, then the incidents. A finding is merged into the line of the event
 /// that it explains, because scripts select lines by event kind.
-pub(crate) fn log_findings(report: &Report, log_run: &Run, options: &Options) -> Vec<LogFinding> {
+fn log_findings(report: &Report, log_run: &Run, options: &Options) -> Vec<LogFinding> {
     let is_replaced_by_finding =
         |event: &Event| event.explained_by.iter().any(|index| kind_override(&report.findings[*index]).is_some());
     let events: Vec<&Event> = report.events.iter().filter(|event| !is_replaced_by_finding(event)).collect();
@@ -186,18 +189,7 @@ fn format_timestamp(log_run: &Run, at: Instant) -> Option<String> {
     has_timestamps.then(|| at.to_string())
 }
 
-/// Returns JSON lines for the elections and outages, then `findings` (serialized by [`finding`]), then the summary.
-pub fn with_findings(log_run: &Run, findings: impl Iterator<Item = String>) -> impl Iterator<Item = String> {
-    let elections = log_run.elections.iter().map(|election| to_json_line(&election_line(log_run, election)));
-    let outages = log_run.outages.iter().map(|outage| to_json_line(&outage_line(outage)));
-    elections.chain(outages).chain(findings).chain(std::iter::once_with(|| to_json_line(&summary_line(log_run))))
-}
-
-pub fn finding(finding: &impl Serialize) -> String {
-    to_json_line(&std::collections::BTreeMap::from([("finding", finding)]))
-}
-
-fn to_json_line(line: &impl Serialize) -> String {
+fn to_json_line(line: &JsonLine<'_>) -> String {
     serde_json::to_string(line).unwrap_or_default() + "\n"
 }
 

@@ -15,7 +15,7 @@ pub const FILE_MAX: usize = 64 << 20;
 /// page gives its scenario.
 pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
     let mut sink = TextSink::default();
-    let mut decoder = Decoder::new("", &mut sink);
+    let mut decoder = Decoder::new("");
     for chunk in bytes.chunks(64 << 10) {
         // The limit applies before and after decompression.
         if bytes.len().max(sink.bytes.len()) > FILE_MAX {

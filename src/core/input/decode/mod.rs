@@ -70,7 +70,7 @@ enum DecoderState {
 impl Decoder {
     /// Creates a decoder. `Sink::begin` is not called until the format is known, because an archive has no lines of its
     /// own.
-    pub(super) fn new(name: &str, _sink: &mut impl Sink) -> Self {
+    pub(super) fn new(name: &str) -> Self {
         Self::nested(name.to_owned(), 0)
     }
 

@@ -39,7 +39,7 @@ impl Sink for RecordingSink {
 
 fn decode_in_chunks(bytes: &[u8], chunk_size: usize) -> String {
     let mut sink = RecordingSink::default();
-    let mut decoder = Decoder::new("f", &mut sink);
+    let mut decoder = Decoder::new("f");
     bytes.chunks(chunk_size).for_each(|chunk| decoder.feed(chunk, &mut sink));
     decoder.finish(&mut sink);
     sink.0

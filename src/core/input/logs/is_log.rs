@@ -26,7 +26,7 @@ const MIN_ENTRIES_WITHOUT_EVENTS: u64 = 20;
 /// surrounded by a few log lines.
 pub fn is_log(bytes: &[u8]) -> bool {
     let mut sample = SampleStats::default();
-    let mut decoder = Decoder::new("", &mut sample);
+    let mut decoder = Decoder::new("");
     decoder.feed(&bytes[..bytes.len().min(SAMPLE_BYTES)], &mut sample);
     decoder.finish(&mut sample);
 

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! chunks --decode--> lines --header, table, blocks--> events and observations
-//! events --times, merge, clocks--> one sequence --> victories --> elections, incidents --> outages, states, findings
+//! events --times, merge, clocks--> one sequence --> victories --> elections, incidents --> outages, states, episodes
 //! ```
 //!
 //! `parse` implements the first row of the diagram, and `analysis` the second.
@@ -17,11 +17,12 @@ mod replay;
 mod run;
 
 pub use analysis::clocks::Clock;
-pub(crate) use analysis::episodes::{ElectionAssessment, Episode, EpisodeDetail};
+pub(crate) use analysis::episodes::ElectionAssessment;
+pub use analysis::episodes::{Episode, EpisodeDetail};
 pub use analysis::merge::Mon;
 pub use analysis::votes::Vote;
 pub use is_log::is_log;
-pub use model::{Election, File, Finding, Kind, Outage, Reason, State, Stretch, Sure, Trouble, When};
+pub use model::{Election, File, Kind, Outage, Reason, State, Stretch, Sure, Trouble, When};
 pub use parse::instant::Instant;
 pub use parse::line_store::Line;
 pub use parse::roles::{LoggedRole, logged_roles};

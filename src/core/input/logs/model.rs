@@ -2,7 +2,6 @@
 
 use super::parse::instant::Instant;
 use crate::mon::named;
-use crate::text::Said;
 
 /// A summary of one input file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -227,22 +226,4 @@ impl Kind {
     pub(crate) const fn is_loss(self) -> bool {
         self.is_exit() || matches!(self, Self::Lost | Self::Freeze | Self::CutOff | Self::BrokenLink)
     }
-}
-
-/// An incident or problem found in the logs.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
-    pub kind: Kind,
-    /// The affected monitors.
-    pub monitors: Vec<usize>,
-    pub when: When,
-    /// How certain the finding is.
-    pub is: Sure,
-    /// The number of occurrences, for a repeated incident.
-    pub count: u32,
-    pub text: Said,
-    /// What to check next.
-    pub next: Option<Said>,
-    /// The log lines that are evidence for the finding. A long list is truncated.
-    pub lines: Vec<u32>,
 }

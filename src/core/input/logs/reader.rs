@@ -192,7 +192,7 @@ mod tests {
         for timestamps in [syslog_timestamps, utc_timestamps] {
             let (log_run, times) = read_timestamps(window, &[&timestamps]);
             assert_eq!(log_run.elections.iter().map(|election| election.at).collect::<Vec<_>>(), times[1..3]);
-            assert_eq!((log_run.from, log_run.to, log_run.window()), (window.since, window.until, window));
+            assert_eq!((log_run.from, log_run.to), (window.since, window.until));
         }
     }
 }

@@ -4,11 +4,12 @@ use super::analysis::incidents::Incident;
 use crate::input::logs::model::{Election, Kind, When};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::Run;
+use crate::input::read;
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{
     Action, By, Edition, Every, HealLink, How, MonSpec, Scenario, Scripted, Session, Strategy, Then, default_addr,
-    limits, read,
+    limits,
 };
 use crate::text::{Lang, Phrase};
 

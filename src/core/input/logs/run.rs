@@ -8,7 +8,7 @@ use super::analysis::merge::{self, MergedLog, Mon};
 use super::analysis::times::TimeCorrections;
 use super::analysis::votes::{self, Vote};
 use super::analysis::{changes, elections, outages, skew, stalls, states, victories};
-use super::model::{Election, File, Finding, Kind, Outage, Stretch, When};
+use super::model::{Election, File, Kind, Outage, Stretch, When};
 use super::parse::event::{Event, EventKind, MonitorRef};
 use super::parse::event_store::EventStore;
 use super::parse::instant::Instant;
@@ -33,8 +33,6 @@ pub struct Run {
     pub states: Vec<Vec<Stretch>>,
     /// The votes in chronological order.
     pub votes: Vec<Vote>,
-    /// The findings, most serious first. Empty unless the run was returned by a reader's public `finish` method.
-    pub findings: Vec<Finding>,
     /// The incidents in chronological order.
     incidents: Vec<Incident>,
     pub clocks: Vec<Clock>,
@@ -49,7 +47,6 @@ pub struct Run {
     pub(super) time_corrections: TimeCorrections,
     /// Minutes east of UTC, for displaying times.
     pub(crate) zone: i64,
-    window: Window,
 }
 
 impl Run {
@@ -125,16 +122,10 @@ impl Run {
             lines,
             time_corrections,
             zone,
-            window,
             ..Self::default()
         };
         run.remarks = build_remarks(&run, RemarkContext { unsupported_files, zone_offsets, hit_event_limit });
         run
-    }
-
-    /// Returns the analyzed period: the requested window, with a later start if the event limit dropped old events.
-    pub const fn window(&self) -> Window {
-        self.window
     }
 
     /// Returns the remarks that are not about one file, such as an assumed year or time zone.
@@ -167,13 +158,13 @@ impl Run {
         }
     }
 
-    /// Returns the incidents that the findings summarize, in chronological order. Elections are not included.
+    /// Returns the incidents that the episodes summarize, in chronological order. Elections are not included.
     pub fn incidents(&self) -> impl Iterator<Item = (Kind, &[usize], When)> {
         self.incidents.iter().map(|incident| (incident.kind, &incident.monitors[..], incident.when))
     }
 
     /// Returns the incident at `index` in [`Run::incidents`] as an `Episode`.
-    pub(crate) fn episode(&self, index: usize) -> Option<Episode> {
+    pub fn episode(&self, index: usize) -> Option<Episode> {
         self.incidents.get(index).map(Episode::new)
     }
 
@@ -183,7 +174,7 @@ impl Run {
         self.time_corrections.line_time(file, line_number, at)
     }
 
-    /// Returns the log line that an election or finding refers to.
+    /// Returns the log line that an election or episode refers to.
     pub fn line(&self, index: u32) -> Line {
         self.lines.line(index)
     }

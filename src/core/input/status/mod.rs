@@ -13,14 +13,12 @@ pub(super) mod refusal;
 pub(super) mod scenario_evidence;
 mod summary;
 pub(super) mod surroundings;
-mod views;
 mod xml;
 mod yaml;
 
 pub use super::decode::encoding::FILE_MAX;
 pub(super) use import::{Listing, plain_addr as plain_address};
 pub(crate) use outputs::Outputs;
-pub use views::View;
 
 use std::ops::Range;
 

@@ -3,7 +3,6 @@
 use super::commands::{ParseResult, ParsedOutput};
 use super::gather;
 use super::refusal::with_next_step;
-use super::views::{View, latest_views};
 use crate::input::cluster::derive_scenario;
 use crate::input::excerpt::{Excerpt, excerpt};
 use crate::input::observation::{Fact, Observation, Source};
@@ -105,21 +104,6 @@ impl Outputs {
         Ok(scenario)
     }
 
-    /// Returns the distinct commands whose output is usable, in order of appearance.
-    pub fn commands(&self) -> Vec<String> {
-        let mut commands: Vec<String> = Vec::new();
-        for (output, parsed) in self.parsed_outputs() {
-            if parsed.import_error.is_none() && !commands.iter().any(|command| command == output.command) {
-                commands.push(output.command.to_owned());
-            }
-        }
-        commands
-    }
-
-    pub fn views(&self) -> Vec<View> {
-        latest_views(self.parsed_outputs().map(|(_, parsed)| parsed))
-    }
-
     fn parsed_outputs(&self) -> impl Iterator<Item = (&Output, &ParsedOutput)> {
         self.entries.iter().filter_map(|output| Some((output, output.result.as_ref().ok()?)))
     }
@@ -154,7 +138,7 @@ impl Outputs {
         } else if let Some(line) = self.incomplete_json_line {
             warnings.push((Phrase::GivenIncomplete, line.into()));
         }
-        if let Some((output, _)) = self.parsed_outputs().find(|(_, parsed)| has_unknown_state(parsed)) {
+        if let Some((output, _)) = self.parsed_outputs().find(|(_, parsed)| parsed.has_unknown_state) {
             warnings.push((Phrase::GivenUnknownState, output.line.into()));
         }
         warnings.into_iter()
@@ -177,12 +161,6 @@ fn find_stretch_check(text: &str) -> Option<Source> {
     })
 }
 
-/// Whether the output shows a monitor's state, but that state was not recognized.
-fn has_unknown_state(parsed: &ParsedOutput) -> bool {
-    parsed.views.iter().any(|view| !view.state.is_empty())
-        && !parsed.observations.iter().any(|entry| matches!(entry.fact, Fact::Answer(_)))
-}
-
 impl Output {
     /// The reason that this output cannot be parsed or simulated.
     fn error(&self) -> Option<&DocError> {
@@ -202,5 +180,30 @@ impl Output {
             let source = Source { file, line: u64::from(self.line) + row.line, text, summary: self.command };
             Observation { source, ..observation.clone() }
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::input::document::parse_document;
+
+    #[test]
+    fn each_sample_is_attributed_to_its_commands() {
+        let mut sample_lines = Vec::new();
+        let lines = include_str!("../../../../tests/pasted/variants.txt").lines();
+        for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
+            let Some(expected) = line.strip_prefix("=> ") else {
+                sample_lines.push(line);
+                continue;
+            };
+            let sample = std::mem::take(&mut sample_lines).join("\n");
+            let Some((expected_commands, _)) = expected.split_once(" | ") else { continue };
+
+            let outputs = parse_document(&sample).expect(&sample).status_outputs;
+            let usable_outputs = outputs.entries.iter().filter(|output| output.error().is_none());
+            let mut commands: Vec<&str> = usable_outputs.map(|output| output.command).collect();
+            commands.dedup();
+            assert_eq!(commands.join(", "), expected_commands, "{sample}");
+        }
     }
 }

@@ -4,7 +4,6 @@ use serde::Serialize;
 
 pub use super::notifications::News;
 use super::snapshot::{EventView, Snapshot};
-pub use crate::compat::input::read_object;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::syntax::{Node, Value};
@@ -280,10 +279,6 @@ mod tests {
         answer.map(|answer| line(&answer).trim_end().to_owned()).map_err(|error| line(&Problem::new(&error, Lang::En)))
     }
 
-    fn parse_object(text: &str) -> Result<Scenario, DocError> {
-        read_object(&json::parse(text).expect("JSON"))
-    }
-
     #[test]
     fn calls_step_seek_and_export_a_reproducible_run() {
         let mut player = Player::new(gallery::first());
@@ -302,7 +297,7 @@ mod tests {
 
         let document = invoke(&mut player, "scenario", "{}").expect("a document");
         assert!(document.contains(r#""mon":1,"by":"user"}"#), "{document}");
-        let mut restored_player = Player::new(parse_object(&document).expect("a valid document"));
+        let mut restored_player = Player::new(crate::scenario::parse(&document).expect("a valid document"));
         restored_player.advance_to(player.now());
         assert_eq!(invoke(&mut restored_player, "snapshot", "{}"), Ok(snapshot));
     }
@@ -310,7 +305,7 @@ mod tests {
     #[test]
     fn the_event_log_includes_evicted_events() {
         let scenario_text = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s";
-        let mut player = Player::new(crate::scenario::read(scenario_text).expect("a scenario"));
+        let mut player = Player::new(crate::scenario::parse(scenario_text).expect("a scenario"));
         player.advance_to(Time::from_ms(30_000_000));
         let current_event_id = player.world().last_event();
         assert!(player.events().len() < current_event_id as usize, "the oldest events should have been evicted");
@@ -363,17 +358,6 @@ mod tests {
     }
 
     #[test]
-    fn errors_in_an_object_have_a_path_but_no_line() {
-        let error = parse_object("{\n\"monscope\": 1, \"monitors\": 5, \"script\": [{\"at_ms\": 0, \"do\": \"kil\"}]}");
-        let error = line(&Problem::new(&error.expect_err("`kil` is not an action"), Lang::En));
-        let expected = concat!(
-            r#"{"message":"script[0].do: `kil` is not an action; did you mean `kill`?","#,
-            r#""path":"script[0].do","line":null,"column":null}"#
-        );
-        assert_eq!(error.trim_end(), expected);
-    }
-
-    #[test]
     fn a_victory_produces_a_notification() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(11_000));
@@ -386,7 +370,7 @@ mod tests {
 
     #[test]
     fn a_victory_has_the_rank_that_the_winner_had_then() {
-        let scenario = crate::scenario::read("monitors 3\nat 5s kill a\nat 30s remove a").expect("a scenario");
+        let scenario = crate::scenario::parse("monitors 3\nat 5s kill a\nat 30s remove a").expect("a scenario");
         let mut player = Player::new(scenario);
         player.advance_to(Time::from_ms(60_000));
         let mut winners = Vec::new();

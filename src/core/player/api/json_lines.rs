@@ -70,7 +70,7 @@ mod tests {
     #[test]
     fn each_event_is_one_line() {
         for entry in gallery::GALLERY {
-            let mut player = Player::new(crate::scenario::read(entry.text).expect(entry.slug));
+            let mut player = Player::new(crate::scenario::parse(entry.text).expect(entry.slug));
             player.advance_to(Time::from_ms(60_000));
             assert!(player.apply(Action::Kill(vec![MonId(0)])).is_ok(), "{}", entry.slug);
             player.advance_to(Time::from_ms(100_000));
@@ -87,7 +87,7 @@ mod tests {
     #[test]
     fn a_long_run_is_exported_up_to_the_current_position() {
         let scenario_text = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s";
-        let mut player = Player::new(crate::scenario::read(scenario_text).expect("a scenario"));
+        let mut player = Player::new(crate::scenario::parse(scenario_text).expect("a scenario"));
         player.advance_to(Time::from_ms(30_000_000));
         player.seek(Time::from_ms(29_000_000));
         let current_event_id = player.world().last_event();

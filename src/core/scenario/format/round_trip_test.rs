@@ -1,6 +1,7 @@
 //! Property tests which check that printing a scenario and parsing it back gives the same scenario, in both formats.
 
 use super::keywords;
+use crate::input::{read, read_value};
 use crate::mon::branches::BRANCHES;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::{OPTIONS, Unit};
@@ -11,7 +12,7 @@ use crate::scenario::lesson::Translations;
 use crate::scenario::{
     Action, Address, Answer, Ask, By, Condition, Deed, DocError, Edition, Every, Expect, HealLink, How, Led, Loop,
     MonSpec, Network, Note, Origin, Overlay, RankOrder, Scenario, Scripted, Session, Share, Starts, StateName, Then,
-    When, default_addr, default_name, limits, read, read_value,
+    When, default_addr, default_name, limits,
 };
 use proptest::collection::vec;
 use proptest::prelude::*;

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::grammar::actions;
 use super::text::statement_keywords;
-use crate::scenario::read_value;
+use crate::input::read_value;
 use crate::scenario::syntax::{Data, Field, json};
 use crate::text::{Lang, Said};
 

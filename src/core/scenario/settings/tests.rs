@@ -15,7 +15,7 @@ fn option_setting(name: &str) -> Setting {
 }
 
 fn parse_scenario(document: &str) -> Scenario {
-    crate::scenario::read(document).expect("a scenario")
+    crate::scenario::parse(document).expect("a scenario")
 }
 
 fn apply_changes(scenario: &Scenario, changes: &[(Setting, &str)]) -> (Scenario, Left) {
@@ -239,7 +239,7 @@ proptest! {
         }
         if let Some((updated_scenario, _)) = settings.apply(&scenario) {
             let text = updated_scenario.to_text();
-            let reparsed = crate::scenario::read(&text).map_err(|e| TestCaseError::fail(format!("{e}\n{text}")))?;
+            let reparsed = crate::scenario::parse(&text).map_err(|e| TestCaseError::fail(format!("{e}\n{text}")))?;
             prop_assert_eq!(reparsed, updated_scenario);
         }
     }

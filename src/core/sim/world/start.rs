@@ -1,7 +1,5 @@
 //! Builds the initial [`World`], including each monitor's store.
 
-use std::borrow::Cow;
-use std::ops::Deref;
 use std::sync::Arc;
 
 use super::Process;
@@ -20,31 +18,9 @@ const DEFAULT_ELECTION_EPOCH: u32 = 2;
 /// The simulated cluster's fsid. Other clusters get higher values.
 pub(super) const CLUSTER_FSID: u32 = 1;
 
-/// A type that [`World::new`] accepts: a cluster or, for compatibility with release `432a30c`, a scenario.
-pub trait ToCluster {
-    fn to_cluster(&self) -> Cow<'_, Cluster>;
-}
-
-impl ToCluster for Cluster {
-    fn to_cluster(&self) -> Cow<'_, Cluster> {
-        Cow::Borrowed(self)
-    }
-}
-
-/// Accepts references and smart pointers, because deref coercion does not apply to generic arguments.
-impl<T: Deref<Target: ToCluster>> ToCluster for T {
-    fn to_cluster(&self) -> Cow<'_, Cluster> {
-        (**self).to_cluster()
-    }
-}
-
 impl World {
     /// Creates a world at time zero, with all monitors down.
-    pub fn new(cluster: &impl ToCluster) -> Self {
-        Self::from_cluster(&cluster.to_cluster())
-    }
-
-    fn from_cluster(cluster: &Cluster) -> Self {
+    pub fn new(cluster: &Cluster) -> Self {
         let monitor_count = cluster.monitors.len();
         let builder = MonitorBuilder::new(cluster);
         let monitors: Vec<Monitor> = (0..monitor_count).map(|i| builder.build_monitor(MonId(i as u8))).collect();

@@ -159,7 +159,7 @@ impl DecisionCode {
             when: why::describe_time(names, event),
             ranks: if has_listing { describe_ranks(&variables) } else { String::new() },
             functions: with_unlisted_functions(listed_functions, listings, &values),
-            sentence: why::describe(names, event, Some(&values), &|branch| lang.branch(branch)),
+            sentence: why::describe(names, event, Some(&values)),
             variables: list_variables(values, if has_listing { &ELECTION_VARIABLES } else { &[] }),
         })
     }
@@ -178,7 +178,7 @@ fn with_unlisted_functions(
     values: &EventValues<'_>,
 ) -> Vec<CodeFunction> {
     let has_listing = !listed_functions.is_empty();
-    let lists = why::build_lists(values, &|branch| values.names.lang.branch(branch));
+    let lists = why::build_lists(values);
     let is_shown = |list: &List| has_listing && listings.covers(list.procedure);
     let unlisted_functions = lists.into_iter().filter(|list| !is_shown(list)).map(CodeFunction::from_texts);
 

@@ -8,7 +8,6 @@ mod runs;
 
 use serde::Serialize;
 
-pub use crate::compat::views::diagnosis::{Words, diagnose, diagnose_input};
 use crate::diagnosis::{Cause, Finding, QuorumState, Report};
 use crate::text::Phrase;
 pub use outside::{Outside, Reason};

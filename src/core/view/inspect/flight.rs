@@ -132,7 +132,7 @@ fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, St
     };
 
     let time_left_text = lang.span_fine(final_event.at.since(player.now()));
-    let outcome = log::outcome(player, final_event, &future_events, lang);
+    let outcome = log::outcome(player, final_event, lang);
     let phrase = match (final_event.kind, outcome.is_empty()) {
         (EventKind::Drop, _) => Phrase::FlightLost,
         (_, true) => Phrase::FlightLands,

@@ -65,8 +65,8 @@ pub(in crate::view) fn summary(player: &Player, event: &Event, lang: Lang) -> St
     Phrase::WhyWithOutcome.with("what", description).with("outcome", outcome).text(lang)
 }
 
-/// Briefly describes an event's outcome. `_future_events` is unused, but is part of the released signature.
-pub fn outcome(player: &Player, event: &Event, _future_events: &[Event], lang: Lang) -> String {
+/// Briefly describes an event's outcome.
+pub fn outcome(player: &Player, event: &Event, lang: Lang) -> String {
     EventFormatter { player, event, lang }.describe_outcome()
 }
 

@@ -3,11 +3,12 @@
 use super::labels::Labels;
 use super::rows::{DeliveryOutcome, GapEnd, MonitorSet, RowContent};
 use super::*;
+use crate::input::read;
 use crate::mon::{Kind, Span, Time};
 use crate::player::Player;
 use crate::player::phases::Phases;
+use crate::scenario::Scenario;
 use crate::scenario::gallery::{self, GALLERY};
-use crate::scenario::{Scenario, read};
 use crate::sim::{Event, EventKind};
 use crate::text::Lang;
 use crate::view::draw::text_width::text_width;

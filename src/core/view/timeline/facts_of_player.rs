@@ -41,38 +41,24 @@ impl Facts {
     /// Reads the events added since the last call. If events that were already read have been undone, create new facts
     /// instead.
     pub fn read(&mut self, player: &Player) {
-        self.read_events(player.known(), player.known_marks(), Some(player));
-        self.set_lane_count(lane_count(player));
-    }
-
-    /// Reads new events and marks.
-    ///
-    /// `player` is optional for compatibility with the public API of release `432a30c`. Without it, outages and waits
-    /// are omitted, and the current time is that of the last event.
-    pub(crate) fn read_events(&mut self, events: &[Event], marks: &[Event], player: Option<&Player>) {
         if self.history_len() > self.max_history_len {
             // Start over, to drop the history that the trace itself no longer retains.
             self.clear();
         }
 
-        let outages_changed = self.read_outages(player.map(Player::reigns).unwrap_or_default());
-        self.startup_deadline = player.map_or(STARTUP_DEADLINE, startup_deadline);
+        let outages_changed = self.read_outages(player.reigns());
+        self.startup_deadline = startup_deadline(player);
 
         let previously_read_id = self.last_read_id;
-        self.read_trace(events, marks);
+        self.read_trace(player.known(), player.known_marks());
         let has_new_events = self.last_read_id != previously_read_id;
 
-        match player {
-            Some(player) => self.read_wire(player.world()),
-            None => self.newly_blocked.clear(),
-        }
+        self.read_wire(player.world());
         self.settle_blocks();
 
-        self.now = player.map_or(self.last_event_time, Player::now);
-        self.until = player.map_or(self.last_event_time, Player::known_until);
-        if let Some(player) = player
-            && (outages_changed || has_new_events)
-        {
+        self.now = player.now();
+        self.until = player.known_until();
+        if outages_changed || has_new_events {
             self.update_waits(player);
         }
 
@@ -80,6 +66,7 @@ impl Facts {
         if is_first_read {
             self.max_history_len = self.history_len() + MARKS_KEPT;
         }
+        self.set_lane_count(lane_count(player));
     }
 
     /// Updates the times at which outages start and end. Returns whether they changed.

@@ -225,13 +225,6 @@ impl<'a> Strip<'a> {
         Self { style, heights: Heights::new(self.viewport, style, self.facts, &self.scale), ..self }
     }
 
-    /// Sets whether timeouts that have not fired yet are hidden. Their labels would give away the answer when the user
-    /// is asked to predict what happens next.
-    #[must_use]
-    pub const fn hiding_forecast(self, hides_unfinished_waits: bool) -> Self {
-        Self { hides_unfinished_waits, ..self }
-    }
-
     /// Whether the timeline shows messages, marks and the time axis.
     const fn is_detailed(&self) -> bool {
         !self.viewport.bare && matches!(self.style, Style::Full) && !self.facts.is_recorded()

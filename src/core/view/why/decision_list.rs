@@ -6,7 +6,6 @@
 //! - A skipped `else` ([`Shape::Else`]), or a branch under a false condition, was not reached either.
 //! - All remaining branches were tested and did not match.
 
-use super::BranchTextLookup;
 use super::values::EventValues;
 use crate::mon::branches::{BRANCHES, Level, Procedure, Shape};
 use crate::mon::decision::Step;
@@ -83,7 +82,7 @@ impl ProcedureCall<'_> {
 }
 
 /// Returns a decision list for each procedure call that made a decision, or for the first call if none did.
-pub(in crate::view) fn build_lists(values: &EventValues<'_>, branch_texts: BranchTextLookup<'_>) -> Vec<List> {
+pub(in crate::view) fn build_lists(values: &EventValues<'_>) -> Vec<List> {
     let calls = group_into_calls(values);
     let makes_decision = |call: &&ProcedureCall<'_>| {
         let mut branches = call.steps.iter().map(|step| step.branch);
@@ -94,17 +93,15 @@ pub(in crate::view) fn build_lists(values: &EventValues<'_>, branch_texts: Branc
         shown_calls.extend(calls.first());
     }
 
-    let build_list = |call: &ProcedureCall<'_>| List {
-        procedure: call.procedure,
-        rows: ListBuilder::build(values, &|branch| branch_texts(branch), call).rows,
-    };
+    let build_list =
+        |call: &ProcedureCall<'_>| List { procedure: call.procedure, rows: ListBuilder::build(values, call).rows };
     shown_calls.into_iter().map(build_list).collect()
 }
 
 /// Returns the decision list of the first call of `procedure`, even if it made no decision.
 pub(in crate::view) fn build_list_of(values: &EventValues<'_>, procedure: Procedure) -> Option<List> {
     let call = group_into_calls(values).into_iter().find(|call| call.procedure == procedure)?;
-    let rows = ListBuilder::build(values, &|branch| values.names.lang.branch(branch), &call).rows;
+    let rows = ListBuilder::build(values, &call).rows;
     Some(List { procedure, rows })
 }
 
@@ -225,7 +222,6 @@ struct SharedCondition {
 
 struct ListBuilder<'a> {
     values: &'a EventValues<'a>,
-    branch_texts: BranchTextLookup<'a>,
     steps: &'a [&'a Step],
     /// The index of the last branch taken.
     last_taken_index: usize,
@@ -236,12 +232,11 @@ struct ListBuilder<'a> {
 }
 
 impl<'a> ListBuilder<'a> {
-    fn build(values: &'a EventValues<'a>, branch_texts: BranchTextLookup<'a>, call: &'a ProcedureCall<'a>) -> Self {
+    fn build(values: &'a EventValues<'a>, call: &'a ProcedureCall<'a>) -> Self {
         let branches = &call.branches;
         let is_taken = |branch: &Branch| call.steps.iter().any(|step| step.branch == *branch);
         let mut builder = Self {
             values,
-            branch_texts,
             steps: &call.steps,
             last_taken_index: branches.iter().rposition(is_taken).unwrap_or(0),
             enclosing_conditions: Vec::new(),
@@ -276,7 +271,7 @@ impl<'a> ListBuilder<'a> {
     }
 
     fn push_branch(&mut self, index: usize, branch: Branch, branches: &[Branch]) {
-        let texts = (self.branch_texts)(branch);
+        let texts = self.values.names.lang.branch(branch);
         let label = label(branch);
         self.leave_conditions(&label);
 
@@ -317,7 +312,7 @@ impl<'a> ListBuilder<'a> {
         &mut self,
         index: usize,
         first_branch: Branch,
-        texts: &Entry<'_>,
+        texts: &Entry,
         label: &str,
         branches: &[Branch],
     ) {
@@ -369,7 +364,7 @@ impl<'a> ListBuilder<'a> {
         }
     }
 
-    fn build_row(&self, branch: Branch, label: String, texts: &Entry<'_>, step: Option<&Step>, status: Reached) -> Row {
+    fn build_row(&self, branch: Branch, label: String, texts: &Entry, step: Option<&Step>, status: Reached) -> Row {
         let has_condition = !texts.test.is_empty();
         let answer = if self.values.failed_assertion() == Some(branch) {
             Answer::Failed

@@ -14,7 +14,6 @@ mod decision_list;
 mod reasons;
 pub(in crate::view) mod values;
 
-pub use crate::compat::narrators::{Ahead, InShort, answer};
 pub use causes::{Cause, effects};
 pub use decision_list::{Answer, List, Reached, Row, ids_of, label};
 pub(super) use decision_list::{build_list_of, build_lists};
@@ -23,11 +22,7 @@ use super::draw::glyph;
 use super::draw::glyph::Glyph;
 use super::inspect::fields::{Names, Story, changes};
 use super::log;
-use super::wording::branches::Entry;
 use super::wording::{Lang, Line, Phrase, Role, thousandths};
-#[doc(hidden)]
-#[allow(deprecated, reason = "released path")]
-pub use crate::compat::text::why;
 use crate::mon::Branch;
 use crate::mon::branches::Level;
 use crate::mon::decision::Step;
@@ -93,42 +88,14 @@ pub fn subject<'p>(player: &'p Player, event: &'p Event) -> &'p Event {
     }
 }
 
-/// Returns the next or previous event that the same monitor handled, skipping routine traffic.
-pub fn beside(player: &Player, id: EventId, forwards: bool) -> Option<EventId> {
-    let event = subject(player, player.known_event(id)?);
-    let is_relevant = |other: &&Event| {
-        other.kind.is_handled() && log::is_essential(other) && (event.mon.is_none() || other.mon == event.mon)
-    };
-
-    let id = event.id.get();
-    let neighbor = if forwards {
-        player.known_between(id, u32::MAX).iter().find(is_relevant)
-    } else {
-        player.known_between(0, id - 1).iter().rev().find(is_relevant)
-    };
-    neighbor.map(|event| event.id)
-}
-
 /// Explains an event, or returns `None` if it does not exist.
 pub fn explain(player: &Player, id: EventId, lang: Lang) -> Option<Why> {
-    explain_with_texts(player, id, &|branch| lang.branch(branch), lang)
-}
-
-/// A function that returns the explanatory texts for a branch.
-type BranchTextLookup<'a> = &'a dyn Fn(Branch) -> Entry<'a>;
-
-pub(crate) fn explain_with_texts(
-    player: &Player,
-    id: EventId,
-    branch_texts: BranchTextLookup<'_>,
-    lang: Lang,
-) -> Option<Why> {
     let event = subject(player, player.known_event(id)?);
     let names = Names { player, lang };
     let transition = player.look(event.id);
     let values = transition.as_ref().map(|transition| EventValues { names, event, transition });
     let (lists, steps) = match &values {
-        Some(values) => (build_lists(values, branch_texts), step_lines(values, branch_texts)),
+        Some(values) => (build_lists(values), step_lines(values)),
         None => (Vec::new(), Vec::new()),
     };
 
@@ -136,7 +103,7 @@ pub(crate) fn explain_with_texts(
         event: event.id,
         head: headline(names, event),
         when: describe_time(names, event),
-        story: describe(names, event, values.as_ref(), branch_texts),
+        story: describe(names, event, values.as_ref()),
         lists,
         steps,
         changes: transition.as_ref().map(|transition| describe_changes(names, event, transition)),
@@ -193,13 +160,8 @@ pub(super) fn describe_time(names: Names<'_>, event: &Event) -> String {
 }
 
 /// Describes an event, and any effect that a clock had on it.
-pub(super) fn describe(
-    names: Names<'_>,
-    event: &Event,
-    values: Option<&EventValues<'_>>,
-    branch_texts: BranchTextLookup<'_>,
-) -> Line {
-    let mut description = describe_event(names, event, values, branch_texts);
+pub(super) fn describe(names: Names<'_>, event: &Event, values: Option<&EventValues<'_>>) -> Line {
+    let mut description = describe_event(names, event, values);
     if let Some(clock_note) = clocks::explain_clock_effect(names, event, values.map(|values| values.transition)) {
         // Chinese does not separate sentences with spaces.
         if description.text().ends_with(|last_char: char| last_char.is_ascii()) {
@@ -211,12 +173,7 @@ pub(super) fn describe(
 }
 
 /// Describes an event by joining the texts of the branches that it took.
-fn describe_event(
-    names: Names<'_>,
-    event: &Event,
-    values: Option<&EventValues<'_>>,
-    branch_texts: BranchTextLookup<'_>,
-) -> Line {
+fn describe_event(names: Names<'_>, event: &Event, values: Option<&EventValues<'_>>) -> Line {
     let Some(values) = values else {
         return describe_loss(names, event);
     };
@@ -233,7 +190,7 @@ fn describe_event(
         }
         seen_branches.push(branch);
 
-        let texts = branch_texts(branch);
+        let texts = names.lang.branch(branch);
         // Add a space only before an ASCII sentence, because Chinese does not separate sentences with spaces.
         if !description.is_empty() && texts.sentence.is_ascii() {
             description.push(Role::Plain, " ");
@@ -276,10 +233,10 @@ fn describe_loss(names: Names<'_>, event: &Event) -> Line {
     phrase.with("peer", &peer_name).line(names.lang)
 }
 
-fn step_lines(values: &EventValues<'_>, branch_texts: BranchTextLookup<'_>) -> Vec<StepLine> {
+fn step_lines(values: &EventValues<'_>) -> Vec<StepLine> {
     let describe_step = |step: &Step| StepLine {
         branch: step.branch,
-        sentence: branch_texts(step.branch).sentence.to_owned(),
+        sentence: values.names.lang.branch(step.branch).sentence.to_owned(),
         values: values.format_step_values(step),
     };
     values.transition.steps.iter().map(describe_step).collect()

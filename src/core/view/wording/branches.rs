@@ -4,10 +4,6 @@
 //! `ID.effect`, `ID.story` and `ID.heading` are optional; see [`Entry`]. Tests and effects are in the first person
 //! (`mine`, `my rank`). Placeholders use the value names from `mon::branches`, and `view::why` fills them in.
 
-#[doc(hidden)]
-#[allow(deprecated, reason = "released paths")]
-pub use crate::compat::text::{EN, Reference, sentence, sentences};
-
 use crate::mon::Branch;
 use crate::text::Lang;
 
@@ -15,30 +11,27 @@ pub(crate) const ENGLISH_CATALOG: &str = include_str!("../../text/locales/en/bra
 
 /// The texts for one branch. Texts that the catalog lacks are empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Entry<'a> {
-    pub sentence: &'a str,
+pub struct Entry {
+    pub sentence: &'static str,
     /// A first-person template for the branch's condition.
-    pub test: &'a str,
+    pub test: &'static str,
     /// A first-person template for what the monitor does if the condition holds.
-    pub effect: &'a str,
+    pub effect: &'static str,
     /// A template that replaces `sentence` in the description of a specific event.
-    pub story: &'a str,
+    pub story: &'static str,
     /// The condition that encloses a group of branches. Set only on the group's first branch.
-    pub heading: &'a str,
-}
-
-impl<'a> Entry<'a> {
-    pub(crate) fn from_catalog(branch: Branch, lookup: impl Fn(&str) -> Option<&'a str>) -> Self {
-        let [sentence, test, effect, story, heading] = ["", ".test", ".effect", ".story", ".heading"]
-            .map(|suffix| lookup(&[branch.id(), suffix].concat()).unwrap_or_default());
-        Self { sentence, test, effect, story, heading }
-    }
+    pub heading: &'static str,
 }
 
 impl Lang {
     /// Returns the texts that explain `branch`, falling back to English.
-    pub fn branch(self, branch: Branch) -> Entry<'static> {
-        Entry::from_catalog(branch, |id| self.lookup(id).or_else(|| Self::En.lookup(id)))
+    pub fn branch(self, branch: Branch) -> Entry {
+        let lookup = |suffix| {
+            let id = [branch.id(), suffix].concat();
+            self.lookup(&id).or_else(|| Self::En.lookup(&id)).unwrap_or_default()
+        };
+        let [sentence, test, effect, story, heading] = ["", ".test", ".effect", ".story", ".heading"].map(lookup);
+        Entry { sentence, test, effect, story, heading }
     }
 }
 

@@ -12,10 +12,6 @@ pub mod template;
 pub use ids::english_catalogs;
 pub use template::{Line, Role, Run, Tone, hundredths, tenths, thousandths};
 
-#[doc(hidden)]
-#[allow(deprecated, reason = "released path")]
-pub use crate::compat::text::Val;
-
 pub use crate::text::{Lang, Phrase, Said};
 
 use crate::mon::{Branch, ClockOffset, Kind, Span, Timer};

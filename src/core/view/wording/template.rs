@@ -3,9 +3,6 @@
 //! The markers `{=strong}`, `{=dim}`, `{=fault}` and `{=tone}` begin a styled span, and `{/}` ends it. A placeholder
 //! without a value is omitted, so an error in a template does not cause a panic.
 
-#[doc(hidden)]
-#[allow(deprecated, reason = "released paths")]
-pub use crate::compat::text::{Val, fill};
 pub use crate::text::{decimal, push_decimal};
 
 use crate::mon::named;

@@ -19,7 +19,6 @@ mod ping;
 #[cfg(test)]
 mod unreachable_test;
 
-pub use crate::compat::in_modern::*;
 pub use actions::Owner;
 pub use logic::{ElectionLogic, Store};
 pub use ping::{PingCall, Pings, Watch};

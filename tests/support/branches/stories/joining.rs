@@ -1,9 +1,9 @@
 //! Cluster tests of initial formation, commits, and catching up after an outage.
 
 use super::taken::{record_run, tests};
+use monscope_core::input;
 use monscope_core::mon::{Branch, Kind, MonId, State, Time};
 use monscope_core::player::{Met, Player};
-use monscope_core::scenario;
 use monscope_core::sim::{Event, EventKind};
 
 const A: MonId = MonId(0);
@@ -12,7 +12,7 @@ const C: MonId = MonId(2);
 
 /// Runs a scenario for `seconds`. Panics on a property violation, an abort or an unmet expectation.
 fn play(document: &str, seconds: u64) -> Player {
-    let scenario = match scenario::read(document) {
+    let scenario = match input::read(document) {
         Ok(scenario) => scenario,
         Err(error) => panic!("{error}\n{document}"),
     };
@@ -37,7 +37,7 @@ fn advance(player: &mut Player, seconds: u64) {
 /// Applies an action now. `text` is parsed as part of a scenario with five monitors.
 fn act(player: &mut Player, text: &str) {
     let document = format!("monitors 5\nat 0s {text}\n");
-    let action = scenario::read(&document).expect("an action").script[0].action.clone();
+    let action = input::read(&document).expect("an action").script[0].action.clone();
     player.apply(action).expect("a valid action");
 }
 

@@ -1,17 +1,17 @@
 //! Cluster tests of the modern edition: election strategies, releases and stretch mode.
 
 use super::taken::{record_run, tests};
+use monscope_core::input;
 use monscope_core::mon::monmap::NameSet;
 use monscope_core::mon::release::feature::Release;
 use monscope_core::mon::{Branch, Kind, MonId, Rank, State, Time};
 use monscope_core::player::{Met, Player};
-use monscope_core::scenario;
 use monscope_core::sim::EventKind;
 
 /// Runs a scenario for `seconds`. Panics on a property violation, an abort or an unmet expectation.
 fn play(document: &str, seconds: u64) -> Player {
     let document = format!("edition modern\nlatency 20ms..60ms\n{document}");
-    let scenario = match scenario::read(&document) {
+    let scenario = match input::read(&document) {
         Ok(scenario) => scenario,
         Err(error) => panic!("{error}\n{document}"),
     };
@@ -130,7 +130,7 @@ fn a_monitor_that_missed_a_removal_may_abort() {
              at 60s remove 0\nat 90s remove 1\nat 120s heal\nat 140s restart 5 6\n\
              expect at 119s leader 2 quorum 2 3 4\nexpect by 170s leader 2 quorum 2 3 4 5 6\n"
         );
-        let scenario = scenario::read(&document).expect("a valid scenario");
+        let scenario = input::read(&document).expect("a valid scenario");
         let mut player = Player::new(scenario);
         player.advance_to(Time::from_ms(171_000));
         record_run(&player);

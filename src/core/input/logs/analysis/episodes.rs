@@ -19,7 +19,7 @@ const MAINTENANCE_KINDS: [Kind; 5] = [Kind::Shutdown, Kind::Restart, Kind::Quoru
 
 /// One or more incidents of the same kind on the same monitors.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Episode {
+pub struct Episode {
     pub kind: Kind,
     pub monitors: Vec<usize>,
     /// The period from the first occurrence to the last.
@@ -40,7 +40,7 @@ pub(crate) struct Episode {
 
 /// The specifics of a monmap change or of clock skew.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum EpisodeDetail {
+pub enum EpisodeDetail {
     Added,
     Removed,
     StartedAfterRemoval,
@@ -115,7 +115,7 @@ impl Episode {
 
 impl Run {
     /// Returns an episode that summarizes all elections, followed by the grouped incidents, most serious kind first.
-    pub(crate) fn grouped_episodes(&self) -> Vec<Episode> {
+    pub fn grouped_episodes(&self) -> Vec<Episode> {
         let mut groups: BTreeMap<_, Vec<&Incident>> = BTreeMap::new();
         for incident in &self.episodes {
             // Group monmap changes separately for each command, and by whether it succeeded.

@@ -21,7 +21,6 @@ mod time_sync_status;
 
 use super::import::{self, Listing};
 use super::summary::ListedMon;
-use super::views::View;
 use crate::input::excerpt::excerpt;
 use crate::input::observation::{Observation, Source};
 use crate::scenario::syntax::{DocError, Node, Place};
@@ -33,8 +32,8 @@ pub(super) struct ParsedOutput {
     pub(super) observations: Vec<Observation>,
     /// The monitors and settings needed to simulate the cluster. `None` if the output does not list all monitors.
     pub(super) listing: Option<Listing>,
-    /// What the output shows about individual monitors, such as their state or release.
-    pub(super) views: Vec<View>,
+    /// Whether the output shows a monitor's state, but that state was not recognized.
+    pub(super) has_unknown_state: bool,
     /// The reason that this output cannot be simulated on its own. Its observations remain valid.
     pub(super) import_error: Option<DocError>,
 }
@@ -45,7 +44,12 @@ impl ParsedOutput {
         let make_error = |message| locate(DocError::new(Place::NOWHERE, message));
         listing.validate().map_err(make_error)?;
         let import_error = listing.import_error.clone().map(make_error);
-        Ok(Self { observations: listing.observations(), listing: Some(listing), views: Vec::new(), import_error })
+        Ok(Self {
+            observations: listing.observations(),
+            listing: Some(listing),
+            has_unknown_state: false,
+            import_error,
+        })
     }
 
     fn without_listing(observations: Vec<Observation>, import_error: DocError) -> Self {

@@ -2,9 +2,8 @@
 
 use super::super::facts::new_observation;
 use super::super::summary::{ListedMon, Summary};
-use super::super::views::View;
 use super::{ParseResult, ParsedOutput, text_field};
-use crate::input::observation::{Fact, Observation};
+use crate::input::observation::Fact;
 use crate::mon::Release;
 use crate::scenario::syntax::Node;
 
@@ -15,7 +14,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     }
 
     let mut summary = Summary { command: "ceph mon metadata", ..Summary::default() };
-    let mut views = Vec::new();
+    let mut releases = Vec::new();
     for mon in node.items_or_self() {
         // Metadata without a `name` belongs to another kind of daemon.
         let name = text_field(&mon, "name")?;
@@ -28,15 +27,14 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         summary.is_modern |= addr.contains("v1:") || addr.contains("v2:");
         summary.mons.push(ListedMon::new(&name, None).with_addr(&addr));
         if let Some(release) = read_release(&mon) {
-            views.push(View { mon: name, release: Some(release), ..View::default() });
+            releases.push(new_observation(Fact::Release(release.0), vec![name]));
         }
     }
 
     // Only the list form names every monitor. A single monitor's metadata contributes just its release.
     let mut result = if node.is_list() { summary.finish()? } else { Ok(ParsedOutput::default()) };
     if let Ok(output) = &mut result {
-        output.observations.extend(views.iter().filter_map(release_observation));
-        output.views = views;
+        output.observations.extend(releases);
     }
     Some(result)
 }
@@ -46,13 +44,9 @@ fn has_nonzero_nonce(addr: &str) -> bool {
     nonces.any(|nonce| nonce != "0")
 }
 
-fn read_release(mon: &Node<'_>) -> Option<String> {
-    text_field(mon, "ceph_release").or_else(|| parse_release(&text_field(mon, "ceph_version")?))
-}
-
-fn release_observation(view: &View) -> Option<Observation> {
-    let release = Release::find(view.release.as_ref()?)?;
-    Some(new_observation(Fact::Release(release.0), vec![view.mon.clone()]))
+fn read_release(mon: &Node<'_>) -> Option<Release> {
+    let name = text_field(mon, "ceph_release").or_else(|| parse_release(&text_field(mon, "ceph_version")?))?;
+    Release::find(&name)
 }
 
 /// Extracts the release name from `ceph version 16.2.10 (45fa1a0…) pacific (stable)`.

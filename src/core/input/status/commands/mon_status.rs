@@ -1,11 +1,23 @@
 //! Parses `mon_status`, one monitor's view of its cluster, from `ceph daemon`, `ceph tell` or `ceph-deploy`.
 
 use super::super::facts::new_observation;
-use super::super::views::View;
 use super::{ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
 use crate::input::observation::{Answer, Fact, Monmap};
 use crate::mon::State;
 use crate::scenario::syntax::Node;
+
+/// A monitor's description of itself. A value that the output lacks is empty or `None`.
+struct View {
+    /// The monitor's name, without the `mon.` prefix.
+    mon: String,
+    /// Ceph's name for the state: `probing`, `synchronizing`, `electing`, `leader` or `peon`.
+    state: String,
+    fsid: Option<String>,
+    monmap_epoch: Option<u64>,
+    election_epoch: Option<u64>,
+    /// The monitors that this one can reach while there is no quorum, including itself.
+    outside_quorum: Vec<String>,
+}
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let monmap = node.get("monmap")?;
@@ -25,14 +37,11 @@ fn read_view(node: &Node<'_>, monmap: &Node<'_>) -> Option<View> {
     };
     Some(View {
         mon: text_field(node, "name")?,
-        // A monitor that is not in the monmap prints rank -1, which becomes `None`.
-        rank: integer_field(node, "rank").and_then(|rank| u8::try_from(rank).ok()),
         state: text_field(node, "state").unwrap_or_default(),
         fsid: text_field(monmap, "fsid"),
         monmap_epoch: integer_field(monmap, "epoch"),
         election_epoch: integer_field(node, "election_epoch"),
         outside_quorum,
-        ..View::default()
     })
 }
 
@@ -46,14 +55,16 @@ fn add_view(mut output: ParsedOutput, view: View) -> ParsedOutput {
         }
         let monmap = match &output.listing {
             Some(listing) => listing.monmap(),
-            None => Monmap { epoch: view.monmap_epoch, fsid: view.fsid.clone(), ..Monmap::default() },
+            None => Monmap { epoch: view.monmap_epoch, fsid: view.fsid, ..Monmap::default() },
         };
-        let answer = Answer { state, epoch: view.election_epoch, reached_mons: view.outside_quorum.clone(), monmap };
+        let answer = Answer { state, epoch: view.election_epoch, reached_mons: view.outside_quorum, monmap };
         output.observations.push(new_observation(Fact::Answer(answer), vec![view.mon.clone()]));
+    } else {
+        output.has_unknown_state = !view.state.is_empty();
     }
 
     for observation in &mut output.observations {
         observation.reporter = Some(view.mon.clone());
     }
-    ParsedOutput { views: vec![view], ..output }
+    output
 }
