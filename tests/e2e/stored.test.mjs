@@ -1,0 +1,358 @@
+// What users stored with each release still opens in the page. tests/stored/README.md describes the fixtures.
+import assert from "node:assert/strict";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import path from "node:path";
+import { test } from "node:test";
+import { ROOT, fileUrl, openFile } from "./disk.mjs";
+import { harness } from "./harness.mjs";
+import { textBox } from "./states/editor.mjs";
+import { lessonOf } from "./states/lesson.mjs";
+import { practiceOf } from "./states/practice.mjs";
+
+const withPage = harness();
+const STORED = path.join(ROOT, "tests/stored");
+
+/** The fixtures that the tests use. Tests read them while they are declared, so this is complete before any runs. */
+const usedFiles = new Set();
+
+function readText(name) {
+  usedFiles.add(name);
+  return readFileSync(path.join(STORED, name), "utf8");
+}
+
+const readJson = (name) => JSON.parse(readText(name));
+
+/** Declares a test of one fixture. `use` gets a new page, and the fixture's JSON or text. */
+function testFixture(name, description, use, options = {}) {
+  const fixture = name.endsWith(".json") ? readJson(name) : readText(name);
+  test(`${name}: ${description}`, () =>
+    withPage(options, async (page) => {
+      await use(page, fixture);
+      page.assertNoComplaints();
+    }));
+}
+
+/** Opens the page in a new tab of a browser that has this local storage. */
+async function visit(page, { address = "", local = {} }) {
+  await page.openFixture("blank.html");
+  await page.page.evaluate((entries) => void Object.assign(localStorage, entries), local);
+  await page.open(address);
+}
+
+/** Reloads a tab that was open during an upgrade. */
+async function reloadTab(page, { address, local = {}, session, entry = null }) {
+  await visit(page, { address, local });
+  // The page saves its state when it unloads, so the stored state has to replace that afterwards.
+  await page.page.addInitScript(
+    (tab) => {
+      if (performance.getEntriesByType("navigation")[0]?.["type"] !== "reload") return;
+      sessionStorage.clear();
+      Object.assign(sessionStorage, tab.session);
+      history.replaceState(tab.entry, "", tab.address);
+    },
+    { address, session, entry },
+  );
+  await page.page.reload();
+  await page.ready();
+}
+
+/** Returns what a test can expect of the current run. */
+const runFacts = (page) =>
+  page.page.evaluate(() => {
+    const { cluster } = document.querySelector("mon-scope");
+    const { at_ms, leader_mon, monitors } = cluster.snapshot();
+    const { title, overlays, notes = [], script = [] } = cluster.scenario();
+    return {
+      title,
+      at_ms,
+      overlays,
+      leader: monitors.find(({ mon }) => mon === leader_mon)?.name ?? null,
+      down: monitors.filter(({ state }) => state === "down").map(({ name }) => name),
+      notes: notes.map(({ text }) => text),
+      actions: script.map((action) => action.do),
+    };
+  });
+
+/** Waits until the run has the expected time and title, and then compares the other facts. */
+async function expectRun(page, expected) {
+  const isOpen = async () => {
+    const { title, at_ms } = await runFacts(page);
+    return at_ms === expected.at_ms && title === (expected.title ?? title);
+  };
+  await page.until(isOpen, `the run is at ${expected.at_ms} ms`);
+  const facts = await runFacts(page);
+  assert.deepEqual(facts, { ...facts, ...expected });
+}
+
+const expectText = (page, text) => page.region.getByText(text).filter({ visible: true }).first().waitFor();
+
+async function isPlaying(page) {
+  const before = await page.now();
+  await page.frames();
+  return (await page.now()) !== before;
+}
+
+// Links
+
+/** Returns the names of the page's parts that are hidden. */
+async function hiddenParts(page) {
+  const tab = (name) => page.region.getByRole("tab", { name });
+  const parts = {
+    bar: page.region.locator("[part~=bar]"),
+    stage: page.region.locator("[part~=stage]"),
+    time: page.region.locator("[part~=time]"),
+    transport: page.button(/^(Play|Pause the run)$/),
+    why: tab("Why"),
+    inspect: tab("Inspect"),
+    log: tab("Log"),
+  };
+  const hidden = [];
+  for (const [name, part] of Object.entries(parts)) {
+    if (await part.first().isHidden()) hidden.push(name);
+  }
+  return hidden;
+}
+
+const TAB_NAMES = { why: "Why", inspect: "Inspect", log: "Log", sequence: "Sequence", editor: "Scenario" };
+
+async function expectLink(page, address, { plays, at_ms, panel, hidden, error }) {
+  await page.open(address);
+  if (plays !== undefined) assert.equal(await isPlaying(page), plays);
+  if (plays === false) await expectRun(page, { at_ms });
+  if (panel) await page.expectVisible(page.region.getByRole("tab", { name: TAB_NAMES[panel], selected: true }));
+  if (hidden) assert.deepEqual(await hiddenParts(page), hidden);
+  assert.equal(await page.region.getByRole("alert").count(), error ? 1 : 0);
+}
+
+for (const [name, expected] of Object.entries(readJson("link-1/expected.json"))) {
+  const use = (page, address) => expectLink(page, address, expected);
+  testFixture(`link-1/${name}`, "shows the same parts of the page", use, { clock: "manual" });
+}
+
+testFixture("link-1/f725a9c-share-lesson.txt", "opens at its question", async (page, address) => {
+  await page.open(`?speed=100${address}`);
+  await lessonOf(page).heading("Whose turn is it now?").waitFor();
+  await lessonOf(page).button(/^(nobody|no one|none)/i).click();
+  await expectText(page, "Two out of three will do.");
+});
+
+testFixture("link-1/9464ffa1-share-comparison.txt", "shows both runs", async (page, address) => {
+  await page.open(address);
+  await page.button(/^mon\.birch,/).nth(1).waitFor();
+});
+
+testFixture("link-1/18415e13-share-editor.txt", "keeps the author's comments and spacing", async (page, address) => {
+  await page.open(address);
+  const text = "title Tuesday draft\n# 周二: keep this comment\nmonitors ash birch cedar\n\nat 12s   kill ash\n";
+  assert.equal(await textBox(page).inputValue(), text);
+});
+
+// Exported web pages
+
+testFixture("web-page-1/182968db-quiz.html", "plays the actions of a wrong answer", async (page, html) => {
+  const [, parameters, scenario] = /data-start="([^"]*)">([^<]*)</.exec(html);
+  await page.open(`?speed=100#${parameters.replaceAll("&amp;", "&").replace("src=scenario.txt", `s=${scenario}`)}`);
+  await expectText(page, "Our opening: 100% = a+b </script>");
+  await lessonOf(page).button("Continue").click();
+  await lessonOf(page).button("mon.yew").click();
+  await expectText(page, "Our reason");
+  await expectText(page, "Our ending");
+  await expectRun(page, { title: "Our quiz: 选举 & more", at_ms: 40_000, leader: "oak", down: ["yew"] });
+});
+
+// Drafts
+
+for (const folder of ["draft-1", "draft-2"]) {
+  for (const [name, { texts }] of Object.entries(readJson(`${folder}/expected.json`))) {
+    const expectDraft = (page, text) =>
+      page.until(async () => (await textBox(page).inputValue()) === text, `the editor has ${JSON.stringify(text)}`);
+
+    testFixture(`${folder}/${name}`, "the next visit lists each draft", async (page, stored) => {
+      await visit(page, stored);
+      const list = page.region.getByRole("combobox", { name: "Drafts" });
+      for (const text of texts.toReversed()) {
+        const [, title] = /^title (.*)/.exec(text);
+        await list.selectOption({ label: await list.getByRole("option", { name: title }).textContent() });
+        await expectDraft(page, text);
+      }
+    });
+
+    testFixture(`${folder}/${name}`, "a tab keeps its own draft", async (page, stored) => {
+      await reloadTab(page, stored);
+      await expectDraft(page, texts[0]);
+    });
+  }
+}
+
+// Course progress
+
+/** Returns the link to a lesson or story in the Learn list, once its name matches. */
+async function learnEntry(page, id, name) {
+  const entry = page.region.getByRole("link", { name }).and(page.region.locator(`[href*="${id}"]`));
+  await entry.waitFor();
+  return entry;
+}
+
+testFixture("progress-1/f725a9c-by-text.json", "the guesses still count", async (page, { local }) => {
+  await visit(page, { address: "?mode=learn", local });
+  await learnEntry(page, "02-count-the-seats", "2 of 3 correct on the first try");
+});
+
+testFixture("progress-1/9464ffa1-by-id.json", "the guesses count in both languages", async (page, { local }) => {
+  await visit(page, { address: "?mode=learn", local });
+  await learnEntry(page, "14-clock-skew", "1 of 2 correct on the first try");
+  await page.open("?mode=learn&lang=zh");
+  await page.page.getByRole("link", { name: "2 题中首次答对 1 题" }).waitFor();
+});
+
+testFixture("progress-1/18415e13-finished.json", "tasks and stories stay finished", async (page, { local }) => {
+  await visit(page, { address: "?mode=learn", local });
+  await learnEntry(page, "05-the-latecomer", /finished.*1 of \d+ tasks solved/);
+  await learnEntry(page, "even-split", "finished");
+  const unvisited = await learnEntry(page, "04-the-waiting-room", "Lesson");
+  assert.doesNotMatch(await unvisited.ariaSnapshot(), /finished|solved/);
+});
+
+testFixture("progress-1/9ef0aef4-without-id.json", "the wrong first guess still counts", async (page, stored) => {
+  await visit(page, { address: stored.address.replace("t=11000", "t=10000"), local: stored.local });
+  await lessonOf(page).button("the first").click();
+  await expectText(page, "Correct: the first.");
+  await expectText(page, "0 of 1 correct on the first try");
+});
+
+// The last run
+
+const FRIDAY_DRILL = { title: "Friday drill", at_ms: 40_000, leader: "b", down: ["a"] };
+
+testFixture("last-run-1/f725a9c-next-visit.json", "opens where it was left", async (page, stored) => {
+  await visit(page, stored);
+  await page.button("Your last run: Friday drill").click();
+  await expectRun(page, FRIDAY_DRILL);
+});
+
+testFixture("last-run-1/f725a9c-tab.json", "a tab keeps its run", async (page, stored) => {
+  await reloadTab(page, stored);
+  await expectRun(page, FRIDAY_DRILL);
+});
+
+testFixture("last-run-1/9464ffa1-next-visit.json", "keeps its clock and its overlay", async (page, stored) => {
+  await visit(page, stored);
+  await page.button("Your last run: Monday drill").click();
+  await expectRun(page, { title: "Monday drill", at_ms: 40_000, leader: "b", down: ["a"] });
+  await expectRun(page, { at_ms: 40_000, actions: ["boot", "clock", "kill"], overlays: ["leases"] });
+});
+
+const STORY_FILE = readText("last-run-1/c9def40e-story.txt");
+
+testFixture("last-run-1/c9def40e-story-on-hold.json", "has the run and the whole story", async (page, stored) => {
+  await page.page.route("**/site/story.txt", (route) => route.fulfill({ body: STORY_FILE }));
+  await reloadTab(page, stored);
+  await expectRun(page, { at_ms: 45_000, leader: "ash", down: ["elm"] });
+
+  await page.button("Return to the story").click();
+  await page.seek(50_000);
+  const notes = ["Our opening: 5 + 0 & 100% = #1", "Our ending: 故障转移"];
+  await expectRun(page, { at_ms: 50_000, leader: "birch", down: ["ash"], notes });
+});
+
+const FIRST_STORY = "last-run-1/9ef0aef4-first-story-on-hold.json";
+
+/** Checks the user's run, and that the story behind it is the stored one, whatever the built-in story is now. */
+async function expectFirstStory(page, savedRun) {
+  const [, position] = savedRun.split("\n");
+  const story = new URLSearchParams(position).get("story");
+  const notes = Array.from(story.matchAll(/^note \S+ "(.*)"$/gm), ([, text]) => text);
+  assert.equal(notes.length, 11);
+
+  await expectText(page, "the story is on hold");
+  await expectRun(page, { title: "The leader dies", at_ms: 35_000, leader: "b", down: ["a", "d"] });
+
+  await page.button("Return to the story").click();
+  await expectRun(page, { title: "The leader dies", at_ms: 12_000, down: ["a"], notes });
+  for (const [index, note] of notes.entries()) {
+    await page.steps.fill(String(index + 1));
+    await lessonOf(page).story.filter({ hasText: note }).waitFor();
+  }
+  await expectRun(page, { at_ms: 40_500, leader: "a", down: [] });
+}
+
+testFixture(FIRST_STORY, "a tab resumes the story with its own notes", async (page, stored) => {
+  await reloadTab(page, stored);
+  await expectFirstStory(page, stored.session["monscope-run"]);
+});
+
+testFixture(FIRST_STORY, "the next visit resumes the story with its own notes", async (page, { local }) => {
+  await visit(page, { local });
+  await page.button("Your last run: The leader dies").click();
+  await expectFirstStory(page, local["monscope-last"]);
+});
+
+/** The 32-bit FNV-1a hash. */
+const hash = (text) => Buffer.from(text).reduce((sum, byte) => Math.imul(sum ^ byte, 0x01000193) >>> 0, 0x811c9dc5);
+
+testFixture("last-run-1/182968db-on-disk.txt", "a folder that was upgraded in place offers it", async (page, run) => {
+  const url = fileUrl("dist/index.html");
+  await openFile(page, url);
+  await page.page.evaluate(([key, value]) => localStorage.setItem(key, value), [`monscope-last@${hash(url)}`, run]);
+  await openFile(page, url);
+  // On disk, the browser reports the modules that it blocks, and the page loads its packed scripts instead.
+  page.complaints = page.complaints.filter((text) => !/blocked by CORS policy|net::ERR_FAILED/.test(text));
+  await page.button("Your last run: Our sandbox").click();
+  await expectRun(page, { title: "Our sandbox", at_ms: 45_000, leader: "birch", down: ["ash"] });
+});
+
+// Bookmarks
+
+testFixture("lesson-bookmark/2474ae1f-task.json", "has the task and the student's action", async (page, stored) => {
+  await reloadTab(page, stored);
+  await expectText(page, "Our task: 换 leader");
+  await lessonOf(page).button("Back to the lesson").waitFor();
+  await page.region.getByRole("toolbar", { name: "Tools" }).waitFor();
+  await page.expectMonitor("cedar", "down");
+});
+
+testFixture("practice-1/74ba0a94-exercise.json", "starts over", async (page, stored) => {
+  await reloadTab(page, stored);
+  await practiceOf(page).question.waitFor();
+  await expectRun(page, { title: "Be a monitor", at_ms: 120 });
+});
+
+testFixture("practice-2/c9def40e-exercise.json", "resumes at its question", async (page, stored) => {
+  await reloadTab(page, stored);
+  await practiceOf(page).question.waitFor();
+  await expectText(page, /^Decision 5\b/);
+});
+
+// The open case
+
+/** Returns the text of the report, including its folded parts, once it has a command of the installation method. */
+const reportText = (page, command) =>
+  page.region.getByRole("region", { name: "Diagnosis" }).filter({ hasText: command }).textContent();
+
+testFixture("case-0/9464ffa1-status-files.json", "keeps its files and installation method", async (page, stored) => {
+  await reloadTab(page, stored);
+  const text = await reportText(page, "kubectl");
+  for (const name of ["mon.birch", "mon_status.cedar.txt"]) assert.ok(text.includes(name), name);
+});
+
+const CASE = "case-1/18415e13-archive-and-log.json";
+const CASE_TAB = readJson(CASE);
+
+testFixture(CASE, "keeps its files and installation method", async (page, stored) => {
+  await reloadTab(page, stored);
+  const text = await reportText(page, "microceph.mon");
+  for (const name of ["mon.birch", "mon_status.cedar.txt", "ceph-mon.cedar.log"]) assert.ok(text.includes(name), name);
+});
+
+testFixture("case-1/18415e13-anonymize.json", "keeps the names hidden", async (page, { session }) => {
+  await reloadTab(page, { ...CASE_TAB, session: { ...CASE_TAB.session, ...session } });
+  assert.doesNotMatch(await reportText(page, "microceph.mon"), /\bash\b|birch|cedar/);
+});
+
+test("every fixture that the native test does not open has a test here", () => {
+  const folders = readdirSync(STORED, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  const browserOnly = folders.filter(({ name }) => !existsSync(path.join(STORED, name, "expected.json")));
+  const files = browserOnly.flatMap(({ name }) => readdirSync(path.join(STORED, name)).map((it) => `${name}/${it}`));
+  assert.ok(files.length > 0);
+  assert.deepEqual(files.filter((name) => !usedFiles.has(name)), []);
+});
