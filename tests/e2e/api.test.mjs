@@ -192,6 +192,81 @@ test("a long run gives all of its events, and null stands for the end", async ()
   assert.deepEqual(ends, ["user", null]);
 });
 
+test("every action can be applied, and its event names it", async () => {
+  const { actions, events } = await withApi(() => {
+    const link = { from: 0, to: 1 };
+    const message = { message: "lease", ...link, ordinal: 999 };
+    const onMonitor = (mon, names) => names.map((name) => ({ do: name, mon }));
+    const actions = [
+      { do: "set_strategy", strategy: "disallow" },
+      ...onMonitor("mon.e", ["disallow", "allow", "quorum_exit", "quorum_enter"]),
+      { do: "cut", ...link, both: true, how: "reset" },
+      { do: "heal", ...link, both: true },
+      { do: "partition", groups: [[0, 1], ["c", "mon.d", 4]], how: "drop" },
+      { do: "heal" },
+      { do: "latency", latency_ms: [5, 9], ...link },
+      { do: "loss", loss: 0 },
+      { do: "commit", n: 1, mon: 1 },
+      ...["drop", "duplicate", "deliver"].map((name) => ({ do: name, ...message })),
+      { do: "delay", ...message, delay_ms: 1.5 },
+      ...onMonitor([3], ["pause", "resume", "terminate", "boot", "wipe"]),
+      { do: "kill", mon: 3, how: "host" },
+      ...onMonitor("d", ["restart", "remove", "add"]),
+    ];
+    const cluster = new window.api.Cluster("edition modern\nmonitors 5");
+    cluster.runUntil(10_000);
+    return { actions, events: actions.map((action) => cluster.apply(action)) };
+  });
+  assert.deepEqual(events.map((event) => [event.kind, event.do]), actions.map((action) => ["user", action.do]));
+  assert.equal(events.find((event) => event.do === "restart").action, "restart 3");
+});
+
+test("after a removal, the fields for ranks and for monitors differ, and events() selects by time and id", async () => {
+  const { snapshot, all, selected } = await withApi(async () => {
+    // A second call is harmless.
+    await window.api.default();
+    const script = [{ at_ms: 10_000, do: "remove", mon: 0 }];
+    const cluster = new window.api.Cluster(JSON.stringify({ monscope: 1, monitors: 4, script }));
+    const all = cluster.runUntil(60_000);
+    const after = all.find((event) => event.do === "remove").id;
+    return { snapshot: cluster.snapshot(), all, selected: cluster.events({ from_ms: 5_000, to_ms: 20_000, after }) };
+  });
+  const { leader, leader_mon, quorum, quorum_mons, monitors } = snapshot;
+  assert.deepEqual([leader, leader_mon, quorum, quorum_mons], [0, 1, [0, 1, 2], [1, 2, 3]]);
+  assert.deepEqual(monitors.map(({ mon }) => mon), [0, 1, 2, 3]);
+
+  const afterRemoval = all.slice(all.findIndex((event) => event.do === "remove") + 1);
+  assert.deepEqual(selected, afterRemoval.filter(({ at_ms }) => at_ms <= 20_000));
+});
+
+test("an episode is undecided until its conclusion, and can end without a quorum", async () => {
+  const { early, late } = await withApi(() => {
+    const cluster = new window.api.Cluster("monitors 3\nat 20s kill a\nat 120s kill b");
+    cluster.runUntil(21_000);
+    const early = cluster.episodes().at(-1);
+    cluster.runUntil(240_000);
+    return { early, late: cluster.episodes() };
+  });
+  const summary = ({ from_ms, outcome, leader_mon, quorum_mons }) => [from_ms, outcome, leader_mon, quorum_mons];
+  assert.deepEqual([summary(early), early.conclusion], [[20_000, "undecided", null, []], null]);
+  assert.deepEqual(late.map(summary), [
+    [0, "quorum", 0, [0, 1, 2]],
+    [20_000, "quorum", 1, [1, 2]],
+    [120_000, "no_quorum", null, []],
+  ]);
+});
+
+test("entry.js has the API, and defines the element", () =>
+  withPage({}, async (page) => {
+    await page.openFixture("blank.html");
+    const types = await page.page.evaluate(async () => {
+      const { default: init, Cluster, MonscopeError } = await import("/docs/monscope/entry.js");
+      return [init, Cluster, MonscopeError, customElements.get("mon-scope")].map((value) => typeof value);
+    });
+    assert.deepEqual(types, Array(4).fill("function"));
+    page.assertNoComplaints();
+  }));
+
 test("a cluster reads status output with the same reader as the page", async () => {
   const names = await withApi(() => {
     const quoted = "> $ ceph -s\n>   services:\n>     mon: 3 daemons, quorum elm,oak (age 5m), out of quorum: yew\n";

@@ -180,6 +180,59 @@ test("the page around an element is told what was answered", () =>
     page.assertNoComplaints();
   }));
 
+/** Returns a handle to the growing list of the details of `monscope-answer`. */
+const watchAnswers = (page) =>
+  page.page.evaluateHandle(() => {
+    const details = [];
+    addEventListener("monscope-answer", (event) => details.push(event["detail"]));
+    return details;
+  });
+
+test("`monscope-answer` reports a wrong, a second right and a revealed answer, and a solved task", () =>
+  withPage({ reducedMotion: "reduce" }, async (page) => {
+    const text = `monitors 3
+      ask 5s "First?" "one"* "two"
+      ask 6s "Second?" "three"* "four"* "five"
+      ask 7s "Third?" "six"* "seven"
+      note 8s "Done."
+      ask 8s "Depose mon.a." "leader b"*`;
+    await page.open(`?speed=100&t=5000#s=${encodeURIComponent(text)}`);
+    const answers = await watchAnswers(page);
+    const { button } = lessonOf(page);
+    for (const name of ["two", "four", "Just show me", /^Depose mon\.a/]) {
+      await button(name).press("Enter");
+    }
+    await page.monitor("a").press("k");
+    await page.page.waitForFunction((details) => details.length === 4, answers);
+
+    assert.deepEqual((await answers.jsonValue()).map(({ question, answer, right }) => [question, answer, right]), [
+      ["First?", "two", false],
+      ["Second?", "four", true],
+      ["Third?", null, false],
+      ["Depose mon.a.", "leader b", true],
+    ]);
+    page.assertNoComplaints();
+  }));
+
+test("an author's own course goes on in the order of its lessons.txt", () =>
+  withPage({ reducedMotion: "reduce" }, async (page) => {
+    const lesson = (day) => `title ${day} class\nmonitors 3\nask 5s "Is it ${day}?" "yes"* "no"\nnote 6s "Done."`;
+    const files = {
+      "lessons.txt": "second\nfirst\n",
+      "second/lesson.en.txt": lesson("Monday"),
+      "first/lesson.en.txt": lesson("Tuesday"),
+    };
+    for (const [name, body] of Object.entries(files)) {
+      await page.page.route(`**/school/${name}`, (route) => route.fulfill({ body }));
+    }
+
+    await page.open("?src=school/second/lesson.en.txt&t=5000");
+    const { story, button } = lessonOf(page);
+    await button("yes").click();
+    await button("Next: Tuesday class").click();
+    await story.getByText("Lesson 2 of 2").waitFor();
+  }));
+
 test("guesses are kept across languages, and can be forgotten", () =>
   withPage({}, async (page) => {
     await page.open(LESSON);
@@ -256,8 +309,10 @@ on "stop a" at 6s kill 0\non "stop c" at 6s kill 2\nnote 8s "Done."`;
     await page.open(`?lang=zh&speed=100&s=${encodeURIComponent(text)}`);
     const story = page.page.getByRole("region", { name: "故事" });
     for (const shown of ["测验", "背景。", "停哪一个？"]) await story.getByText(shown).waitFor();
+    const answers = await watchAnswers(page);
     await story.getByRole("button", { name: "停止 a" }).click();
     await story.getByText("它是 leader").waitFor();
+    assert.equal((await answers.jsonValue())[0].answer, "stop a", "the event is not translated");
     const states = await page.page.evaluate(() =>
       document.querySelector("mon-scope").cluster.snapshot().monitors.map(({ state }) => state),
     );

@@ -68,8 +68,10 @@ test("attributes say what is shown, and changes are followed while it lives", ()
 
     await ask(page, (element) => element.setAttribute("show", "stage,transport"));
     await page.page.getByRole("tablist").waitFor({ state: "detached" });
+    await ask(page, (element) => element.setAttribute("show", "sequence"));
+    await page.region.getByRole("tabpanel", { name: "Sequence" }).waitFor();
     await ask(page, (element) => element.removeAttribute("show"));
-    await page.page.getByRole("tablist").waitFor();
+    await page.page.getByRole("tab", { name: "Why" }).waitFor();
 
     await ask(page, (element) => element.setAttribute("scenario", "peon-dies"));
     await ask(page, (element) => element.setAttribute("autoplay", ""));
@@ -118,7 +120,9 @@ test("other text inside it is another scenario, also where there was a mistake",
     const alert = page.page.getByRole("alert");
     await alert.filter({ hasText: "line 2, column 1: `monitrs`" }).waitFor();
     assert.equal(await page.page.getByRole("heading", { name: "Nearly" }).count(), 1);
-    assert.deepEqual((await told(page, "error"))[0].line, 2);
+    const [{ message, ...place }] = await told(page, "error");
+    assert.match(message, /`monitrs`/);
+    assert.deepEqual(place, { path: "", line: 2, column: 1 });
     await ask(page, (element) => (element.textContent = "monitors 3"));
     await expectMonitors(page, 3);
     await ask(page, (element) => (element.firstChild.data = "monitors 4"));
@@ -198,6 +202,37 @@ test("it tells what happens, after the call that caused it; who listens may stee
     page.assertNoComplaints();
   }));
 
+test("a victory has the leader's current and initial rank, and a comparison reports only its first run", () => {
+  const text = "monitors 4\nat 10s remove a\nat 40s kill b\ncompare option mon_lease 2s";
+  return withBody(`<mon-scope>${text}</mon-scope>`, async (page) => {
+    await told(page, "ready");
+    const firstRunVictories = await ask(page, ({ cluster }) =>
+      cluster.runUntil(70_000).filter(({ kind }) => kind === "victory"));
+    await page.frames();
+
+    const victories = await told(page, "victory");
+    assert.deepEqual(victories.map(({ at_ms }) => at_ms), firstRunVictories.map(({ at_ms }) => at_ms));
+    const { leader, leader_mon, quorum } = victories.findLast(({ at_ms }) => at_ms < 40_000);
+    assert.deepEqual({ leader, leader_mon, quorum }, { leader: 0, leader_mon: 1, quorum: [0, 1, 2] });
+  });
+});
+
+test("a poster is shown until Start, and then neither it nor the fallback image", () => {
+  const fallback = '<img src="/docs/monscope/stills/leader-dies.svg" alt="Fallback">';
+  const html = `<mon-scope scenario="even-split" load="click" poster="/docs/monscope/icon.svg">${fallback}</mon-scope>`;
+  return withBody(html, async (page) => {
+    const poster = page.page.locator('img[src$="icon.svg"]');
+    await poster.waitFor();
+    assert.equal(await ask(page, (element) => element.cluster), null);
+
+    await page.page.getByRole("button", { name: "Start", exact: true }).click();
+    await page.button("Pause the run").waitFor();
+    await poster.waitFor({ state: "hidden" });
+    assert.ok(await page.page.getByRole("img", { name: "Fallback" }).isHidden());
+    page.assertNoComplaints();
+  });
+});
+
 test("its cluster is the page's: both steer the same one, and free() leaves it alone", () =>
   withBody('<mon-scope scenario="leader-dies" t="11000"></mon-scope>', async (page) => {
     await told(page, "ready");
@@ -239,6 +274,8 @@ test("colours, height and parts can be styled from outside, and the page's schem
     await page.page.locator(crown).waitFor();
     assert.equal(await style(crown, "fill"), "rgb(1, 2, 3)");
     assert.equal(await ask(page, (element) => element.offsetHeight), 333);
+    await ask(page, (element) => (element.style.height = "410px"));
+    assert.equal(await ask(page, (element) => element.offsetHeight), 410);
     const light = await style(".monscope", "backgroundColor");
     await page.page.evaluate(() => document.documentElement.classList.add("dark"));
     await page.page.waitForFunction(

@@ -246,7 +246,8 @@ test("an error is shown in place with its line, and correcting it starts the fig
     const expectAlert = (hasText) => figure.getByRole("alert").filter({ hasText }).waitFor();
     await expectAlert("line 2, column 7: `kil` is not an action");
     assert.equal(await figure.locator("li[aria-current]").textContent(), "at 5s kil a");
-    assert.equal((await heard("error"))[0].line, 2);
+    const [{ line, column }] = await heard("error");
+    assert.deepEqual([line, column], [2, 7]);
     await figure.evaluate((element) => (element.textContent = "monitors 3"));
     await slider.waitFor();
     for (const [name, value, message] of [
@@ -260,6 +261,35 @@ test("an error is shown in place with its line, and correcting it starts the fig
       await figure.evaluate((element, key) => element.removeAttribute(key), name);
       await slider.waitFor();
     }
+  }));
+
+test("a figure follows `src`, `seed` and `from`, reports its events, and links to the page that `page` names", () =>
+  withPage({}, async (page) => {
+    const body = '<mon-figure src="/fixtures/three.txt" seed="7" from="9500ms" page="/app/"></mon-figure>';
+    const { figure, link, slider, snapshot } = await open(page, body);
+    await slider.waitFor();
+    await page.frames();
+    const { at_ms, monitors } = await snapshot();
+    assert.deepEqual([at_ms, monitors.length], [9_500, 3]);
+    assert.equal(await figure.evaluate(({ cluster }) => cluster.scenario().seed), 7);
+    assert.equal(await link("Open in monscope").evaluate((anchor) => anchor["pathname"]), "/app/");
+
+    const seen = await figure.evaluate(async (element) => {
+      const next = (name) => new Promise((resolve) => element.addEventListener(name, resolve, { once: true }));
+      const first = element.cluster;
+      first.runUntil(20_000);
+      const { detail } = await next("monscope-events");
+
+      element.setAttribute("from", "7s");
+      element.setAttribute("page", "");
+      await next("monscope-ready");
+      return { hasEvents: detail.events.length > 0, isNewCluster: element.cluster !== first };
+    });
+    assert.deepEqual(seen, { hasEvents: true, isNewCluster: true });
+    await slider.waitFor();
+    assert.equal((await snapshot()).at_ms, 7_000);
+    assert.equal(await figure.getByRole("link").count(), 0);
+    page.assertNoComplaints();
   }));
 
 test("a link with a mistake is reported before it is clicked", () =>

@@ -75,6 +75,29 @@ test("the options of a monscope block become attributes, whether a tool keeps th
     ]);
   }));
 
+test("a block takes its options from its first lines, from its language and from the script's URL", () =>
+  withPage({}, async (host) => {
+    await withholdWasm(host);
+    const body = `${fence(":id: lines\n:from: 9s\n:loop:\nmonitors 2")}
+      <pre><code class="language-mon-figure,id=language,from=8s">monitors 3</code></pre>
+      <pre class="mon-figure"><code>:name: file\n:src: four.txt\n:seed: 6</code></pre>
+      <pre class="monscope"><code>monitors 5</code></pre>
+      <pre class="prism-code language-monscope,t=7000"><code>monitors 6</code></pre>`;
+    const page = await open(host, body, { query: "?seed=5&t=3000&show=stage" });
+    const attributes = (tag, names) =>
+      page.locator(tag).evaluateAll((all, keys) => all.map((it) => keys.map((key) => it.getAttribute(key))), names);
+
+    assert.deepEqual(await attributes("mon-figure", ["id", "from", "loop", "src", "seed"]), [
+      ["lines", "9s", "", null, "5"],
+      ["language", "8s", null, null, "5"],
+      ["file", null, null, "four.txt", "6"],
+    ]);
+    assert.deepEqual(await attributes("mon-scope", ["t", "show", "seed"]), [
+      ["3000", "stage", "5"],
+      ["7000", "stage", "5"],
+    ]);
+  }));
+
 test("links choose their figure by the rules that `monscope check` shares", () =>
   withPage({}, async (host) => {
     await withholdWasm(host);
