@@ -24,6 +24,13 @@ fn play_until(text: &str, seconds: u64) -> Player {
     player
 }
 
+/// Analyzes every episode that has begun.
+pub(crate) fn analyze_episodes(player: &Player) -> Episodes {
+    let mut episodes = Episodes::default();
+    episodes.complete(player, usize::MAX);
+    episodes
+}
+
 /// Formats the episodes after startup.
 fn transcript(player: &Player, episodes: &mut Episodes, lang: Lang) -> String {
     episodes.complete(player, usize::MAX);
@@ -111,7 +118,7 @@ fn explanations_match_the_transcript() {
 fn each_moment_of_a_failover_shows_its_messages() {
     for seed in 0..10 {
         let mut player = play_until(&format!("monitors 5; seed {seed}; at 10s kill a"), 10);
-        let (episodes, mut seen) = (Episodes::new(&player), Vec::new());
+        let (episodes, mut seen) = (analyze_episodes(&player), Vec::new());
         while let Some(stop) = episodes.next_stop(&player) {
             let previous = player.now();
             player.advance_to(stop);
@@ -230,7 +237,11 @@ fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
                 1 => _ = player.apply(Action::Restart(vec![mon])).expect("a valid action"),
                 2 => _ = player.apply(Action::QuorumExit(mon)).expect("a valid action"),
                 3 => _ = player.undo(),
-                4 => _ = player.back_to_left(),
+                4 => {
+                    if let Some(known_until) = player.turn_to_left() {
+                        player.seek(known_until);
+                    }
+                }
                 5 => player.seek(Time(dice.below(player.now().0))),
                 _ => player.advance_to(player.now() + Span(dice.pick(&[1_000_000, 8_000_000, 90_000_000]))),
             }
@@ -243,7 +254,7 @@ fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
 #[test]
 fn under_random_loss_a_later_election_begins_a_new_episode() {
     let player = play_until("monitors 5; session lossy; loss 0.05", 3_000);
-    let episodes = Episodes::new(&player);
+    let episodes = analyze_episodes(&player);
     assert!(episodes.begun(&player).len() > 2);
     for episode in episodes.begun(&player).skip(1) {
         assert!(episode.actions.is_empty() && episode.conclusion.is_none_or(|it| it.is_provisional));
@@ -253,7 +264,7 @@ fn under_random_loss_a_later_election_begins_a_new_episode() {
 #[test]
 fn a_chance_victory_is_the_first_step_of_a_new_episode() {
     let player = play_until(random::LATE_RACES[0], 2_100);
-    let episodes = Episodes::new(&player);
+    let episodes = analyze_episodes(&player);
     let episode = episodes.current(&player).expect("an episode");
     assert!(episode.actions.is_empty() && episode.outcome() == Outcome::NoQuorum);
     assert!(matches!(episode.steps().next().expect("a step").kind, StepKind::Won { .. }));
@@ -279,7 +290,8 @@ fn an_open_question_hides_the_conclusion_and_the_schedule() {
 fn the_row_folds_repetitions_and_marks_notes() {
     let player =
         play_until("monitors 3; every 20s from 10s to 9000s restart c; note 5s \"Watch.\"; at 9500s kill a", 500);
-    let labels: Vec<_> = Episodes::new(&player).row(&player, true, Lang::En).into_iter().map(|it| it.label).collect();
+    let labels: Vec<_> =
+        analyze_episodes(&player).row(&player, true, Lang::En).into_iter().map(|it| it.label).collect();
     assert_eq!(
         labels,
         [

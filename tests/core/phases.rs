@@ -168,7 +168,10 @@ fn playback_stops_at_each_note_of_each_story_within_40_seconds() {
         let mut player = Player::new(entry.scenario());
         let (mut phases, mut clock) = (Phases::new(&player), PhaseClock::default());
         clock.fast_forward = true;
-        while let Some(note) = player.wait_at_next_note(Time::ZERO) {
+        let mut note_times: Vec<Time> = player.steps().filter(|at| *at > Time::ZERO).collect();
+        note_times.dedup();
+        for note in note_times {
+            player.pause_at(Some(note));
             let stops = (0..400).any(|_| {
                 clock.play(100_000, 1_000, (&mut player, &mut phases), None);
                 player.now() >= note

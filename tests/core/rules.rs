@@ -21,6 +21,7 @@ use monscope_core::view::still::{self, Still, Window};
 use monscope_core::view::{Scene, gather, why};
 use monscope_test_support::cases::scaled;
 
+use crate::episodes::analyze_episodes;
 use crate::soak::faults;
 
 const SPLIT: &str = "monitors 3; at 10s partition a | b c; at 40s commit 1 mon a; at 40s commit 1 mon b";
@@ -56,7 +57,7 @@ fn sweep(text: &str, rule: &str) -> [Tally; 2] {
 
 /// Returns all steps and the conclusion of the last episode.
 fn explanation(player: &Player) -> (String, String) {
-    let text = Episodes::new(player).current(player).expect("an episode").text(player, Lang::En);
+    let text = analyze_episodes(player).current(player).expect("an episode").text(player, Lang::En);
     (text.steps.iter().map(|step| step.text.text() + "\n").collect(), text.conclusion.expect("a conclusion").text())
 }
 
@@ -247,7 +248,7 @@ fn experiments_keep_the_rules_or_refuse_a_later_release() {
     let search = Search::new(&compared, &SearchSpec::new("leaders >= 2")).expect("a search");
     let found = search.scan(0..200).hit.and_then(|run| search.shrink(run, Lang::En)).expect("two leaders");
     assert_eq!(found.scenario.rules_off, compared.rules_off);
-    let mut what_if = WhatIf::new(&read("monitors 3; rule majority off"));
+    let mut what_if = WhatIf::at(&Player::new(read("monitors 3; rule majority off")));
     while what_if.work(100_000) {}
     assert!(what_if.spare() == 2 && what_if.cases().iter().all(|case| case.survives() == Some(true)));
 }
@@ -511,16 +512,16 @@ fn conclusions_do_not_depend_on_the_order_of_analysis_or_on_an_undone_action() {
     for earlier_count in 0..10 {
         newest_first.complete(&player, earlier_count);
     }
-    let expected = conclusions(&Episodes::new(&player), &player);
+    let expected = conclusions(&analyze_episodes(&player), &player);
     assert!(expected.iter().flatten().filter(|it| it.rule_blame.is_some()).count() >= 2, "{expected:?}");
     assert_eq!(conclusions(&newest_first, &player), expected);
 
-    let mut episodes = Episodes::new(&player);
+    let mut episodes = analyze_episodes(&player);
     for mon in [MonId(1), MonId(2)] {
         player.apply(Action::Kill(vec![mon])).expect("a valid action");
         player.advance_to(player.now() + Span::from_secs(200));
         episodes.complete(&player, usize::MAX);
-        assert_eq!(conclusions(&episodes, &player), conclusions(&Episodes::new(&player), &player));
+        assert_eq!(conclusions(&episodes, &player), conclusions(&analyze_episodes(&player), &player));
         player.undo();
     }
 }

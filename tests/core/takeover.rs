@@ -38,7 +38,8 @@ fn the_story_is_on_hold_until_its_first_action_is_undone() {
     assert!(player.undo());
     assert_eq!((player.takeover_time(), player.script()), (None, &gallery::first().timeline()[..]));
     assert_eq!(leader_at_35s(player.clone()), Some(MonId(1)));
-    assert!(player.back_to_left());
+    let known_until = player.turn_to_left().expect("an abandoned run");
+    player.seek(known_until);
     assert_eq!(player.held_story(), Some(gallery::first()));
     assert_eq!(leader_at_35s(Player::new(player.begun_anew(true))), Some(MonId(0)));
 }

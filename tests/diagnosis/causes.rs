@@ -64,9 +64,10 @@ fn each_fixture_gives_exactly_its_findings() {
 fn every_cause_has_a_fixture_and_is_documented() {
     let tested: BTreeSet<&str> =
         fixtures().flat_map(|(expected, _)| expected).filter_map(|it| it.split(' ').next()).collect();
-    assert_eq!(tested, diagnosis::causes().collect());
+    let ids = diagnosis::Cause::ALL.map(diagnosis::Cause::id);
+    assert_eq!(tested, ids.into());
     let manual = include_str!("../../docs/diagnosis.md");
-    let missing: Vec<&str> = diagnosis::causes().filter(|cause| !manual.contains(&format!("`{cause}`"))).collect();
+    let missing: Vec<&str> = ids.into_iter().filter(|cause| !manual.contains(&format!("`{cause}`"))).collect();
     assert_eq!(missing, [""; 0]);
 }
 

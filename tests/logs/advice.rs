@@ -4,7 +4,7 @@ use std::io::read_to_string;
 
 use flate2::read::GzDecoder;
 
-use super::{findings, load, read_all, report};
+use super::{findings, load, read_all};
 
 #[test]
 fn the_suggested_port_check_includes_only_a_valid_address() {
@@ -24,10 +24,7 @@ fn the_suggested_port_check_includes_only_a_valid_address() {
 fn a_log_without_elections_is_not_called_normal() {
     let log =
         "2026-12-25T00:27:46.000+0000 7f00 1 mon.a@0(probing) e1 handle_auth_request failed to assign global_id\n";
-    let input = read_all([("ceph-mon.a.log", log.as_bytes())]);
-    let findings = findings(&input);
+    let findings = findings(&read_all([("ceph-mon.a.log", log.as_bytes())]));
     let summary = findings[0]["text"].as_str().expect("a text");
     assert!(summary.contains("does not show whether there is a quorum") && !summary.contains("normal"), "{summary}");
-    let notes = report(&input).notes;
-    assert!(notes.iter().any(|note| note.contains("/var/log/ceph/ceph-mon.NAME.log")), "{notes:?}");
 }

@@ -19,7 +19,7 @@ mod truth;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use monscope_core::diagnosis::{Options, Report};
+use monscope_core::diagnosis::Options;
 use monscope_core::input::Reader;
 use monscope_core::input::logs::{Assumed, Election, Episode, Kind, Reason, Run, Window};
 use monscope_core::internal::{Reading, full_reports};
@@ -63,14 +63,10 @@ fn read_paths(paths: &[PathBuf]) -> Reading {
     read_all(files.iter().map(|(name, bytes)| (name.as_ref(), &bytes[..])))
 }
 
-fn report(input: &Reading) -> Report {
-    let [report] = full_reports(input, &Options::new(&input.evidence, Lang::En), [input.evidence.install.method]);
-    report
-}
-
 /// Returns the JSON lines that `monscope run --log` prints.
 fn json_lines(input: &Reading) -> Vec<Value> {
-    let (report, options) = (report(input), Options::new(&input.evidence, Lang::En));
+    let options = Options::new(&input.evidence, Lang::En);
+    let [report] = full_reports(input, &options, [options.install.method]);
     report.log_lines(&input.run, &options).map(|line| serde_json::from_str(&line).expect("JSON")).collect()
 }
 

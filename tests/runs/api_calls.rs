@@ -61,7 +61,7 @@ fn call() -> impl Strategy<Value = (&'static str, String)> {
 fn capture_state(player: &mut Player) -> (u64, Result<String, String>, Result<String, String>) {
     let hash = player.world().hash();
     let mut query = |call| {
-        let answer = player.answer(call);
+        let answer = player.answer(call, &Player::document);
         answer.map(|answer| line(&answer)).map_err(|error| error.to_string())
     };
     (hash, query(Call::Snapshot), query(Call::Scenario))
@@ -92,7 +92,7 @@ proptest! {
             let before = capture_state(&mut player);
             let value = parse(&argument).expect("JSON");
             let read = Call::read(name, &value, player.scenario());
-            if read.and_then(|call| player.answer(call)).is_err() {
+            if read.and_then(|call| player.answer(call, &Player::document)).is_err() {
                 prop_assert_eq!(capture_state(&mut player), before, "{} {}", name, argument);
             }
         }

@@ -151,7 +151,8 @@ fn an_action_in_the_distant_past_matches_a_direct_run() {
     assert_eq!(capture_state(&rewound), capture_state(&direct));
     assert_eq!(rewound.reigns(), direct.reigns());
     assert_eq!(rewound.known_marks(), direct.known_marks());
-    assert!(rewound.back_to_left());
+    let known_until = rewound.turn_to_left().expect("an abandoned run");
+    rewound.seek(known_until);
     assert_eq!(capture_state(&rewound), capture_state(&run_to(&scenario, secs(950))));
 }
 

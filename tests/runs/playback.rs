@@ -123,15 +123,18 @@ fn an_abandoned_run_can_be_restored() {
     assert!(player.has_left());
     player.advance_to(secs(40));
     let new = capture_state(&player);
-    assert!(player.back_to_left());
+    let known_until = player.turn_to_left().expect("an abandoned run");
+    player.seek(known_until);
     assert_eq!(capture_state(&player), old);
     assert!(player.document().script.iter().any(|entry| entry.at == secs(30) && entry.by == By::User));
     // A second call swaps the runs back.
-    assert!(player.back_to_left());
+    let known_until = player.turn_to_left().expect("an abandoned run");
+    player.seek(known_until);
     assert_eq!(capture_state(&player), new);
     // An undone run can be restored too.
     assert!(player.undo());
-    assert!(player.back_to_left());
+    let known_until = player.turn_to_left().expect("an abandoned run");
+    player.seek(known_until);
     assert_eq!(capture_state(&player), new);
 }
 

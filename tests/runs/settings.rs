@@ -30,7 +30,7 @@ fn a_new_seed_keeps_the_notes_unless_they_describe_a_matter_of_chance() {
         if entry.slug == "why-voter-grace" {
             assert!(removed.story && scenario.notes.is_empty(), "{removed:?}");
         } else {
-            assert!(removed.is_nothing(), "{}: {removed:?}", entry.slug);
+            assert_eq!(removed, Default::default(), "{}", entry.slug);
             assert_eq!(scenario.notes, player.scenario().notes);
         }
         assert_eq!(scenario.seed, player.scenario().seed + 1);

@@ -6,13 +6,14 @@ use std::path::Path;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use monscope_core::input::read;
+use monscope_core::internal::SlideDeck;
 use monscope_core::internal::{PhaseClock, Phases};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::view::draw::film::{Act, Colours, Film, Track, svg};
-use monscope_core::view::film::{Shot, busiest, film, slides, whole_story};
+use monscope_core::view::film::{Shot, busiest, film, whole_story};
 use monscope_core::view::wording::Lang;
 
 use super::still::theme;
@@ -90,14 +91,15 @@ fn a_run_without_notes_has_a_slide_for_each_action_and_each_leader() {
     let scenario = read("monitors 5\nat 12s kill 0\n").expect("a valid scenario");
     let shot = shot(&scenario);
     assert_eq!(shot.from, Time::from_ms(11_000));
-    let contents: Vec<_> = slides(&scenario, &shot).iter().map(|slide| format!("{:?}", slide.shapes)).collect();
+    let contents: Vec<_> =
+        SlideDeck::new(&scenario, &shot).slides.iter().map(|slide| format!("{:?}", slide.shapes)).collect();
     assert_eq!(contents.len(), 2);
     let leader = r#"text: "leader""#;
     assert!(contents[0].contains("killed at") && !contents[0].contains(leader), "{}", contents[0]);
     assert!(contents[1].contains(leader), "{}", contents[1]);
 
     let story = gallery::first();
-    assert_eq!(slides(&story, &self::shot(&story)).len(), story.notes.len());
+    assert_eq!(SlideDeck::new(&story, &self::shot(&story)).slides.len(), story.notes.len());
 }
 
 #[test]

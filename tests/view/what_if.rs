@@ -15,7 +15,7 @@ fn import(file: &str) -> Scenario {
 }
 
 fn analyze(scenario: &Scenario) -> WhatIf {
-    let mut whatif = WhatIf::new(scenario);
+    let mut whatif = WhatIf::at(&Player::new(scenario.clone()));
     while whatif.work(1_000) {}
     whatif
 }
@@ -56,7 +56,9 @@ fn replaying_an_answer_reproduces_its_outage_and_leader() {
         assert_eq!(case.runs.len(), RUNS);
         let answer = case.answer().expect("an answer");
         let document = whatif.document(case, &answer.run);
-        assert!(whatif.is_about(&document));
+        assert_eq!((&document.origin, &document.monitors), (&scenario.origin, &scenario.monitors));
+        assert_eq!((document.edition, document.strategy), (scenario.edition, scenario.strategy));
+        assert_eq!((&document.network, &document.options), (&scenario.network, &scenario.options));
         let mut player = Player::new(document);
         player.advance_to(answer.run.at + Span::from_secs(40));
         let (action, outage) = player.last_deed().expect("the kill action");
@@ -107,7 +109,7 @@ fn a_cluster_without_a_quorum_has_no_cases() {
 
 #[test]
 fn work_is_done_in_slices() {
-    let mut whatif = WhatIf::new(&import("quorum_status.peon_down.json"));
+    let mut whatif = WhatIf::at(&Player::new(import("quorum_status.peon_down.json")));
     let mut slices = 0;
     while whatif.work(100) {
         slices += 1;

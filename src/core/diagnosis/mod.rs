@@ -22,11 +22,11 @@ mod untested;
 mod verdict;
 pub(crate) mod wording;
 
-pub(crate) use cause::Cause;
+pub use cause::Cause;
 pub use finding::{Finding, LearnMore, NextStep, Occurrence, Quote};
 pub use prediction::Prediction;
 pub use quorum::QuorumState;
-pub use report::{MonitorStatus, Options, Report, RestartPlan, causes, diagnose};
+pub use report::{MonitorStatus, Options, Report, RestartPlan, diagnose};
 pub use rules::{Confidence, Severity};
 pub use verdict::QuorumSummary;
 

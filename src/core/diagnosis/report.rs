@@ -315,11 +315,6 @@ impl Report {
     }
 }
 
-/// The identifier of every cause that a finding can have.
-pub fn causes() -> impl Iterator<Item = &'static str> {
-    Cause::ALL.into_iter().map(Cause::id)
-}
-
 fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
     const MIN_MONITORS: usize = 3;
     let quorum = writer.cluster.shown_quorum()?;

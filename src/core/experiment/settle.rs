@@ -76,8 +76,8 @@ impl RecoveryRun {
     }
 }
 
-/// A simulation that finds when an experiment can begin. Its waits are fixed, because released start times depend on
-/// them, so it cannot judge recovery from a fault.
+/// A simulation that finds when an experiment can begin. Its waits are fixed, because the start times in stored links
+/// and figures depend on them, so it cannot judge recovery from a fault.
 #[derive(Clone, Debug)]
 pub(super) struct SettlingRun {
     pub simulation: Simulation,

@@ -19,7 +19,6 @@ const FAILURE_TIME_STEP: Span = Span::from_ms(1_100);
 /// The result of simulating one case once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Run {
-    pub seed: u64,
     /// When the monitors were lost.
     pub at: Time,
     /// The final leader and its quorum. `None` if there is no quorum, or if elections keep repeating.
@@ -68,13 +67,6 @@ impl Case {
     }
 }
 
-/// A cluster with a stable quorum, which is copied as the starting point for each simulated failure.
-#[derive(Clone, Debug)]
-struct SettledCluster {
-    seed: u64,
-    simulation: Simulation,
-}
-
 #[derive(Clone, Debug)]
 enum Job {
     /// Finds whether and when the cluster recovers from the faults that it already has.
@@ -95,52 +87,46 @@ impl Job {
     }
 }
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct WhatIf {
     scenario: Scenario,
-    /// The state that every run continues from. `None`: each run starts at 0 s with its own seed.
-    initial_state: Option<Simulation>,
+    /// The state that every run continues from.
+    initial_state: Simulation,
     /// The members of the settled quorum.
     quorum_members: Vec<MonId>,
     /// The starting points for the failures: run `n` of every case starts from entry `n`.
-    baselines: Vec<SettledCluster>,
+    baselines: Vec<Simulation>,
     cases: Vec<Case>,
     job: Option<Job>,
     failed_to_settle: bool,
 }
 
 impl WhatIf {
-    /// Examines the scenario's cluster, and ignores its script.
-    pub fn new(scenario: &Scenario) -> Self {
-        Self { scenario: without_script(scenario), ..Self::default() }
-    }
-
     /// Examines the cluster at the player's current time. Scripted actions after that time are ignored.
     pub fn at(player: &Player) -> Self {
         // Always include the actions at 0 s, even if they have not been played yet, because they set up the cluster.
         let setup_action_count = player.script().partition_point(|entry| entry.at == Time::ZERO);
         let script_end = player.applied_action_count().max(setup_action_count);
         let scenario = Scenario { script: player.script()[..script_end].to_vec(), ..without_script(player.scenario()) };
-        Self { scenario, initial_state: Some(Simulation::fork(player, script_end)), ..Self::default() }
+
+        let mut initial_state = Simulation::fork(player, script_end);
+        // A forecast has no script, so apply the actions at 0 s first.
+        initial_state.advance_to(initial_state.now());
+        Self {
+            scenario,
+            initial_state,
+            quorum_members: Vec::new(),
+            baselines: Vec::new(),
+            cases: Vec::new(),
+            job: None,
+            failed_to_settle: false,
+        }
     }
 
     /// Returns a cache key for the results of [`Self::at`]. The key changes whenever an action is applied or an
     /// election is won.
     pub const fn revision(player: &Player) -> (usize, u32) {
         (player.applied_action_count(), player.world().victories())
-    }
-
-    /// Whether `scenario` has the same cluster, regardless of its script and seed.
-    pub fn is_about(&self, scenario: &Scenario) -> bool {
-        let own_scenario = &self.scenario;
-        own_scenario.origin == scenario.origin
-            && own_scenario.monitors == scenario.monitors
-            && own_scenario.edition == scenario.edition
-            && own_scenario.strategy == scenario.strategy
-            && own_scenario.network == scenario.network
-            && own_scenario.options == scenario.options
-            && own_scenario.rules_off == scenario.rules_off
-            && own_scenario.fsid == scenario.fsid
     }
 
     /// Returns the cases: each monitor, then each pair, in the scenario's order. Empty until the cluster has settled.
@@ -160,7 +146,7 @@ impl WhatIf {
 
     /// Returns the leader before any monitor is lost, or `None` until the cluster has settled.
     pub fn leader(&self) -> Option<MonId> {
-        self.baselines.first()?.simulation.world.leader()
+        self.baselines.first()?.world.leader()
     }
 
     /// Returns how many monitors a quorum needs: a majority of the monmap, unless that rule is off.
@@ -169,7 +155,7 @@ impl WhatIf {
     }
 
     pub fn monmap_size(&self) -> usize {
-        let monmap = self.baselines.first().and_then(|baseline| baseline.simulation.world.newest_map());
+        let monmap = self.baselines.first().and_then(|baseline| baseline.world.newest_map());
         monmap.map_or(self.scenario.seats(), |monmap| monmap.len())
     }
 
@@ -190,12 +176,12 @@ impl WhatIf {
     /// until the cluster has settled.
     pub fn bare_run(&self) -> Option<Run> {
         let baseline = self.baselines.first()?;
-        Some(Run { seed: baseline.seed, at: baseline.simulation.now(), leads: None, outage: Span::ZERO })
+        Some(Run { at: baseline.now(), leads: None, outage: Span::ZERO })
     }
 
     /// The scenario that replays a run.
     pub fn document(&self, case: &Case, run: &Run) -> Scenario {
-        let mut scenario = Scenario { seed: run.seed, ..self.scenario.clone() };
+        let mut scenario = self.scenario.clone();
         scenario.script.push(Scripted { at: run.at, action: Action::Kill(case.lost.clone()), by: By::Author });
         scenario
     }
@@ -219,79 +205,56 @@ impl WhatIf {
             Job::Check(check) if check.quorum.is_none() => self.failed_to_settle = true,
             Job::Check(check) => {
                 // The cluster recovers. Run it again from the same state, until its final quorum has settled.
-                let run = SettlingRun::new(self.next_initial_state()).not_before(check.quorum_changed_at);
+                let run = SettlingRun::new(self.initial_state.clone()).not_before(check.quorum_changed_at);
                 self.job = Some(Job::Baseline(Box::new(run)));
             }
-            Job::Baseline(run) => self.add_baseline(*run),
+            Job::Baseline(run) => self.add_baselines(*run),
             Job::Loss(run) => self.record_run_result(&run),
         }
-    }
-
-    /// Returns the seed of the next baseline. Runs that continue from an initial state all keep the scenario's seed.
-    fn next_seed(&self) -> u64 {
-        let offset = if self.initial_state.is_some() { 0 } else { self.baselines.len() as u64 };
-        self.scenario.seed.wrapping_add(offset)
-    }
-
-    fn next_initial_state(&self) -> Simulation {
-        let mut simulation = match &self.initial_state {
-            Some(initial_state) => initial_state.clone(),
-            None => Simulation::from_scenario(&Scenario { seed: self.next_seed(), ..self.scenario.clone() }),
-        };
-        // A forecast has no script, so apply the actions at 0 s first.
-        simulation.advance_to(simulation.now());
-        simulation
     }
 
     fn next_job(&self) -> Option<Job> {
         if self.failed_to_settle {
             return None;
         }
-        if self.baselines.len() < RUNS {
-            return Some(Job::Check(Box::new(RecoveryRun::new(self.next_initial_state().world))));
+        if self.baselines.is_empty() {
+            return Some(Job::Check(Box::new(RecoveryRun::new(self.initial_state.world.clone()))));
         }
 
         let case = self.cases.iter().find(|case| !case.done)?;
-        let mut simulation = self.baselines[case.runs.len()].simulation.clone();
+        let mut simulation = self.baselines[case.runs.len()].clone();
         simulation.advance_to(simulation.now());
         simulation.apply(&Action::Kill(case.lost.clone())).ok()?;
         Some(Job::Loss(Box::new(RecoveryRun::new(simulation.world))))
     }
 
-    fn add_baseline(&mut self, finished_run: SettlingRun) {
+    fn add_baselines(&mut self, finished_run: SettlingRun) {
         let Some(quorum) = finished_run.stable_quorum() else {
             self.failed_to_settle = true;
             return;
         };
 
         let mut simulation = finished_run.simulation;
-        simulation.advance_to(simulation.now() + FAILURE_TIME_STEP * self.baselines.len() as u64);
-        if self.baselines.is_empty() {
-            let is_member =
-                |mon: &MonId| simulation.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
-            self.quorum_members = running_monitors(&simulation.world).filter(is_member).collect();
-        }
+        simulation.advance_to(simulation.now());
+        let is_member = |mon: &MonId| simulation.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
+        self.quorum_members = running_monitors(&simulation.world).filter(is_member).collect();
 
-        // Runs that share an initial state are identical up to here, so it is checked and settled only once.
-        while self.initial_state.is_some() && self.baselines.len() + 1 < RUNS {
-            self.baselines.push(SettledCluster { seed: self.next_seed(), simulation: simulation.clone() });
+        // The runs are identical up to here, so the cluster is checked and settled only once.
+        for _ in 1..RUNS {
+            self.baselines.push(simulation.clone());
             simulation.advance_to(simulation.now() + FAILURE_TIME_STEP);
         }
-        self.baselines.push(SettledCluster { seed: self.next_seed(), simulation });
-
-        if self.baselines.len() == RUNS {
-            self.create_cases();
-        }
+        self.baselines.push(simulation);
+        self.create_cases();
     }
 
     fn record_run_result(&mut self, finished_run: &RecoveryRun) {
         let Some(case) = self.cases.iter_mut().find(|case| !case.done) else { return };
         let baseline = &self.baselines[case.runs.len()];
         case.runs.push(Run {
-            seed: baseline.seed,
-            at: baseline.simulation.now(),
+            at: baseline.now(),
             leads: finished_run.quorum.map(|quorum| (quorum.leader, quorum.members)),
-            outage: finished_run.world().unwritable() - baseline.simulation.world.unwritable(),
+            outage: finished_run.world().unwritable() - baseline.world.unwritable(),
         });
         case.done = case.runs.len() == RUNS;
     }
@@ -300,7 +263,7 @@ impl WhatIf {
         let members = &self.quorum_members;
         let majority = self.needed();
         // Count all running monitors, because one that is out of quorum may join the next quorum.
-        let running_count = running_monitors(&self.baselines[0].simulation.world).count();
+        let running_count = running_monitors(&self.baselines[0].world).count();
         let new_case = |lost: Vec<MonId>| {
             let lacks_majority = running_count - lost.len() < majority;
             Case { left: members.len() - lost.len(), lost, runs: Vec::new(), done: lacks_majority }

@@ -17,15 +17,6 @@ impl Player {
         self.scenario.notes.iter().rposition(|note| note.at <= self.now())
     }
 
-    /// Makes playback pause at the first note or question later than `after`, and returns its time. Call it before each
-    /// advance of the clock.
-    pub fn wait_at_next_note(&mut self, after: Time) -> Option<Time> {
-        let search_start = self.now().max(after);
-        let question_times = self.scenario.asks.iter().map(|ask| ask.at);
-        self.stop_conditions.note_at = self.steps().chain(question_times).filter(|at| *at > search_start).min();
-        self.stop_conditions.note_at
-    }
-
     /// Prevents the run from advancing past the first question at or after `from`, so that playback cannot reveal the
     /// answer.
     pub fn ask_from(&mut self, from: Time) {
@@ -100,14 +91,13 @@ mod tests {
     use crate::player::Clock;
     use crate::scenario::{gallery, parse};
 
-    /// Plays until the next note or question, for at most ten minutes.
-    fn play_until_pause(player: &mut Player) -> Time {
+    /// Plays with a pause set at `at`, for at most ten minutes.
+    fn play_until_pause(player: &mut Player, at: Time) -> Time {
         let mut clock = Clock::default();
         for _ in 0..60_000 {
-            let previous_time = player.now();
-            let pause_at = player.wait_at_next_note(Time::ZERO);
+            player.pause_at(Some(at));
             clock.play(10_000, player);
-            if pause_at.is_some_and(|at| player.now() == at) && previous_time < player.now() {
+            if player.now() >= at {
                 break;
             }
         }
@@ -120,7 +110,7 @@ mod tests {
         let note_times: Vec<Time> = player.steps().collect();
         assert!(note_times.len() > 3);
         for (index, at) in note_times.iter().enumerate().skip(1) {
-            assert_eq!(play_until_pause(&mut player), *at);
+            assert_eq!(play_until_pause(&mut player, *at), *at);
             assert_eq!(player.step_told(), Some(index));
             assert!(player.next_at().is_none_or(|next| next > *at));
         }
@@ -132,7 +122,7 @@ mod tests {
         let mut clock = Clock::default();
         clock.set_speed_milli(100_000);
         clock.slow_down = false;
-        player.wait_at_next_note(Time::ZERO);
+        player.pause_at(Some(Time::from_ms(2_500)));
         clock.play_in_steps(0, &mut player);
         assert_eq!(player.now(), Time::from_ms(2_500));
     }
@@ -149,14 +139,13 @@ mod tests {
         assert_eq!((player.now(), player.next_at()), (question_at, None));
         assert!(player.world().leader().is_none(), "an action at the time of the question should be applied");
         player.ask_from(question_at + crate::mon::Span(1));
-        assert_eq!(play_until_pause(&mut player), Time::from_ms(40_000));
+        assert_eq!(play_until_pause(&mut player, Time::from_ms(40_000)), Time::from_ms(40_000));
         assert_eq!(player.world().leader(), Some(MonId(1)));
     }
 
     #[test]
     fn playback_does_not_pause_without_notes() {
         let mut player = Player::new(parse("monitors 3\nat 0s boot").expect("a scenario"));
-        player.wait_at_next_note(Time::ZERO);
         let mut clock = Clock::default();
         for _ in 0..300 {
             clock.play(100_000, &mut player);

@@ -1,9 +1,8 @@
 //! An example of each reason that a conclusion can give. `properties` also checks them against the oracle.
 
-use monscope_core::internal::Episodes;
 use monscope_core::text::Lang;
 
-use super::{play_until, random};
+use super::{analyze_episodes, play_until, random};
 
 /// Scenarios, and a part of their last conclusion.
 const EXAMPLES: &[(&str, &str)] = &[
@@ -120,7 +119,7 @@ pub(super) fn examples() -> impl Iterator<Item = (String, &'static str)> {
 
 fn last_conclusion(script: &str) -> String {
     let player = play_until(script, 200);
-    Episodes::new(&player).current(&player).expect("an episode").text(&player, Lang::En).latest(Lang::En)
+    analyze_episodes(&player).current(&player).expect("an episode").text(&player, Lang::En).latest(Lang::En)
 }
 
 #[test]
@@ -135,7 +134,7 @@ fn a_joining_monitor_that_keeps_switching_monmaps_is_named() {
     let joining = "monitors 3; at 10s partition a | b c; at 40s boot d";
     for latency in ["1ms..5ms", "100us", "0ms"] {
         let player = play_until(&format!("{joining}; latency {latency}"), 70);
-        let episodes = Episodes::new(&player);
+        let episodes = analyze_episodes(&player);
         let text = episodes.current(&player).expect("an episode").text(&player, Lang::En).latest(Lang::En);
         assert!(text.contains("The peers of mon.d have different monmaps."), "{latency}: {text}");
     }
@@ -158,7 +157,7 @@ fn the_only_fault_is_not_blamed_if_the_cluster_is_stuck_without_it() {
         "monitors 3; option mon_lease_renew_interval_factor 3; at 10s cut b - c",
     ] {
         let player = play_until(script, 100);
-        let episodes = Episodes::new(&player);
+        let episodes = analyze_episodes(&player);
         let conclusion = episodes.current(&player).and_then(|episode| episode.conclusion).expect(script);
         assert!(conclusion.outcome().is_stuck() && conclusion.blame.established().is_empty(), "{conclusion:?}");
     }

@@ -10,7 +10,7 @@ use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 
-use super::{blame, causes, conclusions, oracle, random, votes};
+use super::{analyze_episodes, blame, causes, conclusions, oracle, random, votes};
 use crate::soak::faults;
 
 /// In this run, reordered messages spoil most elections, so the repair takes longer than 400 s.
@@ -30,7 +30,7 @@ impl Tally {
     }
 
     fn check_steps(&mut self, name: &str, player: &Player) {
-        let (episodes, mut replay) = (Episodes::new(player), player.clone());
+        let (episodes, mut replay) = (analyze_episodes(player), player.clone());
         for episode in episodes.begun(player) {
             oracle::assert_well_formed(&episode, player);
             self.count("steps", episode.all_steps.len());
@@ -102,7 +102,7 @@ impl Tally {
                 assert_eq!(actual, Outcome::Undecided, "{name}");
                 let mut later = player.clone();
                 later.advance_to(player.now() + oracle::long_run_duration(&player));
-                let episodes = Episodes::new(&later);
+                let episodes = analyze_episodes(&later);
                 let reported = episodes.current(&later).filter(|it| it.start > conclusion.at).map(|it| it.outcome());
                 assert_eq!(reported, Some(oracle::long_run_outcome(&later, Span::ZERO)), "{name}");
                 self.check_steps(name, &later);

@@ -1,7 +1,7 @@
 //! Checks each vote of a round against the candidate's `acked_me`, and each reason against the monitors' states.
 
 use monscope_core::internal::{
-    Advantage, Episodes, MonSet, Obstruction, ProposalReason, Round, Step, StepKind, Vote, VoteResult,
+    Advantage, MonSet, Obstruction, ProposalReason, Round, Step, StepKind, Vote, VoteResult,
 };
 use monscope_core::mon::{Kind, MonId, Monitor, Span, State, Strategy};
 use monscope_core::player::Player;
@@ -9,7 +9,7 @@ use monscope_core::sim::network::LinkState;
 use monscope_core::sim::{EventKind, Loss, Share};
 use monscope_core::text::Lang;
 
-use super::play_until;
+use super::{analyze_episodes, play_until};
 
 /// Checks a round at the player's position. `voters` are the monitors that the candidate has counted.
 pub(super) fn is_round_true(round: &Round, voter_count: usize, voters: MonSet, player: &Player) -> bool {
@@ -184,7 +184,7 @@ fn a_restarted_monitor_is_the_first_to_propose_and_a_heal_lists_every_ack() {
     for seed in 0..25 {
         let last_steps = |actions: &str| {
             let player = play_until(&format!("monitors 5; seed {seed}; {actions}"), 80);
-            Episodes::new(&player).current(&player).expect("an episode").steps().cloned().collect::<Vec<_>>()
+            analyze_episodes(&player).current(&player).expect("an episode").steps().cloned().collect::<Vec<_>>()
         };
         let steps = last_steps("at 10s kill a; at 40s restart a");
         let first_proposal = steps.iter().find(|step| matches!(step.kind, StepKind::Proposed(_))).expect("a proposal");
@@ -207,7 +207,7 @@ fn a_restarted_monitor_is_the_first_to_propose_and_a_heal_lists_every_ack() {
 fn the_folded_step_counts_only_the_rounds_that_have_ended() {
     let script = "monitors 5; edition modern; strategy connectivity; at 10s cut a - b; at 12s cut c - d; at 70s kill e";
     let mut player = play_until(script, 70);
-    let (episodes, prior_victories, mut counts) = (Episodes::new(&player), player.world().victories(), Vec::new());
+    let (episodes, prior_victories, mut counts) = (analyze_episodes(&player), player.world().victories(), Vec::new());
     while !episodes.is_settled(&player) {
         player.advance_to(player.now() + Span::from_secs(1));
         let victories = episodes.current(&player).expect("an episode").steps().map(|step| match step.kind {

@@ -3,13 +3,13 @@
 use monscope_core::internal::{Episodes, Phases, StepKind};
 use monscope_core::text::Lang;
 
-use super::play_until;
+use super::{analyze_episodes, play_until};
 
 /// Returns the text of the last episode, for each of several seeds.
 fn last_episodes(actions: &str) -> impl Iterator<Item = String> {
     (0..20).map(move |seed| {
         let player = play_until(&format!("monitors 5; seed {seed}; {actions}"), 150);
-        let text = Episodes::new(&player).current(&player).expect("an episode").text(&player, Lang::En);
+        let text = analyze_episodes(&player).current(&player).expect("an episode").text(&player, Lang::En);
         text.steps.iter().map(|step| step.text.text() + "\n").collect::<String>() + &text.latest(Lang::En)
     })
 }
@@ -108,7 +108,7 @@ fn a_step_names_the_right_monitors_and_reasons() {
         ("monitors 3; at 10s pause c; at 24s resume c", "mon.c acked mon.a", "mon.b and mon.c acked"),
     ] {
         let player = play_until(script, 90);
-        let text = Episodes::new(&player).current(&player).expect("an episode").text(&player, Lang::En);
+        let text = analyze_episodes(&player).current(&player).expect("an episode").text(&player, Lang::En);
         let text: String = text.steps.iter().map(|step| step.text.text() + "\n").collect();
         assert!(text.contains(right) && !text.contains(wrong), "{script}: {text}");
     }

@@ -158,15 +158,11 @@ pub enum Answer {
 impl Player {
     /// Executes a call.
     ///
+    /// `document` answers [`Call::Scenario`].
+    ///
     /// # Errors
     /// Fails without changing the run if an action is invalid.
-    pub fn answer(&mut self, call: Call) -> Result<Answer, DocError> {
-        self.answer_with(call, &Self::document)
-    }
-
-    /// Like [`Self::answer`], but `document` answers [`Call::Scenario`].
-    #[doc(hidden)]
-    pub fn answer_with(&mut self, call: Call, document: &dyn Fn(&Self) -> Scenario) -> Result<Answer, DocError> {
+    pub fn answer(&mut self, call: Call, document: &dyn Fn(&Self) -> Scenario) -> Result<Answer, DocError> {
         let answer = match call {
             Call::Step => {
                 let event = self.step().and_then(|id| self.event(id));
@@ -275,7 +271,7 @@ mod tests {
 
     fn invoke(player: &mut Player, name: &str, argument: &str) -> Result<String, String> {
         let call = Call::read(name, &json::parse(argument).expect("JSON"), player.scenario());
-        let answer = call.and_then(|call| player.answer(call));
+        let answer = call.and_then(|call| player.answer(call, &Player::document));
         answer.map(|answer| line(&answer).trim_end().to_owned()).map_err(|error| line(&Problem::new(&error, Lang::En)))
     }
 

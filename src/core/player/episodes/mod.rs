@@ -111,13 +111,6 @@ pub(crate) struct Outlook<'a> {
 }
 
 impl Episodes {
-    /// Analyzes every episode that has begun.
-    pub fn new(player: &Player) -> Self {
-        let mut episodes = Self::default();
-        episodes.complete(player, usize::MAX);
-        episodes
-    }
-
     /// Analyzes the current episode and up to `earlier_count` before it.
     pub fn complete(&mut self, player: &Player, earlier_count: usize) {
         while !self.analyze(player, earlier_count) {}

@@ -47,15 +47,8 @@ impl Player {
         self.abandoned_run.is_some()
     }
 
-    /// Swaps the current run with the abandoned one, and seeks to its furthest known time. Returns `false` if there is
-    /// no abandoned run.
-    pub fn back_to_left(&mut self) -> bool {
-        let Some(known_until) = self.turn_to_left() else { return false };
-        self.seek(known_until);
-        true
-    }
-
-    /// Like [`Self::back_to_left`], but stops at a keyframe before the runs diverge, and returns the time to seek to.
+    /// Swaps the current run with the abandoned one, and stops at a keyframe before the runs diverge. Returns the
+    /// restored run's furthest known time, to seek to, or `None` if there is no abandoned run.
     pub fn turn_to_left(&mut self) -> Option<Time> {
         let run_to_restore = self.abandoned_run.take()?;
         let current_run = self.to_abandoned_run(run_to_restore.last_shared_event);

@@ -1,7 +1,6 @@
 //! Property tests which check that printing a scenario and parsing it back gives the same scenario, in both formats.
 
 use super::keywords;
-use crate::input::{read, read_value};
 use crate::mon::branches::BRANCHES;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::{OPTIONS, Unit};
@@ -12,7 +11,7 @@ use crate::scenario::lesson::Translations;
 use crate::scenario::{
     Action, Address, Answer, Ask, By, Condition, Deed, DocError, Edition, Every, Expect, HealLink, How, Led, Loop,
     MonSpec, Network, Note, Origin, Overlay, RankOrder, Scenario, Scripted, Session, Share, Starts, StateName, Then,
-    When, default_addr, default_name, limits,
+    When, default_addr, default_name, limits, parse, parse_value,
 };
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -484,19 +483,19 @@ proptest! {
     #[test]
     fn text_format_round_trips(scenario in scenario()) {
         let text = scenario.to_text();
-        prop_assert_eq!(read(&text).map_err(|error| to_test_error(&error, &text))?, scenario);
+        prop_assert_eq!(parse(&text).map_err(|error| to_test_error(&error, &text))?, scenario);
     }
 
     #[test]
     fn json_format_round_trips(scenario in scenario()) {
         let json = scenario.to_json();
-        prop_assert_eq!(read(&json).map_err(|error| to_test_error(&error, &json))?, scenario.clone());
-        prop_assert_eq!(read_value(&scenario.to_value()).map_err(|error| to_test_error(&error, ""))?, scenario);
+        prop_assert_eq!(parse(&json).map_err(|error| to_test_error(&error, &json))?, scenario.clone());
+        prop_assert_eq!(parse_value(&scenario.to_value()).map_err(|error| to_test_error(&error, ""))?, scenario);
     }
 
     #[test]
     fn arbitrary_text_does_not_panic(text in "\\PC{0,200}") {
-        let _ = read(&text);
+        let _ = parse(&text);
     }
 
     #[test]
@@ -507,7 +506,7 @@ proptest! {
         let mut chars: Vec<char> = if json { scenario.to_json() } else { scenario.to_text() }.chars().collect();
         let at = at.index(chars.len());
         chars.splice(at..(at + removed_len).min(chars.len()), junk.chars());
-        if let Err(error) = read(&String::from_iter(chars)) {
+        if let Err(error) = parse(&String::from_iter(chars)) {
             prop_assert!(!error.to_string().is_empty());
         }
     }
@@ -518,13 +517,13 @@ proptest! {
 fn newer_condition_keywords_are_valid_monitor_names() {
     for name in keywords::NEWER_CONDITIONS {
         let legacy_text = format!("monitors a {name} c\nexpect by 60s leader a quorum a {name} epoch 8\n");
-        let scenario = read(&legacy_text).expect("a valid scenario");
+        let scenario = parse(&legacy_text).expect("a valid scenario");
         let expected = [Condition::Leader(Some(MonId(0))), Condition::Quorum(RankSet(0b11)), Condition::Epoch(8)];
         assert_eq!(scenario.expects[0].what, expected, "{name}");
-        assert_eq!(read(&scenario.to_text()), Ok(scenario));
+        assert_eq!(parse(&scenario.to_text()), Ok(scenario));
     }
     let current_text = "monitors a mon.serving c\nexpect by 60s quorum a mon.serving serving\n";
-    let scenario = read(current_text).expect("a valid scenario");
+    let scenario = parse(current_text).expect("a valid scenario");
     assert_eq!(scenario.expects[0].what, [Condition::Quorum(RankSet(0b11)), Condition::Serving]);
     assert_eq!(scenario.to_text(), current_text);
 }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::grammar::actions;
 use super::text::statement_keywords;
-use crate::input::read_value;
+use crate::scenario::parse_value;
 use crate::scenario::syntax::{Data, Field, json};
 use crate::text::{Lang, Said};
 
@@ -51,7 +51,7 @@ fn samples_and_manual_cover_every_field_and_keyword() {
         panic!("the samples should be a list");
     };
     for sample in samples {
-        read_value(sample).unwrap_or_else(|error| panic!("{error}"));
+        parse_value(sample).unwrap_or_else(|error| panic!("{error}"));
     }
     let coverage_by_context = TABLES.take();
     let all_used_names: BTreeSet<&String> =

@@ -25,13 +25,6 @@ pub struct Left {
     pub story: bool,
 }
 
-impl Left {
-    /// Returns whether nothing was dropped.
-    pub fn is_nothing(&self) -> bool {
-        *self == Self::default()
-    }
-}
-
 impl Settings {
     /// Returns a copy of `original` with these settings, and the parts that had to be dropped. Returns `None` if any
     /// setting is [invalid](Self::wrong).

@@ -43,7 +43,7 @@ fn applies_several_settings_together() {
             (Setting::Seed, "7"),
         ],
     );
-    assert!(dropped_parts.is_nothing());
+    assert_eq!(dropped_parts, Left::default());
     let expected = "monitors 7\nedition modern\nstrategy connectivity\nseed 7\nlatency 20ms..60ms\n\
         min_mon_release tentacle\nsession messenger\nloss 0.02\noption mon_lease 10s\nat 12s kill 0";
     assert_eq!(scenario, parse_scenario(expected));
@@ -212,7 +212,7 @@ proptest! {
     fn unchanged_settings_preserve_scenario(scenario in round_trip_test::scenario()) {
         let settings = Settings::of(&scenario);
         if let Some((applied, dropped)) = settings.apply(&scenario) {
-            prop_assert!(dropped.is_nothing(), "{dropped:?}");
+            prop_assert_eq!(dropped, Left::default());
             prop_assert_eq!(applied, scenario);
         } else {
             // `apply` may fail only with a validation error. That can happen here, because a generated name may be

@@ -82,7 +82,7 @@ impl OutageStats {
         self.longest_recent = Span::ZERO;
     }
 
-    pub(crate) fn total(&self, now: Time) -> Span {
+    pub(super) fn total(&self, now: Time) -> Span {
         self.finished_total + self.current_duration(now)
     }
 }

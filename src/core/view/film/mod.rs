@@ -17,7 +17,6 @@ use crate::scenario::{Action, Scenario};
 pub use moment::busiest;
 use pace::PlaybackTiming;
 use recorder::Recorder;
-pub use slides::slides;
 
 /// The time range and options of an animation.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -15,13 +15,7 @@ const SLIDE_SIZE: (f32, f32) = (800.0, 450.0);
 /// The maximum number of slides for a run without notes.
 const MAX_SLIDES: usize = 100;
 
-/// Returns a slide for each note between `options.from` and `options.to`. If the scenario has no notes, returns a slide
-/// for each action and each newly elected leader, up to 100.
-pub fn slides(scenario: &Scenario, options: &Shot) -> Vec<Picture> {
-    SlideDeck::new(scenario, options).slides
-}
-
-/// The result of [`slides`], with what an export needs to name the files and report the limit.
+/// The slides of a run, with what an export needs to name the files and report the limit.
 pub struct SlideDeck {
     pub slides: Vec<Picture>,
     /// Says where to continue, if the period has more steps than the limit.
@@ -29,6 +23,8 @@ pub struct SlideDeck {
 }
 
 impl SlideDeck {
+    /// Renders a slide for each note between `options.from` and `options.to`. If the scenario has no notes, renders a
+    /// slide for each action and each newly elected leader, up to 100.
     pub fn new(scenario: &Scenario, options: &Shot) -> Self {
         let mut player = Player::new(scenario.clone());
         let mut times: Vec<Time> = player.steps().collect();

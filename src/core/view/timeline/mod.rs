@@ -180,8 +180,6 @@ pub struct Strip<'a> {
     heights: Heights,
     lang: Lang,
     style: Style,
-    /// Whether to hide timeouts that have not fired yet.
-    hides_unfinished_waits: bool,
 }
 
 /// The result of a hit test on the timeline.
@@ -207,17 +205,7 @@ impl<'a> Strip<'a> {
         lang: Lang,
     ) -> Self {
         let heights = Heights::new(viewport, Style::Full, facts, &scale);
-        Self {
-            mark_labels,
-            facts,
-            scale,
-            scroll_offset,
-            viewport,
-            heights,
-            lang,
-            style: Style::Full,
-            hides_unfinished_waits: false,
-        }
+        Self { mark_labels, facts, scale, scroll_offset, viewport, heights, lang, style: Style::Full }
     }
 
     #[must_use]

@@ -177,10 +177,8 @@ impl Strip<'_> {
         let waits = self.facts.waits();
         let first_index = waits.partition_point(|wait| wait.to <= from);
         let until = self.facts.until;
-        let latest_shown_end = if self.hides_unfinished_waits { self.facts.now } else { Time::MAX };
         // Skip a wait that has only just begun, because it may end early.
-        let is_shown =
-            move |wait: &&Wait| wait.to.min(until).since(wait.from) >= MIN_SHOWN_WAIT && wait.to <= latest_shown_end;
+        let is_shown = move |wait: &&Wait| wait.to.min(until).since(wait.from) >= MIN_SHOWN_WAIT;
         waits[first_index..].iter().take_while(move |wait| wait.from < to).filter(is_shown)
     }
 

@@ -419,7 +419,7 @@ impl RunState {
     }
 
     fn answer(&self, player: &mut Player, call: Call) -> Result<Answer, DocError> {
-        player.answer_with(call, &|player| self.features.document(player))
+        player.answer(call, &|player| self.features.document(player))
     }
 
     /// Answers a call that may advance the run. Unlike playback, it does not stop at questions.
