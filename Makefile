@@ -95,7 +95,7 @@ links: ## check the links and anchors of the Markdown files
 
 notices: setup-notices ## update the third-party license notices after a change to Cargo.lock
 	$(env) cargo fetch --locked
-	$(env) cargo about generate --frozen --fail --manifest-path src/app/Cargo.toml --features monscope-page/web \
+	$(env) cargo about generate --frozen --fail --manifest-path src/app/Cargo.toml --features notices \
 		--config .ci/notices/about.toml --output-file www/page/THIRD-PARTY-NOTICES.txt .ci/notices/template.hbs
 
 release: dist book ## build all release files into one folder, with checksums
