@@ -1,9 +1,10 @@
 //! What the benchmarks do, natively and in the browser.
 
-use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::mon::Strategy;
+use monscope_core::mon::{Edition, MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, Edition, Scenario, Strategy};
-use monscope_core::sim::{Trace, World};
+use monscope_core::scenario::Scenario;
+use monscope_core::sim::{Action, Trace, World};
 
 /// Set by `make bench-smoke`. Read at compile time, because the browser has no environment.
 pub(crate) const SMOKE: bool = option_env!("BENCH_SMOKE").is_some();

@@ -2,8 +2,7 @@
 //! full application uses.
 
 use js_sys::Function;
-use monscope_page::internal::MountedFigure;
-use monscope_page::{Kit, Run};
+use monscope_page::{Kit, MountedFigure, Run};
 use wasm_bindgen::prelude::*;
 use web_sys::HtmlElement;
 

@@ -7,17 +7,9 @@
 mod page;
 
 #[cfg(feature = "web")]
-pub use page::{Kit, Mounted, Run, mount};
-
-/// Exports for this package's own binaries. They can change in any release.
-#[cfg(feature = "web")]
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::page::{MountedFigure, script_params};
-}
+pub use page::{Kit, Mounted, MountedFigure, Run, mount, script_params};
 
 /// The style sheet that defines the themes. The CLI reads it to color exported images.
-#[doc(hidden)]
 pub const THEME_CSS: &str = include_str!("../www/styles/monscope.css");
 
 /// Runs the manual's Rust example as a doctest.

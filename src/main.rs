@@ -25,7 +25,7 @@ pub fn create_run(document: &JsValue) -> Result<Run, JsValue> {
 
 #[wasm_bindgen(js_name = scriptParams)]
 pub fn script_params() -> String {
-    monscope_page::internal::script_params()
+    monscope_page::script_params()
 }
 
 fn main() {}

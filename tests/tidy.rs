@@ -17,12 +17,12 @@ const CORE_DEPENDENCIES: DependencyRules = &[
     ("shell", &[]),
     ("scenario", &["mon", "sim", "text"]),
     ("sim", &["mon"]),
-    ("input", &["mon", "scenario", "shell", "text"]),
+    ("input", &["mon", "scenario", "shell", "sim", "text"]),
     ("experiment", &["mon", "player", "scenario", "sim", "text"]),
-    ("diagnosis", &["experiment", "input", "mon", "player", "scenario", "shell", "text"]),
+    ("diagnosis", &["experiment", "input", "mon", "player", "scenario", "shell", "sim", "text"]),
     ("player", &["mon", "scenario", "sim", "text"]),
-    ("editor", &["input", "mon", "player", "scenario", "text"]),
-    ("lesson", &["mon", "player", "scenario", "text"]),
+    ("editor", &["input", "mon", "player", "scenario", "sim", "text"]),
+    ("lesson", &["mon", "player", "scenario", "sim", "text"]),
     ("share", &["editor", "figure", "lesson", "mon", "page_url", "player", "scenario", "text"]),
 ];
 

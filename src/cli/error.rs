@@ -4,7 +4,7 @@ use std::fmt::{self, Display};
 use std::path::Path;
 use std::process::ExitCode;
 
-use monscope_core::internal::SourceError;
+use monscope_core::input::source_errors::SourceError;
 use monscope_core::text::Lang;
 
 use crate::output;

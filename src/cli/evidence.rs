@@ -3,8 +3,8 @@
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
-use monscope_core::input::{Assumed, Instant, Reader, Window};
-use monscope_core::internal::Reading;
+use monscope_core::input::logs::{Assumed, Instant, Window};
+use monscope_core::input::{Reader, Reading};
 
 use crate::error::Error;
 use crate::input;

@@ -10,9 +10,9 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use clap::ArgGroup;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use monscope_core::experiment::{FaultKind, Found, Scan, Search, SearchSpec};
-use monscope_core::internal::clock_jump_caveat;
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::view::release_caveat::clock_jump_caveat;
 use rayon::prelude::*;
 
 use crate::error::{Error, Result};

@@ -5,8 +5,9 @@ use std::fs::{self, File};
 use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
-use monscope_core::input::Evidence;
-use monscope_core::internal::{self, Document, FILE_MAX, source_errors, source_warnings};
+use monscope_core::input::observation::Evidence;
+use monscope_core::input::source_errors::{source_errors, source_warnings};
+use monscope_core::input::{Document, FILE_MAX, logs};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, Entry, GALLERY};
 use monscope_core::text::{Lang, Phrase};
@@ -124,7 +125,7 @@ fn read_prefix(path: &Path, max_bytes: u64) -> Result<Vec<u8>> {
 
 pub(crate) fn is_log(path: &Path) -> Result<bool> {
     let bytes = read_prefix(path, LOG_DETECTION_BYTES)?;
-    Ok(!bytes.is_empty() && internal::is_log(&bytes))
+    Ok(!bytes.is_empty() && logs::is_log(&bytes))
 }
 
 /// Lists a folder's files recursively, sorted by path. Any other path expands to itself. An unreadable subfolder is

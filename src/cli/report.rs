@@ -2,8 +2,9 @@
 
 use std::io;
 
-use monscope_core::diagnosis::{self, Install, Method, Severity};
-use monscope_core::internal::{LineRole, ReportLine};
+use monscope_core::diagnosis::render::text::{LineRole, ReportLine};
+use monscope_core::diagnosis::{self, Severity};
+use monscope_core::shell::{Install, Method};
 use monscope_core::text::{Lang, Phrase};
 use terminal_size::{Height, Width, terminal_size_of};
 use textwrap::core::Word;
@@ -116,8 +117,10 @@ fn can_break_between(previous: char, next: char) -> bool {
 mod tests {
     use std::path::Path;
 
-    use monscope_core::input::{Reader, Window};
-    use monscope_core::internal::{file_warnings, full_reports};
+    use monscope_core::diagnosis::full_reports;
+    use monscope_core::input::Reader;
+    use monscope_core::input::logs::Window;
+    use monscope_core::input::warnings::file_warnings;
 
     use super::*;
 

@@ -1,14 +1,13 @@
 //! Parses and prints option values.
 
-use monscope_core::internal;
 use monscope_core::mon::Time;
-use monscope_core::scenario::limits;
+use monscope_core::scenario::{limits, syntax};
 use monscope_core::text::Lang;
 
 type ParseResult<T> = Result<T, &'static str>;
 
 pub(crate) fn parse_time(text: &str) -> ParseResult<Time> {
-    let micros = internal::parse_time(text).filter(|micros| *micros <= limits::TIME_MAX);
+    let micros = syntax::parse_time(text).filter(|micros| *micros <= limits::TIME_MAX);
     micros.map(Time).ok_or("expected a time such as `500ms`, `12s`, `2m` or `1h30m`, up to 10 days")
 }
 

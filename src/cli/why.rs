@@ -4,9 +4,12 @@ use std::io::{self, BufRead, IsTerminal};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use monscope_core::diagnosis::{Method, Options, QuorumState, Report};
-use monscope_core::input::{Instant, Window};
-use monscope_core::internal::{Reading, file_warnings, format_name_mapping, full_reports};
+use monscope_core::diagnosis::{Options, QuorumState, Report, full_reports};
+use monscope_core::input::Reading;
+use monscope_core::input::anonymize::format_name_mapping;
+use monscope_core::input::logs::{Instant, Window};
+use monscope_core::input::warnings::file_warnings;
+use monscope_core::shell::Method;
 use monscope_core::text::{Lang, Phrase};
 
 use crate::error::{Error, Result};

@@ -63,14 +63,14 @@
 // Dependencies between these modules point one way. See docs/architecture.md for their order.
 #[doc(hidden)]
 pub mod diagnosis;
-mod editor;
+#[doc(hidden)]
+pub mod editor;
 #[doc(hidden)]
 pub mod experiment;
-mod figure;
+#[doc(hidden)]
+pub mod figure;
 #[doc(hidden)]
 pub mod input;
-#[doc(hidden)]
-pub mod internal;
 #[doc(hidden)]
 pub mod lesson;
 #[doc(hidden)]
@@ -79,8 +79,10 @@ pub mod page_url;
 pub mod player;
 #[doc(hidden)]
 pub mod scenario;
-mod share;
-mod shell;
+#[doc(hidden)]
+pub mod share;
+#[doc(hidden)]
+pub mod shell;
 #[doc(hidden)]
 pub mod sim;
 #[cfg(test)]
@@ -94,14 +96,19 @@ pub mod text;
 #[doc(hidden)]
 pub mod view;
 
+#[doc(inline)]
+pub use input::read as parse_scenario;
+#[doc(inline)]
+pub use mon::{MonId, Span, Time};
 #[doc(hidden)]
 pub use monscope_mon as mon;
 #[doc(inline)]
-pub use {
-    input::read as parse_scenario,
-    mon::{MonId, Span, Time},
-    player::Player,
-    player::api::snapshot::{LinkView, MessageView, MonitorView, Snapshot, TimerView, ViolationView},
-    scenario::{DocError, Mistake, Scenario},
-    sim::{Action, BadAction, HealLink, How},
-};
+pub use player::Player;
+#[doc(inline)]
+pub use player::api::snapshot::{LinkView, MessageView, MonitorView, Snapshot, TimerView, ViolationView};
+#[doc(inline)]
+pub use scenario::Scenario;
+#[doc(inline)]
+pub use scenario::syntax::{DocError, Mistake};
+#[doc(inline)]
+pub use sim::{Action, BadAction, HealLink, How};

@@ -5,13 +5,12 @@ use proptest::test_runner::{RngSeed, TestRng};
 
 use crate::editor::Draft;
 use crate::figure::spec::FigureSpec;
-use crate::input::document::Document;
-use crate::input::{Reader, read};
+use crate::input::{Document, Reader, read};
+use crate::scenario::Scenario;
 use crate::scenario::format::round_trip_test::scenario;
 use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use crate::scenario::links::share_link::read_in_part;
-use crate::scenario::syntax::{Number, parse_time};
-use crate::scenario::{DocError, Scenario};
+use crate::scenario::syntax::{DocError, Number, parse_time};
 
 struct Speller(TestRng);
 

@@ -4,8 +4,8 @@ use monscope_core::experiment::{Found, Scan, Search, SearchSpec, Sweep, SweepSpe
 use monscope_core::mon::MonId;
 use monscope_core::scenario::{self, Scripted};
 use monscope_core::text::Lang;
+use monscope_core::view::action_text::{Telling, action};
 use monscope_core::view::job::{FoundRun, Response, SearchReport};
-use monscope_core::view::verdict::{Telling, action};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 

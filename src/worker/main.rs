@@ -8,8 +8,7 @@ mod experiments;
 mod pictures;
 
 use js_sys::{Float32Array, Promise};
-use monscope_core::internal::install_embedded_catalogs;
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, install_embedded_catalogs};
 use monscope_core::view::job::{Job, Request, Response};
 use wasm_bindgen::prelude::*;
 use web_sys::File;

@@ -3,15 +3,15 @@
 use std::io::{Cursor, Write};
 
 use js_sys::{Float32Array, Uint8Array};
-use monscope_core::internal::SlideDeck;
 use monscope_core::mon::Time;
 use monscope_core::scenario::{self, Scenario};
+use monscope_core::text::Lang;
 use monscope_core::view::draw::Palette;
 use monscope_core::view::draw::canvas::Commands;
 use monscope_core::view::draw::film::{Colours, svg};
+use monscope_core::view::film::slides::SlideDeck;
 use monscope_core::view::film::{Shot, busiest, film, whole_story};
 use monscope_core::view::job::{Drawing, Response};
-use monscope_core::view::wording::Lang;
 use wasm_bindgen_futures::JsFuture;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};

@@ -7,9 +7,8 @@
 
 use std::collections::BTreeMap;
 
-use monscope_core::mon::elector::modern::Strategy;
 use monscope_core::mon::tracker::Real;
-use monscope_core::mon::{Rank, RankSet};
+use monscope_core::mon::{Rank, RankSet, Strategy};
 use monscope_mon_test_support::conformance::world::{World, WorldConfig};
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;

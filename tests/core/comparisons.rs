@@ -1,15 +1,17 @@
 //! `expect` lines apply to the first run of a comparison. These tests check what the notes say about the second run.
 
+use monscope_core::experiment::real_run::RealRun;
 use monscope_core::experiment::{Comparison, Outcome, first_difference};
 use monscope_core::input::read;
-use monscope_core::internal::RealRun;
 use monscope_core::mon::{MonId, Rank, Span, State, Time};
 use monscope_core::player::{Met, Player};
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{Action, Scenario};
+use monscope_core::sim::Action;
 use monscope_core::text::Lang;
+use monscope_core::view::Source;
 use monscope_core::view::comparison::ComparisonSummary;
-use monscope_core::view::{Recording, Source};
+use monscope_core::view::recording::Recording;
 
 fn story(slug: &str) -> Scenario {
     find(slug).expect("a story").scenario()

@@ -4,12 +4,12 @@ use std::fs;
 use std::path::PathBuf;
 
 use monscope_core::input::read;
-use monscope_core::internal::lane_count;
 use monscope_core::lesson::{Command, Lesson, Phase, Progress, TaskStatus, Verdict, answer_labels};
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::{Breakpoint, Met, Player};
 use monscope_core::scenario::{Ask, Scenario, When};
 use monscope_core::text::Lang;
+use monscope_core::view::narration::lane_count;
 use monscope_site::localize_lesson;
 use monscope_test_support::cases::scaled;
 

@@ -11,11 +11,18 @@ mod votes;
 mod wording;
 
 use monscope_core::input::read;
-use monscope_core::internal::{ChipKind, Episodes, Outcome, PhaseBar, PhaseClock, Phases, SegmentKind, StepKind};
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, gallery};
+use monscope_core::player::episodes::Episodes;
+use monscope_core::player::episodes::conclusion::Outcome;
+use monscope_core::player::episodes::step::StepKind;
+use monscope_core::player::phases::Phases;
+use monscope_core::player::phases::clock::PhaseClock;
+use monscope_core::scenario::gallery;
+use monscope_core::sim::Action;
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::row::ChipKind;
+use monscope_core::view::phase_bar::{PhaseBar, SegmentKind};
 use monscope_test_support::dice::Dice;
 
 fn play_until(text: &str, seconds: u64) -> Player {

@@ -1,14 +1,16 @@
 //! Checks the expectations, notes and metadata of the built-in scenarios.
 
 use monscope_core::input;
-use monscope_core::internal::{LearnEntry, ListedLesson};
 use monscope_core::lesson::LessonPath;
+use monscope_core::lesson::outline::{LearnEntry, ListedLesson};
 use monscope_core::mon::{ElectionRule, MonId, Rank, RankSet, Span, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{FIRST, GALLERY, Group, find, first};
-use monscope_core::scenario::{Action, Scenario, When};
-use monscope_core::view::wording::{Lang, Phrase};
-use monscope_core::view::{gather, verdict};
+use monscope_core::scenario::{Scenario, When};
+use monscope_core::sim::Action;
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::stage::scene_of_player::gather;
+use monscope_core::view::verdict::verdict;
 use monscope_test_support::cases::scaled;
 
 fn read_story(slug: &str) -> Scenario {

@@ -6,10 +6,10 @@ mod patterns;
 
 use std::collections::BTreeSet;
 
-use monscope_core::mon::{Branch, MonId, RankSet, Span, State, Time, Timer};
+use monscope_core::mon::{Branch, Edition, MonId, RankSet, Span, State, Strategy, Time, Timer};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, By, Edition, HealLink, How, Scenario, Scripted, Strategy};
-use monscope_core::sim::{Event, EventKind};
+use monscope_core::scenario::{By, Scenario, Scripted};
+use monscope_core::sim::{Action, Event, EventKind, HealLink, How};
 use monscope_test_support::cluster;
 use monscope_test_support::dice::Dice;
 

@@ -3,12 +3,16 @@
 use std::collections::BTreeSet;
 
 use monscope_core::input::read;
-use monscope_core::internal::{LeadIn, Outcome, PhaseBar, PhaseClock, PhaseKind, Phases, SegmentKind};
 use monscope_core::mon::{Kind, MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, How, gallery};
-use monscope_core::sim::EventKind;
+use monscope_core::player::episodes::conclusion::Outcome;
+use monscope_core::player::lead_in::LeadIn;
+use monscope_core::player::phases::clock::PhaseClock;
+use monscope_core::player::phases::{PhaseKind, Phases};
+use monscope_core::scenario::gallery;
+use monscope_core::sim::{Action, EventKind, How};
 use monscope_core::text::Lang;
+use monscope_core::view::phase_bar::{PhaseBar, SegmentKind};
 
 const FRAME_US: u64 = 16_000;
 

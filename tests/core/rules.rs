@@ -3,22 +3,27 @@
 use std::collections::BTreeSet;
 
 use monscope_core::experiment::{Search, SearchSpec, Sweep, SweepSpec, Tally, WhatIf};
-use monscope_core::internal::{
-    DecisionCode, Document, Episodes, Listings, Phases, Practice, Sequence, SequenceLayout, SequenceOptions,
-    stage_verdict,
-};
+use monscope_core::input::Document;
 use monscope_core::mon::{ElectionRule, MonId, RulesOff, Span, State, Time};
+use monscope_core::player::episodes::Episodes;
+use monscope_core::player::phases::Phases;
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario;
 use monscope_core::scenario::settings::{Setting, Settings};
-use monscope_core::scenario::{Action, Change, Scenario};
-use monscope_core::sim::{EventKind, Property};
+use monscope_core::scenario::{Change, Scenario};
+use monscope_core::sim::{Action, EventKind, Property};
 use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::code::{DecisionCode, Listings};
 use monscope_core::view::comparison::{self, ComparisonSummary};
 use monscope_core::view::draw::{Form, Shape};
+use monscope_core::view::practice::Practice;
+use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions};
+use monscope_core::view::stage::headline::stage_verdict;
 use monscope_core::view::stage::label::{Around, Detail, label};
+use monscope_core::view::stage::scene::Scene;
+use monscope_core::view::stage::scene_of_player::gather;
 use monscope_core::view::still::{self, Still, Window};
-use monscope_core::view::{Scene, gather, why};
+use monscope_core::view::why;
 use monscope_test_support::cases::scaled;
 
 use crate::episodes::analyze_episodes;

@@ -1,14 +1,16 @@
 //! A shared scenario plays the same events as the sender's run.
 
+use monscope_core::editor::Draft;
+use monscope_core::figure::spec::FigureSpec;
 use monscope_core::input::read;
-use monscope_core::internal::{Draft, FigureSpec, Opening, Sender, Shared};
 use monscope_core::lesson::{Command, Lesson, Phase};
 use monscope_core::mon::{ElectionRule, MonId, Span, Time};
 use monscope_core::page_url::AddressBar;
 use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, GALLERY};
-use monscope_core::scenario::{Action, Scenario};
-use monscope_core::sim::Event;
+use monscope_core::share::{Opening, Sender, Shared};
+use monscope_core::sim::{Action, Event};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::menu::cut_off;
 use monscope_test_support::cases::scaled;

@@ -10,11 +10,10 @@ use std::collections::BTreeMap;
 
 use faults::{Flavour, Run, end_time, flavours, minimize, play};
 use monscope_core::input;
-use monscope_core::mon::{Branch, Span, Time};
+use monscope_core::mon::{Branch, Edition, Span, Strategy, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, Edition, How, Scenario, Scripted, Session, Share, Strategy};
-use monscope_core::sim::EventKind;
-use monscope_core::sim::trace::{EVENTS_KEPT, MARKS_KEPT};
+use monscope_core::scenario::{Scenario, Scripted};
+use monscope_core::sim::{Action, EVENTS_KEPT, EventKind, How, MARKS_KEPT, Session, Share};
 
 /// Each combination of edition and strategy has two flavours.
 const ENTRIES_PER_FLAVOUR: u64 = 550_000;

@@ -5,7 +5,7 @@
 //! `peon l e`: follows l. `reject l e`: rejects l's victory and starts a new election. `quorum`: all peons accepted.
 
 use monscope_core::mon::Rank;
-use monscope_core::mon::elector::modern::Strategy;
+use monscope_core::mon::Strategy;
 use monscope_core::mon::tracker::Real;
 use monscope_mon_test_support::conformance::world::{World, WorldConfig};
 

@@ -1,7 +1,9 @@
 //! Every output format renders the same report.
 
-use monscope_core::diagnosis::{Method, Options, QuorumState, Report};
-use monscope_core::internal::{Reading, ReportLine, full_reports};
+use monscope_core::diagnosis::render::text::ReportLine;
+use monscope_core::diagnosis::{Options, QuorumState, Report, full_reports};
+use monscope_core::input::Reading;
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use serde_json::Value;
 

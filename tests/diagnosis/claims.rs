@@ -1,6 +1,7 @@
 //! Tests that a report claims neither health nor a specific fault without evidence.
 
-use monscope_core::diagnosis::{Method, Options, QuorumState, Report, diagnose};
+use monscope_core::diagnosis::{Options, QuorumState, Report, diagnose};
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
 

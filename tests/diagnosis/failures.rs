@@ -1,6 +1,7 @@
 //! A monitor's failure beside a healthy status: which of them describes the monitor now.
 
-use monscope_core::diagnosis::{Method, Options, QuorumState, Report, Severity, diagnose};
+use monscope_core::diagnosis::{Options, QuorumState, Report, Severity, diagnose};
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 
 use super::laws::is_all_clear;

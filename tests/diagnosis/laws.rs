@@ -12,8 +12,8 @@ use std::{fs, io};
 
 use flate2::read::GzDecoder;
 use monscope_core::diagnosis::{Options, QuorumState, Report, Severity, diagnose};
-use monscope_core::input::Evidence;
-use monscope_core::internal::format_name_mapping;
+use monscope_core::input::anonymize::format_name_mapping;
+use monscope_core::input::observation::Evidence;
 use monscope_core::text::Lang;
 
 use super::{File, causes, diagnose_files, fixture_path, load};

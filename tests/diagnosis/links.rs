@@ -4,15 +4,16 @@ use std::rc::Rc;
 
 use monscope_core::diagnosis::{Options, QuorumState, diagnose};
 use monscope_core::experiment::as_printed;
-use monscope_core::input::{self, Evidence};
-use monscope_core::internal::Document;
-use monscope_core::internal::{Opening, Sender, Shared};
+use monscope_core::input::observation::Evidence;
+use monscope_core::input::{self, Document};
 use monscope_core::lesson::Lesson;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{Setting, Settings};
+use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::text::Lang;
-use monscope_core::view::{Known, Recording, Replay, Source};
+use monscope_core::view::recording::{Recording, Replay};
+use monscope_core::view::{Known, Source};
 
 use super::{load, pasted, read};
 

@@ -32,8 +32,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use monscope_core::diagnosis::{Options, Report, Severity, diagnose};
-use monscope_core::input::{Assumed, Reader, Window};
-use monscope_core::internal::Reading;
+use monscope_core::input::logs::{Assumed, Window};
+use monscope_core::input::{Reader, Reading};
 use monscope_core::text::Lang;
 
 /// A file's name and contents.

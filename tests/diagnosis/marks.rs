@@ -2,11 +2,15 @@
 
 use std::fs;
 
-use monscope_core::diagnosis::{Confidence, Method, QuorumState, Severity};
+use monscope_core::diagnosis::{Confidence, QuorumState, Severity};
 use monscope_core::mon::{State, Time};
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
+use monscope_core::view::Known;
 use monscope_core::view::case::Outcome;
-use monscope_core::view::{Known, Layout, Recording, Room, StagePicture};
+use monscope_core::view::recording::Recording;
+use monscope_core::view::stage::display::StagePicture;
+use monscope_core::view::stage::layout::{Layout, Room};
 
 use super::page::{build_case, run_session};
 use super::{File, diagnose_files, fixture_path, load};

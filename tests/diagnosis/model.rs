@@ -2,7 +2,9 @@
 
 use monscope_core::diagnosis::QuorumState;
 use monscope_core::input;
-use monscope_core::scenario::{Scenario, Starts, Strategy};
+use monscope_core::mon::Strategy;
+use monscope_core::scenario::Scenario;
+use monscope_core::sim::Starts;
 
 use super::{diagnose_files, load_text, pasted};
 

@@ -1,7 +1,7 @@
 //! The case that the Troubleshoot page shows.
 
-use monscope_core::diagnosis::Method;
 use monscope_core::input;
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Case, Outcome, Session, cluster_key};
 

@@ -1,8 +1,9 @@
 //! Damaged or crafted input neither panics nor reaches a command, and anonymized reports identify nothing.
 
-use monscope_core::diagnosis::{Method, Options, diagnose};
-use monscope_core::input::Window;
-use monscope_core::internal::file_warnings;
+use monscope_core::diagnosis::{Options, diagnose};
+use monscope_core::input::logs::Window;
+use monscope_core::input::warnings::file_warnings;
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;

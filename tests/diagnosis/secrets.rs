@@ -4,7 +4,7 @@ use std::io::Write;
 
 use flate2::write::GzEncoder;
 use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::internal::Document;
+use monscope_core::input::Document;
 use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
 use proptest::prelude::*;

@@ -1,6 +1,7 @@
 //! Checks claims of fault tolerance against recordings of Ceph 20.2.4. `oracle` checks them against the simulator.
 
-use monscope_core::diagnosis::{Method, Options, diagnose};
+use monscope_core::diagnosis::{Options, diagnose};
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 
 use super::page::build_case;

@@ -1,6 +1,7 @@
 //! The commands for deployment tools, what they require, and the note that they have not been run.
 
-use monscope_core::diagnosis::{Method, NextStep, Options, Report, diagnose};
+use monscope_core::diagnosis::{NextStep, Options, Report, diagnose};
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
 

@@ -1,10 +1,10 @@
 //! The diagnosis claims only what its input shows, and its commands are safe to run.
 
-use monscope_core::diagnosis::{Method, Options};
+use monscope_core::diagnosis::{Options, diagnose_for};
 use monscope_core::input;
-use monscope_core::input::Evidence;
-use monscope_core::internal::diagnose_for;
+use monscope_core::input::observation::Evidence;
 use monscope_core::scenario::Scenario;
+use monscope_core::shell::Method;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::diagnosis::{Diagnosis, Reason};
 use monscope_test_support::cases::scaled;

@@ -6,14 +6,12 @@
 use std::fs;
 
 use monscope_core::experiment::as_printed;
-use monscope_core::internal::Document;
-use monscope_core::mon::MonId;
-use monscope_core::mon::{Span, Time};
+use monscope_core::input::Document;
+use monscope_core::mon::{Edition, MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario;
-use monscope_core::scenario::syntax::json;
-use monscope_core::scenario::syntax::value::{Data, Value};
-use monscope_core::scenario::{Edition, Scenario, Starts};
+use monscope_core::scenario::Scenario;
+use monscope_core::scenario::syntax::{Data, Value, json};
+use monscope_core::sim::{Action, Starts};
 use monscope_core::text::Lang;
 use monscope_core::view::inspect::ceph_output::{Command, print as print_ceph_output};
 
@@ -50,7 +48,7 @@ fn an_imported_stretch_cluster_degrades_when_it_loses_a_site() {
         let mut player = Player::new(scenario);
         player.advance_to(at);
         let epoch = player.world().monitor(MonId(0)).monmap.epoch;
-        let kill_site = scenario::Action::Kill(vec![MonId(2), MonId(3)]);
+        let kill_site = Action::Kill(vec![MonId(2), MonId(3)]);
         player.apply(kill_site).expect("a valid action");
         player.advance_to(at + Span::from_secs(60));
         let map = &player.world().monitor(MonId(0)).monmap;

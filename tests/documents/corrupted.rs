@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use monscope_core::internal::Document;
+use monscope_core::input::Document;
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 

@@ -1,8 +1,9 @@
 //! A large JSON scenario gives the same result as a small one.
 
-use monscope_core::internal::Document;
+use monscope_core::input::Document;
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::limits::{DOCUMENT_MAX, LINES_MAX, SCRIPT_MAX};
-use monscope_core::scenario::{DocError, Scenario};
+use monscope_core::scenario::syntax::DocError;
 
 const HEAL: &str = r#"{"at_ms": 1000, "do": "heal"}"#;
 

@@ -5,16 +5,15 @@ use std::io::Write;
 
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
-use monscope_core::input::read;
-use monscope_core::internal::FILE_MAX;
-use monscope_core::internal::MAX_EVENTS_PER_SECOND;
+use monscope_core::input::{FILE_MAX, read};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::page_url::PageUrl;
-use monscope_core::player::{FLIGHTS_MAX, Player};
-use monscope_core::scenario::Action;
+use monscope_core::player::Player;
 use monscope_core::scenario::limits::*;
 use monscope_core::scenario::links::share_link::read_in_part;
-use monscope_core::scenario::syntax::value::DEPTH_MAX;
+use monscope_core::scenario::syntax::DEPTH_MAX;
+use monscope_core::sim::Action;
+use monscope_core::sim::limits::{FLIGHTS_MAX, MAX_EVENTS_PER_SECOND};
 
 use super::links::read_link;
 

@@ -11,7 +11,9 @@ use monscope_core::player::api::json_lines::line;
 use monscope_core::player::{Player, Target};
 use monscope_core::scenario::links::page_options::{Named, Panel, Theme};
 use monscope_core::scenario::links::share_link::read_in_part;
-use monscope_core::scenario::{Action, DocError, ENGINE, gallery};
+use monscope_core::scenario::syntax::DocError;
+use monscope_core::scenario::{ENGINE, gallery};
+use monscope_core::sim::Action;
 
 /// Uses the same format as the browser: zlib.
 fn compress(text: &str) -> Vec<u8> {

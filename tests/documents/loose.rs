@@ -1,6 +1,7 @@
 //! Scenarios with informal syntax, and how release `18415e13` parsed them.
 
-use monscope_core::internal::{Document, source_errors};
+use monscope_core::input::Document;
+use monscope_core::input::source_errors::source_errors;
 use monscope_core::page_url::PageUrl;
 use serde_json::Value;
 

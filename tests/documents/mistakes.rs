@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use monscope_core::internal::{Document, Draft, source_warnings};
+use monscope_core::editor::Draft;
+use monscope_core::input::Document;
+use monscope_core::input::source_errors::source_warnings;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;

@@ -1,12 +1,15 @@
 //! Importing pasted Ceph output and scenarios.
 
-use monscope_core::diagnosis::{self, Method, Options};
-use monscope_core::input::Evidence;
-use monscope_core::internal::Document;
-use monscope_core::mon::{MonId, Time};
-use monscope_core::scenario::{Edition, Led, MonSpec, Origin, RankOrder, Scenario, Starts};
+use monscope_core::diagnosis::{self, Options};
+use monscope_core::input::Document;
+use monscope_core::input::observation::Evidence;
+use monscope_core::mon::{Edition, MonId, Time};
+use monscope_core::scenario::{Led, Origin, RankOrder, Scenario};
+use monscope_core::shell::Method;
+use monscope_core::sim::{MonSpec, Starts};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::{Known, Recording};
+use monscope_core::view::Known;
+use monscope_core::view::recording::Recording;
 
 use super::advice::diagnose;
 use super::text::{check_cases, load, load_cases, open, read, read_error};

@@ -1,8 +1,8 @@
 //! Warnings about scenarios that are valid, but may not do what the author intends.
 
-use monscope_core::mon::Time;
+use monscope_core::mon::{State, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{StateName, gallery};
+use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
 
 fn remarks(document: &str) -> Vec<String> {
@@ -20,7 +20,7 @@ fn monitors_that_are_never_started_get_a_warning_and_stay_down() {
     );
     let mut player = Player::new(super::text::read(single_boot));
     player.advance_to(Time::from_ms(100_000));
-    let up: Vec<bool> = (0..5).map(|index| player.world().monitors()[index].state != StateName::Down).collect();
+    let up: Vec<bool> = (0..5).map(|index| player.world().monitors()[index].state != State::Down).collect();
     assert_eq!(up, [false, false, false, false, true]);
     // No warning if the other monitors also start, or are explicitly down.
     for document in [

@@ -1,14 +1,13 @@
 //! Parsing scenarios in text and JSON form, and the errors for invalid ones.
 
 use monscope_core::input;
-use monscope_core::internal::Document;
+use monscope_core::input::Document;
 use monscope_core::mon::message::Features;
 use monscope_core::mon::release::options::{OPTIONS, Unit};
-use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, Time};
-use monscope_core::scenario::{
-    Action, Address, By, Condition, Deed, DocError, Expect, HealLink, How, Network, Scenario, Session, Share, Starts,
-    StateName, When,
-};
+use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, State, Time};
+use monscope_core::scenario::syntax::DocError;
+use monscope_core::scenario::{By, Condition, Expect, Scenario, When};
+use monscope_core::sim::{Action, Address, Deed, HealLink, How, Network, Session, Share, Starts};
 use monscope_core::text::Lang;
 
 pub(super) fn read(document: &str) -> Scenario {
@@ -117,7 +116,7 @@ fn expectations_are_parsed() {
     assert_eq!(s.expects[0], first);
     let second = [
         Condition::Leader(None),
-        Condition::State(MonId(2), StateName::Peon),
+        Condition::State(MonId(2), State::Peon),
         Condition::BranchTaken(Branch::Propose5a, Some(MonId(3))),
         Condition::TwoLeaders,
         Condition::Outage(Span::from_secs(16)),

@@ -19,10 +19,9 @@ mod truth;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use monscope_core::diagnosis::Options;
-use monscope_core::input::Reader;
+use monscope_core::diagnosis::{Options, full_reports};
 use monscope_core::input::logs::{Assumed, Election, Episode, Kind, Reason, Run, Window};
-use monscope_core::internal::{Reading, full_reports};
+use monscope_core::input::{Reader, Reading};
 use monscope_core::text::Lang;
 use serde_json::Value;
 

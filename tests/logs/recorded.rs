@@ -8,9 +8,12 @@ use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
 use monscope_core::view::draw::svg;
+use monscope_core::view::recording::{Recording, Replay};
+use monscope_core::view::stage::display::StagePicture;
+use monscope_core::view::stage::layout::{Layout, Room};
 use monscope_core::view::still::{self, Still, picture_of};
-use monscope_core::view::timeline::scale::{SUB, Scale};
-use monscope_core::view::{Direction, Known, Layout, Recording, Replay, Room, Source, StagePicture, Stride};
+use monscope_core::view::timeline::{SUB, Scale};
+use monscope_core::view::{Direction, Known, Source, Stride};
 
 use super::load;
 

@@ -1,8 +1,7 @@
 //! Tests with logs in which the order, time or cause of events is easy to misinterpret.
 
-use monscope_core::input::Reader;
 use monscope_core::input::logs::{Assumed, Kind, Reason, Run, State, Window};
-use monscope_core::internal::Reading;
+use monscope_core::input::{Reader, Reading};
 
 use super::recorded::event_log;
 use super::{

@@ -4,8 +4,7 @@
 use monscope_core::input;
 use monscope_core::mon::{ClockOffset, LeaseState, MonId, Span, State, Time, Timer};
 use monscope_core::player::{Met, Player};
-use monscope_core::scenario::Action;
-use monscope_core::sim::{Event, EventKind};
+use monscope_core::sim::{Action, Event, EventKind};
 use monscope_core::text::Lang;
 use monscope_core::view::inspect::{self, ceph_output};
 use monscope_core::view::{log, menu, why};

@@ -1,12 +1,14 @@
 //! Runs with very many messages per second: they stay small, stop at a limit, and can be repaired.
 
+use monscope_core::experiment::simulation::Simulation;
 use monscope_core::input;
-use monscope_core::internal::{Limit, MAX_EVENTS_PER_SECOND, Simulation, stage_verdict};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::Action;
+use monscope_core::sim::Action;
+use monscope_core::sim::limits::{Limit, MAX_EVENTS_PER_SECOND};
 use monscope_core::text::Lang;
 use monscope_core::view::Source;
+use monscope_core::view::stage::headline::stage_verdict;
 
 const PROBE_LOOP: &str = "monitors 3\nlatency 0ms\nat 5s quorum exit c\nat 15s boot d";
 const ELECTION_LOOP: &str = "monitors 3\nlatency 0ms\nat 0s filter a - c victory";

@@ -3,14 +3,12 @@
 use monscope_core::input;
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::player::{Player, Target};
-use monscope_core::scenario::{Action, Scenario};
-use monscope_core::sim::network::HELD_MAX;
-use monscope_core::sim::trace::{EVENTS_KEPT, MARKS_KEPT};
-use monscope_core::sim::{EventId, EventKind};
+use monscope_core::scenario::Scenario;
+use monscope_core::sim::{Action, EVENTS_KEPT, EventId, EventKind, HELD_MAX, MARKS_KEPT};
+use monscope_core::text::Lang;
 use monscope_core::view::log::{Filter, Kinds, Log, LogRow};
 use monscope_core::view::timeline::{Facts, facts_of};
 use monscope_core::view::why::explain;
-use monscope_core::view::wording::Lang;
 
 fn secs(s: u64) -> Time {
     Time::ZERO + Span::from_secs(s)

@@ -5,10 +5,7 @@
 use monscope_core::input::read;
 use monscope_core::mon::{Kind, MonId, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, Address, Deed};
-use monscope_core::sim::network::LinkState;
-use monscope_core::sim::trace::Loss;
-use monscope_core::sim::{Event, EventKind};
+use monscope_core::sim::{Action, Address, Deed, Event, EventKind, LinkState, Loss};
 use monscope_test_support::cases::scaled;
 
 /// Five modern monitors, which ping each other every second, on a fast network.

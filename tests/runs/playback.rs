@@ -5,7 +5,8 @@ use monscope_core::input;
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::player::{Clock, Player, Target};
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{Action, By, Scenario};
+use monscope_core::scenario::{By, Scenario};
+use monscope_core::sim::Action;
 
 fn built_in(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));

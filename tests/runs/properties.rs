@@ -5,10 +5,10 @@ use monscope_test_support::cluster;
 
 use cluster::scenario;
 use monscope_core::mon::elector::modern::Strategy as ElectionStrategy;
-use monscope_core::mon::{Branch, MonId, RankSet, Span, State, Time};
+use monscope_core::mon::{Branch, Edition, MonId, RankSet, Span, State, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, By, Edition, HealLink, How, MonSpec, Scenario, Scripted};
-use monscope_core::sim::{Event, EventKind};
+use monscope_core::scenario::{By, Scenario, Scripted};
+use monscope_core::sim::{Action, Event, EventKind, HealLink, How, MonSpec};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 

@@ -3,10 +3,11 @@
 use monscope_core::input;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::settings::{Group, Kind, Setting, Settings};
-use monscope_core::scenario::{Action, Scenario};
-use monscope_core::view::wording::Lang;
+use monscope_core::sim::Action;
+use monscope_core::text::Lang;
 
 fn built_in(slug: &str) -> Scenario {
     input::read(find(slug).expect("a built-in scenario").text).expect("a scenario")

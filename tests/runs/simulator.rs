@@ -6,9 +6,9 @@ use monscope_test_support::golden;
 use cluster::scenario;
 use monscope_core::input::read;
 use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
-use monscope_core::player::{Clock, FLIGHTS_MAX, Met, Player, Target};
-use monscope_core::scenario::{Action, HealLink, How};
-use monscope_core::sim::{Event, EventKind};
+use monscope_core::player::{Clock, Met, Player, Target};
+use monscope_core::sim::limits::FLIGHTS_MAX;
+use monscope_core::sim::{Action, Event, EventKind, HealLink, How};
 
 const A: MonId = MonId(0);
 const B: MonId = MonId(1);

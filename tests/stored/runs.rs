@@ -4,8 +4,9 @@ use std::fs;
 use std::path::Path;
 
 use monscope_core::experiment::Comparison;
-use monscope_core::internal::{AddressBar, PageUrl, exported_scenario};
+use monscope_core::input::exported_page::exported_scenario;
 use monscope_core::lesson::LessonPath;
+use monscope_core::page_url::{AddressBar, PageUrl};
 use monscope_core::player::Met;
 use monscope_core::{Player, Scenario, Span, Time, input};
 use monscope_site::localize_lesson;

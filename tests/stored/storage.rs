@@ -3,9 +3,12 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use monscope_core::internal::{Draft, DraftStorage, DraftStore, PageUrl, Practice, StorageArea, stable_hash};
+use monscope_core::editor::Draft;
+use monscope_core::editor::store::{DraftStorage, DraftStore, StorageArea};
 use monscope_core::lesson::Progress;
-use monscope_core::text::Lang;
+use monscope_core::page_url::PageUrl;
+use monscope_core::text::{Lang, stable_hash};
+use monscope_core::view::practice::Practice;
 use monscope_core::{Player, input, scenario};
 use serde_json::{Value, json};
 

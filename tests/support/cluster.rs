@@ -1,7 +1,8 @@
 //! Clusters for tests.
 
 use monscope_core::mon::{Span, Time};
-use monscope_core::scenario::{Action, By, Scenario, Scripted};
+use monscope_core::scenario::{By, Scenario, Scripted};
+use monscope_core::sim::Action;
 
 /// A cluster of `n` monitors that all boot at 0 s, with a latency of 20 to 60 ms.
 pub fn scenario(n: usize, seed: u64) -> Scenario {

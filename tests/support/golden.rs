@@ -1,10 +1,10 @@
 //! Runs with pinned results, which must be bit-identical natively and in the browser.
 
 use monscope_core::experiment::{GoalPreset, Search, Sweep, SweepSpec};
-use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::mon::{Edition, MonId, Span, Strategy, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
-use monscope_core::scenario::{Action, Edition, How, Strategy};
+use monscope_core::sim::{Action, How};
 use monscope_core::text::Lang;
 
 use crate::cluster::scenario;

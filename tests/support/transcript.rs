@@ -17,9 +17,9 @@
 use std::path::{Path, PathBuf};
 
 use monscope_core::input;
-use monscope_core::mon::{Branch, Kind, MonId, Monitor, State};
+use monscope_core::mon::{Branch, Edition, Kind, MonId, Monitor, State};
 use monscope_core::player::{Met, Player};
-use monscope_core::scenario::{Edition, Scenario};
+use monscope_core::scenario::Scenario;
 use monscope_core::sim::{Event, EventId, EventKind};
 
 /// Beyond this many consecutive victories, a transcript lists only the last one.

@@ -1,12 +1,13 @@
 //! Screen reader announcements.
 
 use monscope_core::input;
-use monscope_core::internal::{Announcer, Episodes};
 use monscope_core::mon::{MonId, Time};
+use monscope_core::player::episodes::Episodes;
 use monscope_core::player::{Player, Target};
-use monscope_core::scenario::Action;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::view::wording::Lang;
+use monscope_core::sim::Action;
+use monscope_core::text::Lang;
+use monscope_core::view::announcements::Announcer;
 
 /// Plays a run and collects its announcements.
 struct Listener {

@@ -1,13 +1,15 @@
 //! The current episode's text and forecast, and the effects of an event.
 
-use monscope_core::internal::{EpisodeText, Episodes, Phases};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
+use monscope_core::player::episodes::Episodes;
+use monscope_core::player::phases::Phases;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{Action, By, Scenario};
-use monscope_core::sim::EventKind;
+use monscope_core::scenario::{By, Scenario};
+use monscope_core::sim::{Action, EventKind};
+use monscope_core::text::Lang;
+use monscope_core::view::episodes::EpisodeText;
 use monscope_core::view::why::effects;
-use monscope_core::view::wording::Lang;
 
 fn scenario(slug: &str) -> Scenario {
     find(slug).expect("a scenario of the gallery").scenario()

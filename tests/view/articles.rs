@@ -1,7 +1,7 @@
 //! The search for the articles that Learn links to.
 
-use monscope_core::internal::Article;
 use monscope_core::text::Lang;
+use monscope_core::view::article::Article;
 
 fn search(query: &str, lang: Lang) -> Vec<String> {
     Article::search(query, lang).into_iter().map(|article| article.path(lang)).collect()

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use monscope_core::internal::{CodeFunction, CodeLine, DecisionCode, Listings};
 use monscope_core::mon::branches::{BRANCHES, Procedure};
 use monscope_core::mon::{Branch, Edition, ElectionRule, Kind, MonId, RulesOff, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Lang;
+use monscope_core::view::code::{CodeFunction, CodeLine, DecisionCode, Listings};
 use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 use monscope_test_support::transcript;

@@ -6,15 +6,16 @@ use std::path::Path;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use monscope_core::input::read;
-use monscope_core::internal::SlideDeck;
-use monscope_core::internal::{PhaseClock, Phases};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_core::player::phases::Phases;
+use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery};
+use monscope_core::text::Lang;
 use monscope_core::view::draw::film::{Act, Colours, Film, Track, svg};
+use monscope_core::view::film::slides::SlideDeck;
 use monscope_core::view::film::{Shot, busiest, film, whole_story};
-use monscope_core::view::wording::Lang;
 
 use super::still::theme;
 

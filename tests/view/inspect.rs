@@ -7,9 +7,9 @@ use monscope_core::input;
 use monscope_core::mon::{Branch, MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
+use monscope_core::text::Lang;
 use monscope_core::view::inspect::ceph_output::{Command, print};
 use monscope_core::view::inspect::{Before, Inspect, Known, inspect, latest};
-use monscope_core::view::wording::Lang;
 use serde_json::Value;
 
 fn player_at(slug: &str, until_ms: u64) -> Player {

@@ -1,10 +1,13 @@
 //! The cluster view's layout: at every size, nothing is clipped and nothing overlaps a label.
 
 pub use monscope_cli::scenes;
+use monscope_core::text::Lang;
 use monscope_core::view::draw::Anchor;
+use monscope_core::view::stage::display::{Disc, StagePicture};
 use monscope_core::view::stage::label::Detail;
-use monscope_core::view::wording::Lang;
-use monscope_core::view::{Disc, Layout, Rect, Room, Scene, StagePicture, still};
+use monscope_core::view::stage::layout::{Layout, Rect, Room};
+use monscope_core::view::stage::scene::Scene;
+use monscope_core::view::still;
 
 const SIZES: [(f32, f32); 6] =
     [(864.0, 620.0), (1056.0, 860.0), (504.0, 384.0), (360.0, 300.0), (416.0, 196.0), (320.0, 280.0)];
@@ -130,7 +133,8 @@ fn every_monitor_is_drawn_even_in_a_tiny_area() {
 #[test]
 fn held_messages_are_drawn_as_one_count_for_each_link() {
     use monscope_core::view::draw::svg;
-    use monscope_core::view::{Moving, gather};
+    use monscope_core::view::stage::in_motion::Moving;
+    use monscope_core::view::stage::scene_of_player::gather;
     use monscope_core::{Player, Time, parse_scenario};
 
     let mut player = Player::new(parse_scenario("monitors 3\nat 5s cut 0 - 1").expect("a scenario"));
@@ -153,7 +157,7 @@ fn held_messages_are_drawn_as_one_count_for_each_link() {
 fn a_phone_shows_each_state_and_epoch() {
     let mut player = monscope_core::Player::new(monscope_core::scenario::gallery::first());
     player.advance_to(monscope_core::Time::from_ms(26_000));
-    let scene = monscope_core::view::gather(&player);
+    let scene = monscope_core::view::stage::scene_of_player::gather(&player);
     let picture = StagePicture::new(&scene, &lay_out(&scene, (360.0, 250.0)), Lang::En);
     let label = |id: usize| picture.discs[id].label.lines.iter().map(|line| line.line.text()).collect::<Vec<_>>();
     assert_eq!([label(1), label(2)], [["mon.b", "leader", "epoch 6"], ["mon.c", "peon", "epoch 6"]]);

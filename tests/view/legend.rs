@@ -1,9 +1,9 @@
 //! The legend in Help.
 
-use monscope_core::internal::LegendSection;
 use monscope_core::mon::Kind;
 use monscope_core::text::Lang;
 use monscope_core::view::draw::glyph;
+use monscope_core::view::stage::symbols::LegendSection;
 
 fn entries(lang: Lang) -> Vec<(String, String)> {
     LegendSection::all(lang).into_iter().flat_map(|section| section.entries).collect()

@@ -4,11 +4,14 @@ use monscope_test_support::cluster;
 
 use cluster::scenario;
 use monscope_core::mon::branches::VOTE;
-use monscope_core::mon::{MonId, Time};
+use monscope_core::mon::{Edition, MonId, Strategy, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, Edition, Scenario, Strategy};
-use monscope_core::view::wording::Lang;
-use monscope_core::view::{gather, log, verdict};
+use monscope_core::scenario::Scenario;
+use monscope_core::sim::Action;
+use monscope_core::text::Lang;
+use monscope_core::view::log;
+use monscope_core::view::stage::scene_of_player::gather;
+use monscope_core::view::verdict::verdict;
 
 fn five_monitors() -> Scenario {
     scenario(5, 21)

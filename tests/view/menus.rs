@@ -5,15 +5,14 @@ use std::collections::BTreeSet;
 use monscope_core::input;
 use monscope_core::mon::{Kind, MonId, Span, Time};
 use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{Action, Deed, Scenario, Session};
-use monscope_core::sim::EventKind;
+use monscope_core::sim::{Action, Deed, EventKind, Session};
+use monscope_core::text::Lang;
+use monscope_core::view::action_text::{Telling, action as describe_action};
 use monscope_core::view::inspect::flight;
-use monscope_core::view::log;
-use monscope_core::view::menu;
 use monscope_core::view::menu::{Does, Item, Menu};
-use monscope_core::view::verdict::{Telling, action as describe_action};
-use monscope_core::view::wording::Lang;
+use monscope_core::view::{log, menu};
 
 fn read_built_in(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));

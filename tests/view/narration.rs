@@ -4,16 +4,21 @@ use std::fs;
 use std::path::Path;
 
 use monscope_core::input;
-use monscope_core::internal::{highlighted_monitor, icon_state};
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::{Kind, MonId, State, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::{Event, EventKind};
+use monscope_core::text::Lang;
+use monscope_core::view::log;
+use monscope_core::view::narration::{highlighted_monitor, icon_state};
+use monscope_core::view::stage::display::StagePicture;
+use monscope_core::view::stage::layout::{Layout, Room};
+use monscope_core::view::stage::scene::Scene;
+use monscope_core::view::stage::scene_of_player::gather;
+use monscope_core::view::verdict::verdict;
 use monscope_core::view::why::explain;
-use monscope_core::view::wording::Lang;
-use monscope_core::view::{Layout, Room, Scene, StagePicture, gather, log, verdict};
 
 const LANGS: [Lang; 2] = [Lang::En, Lang::Zh];
 

@@ -7,7 +7,7 @@ use monscope_core::input::read;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{Clock, Met, Player};
 use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::scenario::{Action, How};
+use monscope_core::sim::{Action, How};
 
 const A: MonId = MonId(0);
 const B: MonId = MonId(1);

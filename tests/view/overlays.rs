@@ -4,9 +4,12 @@ use monscope_core::input::read;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Overlay;
+use monscope_core::text::Lang;
 use monscope_core::view::draw::Form;
-use monscope_core::view::wording::Lang;
-use monscope_core::view::{Layout, Moving, Room, StagePicture, gather};
+use monscope_core::view::stage::display::StagePicture;
+use monscope_core::view::stage::in_motion::Moving;
+use monscope_core::view::stage::layout::{Layout, Room};
+use monscope_core::view::stage::scene_of_player::gather;
 
 const LAPTOP: (f32, f32) = (860.0, 480.0);
 const PHONE: (f32, f32) = (360.0, 240.0);

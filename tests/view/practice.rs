@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use monscope_core::internal::PracticeCommand::{Answer, Back, Continue, Finish, Reveal};
-use monscope_core::internal::{Practice, PracticeQuestion};
 use monscope_core::mon::{Branch, Kind, MonId, State, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::Event;
 use monscope_core::text::Lang;
-use monscope_core::view::gather;
+use monscope_core::view::practice::PracticeCommand::{Answer, Back, Continue, Finish, Reveal};
+use monscope_core::view::practice::{Practice, PracticeQuestion};
+use monscope_core::view::stage::scene_of_player::gather;
 
 use crate::code::{FAILOVER, play, random_scenario};
 

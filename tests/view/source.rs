@@ -12,9 +12,10 @@ use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
 use monscope_core::view::draw::svg;
+use monscope_core::view::recording::{Recording, Replay};
 use monscope_core::view::still::{self, Still, picture_of};
-use monscope_core::view::timeline::scale::{SUB, Scale};
-use monscope_core::view::{Direction, Known, Recording, Replay, Source, Stride};
+use monscope_core::view::timeline::{SUB, Scale};
+use monscope_core::view::{Direction, Known, Source, Stride};
 
 const FRAME_US: u64 = 16_667;
 

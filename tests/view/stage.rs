@@ -1,13 +1,17 @@
 //! What the cluster view shows of an election, a quorum and a partition.
 
-use monscope_core::internal::PartitionControls;
 use monscope_core::mon::{Kind, MonId};
 use monscope_core::scenario::gallery;
-use monscope_core::text::Phrase;
-use monscope_core::view::draw::{Form, glyph};
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::draw::{Form, Shape, glyph};
+use monscope_core::view::stage::display::StagePicture;
+use monscope_core::view::stage::in_motion::Moving;
 use monscope_core::view::stage::label::{Around, Detail, extent};
-use monscope_core::view::wording::Lang;
-use monscope_core::view::{Layout, Moving, Rect, Room, Scene, Shape, Source, StagePicture, gather, log, still};
+use monscope_core::view::stage::layout::{Layout, Rect, Room};
+use monscope_core::view::stage::partition::PartitionControls;
+use monscope_core::view::stage::scene::Scene;
+use monscope_core::view::stage::scene_of_player::gather;
+use monscope_core::view::{Source, log, still};
 use monscope_core::{Player, Time, parse_scenario};
 
 const LAPTOP: (f32, f32) = (950.0, 516.0);

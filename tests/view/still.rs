@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 
 pub use monscope_cli::theme;
 use monscope_core::input;
-use monscope_core::internal::{LearnEntry, entry_thumbnail};
+use monscope_core::lesson::outline::LearnEntry;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
+use monscope_core::text::Lang;
 use monscope_core::view::draw::svg;
 use monscope_core::view::film::busiest;
-use monscope_core::view::gather;
+use monscope_core::view::stage::scene_of_player::gather;
 use monscope_core::view::still::{Still, Window, ring};
-use monscope_core::view::wording::Lang;
+use monscope_core::view::thumbnail::entry_thumbnail;
 
 fn render_svg(text: &str, dark: bool) -> String {
     let scenario = input::read(text).expect("a valid scenario");

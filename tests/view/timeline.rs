@@ -1,20 +1,20 @@
 //! The timeline: its data, drawing and hit testing, and its cost for long runs.
 
 use monscope_core::input;
-use monscope_core::internal::{PhaseBar, Phases};
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::player::Player;
+use monscope_core::player::phases::Phases;
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{Action, How, Scenario};
-use monscope_core::sim::{Event, EventKind};
+use monscope_core::sim::{Action, Event, EventKind, How};
+use monscope_core::text::Lang;
 use monscope_core::view::draw::text_width::text_width;
 use monscope_core::view::draw::{Anchor, svg};
-use monscope_core::view::gather;
-use monscope_core::view::timeline::facts::{Fate, Flight};
-use monscope_core::view::timeline::picture::{Layer, TextLook};
-use monscope_core::view::timeline::scale::{SUB, ZOOM_ONE};
-use monscope_core::view::timeline::{Facts, Family, MarkKind, Picture, Room, Scale, Strip, facts_of};
-use monscope_core::view::wording::Lang;
+use monscope_core::view::phase_bar::PhaseBar;
+use monscope_core::view::stage::scene_of_player::gather;
+use monscope_core::view::timeline::{
+    Facts, Family, Fate, Flight, Layer, MarkKind, Picture, Room, SUB, Scale, Strip, TextLook, ZOOM_ONE, facts_of,
+};
 
 /// Wide enough for a whole run, because labels are drawn only within the visible area.
 const WIDE_ROOM: Room = Room { width: 1.0e6, height: 192.0, text: 0.9, bare: false };

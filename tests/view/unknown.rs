@@ -4,13 +4,14 @@ use std::num::NonZeroU32;
 
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::sim::EventId;
+use monscope_core::text::Lang;
 use monscope_core::view::draw::svg;
+use monscope_core::view::stage::display::StagePicture;
+use monscope_core::view::stage::layout::Layout;
 use monscope_core::view::still::{Still, Window, ring};
-use monscope_core::view::timeline::facts::{Fate, Step};
-use monscope_core::view::timeline::scale::ZOOM_ONE;
-use monscope_core::view::timeline::{Facts, Flight, Folding, Landmark, MarkKind, Notes, Room, Scale, Strip};
-use monscope_core::view::wording::Lang;
-use monscope_core::view::{Layout, StagePicture};
+use monscope_core::view::timeline::{
+    Facts, Fate, Flight, Folding, Landmark, MarkKind, Notes, Room, Scale, Step, Strip, ZOOM_ONE,
+};
 
 use super::layout::scenes;
 
@@ -36,7 +37,7 @@ fn a_monitor_in_an_unknown_state_shows_a_question_mark() {
 fn an_unknown_epoch_is_not_announced_as_zero() {
     let mut scene = scenes::scene("unknown", 5);
     (scene.monitors[4].rank, scene.monitors[4].epoch) = (None, None);
-    let room = monscope_core::view::Room { width: 864.0, height: 564.0, text: 0.9, clear: Vec::new() };
+    let room = monscope_core::view::stage::layout::Room { width: 864.0, height: 564.0, text: 0.9, clear: Vec::new() };
     let picture = StagePicture::new(&scene, &Layout::new(&room, &scene, Lang::En), Lang::En);
     let name = picture.discs.iter().map(|disc| &disc.name).find(|name| name.contains("not in the monmap"));
     assert!(name.is_some_and(|name| !name.contains("epoch")), "{name:?}");
@@ -45,7 +46,7 @@ fn an_unknown_epoch_is_not_announced_as_zero() {
 #[test]
 fn a_filtered_link_names_the_messages_that_it_drops() {
     let scene = scenes::scene("unknown", 5);
-    let room = monscope_core::view::Room { width: 864.0, height: 564.0, text: 0.9, clear: Vec::new() };
+    let room = monscope_core::view::stage::layout::Room { width: 864.0, height: 564.0, text: 0.9, clear: Vec::new() };
     let picture = StagePicture::new(&scene, &Layout::new(&room, &scene, Lang::En), Lang::En);
     let name_and_shape_count = |a: u8, b: u8| {
         let link = picture.links.iter().find(|link| (link.a.0, link.b.0) == (a, b));

@@ -6,7 +6,9 @@ use monscope_core::experiment::{Baseline, Case, RUNS, WhatIf, as_printed};
 use monscope_core::input;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{self, Action, Led, Origin, Scenario};
+use monscope_core::scenario::{Led, Origin, Scenario};
+use monscope_core::sim::Action;
+use monscope_core::sim::Starts;
 
 fn import(file: &str) -> Scenario {
     let path = format!("{}/tests/pasted/{file}", env!("CARGO_MANIFEST_DIR"));
@@ -100,7 +102,7 @@ fn an_imported_cluster_has_the_reported_leader_quorum_and_epoch() {
 fn a_cluster_without_a_quorum_has_no_cases() {
     let mut scenario = import("quorum_status.peon_down.json");
     for spec in &mut scenario.monitors[1..] {
-        spec.starts = scenario::Starts::Down;
+        spec.starts = Starts::Down;
     }
     let whatif = analyze(&scenario);
     assert!(whatif.is_hopeless());

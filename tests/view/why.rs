@@ -2,13 +2,13 @@
 
 use monscope_core::input;
 use monscope_core::mon::branches::{BRANCHES, Level};
-use monscope_core::mon::{Branch, Kind, MonId, Time};
+use monscope_core::mon::{Branch, Edition, Kind, MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::settings::{Setting, Settings};
-use monscope_core::scenario::{Edition, Scenario, gallery};
+use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::{Event, EventKind};
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::why::{self, Answer, Reached, Row, Why};
-use monscope_core::view::wording::{Lang, Phrase};
 
 fn play_built_in(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
     let mut scenario = read_built_in(name);

@@ -1,8 +1,10 @@
 //! Passes one figure and its links to the core.
 
 use encoding_rs::UTF_8;
+use monscope_core::figure::check::{Finding, FindingKind, check_figure, check_scenario};
+use monscope_core::figure::links::LinkAttributes;
 use monscope_core::input;
-use monscope_core::internal::{Finding, FindingKind, LinkAttributes, check_figure, check_scenario, source_errors};
+use monscope_core::input::source_errors::source_errors;
 use monscope_core::page_url::PageUrl;
 use monscope_core::text::Lang;
 

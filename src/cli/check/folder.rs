@@ -5,7 +5,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-use monscope_core::internal::FILE_MAX;
+use monscope_core::input::FILE_MAX;
 
 use super::features::Feature;
 use super::results::PageResult;

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
 use encoding_rs::{Encoding, UTF_8};
-use monscope_core::internal::exported_scenario;
+use monscope_core::input::exported_page::exported_scenario;
 use monscope_core::text::Lang;
 
 use super::folder::PageFile;

@@ -1,6 +1,6 @@
 //! Prints the results as text or JSON.
 
-use monscope_core::internal::mask_secret_keys;
+use monscope_core::input::mask_secret_keys;
 use serde_json::{Value, json};
 
 use super::results::{self, FigureResult, LinkResult, PageResult, Problem, ProblemKind};

@@ -8,9 +8,10 @@ use std::process::ExitStatus;
 use std::time::Duration;
 use std::{io, thread};
 
-use monscope_core::internal::{RealEvent, RealRun, logged_roles};
+use monscope_core::experiment::real_run::{RealEvent, RealRun};
+use monscope_core::input::logs::logged_roles;
 use monscope_core::mon::{MonId, Options, Span, Time};
-use monscope_core::scenario::Action;
+use monscope_core::sim::Action;
 
 use super::ceph::{self, Ceph};
 use super::logs::{self, Clock};

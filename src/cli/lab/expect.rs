@@ -1,6 +1,6 @@
 //! Checks a scenario's expectations against the real run.
 
-use monscope_core::internal::{RealEvent, RealState};
+use monscope_core::experiment::real_run::{RealEvent, RealState};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::scenario::{Condition, Expect, When};
 

@@ -4,10 +4,11 @@
 
 use std::collections::BTreeMap;
 
-use monscope_core::internal::{RealEvent, RealRun, Simulation};
+use monscope_core::experiment::real_run::{RealEvent, RealRun};
+use monscope_core::experiment::simulation::Simulation;
 use monscope_core::mon::{MonId, Span, State, Time};
-use monscope_core::scenario::{Action, By, HealLink, How, Scripted, Session};
-use monscope_core::sim::{Chance, Cluster, Purpose, World};
+use monscope_core::scenario::{By, Scripted};
+use monscope_core::sim::{Action, Chance, Cluster, HealLink, How, Purpose, Session, World};
 
 use super::plan::{LOOPBACK_LATENCY, Plan, full_quorum};
 use super::runner::{SETTLE_TIME, Trial, quorum_timeout};

@@ -3,8 +3,9 @@
 
 use std::time::{self, SystemTime};
 
-use monscope_core::input::{Instant, Reader};
-use monscope_core::internal::{LoggedRole, Reading, RealEvent, RealRun, logged_roles};
+use monscope_core::experiment::real_run::{RealEvent, RealRun};
+use monscope_core::input::logs::{Instant, LoggedRole, logged_roles};
+use monscope_core::input::{Reader, Reading};
 use monscope_core::mon::{MonId, Rank, Time};
 
 use super::plan::Plan;

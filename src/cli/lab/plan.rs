@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use monscope_core::internal::{Simulation, syntax_tree};
-use monscope_core::mon::{MonId, Span, State, Time};
-use monscope_core::scenario::syntax::value::{Field, Value};
-use monscope_core::scenario::{
-    Action, Edition, Expect, HealLink, How, MonSpec, Network, Scenario, Session, Share, Starts, read_action,
-};
-use monscope_core::sim::{Cluster, World};
+use monscope_core::experiment::simulation::Simulation;
+use monscope_core::input::source_errors::syntax_tree;
+use monscope_core::mon::{Edition, MonId, Span, State, Time};
+use monscope_core::scenario::format::read::read_action;
+use monscope_core::scenario::syntax::{Field, Value};
+use monscope_core::scenario::{Expect, Scenario};
+use monscope_core::sim::{Action, Cluster, HealLink, How, MonSpec, Network, Session, Share, Starts, World};
 
 use crate::error::{Error, Result};
 

@@ -3,7 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use monscope_core::internal::{RealRun, RealState, Simulation};
+use monscope_core::experiment::real_run::{RealRun, RealState};
+use monscope_core::experiment::simulation::Simulation;
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::scenario::{By, Change, Condition, ENGINE, Expect, Note, Scenario, Scripted, limits};
 use serde_json::{Value, json};

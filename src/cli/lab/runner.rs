@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use monscope_core::internal::{RealEvent, RealRun};
-use monscope_core::mon::{MonId, Options, Span, Time};
-use monscope_core::scenario::{Action, Strategy};
+use monscope_core::experiment::real_run::{RealEvent, RealRun};
+use monscope_core::mon::{MonId, Options, Span, Strategy, Time};
+use monscope_core::sim::Action;
 
 use super::ceph::{Ceph, skips_first_pings};
 use super::cluster::{Cluster, STARTUP_TIMEOUT};

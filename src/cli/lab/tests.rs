@@ -6,13 +6,13 @@ use std::time::Duration;
 use std::{fs, io, thread};
 
 use monscope_core::experiment::Comparison;
-use monscope_core::input::Instant;
-use monscope_core::input::read;
-use monscope_core::internal::{Document, RealEvent, RealRun};
-use monscope_core::mon::{MonId, Rank, Span, State, Time};
+use monscope_core::experiment::real_run::{RealEvent, RealRun};
+use monscope_core::input::logs::Instant;
+use monscope_core::input::{Document, read};
+use monscope_core::mon::{Edition, MonId, Rank, Span, State, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, Edition};
-use monscope_core::view::Recording;
+use monscope_core::sim::Action;
+use monscope_core::view::recording::Recording;
 use serde_json::json;
 
 use super::expect::{self, Status};

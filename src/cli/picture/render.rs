@@ -1,14 +1,17 @@
 //! Turns a scenario and picture options into SVG.
 
-use monscope_core::internal::{LeadIn, Sequence, SequenceLayout, SequenceOptions, SlideDeck};
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
+use monscope_core::player::lead_in::LeadIn;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Lang;
 use monscope_core::view::draw::film::Colours;
+use monscope_core::view::film::slides::SlideDeck;
 use monscope_core::view::film::{self, Shot};
+use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions};
+use monscope_core::view::stage::scene::Scene;
 use monscope_core::view::still::{self, Picture, Still, Window};
-use monscope_core::view::{Scene, draw, timeline};
+use monscope_core::view::{caption, draw, timeline};
 
 use super::args::{Args, PictureKind, Theme};
 use super::{scenes, theme};
@@ -150,7 +153,7 @@ impl<'a> Renderer<'a> {
         if actual_width > width {
             self.warnings.push(format!("`--width` is too small; using {actual_width} pixels"));
         }
-        Ok(layout.to_svg(still::title(self.scenario, self.lang), self.lang, &theme::palette(self.args.is_dark())))
+        Ok(layout.to_svg(caption::title(self.scenario, self.lang), self.lang, &theme::palette(self.args.is_dark())))
     }
 
     fn render_animation(&mut self) -> Result<String> {
@@ -280,7 +283,7 @@ fn draw_timeline(player: &Player, options: &Still) -> Picture {
 
     let notice = still::rules_notice(player.scenario().rules_off, options.width, options.text, options.lang);
     let top = if notice.is_some() { NOTICE_HEIGHT } else { 0.0 };
-    let width = options.width - timeline::picture::GUTTER;
+    let width = options.width - timeline::GUTTER;
     let bounds = timeline::Room { width, height: options.height - top, text: options.text, bare: false };
 
     let is_compressed = true;

@@ -1,14 +1,15 @@
 //! Synthetic scenes for sample pictures and layout tests.
 
-use monscope_core::mon::{Kind, MonId, Rank, RankSet, Span, Time, Timer};
-use monscope_core::scenario::{Action, By, StateName};
-use monscope_core::view::{DeedScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
+use monscope_core::mon::{Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
+use monscope_core::scenario::By;
+use monscope_core::sim::Action;
+use monscope_core::view::stage::scene::{DeedScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
 
 const NOW: Time = Time(25_482_000);
 /// How long each message is in flight.
 const LATENCY: Span = Span::from_ms(40);
 
-fn monitor_scene(rank: u8, state: StateName, epoch: u32) -> MonScene {
+fn monitor_scene(rank: u8, state: State, epoch: u32) -> MonScene {
     let letter = if rank < 26 { b'a' + rank } else { b'A' + rank - 26 };
     MonScene {
         id: MonId(rank),
@@ -38,7 +39,7 @@ fn timer_scene(timer: Timer, remaining_ms: u64, length_ms: u64) -> Option<TimerS
 fn form_quorum(monitors: &mut [MonScene], leader: u8, quorum: RankSet, epoch: u32) {
     for monitor in monitors.iter_mut().filter(|monitor| monitor.rank.is_some_and(|rank| quorum.contains(rank))) {
         let is_leader = monitor.id == MonId(leader);
-        monitor.state = Some(if is_leader { StateName::Leader } else { StateName::Peon });
+        monitor.state = Some(if is_leader { State::Leader } else { State::Peon });
         monitor.epoch = Some(epoch);
         monitor.leader = Some(Rank(leader));
         monitor.quorum = quorum;
@@ -47,7 +48,7 @@ fn form_quorum(monitors: &mut [MonScene], leader: u8, quorum: RankSet, epoch: u3
 }
 
 fn make_candidate(monitor: &mut MonScene, voter_ranks: &[u8], epoch: u32) {
-    monitor.state = Some(StateName::Electing);
+    monitor.state = Some(State::Electing);
     monitor.epoch = Some(epoch);
     monitor.electing_me = true;
     monitor.acked_me = voter_ranks.iter().map(|rank| Rank(*rank)).collect();
@@ -55,7 +56,7 @@ fn make_candidate(monitor: &mut MonScene, voter_ranks: &[u8], epoch: u32) {
 }
 
 fn defer_to(monitor: &mut MonScene, candidate: u8, epoch: u32) {
-    monitor.state = Some(StateName::Electing);
+    monitor.state = Some(State::Electing);
     monitor.epoch = Some(epoch);
     monitor.leader_acked = Some(Rank(candidate));
     monitor.electing_me = false;
@@ -63,7 +64,7 @@ fn defer_to(monitor: &mut MonScene, candidate: u8, epoch: u32) {
 }
 
 fn kill(monitor: &mut MonScene) {
-    monitor.state = Some(StateName::Down);
+    monitor.state = Some(State::Down);
     monitor.down = Some(DownScene { since: Time::from_ms(12_000), killed: true });
 }
 
@@ -84,7 +85,7 @@ fn add_message(scene: &mut Scene, kind: Kind, from: u8, to: u8, progress_permill
 /// Builds the synthetic scene with the given name. Any unknown name selects the election scene.
 pub fn scene(name: &str, monitor_count: u8) -> Scene {
     let mut scene = Scene { now: NOW, ..Scene::default() };
-    scene.monitors = (0..monitor_count).map(|i| monitor_scene(i, StateName::Probing, 4)).collect();
+    scene.monitors = (0..monitor_count).map(|i| monitor_scene(i, State::Probing, 4)).collect();
     match name {
         "settled" => {
             form_quorum(&mut scene.monitors, 0, RankSet::below(monitor_count.into()), 4);
@@ -152,7 +153,7 @@ fn build_mixed_states(scene: &mut Scene) {
             2 => make_candidate(monitor, &[2, 3], 5),
             3 => defer_to(monitor, 2, 5),
             4 => monitor.timer = timer_scene(Timer::Probe, 900, 2_000),
-            5 => monitor.state = Some(StateName::Synchronizing),
+            5 => monitor.state = Some(State::Synchronizing),
             6 => kill(monitor),
             0 => {
                 defer_to(monitor, 2, 5);

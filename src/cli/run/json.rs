@@ -2,13 +2,13 @@
 
 use std::io::{self, Write};
 
-use monscope_core::diagnosis::{Method, Options};
+use monscope_core::diagnosis::{Options, diagnose_for};
 use monscope_core::experiment::Comparison;
-use monscope_core::input::Evidence;
-use monscope_core::internal::diagnose_for;
+use monscope_core::input::observation::Evidence;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::json_lines::line;
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_core::view::diagnosis::Diagnosis;
 use serde_json::json;

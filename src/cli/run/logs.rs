@@ -3,9 +3,9 @@
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-use monscope_core::diagnosis::Options;
-use monscope_core::input::Window;
-use monscope_core::internal::{Reading, full_reports};
+use monscope_core::diagnosis::{Options, full_reports};
+use monscope_core::input::Reading;
+use monscope_core::input::logs::Window;
 use monscope_core::text::Lang;
 
 use super::{Args, Format};

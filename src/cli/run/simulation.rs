@@ -2,10 +2,11 @@
 
 use std::convert::Infallible;
 
-use monscope_core::internal::{Limit, all_conditions_hold};
 use monscope_core::mon::Time;
+use monscope_core::player::conditions::all_conditions_hold;
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::{Expect, Scenario};
+use monscope_core::sim::limits::Limit;
 use monscope_core::sim::{Event, Trace};
 use monscope_core::text::{Lang, Phrase};
 

@@ -4,14 +4,19 @@ use std::convert::Infallible;
 
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
-use monscope_core::internal::{Episodes, Phases, release_caveat, stage_verdict};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
+use monscope_core::player::episodes::Episodes;
+use monscope_core::player::phases::Phases;
 use monscope_core::scenario::Origin;
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::comparison::ComparisonSummary;
-use monscope_core::view::{Scene, gather, log, still};
+use monscope_core::view::release_caveat::release_caveat;
+use monscope_core::view::stage::headline::stage_verdict;
+use monscope_core::view::stage::scene::Scene;
+use monscope_core::view::stage::scene_of_player::gather;
+use monscope_core::view::{caption, log};
 
 use super::simulation::{self, Outcome, Status};
 use super::violations::Violations;
@@ -159,8 +164,8 @@ fn play(
 
 fn write_heading(report: &mut Report, player: &Player, lang: Lang) {
     let scenario = player.scenario();
-    report.line(BOLD, still::title(scenario, lang));
-    report.line(PLAIN, still::facts(scenario, lang).join(" · "));
+    report.line(BOLD, caption::title(scenario, lang));
+    report.line(PLAIN, caption::facts(scenario, lang).join(" · "));
     if let Some(notice) = scenario.rules_off_notice() {
         report.line(WARNING, notice.text(lang));
     }

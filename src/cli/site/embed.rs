@@ -3,9 +3,8 @@
 use std::io::{self, Write};
 use std::path::Path;
 
-use monscope_core::internal::EMBED_FOLDER;
 use monscope_core::page_url::PageUrl;
-use monscope_core::scenario::links::hosting::Host;
+use monscope_core::scenario::links::hosting::{EMBED_FOLDER, Host};
 use monscope_site::Pack;
 
 use super::previews::{self, Preview};

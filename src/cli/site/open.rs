@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use monscope_core::input::Reader;
-use monscope_core::internal::is_log;
+use monscope_core::input::logs::is_log;
 use monscope_core::text::Lang;
 
 use super::routes::{Routes, UserFile};

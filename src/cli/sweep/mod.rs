@@ -11,8 +11,9 @@ use std::sync::Arc;
 
 use clap::ValueHint;
 use monscope_core::experiment::{Sweep, SweepSpec, Tally, Variant};
-use monscope_core::mon::Time;
-use monscope_core::scenario::{Edition, Scenario, Session};
+use monscope_core::mon::{Edition, Time};
+use monscope_core::scenario::Scenario;
+use monscope_core::sim::Session;
 use monscope_core::text::{Lang, Phrase, Said};
 use rayon::prelude::*;
 

@@ -1,9 +1,8 @@
 //! The distributions of a sweep as an SVG file: one row of histograms for each variant.
 
 use monscope_core::experiment::{Bin, Distribution, Tally, Variant};
-use monscope_core::internal::escape_xml;
 use monscope_core::mon::Time;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::{Lang, Phrase, escape_xml};
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::draw::text_width::text_width;
 use monscope_core::view::histogram::HistogramAxis;

@@ -8,10 +8,9 @@ use super::finding::Finding;
 use super::monitor::{Monitor, is_check_cleared, latest};
 use super::quorum::{self, QuorumState, Verdict, VerdictInputs};
 use super::rules::Severity;
-use crate::input::Evidence;
 use crate::input::cluster::{QuorumClaim, choose_monmap, is_unrelated};
 use crate::input::logs::{Instant, Kind};
-use crate::input::observation::{Fact, Message, Monmap, Observation, parse_rank_placeholder};
+use crate::input::observation::{Evidence, Fact, Message, Monmap, Observation, parse_rank_placeholder};
 
 /// The maximum number of monitors tracked. Corrupt input could otherwise name arbitrarily many.
 const MAX_MONITORS: usize = 64;

@@ -10,10 +10,9 @@ use super::monitor::Monitor;
 use super::report::Options;
 use super::rules::{Confidence, Detection, FindingRole, Rule, RuleMatch, Severity, Step, StepCondition, StepScope};
 use super::wording::{format_duration, names};
-use crate::input::Evidence;
 use crate::input::detail::Detail;
 use crate::input::logs::{Kind, When};
-use crate::input::observation::{Fact, Message, Observation, Period, StepResult};
+use crate::input::observation::{Evidence, Fact, Message, Observation, Period, StepResult};
 use crate::shell::{Command, CommandTarget};
 use crate::text::{Lang, Phrase, Said};
 

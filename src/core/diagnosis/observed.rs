@@ -5,9 +5,8 @@ use super::finding::{Finding, FindingWriter};
 use super::monitor::Monitor;
 use super::wording::name;
 use super::{Cause, Confidence, MonitorStatus};
-use crate::input::Evidence;
 use crate::input::cluster::QuorumClaim;
-use crate::input::observation::{Fact, Observation};
+use crate::input::observation::{Evidence, Fact, Observation};
 use crate::mon::State;
 use crate::text::{Phrase, Said};
 

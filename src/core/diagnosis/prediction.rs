@@ -9,7 +9,8 @@ use super::report::Report;
 use super::wording::{name, names};
 use crate::experiment::{Baseline, Recovery};
 use crate::mon::{MonId, Span};
-use crate::scenario::{Action, Origin, Scenario};
+use crate::scenario::{Origin, Scenario};
+use crate::sim::Action;
 use crate::text::{Lang, Phrase, Said};
 
 /// How long a restarted daemon is down. Keep in sync with the phrases `PredictedRestart` and `DiagnosisRestart`.

@@ -2,24 +2,22 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Cause;
 use super::cluster::Cluster;
 use super::conflict::Conflict;
 use super::events::Event;
 use super::finding::{Finding, FindingWriter, NextStep, Quote};
-use super::observed;
 use super::prediction::{self, Prediction};
 use super::quorum::QuorumState;
 use super::rules::{self, COLLECTION_STEPS, RESTART_PLAN, RuleMatch, Severity};
 use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
-use crate::input::Evidence;
+use super::{Cause, observed};
+use crate::input::Reading;
 use crate::input::cluster::{QuorumClaim, is_monmap_outdated};
 use crate::input::detail::HealthTopic;
 use crate::input::logs::Run;
-use crate::input::observation::{Fact, Observation};
-use crate::input::reader::Reading;
+use crate::input::observation::{Evidence, Fact, Observation};
 use crate::scenario::{Scenario, is_placeholder_name};
 use crate::shell::{Install, Method};
 use crate::text::{Lang, Phrase, Said};

@@ -2,12 +2,12 @@
 //! run is then rebuilt from the text.
 
 pub(crate) mod analysis;
-pub(crate) mod assist;
-pub(crate) mod expectations;
-pub(crate) mod history;
+pub mod assist;
+pub mod expectations;
+pub mod history;
 mod lines;
-pub(crate) mod problems;
-pub(crate) mod store;
+pub mod problems;
+pub mod store;
 #[cfg(test)]
 mod tests;
 
@@ -17,7 +17,8 @@ use crate::player::Player;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::format_duration;
-use crate::scenario::{Action, By, Scenario, Scripted};
+use crate::scenario::{By, Scenario, Scripted};
+use crate::sim::Action;
 use crate::text::{Phrase, Said};
 use analysis::Analysis;
 use assist::TextEdit;

@@ -4,10 +4,10 @@ use std::ops::Range;
 
 use super::assist::TextEdit;
 use super::lines::{code_range, with_offsets};
-use crate::scenario::DocError;
 use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use crate::scenario::format::text::{has_valid_syntax, quote, statement_keyword};
 use crate::scenario::recovery::{PartialParse, parse_with_recovery};
+use crate::scenario::syntax::DocError;
 use crate::text::{Arg, Phrase, Said};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

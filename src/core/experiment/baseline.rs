@@ -3,7 +3,8 @@
 use super::settle::{RecoveryRun, SettlingRun, without_script};
 use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
-use crate::scenario::{Action, By, Led, Origin, Scenario, Scripted};
+use crate::scenario::{By, Led, Origin, Scenario, Scripted};
+use crate::sim::Action;
 
 /// The time at which actions start if the cluster cannot elect a leader. It allows for several rounds of probes.
 pub const NO_LEADER_AT: Time = Time::from_ms(10_000);

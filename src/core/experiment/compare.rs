@@ -5,7 +5,8 @@ use super::simulation::Simulation;
 use super::{Outcome, warnings};
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
-use crate::scenario::{Action, By, Change, Scenario, Scripted};
+use crate::scenario::{By, Change, Scenario, Scripted};
+use crate::sim::Action;
 use crate::text::{Phrase, Said};
 
 /// Minimum time for which two runs must differ before that is reported. Random latencies alone make two elections end

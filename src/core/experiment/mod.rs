@@ -11,14 +11,14 @@
 mod baseline;
 mod compare;
 mod limits;
-pub(crate) mod opening;
+pub mod opening;
 mod outcome;
 mod presets;
-pub(crate) mod question;
-pub(crate) mod real_run;
+pub mod question;
+pub mod real_run;
 mod search;
 mod settle;
-pub(crate) mod simulation;
+pub mod simulation;
 mod sweep;
 mod warnings;
 mod what_if;

@@ -4,7 +4,8 @@
 use super::settle::{STARTUP_TIMEOUT, SettlingRun, running_monitors};
 use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
-use crate::scenario::{Action, By, How, Scenario, Scripted};
+use crate::scenario::{By, Scenario, Scripted};
+use crate::sim::{Action, How};
 use crate::text::{Phrase, Said};
 
 /// An added fault occurs at a multiple of this interval.

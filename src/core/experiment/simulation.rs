@@ -4,8 +4,8 @@
 use super::limits::MAX_EVENTS_PER_RUN;
 use crate::mon::Time;
 use crate::player::Player;
-use crate::scenario::{Action, BadAction, Scenario, Scripted};
-use crate::sim::{Cluster, Trace, World};
+use crate::scenario::{Scenario, Scripted};
+use crate::sim::{Action, BadAction, Cluster, Trace, World};
 
 #[derive(Clone, Debug)]
 pub struct Simulation {

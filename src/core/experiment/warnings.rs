@@ -1,8 +1,10 @@
 //! Warns about settings in a sweep or comparison that may not have the effect that the user expects.
 
 use crate::mon::Options;
+use crate::mon::Strategy;
 use crate::mon::release::options::OPTIONS;
-use crate::scenario::{Action, Change, Scenario, Strategy, connectivity_caveat};
+use crate::scenario::{Change, Scenario, connectivity_caveat};
+use crate::sim::Action;
 use crate::text::{Phrase, Said};
 
 /// Returns warnings about the `variants` produced by applying `changes` to `base`. A warning about one setting names it

@@ -8,7 +8,8 @@ use super::settle::{RecoveryRun, SettlingRun, running_monitors, without_script};
 use super::simulation::Simulation;
 use crate::mon::{MonId, RankSet, Span, Time};
 use crate::player::Player;
-use crate::scenario::{Action, By, Scenario, Scripted};
+use crate::scenario::{By, Scenario, Scripted};
+use crate::sim::Action;
 
 /// The number of runs for each case.
 pub const RUNS: usize = 3;

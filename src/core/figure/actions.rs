@@ -3,10 +3,13 @@
 use super::spec::attribute_error;
 use crate::mon::MonId;
 use crate::scenario::format::{read, text};
-use crate::scenario::{Action, DocError, MonSpec, Scenario, read_change};
+use crate::scenario::syntax::DocError;
+use crate::scenario::{Scenario, read_change};
+use crate::sim::{Action, MonSpec};
 use crate::text::{Lang, Phrase, Said};
+use crate::view::action_text;
+use crate::view::action_text::Telling;
 use crate::view::episodes::capitalize;
-use crate::view::verdict::{self, Telling};
 
 /// How many words of an invalid action are searched for the start of a second action.
 const MAX_SEARCHED_WORDS: usize = 40;
@@ -74,5 +77,5 @@ fn explain_error(error: &DocError, action: &str, scenario: &Scenario) -> Said {
 /// The text of an action's button, such as "Kill mon.a".
 pub fn action_label(action: &Action, scenario: &Scenario, lang: Lang) -> String {
     let name_of = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
-    capitalize(verdict::action(action, &name_of, Telling::Command, lang), lang)
+    capitalize(action_text::action(action, &name_of, Telling::Command, lang), lang)
 }

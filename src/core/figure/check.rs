@@ -14,8 +14,8 @@ use crate::player::phases::Phases;
 use crate::player::{Met, Player};
 use crate::scenario::format::read::{MonResolver, read_expectation};
 use crate::scenario::mistakes::{ambiguous_numbers, has_joined_lines, probable_mistakes};
-use crate::scenario::syntax::{Node, Value};
-use crate::scenario::{DocError, Expect, Place, Scenario, When};
+use crate::scenario::syntax::{DocError, Node, Place, Value};
+use crate::scenario::{Expect, Scenario, When};
 use crate::text::{Lang, Phrase, Said};
 use crate::view::code::Listings;
 

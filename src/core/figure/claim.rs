@@ -2,7 +2,8 @@
 
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
-use crate::scenario::{Condition, DocError, Scenario, read_conditions};
+use crate::scenario::syntax::DocError;
+use crate::scenario::{Condition, Scenario, read_conditions};
 use crate::text::{Arg, Phrase, Said};
 
 /// The conditions of `data-expect`, or of an `expect` line.

@@ -2,8 +2,8 @@
 
 use crate::mon::{Edition, MonId};
 use crate::player::Player;
-use crate::scenario::DocError;
 use crate::scenario::links::page_options::{parse_choice, parse_monitor};
+use crate::scenario::syntax::DocError;
 use crate::sim::EventId;
 use crate::text::{Lang, Phrase};
 use crate::view::code::{CodeFunction, DecisionCode, Listings};

@@ -7,7 +7,9 @@ use super::spec::{FigureSpec, attribute_error, check_reachable};
 use crate::mon::Time;
 use crate::player::Player;
 use crate::player::phases::PhaseKind;
-use crate::scenario::{Action, By, DocError, Scenario};
+use crate::scenario::syntax::DocError;
+use crate::scenario::{By, Scenario};
+use crate::sim::Action;
 use crate::text::Phrase;
 
 /// The instructions for playing one link, in the order of the fields.

@@ -1,7 +1,8 @@
 //! Positions the monitors within an embedded figure.
 
 use crate::text::Lang;
-use crate::view::{Layout, Rect, Room, Scene};
+use crate::view::stage::layout::{Layout, Rect, Room};
+use crate::view::stage::scene::Scene;
 
 /// Positions the monitors, keeping the upper corners free for the figure's clock and link. In a wide, short area, a
 /// small cluster is drawn as an ellipse instead of a circle, to leave more room for messages.

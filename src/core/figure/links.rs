@@ -5,11 +5,13 @@ use super::claim::Claim;
 use super::spec::{attribute_error, parse_time, without_secrets};
 use crate::mon::{MonId, Time};
 use crate::player::phases::PhaseKind;
+use crate::scenario::Scenario;
 use crate::scenario::links::page_options::{parse_choice, parse_flag, parse_monitor};
-use crate::scenario::{Action, DocError, Scenario};
+use crate::scenario::syntax::DocError;
+use crate::sim::Action;
 use crate::text::Phrase;
-use crate::view::MonScene;
 use crate::view::stage::display::Look;
+use crate::view::stage::scene::MonScene;
 
 const PHASES_BY_NAME: [(&str, PhaseKind); 8] = [
     ("detect", PhaseKind::Detect),

@@ -5,9 +5,10 @@ use super::check::{Finding, FindingKind};
 use super::links::{LinkAttributes, ProseLink};
 use super::spec::{FigureSpec, attribute_error};
 use crate::mon::Strategy;
+use crate::scenario::Scenario;
 use crate::scenario::format::text;
 use crate::scenario::mistakes::{ambiguous_numbers, check_references};
-use crate::scenario::{Action, Scenario};
+use crate::sim::Action;
 use crate::text::{Phrase, Said};
 
 /// Adds the warnings about links and buttons to `findings`, each only once. `buttons` is the `actions` attribute.

@@ -1,16 +1,16 @@
 //! The model of `<mon-figure>`: its attributes, the part of the run that it plays, and the links that control it.
 
-pub(crate) mod actions;
-pub(crate) mod check;
+pub mod actions;
+pub mod check;
 mod claim;
-pub(crate) mod clip;
-pub(crate) mod code;
-pub(crate) mod cue;
+pub mod clip;
+pub mod code;
+pub mod cue;
 mod ending;
-pub(crate) mod layout;
-pub(crate) mod links;
+pub mod layout;
+pub mod links;
 mod mistakes;
-pub(crate) mod spec;
-pub(crate) mod subject;
+pub mod spec;
+pub mod subject;
 #[cfg(test)]
 mod tests;

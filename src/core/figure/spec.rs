@@ -13,8 +13,9 @@ use crate::scenario::format::read::read_single_run;
 use crate::scenario::format::text::statement_keyword;
 use crate::scenario::gallery::{self, Entry};
 use crate::scenario::links::page_options::{find_built_in_slug, parse_choice, parse_flag, parse_seed, parse_theme};
-use crate::scenario::syntax::{self, Node, Value, quoted};
-use crate::scenario::{Action, By, DocError, Place, Scenario, limits, parse_with};
+use crate::scenario::syntax::{self, DocError, Node, Place, Value, quoted};
+use crate::scenario::{By, Scenario, limits, parse_with};
+use crate::sim::Action;
 use crate::text::{Phrase, Said};
 
 /// Maximum simulation steps in one seek. The limit is needed because seeking blocks the web page that embeds the

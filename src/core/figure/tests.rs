@@ -14,7 +14,8 @@ use crate::player::phases::PhaseKind::{Blocked, Detect, Probe, Propose, Quorum, 
 use crate::player::phases::Phases;
 use crate::scenario::gallery::GALLERY;
 use crate::scenario::mistakes::has_joined_lines;
-use crate::scenario::{Action, DocError};
+use crate::scenario::syntax::DocError;
+use crate::sim::Action;
 use crate::text::Lang;
 
 type Attributes<'a> = &'a [(&'a str, &'a str)];

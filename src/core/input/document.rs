@@ -2,14 +2,15 @@
 
 use std::ops::Range;
 
+use super::decode::encoding::FILE_MAX;
 use super::decode::{encoding, keys, strip_colors, whitespace};
 use super::exported_page::exported_scenario;
 use super::prose;
 use super::status::import::{self, hint};
-use super::status::{self, FILE_MAX, Outputs, refusal, surroundings};
+use super::status::{self, Outputs, refusal, surroundings};
 use crate::scenario::format::read::{Reader, read_scenario};
-use crate::scenario::syntax::{Cursor, Value, json};
-use crate::scenario::{self, DocError, Place, Scenario, format, limits};
+use crate::scenario::syntax::{Cursor, DocError, Place, Value, json};
+use crate::scenario::{self, Scenario, format, limits};
 use crate::text::Phrase;
 
 /// A parsed input document: a scenario, either written by the user or derived from Ceph's status output.

@@ -1,7 +1,7 @@
 //! Reads the scenario in a web page that monscope exported. Nothing else in the file is interpreted.
 
 use crate::scenario::links::page_options::percent_decode;
-use crate::scenario::{DocError, Place};
+use crate::scenario::syntax::{DocError, Place};
 use crate::text::Phrase;
 
 /// The id of the `<script>` element that has the scenario.
@@ -209,7 +209,8 @@ mod tests {
     use super::{ExportedPageFilter, MAX_TAG_BYTES, exported_scenario};
     use crate::input::document::Document;
     use crate::input::{Reader, read};
-    use crate::scenario::{DocError, Place, Scenario};
+    use crate::scenario::Scenario;
+    use crate::scenario::syntax::{DocError, Place};
     use crate::text::Phrase;
 
     fn page(version: &str, content: &str) -> String {

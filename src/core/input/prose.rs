@@ -7,7 +7,8 @@ use crate::scenario::format::text::{
     LineClassifier, LineKind, begins_with_action, has_valid_syntax, statement_keyword,
 };
 use crate::scenario::syntax::characters::{is_blank, is_line_break, split_lines};
-use crate::scenario::{self, DocError, Place, Scenario};
+use crate::scenario::syntax::{DocError, Place};
+use crate::scenario::{self, Scenario};
 use crate::text::{Phrase, Said};
 
 /// Maximum number of line ranges in the remark about skipped prose.

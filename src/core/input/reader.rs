@@ -6,7 +6,7 @@ use super::document::Document;
 use super::logs::{Assumed, Run, Window};
 use super::masked_copy::{MaskedCopy, MaskedFiles};
 use super::observation::Evidence;
-use crate::scenario::DocError;
+use crate::scenario::syntax::DocError;
 
 /// Counts of the input that has been read so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

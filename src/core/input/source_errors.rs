@@ -3,10 +3,10 @@
 use super::decode::{encoding, strip_colors};
 use super::document::{Document, mask_secret_keys};
 use super::prose;
+use crate::scenario;
 use crate::scenario::mistakes::all_warnings;
 use crate::scenario::recovery::parse_with_recovery;
-use crate::scenario::syntax::{Value, json};
-use crate::scenario::{self, DocError};
+use crate::scenario::syntax::{DocError, Value, json};
 use crate::text::{Phrase, Said};
 
 pub struct SourceError {

@@ -3,7 +3,8 @@
 use memchr::memmem;
 
 use super::decode::encoding;
-use super::status::{FILE_MAX, Outputs, surroundings};
+use super::decode::encoding::FILE_MAX;
+use super::status::{Outputs, surroundings};
 use crate::scenario::limits::DOCUMENT_MAX;
 
 /// Maximum bytes of another tool's log to search for quoted status output.

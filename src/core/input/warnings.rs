@@ -1,7 +1,7 @@
 //! Groups and limits warnings about files, so that a folder of unrelated files produces only a few lines.
 
 use super::reader::Reading;
-use crate::scenario::DocError;
+use crate::scenario::syntax::DocError;
 use crate::text::{Lang, Phrase, Said};
 
 const MAX_WARNINGS: usize = 10;

@@ -8,9 +8,9 @@
 mod answers;
 mod bookmark;
 mod course;
-pub(crate) mod outline;
+pub mod outline;
 mod progress;
-pub(crate) mod screens;
+pub mod screens;
 mod steps;
 mod task;
 #[cfg(test)]

@@ -2,7 +2,8 @@
 
 use crate::mon::Span;
 use crate::player::Player;
-use crate::scenario::{Action, By, Scripted};
+use crate::scenario::{By, Scripted};
+use crate::sim::Action;
 use crate::text::{Phrase, Said};
 
 /// Maximum simulated time that `skip_ahead` advances. Long enough for a leader failover.

@@ -3,7 +3,8 @@
 use super::*;
 use crate::mon::MonId;
 use crate::player::Clock;
-use crate::scenario::{Action, gallery, parse};
+use crate::scenario::{gallery, parse};
+use crate::sim::Action;
 use crate::text::Lang;
 
 const QUIZ_LESSON: &str = r#"title Quiz

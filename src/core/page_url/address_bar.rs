@@ -4,7 +4,7 @@ use super::PageUrl;
 use super::print::{join_pairs, with_prefix};
 use super::read::is_option_name;
 use super::url_pair::UrlPair;
-use crate::scenario::DocError;
+use crate::scenario::syntax::DocError;
 use crate::text::Lang;
 
 /// The query and the fragment of the page's address, with or without their `?` and `#`.

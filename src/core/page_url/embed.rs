@@ -3,7 +3,7 @@
 use super::PageUrl;
 use super::snippets::{MON_SCOPE, Snippet};
 use crate::scenario::links::hosting::Host;
-use crate::text::xml::escape_markup;
+use crate::text::escape_markup;
 
 /// Returns the embed code for `host`. `assets_url` is the URL of monscope's files, with a trailing `/`. `page_url` is
 /// the URL of the page with these options, and is used only for an iframe.

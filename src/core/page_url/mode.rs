@@ -1,8 +1,8 @@
 //! The values of the URL's `mode` parameter.
 
 use crate::mon::named;
-use crate::scenario::DocError;
 use crate::scenario::links::page_options::parse_choice;
+use crate::scenario::syntax::DocError;
 use crate::text::Phrase;
 
 named! {

@@ -4,7 +4,8 @@
 use super::{Mode, PageUrl};
 use crate::experiment::opening::sandbox_scenario;
 use crate::input;
-use crate::scenario::{DocError, Scenario, gallery};
+use crate::scenario::syntax::DocError;
+use crate::scenario::{Scenario, gallery};
 use crate::view::practice::Practice;
 
 /// The initial playback state of a story (a run that pauses at each of its notes).

@@ -11,8 +11,8 @@ use crate::scenario::links::page_options::{
     parse_number, parse_seed, parse_theme, percent_decode, unknown_value_error,
 };
 use crate::scenario::links::share_link;
-use crate::scenario::syntax::time::parse_time_with_default_unit;
-use crate::scenario::{DocError, MAX_SAVED_TIME_US, limits};
+use crate::scenario::syntax::{DocError, parse_time_with_default_unit};
+use crate::scenario::{MAX_SAVED_TIME_US, limits};
 use crate::text::{Lang, Phrase};
 use crate::view::case::Symptom;
 

@@ -4,7 +4,7 @@ use super::PageUrl;
 use crate::scenario::gallery;
 use crate::scenario::links::hosting::Host;
 use crate::scenario::syntax::Number;
-use crate::text::xml::{escape_markup, escape_text};
+use crate::text::{escape_markup, escape_text};
 
 /// The names and files needed to embed one of the custom elements.
 pub(super) struct ElementSpec {

@@ -1,7 +1,7 @@
 //! Splits a URL's query and fragment into parameters.
 
-use crate::scenario::DocError;
 use crate::scenario::links::page_options::{option_error, percent_decode};
+use crate::scenario::syntax::DocError;
 use crate::text::Phrase;
 
 /// One `name=value` of a URL.

@@ -4,7 +4,8 @@ use super::Player;
 use super::conditions::{hold_for_one_leader, holds};
 use super::history::seek::Target;
 use crate::mon::{Branch, MonId, Time};
-use crate::scenario::{Condition, DocError, Place, Scenario, read_conditions};
+use crate::scenario::syntax::{DocError, Place};
+use crate::scenario::{Condition, Scenario, read_conditions};
 use crate::sim::{Event, EventKind, Property, Trace, World};
 use crate::text::Phrase;
 

@@ -3,8 +3,7 @@
 use super::Player;
 use crate::mon::{MonId, Monitor, RankSet, State, Time};
 use crate::scenario::Condition;
-use crate::sim::world::Stretch;
-use crate::sim::{EventKind, Trace, World};
+use crate::sim::{EventKind, Stretch, Trace, World};
 
 impl Player {
     /// Returns whether the condition holds now.

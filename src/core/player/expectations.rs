@@ -1,7 +1,6 @@
 //! Evaluates a scenario's `expect` lines during a run.
 
 use super::Player;
-pub use super::conditions::holds;
 use super::conditions::{all_conditions_hold, needs_full_period};
 use crate::mon::Time;
 use crate::scenario::{Condition, Expect, Scenario, When};

@@ -5,8 +5,8 @@ use std::num::NonZeroU32;
 
 use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};
-use crate::scenario::{Action, Scripted};
-use crate::sim::{EventId, EventKind, Trace, World};
+use crate::scenario::Scripted;
+use crate::sim::{Action, EventId, EventKind, Trace, World};
 
 /// A period during which one leader is serving, or none is. It lasts from `at` until the next period starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

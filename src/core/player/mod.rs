@@ -15,17 +15,17 @@
 //! * `takeover`: puts a story on hold while the user experiments.
 
 pub mod api;
-pub mod breakpoints;
-pub mod clock;
-pub(crate) mod conditions;
+mod breakpoints;
+mod clock;
+pub mod conditions;
 mod decisions;
-pub(crate) mod episodes;
-pub mod expectations;
-pub mod history;
-pub(crate) mod lead_in;
-pub mod leadership;
+pub mod episodes;
+mod expectations;
+mod history;
+pub mod lead_in;
+mod leadership;
 mod link_position;
-pub(crate) mod phases;
+pub mod phases;
 mod rerun;
 pub mod script;
 mod story;
@@ -34,13 +34,12 @@ mod takeover;
 use std::sync::Arc;
 
 use crate::mon::{MonId, Rank, Span, Time};
-use crate::scenario::{Action, BadAction, By, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
-pub use crate::sim::limits::FLIGHTS_MAX;
-use crate::sim::world::Watched;
-use crate::sim::{Event, EventId, EventKind, Trace, World};
+use crate::scenario::{By, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
+use crate::sim::{Action, BadAction, Event, EventId, EventKind, Trace, Watched, World};
 
 pub use breakpoints::Breakpoint;
 use breakpoints::StopConditions;
+pub(crate) use breakpoints::rewrite_as_upper_bound;
 pub use clock::Clock;
 pub use expectations::{Met, Score};
 use history::abandoned_run::AbandonedRun;

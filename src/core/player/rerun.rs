@@ -3,7 +3,8 @@
 
 use super::{Met, Player};
 use crate::scenario::settings::{Left, Settings};
-use crate::scenario::{Action, By, Scenario, Scripted};
+use crate::scenario::{By, Scenario, Scripted};
+use crate::sim::Action;
 
 /// The maximum number of events to simulate when checking a story's expectations. The longest built-in scenario needs a
 /// tenth of this.

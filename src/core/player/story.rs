@@ -2,7 +2,8 @@
 
 use super::Player;
 use crate::mon::{MonId, Time};
-use crate::scenario::{Action, Ask, Note};
+use crate::scenario::{Ask, Note};
+use crate::sim::Action;
 use crate::text::Lang;
 
 #[doc(hidden)]

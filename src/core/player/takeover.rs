@@ -2,8 +2,8 @@
 
 use super::Player;
 use crate::mon::{MonId, Time};
-use crate::scenario::{Action, BadAction, By, Change, Condition, Scenario, Scripted, Starts};
-use crate::sim::EventId;
+use crate::scenario::{By, Change, Condition, Scenario, Scripted};
+use crate::sim::{Action, BadAction, EventId, Starts};
 
 #[derive(Clone, Debug)]
 pub(super) struct Takeover {

@@ -4,9 +4,9 @@
 //! if all remaining fields are `Copy`. A new field that can hold text therefore has to be handled here.
 
 use super::lesson::Translations;
-use super::{Change, Every, MonSpec, Origin, Scenario, Scripted, Then, addr_key, default_name};
+use super::{Change, Every, Origin, Scenario, Scripted, Then, addr_key};
 use crate::mon::MonId;
-use crate::sim::Action;
+use crate::sim::{Action, MonSpec, default_name};
 
 const DEFAULT_PORT: u16 = 6789;
 const PLACEHOLDER_PREFIX: &str = "MON_";

@@ -1,10 +1,11 @@
 //! Warns about settings that Ceph would reject. The simulator still accepts them, so that experiments and saved runs
 //! keep working.
 
+use crate::mon::Strategy;
 use crate::mon::release::options::OPTIONS;
+use crate::scenario::Scenario;
 use crate::scenario::limits::option_scale_and_range;
 use crate::scenario::syntax::Number;
-use crate::scenario::{Scenario, Strategy};
 use crate::text::{Phrase, Said};
 
 /// An option's name, the inclusive range of stored values that Ceph accepts, and those bounds as display text.

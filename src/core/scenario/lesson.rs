@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::{Action, Answer, Ask, Scenario, Scripted};
+use super::{Answer, Ask, Scenario, Scripted};
 use crate::mon::named;
+use crate::sim::Action;
 use crate::text::Lang;
 
 /// The translations of one text, keyed by language tag, such as `zh`.

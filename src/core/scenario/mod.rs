@@ -15,7 +15,7 @@ pub mod gallery;
 pub(crate) mod lesson;
 pub mod limits;
 pub mod links;
-pub(crate) mod mistakes;
+pub mod mistakes;
 mod model;
 mod overlays;
 mod rank_order;
@@ -27,16 +27,13 @@ pub mod syntax;
 mod variant;
 
 pub(crate) use anonymize::{is_placeholder_name, placeholder_name};
-pub use format::read::read_action;
 pub use model::*;
 pub use overlays::{Overlay, Overlays};
 pub use rank_order::*;
 pub(crate) use release::{connectivity_caveat, release_note, rule_names, rules_off_notice};
-pub use syntax::error::{DocError, Mistake, Place};
 pub use variant::Change;
 
-use syntax::cursor::Cursor;
-use syntax::{Node, Value};
+use syntax::{Cursor, DocError, Node, Place, Value};
 
 use crate::text::Phrase;
 

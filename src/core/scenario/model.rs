@@ -2,14 +2,12 @@
 
 use super::lesson::{QuestionKind, TaskRules, Translations};
 use super::{Change, Overlays};
-pub use crate::mon::Edition;
-pub use crate::mon::State as StateName;
-pub use crate::mon::elector::modern::Strategy;
 use crate::mon::monmap::Rules;
-use crate::mon::{Branch, Kind, LeaseState, MonId, Name, Options, RankSet, Release, RulesOff, Span, Time, named};
-use crate::sim::Cluster;
-pub use crate::sim::cluster::{MonSpec, Starts, default_addr, default_name};
-pub use crate::sim::{Action, Address, BadAction, Deed, HealLink, How, Network, Session, Share};
+use crate::mon::{
+    Branch, Edition, Kind, LeaseState, MonId, Name, Options, RankSet, Release, RulesOff, Span, State, Strategy, Time,
+    named,
+};
+use crate::sim::{Action, BadAction, Cluster, MonSpec, Network};
 use crate::text::{Lang, Phrase, Said};
 
 /// The version of the simulation's behavior, recorded in saved runs. Increment it when correct runs deliberately play
@@ -221,7 +219,7 @@ pub enum Condition {
     Leader(Option<MonId>),
     /// `quorum …`: there is a leader whose quorum consists of exactly these ranks.
     Quorum(RankSet),
-    State(MonId, StateName),
+    State(MonId, State),
     Epoch(u32),
     Victories(u32),
     /// `branch ID [mon M]`: this decision branch has been taken at some point, by monitor `M` if one is given.

@@ -1,7 +1,8 @@
 //! Orders a scenario's monitors by initial rank and by address.
 
 use crate::mon::{MonId, Rank};
-use crate::scenario::{MonSpec, RankOrder, Scenario};
+use crate::scenario::{RankOrder, Scenario};
+use crate::sim::MonSpec;
 
 #[doc(hidden)]
 impl Scenario {

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::syntax::Value;
 use super::syntax::characters::split_lines;
-use super::{DocError, Place, Scenario, detect_text_format, format};
+use super::syntax::{DocError, Place, Value};
+use super::{Scenario, detect_text_format, format};
 use crate::text::Phrase;
 
 /// The maximum number of errors to collect before parsing stops.

@@ -1,7 +1,7 @@
 //! Names the Ceph release that a scenario simulates, and the election rules that it turns off.
 
-use super::{Edition, Scenario};
-use crate::mon::{Release, RulesOff};
+use super::Scenario;
+use crate::mon::{Edition, Release, RulesOff};
 use crate::text::{Phrase, Said};
 
 /// Returns a caveat if some versions of `release` have bugs in the `connectivity` strategy, which are not simulated.

@@ -2,8 +2,9 @@
 
 use super::settings::{Group, Setting};
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{MonId, Options};
-use crate::scenario::{Action, Edition, Scenario, Scripted, Starts, Strategy};
+use crate::mon::{Edition, MonId, Options, Strategy};
+use crate::scenario::{Scenario, Scripted};
+use crate::sim::{Action, Starts};
 use crate::text::{Phrase, Said};
 
 #[doc(hidden)]

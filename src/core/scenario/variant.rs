@@ -1,9 +1,10 @@
 //! Variants of a scenario: the same cluster and script with something changed.
 
 use super::settings::{Setting, Settings};
-use super::{Action, By, Edition, Scenario, Scripted, Session, Share, Strategy};
+use super::{By, Scenario, Scripted};
 use crate::mon::release::options::OPTIONS;
-use crate::mon::{ElectionRule, MonId, Release, Span, Time};
+use crate::mon::{Edition, ElectionRule, MonId, Release, Span, Strategy, Time};
+use crate::sim::{Action, Session, Share};
 use crate::text::{Phrase, Said};
 
 /// One difference between a scenario and its variant.

@@ -11,23 +11,23 @@
 //! * [`invariants`]: safety properties, checked during the run.
 //! * `limits`: the limits at which a run stops.
 
-pub mod action;
-pub mod cluster;
-pub mod fault;
-pub mod invariants;
-pub(crate) mod limits;
-pub mod network;
-pub mod queue;
-pub mod random;
-pub mod timeout_cause;
-pub mod trace;
-pub mod world;
+mod action;
+mod cluster;
+mod fault;
+mod invariants;
+pub mod limits;
+mod network;
+mod queue;
+mod random;
+mod timeout_cause;
+mod trace;
+mod world;
 
 pub use action::{Action, Address, BadAction, Deed, HealLink};
-pub use cluster::{Cluster, MonSpec, Starts};
+pub use cluster::{Cluster, MonSpec, Starts, default_addr, default_name};
 pub use invariants::Property;
-pub use network::{How, Network, Session, Share};
+pub use network::{Flight, HELD_MAX, How, Link, LinkState, Network, Session, Share, Wire, all_links};
 pub use queue::{Due, Queue};
 pub use random::{Chance, Purpose};
-pub use trace::{Event, EventId, EventKind, Loss, Trace};
-pub use world::World;
+pub use trace::{EVENTS_KEPT, Event, EventId, EventKind, Loss, MARKS_KEPT, Trace};
+pub use world::{Skew, Stretch, Watched, World};

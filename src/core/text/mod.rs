@@ -44,9 +44,9 @@ mod figure;
 mod files;
 mod findings;
 pub mod glossary;
-pub(crate) mod hash;
+mod hash;
 mod history;
-pub(crate) mod lang;
+mod lang;
 mod legend;
 mod lesson;
 mod logs;
@@ -64,13 +64,16 @@ mod settings;
 mod steps;
 mod template;
 mod troubleshoot;
-pub(crate) mod xml;
+mod xml;
 
-#[doc(hidden)]
 pub use catalog::parse_catalog;
-pub use lang::Lang;
+#[doc(hidden)]
+pub use hash::stable_hash;
+pub use lang::{Lang, install_embedded_catalogs};
 pub use template::{Arg, Said, decimal, push_decimal};
 pub(crate) use template::{TemplatePiece, parse_template};
+pub use xml::escape_xml;
+pub(crate) use xml::{escape_markup, escape_text};
 
 /// Every phrase table, with the name that its source file and translation file share.
 pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[

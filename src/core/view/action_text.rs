@@ -1,10 +1,11 @@
 //! Formats faults and operator commands as translated text, such as "you killed mon.a".
 
 use super::stage::scene::{DeedScene, Scene};
-use super::wording::template::push_fixed;
-use super::wording::{Lang, Phrase};
+use super::wording::push_fixed;
 use crate::mon::{ClockOffset, MonId, Span};
-use crate::scenario::{Action, Address, By, Deed, How, Share};
+use crate::scenario::By;
+use crate::sim::{Action, Address, Deed, How, Share};
+use crate::text::{Lang, Phrase};
 
 /// Describes a past action as a clause: `you killed mon.a`.
 pub fn did(past_action: &DeedScene, scene: &Scene, lang: Lang) -> String {

@@ -4,13 +4,14 @@
 //! announcement also gives the time, and the latest event if the episode has nothing new.
 
 use super::episodes::sentence;
-use super::inspect::fields::Names;
+use super::inspect::names::Names;
 use super::log;
-use super::wording::{Lang, Line, Phrase, Role, thousandths};
+use super::wording::{Line, Role, thousandths};
 use crate::mon::Time;
 use crate::player::Player;
 use crate::player::episodes::{Episode, Episodes};
 use crate::sim::{Event, EventKind};
+use crate::text::{Lang, Phrase};
 
 /// Generates announcements, omitting what has already been announced.
 #[doc(hidden)]

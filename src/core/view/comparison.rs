@@ -1,7 +1,6 @@
 //! The text for a comparison of two runs: their labels, and how their outcomes differ.
 
-use super::verdict::{Telling, action};
-use super::wording::{Lang, Phrase};
+use super::action_text::{Telling, action};
 use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
 use crate::mon::{MonId, RulesOff, Span, Time};
@@ -9,6 +8,7 @@ use crate::player::Player;
 use crate::player::episodes::Episodes;
 use crate::player::episodes::conclusion::Outcome as EpisodeOutcome;
 use crate::scenario::{Change, Scenario};
+use crate::text::{Lang, Phrase};
 
 /// The smallest reported difference in how long two runs blocked map updates. Random latencies alone can cause smaller
 /// differences.

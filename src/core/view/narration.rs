@@ -1,13 +1,14 @@
 //! Adapts the cluster view and the timeline to a lesson's current note, question or task.
 
+use super::action_text::did;
 use super::note::{Piece, pieces};
 use super::stage::scene::{DeedScene, Scene};
-use super::verdict::did;
 use crate::lesson::Lesson;
-use crate::mon::{MonId, Span};
+use crate::mon::{MonId, Span, State};
 use crate::player::Player;
 use crate::player::phases::Focus;
-use crate::scenario::{Action, Scripted, StateName};
+use crate::scenario::Scripted;
+use crate::sim::Action;
 use crate::text::{Lang, Phrase};
 
 impl Scene {
@@ -41,7 +42,7 @@ pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> O
 
 /// Returns the state for the icon beside a monitor's name in a note. Returns `None` if the state differs between two
 /// compared runs, because the note could refer to either.
-pub fn icon_state(mon: MonId, scene: &Scene, compared_scene: Option<&Scene>) -> Option<StateName> {
+pub fn icon_state(mon: MonId, scene: &Scene, compared_scene: Option<&Scene>) -> Option<State> {
     let mon = scene.mon(mon)?;
     let mut compared_mons = compared_scene.iter().flat_map(|scene| &scene.monitors);
     let is_ambiguous = compared_mons.any(|other| other.name == mon.name && other.state != mon.state);

@@ -3,13 +3,13 @@
 use std::ops::Range;
 
 use super::episodes::capitalize;
-use super::wording::{Lang, Phrase};
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::player::episodes::Outlook;
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::lead_in::SETTLE_TIME;
 use crate::player::phases::{Phase, PhaseKind, Phases};
+use crate::text::{Lang, Phrase};
 
 /// The duration first assumed for a segment whose end is unknown. The duration doubles whenever the segment outlasts
 /// it, so that the timeline rarely needs rescaling.

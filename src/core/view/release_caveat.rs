@@ -2,11 +2,12 @@
 //!
 //! These are not scenario warnings: the scenario is correct, and only its run shows whether the release matters.
 
-use super::inspect::fields::Names;
 use super::inspect::mon_down::time_added;
-use crate::mon::{Edition, MonId, Time};
+use super::inspect::names::Names;
+use crate::mon::{Edition, MonId, Strategy, Time};
 use crate::player::Player;
-use crate::scenario::{Action, Scenario, Strategy, connectivity_caveat};
+use crate::scenario::{Scenario, connectivity_caveat};
+use crate::sim::Action;
 use crate::text::{Lang, Phrase};
 
 /// Returns a sentence if the latest election, or its winner, could be different in another version of Ceph.

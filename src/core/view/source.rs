@@ -7,12 +7,15 @@ use super::real_comparison::simulated_caption_prefix;
 use super::release_caveat::release_caveat;
 use super::stage::headline::stage_verdict;
 use super::stage::scene::Scene;
+use super::stage::scene_of_player::gather;
 use super::timeline::{Facts, Notes, facts_of};
-use super::wording::{Lang, Phrase, thousandths};
-use super::{Verdict, gather, log, still};
+use super::verdict::Verdict;
+use super::wording::thousandths;
+use super::{caption, log};
 use crate::mon::{MonId, State, Time};
 use crate::player::{Clock, Player, Target, is_mark};
 use crate::sim::Event;
+use crate::text::{Lang, Phrase};
 
 /// Whether a fact about a real cluster was observed, was inferred, or is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -241,12 +244,12 @@ impl Source for Player {
 
     fn caption(&self, lang: Lang) -> (String, String) {
         let prefix = simulated_caption_prefix(self.scenario(), lang).unwrap_or_default();
-        let details = prefix + &still::facts(self.scenario(), lang).join(" · ");
-        (still::title(self.scenario(), lang).to_owned(), details)
+        let details = prefix + &caption::facts(self.scenario(), lang).join(" · ");
+        (caption::title(self.scenario(), lang).to_owned(), details)
     }
 
     fn file_name(&self, extension: &str, lang: Lang) -> String {
-        still::file_name(self, extension, lang)
+        caption::file_name(self, extension, lang)
     }
 }
 

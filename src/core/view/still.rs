@@ -1,7 +1,5 @@
 //! Renders one instant as an image for export: the cluster view, verdict, legend and timeline, without controls.
 
-pub use super::caption::{facts, file_name, run_name, title};
-
 use super::draw::text_width::{text_width, wrapped};
 use super::draw::{Anchor, Form, Pen, Shape, Type, glyph, svg, unit_vector};
 use super::phase_bar::PhaseBar;
@@ -14,16 +12,15 @@ use super::stage::legend::{ROWS, counts, word};
 use super::stage::scene::{MonScene, Scene};
 use super::stage::scene_of_player::gather;
 use super::timeline::phase_axis::PHASE_BAR_HEIGHT;
-use super::timeline::picture::GUTTER;
-use super::timeline::scale::{SUB, ZOOM_ONE};
-use super::timeline::{Scale, Strip, VERTICAL_MARGINS};
+use super::timeline::{GUTTER, SUB, Scale, Strip, VERTICAL_MARGINS, ZOOM_ONE};
 use super::verdict::Verdict;
-use super::wording::{Lang, Line, Phrase, Said};
+use super::wording::Line;
 use super::{Known, Provenance, Source};
 use crate::mon::{RulesOff, Time};
 use crate::player::Player;
 use crate::player::phases::Phases;
 use crate::scenario::{Scenario, rules_off_notice};
+use crate::text::{Lang, Phrase, Said};
 
 /// A self-contained image that any rendering backend can draw.
 #[derive(Clone, Debug, PartialEq)]
@@ -461,7 +458,7 @@ mod tests {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(9_000));
         let mon = MonId(2);
-        let result = player.apply(crate::scenario::Action::Kill(vec![mon]));
+        let result = player.apply(crate::sim::Action::Kill(vec![mon]));
         assert!(result.is_ok());
         player.advance_to(Time::from_ms(30_000));
         let replay = read(&player.document().to_text()).map(Player::new);

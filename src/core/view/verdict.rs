@@ -1,11 +1,12 @@
 //! The verdict: a summary of at most three lines. It names the leader, epoch and quorum, or says why and for how long
 //! map updates have been blocked.
 
-pub use super::action_text::{Telling, action, did, loss_words, range_words};
+use super::action_text::did;
 use super::stage::scene::{MonScene, Scene};
-use super::wording::{Lang, Line, Phrase, Role, Said, Tone, rounded_seconds};
-use crate::mon::{ElectionRule, MonId, Span, Time};
-use crate::scenario::{Action, StateName};
+use super::wording::{Line, Role, Tone, rounded_seconds};
+use crate::mon::{ElectionRule, MonId, Span, State, Time};
+use crate::sim::Action;
+use crate::text::{Lang, Phrase, Said};
 
 /// The time after which an unfinished first election is reported as an outage.
 pub(super) const STARTUP_DEADLINE: Time = Time::from_ms(15_000);
@@ -93,13 +94,13 @@ fn startup_status(scene: &Scene, now: Time) -> Option<StartupStatus> {
         return None;
     }
 
-    let all_down = scene.monitors.iter().all(|mon| mon.state == Some(StateName::Down));
+    let all_down = scene.monitors.iter().all(|mon| mon.state == Some(State::Down));
     Some(if all_down { StartupStatus::NotStarted } else { StartupStatus::Electing })
 }
 
 /// Whether too few monitors are running, or connected to each other, for any election to succeed.
 pub(super) fn lacks_majority(scene: &Scene) -> bool {
-    let running_members = scene.monitors.iter().filter(|mon| mon.rank.is_some() && mon.state != Some(StateName::Down));
+    let running_members = scene.monitors.iter().filter(|mon| mon.rank.is_some() && mon.state != Some(State::Down));
     let reachable_count =
         |from: MonId| running_members.clone().filter(|to| !scene.cuts.contains(&(from, to.id))).count();
     running_members.clone().all(|mon| reachable_count(mon.id) < scene.votes_needed())
@@ -179,7 +180,7 @@ impl VerdictBuilder<'_> {
     /// Returns the headline and detail line if `leader` and one other monitor both won the same epoch.
     fn describe_double_victory(&self, leader: &MonScene) -> Option<(Line, Line)> {
         let epoch = leader.epoch?;
-        let has_won = |mon: &&MonScene| mon.state == Some(StateName::Leader) && mon.epoch == Some(epoch);
+        let has_won = |mon: &&MonScene| mon.state == Some(State::Leader) && mon.epoch == Some(epoch);
         let winners: Vec<&MonScene> = self.scene.monitors.iter().filter(has_won).collect();
         if winners.len() != 2 {
             return None;
@@ -195,7 +196,7 @@ impl VerdictBuilder<'_> {
     fn is_stale_leader(&self, mon: &MonScene) -> bool {
         // Without the majority rule, it can instead be a new winner that is forming a quorum of its own.
         let may_be_new = !mon.active && self.scene.annotations.rules_off.contains(ElectionRule::Majority);
-        mon.state == Some(StateName::Leader) && mon.epoch.is_some() && !may_be_new
+        mon.state == Some(State::Leader) && mon.epoch.is_some() && !may_be_new
     }
 
     /// Lists the quorum, followed by `detail` as a second sentence.
@@ -233,7 +234,7 @@ impl VerdictBuilder<'_> {
     /// Compares the number of running monitors with the number that a quorum needs.
     fn count_running(&self) -> Line {
         let members = self.scene.monitors.iter().filter(|mon| mon.rank.is_some());
-        let running_count = members.clone().filter(|mon| mon.state != Some(StateName::Down) && !mon.paused).count();
+        let running_count = members.clone().filter(|mon| mon.state != Some(State::Down) && !mon.paused).count();
         let member_count = members.count() as u64;
         let phrase = if running_count == 0 { Phrase::VerdictNothingRuns } else { Phrase::VerdictTooFew };
         phrase

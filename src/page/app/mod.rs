@@ -8,10 +8,10 @@ mod transfer;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use monscope_core::internal::{Mode, PageUrl};
 use monscope_core::mon::{MonId, Time};
+use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 

@@ -1,8 +1,7 @@
 //! Converts JSON-like values to and from JavaScript.
 
 use js_sys::{Array, BigInt, Object};
-use monscope_core::scenario::syntax::value::{DEPTH_MAX, Data, Field, Number, Value};
-use monscope_core::scenario::{DocError, Place};
+use monscope_core::scenario::syntax::{DEPTH_MAX, Data, DocError, Field, Number, Place, Value};
 use monscope_core::text::{Phrase, Said};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;

@@ -1,7 +1,7 @@
 //! Content that exists only while the page is being printed.
 
 use gloo_events::EventListener;
-use monscope_core::view::Shape;
+use monscope_core::view::draw::Shape;
 use monscope_core::view::draw::svg::{element, tenths};
 use web_sys::{Element, window};
 

@@ -1,8 +1,8 @@
 //! Where the page's files are: in a folder on a server or on disk, in a bundle, or inside one exported web page.
 
 use js_sys::{Reflect, decode_uri_component, global};
-use monscope_core::internal::ExportedPage;
 use monscope_core::lesson::LessonPath;
+use monscope_core::page_url::ExportedPage;
 use wasm_bindgen::prelude::*;
 use web_sys::window;
 

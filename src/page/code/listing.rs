@@ -1,8 +1,8 @@
 //! A function's lines, with its calls and routine checks expandable in place.
 
-use monscope_core::internal::{CodeFunction, CodeLine};
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::code::{CodeFunction, CodeLine};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

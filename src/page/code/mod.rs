@@ -2,13 +2,14 @@
 
 mod listing;
 
-use monscope_core::internal::{CodeFunction, DecisionCode, Listings};
 use monscope_core::mon::MonId;
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::sim::{Event, EventId};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::Direction;
-use monscope_core::view::inspect::fields::{Names, Story};
+use monscope_core::view::code::{CodeFunction, DecisionCode, Listings};
+use monscope_core::view::inspect::fields::Story;
+use monscope_core::view::inspect::names::Names;
 use yew::prelude::*;
 
 use super::browser::icon;

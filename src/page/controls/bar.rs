@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{Mode, PageUrl};
-use monscope_core::view::still::{facts, title};
-use monscope_core::view::wording::Phrase;
+use monscope_core::page_url::{Mode, PageUrl};
+use monscope_core::text::Phrase;
+use monscope_core::view::caption::{facts, title};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::text::{Lang, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;

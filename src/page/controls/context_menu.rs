@@ -2,12 +2,11 @@
 //! menu is open, so that a selected message stays in place.
 
 use monscope_core::mon::MonId;
-use monscope_core::scenario::Action;
-use monscope_core::sim::EventId;
+use monscope_core::sim::{Action, EventId};
+use monscope_core::text::{Phrase, Said};
 use monscope_core::view::Direction;
 use monscope_core::view::inspect::flight::{self, Coming};
 use monscope_core::view::menu::{self, Does, Group, Item};
-use monscope_core::view::wording::{Phrase, Said};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 

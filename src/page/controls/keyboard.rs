@@ -1,7 +1,7 @@
 //! Keyboard shortcuts, which are active while the focus is inside the element.
 
-use monscope_core::internal::Mode;
-use monscope_core::scenario::Action;
+use monscope_core::page_url::Mode;
+use monscope_core::sim::Action;
 use monscope_core::view::{Direction, Stride};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
@@ -11,11 +11,10 @@ use super::toolbar::{HEAL_KEY, MESSAGE_LIST_KEY, TOOLS, UNDO_KEY};
 use super::transport::{SPEEDS_MILLI, toggle_playback};
 use crate::page::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
 use crate::page::navigation::open_mode;
-use crate::page::panels;
 use crate::page::stage::monitor_at;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, View};
-use crate::page::story;
 use crate::page::widgets::focus;
+use crate::page::{panels, story};
 
 /// Runs the shortcut for a key press. `is_keyboard_focus` says whether the user moved the focus with the keyboard.
 pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) {

@@ -1,7 +1,8 @@
 //! Positions the context menu next to its target.
 
 use monscope_core::mon::MonId;
-use monscope_core::view::{Rect, menu};
+use monscope_core::view::menu;
+use monscope_core::view::stage::layout::Rect;
 use web_sys::{Element, HtmlElement};
 
 use super::context_menu::MESSAGE_LIST_WIDTH_PX;

@@ -1,7 +1,8 @@
 //! The menu items that toggle the cluster view's overlays: monmap, Paxos, leases and connection scores.
 
-use monscope_core::scenario::{Edition, Overlay};
-use monscope_core::view::wording::Phrase;
+use monscope_core::mon::Edition;
+use monscope_core::scenario::Overlay;
+use monscope_core::text::Phrase;
 use yew::prelude::*;
 
 use crate::page::browser::icon;

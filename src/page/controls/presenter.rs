@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,7 +1,8 @@
 //! Controls for the timeline's scale, breakpoints and loop, and for returning to an abandoned run.
 
 use monscope_core::mon::Time;
-use monscope_core::view::wording::{Phrase, tenths};
+use monscope_core::text::Phrase;
+use monscope_core::view::wording::tenths;
 use yew::prelude::*;
 
 use super::breakpoints;

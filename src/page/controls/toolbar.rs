@@ -1,9 +1,9 @@
 //! The row of tools below the cluster, and the hint for the active tool.
 
 use monscope_core::mon::MonId;
-use monscope_core::scenario::Action;
-use monscope_core::view::verdict::{Telling, action as describe_action};
-use monscope_core::view::wording::Phrase;
+use monscope_core::sim::Action;
+use monscope_core::text::Phrase;
+use monscope_core::view::action_text::{Telling, action as describe_action};
 use yew::prelude::*;
 
 use crate::page::browser::icon;

@@ -1,7 +1,7 @@
 //! Playback controls: play and step buttons, the clock, and the speed slider.
 
-use monscope_core::scenario::syntax::value::Number;
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::scenario::syntax::Number;
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::{Direction, Known, Stride};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;

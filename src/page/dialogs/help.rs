@@ -1,8 +1,8 @@
 //! The help dialog: a legend, keyboard shortcuts and the glossary.
 
-use monscope_core::internal::LegendSection;
 use monscope_core::text::glossary::TERMS;
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::stage::symbols::LegendSection;
 use yew::prelude::*;
 
 use crate::page::browser::{icon, site};

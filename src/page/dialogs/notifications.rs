@@ -1,7 +1,7 @@
 //! Notifications, error messages, and progress indicators for long operations.
 
 use monscope_core::mon::{Span, Time};
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::text::{Lang, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

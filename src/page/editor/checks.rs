@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::ExpectationCheck;
+use monscope_core::editor::expectations::ExpectationCheck;
 use monscope_core::player::Met;
 use monscope_core::text::Said;
 use yew::prelude::*;

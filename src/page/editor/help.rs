@@ -1,6 +1,6 @@
 //! A short reference of the scenario language. The lists of actions and conditions come from the grammar.
 
-use monscope_core::internal::{action_usages, condition_usages};
+use monscope_core::scenario::format::usage::{action_usages, condition_usages};
 use monscope_core::text::{Lang, Phrase};
 use yew::prelude::*;
 

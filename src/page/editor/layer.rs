@@ -2,8 +2,10 @@
 
 use std::ops::Range;
 
-use monscope_core::internal::{Draft, TokenRole, highlight};
+use monscope_core::editor::Draft;
+use monscope_core::editor::assist::highlight;
 use monscope_core::player::Met;
+use monscope_core::scenario::format::text::outline::TokenRole;
 use monscope_core::text::{Lang, Phrase};
 use web_sys::Element;
 use yew::prelude::*;

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{Draft, EditorProblem};
+use monscope_core::editor::Draft;
+use monscope_core::editor::problems::EditorProblem;
 use monscope_core::player::Met;
 use monscope_core::text::{Lang, Phrase, Said};
 use yew::prelude::*;

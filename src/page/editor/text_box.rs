@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{Completion, TextEdit};
+use monscope_core::editor::assist::{Completion, TextEdit};
 use monscope_core::text::Phrase;
 use wasm_bindgen::JsCast;
 use web_sys::Element;

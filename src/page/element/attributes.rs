@@ -1,7 +1,9 @@
 //! Reads an element's configuration from its attributes, its text content, or the page's URL.
 
-use monscope_core::internal::{PageUrl, has_joined_lines};
-use monscope_core::scenario::{DocError, Scenario};
+use monscope_core::page_url::PageUrl;
+use monscope_core::scenario::Scenario;
+use monscope_core::scenario::mistakes::has_joined_lines;
+use monscope_core::scenario::syntax::DocError;
 use monscope_core::text::{Lang, Phrase};
 use web_sys::HtmlElement;
 

@@ -4,9 +4,10 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_render::{AnimationFrame, request_animation_frame};
-use monscope_core::player::api::calls::{News, Problem, Stretch};
-use monscope_core::scenario::DocError;
-use monscope_core::view::wording::Lang;
+use monscope_core::player::api::News;
+use monscope_core::player::api::calls::{Problem, Stretch};
+use monscope_core::scenario::syntax::DocError;
+use monscope_core::text::Lang;
 use serde::Serialize;
 use web_sys::{CustomEvent, CustomEventInit, HtmlElement};
 

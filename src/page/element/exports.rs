@@ -3,8 +3,8 @@
 use js_sys::Error;
 use monscope_core::input::{read, read_object};
 use monscope_core::player::api::calls::{Answer, Call, Problem};
-use monscope_core::scenario::{DocError, Place};
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::scenario::syntax::{DocError, Place};
+use monscope_core::text::{Lang, Phrase};
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ShadowRoot};
 

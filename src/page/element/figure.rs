@@ -4,9 +4,10 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 
 use js_sys::{Array, Function};
-use monscope_core::internal::{FigureSpec, FigureView, Listings};
+use monscope_core::figure::spec::{FigureSpec, FigureView};
 use monscope_core::player::api::calls::Problem;
-use monscope_core::scenario::DocError;
+use monscope_core::scenario::syntax::DocError;
+use monscope_core::view::code::Listings;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, html};

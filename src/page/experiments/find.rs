@@ -1,12 +1,12 @@
 //! The Find tab, which searches for a sequence of faults that produces a chosen outcome, such as two leaders.
 
 use monscope_core::experiment::{FaultKind, GoalPreset, SearchSpec};
-use monscope_core::internal::clock_jump_caveat;
 use monscope_core::mon::{ElectionRule, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario;
 use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::job::{FoundRun, Job, Response, SearchReport};
+use monscope_core::view::release_caveat::clock_jump_caveat;
 use yew::prelude::*;
 
 use super::form::{JobLayout, choice_input, format_count, format_seconds, parse_end_time, parse_integer, text_field};

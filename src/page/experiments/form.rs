@@ -3,9 +3,8 @@
 use std::num::{IntErrorKind, ParseIntError};
 use std::str::FromStr;
 
-use monscope_core::internal::parse_time_with_default_unit;
 use monscope_core::mon::{Span, Time};
-use monscope_core::scenario::syntax::value::Number;
+use monscope_core::scenario::syntax::{Number, parse_time_with_default_unit};
 use monscope_core::text::{Lang, Phrase, Said};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};

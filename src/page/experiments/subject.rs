@@ -1,12 +1,12 @@
 //! The scenario that Compare and Sweep run, and the form field for adding a fault if the scenario has none.
 
-use monscope_core::internal::{FaultQuestion, FaultQuestionKind};
+use monscope_core::experiment::question::{FaultQuestion, FaultQuestionKind};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Origin, Scenario, Scripted};
 use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::action_text::{Telling, action};
 use monscope_core::view::case::cluster_key;
-use monscope_core::view::verdict::{Telling, action};
 use yew::prelude::*;
 
 use super::form::choice_input;

@@ -9,7 +9,8 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use monscope_core::experiment::{Answer, Case, WhatIf};
 use monscope_core::mon::{MonId, Span};
 use monscope_core::scenario::Origin;
-use monscope_core::view::wording::{Lang, Phrase, tenths};
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::wording::tenths;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The caption of a figure: the scenario's current note, or the caption of the current episode.
 
-use monscope_core::internal::Clip;
+use monscope_core::figure::clip::Clip;
 use monscope_core::view::wording::Line;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{CodeSpec, Listings};
+use monscope_core::figure::code::CodeSpec;
 use monscope_core::text::Phrase;
+use monscope_core::view::code::Listings;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -4,13 +4,20 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Clip, Cue, FigureSpec, LinkAttributes, Listings, Subject, TimeLapse};
+use monscope_core::figure::clip::Clip;
+use monscope_core::figure::cue::Cue;
+use monscope_core::figure::links::LinkAttributes;
+use monscope_core::figure::spec::FigureSpec;
+use monscope_core::figure::subject::Subject;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
-use monscope_core::scenario::{Action, DocError, Place, Scenario};
-use monscope_core::sim::{Event, EventId};
+use monscope_core::player::phases::time_lapse::TimeLapse;
+use monscope_core::scenario::Scenario;
+use monscope_core::scenario::syntax::{DocError, Place};
+use monscope_core::sim::{Action, Event, EventId};
 use monscope_core::text::Lang;
+use monscope_core::view::code::Listings;
 use yew::Callback;
 
 use crate::page::browser::prefers_reduced_motion;

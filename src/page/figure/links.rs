@@ -5,11 +5,11 @@
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
-use monscope_core::internal::{LinkAttributes, ProseLink, badge_colors};
+use monscope_core::figure::links::{LinkAttributes, ProseLink, badge_colors};
 use monscope_core::mon::{Rank, State};
-use monscope_core::scenario::DocError;
-use monscope_core::view::MonScene;
+use monscope_core::scenario::syntax::DocError;
 use monscope_core::view::draw::{HUES, Palette};
+use monscope_core::view::stage::scene::MonScene;
 use web_sys::HtmlElement;
 
 use super::Controller;

@@ -9,8 +9,9 @@ mod scrubber;
 
 use std::rc::Rc;
 
-use monscope_core::internal::{Shared, action_label};
-use monscope_core::scenario::Action;
+use monscope_core::figure::actions::action_label;
+use monscope_core::share::Shared;
+use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
 use web_sys::{Element, window};
 use yew::prelude::*;

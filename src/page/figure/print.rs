@@ -2,12 +2,17 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{
-    FigureView, Phases, Sequence, SequenceLayout, SequenceOptions, SequenceRounds, escape_xml, figure_layout,
-};
+use monscope_core::figure::layout::figure_layout;
+use monscope_core::figure::spec::FigureView;
 use monscope_core::player::Player;
-use monscope_core::text::Lang;
-use monscope_core::view::{Moving, Room, Scene, Source, StagePicture};
+use monscope_core::player::phases::Phases;
+use monscope_core::text::{Lang, escape_xml};
+use monscope_core::view::Source;
+use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions, SequenceRounds};
+use monscope_core::view::stage::display::StagePicture;
+use monscope_core::view::stage::in_motion::Moving;
+use monscope_core::view::stage::layout::Room;
+use monscope_core::view::stage::scene::Scene;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{Clip, ClipSegment};
+use monscope_core::figure::clip::{Clip, ClipSegment};
 use monscope_core::mon::Time;
 use monscope_core::text::Phrase;
 use web_sys::{HtmlElement, HtmlInputElement};

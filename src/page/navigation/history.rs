@@ -4,14 +4,14 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
-use monscope_core::internal::{Mode, PageUrl};
 use monscope_core::mon::Time;
+use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::Panel;
+use monscope_core::text::Phrase;
+use monscope_core::view::caption::title;
 use monscope_core::view::case::Symptom;
-use monscope_core::view::still::title;
-use monscope_core::view::wording::Phrase;
 use wasm_bindgen::JsValue;
 use web_sys::{History, window};
 use yew::prelude::*;

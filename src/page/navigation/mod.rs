@@ -5,14 +5,15 @@ mod history;
 mod open;
 mod saved_run;
 
-use monscope_core::internal::{Mode, PageUrl, Practice};
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
+use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::Lang;
 use monscope_core::view::case::Symptom;
+use monscope_core::view::practice::Practice;
 use web_sys::window;
 
 use super::browser::{address, prefers_reduced_motion, site};

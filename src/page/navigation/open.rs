@@ -1,8 +1,8 @@
 //! Opens what a URL names: when the page starts, and when the user clicks the logo.
 
-use monscope_core::internal::{PageUrl, StoryStart};
 use monscope_core::lesson::LessonPath;
 use monscope_core::mon::Time;
+use monscope_core::page_url::{PageUrl, StoryStart};
 use monscope_core::scenario::gallery;
 use wasm_bindgen_futures::spawn_local;
 

@@ -7,9 +7,10 @@
 use std::cell::RefCell;
 
 use js_sys::{Reflect, decode_uri_component, encode_uri_component};
-use monscope_core::internal::{Mode, PageUrl, stable_hash};
 use monscope_core::lesson::LessonPath;
+use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::{Scenario, parse};
+use monscope_core::text::stable_hash;
 use monscope_core::view::case::cluster_key;
 use web_sys::{Storage, window};
 

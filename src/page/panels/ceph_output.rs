@@ -1,9 +1,9 @@
 //! The simulated output of Ceph commands in the Inspect panel.
 
 use monscope_core::mon::MonId;
+use monscope_core::text::Phrase;
 use monscope_core::view::inspect::Inspect;
 use monscope_core::view::inspect::ceph_output::{Command, Printed, print};
-use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use crate::page::state::PageHandle;

@@ -1,10 +1,10 @@
 //! The Code tab, which follows the decisions of one monitor.
 
-use monscope_core::internal::Listings;
 use monscope_core::mon::{Branch, MonId};
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::sim::{Event, EventId};
 use monscope_core::text::Phrase;
+use monscope_core::view::code::Listings;
 use yew::prelude::*;
 
 use super::PanelEntry;

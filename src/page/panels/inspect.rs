@@ -1,10 +1,10 @@
 //! The Inspect panel: a monitor's state compared with the actual cluster, or formatted as Ceph's status output.
 
-use monscope_core::mon::MonId;
-use monscope_core::scenario::StateName;
+use monscope_core::mon::{MonId, State};
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::inspect::ceph_output::Command;
 use monscope_core::view::inspect::{Before, Belief, Coming, Countdown, Inspect, Known, first, inspect, latest};
-use monscope_core::view::wording::{Lang, Phrase, thousandths};
+use monscope_core::view::wording::thousandths;
 use yew::prelude::*;
 
 use super::PanelEntry;
@@ -112,7 +112,7 @@ fn fields_view(page: &PageHandle, view: &Inspect) -> Html {
         Some(scores) => (Html::default(), heat_map(scores, lang)),
         None => (Html::default(), Html::default()),
     };
-    let is_up = view.state != StateName::Down;
+    let is_up = view.state != State::Down;
 
     html! {
         <>

@@ -17,7 +17,7 @@ pub mod votes;
 pub mod why;
 
 use monscope_core::scenario::links::page_options::{PANELS as URL_PANELS, Panel};
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
 use yew::prelude::*;
 
 use super::browser::icon;

@@ -1,7 +1,7 @@
 //! The events of a recording, each with its causes and the log lines that prove it.
 
 use monscope_core::mon::Time;
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
 use monscope_core::view::{Proof, Told};
 use web_sys::HtmlElement;
 use yew::prelude::*;

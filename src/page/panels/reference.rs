@@ -1,12 +1,12 @@
 //! A dialog about one branch of the monitor's logic: its meaning, its section of the manual, and all other branches.
 
-use monscope_core::internal::Listings;
 use monscope_core::mon::Branch;
 use monscope_core::mon::branches::{BRANCHES, Procedure};
 use monscope_core::scenario::parse;
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::code::Listings;
 use monscope_core::view::manual::{Section, Topic};
 use monscope_core::view::why::ids_of;
-use monscope_core::view::wording::{Lang, Phrase};
 use yew::prelude::*;
 
 use crate::page::code::Listing;

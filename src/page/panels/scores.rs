@@ -1,7 +1,7 @@
 //! The connection scores in the Inspect panel.
 
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::inspect::{Cell, Scores};
-use monscope_core::view::wording::{Lang, Phrase};
 use yew::prelude::*;
 
 use super::inspect::{MAX_LABELED_MONITORS, section};

@@ -1,7 +1,8 @@
 //! The list of what became of each vote in a round. Why and a candidate's vote boxes both show it.
 
-use monscope_core::internal::{VoteResult, VoteRow};
+use monscope_core::player::episodes::votes::VoteResult;
 use monscope_core::scenario::links::page_options::Panel;
+use monscope_core::view::episodes::VoteRow;
 use yew::prelude::*;
 
 use super::event_details::jump_to_event;

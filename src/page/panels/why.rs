@@ -1,9 +1,10 @@
 //! The Why panel: the steps and conclusion of the current episode, or the details of a selected event.
 
-use monscope_core::internal::{ConclusionText, EpisodeText, StepText};
 use monscope_core::mon::{Span, Time};
-use monscope_core::view::wording::Phrase;
-use monscope_core::view::{Direction, verdict};
+use monscope_core::text::Phrase;
+use monscope_core::view::Direction;
+use monscope_core::view::episodes::{ConclusionText, EpisodeText, StepText};
+use monscope_core::view::verdict::verdict;
 use web_sys::Element;
 use yew::prelude::*;
 

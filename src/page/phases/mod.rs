@@ -2,11 +2,12 @@
 
 mod episode_row;
 
-use monscope_core::internal::{PhaseBar, PhaseKind, PhaseSegment, Phases, SegmentKind};
 use monscope_core::mon::Kind;
-use monscope_core::text::Phrase;
+use monscope_core::player::phases::{PhaseKind, Phases};
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::glyph;
-use monscope_core::view::wording::{Lang, Line};
+use monscope_core::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
+use monscope_core::view::wording::Line;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -5,12 +5,12 @@ mod highlight;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use monscope_core::internal::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds};
 use monscope_core::mon::Time;
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::Shape;
+use monscope_core::view::draw::Shape;
 use monscope_core::view::draw::svg::{element, tenths};
+use monscope_core::view::sequence::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds};
 use web_sys::Element;
 use yew::prelude::*;
 

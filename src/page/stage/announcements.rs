@@ -1,9 +1,9 @@
 //! A live region for screen readers. It announces elections during playback, and each event when the user steps.
 
-use monscope_core::internal::Announcer;
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_core::view::announcements::Announcer;
 use web_sys::Element;
 use yew::prelude::*;
 

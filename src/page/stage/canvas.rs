@@ -3,8 +3,7 @@
 use js_sys::{Array, Float32Array};
 use monscope_core::view::draw::canvas::Commands;
 use monscope_core::view::draw::text_width::{SAMPLE, text_width};
-use monscope_core::view::draw::{HUES, Palette};
-use monscope_core::view::{Point, Shape};
+use monscope_core::view::draw::{HUES, Palette, Point, Shape};
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, window};
 

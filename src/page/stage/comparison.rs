@@ -2,8 +2,8 @@
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_core::text::{Phrase, Said};
 use monscope_core::view::comparison::{ComparisonSummary, RunResult};
-use monscope_core::view::wording::{Phrase, Said};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, ShadowRoot};
 use yew::prelude::*;

@@ -12,9 +12,9 @@ pub mod svg;
 pub mod verdict;
 
 use monscope_core::mon::MonId;
+use monscope_core::text::Lang;
 use monscope_core::view::Direction;
 use monscope_core::view::inspect::flight;
-use monscope_core::view::wording::Lang;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

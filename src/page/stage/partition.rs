@@ -1,8 +1,8 @@
 //! The buttons of a network partition: Heal on the dividing line, and the caption of each side.
 
-use monscope_core::internal::{PartitionControls, SideControl};
-use monscope_core::scenario::Action;
+use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
+use monscope_core::view::stage::partition::{PartitionControls, SideControl};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -1,13 +1,13 @@
 //! Renders notes and explanations with inline monitor icons, commands and glossary tooltips.
 
-use monscope_core::internal::{highlighted_monitor, icon_state};
 use monscope_core::mon::MonId;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
+use monscope_core::text::Phrase;
 use monscope_core::text::glossary::Term;
-use monscope_core::view::Scene;
+use monscope_core::view::narration::{highlighted_monitor, icon_state};
 use monscope_core::view::note::{Piece, pieces};
-use monscope_core::view::wording::Phrase;
+use monscope_core::view::stage::scene::Scene;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,8 +1,10 @@
 //! The headline above the stage: which monitor leads, or how long there has been no leader.
 
+use monscope_core::text::Lang;
 use monscope_core::text::glossary::Term;
-use monscope_core::view::wording::{Lang, Role};
-use monscope_core::view::{Verdict, note};
+use monscope_core::view::note;
+use monscope_core::view::verdict::Verdict;
+use monscope_core::view::wording::Role;
 use yew::prelude::*;
 
 use super::svg::line;

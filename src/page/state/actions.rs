@@ -1,12 +1,14 @@
 //! User commands: applying and undoing actions, and opening scenarios.
 
-use monscope_core::internal::Practice;
 use monscope_core::mon::{MonId, State, Time};
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::Entry;
-use monscope_core::scenario::{Action, How, Scenario};
+use monscope_core::sim::{Action, How};
+use monscope_core::text::{Phrase, Said};
+use monscope_core::view::caption::title;
 use monscope_core::view::menu;
-use monscope_core::view::still::title;
-use monscope_core::view::wording::{Line, Phrase, Said};
+use monscope_core::view::practice::Practice;
+use monscope_core::view::wording::Line;
 
 use super::PageHandle;
 use super::ui_state::{Change, Menu, Tool, View};

@@ -3,10 +3,10 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
-use monscope_core::diagnosis::Method;
-use monscope_core::view::Recording;
+use monscope_core::shell::Method;
 use monscope_core::view::case::{Case, CaseReport, Symptom, Variant};
 use monscope_core::view::job::Progress;
+use monscope_core::view::recording::Recording;
 use web_sys::File;
 
 /// An `Rc` that is compared by address, to keep the comparison of the UI state after every change cheap.

@@ -11,14 +11,15 @@ mod ui_state;
 use std::ops::Deref;
 
 use monscope_core::mon::MonId;
+use monscope_core::text::Phrase;
 use monscope_core::view::comparison;
-use monscope_core::view::wording::{Line, Phrase};
+use monscope_core::view::wording::Line;
 use yew::prelude::*;
 
 pub use editor::{EDITOR_TAB, EditorHandle};
 pub use experiments::Experiment;
 pub use followed::{CODE_TAB, Followed};
-pub use monscope_core::internal::{SANDBOX_START, sandbox_scenario};
+pub use monscope_core::experiment::opening::{SANDBOX_START, sandbox_scenario};
 pub use run::{PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
 pub use ui_state::{Axis, Change, Dialog, Jump, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts};
 

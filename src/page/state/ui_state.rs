@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::Mode;
 use monscope_core::mon::{Branch, MonId, Time};
-use monscope_core::page_url::PageUrl;
+use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::links::page_options::Panel;
 pub use monscope_core::scenario::links::page_options::Theme;
 use monscope_core::sim::EventId;
-use monscope_core::view::wording::{Lang, Line};
+use monscope_core::text::Lang;
+use monscope_core::view::wording::Line;
 use yew::prelude::*;
 
 use super::case::{CaseChange, CaseState};

@@ -1,10 +1,10 @@
 //! The scrolling part of the story panel: a note, a question, feedback on an answer, or a task.
 
-use monscope_core::internal::task_summary;
 use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Verdict, answer_labels};
 use monscope_core::mon::{Rank, Time};
 use monscope_core::scenario::gallery::{self, Entry};
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
+use monscope_core::view::narration::task_summary;
 use yew::prelude::*;
 
 use super::{StoryPosition, built_in_src, command_callback, final_score};

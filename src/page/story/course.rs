@@ -1,10 +1,10 @@
 //! Finds and fetches the lessons of a course.
 
 use monscope_core::input::read;
-use monscope_core::internal::PageUrl;
 use monscope_core::lesson::{LessonPath, lesson_names};
+use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::Scenario;
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::text::{Lang, Phrase};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Url, window};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The story's side effects: timers, the element's answer event, focus and scrolling.
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::PhaseKind;
 use monscope_core::lesson::{AnswerReport, Command, Lesson};
+use monscope_core::player::phases::PhaseKind;
 use monscope_core::view::note::reading_ms;
 use wasm_bindgen::JsCast;
 use web_sys::{CustomEvent, CustomEventInit, Element, ShadowRoot};

@@ -2,7 +2,7 @@
 
 use monscope_core::lesson::{Command, Phase};
 use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::view::wording::{Phrase, Said};
+use monscope_core::text::{Phrase, Said};
 use yew::prelude::*;
 
 use super::course::{self, CoursePosition};

@@ -10,12 +10,12 @@ mod practice;
 mod presenter;
 mod storage;
 
-use monscope_core::internal::Screen;
+use monscope_core::lesson::screens::Screen;
 use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus, answer_labels};
 use monscope_core::mon::MonId;
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::Direction;
-use monscope_core::view::still::title;
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::view::caption::title;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 

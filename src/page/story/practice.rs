@@ -1,12 +1,14 @@
 //! Practice, in the column of a lesson. It replaces the panels, which would reveal the answers.
 
-use monscope_core::internal::{LearnEntry, Listings, Practice, PracticeCommand, PracticeQuestion};
+use monscope_core::lesson::outline::LearnEntry;
 use monscope_core::lesson::{Command, Verdict};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::sim::Event;
 use monscope_core::text::Phrase;
 use monscope_core::view::Direction;
+use monscope_core::view::code::Listings;
+use monscope_core::view::practice::{Practice, PracticeCommand, PracticeQuestion};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,14 +1,13 @@
 //! Paints the timeline's canvases incrementally.
 
-use monscope_core::internal::PhaseBar;
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::sim::EventId;
+use monscope_core::text::Lang;
 use monscope_core::view::Source;
+use monscope_core::view::phase_bar::PhaseBar;
 use monscope_core::view::still::{self, Window};
-use monscope_core::view::timeline::scale::{SUB, ZOOM_ONE};
-use monscope_core::view::timeline::{Facts, Family, Folding, Room, Scale, Strip, Style};
-use monscope_core::view::wording::Lang;
+use monscope_core::view::timeline::{Facts, Family, Folding, Room, SUB, Scale, Strip, Style, ZOOM_ONE};
 use web_sys::Element;
 
 use super::marker::{Marker, set_extent, set_length};

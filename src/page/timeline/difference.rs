@@ -1,7 +1,7 @@
 //! The marker for the first difference between two compared runs.
 
 use monscope_core::mon::Time;
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -2,8 +2,7 @@
 
 use monscope_core::mon::Time;
 use monscope_core::view::Source;
-use monscope_core::view::timeline::Scale;
-use monscope_core::view::timeline::scale::{SUB, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
+use monscope_core::view::timeline::{SUB, Scale, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
 
 use super::canvas::{FIT_STEP_PX, TimelineRenderer};
 

@@ -2,8 +2,8 @@
 
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Origin, Scenario, parse};
+use monscope_core::text::Phrase;
 use monscope_core::view::case::{Simulation, cluster_key};
-use monscope_core::view::wording::Phrase;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The form for submitting evidence, and the list of a case's files.
 
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

@@ -1,13 +1,13 @@
 //! Renders findings and events, with their evidence and next steps.
 
 use monscope_core::diagnosis::{Confidence, LearnMore, Quote, Severity};
-use monscope_core::internal::PageUrl;
 use monscope_core::lesson::LessonPath;
 use monscope_core::mon::Time;
+use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::gallery;
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::Known;
 use monscope_core::view::case::Entry;
-use monscope_core::view::wording::{Lang, Phrase};
 use yew::prelude::*;
 
 use super::parts::render_steps;

@@ -3,12 +3,13 @@
 
 use js_sys::Array;
 use monscope_core::experiment::{NO_LEADER_AT, as_printed};
+use monscope_core::input::prose::is_lone_sentence;
 use monscope_core::input::read;
-use monscope_core::internal::is_lone_sentence;
 use monscope_core::mon::Time;
 use monscope_core::scenario::limits::DOCUMENT_MAX;
 use monscope_core::scenario::{ENGINE, Origin, Scenario};
-use monscope_core::view::wording::{Lang, Line, Phrase};
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::wording::Line;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, File, FileList};
 

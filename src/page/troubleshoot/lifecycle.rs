@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use monscope_core::mon::Time;
 use monscope_core::scenario::{ENGINE, Origin, Scenario, parse};
+use monscope_core::text::Phrase;
 use monscope_core::view::case::cluster_key;
-use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use super::intake::{prepare_document, text_file};

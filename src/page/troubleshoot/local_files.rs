@@ -1,7 +1,7 @@
 //! Fetches the files named in `monscope FILE...` from the CLI's server.
 
 use js_sys::Array;
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, Response, window};

@@ -12,7 +12,7 @@ mod start;
 mod storage;
 mod worker;
 
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;

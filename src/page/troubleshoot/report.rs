@@ -2,8 +2,8 @@
 
 use gloo_events::EventListener;
 use monscope_core::diagnosis::MonitorStatus;
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::case::{CaseReport, Guide, Simulation, SimulationKind, Variant};
-use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, window};

@@ -3,10 +3,10 @@
 use std::cell::Cell;
 
 use js_sys::{Array, Uint8Array};
-use monscope_core::diagnosis::Method;
-use monscope_core::internal::MAX_SAVED_BYTES;
+use monscope_core::input::masked_copy::MAX_SAVED_BYTES;
+use monscope_core::shell::Method;
+use monscope_core::text::Phrase;
 use monscope_core::view::case::{Case, Symptom};
-use monscope_core::view::wording::Phrase;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;

@@ -4,9 +4,10 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use monscope_core::scenario::parse;
+use monscope_core::text::Phrase;
 use monscope_core::view::case::Outcome;
 use monscope_core::view::job::{Job, Progress, Response};
-use monscope_core::view::wording::{Line, Phrase, Role, Run};
+use monscope_core::view::wording::{Line, Role, Run};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::AbortController;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! Buttons, links, dropdowns and their tooltips.
 
-use monscope_core::internal::PageUrl;
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::page_url::PageUrl;
+use monscope_core::text::{Lang, Phrase};
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 

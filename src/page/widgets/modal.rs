@@ -1,6 +1,6 @@
 //! The modal dialog component.
 
-use monscope_core::view::wording::Phrase;
+use monscope_core::text::Phrase;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 

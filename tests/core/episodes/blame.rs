@@ -1,10 +1,13 @@
 //! Checks the faults that a conclusion blames, by continuing the run without them.
 
-use monscope_core::internal::{Conclusion, EndState, Fault, Improvement, MonSet, Obstacle, Outcome, RuleBlame};
 use monscope_core::mon::{ClockOffset, MonId, Span};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, Change};
-use monscope_core::sim::{EventKind, HealLink, Property, Share, World};
+use monscope_core::player::episodes::MonSet;
+use monscope_core::player::episodes::conclusion::{Conclusion, EndState, Obstacle, Outcome};
+use monscope_core::player::episodes::fault::Fault;
+use monscope_core::player::episodes::rule_blame::{Improvement, RuleBlame};
+use monscope_core::scenario::Change;
+use monscope_core::sim::{Action, EventKind, HealLink, Property, Share, World};
 
 use super::oracle::{long_run_duration, long_run_outcome};
 

@@ -1,6 +1,7 @@
 //! The captions of continuous playback: how many there are, and how long each can be read.
 
-use monscope_core::internal::{PhaseClock, Phases};
+use monscope_core::player::phases::Phases;
+use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::text::Lang;
 
 use super::play_until;

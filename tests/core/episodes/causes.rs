@@ -1,12 +1,13 @@
 //! Checks every claim of a conclusion against the state, the trace and the rest of the run.
 
-use monscope_core::internal::{
-    Absence, Conclusion, EndState, LastingQuorum, LeaderReason, MonSet, Obstacle, Penalty, ScoreComparison, StormCause,
-};
 use monscope_core::mon::{Branch, ElectionRule, Kind, MonId, Rank, Span, State, Strategy};
 use monscope_core::player::Player;
-use monscope_core::scenario::Action;
-use monscope_core::sim::{Event, EventKind, Share, World};
+use monscope_core::player::episodes::MonSet;
+use monscope_core::player::episodes::conclusion::{
+    Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, StormCause,
+};
+use monscope_core::player::episodes::scores::{Penalty, ScoreComparison};
+use monscope_core::sim::{Action, Event, EventKind, Share, World};
 
 use super::blame;
 use super::oracle::{long_run_duration, resolve_ranks};

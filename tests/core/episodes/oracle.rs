@@ -1,18 +1,21 @@
 //! Checks episodes against the trace and against a much longer run.
 
-use monscope_core::internal::{Advantage, PeerStatus, Remark};
-use monscope_core::internal::{
-    Contest, Decision, Episode, MonSet, Outcome, PhaseBar, Phases, ProbeReason, ProposalReason, Step, StepKind,
-    stage_verdict,
-};
 use monscope_core::mon::paxos::Phase;
 use monscope_core::mon::{Branch, ElectionRule, Kind, MonId, RankSet, Span, State, Strategy, Timer};
 use monscope_core::player::Player;
-use monscope_core::scenario::Action;
-use monscope_core::sim::network::LinkState;
-use monscope_core::sim::{Event, EventKind, Property, Session, Share, World};
+use monscope_core::player::episodes::conclusion::Outcome;
+use monscope_core::player::episodes::step::{
+    Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
+};
+use monscope_core::player::episodes::votes::Advantage;
+use monscope_core::player::episodes::{Episode, MonSet};
+use monscope_core::player::phases::Phases;
+use monscope_core::sim::{Action, Event, EventKind, LinkState, Property, Session, Share, World};
 use monscope_core::text::Lang;
-use monscope_core::view::{Scene, gather};
+use monscope_core::view::phase_bar::PhaseBar;
+use monscope_core::view::stage::headline::stage_verdict;
+use monscope_core::view::stage::scene::Scene;
+use monscope_core::view::stage::scene_of_player::gather;
 
 use super::votes;
 

@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use monscope_core::input::read;
-use monscope_core::internal::{Absence, EndState, Episodes, Outcome, Phases};
 use monscope_core::mon::{Span, Time, Timer};
 use monscope_core::player::Player;
+use monscope_core::player::episodes::Episodes;
+use monscope_core::player::episodes::conclusion::{Absence, EndState, Outcome};
+use monscope_core::player::phases::Phases;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;

@@ -1,12 +1,11 @@
 //! Checks each vote of a round against the candidate's `acked_me`, and each reason against the monitors' states.
 
-use monscope_core::internal::{
-    Advantage, MonSet, Obstruction, ProposalReason, Round, Step, StepKind, Vote, VoteResult,
-};
 use monscope_core::mon::{Kind, MonId, Monitor, Span, State, Strategy};
 use monscope_core::player::Player;
-use monscope_core::sim::network::LinkState;
-use monscope_core::sim::{EventKind, Loss, Share};
+use monscope_core::player::episodes::MonSet;
+use monscope_core::player::episodes::step::{ProposalReason, Step, StepKind};
+use monscope_core::player::episodes::votes::{Advantage, Obstruction, Round, Vote, VoteResult};
+use monscope_core::sim::{EventKind, LinkState, Loss, Share};
 use monscope_core::text::Lang;
 
 use super::{analyze_episodes, play_until};

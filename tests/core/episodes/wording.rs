@@ -1,6 +1,8 @@
 //! What the explanation of a common fault must say, and must not repeat, with any seed.
 
-use monscope_core::internal::{Episodes, Phases, StepKind};
+use monscope_core::player::episodes::Episodes;
+use monscope_core::player::episodes::step::StepKind;
+use monscope_core::player::phases::Phases;
 use monscope_core::text::Lang;
 
 use super::{analyze_episodes, play_until};

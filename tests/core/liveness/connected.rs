@@ -2,6 +2,7 @@
 
 use monscope_core::mon::Rank;
 use monscope_core::mon::tracker::Real;
+use monscope_core::sim::Starts;
 
 use super::*;
 use monscope_mon_test_support::conformance::world::{World, WorldConfig};
@@ -171,7 +172,7 @@ fn live_4_a_returning_monitor_joins_the_quorum_with_any_stored_epoch() {
                 mon.epoch = Some(8);
             }
             scenario.monitors[late].epoch = Some(dice.pick(&[0, 2, 7, 8, 9, 10, 11, 20, 21]));
-            scenario.monitors[late].starts = monscope_core::scenario::Starts::Down;
+            scenario.monitors[late].starts = Starts::Down;
             let mut player = Player::new(scenario);
             wait(&mut player, Span::from_secs(20) + Span::from_ms(dice.below(3_000)));
             let before = leader_and_quorum(&player).expect("the others are a majority");

@@ -1,15 +1,13 @@
 //! Generates, plays and minimizes scenarios with random faults.
 
+use monscope_core::mon::Strategy;
 use monscope_core::mon::message::Features;
 use monscope_core::mon::release::feature::Release;
-use monscope_core::mon::{Kind, MonId, Span, Time};
+use monscope_core::mon::{Edition, Kind, MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{
-    Action, Address, By, Deed, Edition, HealLink, How, MonSpec, Scenario, Scripted, Session, Share, Strategy,
-};
-use monscope_core::sim::EventKind;
-use monscope_core::sim::invariants::Property;
-use monscope_core::view::wording::Lang;
+use monscope_core::scenario::{By, Scenario, Scripted};
+use monscope_core::sim::{Action, Address, Deed, EventKind, HealLink, How, MonSpec, Property, Session, Share};
+use monscope_core::text::Lang;
 
 use monscope_test_support::cluster;
 use monscope_test_support::dice::Dice;

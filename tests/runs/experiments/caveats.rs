@@ -1,7 +1,8 @@
 //! Results that would mislead are corrected, marked or explained.
 
 use monscope_core::experiment::{Comparison, Quantiles, Search, SearchSpec, Sweep, SweepSpec, Tally};
-use monscope_core::scenario::{Strategy, gallery};
+use monscope_core::mon::Strategy;
+use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
 use monscope_core::view::comparison::ComparisonSummary;
 use monscope_core::{MonId, Player, Span};

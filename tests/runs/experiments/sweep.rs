@@ -1,5 +1,7 @@
 use monscope_core::experiment::{Outcome, Quantiles, Sweep, SweepSpec, Tally, shorter_lease};
-use monscope_core::scenario::{Edition, Session, gallery};
+use monscope_core::mon::Edition;
+use monscope_core::scenario::gallery;
+use monscope_core::sim::Session;
 use monscope_core::text::Lang;
 use monscope_core::view::histogram::HistogramAxis;
 use monscope_core::{Scenario, Span};

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use monscope_core::mon::branches::BRANCHES;
 use monscope_core::mon::{Branch, RulesOff};
-use monscope_core::view::wording::{Lang, english_catalogs};
+use monscope_core::text::Lang;
+use monscope_core::view::wording::english_catalogs;
 
 use super::sources::{Source, SourceKind};
 

@@ -1,7 +1,7 @@
 //! Translates the interventions on a real cluster into simulator actions.
 
 use monscope_core::mon::{MonId, Span};
-use monscope_core::scenario::{Action, How, Share};
+use monscope_core::sim::{Action, How, Share};
 use serde_json::Value;
 
 use super::recording::{list, number, span, strategy, text};

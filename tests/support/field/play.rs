@@ -115,7 +115,7 @@ pub fn digits(ranks: RankSet) -> String {
 
 #[cfg(test)]
 mod tests {
-    use monscope_core::scenario::Action;
+    use monscope_core::sim::Action;
 
     use super::*;
 

@@ -9,8 +9,7 @@ use std::path::Path;
 
 use flate2::read::GzDecoder;
 use monscope_core::mon::release::options::{OPTIONS, Unit};
-use monscope_core::mon::{MonId, Options, Span, Time};
-use monscope_core::scenario::Strategy;
+use monscope_core::mon::{MonId, Options, Span, Strategy, Time};
 use serde_json::Value;
 
 use super::intervention::{self, Intervention};

@@ -6,9 +6,9 @@
 
 use std::collections::BTreeSet;
 
-use monscope_core::mon::{MonId, Span, Time};
-use monscope_core::scenario::{Action, Edition, How, Scenario, Session, Strategy};
-use monscope_core::sim::random::{Chance, Purpose};
+use monscope_core::mon::{Edition, MonId, Span, Strategy, Time};
+use monscope_core::scenario::Scenario;
+use monscope_core::sim::{Action, Chance, How, Purpose, Session};
 
 use super::intervention::{self, Delay, Intervention};
 use super::recording::{InitialState, Run};

@@ -3,10 +3,11 @@
 use std::path::Path;
 use std::{fs, io};
 
-use monscope_core::internal::{DecisionCode, FigureSpec, Listings};
+use monscope_core::figure::spec::FigureSpec;
 use monscope_core::mon::Edition;
 use monscope_core::mon::branches::Branch;
 use monscope_core::text::Lang;
+use monscope_core::view::code::{DecisionCode, Listings};
 use monscope_core::view::manual::Topic;
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};

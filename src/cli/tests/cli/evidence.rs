@@ -5,7 +5,7 @@ use std::io::{self, Read};
 use std::path::Path;
 use std::process::Stdio;
 
-use monscope_core::diagnosis::{Install, Method};
+use monscope_core::shell::{Install, Method};
 use tempfile::tempdir;
 
 use crate::{Output, capture, monscope};

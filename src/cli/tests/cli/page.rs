@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use monscope_core::diagnosis::Method;
+use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
 use serde_json::{Value, json};

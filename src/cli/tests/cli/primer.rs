@@ -9,7 +9,10 @@
 use std::path::Path;
 use std::{fs, io};
 
-use monscope_core::internal::{Cue, FigureSpec, LinkAttributes, check_figure};
+use monscope_core::figure::check::check_figure;
+use monscope_core::figure::cue::Cue;
+use monscope_core::figure::links::LinkAttributes;
+use monscope_core::figure::spec::FigureSpec;
 use monscope_core::text::Lang;
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};

@@ -2,7 +2,7 @@
 
 pub(crate) mod json_lines;
 mod markdown;
-pub(crate) mod text;
+pub mod text;
 
 use super::events::EventList;
 use super::{Finding, MonitorStatus, QuorumState, Quote, Report, RestartPlan};

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::{AREAS, DraftContent, DraftStorage, StorageArea};
-use crate::text::hash::stable_hash;
+use crate::text::stable_hash;
 
 const LIST_KEY: &str = "monscope-drafts";
 

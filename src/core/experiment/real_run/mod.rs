@@ -8,7 +8,7 @@ pub use state::RealState;
 use super::Outcome;
 use crate::mon::{MonId, Span, State, Time};
 use crate::scenario::Scenario;
-use crate::text::hash::stable_hash;
+use crate::text::stable_hash;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RealRun {

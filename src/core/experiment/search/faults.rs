@@ -4,9 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use super::SearchSpec;
 use crate::mon::{ClockOffset, MonId, Span, Time, named};
-use crate::scenario::{Action, By, How, Scenario, Scripted};
-use crate::sim::World;
-use crate::sim::random::Chance;
+use crate::scenario::{By, Scenario, Scripted};
+use crate::sim::{Action, Chance, How, World};
 use crate::text::{Phrase, Said};
 
 named! {

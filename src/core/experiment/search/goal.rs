@@ -3,8 +3,8 @@
 use super::SearchSpec;
 use crate::experiment::simulation::Simulation;
 use crate::mon::Time;
-use crate::player::breakpoints::rewrite_as_upper_bound;
 use crate::player::conditions::{all_conditions_hold, event_filter, needs_full_period};
+use crate::player::rewrite_as_upper_bound;
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Trace, World};
 use crate::text::{Phrase, Said};

@@ -3,7 +3,8 @@
 use std::ops::Range;
 
 use crate::mon::{Span, Time};
-use crate::scenario::{Action, Scripted};
+use crate::scenario::Scripted;
+use crate::sim::Action;
 
 /// The units that times are rounded to, the coarsest first.
 const ROUNDING_UNITS: [Span; 6] =

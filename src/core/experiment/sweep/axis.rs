@@ -1,11 +1,10 @@
 //! Parses the axes of a sweep. An axis is a setting and the values to try for it, as in `mon_lease=2s,5s,10s`.
 
 use crate::experiment::MAX_VARIANTS;
-use crate::mon::ElectionRule;
 use crate::mon::release::options::OPTIONS;
-use crate::scenario::syntax::error::shorten;
-use crate::scenario::syntax::{Number, parse_time};
-use crate::scenario::{Change, DocError, Edition, Place, Scenario, read_change};
+use crate::mon::{Edition, ElectionRule};
+use crate::scenario::syntax::{DocError, Number, Place, parse_time, shorten};
+use crate::scenario::{Change, Scenario, read_change};
 use crate::text::{Phrase, Said};
 
 /// The settings that a sweep can vary in addition to election rules and Ceph options.

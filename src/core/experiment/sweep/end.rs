@@ -2,7 +2,8 @@
 
 use crate::experiment::MAX_UNTIL;
 use crate::mon::{Span, Time};
-use crate::scenario::{Action, Scenario};
+use crate::scenario::Scenario;
+use crate::sim::Action;
 
 /// The recovery time that [`Scenario::default_end`] allows, which is enough for Ceph's default timers.
 const DEFAULT_RECOVERY_TIME: Span = Span::from_secs(30);

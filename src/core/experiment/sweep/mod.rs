@@ -15,9 +15,8 @@ use super::limits::{self, MAX_VARIANTS};
 use super::simulation::Simulation;
 use super::{Outcome, warnings};
 use crate::mon::{Span, Time};
-use crate::scenario::{Action, Change, Scenario, Scripted};
-use crate::sim::Cluster;
-use crate::sim::random::Chance;
+use crate::scenario::{Change, Scenario, Scripted};
+use crate::sim::{Action, Chance, Cluster};
 use crate::text::{Phrase, Said};
 use axis::{Axis, Combination};
 

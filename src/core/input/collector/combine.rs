@@ -10,7 +10,8 @@ use crate::input::observation::{Evidence, Fact, Monmap, Observation, Source, par
 use crate::input::reader::Reading;
 use crate::input::status::Outputs;
 use crate::input::{clusters, timeline};
-use crate::scenario::{DocError, Place, Scenario};
+use crate::scenario::Scenario;
+use crate::scenario::syntax::{DocError, Place};
 use crate::shell::Method;
 use crate::text::{Arg, Phrase};
 

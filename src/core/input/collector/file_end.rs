@@ -11,7 +11,8 @@ use crate::input::prose::is_lone_sentence;
 use crate::input::status::import::hint::with_advice;
 use crate::input::status::{Outputs, scenario_evidence};
 use crate::input::{detail, install};
-use crate::scenario::{DocError, Place, Scenario};
+use crate::scenario::Scenario;
+use crate::scenario::syntax::{DocError, Place};
 use crate::text::{Phrase, Said};
 
 /// What has been found in the file that is ending.

@@ -19,7 +19,8 @@ use super::status::refusal::with_next_step;
 use super::status_text::StatusText;
 use super::watch::Watch;
 use super::{file_names, install};
-use crate::scenario::{DocError, Place, Scenario};
+use crate::scenario::Scenario;
+use crate::scenario::syntax::{DocError, Place};
 use crate::text::{Phrase, Said};
 
 /// The number of lines at the start of each file that get two extra steps: detecting how Ceph was installed, and

@@ -5,7 +5,7 @@ use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use super::format::unsupported_message;
 use super::{Decoder, Problem, Sink};
 use crate::input::exported_page::exported_scenario;
-use crate::scenario::{DocError, Place};
+use crate::scenario::syntax::{DocError, Place};
 use crate::text::Phrase;
 
 /// The longest file that is read, in bytes.

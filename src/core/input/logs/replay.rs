@@ -6,11 +6,9 @@ use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::Run;
 use crate::input::read;
 use crate::mon::rank::MONITORS_MAX;
-use crate::mon::{MonId, Span, Time};
-use crate::scenario::{
-    Action, By, Edition, Every, HealLink, How, MonSpec, Scenario, Scripted, Session, Strategy, Then, default_addr,
-    limits,
-};
+use crate::mon::{Edition, MonId, Span, Strategy, Time};
+use crate::scenario::{By, Every, Scenario, Scripted, Then, limits};
+use crate::sim::{Action, HealLink, How, MonSpec, Session, default_addr};
 use crate::text::{Lang, Phrase};
 
 /// The simulated time of the first incident. The monitors have elected a leader by then.

@@ -4,8 +4,7 @@ use std::net::SocketAddr;
 
 use super::import::Listing;
 use crate::input::observation::{Fact, Member, Monmap, Observation, Quorum, Source};
-use crate::mon::Rank;
-use crate::scenario::Strategy;
+use crate::mon::{Rank, Strategy};
 
 pub(super) fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation {
     Observation::new(fact, monitors, Source::default())

@@ -16,7 +16,6 @@ pub(super) mod surroundings;
 mod xml;
 mod yaml;
 
-pub use super::decode::encoding::FILE_MAX;
 pub(super) use import::{Listing, plain_addr as plain_address};
 pub(crate) use outputs::Outputs;
 

@@ -3,9 +3,8 @@
 use std::iter::Peekable;
 use std::str::Chars;
 
-use crate::scenario::Place;
 use crate::scenario::syntax::json::{parse, parse_value};
-use crate::scenario::syntax::{Cursor, Data, DocError, Value};
+use crate::scenario::syntax::{Cursor, Data, DocError, Place, Value};
 
 /// A top-level JSON object or list within a text.
 pub(super) struct Fragment<'a> {

@@ -6,8 +6,8 @@ use super::refusal::with_next_step;
 use crate::input::cluster::derive_scenario;
 use crate::input::excerpt::{Excerpt, excerpt};
 use crate::input::observation::{Fact, Observation, Source};
-use crate::scenario::syntax::{Node, Value};
-use crate::scenario::{DocError, Place, Scenario};
+use crate::scenario::Scenario;
+use crate::scenario::syntax::{DocError, Node, Place, Value};
 use crate::text::Phrase;
 
 /// Strings that identify the health checks of stretch mode.

@@ -2,8 +2,7 @@
 
 use super::gather::end_position;
 use crate::input::status::import::{self, hint};
-use crate::scenario::syntax::Value;
-use crate::scenario::{DocError, Place};
+use crate::scenario::syntax::{DocError, Place, Value};
 use crate::text::{Phrase, Said};
 
 /// Recognizable kinds of unusable output, as (identifying substrings, description, advice). The first match wins.

@@ -2,8 +2,9 @@
 
 use super::facts::{new_member, new_observation};
 use crate::input::observation::{Answer, Evidence, Fact, Member, Monmap, Observation, Quorum, Source};
-use crate::mon::MonId;
-use crate::scenario::{Led, MonSpec, Origin, Scenario, Strategy, default_addr};
+use crate::mon::{MonId, Strategy};
+use crate::scenario::{Led, Origin, Scenario};
+use crate::sim::{MonSpec, default_addr};
 use crate::text::Phrase;
 
 /// The commands whose output always has the whole monmap.

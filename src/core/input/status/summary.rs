@@ -5,9 +5,9 @@ use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
 use crate::input::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::input::status::import::{Listing, Member, is_printed_addr, plain_addr};
-use crate::mon::{Rank, RankSet};
+use crate::mon::{Edition, Rank, RankSet};
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
-use crate::scenario::{Edition, addr_key, limits};
+use crate::scenario::{addr_key, limits};
 use crate::text::{Phrase, Said};
 
 /// A partial description of a cluster, filled in by the parser of a command such as `ceph status`.

@@ -2,13 +2,13 @@
 
 use serde::Serialize;
 
-pub use super::notifications::News;
 use super::snapshot::{EventView, Snapshot};
 use crate::mon::Time;
 use crate::player::Player;
-use crate::scenario::syntax::{Node, Value};
-use crate::scenario::{Action, DocError, Place, Scenario, limits, read_action};
-use crate::sim::{Event, Trace};
+use crate::scenario::format::read::read_action;
+use crate::scenario::syntax::{DocError, Node, Place, Value};
+use crate::scenario::{Scenario, limits};
+use crate::sim::{Action, Event, Trace};
 use crate::text::{Lang, Phrase};
 
 /// A parsed and validated API call.
@@ -263,11 +263,11 @@ impl Player {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::player::api::News;
     use crate::player::api::json_lines::line;
     use crate::scenario::gallery;
     use crate::scenario::syntax::json;
-    use crate::sim::EventId;
-    use crate::sim::{EventKind, Property};
+    use crate::sim::{EventId, EventKind, Property};
 
     fn invoke(player: &mut Player, name: &str, argument: &str) -> Result<String, String> {
         let call = Call::read(name, &json::parse(argument).expect("JSON"), player.scenario());

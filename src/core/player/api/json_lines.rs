@@ -65,7 +65,8 @@ pub fn line(value: &impl Serialize) -> String {
 mod tests {
     use super::*;
     use crate::mon::{MonId, Time};
-    use crate::scenario::{Action, gallery};
+    use crate::scenario::gallery;
+    use crate::sim::Action;
 
     #[test]
     fn each_event_is_one_line() {

@@ -4,3 +4,5 @@ pub mod calls;
 pub mod json_lines;
 mod notifications;
 pub mod snapshot;
+
+pub use notifications::News;

@@ -6,8 +6,7 @@ use serde::Serialize;
 use crate::mon::{Branch, Kind, MonId, Monitor, Rank, RankSet, State, Time, Timer};
 use crate::player::Player;
 use crate::player::conditions::quorum_starting_ranks;
-use crate::sim::network::{Flight, LinkState, all_links};
-use crate::sim::{Event, EventId, EventKind, Loss, Property};
+use crate::sim::{Event, EventId, EventKind, Flight, LinkState, Loss, Property, all_links};
 use crate::text::Lang;
 
 /// The state of the cluster at one time. It serializes to the same JSON as the JavaScript API's snapshot.

@@ -18,8 +18,7 @@ use crate::mon::monmap::Site;
 use crate::mon::{ElectionRule, Span, Time};
 use crate::player::Player;
 use crate::player::phases::Phase;
-use crate::scenario::Action;
-use crate::sim::{EventKind, Session, Share, World};
+use crate::sim::{Action, EventKind, Session, Share, World};
 
 /// How long a conclusion waits for the messages in flight to arrive.
 const MAX_CONCLUSION_DELAY: Span = Span::from_secs(1);

@@ -2,8 +2,7 @@
 
 use super::MonSet;
 use crate::mon::{ClockOffset, MonId, Monitor, RankSet, Span};
-use crate::sim::network::{Link, Network, all_links};
-use crate::sim::{Action, HealLink, Share, Trace, World};
+use crate::sim::{Action, HealLink, Link, Network, Share, Trace, World, all_links};
 
 /// A latency counts as a fault if this many messages in sequence can outlast a timeout.
 const SLOW_MESSAGE_COUNT: u64 = 4;

@@ -9,8 +9,7 @@ use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Time, Time
 use crate::player::Player;
 use crate::player::script::Timeline;
 use crate::scenario::Scenario;
-use crate::sim::network::all_links;
-use crate::sim::{Action, Event, EventKind, Trace, World};
+use crate::sim::{Action, Event, EventKind, Trace, World, all_links};
 
 /// The number of simulation steps after which the outcome is left undecided.
 const MAX_STEPS: usize = 600_000;

@@ -13,8 +13,7 @@ use crate::mon::{Branch, ElectionRule, Kind, MonId, Monitor, State, Strategy, Ti
 use crate::player::Player;
 use crate::player::phases::reader::PhaseClassifier;
 use crate::player::phases::{PhaseKind, followed_side, is_non_periodic};
-use crate::sim::network::Flight;
-use crate::sim::{Event, EventId, EventKind, World};
+use crate::sim::{Event, EventId, EventKind, Flight, World};
 
 #[derive(Clone, Debug)]
 pub(super) struct Observer {

@@ -6,8 +6,7 @@ use super::voters::VoterTracker;
 use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_proposal, delay_on, obstruction};
 use crate::mon::message::{Body, Probe, ProbeOp};
 use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Strategy, Time, Timer};
-use crate::sim::network::Flight;
-use crate::sim::{Due, Event, EventKind, Session, Share, World};
+use crate::sim::{Due, Event, EventKind, Flight, Session, Share, World};
 use crate::text::Phrase;
 
 /// How far a clock jump, a pause or a slow link must move an event for a step to mention it.

@@ -4,7 +4,8 @@ use super::fault::Fault;
 use super::forecast::uses_scores;
 use super::search::{FaultSearch, Goal};
 use crate::player::Player;
-use crate::scenario::{Action, Scenario};
+use crate::scenario::Scenario;
+use crate::sim::Action;
 
 /// The number of simulation steps after which the search keeps the repair that it has.
 const MAX_STEPS: usize = 400_000;

@@ -3,8 +3,8 @@
 use super::reasons::refusal;
 use crate::mon::message::Request;
 use crate::mon::{Branch, Kind, MonId, Monitor, State};
-use crate::scenario::{Action, Scripted};
-use crate::sim::{Event, EventKind, World};
+use crate::scenario::Scripted;
+use crate::sim::{Action, Event, EventKind, World};
 
 /// Requests that were not committed, as indices in the script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -4,8 +4,7 @@ use super::MonSet;
 use crate::mon::message::Body;
 use crate::mon::{Branch, Kind, MonId, Span, State, Strategy, Time, Timer};
 use crate::player::Player;
-use crate::sim::network::{Flight, LinkState};
-use crate::sim::{Event, EventId, EventKind, Loss, Session, Share, World};
+use crate::sim::{Event, EventId, EventKind, Flight, LinkState, Loss, Session, Share, World};
 
 /// The travel time from which a message's delay needs a reason.
 const MIN_SLOW_FLIGHT: Span = Span::from_secs(1);

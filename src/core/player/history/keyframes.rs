@@ -127,8 +127,8 @@ impl History {
 mod tests {
     use super::*;
     use crate::mon::Span;
-    use crate::scenario::{Action, Scenario};
-    use crate::sim::Trace;
+    use crate::scenario::Scenario;
+    use crate::sim::{Action, Trace};
 
     fn boot_cluster(monitor_count: usize) -> (World, History) {
         let mut world = World::new(&Scenario::of(monitor_count).cluster());

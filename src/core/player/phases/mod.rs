@@ -4,10 +4,10 @@
 //! so [`Phases`] runs a copy of the simulation ahead of the player, and [`reader`] classifies the copy's events.
 
 mod burst;
-pub(crate) mod clock;
+pub mod clock;
 pub(crate) mod finding_mark;
 pub(super) mod reader;
-pub(crate) mod time_lapse;
+pub mod time_lapse;
 
 use std::ops::Range;
 

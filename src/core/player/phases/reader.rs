@@ -3,8 +3,7 @@
 use super::burst::{Burst, Step, Victory, is_non_periodic};
 use super::{Phase, PhaseKind, followed_side};
 use crate::mon::{Kind, MonId, Monitor, Span, State, Timer};
-use crate::sim::network::Flight;
-use crate::sim::{Event, EventKind, World};
+use crate::sim::{Event, EventKind, Flight, World};
 
 /// The maximum duration of a burst (a period of continuous message traffic). A longer burst is split, to bound its
 /// size.

@@ -3,10 +3,10 @@
 mod grammar;
 pub(crate) mod keywords;
 mod print;
-pub(crate) mod read;
+pub mod read;
 #[cfg(test)]
 pub(crate) mod round_trip_test;
 #[cfg(test)]
 pub(crate) mod samples_test;
-pub(crate) mod text;
-pub(crate) mod usage;
+pub mod text;
+pub mod usage;

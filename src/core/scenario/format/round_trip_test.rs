@@ -5,13 +5,17 @@ use crate::mon::branches::BRANCHES;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::mon::{
-    ClockOffset, ElectionRule, Features, Kind, LeaseState, MonId, Options, Rank, RankSet, Release, RulesOff, Span, Time,
+    self, ClockOffset, Edition, ElectionRule, Features, Kind, LeaseState, MonId, Options, Rank, RankSet, Release,
+    RulesOff, Span, State, Time,
 };
 use crate::scenario::lesson::Translations;
+use crate::scenario::syntax::DocError;
 use crate::scenario::{
-    Action, Address, Answer, Ask, By, Condition, Deed, DocError, Edition, Every, Expect, HealLink, How, Led, Loop,
-    MonSpec, Network, Note, Origin, Overlay, RankOrder, Scenario, Scripted, Session, Share, Starts, StateName, Then,
-    When, default_addr, default_name, limits, parse, parse_value,
+    Answer, Ask, By, Condition, Every, Expect, Led, Loop, Note, Origin, Overlay, RankOrder, Scenario, Scripted, Then,
+    When, limits, parse, parse_value,
+};
+use crate::sim::{
+    Action, Address, Deed, HealLink, How, MonSpec, Network, Session, Share, Starts, default_addr, default_name,
 };
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -103,10 +107,7 @@ fn arb_monitor(index: usize, name: String, is_member: bool, mon_count: usize) ->
         proptest::option::weighted(0.1, any::<bool>()),
         rarely_some(0..=limits::VERSION_MAX),
         prop_oneof![9 => Just(Vec::new()), 1 => arb_mons(mon_count)],
-        proptest::option::weighted(
-            0.1,
-            (0..=limits::EPOCH_MAX as u32, select(StateName::ALL.to_vec()), "[a-f0-9-]{1,36}"),
-        ),
+        proptest::option::weighted(0.1, (0..=limits::EPOCH_MAX as u32, select(State::ALL.to_vec()), "[a-f0-9-]{1,36}")),
         proptest::option::weighted(0.5, Just("10.9.9.9:6789".to_owned())),
     );
     let locations = select(vec!["dc1", "dc2", "a", "b", "by", "node-1.example.com"]);
@@ -208,7 +209,7 @@ pub(crate) fn arb_action(mon_count: usize) -> BoxedStrategy<Action> {
         arb_mons(mon_count).prop_map(Action::KillHost),
         arb_mon(mon_count).prop_map(Action::Add),
         arb_mon(mon_count).prop_map(Action::Remove),
-        select(crate::scenario::Strategy::ALL.as_slice()).prop_map(Action::SetStrategy),
+        select(mon::Strategy::ALL.as_slice()).prop_map(Action::SetStrategy),
         arb_mon(mon_count).prop_map(Action::Disallow),
         arb_mon(mon_count).prop_map(Action::Allow),
         arb_mon(mon_count).prop_map(Action::SetTiebreaker),
@@ -289,7 +290,7 @@ fn arb_conditions(mon_count: usize) -> impl Strategy<Value = Vec<Condition>> {
     let lists_by_kind = vec![
         up_to(1, of(arb_mon(mon_count)), Condition::Leader),
         up_to(1, ranks, Condition::Quorum),
-        up_to(2, (arb_mon(mon_count), select(&StateName::ALL[..])), |(id, state)| Condition::State(id, state)),
+        up_to(2, (arb_mon(mon_count), select(&State::ALL[..])), |(id, state)| Condition::State(id, state)),
         up_to(1, 0..1_000_u32, Condition::Epoch),
         up_to(1, 0..1_000_u32, Condition::Victories),
         up_to(2, (select(BRANCHES), of(arb_mon(mon_count))), |(branch, id)| Condition::BranchTaken(branch, id)),
@@ -381,7 +382,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
             rank_order,
             prop_oneof![Just(0), 1..=limits::EPOCH_MAX as u32],
             proptest::option::of("[0-9a-f-]{36}"),
-            select(crate::scenario::Strategy::ALL.as_slice()),
+            select(mon::Strategy::ALL.as_slice()),
             prop_oneof![Just(Vec::new()), arb_mons(mon_count)],
             (
                 proptest::option::of(arb_mon(mon_count)),
@@ -456,7 +457,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
 /// Switches to the Luminous edition with some rules off, and removes the settings and actions that it lacks.
 fn downgrade_to_luminous(scenario: &mut Scenario) {
     scenario.edition = Edition::Luminous;
-    scenario.strategy = crate::scenario::Strategy::Classic;
+    scenario.strategy = mon::Strategy::Classic;
     let seed = scenario.seed;
     scenario.rules_off = ElectionRule::ALL.into_iter().filter(|rule| seed >> *rule as u8 & 1 == 1).collect();
     scenario.disallowed.clear();

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::mon::{MonId, Time};
-use crate::scenario::{Action, By, Change, HealLink, Scenario, Starts};
+use crate::scenario::{By, Change, Scenario};
+use crate::sim::{Action, HealLink, Starts};
 use crate::text::{Phrase, Said};
 
 const MAX_WARNINGS: usize = 20;

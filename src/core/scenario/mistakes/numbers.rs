@@ -1,7 +1,6 @@
 //! Numbers that were probably meant otherwise.
 
-use crate::scenario::syntax::number::has_ambiguous_comma;
-use crate::scenario::syntax::{Data, Place, Value, parse_time};
+use crate::scenario::syntax::{Data, Place, Value, has_ambiguous_comma, parse_time};
 use crate::text::{Phrase, Said};
 
 /// Returns a warning for each number in `value` whose period may be a thousands separator.

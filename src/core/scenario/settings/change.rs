@@ -3,11 +3,10 @@
 use super::members::MonitorRemapping;
 use super::{Setting, Settings, split_names};
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{Edition, ElectionRule, MonId, Options, Rank, Release, Span, Time};
+use crate::mon::{Edition, ElectionRule, MonId, Options, Rank, Release, Span, Strategy, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
-use crate::scenario::{
-    Action, Ask, By, Change, Condition, Every, Led, Network, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
-};
+use crate::scenario::{Ask, By, Change, Condition, Every, Led, Origin, Scenario, Scripted, Then, limits};
+use crate::sim::{Action, Network, Share};
 use crate::text::{Lang, Phrase};
 
 /// The parts of a scenario that were dropped because they do not fit the new settings.

@@ -4,7 +4,8 @@ use std::net::{IpAddr, SocketAddr};
 
 use super::{Setting, Settings};
 use crate::mon::{MonId, Rank, RankSet};
-use crate::scenario::{MonSpec, Scenario, Starts, default_addr, default_name, limits};
+use crate::scenario::{Scenario, limits};
+use crate::sim::{MonSpec, Starts, default_addr, default_name};
 
 /// The monitor list after a settings change, and the mapping from old monitor ids to new ones.
 pub(super) struct MonitorRemapping {

@@ -17,9 +17,10 @@ pub use groups::Group;
 use super::format::keywords::strip_mon_prefix;
 use super::format::read::check_name;
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
-use crate::mon::{ElectionRule, RankSet};
+use crate::mon::{Edition, ElectionRule, RankSet, Strategy};
 use crate::scenario::syntax::{Number, parse_time};
-use crate::scenario::{Edition, MonSpec, Scenario, Session, Share, Strategy, limits};
+use crate::scenario::{Scenario, limits};
+use crate::sim::{MonSpec, Session, Share};
 use release::ReleaseChoice;
 
 /// A field of the settings form.
@@ -318,7 +319,7 @@ impl Settings {
             return Some(Wrong::Name(String::new()));
         }
         if let Some(name) = names.iter().find(|name| check_name(name).is_err()) {
-            return Some(Wrong::Name(super::syntax::error::shorten(name)));
+            return Some(Wrong::Name(super::syntax::shorten(name)));
         }
         for (index, name) in names.iter().enumerate() {
             if names[..index].contains(name) {

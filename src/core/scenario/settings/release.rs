@@ -1,8 +1,8 @@
 //! The choice of a Ceph release, which sets the edition, `min_mon_release` and each monitor's release together.
 
 use super::{Group, Setting, Settings};
-use crate::mon::Release;
-use crate::scenario::{Edition, Scenario, Strategy, connectivity_caveat};
+use crate::mon::{Edition, Release, Strategy};
+use crate::scenario::{Scenario, connectivity_caveat};
 use crate::text::Phrase;
 
 /// The releases whose election code is modeled. Mimic to Octopus have neither Luminous's elector nor Pacific's pings.

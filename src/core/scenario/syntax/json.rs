@@ -1,8 +1,9 @@
 //! Parses and prints JSON as a [`Value`]. Every error has a line and column.
 
+use super::Number;
 use super::cursor::Cursor;
 use super::error::{DocError, quoted};
-use super::value::{DEPTH_MAX, Data, Field, Number, Value};
+use super::value::{DEPTH_MAX, Data, Field, Value};
 use crate::text::Phrase;
 
 pub fn parse(text: &str) -> Result<Value, DocError> {

@@ -1,18 +1,22 @@
 //! The value tree with source positions, its JSON parser, and parse errors.
 
 pub(crate) mod characters;
-pub(crate) mod cursor;
-pub(crate) mod error;
+mod cursor;
+mod error;
 pub mod json;
-pub(crate) mod node;
-pub(crate) mod number;
+mod node;
+mod number;
 mod spelling;
-pub(crate) mod time;
-pub mod value;
+mod time;
+mod value;
 
 pub(crate) use cursor::Cursor;
-pub(crate) use error::{DocError, Place, quoted, shorten};
+pub use error::{DocError, Mistake, Place};
+pub(crate) use error::{quoted, shorten};
 pub(crate) use node::Node;
+pub use number::Number;
+pub(crate) use number::has_ambiguous_comma;
 pub(crate) use spelling::{closest_match, intended_word};
-pub(crate) use time::{format_duration, parse_time};
-pub(crate) use value::{Data, Field, Number, Value};
+pub(crate) use time::{format_duration, take_range_start, take_time};
+pub use time::{parse_time, parse_time_with_default_unit};
+pub use value::{DEPTH_MAX, Data, Field, Value};

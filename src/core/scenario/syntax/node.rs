@@ -1,7 +1,8 @@
 //! Typed access to a [`Value`] tree. Each node tracks its path for error messages.
 
+use super::Number;
 use super::error::DocError;
-use super::value::{Data, Field, Number, Value};
+use super::value::{Data, Field, Value};
 use crate::scenario::limits::describe_time_limit;
 use crate::text::{Phrase, Said};
 

@@ -1,7 +1,7 @@
 //! The intermediate representation of every document format: a tree of values with source positions.
 
-pub use super::error::Place;
-pub use super::number::Number;
+use super::error::Place;
+use super::number::Number;
 
 use serde::{Serialize, Serializer};
 

@@ -5,18 +5,18 @@ use super::report::{CaseReport, ReportContext};
 use super::simulations::{self, Simulation, cluster_key};
 use super::{Block, Case, Guide, Outcome, Variant};
 use crate::diagnosis::observed::has_unrelated_monitors;
-use crate::diagnosis::report::full_reports;
-use crate::diagnosis::{Method, Options, Report};
+use crate::diagnosis::{Options, Report, full_reports};
 use crate::experiment::as_printed;
 use crate::input::anonymize::format_name_mapping;
-use crate::input::logs::{Run, like_this};
-use crate::input::reader::Reading;
+use crate::input::logs::{Assumed, Instant, Run, Window, like_this};
+use crate::input::observation::Evidence;
 use crate::input::warnings::file_warnings;
-use crate::input::{Assumed, Evidence, Instant, Reader, Window};
+use crate::input::{Reader, Reading};
 use crate::scenario::{Led, Origin, Scenario, placeholder_name};
+use crate::shell::Method;
 use crate::text::{Lang, Phrase, Said};
-use crate::view::Recording;
 use crate::view::diagnosis::applicable_guides;
+use crate::view::recording::Recording;
 
 /// The maximum number of files that the summary lists by name. Above this limit, it gives only their count.
 const MAX_NAMED_FILES: usize = 4;

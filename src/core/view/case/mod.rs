@@ -5,14 +5,14 @@
 
 mod build;
 mod private;
-pub(crate) mod report;
+mod report;
 mod simulations;
 mod symptom;
 
 use serde::{Deserialize, Serialize};
 
-use super::Recording;
-use crate::diagnosis::Method;
+use super::recording::Recording;
+use crate::shell::Method;
 use crate::text::Phrase;
 pub use build::Session;
 pub use report::{CaseReport, Entry};

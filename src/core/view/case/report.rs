@@ -7,7 +7,7 @@ use crate::diagnosis::{Confidence, LearnMore, MonitorStatus, NextStep, Options, 
 use crate::input::logs::{self, Line, Run};
 use crate::mon::Time;
 use crate::text::{Lang, Phrase};
-use crate::view::Recording;
+use crate::view::recording::Recording;
 
 /// A diagnosis report as translated text, ready for display.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

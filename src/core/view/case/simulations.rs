@@ -6,7 +6,8 @@ use crate::diagnosis::Report;
 use crate::experiment::opening::opening_time;
 use crate::experiment::{NO_LEADER_AT, as_printed};
 use crate::mon::MonId;
-use crate::scenario::{Origin, Scenario, Starts};
+use crate::scenario::{Origin, Scenario};
+use crate::sim::Starts;
 use crate::text::{Lang, Phrase};
 use crate::view::diagnosis::{Show, SuggestedRuns};
 

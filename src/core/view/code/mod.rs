@@ -7,14 +7,16 @@ pub(crate) mod variables;
 
 pub use listings::Listings;
 
-use super::inspect::fields::{Home, Names, Story, changes, fields};
+use super::inspect::fields::{Home, Story, changes, fields};
+use super::inspect::names::Names;
 use super::why::values::EventValues;
 use super::why::{self, Answer, Head, List, Reached};
-use super::wording::{Lang, Line};
+use super::wording::Line;
 use crate::mon::{Branch, ElectionRule, MonId};
 use crate::player::Player;
 use crate::scenario::gallery::{Entry, GALLERY};
 use crate::sim::{Event, EventId};
+use crate::text::Lang;
 use variables::Variables;
 
 /// The variables that are listed even if the decision did not change them.

@@ -6,8 +6,9 @@ use crate::mon::elector::modern::Owner;
 use crate::mon::message::{Body, ElectionOp, ProbeOp};
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{MonMap, Rank, RankSet, Span};
+use crate::text::decimal;
 use crate::view::why::values::EventValues;
-use crate::view::wording::template::{decimal, push_fixed};
+use crate::view::wording::push_fixed;
 
 const LITERALS: [&str; 7] = ["true", "false", "none", "probing", "electing", "leader", "peon"];
 /// An operator comes before the shorter ones that it contains.

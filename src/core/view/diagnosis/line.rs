@@ -1,9 +1,9 @@
 //! Renders a report as a [`Diagnosis`].
 
 use super::{Check, Diagnosis, SuggestedRuns, applicable_guides};
-use crate::diagnosis::prediction::shared_location_warnings;
-use crate::diagnosis::{Finding, Method, NextStep, QuorumState, Report};
+use crate::diagnosis::{Finding, NextStep, QuorumState, Report, shared_location_warnings};
 use crate::scenario::Scenario;
+use crate::shell::Method;
 use crate::text::Lang;
 
 impl Diagnosis {

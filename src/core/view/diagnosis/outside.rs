@@ -3,10 +3,9 @@
 use serde::Serialize;
 
 use super::runs::{Show, build_replay};
-use crate::diagnosis::prediction::{self, Simulator};
-use crate::diagnosis::{Cause, Report};
+use crate::diagnosis::{Cause, Report, Simulator, start_actions};
 use crate::mon::MonId;
-use crate::scenario::Starts;
+use crate::sim::Starts;
 use crate::text::{Lang, Phrase};
 
 /// A monitor that is out of quorum, with the reason and a suggested simulation.
@@ -94,8 +93,6 @@ pub(super) fn list_out_of_quorum(
 fn suggest_replay(simulator: &Simulator<'_>, mon: MonId, starts: Starts, lang: Lang) -> Show {
     match starts {
         Starts::Up => Show { at_ms: 0, ..build_replay(simulator, Phrase::DiagnosisWatch, &[mon], &[], lang) },
-        Starts::Down => {
-            build_replay(simulator, Phrase::DiagnosisStart, &[mon], &prediction::start_actions(&[mon]), lang)
-        }
+        Starts::Down => build_replay(simulator, Phrase::DiagnosisStart, &[mon], &start_actions(&[mon]), lang),
     }
 }

@@ -3,12 +3,12 @@
 use serde::Serialize;
 
 use super::outside::{self, Outside};
-use crate::diagnosis::prediction::{self, Simulator};
 use crate::diagnosis::tolerance::Tolerance;
 use crate::diagnosis::wording::names;
-use crate::diagnosis::{Cause, QuorumState, Report, Severity};
-use crate::mon::{MonId, Span};
-use crate::scenario::{Action, Origin, Scenario, Strategy};
+use crate::diagnosis::{Cause, QuorumState, Report, Severity, Simulator, kill_actions, restart_actions, start_actions};
+use crate::mon::{MonId, Span, Strategy};
+use crate::scenario::{Origin, Scenario};
+use crate::sim::Action;
 use crate::text::{Lang, Phrase};
 
 const MAX_SIMULATED_FIXES: usize = 3;
@@ -136,7 +136,7 @@ fn can_start(monitor: &Outside, report: &Report) -> bool {
 }
 
 fn simulate_fix(simulator: &Simulator<'_>, monitors: &[MonId], lang: Lang) -> Cure {
-    let actions = prediction::start_actions(monitors);
+    let actions = start_actions(monitors);
     let outage = simulator.simulate_outage(&actions);
     Cure {
         start: monitors.iter().map(|monitor| simulator.name(*monitor).to_owned()).collect(),
@@ -185,8 +185,8 @@ fn stoppable_members(simulator: &Simulator<'_>, report: &Report, leader: Option<
 }
 
 fn simulate_loss(simulator: &Simulator<'_>, monitor: MonId, breaks_quorum: bool, lang: Lang) -> Loss {
-    let kill_actions = prediction::kill_actions(monitor);
-    let restart_outage = simulator.simulate_outage(&prediction::restart_actions(monitor));
+    let kill_actions = kill_actions(monitor);
+    let restart_outage = simulator.simulate_outage(&restart_actions(monitor));
     let stop_outage = if breaks_quorum { None } else { simulator.simulate_outage(&kill_actions) };
 
     let text = match (restart_outage, stop_outage) {

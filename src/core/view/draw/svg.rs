@@ -1,7 +1,7 @@
 //! Renders a display list as SVG. Each shape carries its own presentation attributes, so that any viewer can show it.
 
 use super::{Anchor, Form, HUES, Palette, Shape, text_run_style, unit_vector};
-use crate::text::xml::escape_xml;
+use crate::text::escape_xml;
 use crate::view::wording::Line;
 
 /// Prints a number with at most two decimals: `12`, `-0.5`, `1.25`.

@@ -6,8 +6,9 @@ use crate::player::Player;
 use crate::player::episodes::Episode;
 use crate::player::episodes::step::Step;
 use crate::player::phases::{PhaseKind, Phases};
-use crate::view::inspect::fields::Names;
-use crate::view::wording::{Lang, Line, Phrase, Said};
+use crate::text::{Lang, Phrase, Said};
+use crate::view::inspect::names::Names;
+use crate::view::wording::Line;
 
 /// How long after a listed step another monitor's similar step reads as the same one.
 const MAX_STEP_SPREAD: Span = Span::from_secs(1);

@@ -11,8 +11,8 @@ use crate::player::episodes::rule_blame::{Improvement, RuleBlame};
 use crate::player::episodes::scores::Penalty;
 use crate::player::episodes::{Episode, MonSet};
 use crate::scenario::rule_names;
-use crate::view::inspect::fields::{Names, name};
-use crate::view::wording::{Phrase, Said};
+use crate::text::{Phrase, Said};
+use crate::view::inspect::names::{Names, name};
 
 /// The shortest outage that is not rounded to zero.
 const MIN_REPORTED_OUTAGE: Span = Span::from_ms(5);

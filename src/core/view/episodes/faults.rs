@@ -5,8 +5,8 @@ use std::mem::discriminant;
 use super::{MAX_LISTED_ITEMS, NameLookup, abbreviate, join_sentences, list_monitors};
 use crate::player::episodes::MonSet;
 use crate::player::episodes::fault::Fault;
-use crate::view::verdict::{loss_words, range_words};
-use crate::view::wording::{Lang, Phrase, Said};
+use crate::text::{Lang, Phrase, Said};
+use crate::view::action_text::{loss_words, range_words};
 
 /// Returns a sentence for each kind of fault.
 pub(in crate::view) fn describe_faults(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> String {

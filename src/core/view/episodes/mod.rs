@@ -3,21 +3,22 @@
 mod caption;
 mod conclusion;
 mod faults;
-pub(crate) mod row;
+pub mod row;
 mod steps;
 mod title;
 mod votes;
 
 use serde::Serialize;
 
-use super::inspect::fields::Names;
-use super::wording::{Lang, Line, Phrase, Said};
+use super::inspect::names::Names;
+use super::wording::Line;
 use crate::mon::{ElectionRule, MonId, RankSet, Time};
 use crate::player::Player;
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::votes::VoteResult;
 use crate::player::episodes::{Episode, Episodes, MonSet};
 use crate::sim::EventId;
+use crate::text::{Lang, Phrase, Said};
 pub use conclusion::ConclusionText;
 pub(super) use faults::describe_faults;
 pub use votes::VoteRow;
@@ -168,7 +169,7 @@ fn sorted_starting_ranks(mons: MonSet, player: &Player) -> Vec<u8> {
 
 impl Names<'_> {
     fn mons(&self, mons: MonSet) -> String {
-        list_monitors(mons, &|mon| super::inspect::fields::name(self.player, mon), self.lang)
+        list_monitors(mons, &|mon| super::inspect::names::name(self.player, mon), self.lang)
     }
 
     fn leader_caption(&self, leader: MonId, quorum_size: usize, monmap_size: usize) -> Said {

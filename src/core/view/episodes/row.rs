@@ -3,9 +3,10 @@
 use crate::mon::Time;
 use crate::player::Player;
 use crate::player::episodes::{Episode, Episodes, RECENT_EPISODES};
-use crate::scenario::{Action, Scripted};
-use crate::view::inspect::fields::Names;
-use crate::view::wording::{Lang, Phrase, Said};
+use crate::scenario::Scripted;
+use crate::sim::Action;
+use crate::text::{Lang, Phrase, Said};
+use crate::view::inspect::names::Names;
 
 /// The maximum number of scheduled episodes in the row.
 const MAX_SCHEDULED: usize = 12;

@@ -8,8 +8,8 @@ use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
 };
 use crate::player::episodes::votes::{Advantage, Round, VoteResult};
-use crate::view::inspect::fields::Names;
-use crate::view::wording::{Phrase, Said};
+use crate::text::{Phrase, Said};
+use crate::view::inspect::names::Names;
 
 /// How long after a proposal a step can still describe the wait as beginning.
 const MAX_NEW_ROUND_AGE: Span = Span::from_secs(1);

@@ -4,10 +4,11 @@ use super::{MAX_LISTED_ITEMS, abbreviate, capitalize};
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::episodes::{Episode, Episodes};
-use crate::scenario::{Action, Scripted};
-use crate::view::inspect::fields::{Names, name};
-use crate::view::verdict::{Telling, action};
-use crate::view::wording::{Lang, Phrase};
+use crate::scenario::Scripted;
+use crate::sim::Action;
+use crate::text::{Lang, Phrase};
+use crate::view::action_text::{Telling, action};
+use crate::view::inspect::names::{Names, name};
 
 /// The number of folded repetitions that are searched for distinct actions.
 const MAX_REPETITIONS_READ: usize = 64;

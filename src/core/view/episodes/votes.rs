@@ -7,8 +7,8 @@ use crate::player::Player;
 use crate::player::episodes::MonSet;
 use crate::player::episodes::votes::{Advantage, Obstruction, Round, VoteResult};
 use crate::sim::EventId;
-use crate::view::inspect::fields::{Names, name};
-use crate::view::wording::{Lang, Phrase, Said};
+use crate::text::{Lang, Phrase, Said};
+use crate::view::inspect::names::{Names, name};
 
 /// The monitors whose votes had the same result.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::view::Shape;
+use crate::view::draw::Shape;
 
 /// Shapes in drawing order, each with the ranges of steps in which it is visible.
 #[derive(Default)]

@@ -6,7 +6,7 @@ use super::{action_period, end_after};
 use crate::mon::{Kind, Time};
 use crate::player::Player;
 use crate::scenario::Scenario;
-use crate::view::gather;
+use crate::view::stage::scene_of_player::gather;
 
 /// Returns the time with the most election messages in flight. Searches the first election after an action, or the
 /// startup if there is no action.

@@ -8,18 +8,23 @@ use super::playback::{Playback, StepRanges, StepSamples, consecutive_runs};
 use crate::mon::{Kind, Time};
 use crate::player::Player;
 use crate::player::phases::{Focus, Phases};
+use crate::view::caption::title;
 use crate::view::draw::film::{Act, Film, Track};
 use crate::view::draw::text_width::wrapped;
 use crate::view::draw::{Pen, Point, Shape, Type, glyph};
+use crate::view::note;
 use crate::view::real_comparison::simulated_caption_prefix;
+use crate::view::stage::display::StagePicture;
 use crate::view::stage::emphasis::Emphasis;
 use crate::view::stage::headline::stage_verdict;
 use crate::view::stage::in_motion::{HALO_RADIUS, MessageLabel, Moving, QueueSize};
+use crate::view::stage::layout::{Layout, Rect, Room};
 use crate::view::stage::lease_pulse::{LeasePulse, lease_pulses};
 use crate::view::stage::partition::queue_label;
-use crate::view::still::{HEADLINE_STYLE, rules_notice, text_bounds, title};
+use crate::view::stage::scene::{Scene, TimerScene};
+use crate::view::stage::scene_of_player::gather;
+use crate::view::still::{HEADLINE_STYLE, rules_notice, text_bounds};
 use crate::view::wording::Line;
-use crate::view::{Layout, Rect, Room, Scene, StagePicture, TimerScene, gather, note};
 
 /// The minimum time that a message must be on screen to be included. Viewers would not notice a briefer one.
 const MIN_FLIGHT_MS: u32 = 300;

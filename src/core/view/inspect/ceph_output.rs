@@ -6,17 +6,17 @@
 use serde::Serialize;
 use serde_json::ser::{PrettyFormatter, Serializer};
 
-use super::fields::name;
 use super::mon_down::is_in_grace_period;
+use super::names::name;
 use crate::mon::message::Features;
 use crate::mon::monmap::{Addr, Member, MonMap, NameSet, Protocols};
 use crate::mon::release::feature::{FEATURES, RELEASES, Release};
 use crate::mon::{Edition, MonId, Monitor, Rank, Span, State};
 use crate::player::Player;
-use crate::scenario::syntax::value::{Field, Number, Value};
-use crate::sim::world::Skew;
+use crate::scenario::syntax::{Field, Number, Value};
+use crate::sim::Skew;
 use crate::view::stage::scene_of_player::reported_netsplits;
-use crate::view::wording::template::push_fixed;
+use crate::view::wording::push_fixed;
 
 /// A Ceph status command whose output can be simulated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,12 +1,11 @@
 //! A monitor's state as a list of fields, named as in Ceph's source code.
 
-pub use super::names::{Names, name};
+use super::names::{Names, name};
 use crate::mon::elector::AnyElector;
 use crate::mon::paxos::Phase;
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
-use crate::text::Said;
-use crate::view::wording::template::decimal;
-use crate::view::wording::{Lang, Line, Phrase, Role, hundredths, thousandths};
+use crate::text::{Lang, Phrase, Said, decimal};
+use crate::view::wording::{Line, Role, hundredths, thousandths};
 
 /// Where a monitor keeps a piece of its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,13 +2,12 @@
 
 use crate::mon::Time;
 use crate::player::Player;
-use crate::scenario::Session;
-use crate::sim::network::Flight;
-use crate::sim::{Event, EventKind};
+use crate::sim::{Event, EventKind, Flight, Session};
+use crate::text::{Lang, Phrase};
 use crate::view::draw::glyph;
 use crate::view::draw::glyph::Glyph;
 use crate::view::log;
-use crate::view::wording::{Lang, Line, Phrase};
+use crate::view::wording::Line;
 
 /// The details shown for a selected message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,8 +45,8 @@ pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
     let label = message_label(flight, lang);
     let description = Phrase::FlightWhat
         .with("message", &label)
-        .with("mon", super::fields::name(player, flight.message.from))
-        .with("peer", super::fields::name(player, flight.to))
+        .with("mon", super::names::name(player, flight.message.from))
+        .with("peer", super::names::name(player, flight.to))
         .line(lang);
     let (arrival, branches) = describe_arrival(player, flight, lang);
     Some(Told { icon: glyph::of(flight.message.body.kind()), what: description, lands: arrival, branches })
@@ -110,7 +109,7 @@ pub(super) fn shown_epoch(flight: &Flight) -> Option<u32> {
 /// Describes a message's arrival time and effect, and lists the branches that the receiver will take.
 fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, String) {
     let describe_waiting =
-        |phrase: Phrase| (phrase.with("peer", super::fields::name(player, flight.to)).text(lang), String::new());
+        |phrase: Phrase| (phrase.with("peer", super::names::name(player, flight.to)).text(lang), String::new());
     let Some(arrives_at) = flight.due else {
         let link = player.world().wire().link(flight.message.from, flight.to);
         let is_lossless = player.world().wire().session() == Session::Lossless;

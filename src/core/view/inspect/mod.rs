@@ -4,21 +4,20 @@ pub mod ceph_output;
 pub mod fields;
 pub mod flight;
 pub(super) mod mon_down;
-mod names;
+pub mod names;
 
 use super::draw::glyph;
 use super::draw::glyph::Glyph;
 use super::log::is_essential;
-use super::wording::template::decimal;
-use super::wording::{Lang, Line, Phrase, Role, Tone, hundredths};
+use super::wording::{Line, Role, Tone, hundredths};
 use crate::mon::tracker::ConnectionTracker;
-use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, State, Time, Timer};
+use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, State, Strategy, Time, Timer};
 use crate::player::Player;
-use crate::scenario::{StateName, Strategy};
-use crate::sim::network::Flight;
-use crate::sim::{Event, EventId, EventKind};
-use fields::{Home, Names, TrackedField, timer_name};
+use crate::sim::{Event, EventId, EventKind, Flight};
+use crate::text::{Lang, Phrase, decimal};
+use fields::{Home, TrackedField, timer_name};
 use flight::shown_epoch;
+use names::Names;
 
 /// The number of recent events that are searched for a monitor's latest one.
 const MAX_SCANNED_EVENTS: usize = 20_000;
@@ -33,7 +32,7 @@ pub struct Inspect {
     pub name: String,
     /// The rank shown in the cluster view. Empty if the monitor is not in the monmap.
     pub rank: String,
-    pub state: StateName,
+    pub state: State,
     pub about: Line,
     pub beliefs: Vec<Belief>,
     pub disk: Vec<Known>,

@@ -2,7 +2,7 @@
 
 use crate::mon::{Edition, MonId, Monitor, Release, Span, Time};
 use crate::player::Player;
-use crate::scenario::Action;
+use crate::sim::Action;
 
 /// How long `MON_DOWN` is suppressed after the cluster is created (the default `mon_down_mkfs_grace`).
 const MKFS_GRACE: Span = Span::from_secs(60);

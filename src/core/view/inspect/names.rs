@@ -3,10 +3,10 @@
 use crate::mon::monmap::MonMap;
 use crate::mon::{MonId, Rank, RankSet};
 use crate::player::Player;
-use crate::scenario::{Action, By, Scripted};
-use crate::sim::Event;
-use crate::view::verdict::{Telling, action};
-use crate::view::wording::{Lang, Phrase};
+use crate::scenario::{By, Scripted};
+use crate::sim::{Action, Event};
+use crate::text::{Lang, Phrase};
+use crate::view::action_text::{Telling, action};
 
 /// Returns a monitor's name without the `mon.` prefix, or `?` if the scenario has no such monitor.
 pub fn name(player: &Player, mon: MonId) -> &str {

@@ -2,7 +2,7 @@
 
 use crate::mon::{Branch, Kind, MonId, Timer};
 use crate::sim::{Event, EventKind};
-use crate::view::wording::Phrase;
+use crate::text::Phrase;
 
 const PAXOS_MESSAGES: [Kind; 7] =
     [Kind::Collect, Kind::Last, Kind::Begin, Kind::Accept, Kind::Commit, Kind::Lease, Kind::LeaseAck];

@@ -3,14 +3,13 @@
 use crate::mon::branches::VOTE;
 use crate::mon::{Branch, Kind, MonId, State};
 use crate::player::Player;
-use crate::scenario::{By, MonSpec};
-use crate::sim::invariants::Property;
-use crate::sim::trace::Loss;
-use crate::sim::{Event, EventId, EventKind};
+use crate::scenario::By;
+use crate::sim::{Event, EventId, EventKind, Loss, MonSpec, Property};
+use crate::text::{Lang, Phrase};
+use crate::view::action_text::{Telling, action};
 use crate::view::draw::glyph::{self, Glyph, Paint};
-use crate::view::inspect::fields::{Names, name};
-use crate::view::verdict::{Telling, action};
-use crate::view::wording::{Lang, Line, Phrase, Role, thousandths};
+use crate::view::inspect::names::{Names, name};
+use crate::view::wording::{Line, Role, thousandths};
 
 /// One event, formatted for the Log panel.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,17 +6,17 @@ mod placement;
 
 pub use placement::beside_link;
 
+use super::action_text::{loss_words, range_words};
 use super::draw::glyph::Glyph;
-use super::inspect::fields::name;
 use super::inspect::flight;
+use super::inspect::names::name;
 use super::stage::label::state_line;
 use super::stage::scene_of_player::mon_scene;
-use super::verdict::{loss_words, range_words};
-use super::wording::{Lang, Line, Phrase, Role, Said};
-use crate::mon::{ClockOffset, MonId, Monitor, Span};
+use super::wording::{Line, Role};
+use crate::mon::{ClockOffset, MonId, Monitor, Span, Strategy};
 use crate::player::Player;
-use crate::scenario::{Action, Address, Deed, HealLink, How, Session, Share, Starts, Strategy};
-use crate::sim::network::Flight;
+use crate::sim::{Action, Address, Deed, Flight, HealLink, How, Session, Share, Starts};
+use crate::text::{Lang, Phrase, Said};
 
 const DELAY_PRESETS: [Span; 3] = [Span::from_ms(100), Span::from_secs(1), Span::from_secs(10)];
 

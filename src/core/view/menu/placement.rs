@@ -1,6 +1,6 @@
 //! Positions a link's menu near the clicked point, without covering the link.
 
-use crate::view::Rect;
+use crate::view::stage::layout::Rect;
 use crate::view::vector::vector_length;
 
 /// The clearance around a link's center line, in pixels.

@@ -3,10 +3,9 @@
 use crate::mon::message::Body;
 use crate::mon::{Branch, Edition, Kind, Monitor, State};
 use crate::player::Player;
-use crate::sim::Event;
-use crate::sim::world::Watched;
+use crate::sim::{Event, Watched};
 use crate::text::{Lang, Phrase};
-use crate::view::inspect::fields::Names;
+use crate::view::inspect::names::Names;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Choice {

@@ -5,10 +5,11 @@ use super::choice::Choice;
 use super::search::{Case, Decision};
 use crate::mon::Branch::*;
 use crate::player::Player;
+use crate::text::{Lang, Phrase};
 use crate::view::episodes::join_sentences;
-use crate::view::inspect::fields::Names;
+use crate::view::inspect::names::Names;
 use crate::view::why::values::EventValues;
-use crate::view::wording::{Lang, Phrase, Role};
+use crate::view::wording::Role;
 
 /// Returns the Code tab's stories of only those branches that decided the answer.
 pub(super) fn explain(question: &AskedQuestion, player: &Player, lang: Lang) -> String {

@@ -16,10 +16,8 @@ use crate::lesson::{AnswerReport, Verdict, with_letter};
 use crate::mon::{MonId, Time};
 use crate::player::Player;
 use crate::scenario::Scenario;
-use crate::sim::Event;
-use crate::sim::world::Watched;
-use crate::text::hash::stable_hash;
-use crate::text::{Lang, Phrase, Said};
+use crate::sim::{Event, Watched};
+use crate::text::{Lang, Phrase, Said, stable_hash};
 use choice::Choice;
 use search::Decision;
 

@@ -6,16 +6,16 @@ use crate::mon::message::Body;
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, Kind, MonId, Monitor, Rank, RankSet, State, Strategy};
 use crate::player::Player;
-use crate::sim::Event;
-use crate::sim::world::Watched;
+use crate::sim::{Event, Watched};
+use crate::text::{Lang, Phrase, Said};
 use crate::view::code::variables::{format_scores, sender_rank};
 use crate::view::code::{CodeFunction, Listings};
 use crate::view::episodes::join_sentences;
-use crate::view::inspect::fields::{Names, Story, fields};
+use crate::view::inspect::fields::{Story, fields};
+use crate::view::inspect::names::Names;
 use crate::view::why::values::EventValues;
 use crate::view::why::{self, Head};
-use crate::view::wording::template::push_fixed;
-use crate::view::wording::{Lang, Line, Phrase, Said};
+use crate::view::wording::{Line, push_fixed};
 
 /// A larger set of monitors is given by its size, so that the state fits beside the choices.
 const MAX_NAMES: usize = 7;

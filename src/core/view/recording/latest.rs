@@ -2,8 +2,7 @@
 
 use super::{Monitor, Origin, Period, QuorumStatus, Recording, Status};
 use crate::diagnosis::{Cause, Report};
-use crate::input::Evidence;
-use crate::input::observation::parse_rank_placeholder;
+use crate::input::observation::{Evidence, parse_rank_placeholder};
 use crate::mon::Time;
 use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;

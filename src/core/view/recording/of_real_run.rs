@@ -5,7 +5,8 @@ use super::{Monitor, Period, Recording, Status};
 use crate::experiment::real_run::{RealEvent, RealRun, RealState};
 use crate::mon::{MonId, Rank, RankSet, State, Time};
 use crate::scenario::Scenario;
-use crate::view::{Known, Scene};
+use crate::view::Known;
+use crate::view::stage::scene::Scene;
 
 impl Recording {
     pub fn of_real_run(real_run: &RealRun, scenario: &Scenario) -> Self {

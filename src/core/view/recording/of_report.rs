@@ -4,7 +4,7 @@ use super::latest::display_name;
 use super::{Election, Monitor, Origin, Period, QuorumStatus, Recording, Status};
 use crate::diagnosis::observed::{self, ObservedMonitor};
 use crate::diagnosis::{QuorumState, Report};
-use crate::input::Evidence;
+use crate::input::observation::Evidence;
 use crate::mon::State;
 use crate::mon::rank::MONITORS_MAX;
 use crate::view::Known;

@@ -6,10 +6,11 @@ use super::{Origin, Recording, items_up_to};
 use crate::experiment::real_run::RealEvent;
 use crate::mon::{MonId, Time};
 use crate::player::Clock;
-use crate::view::timeline::scale::{SUB, ZOOM_ONE};
-use crate::view::timeline::{Facts, Landmark, Notes, Scale};
-use crate::view::wording::{Lang, Phrase};
-use crate::view::{Direction, Provenance, Scene, Source, Stride, Told, Verdict};
+use crate::text::{Lang, Phrase};
+use crate::view::stage::scene::Scene;
+use crate::view::timeline::{Facts, Landmark, Notes, SUB, Scale, ZOOM_ONE};
+use crate::view::verdict::Verdict;
+use crate::view::{Direction, Provenance, Source, Stride, Told};
 
 /// How fast the playhead moves at 1× speed. The timeline compresses quiet periods, so a short outage plays in real
 /// time, while a quiet hour takes four seconds.

@@ -7,9 +7,9 @@ use crate::mon::{MonId, Rank, Span, State, Time};
 use crate::player::phases::finding_mark::MarkSymbol;
 use crate::sim::EventId;
 use crate::view::stage::overlay::MonitorOverlay;
-use crate::view::timeline::facts::Step;
-use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations};
-use crate::view::{Known, MonScene, Provenance, Scene};
+use crate::view::stage::scene::{MonScene, Scene};
+use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations, Step};
+use crate::view::{Known, Provenance};
 
 /// The assumed duration of a real election. The timeline draws this duration as wide as one message's latency in a
 /// simulation.

@@ -2,9 +2,11 @@
 
 use super::{Monitor, Origin, QuorumStatus, Recording, Status};
 use crate::mon::{MonId, State, Time};
-use crate::view::verdict::{lacks_majority, outage_duration_line, quorum_line};
-use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
-use crate::view::{Known, MonScene, Scene, Verdict};
+use crate::text::{Lang, Phrase, Said};
+use crate::view::Known;
+use crate::view::stage::scene::{MonScene, Scene};
+use crate::view::verdict::{Verdict, lacks_majority, outage_duration_line, quorum_line};
+use crate::view::wording::{Line, Tone};
 
 /// The heading under which the verdict lists a monitor.
 #[derive(PartialEq)]

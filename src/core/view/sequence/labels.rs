@@ -3,10 +3,12 @@
 use super::rounds::MAX_ROUNDS;
 use super::rows::{DeliveryOutcome, GapEnd, Message, MessageFamily, MonitorSet, Row, RowContent, Sequence};
 use crate::mon::{Kind, MonId, Span, Time, Timer};
-use crate::scenario::{Action, rules_off_notice};
+use crate::scenario::rules_off_notice;
+use crate::sim::Action;
 use crate::text::{Lang, Phrase};
+use crate::view::action_text;
+use crate::view::action_text::Telling;
 use crate::view::draw::glyph;
-use crate::view::verdict::{self, Telling};
 use crate::view::wording::{Line, Role, thousandths};
 
 /// The maximum number of monitors to list by name. Above this limit, only their count is shown.
@@ -44,7 +46,7 @@ impl<'a> Labels<'a> {
     }
 
     pub fn action_text(self, action: &Action) -> String {
-        verdict::action(action, &|monitor| self.short_name(*monitor), Telling::Command, self.lang)
+        action_text::action(action, &|monitor| self.short_name(*monitor), Telling::Command, self.lang)
     }
 
     pub fn exit_label(self, monitor: MonId) -> String {

@@ -4,7 +4,8 @@ use super::rows::Sequence;
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::{Phase, PhaseKind, Phases};
-use crate::scenario::{Action, Scenario};
+use crate::scenario::Scenario;
+use crate::sim::Action;
 
 /// The maximum number of rounds in one diagram.
 pub(super) const MAX_ROUNDS: usize = 6;

@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use crate::mon::{Kind, MonId, RulesOff, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::player::phases::{PhaseKind, Phases};
-use crate::scenario::Action;
-use crate::sim::EventId;
+use crate::sim::{Action, EventId};
 
 pub(super) type MonitorSet = BTreeSet<MonId>;
 

@@ -6,7 +6,8 @@ use crate::mon::{MonId, Monitor, RulesOff, State, Strategy, Time};
 use crate::player::Player;
 use crate::sim::World;
 use crate::sim::limits::Limit;
-use crate::view::wording::{Lang, Line, Phrase, Said};
+use crate::text::{Lang, Phrase, Said};
+use crate::view::wording::Line;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Annotations {

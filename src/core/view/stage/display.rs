@@ -11,12 +11,12 @@ use super::overlay_drawing::{footer_shapes, gauge_shapes, overlay_lines};
 use super::partition::{QuorumStatus, partition_shapes};
 use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
-use crate::mon::MonId;
-use crate::scenario::StateName;
+use crate::mon::{MonId, State};
+use crate::text::{Lang, Phrase};
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Pen, Point, Shape, Type, glyph};
 use crate::view::vector::vector_length;
-use crate::view::wording::{Lang, Line, Phrase};
+use crate::view::wording::Line;
 
 /// The static shapes of the cluster view, grouped into layers from back to front.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -80,18 +80,18 @@ pub enum Look {
 impl Look {
     pub(crate) fn from_monitor(mon: &MonScene) -> Self {
         let Some(state) = mon.state else { return Self::Unknown };
-        if mon.rank.is_none() && state != StateName::Down {
+        if mon.rank.is_none() && state != State::Down {
             return Self::Outside;
         }
 
         match state {
-            StateName::Down => Self::Down,
-            StateName::Electing if !mon.participating => Self::Exited,
-            StateName::Electing => Self::Electing,
-            StateName::Probing => Self::Probing,
-            StateName::Synchronizing => Self::Synchronizing,
-            StateName::Leader => Self::Leader,
-            StateName::Peon => Self::Peon,
+            State::Down => Self::Down,
+            State::Electing if !mon.participating => Self::Exited,
+            State::Electing => Self::Electing,
+            State::Probing => Self::Probing,
+            State::Synchronizing => Self::Synchronizing,
+            State::Leader => Self::Leader,
+            State::Peon => Self::Peon,
         }
     }
 
@@ -212,8 +212,8 @@ impl StagePainter<'_> {
     /// Draws the arrow from a peon to its leader, or from a voter to the candidate that it acked.
     fn leader_arrow(&self, mon: &MonScene) -> Option<[Shape; 2]> {
         let (rank, is_ack) = match mon.state? {
-            StateName::Peon => (mon.leader?, false),
-            StateName::Electing if !mon.electing_me && self.layout.spots.len() <= MAX_MONITORS_WITH_ALL_LINKS => {
+            State::Peon => (mon.leader?, false),
+            State::Electing if !mon.electing_me && self.layout.spots.len() <= MAX_MONITORS_WITH_ALL_LINKS => {
                 (mon.leader_acked?, true)
             }
             _ => return None,
@@ -280,10 +280,10 @@ impl StagePainter<'_> {
         let acked_peer = mon.leader_acked.and_then(|rank| scene.mon_with_rank(rank));
 
         let mut phrases = vec![opening_phrase(mon, is_rank_known)];
-        if mon.state == Some(StateName::Leader) && !mon.quorum.is_empty() {
+        if mon.state == Some(State::Leader) && !mon.quorum.is_empty() {
             phrases.push(Phrase::PageMonitorQuorum);
         }
-        if mon.state == Some(StateName::Electing) && !mon.electing_me && acked_peer.is_some() {
+        if mon.state == Some(State::Electing) && !mon.electing_me && acked_peer.is_some() {
             phrases.push(Phrase::PageMonitorAcked);
         }
         if scene.annotations.is_outdated(mon.id) {
@@ -323,7 +323,7 @@ impl StagePainter<'_> {
 /// Chooses the start of a monitor's accessible name: its name and state, with its rank and epoch if it has them.
 fn opening_phrase(mon: &MonScene, is_rank_known: bool) -> Phrase {
     // A monitor that has just started has not read its epoch from the store yet.
-    let omits_epoch = mon.state == Some(StateName::Down) || matches!(mon.epoch, None | Some(0));
+    let omits_epoch = mon.state == Some(State::Down) || matches!(mon.epoch, None | Some(0));
     match mon.rank {
         Some(_) if !is_rank_known && omits_epoch => Phrase::PageMonitorUnrankedDown,
         Some(_) if !is_rank_known => Phrase::PageMonitorUnranked,
@@ -387,7 +387,7 @@ fn add_crown(shapes: &mut Vec<Shape>, leader: &MonScene, (x, y): Point, scene: &
 
 /// Draws the badge at the upper right of a monitor that was killed, is paused, or left with `quorum exit`.
 fn state_badge(mon: &MonScene, (x, y): Point, radius: f32) -> Option<[Shape; 2]> {
-    let is_down = mon.state == Some(StateName::Down);
+    let is_down = mon.state == Some(State::Down);
     let (icon_path, edge_color, icon_color) = if is_down && mon.down.is_some_and(|down| down.killed) {
         (glyph::KILLED, "fault", "fault")
     } else if !is_down && mon.paused {

@@ -6,9 +6,10 @@ use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::fault::Fault;
 use crate::player::phases::PhaseKind;
 use crate::sim::limits::Limit;
+use crate::text::{Lang, Phrase, Said};
 use crate::view::episodes::{describe_faults, join_sentences};
 use crate::view::verdict::{Verdict, lacks_majority, leader_headline, membership_line, verdict};
-use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
+use crate::view::wording::{Line, Tone};
 
 /// Returns the [`verdict`] in the light of the current episode. Once that has concluded, only its numbers change.
 pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {

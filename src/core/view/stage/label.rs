@@ -5,10 +5,10 @@ use super::gauge::Gauge;
 use super::label_status::{status_line, time_left};
 use super::overlay_drawing::{has_room_for_overlays, overlay_lines};
 use super::scene::{DownScene, MonScene, Scene, TimerScene};
-use crate::mon::{MonId, Rank, Span, Timer};
-use crate::scenario::StateName;
+use crate::mon::{MonId, Rank, Span, State, Timer};
+use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::text_width;
-use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
+use crate::view::wording::{Line, Role, Tone};
 
 /// The size of the largest cluster that counts as small. Its labels have room to show more at the same level of detail.
 const MAX_SMALL_CLUSTER_SIZE: usize = 5;
@@ -200,7 +200,7 @@ pub fn label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
 
 /// Builds the label shown while a question is open. It omits timers and hints, which would reveal the answer.
 pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
-    if mon.state == Some(StateName::Electing) {
+    if mon.state == Some(State::Electing) {
         return label(&MonScene { timer: None, ..mon.clone() }, detail, context);
     }
 
@@ -300,7 +300,7 @@ fn crowded_tiny_label(mon: &MonScene, context: Around<'_>) -> Label {
     let mut label = label_with_heading(name_line(mon, context.lang));
     if candidate_votes(mon).is_some() {
         label.add_line(false, status_line(mon, detail, context));
-    } else if shows_epoch(mon) && mon.state != Some(StateName::Probing) {
+    } else if shows_epoch(mon) && mon.state != Some(State::Probing) {
         label.add_epoch_badge(epoch_badge_text(mon, context.lang), detail);
     } else {
         label.add_line(false, label_state_line(mon, detail, context));
@@ -330,7 +330,7 @@ fn add_ballot(label: &mut Label, mon: &MonScene, detail: Detail, context: Around
 }
 
 fn candidate_votes(mon: &MonScene) -> Option<&[Rank]> {
-    (mon.state == Some(StateName::Electing) && mon.electing_me && mon.participating).then_some(&mon.acked_me)
+    (mon.state == Some(State::Electing) && mon.electing_me && mon.participating).then_some(&mon.acked_me)
 }
 
 /// Returns a candidate's votes if it is ahead of every rival that it can reach. Unpaused candidates come first, then
@@ -346,19 +346,19 @@ pub(super) fn votes_if_leading<'a>(mon: &'a MonScene, context: Around<'_>) -> Op
 }
 
 fn is_voter(mon: &MonScene) -> bool {
-    mon.state == Some(StateName::Electing) && !mon.electing_me && mon.participating && mon.leader_acked.is_some()
+    mon.state == Some(State::Electing) && !mon.electing_me && mon.participating && mon.leader_acked.is_some()
 }
 
 /// Whether the label shows an epoch. Epoch 0 means that the monitor has not read one from its store yet.
 fn shows_epoch(mon: &MonScene) -> bool {
-    !matches!(mon.state, None | Some(StateName::Down | StateName::Synchronizing)) && mon.epoch > Some(0)
+    !matches!(mon.state, None | Some(State::Down | State::Synchronizing)) && mon.epoch > Some(0)
 }
 
 fn label_state_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
     let annotations = &context.scene.annotations;
     let (full, tiny) = match mon.state {
-        Some(StateName::Leader) if annotations.is_outdated(mon.id) => (Phrase::LabelOutdated, Phrase::TinyOutdated),
-        Some(StateName::Leader) if annotations.is_rival(mon.id) => (Phrase::LabelRival, Phrase::TinyRival),
+        Some(State::Leader) if annotations.is_outdated(mon.id) => (Phrase::LabelOutdated, Phrase::TinyOutdated),
+        Some(State::Leader) if annotations.is_rival(mon.id) => (Phrase::LabelRival, Phrase::TinyRival),
         _ => return state_only_line(mon, detail, context.lang),
     };
     let phrase = if detail == Detail::Tiny { tiny } else { full };
@@ -366,7 +366,7 @@ fn label_state_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line
 }
 
 fn state_only_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
-    let needs_abbreviation = detail == Detail::Tiny && mon.state == Some(StateName::Synchronizing);
+    let needs_abbreviation = detail == Detail::Tiny && mon.state == Some(State::Synchronizing);
     let phrase = if needs_abbreviation { Phrase::TinySync } else { Phrase::LabelStateAlone };
     phrase.with("state", state_word(mon, lang)).toned_line(state_tone(mon), lang)
 }
@@ -374,8 +374,8 @@ fn state_only_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
 pub fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
     match mon.state {
         None => lang.say(Phrase::StateUnknown),
-        Some(StateName::Electing) if !mon.participating => lang.say(Phrase::StateExited),
-        Some(StateName::Electing) if mon.electing_me => lang.say(Phrase::StateCandidate),
+        Some(State::Electing) if !mon.participating => lang.say(Phrase::StateExited),
+        Some(State::Electing) if mon.electing_me => lang.say(Phrase::StateCandidate),
         Some(state) => lang.state(state),
     }
 }
@@ -387,8 +387,8 @@ pub(super) fn state_tone(mon: &MonScene) -> Tone {
 /// Returns the text of the epoch badge, which is violet during an election and gold in a quorum.
 fn epoch_badge_text(mon: &MonScene, lang: Lang) -> Line {
     let role = match mon.state {
-        Some(StateName::Electing) => Role::Tone(Tone::Electing),
-        Some(StateName::Leader | StateName::Peon) => Role::Tone(Tone::Leader),
+        Some(State::Electing) => Role::Tone(Tone::Electing),
+        Some(State::Leader | State::Peon) => Role::Tone(Tone::Leader),
         _ => Role::Strong,
     };
     let mut line = Line::default();
@@ -427,11 +427,11 @@ fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
 fn name_suffix_phrase(mon: &MonScene, has_timer: bool, context: Around<'_>) -> Option<Phrase> {
     // An unknown state gets no suffix, because the question mark in the monitor's circle already shows it.
     match mon.state? {
-        StateName::Synchronizing => return Some(Phrase::NameSync),
-        StateName::Down | StateName::Probing => return Some(Phrase::NameState),
-        StateName::Electing if !mon.participating => return Some(Phrase::NameState),
-        StateName::Electing if mon.electing_me && mon.acked_me.len() > 1 => return Some(Phrase::NameVotes),
-        StateName::Electing | StateName::Leader | StateName::Peon => {}
+        State::Synchronizing => return Some(Phrase::NameSync),
+        State::Down | State::Probing => return Some(Phrase::NameState),
+        State::Electing if !mon.participating => return Some(Phrase::NameState),
+        State::Electing if mon.electing_me && mon.acked_me.len() > 1 => return Some(Phrase::NameVotes),
+        State::Electing | State::Leader | State::Peon => {}
     }
 
     if mon.epoch.is_some_and(|epoch| epoch != context.usual_epoch) {
@@ -449,7 +449,7 @@ pub fn extent(id: MonId, detail: Detail, context: Around<'_>, text_scale: f32) -
         label.add_line(false, reserved_line.clone());
         extent.width = extent.width.max(label.width(detail, text_scale));
         extent.highest = extent.highest.max(f32::from(label.height));
-        if state == StateName::Peon {
+        if state == State::Peon {
             extent.usual = f32::from(label.height);
         }
     }
@@ -469,15 +469,9 @@ pub struct Extent {
 }
 
 /// Returns a copy of a monitor in each state, with the values that make its label largest.
-fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateName)> {
-    const STATES: [StateName; 6] = [
-        StateName::Down,
-        StateName::Probing,
-        StateName::Synchronizing,
-        StateName::Electing,
-        StateName::Leader,
-        StateName::Peon,
-    ];
+fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, State)> {
+    const STATES: [State; 6] =
+        [State::Down, State::Probing, State::Synchronizing, State::Electing, State::Leader, State::Peon];
     let scene = context.scene;
     let Some(mon) = scene.mon(id) else {
         return Vec::new();
@@ -505,7 +499,7 @@ fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateNam
             length: Span::from_secs(9),
         });
 
-        if state == StateName::Electing {
+        if state == State::Electing {
             let mut candidate = sample.clone();
             candidate.electing_me = true;
             samples.push((candidate, state));

@@ -2,9 +2,9 @@
 
 use super::label::{Around, Detail, state_tone};
 use super::scene::{MonScene, Scene};
-use crate::mon::Time;
-use crate::scenario::StateName;
-use crate::view::wording::{Lang, Line, Phrase, thousandths};
+use crate::mon::{State, Time};
+use crate::text::{Lang, Phrase};
+use crate::view::wording::{Line, thousandths};
 
 /// The leader's label lists its quorum by name only if all monitor names total at most this many characters. Otherwise
 /// it shows the quorum size.
@@ -21,13 +21,13 @@ pub(super) fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -
 
     let has_timer = mon.timer.is_some_and(|timer| timer.at.is_some());
     let phrase = match (state, detail) {
-        (StateName::Down, Detail::Full) => return down_reason_line(mon, context.lang),
-        (StateName::Probing, _) if detail != Detail::Tiny => return probing_line(mon, context),
-        (StateName::Synchronizing, Detail::Full) => Some(Phrase::LabelCopies),
-        (StateName::Leader, _) => leader_phrase(mon, detail, context.scene),
-        (StateName::Peon, Detail::Full) if has_timer => Some(Phrase::LabelLease),
-        (StateName::Peon, Detail::Short) if has_timer => Some(Phrase::ShortLease),
-        (StateName::Electing, _) => electing_phrase(mon, detail, has_timer, context),
+        (State::Down, Detail::Full) => return down_reason_line(mon, context.lang),
+        (State::Probing, _) if detail != Detail::Tiny => return probing_line(mon, context),
+        (State::Synchronizing, Detail::Full) => Some(Phrase::LabelCopies),
+        (State::Leader, _) => leader_phrase(mon, detail, context.scene),
+        (State::Peon, Detail::Full) if has_timer => Some(Phrase::LabelLease),
+        (State::Peon, Detail::Short) if has_timer => Some(Phrase::ShortLease),
+        (State::Electing, _) => electing_phrase(mon, detail, has_timer, context),
         _ => None,
     };
     phrase.map_or_else(Line::default, |phrase| format_status(phrase, mon, context))
@@ -69,7 +69,7 @@ fn electing_phrase(mon: &MonScene, detail: Detail, has_timer: bool, context: Aro
 fn format_status(phrase: Phrase, mon: &MonScene, context: Around<'_>) -> Line {
     let time_left = time_left(mon, context).unwrap_or_default();
     let quorum_names =
-        if mon.state == Some(StateName::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
+        if mon.state == Some(State::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
     let acked_name = mon.leader_acked.map_or("", |rank| context.scene.name_of_rank(rank));
     phrase
         .with("left", time_left.as_str())

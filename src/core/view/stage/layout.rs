@@ -10,9 +10,9 @@ use super::ring_layout::{Ring, SMALL_NODE_RADIUS, layout_candidates};
 use super::scene::{MonScene, Scene};
 use super::sites::SiteShapes;
 use crate::mon::MonId;
+use crate::text::Lang;
 use crate::view::draw::{Anchor, Point};
 use crate::view::vector::vector_length;
-use crate::view::wording::Lang;
 
 const SMALLEST_NODE_RADIUS: f32 = 7.0;
 /// The distance between the ring and the nearest edge of the viewport, if no regular layout fits.

@@ -2,7 +2,7 @@
 
 use super::scene::Scene;
 use crate::mon::Kind;
-use crate::view::wording::{Lang, Phrase};
+use crate::text::{Lang, Phrase};
 
 /// A representative message kind for each row of the legend.
 pub const ROWS: [Kind; 7] =

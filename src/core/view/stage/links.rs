@@ -6,11 +6,10 @@ use super::display::{
 use super::layout::{Layout, Rect};
 use super::overlay_drawing::{link_score_box, score_text};
 use super::scene::Scene;
-use crate::mon::{Kind, MonId};
-use crate::scenario::StateName;
+use crate::mon::{Kind, MonId, State};
+use crate::text::Phrase;
 use crate::view::draw::{Pen, Point, Shape, glyph};
 use crate::view::vector::vector_length;
-use crate::view::wording::Phrase;
 
 pub(super) const INTACT_LINK_PEN: Pen = Pen::line("link", 1.25);
 /// The pen for a link to a monitor that is down or in an unknown state.
@@ -108,7 +107,7 @@ impl StagePainter<'_> {
     }
 
     fn intact_link_pen(&self, a: MonId, b: MonId) -> Pen {
-        let is_up = |id| self.scene.mon(id).is_some_and(|mon| !matches!(mon.state, None | Some(StateName::Down)));
+        let is_up = |id| self.scene.mon(id).is_some_and(|mon| !matches!(mon.state, None | Some(State::Down)));
         if is_up(a) && is_up(b) { INTACT_LINK_PEN } else { DEAD_LINK_PEN }
     }
 

@@ -1,12 +1,12 @@
 //! The cluster view: the ring of monitors with their labels, links and messages in flight.
 
-pub(crate) mod annotations;
+pub mod annotations;
 mod crowd;
 pub mod display;
-pub(crate) mod emphasis;
+pub mod emphasis;
 mod findings;
 mod gauge;
-pub(crate) mod headline;
+pub mod headline;
 pub mod in_motion;
 pub mod label;
 mod label_drawing;
@@ -17,7 +17,7 @@ pub mod legend;
 mod links;
 pub mod overlay;
 mod overlay_drawing;
-pub(crate) mod partition;
+pub mod partition;
 mod partition_layout;
 mod provenance;
 mod regions;
@@ -25,4 +25,4 @@ mod ring_layout;
 pub mod scene;
 pub mod scene_of_player;
 mod sites;
-pub(crate) mod symbols;
+pub mod symbols;

@@ -2,7 +2,8 @@
 
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, Time, Timer};
 use crate::player::Player;
-use crate::scenario::{Action, Overlay};
+use crate::scenario::Overlay;
+use crate::sim::Action;
 use crate::view::inspect::to_ten_thousandths;
 
 /// The overlays that do not belong to one monitor.

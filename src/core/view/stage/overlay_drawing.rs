@@ -5,12 +5,11 @@ use super::label::{Around, Detail, Label};
 use super::layout::{Layout, Place};
 use super::overlay::{LeaseStatus, MonitorOverlay, PaxosVersions};
 use super::scene::{MonScene, Scene};
-use crate::mon::{ClockOffset, RankSet};
-use crate::scenario::StateName;
+use crate::mon::{ClockOffset, RankSet, State};
+use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
-use crate::view::wording::template::push_fixed;
-use crate::view::wording::{Lang, Line, Phrase, Tone};
+use crate::view::wording::{Line, Tone, push_fixed};
 
 /// The height of each box below the ring, with its margins.
 pub(super) const FOOTER_ROW_HEIGHT: f32 = 28.0;
@@ -28,7 +27,7 @@ pub(super) fn has_room_for_overlays(context: Around<'_>) -> bool {
 pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
     let Around { scene, lang, .. } = context;
     let overlay = mon.overlay;
-    let is_up = mon.state != Some(StateName::Down);
+    let is_up = mon.state != Some(State::Down);
     let is_abbreviated = detail >= Detail::Tiny && !has_room_for_overlays(context);
     let choose_phrase = |full: Phrase, terse: Phrase| if is_abbreviated { terse } else { full };
     let has_gauges = has_room_for_gauges(overlay, detail, context);

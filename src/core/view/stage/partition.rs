@@ -6,9 +6,10 @@ use super::partition_layout::{PartitionSide, walls};
 use super::scene::Scene;
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{MonId, State};
+use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
-use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
+use crate::view::wording::{Line, Role, Tone};
 
 const HATCH_SPACING: f32 = 10.0;
 

@@ -6,8 +6,8 @@ use super::partition::{caption_font_size, max_caption_size};
 use super::ring_layout::{MARGIN, Ring, layout_candidates, node_clearance};
 use super::scene::Scene;
 use crate::mon::MonId;
+use crate::text::Lang;
 use crate::view::draw::{Anchor, Point};
-use crate::view::wording::Lang;
 
 /// The minimum gap between two sides, in pixels. It holds the dividing wall and the Heal button.
 const WALL_GAP: f32 = 40.0;

@@ -8,8 +8,9 @@ use super::layout::Layout;
 use super::links::{DEAD_LINK_PEN, INTACT_LINK_PEN};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
+use crate::text::{Lang, Phrase};
 use crate::view::draw::{Form, Pen, Shape};
-use crate::view::wording::{Lang, Line, Phrase, Role};
+use crate::view::wording::{Line, Role};
 use crate::view::{Known, Provenance};
 
 impl StagePicture {

@@ -2,9 +2,10 @@
 
 use super::annotations::Annotations;
 use super::overlay::{ClusterOverlay, MonitorOverlay};
-use crate::mon::{Kind, MonId, Rank, RankSet, Span, Time, Timer};
+use crate::mon::{Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
 use crate::player::phases::Focus;
-use crate::scenario::{Action, By, StateName};
+use crate::scenario::By;
+use crate::sim::Action;
 
 /// A snapshot of the cluster and its network, from which the cluster view is drawn.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -86,7 +87,7 @@ pub struct MonScene {
     /// The monitor's rank, or `None` if it is not in the monmap.
     pub rank: Option<Rank>,
     /// The monitor's state, if known.
-    pub state: Option<StateName>,
+    pub state: Option<State>,
     /// The monitor's election epoch, if known.
     pub epoch: Option<u32>,
     /// Whether the monitor is a candidate in the current election.

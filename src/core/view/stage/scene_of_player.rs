@@ -8,8 +8,7 @@ use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Timer};
 use crate::player::Player;
 use crate::player::phases::Focus;
 use crate::scenario::Scripted;
-use crate::sim::EventKind;
-use crate::sim::network::{Flight, Wire};
+use crate::sim::{EventKind, Flight, Wire};
 
 /// The maximum number of blocked messages that a scene lists for each direction of a link. Older ones are only counted.
 pub(super) const MAX_HELD_PER_LINK: usize = 16;

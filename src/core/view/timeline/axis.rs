@@ -5,10 +5,10 @@ use super::picture::{Layer, Picture, TextLook};
 use super::scale::{Part, SUB};
 use super::{Strip, XRange};
 use crate::mon::{Span, Time};
+use crate::text::Phrase;
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
-use crate::view::wording::Phrase;
-use crate::view::wording::template::push_fixed;
+use crate::view::wording::push_fixed;
 
 /// The minimum distance between labeled ticks, in pixels.
 const MIN_LABEL_SPACING: f32 = 84.0;

@@ -4,9 +4,9 @@ use super::facts::Step;
 use super::picture::{Layer, Picture, TextLook};
 use super::{FOOTER_HEIGHT, Family, Strip, Style, XRange};
 use crate::mon::{MonId, Span, State, Time};
+use crate::text::Phrase;
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
-use crate::view::wording::Phrase;
 
 /// The extra width in pixels that is drawn to the left of the requested range of a lane.
 const LANE_OVERSCAN: f32 = 30.0;

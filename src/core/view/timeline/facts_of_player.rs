@@ -5,13 +5,12 @@ use super::facts::{Facts, Fate, Flight, Landmark, MarkKind, Step};
 use super::scale::Folding;
 use crate::mon::{ElectionRule, MonId, Rank, Span, State, Time};
 use crate::player::{Player, Reign, is_mark};
-use crate::scenario::{Action, By};
-use crate::sim::invariants::Property;
-use crate::sim::trace::MARKS_KEPT;
-use crate::sim::{Event, EventId, EventKind, World};
+use crate::scenario::By;
+use crate::sim::{Action, Event, EventId, EventKind, MARKS_KEPT, Property, World};
+use crate::text::{Lang, Phrase};
+use crate::view::action_text::{Telling, action};
 use crate::view::narration::lane_count;
-use crate::view::verdict::{STARTUP_DEADLINE, Telling, action};
-use crate::view::wording::{Lang, Phrase};
+use crate::view::verdict::STARTUP_DEADLINE;
 
 /// Creates empty timeline data for a player's run. Call [`Facts::read`] to fill it.
 pub fn facts_of(player: &Player) -> Facts {

@@ -8,30 +8,29 @@ mod annotations;
 mod arrows;
 mod axis;
 mod draw;
-pub mod facts;
+mod facts;
 mod facts_of_player;
 mod family;
 mod marks;
 pub(super) mod phase_axis;
-pub mod picture;
-pub mod scale;
+mod picture;
+mod scale;
 mod waits;
 mod wall_clock;
 
 pub(super) use annotations::{Annotations, LaneAnnotations};
-pub use facts::{Facts, Flight, Landmark, MarkKind};
+pub use facts::{Facts, Fate, Flight, Landmark, MarkKind, Step};
 pub use facts_of_player::facts_of;
 pub use family::Family;
-pub use picture::Picture;
-pub use scale::{Folding, Scale};
+pub use picture::{GUTTER, Layer, Picture, TextLook};
+pub use scale::{Folding, SUB, Scale, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
 pub(super) use wall_clock::WallClock;
 
 use super::draw::Point;
-use super::wording::Lang;
 use crate::mon::{MonId, Time};
 use crate::sim::EventId;
+use crate::text::Lang;
 use crate::view::vector::vector_length;
-use scale::SUB;
 
 /// The left and right ends of a horizontal range, in pixels from the left edge of the viewport.
 type XRange = (f32, f32);

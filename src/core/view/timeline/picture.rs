@@ -2,10 +2,11 @@
 
 use super::Strip;
 use crate::mon::{Kind, MonId, State};
+use crate::text::Phrase;
 use crate::view::draw::glyph::CROWN;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
-use crate::view::wording::{Line, Phrase};
+use crate::view::wording::Line;
 
 /// A group of shapes that share a pen. The variants are in drawing order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,9 +8,9 @@ use super::{FOOTER_HEIGHT, Facts, Strip, Style, TWO_LINE_FOOTER_HEIGHT, XRange};
 use crate::mon::{Kind, MonId, Monitor, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventKind, World};
+use crate::text::Phrase;
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
-use crate::view::wording::Phrase;
 
 /// The minimum duration of a wait that is shown on the timeline.
 const MIN_SHOWN_WAIT: Span = Span::from_secs(1);

@@ -4,10 +4,11 @@ use crate::mon::branches::VOTE;
 use crate::mon::{Branch, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventId, EventKind};
+use crate::text::{Lang, Phrase};
 use crate::view::draw::glyph::Glyph;
-use crate::view::inspect::fields::Names;
+use crate::view::inspect::names::Names;
 use crate::view::log;
-use crate::view::wording::{Lang, Phrase, thousandths};
+use crate::view::wording::thousandths;
 
 use super::subject;
 

@@ -4,10 +4,9 @@ use std::cmp::Ordering;
 
 use crate::mon::message::{Body, Paxos, PaxosOp};
 use crate::mon::{Branch, Span, State};
-use crate::sim::world::Watched;
-use crate::sim::{Action, Event, EventKind};
-use crate::view::inspect::fields::Names;
-use crate::view::wording::{Phrase, Said};
+use crate::sim::{Action, Event, EventKind, Watched};
+use crate::text::{Phrase, Said};
+use crate::view::inspect::names::Names;
 
 /// Returns a sentence or two to append to the event's description, or `None` if clocks had no effect.
 pub(super) fn explain_clock_effect(names: Names<'_>, event: &Event, transition: Option<&Watched>) -> Option<Said> {

@@ -10,9 +10,9 @@ use super::values::EventValues;
 use crate::mon::branches::{BRANCHES, Level, Procedure, Shape};
 use crate::mon::decision::Step;
 use crate::mon::{Branch, RulesOff};
+use crate::text::decimal;
 use crate::view::wording::branches::Entry;
-use crate::view::wording::template::{decimal, fill_by};
-use crate::view::wording::{Line, Role};
+use crate::view::wording::{Line, Role, fill_by};
 
 /// The depth of the most deeply nested rows, such as `7b1`.
 const MAX_DEPTH: usize = 2;

@@ -20,16 +20,16 @@ pub(super) use decision_list::{build_list_of, build_lists};
 
 use super::draw::glyph;
 use super::draw::glyph::Glyph;
-use super::inspect::fields::{Names, Story, changes};
+use super::inspect::fields::{Story, changes};
+use super::inspect::names::Names;
 use super::log;
-use super::wording::{Lang, Line, Phrase, Role, thousandths};
+use super::wording::{Line, Role, thousandths};
 use crate::mon::Branch;
 use crate::mon::branches::Level;
 use crate::mon::decision::Step;
 use crate::player::Player;
-use crate::sim::trace::Loss;
-use crate::sim::world::Watched;
-use crate::sim::{Event, EventId, EventKind};
+use crate::sim::{Event, EventId, EventKind, Loss, Watched};
+use crate::text::{Lang, Phrase};
 use values::EventValues;
 
 /// The explanation of one event.

@@ -4,13 +4,11 @@ use super::reasons::find_reason;
 use crate::mon::branches::ValueKind;
 use crate::mon::decision::{Step, Value};
 use crate::mon::message::{Body, ProbeOp};
-use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span};
-use crate::scenario::Strategy;
-use crate::sim::world::Watched;
-use crate::sim::{Event, EventKind};
-use crate::view::inspect::fields::Names;
-use crate::view::wording::template::{decimal, push_decimal, push_fixed};
-use crate::view::wording::{Line, Phrase, Role, template};
+use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, Strategy};
+use crate::sim::{Event, EventKind, Watched};
+use crate::text::{Phrase, decimal, push_decimal};
+use crate::view::inspect::names::Names;
+use crate::view::wording::{Line, Role, fill_by, push_fixed};
 
 /// The special connection score (-1, in billionths) that stands for a disallowed leader or for no monitor.
 const DISALLOWED_SCORE: i64 = -1_000_000_000;
@@ -31,7 +29,7 @@ impl EventValues<'_> {
     /// steps.
     pub(in crate::view) fn fill(&self, template: &str, step: Option<&Step>, role: Role) -> Line {
         let template = expand_conditionals(template, &|name| self.has_value(name, step));
-        template::fill_by(&template, role, &|name| self.resolve_placeholder(name, step))
+        fill_by(&template, role, &|name| self.resolve_placeholder(name, step))
     }
 
     /// Whether a value is known, and is neither negative (unset) nor an empty set.

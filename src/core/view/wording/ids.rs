@@ -1,14 +1,13 @@
 //! Lists everything that can be translated.
 
 use super::branches::ENGLISH_CATALOG;
-use crate::mon::Branch;
 use crate::mon::branches::BRANCHES;
-use crate::scenario::StateName;
+use crate::mon::{Branch, State};
 use crate::scenario::gallery::{Entry, GALLERY};
 use crate::text::glossary::TERMS;
 use crate::text::{PHRASE_TABLES, Phrase, parse_catalog};
 
-pub(super) fn state_text_id(state: StateName) -> String {
+pub(super) fn state_text_id(state: State) -> String {
     format!("state.{}", state.name())
 }
 
@@ -23,7 +22,7 @@ pub fn english_catalogs() -> Vec<(&'static str, Vec<(String, &'static str)>)> {
 
     let branches = parse_catalog(ENGLISH_CATALOG).flatten().map(|(id, text)| (id.to_owned(), text));
     let terms = TERMS.iter().flat_map(|term| [(term.id(), term.name), (term.meaning_id(), term.meaning)]);
-    let states = StateName::ALL.into_iter().map(|state| (state_text_id(state), state.name()));
+    let states = State::ALL.into_iter().map(|state| (state_text_id(state), state.name()));
     let outcomes = BRANCHES.iter().map(|branch| (outcome_text_id(*branch), branch.outcome()));
     let other_catalogs = [
         ("branches", branches.collect()),

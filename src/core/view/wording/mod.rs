@@ -6,17 +6,16 @@
 pub mod branches;
 mod ids;
 mod settings;
-pub mod template;
+mod template;
 
 #[doc(hidden)]
 pub use ids::english_catalogs;
-pub use template::{Line, Role, Run, Tone, hundredths, tenths, thousandths};
+pub use template::{Line, Role, Run, Tone, fill_by, hundredths, push_fixed, tenths, thousandths};
 
-pub use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, Phrase};
 
-use crate::mon::{Branch, ClockOffset, Kind, Span, Timer};
-use crate::scenario::StateName;
-use crate::sim::invariants::Property;
+use crate::mon::{Branch, ClockOffset, Kind, Span, State, Timer};
+use crate::sim::Property;
 
 /// The number that [`Lang::span`] shows, without its unit.
 pub(crate) fn rounded_seconds(span: Span) -> String {
@@ -43,7 +42,7 @@ impl Lang {
         })
     }
 
-    pub fn state(self, state: StateName) -> &'static str {
+    pub fn state(self, state: State) -> &'static str {
         self.translate(&ids::state_text_id(state), state.name())
     }
 

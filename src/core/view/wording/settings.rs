@@ -1,9 +1,9 @@
 //! The labels, descriptions, units and error messages of settings.
 
-use super::{Lang, Phrase};
 use crate::mon::ElectionRule;
 use crate::mon::release::options::Unit;
 use crate::scenario::settings::{Group, Setting, Wrong};
+use crate::text::{Lang, Phrase};
 
 impl Lang {
     /// Returns a setting's label. Ceph options and election rules keep their untranslated names.

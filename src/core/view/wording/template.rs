@@ -3,10 +3,9 @@
 //! The markers `{=strong}`, `{=dim}`, `{=fault}` and `{=tone}` begin a styled span, and `{/}` ends it. A placeholder
 //! without a value is omitted, so an error in a template does not cause a panic.
 
-pub use crate::text::{decimal, push_decimal};
+use crate::text::push_decimal;
 
-use crate::mon::named;
-use crate::scenario::StateName;
+use crate::mon::{State, named};
 use crate::text::{Lang, Said, TemplatePiece, parse_template};
 
 named! {
@@ -24,14 +23,14 @@ named! {
 }
 
 impl Tone {
-    pub const fn of(state: StateName) -> Self {
+    pub const fn of(state: State) -> Self {
         match state {
-            StateName::Down => Self::Down,
-            StateName::Probing => Self::Probing,
-            StateName::Synchronizing => Self::Sync,
-            StateName::Electing => Self::Electing,
-            StateName::Leader => Self::Leader,
-            StateName::Peon => Self::Peon,
+            State::Down => Self::Down,
+            State::Probing => Self::Probing,
+            State::Synchronizing => Self::Sync,
+            State::Electing => Self::Electing,
+            State::Leader => Self::Leader,
+            State::Peon => Self::Peon,
         }
     }
 }
@@ -211,7 +210,7 @@ fn parse_style_mark(name: &str, tone_role: Option<Role>) -> Option<Role> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::text::Phrase;
+    use crate::text::{Phrase, decimal};
 
     #[test]
     fn template_fills_values_and_applies_styles() {

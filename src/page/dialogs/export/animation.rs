@@ -4,7 +4,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use js_sys::{Array, Uint8Array};
-use monscope_core::internal::{Opening, scenario_name};
+use monscope_core::share::Opening;
+use monscope_core::view::caption::scenario_name;
 use monscope_core::view::job::{Drawing, Job, Response};
 use monscope_core::view::wording::Line;
 use wasm_bindgen::JsCast;

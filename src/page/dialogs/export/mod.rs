@@ -6,10 +6,13 @@ mod print;
 mod trace;
 mod web_page;
 
-use monscope_core::internal::{Opening, SequenceLayout, SequenceOptions, file_name_at, picture_with_phases};
+use monscope_core::share::Opening;
+use monscope_core::text::Phrase;
+use monscope_core::view::caption::{file_name_at, run_name, title};
 use monscope_core::view::draw::{Palette, svg};
-use monscope_core::view::still::{Picture, Still, Window, picture_of, run_name, title};
-use monscope_core::view::wording::Phrase;
+use monscope_core::view::sequence::{SequenceLayout, SequenceOptions};
+use monscope_core::view::stage::emphasis::picture_with_phases;
+use monscope_core::view::still::{Picture, Still, Window, picture_of};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,7 +1,6 @@
 //! The print layout: a handout that shows the run at the current playback position.
 
-use monscope_core::internal::escape_xml;
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::{Lang, Phrase, escape_xml};
 use monscope_core::view::still::{Still, Window};
 use web_sys::Element;
 use yew::prelude::*;

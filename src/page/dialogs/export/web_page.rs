@@ -1,10 +1,11 @@
 //! Exports the application and the current lesson or run as one HTML file.
 
 use js_sys::encode_uri_component;
-use monscope_core::internal::{Opening, PageUrl, Shared, escape_xml, scenario_name};
+use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::text::{Lang, Phrase, Said};
-use monscope_core::view::still::title;
+use monscope_core::share::{Opening, Shared};
+use monscope_core::text::{Lang, Phrase, Said, escape_xml};
+use monscope_core::view::caption::{scenario_name, title};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

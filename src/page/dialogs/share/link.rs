@@ -2,10 +2,12 @@
 
 use std::num::NonZeroU32;
 
-use monscope_core::internal::{Opening, PageUrl, Shared, is_local_hostname};
 use monscope_core::mon::MonId;
+use monscope_core::page_url::PageUrl;
 use monscope_core::player::Player;
+use monscope_core::scenario::links::hosting::is_local_hostname;
 use monscope_core::scenario::links::page_options::{Named, PANELS};
+use monscope_core::share::{Opening, Shared};
 use monscope_core::sim::EventId;
 use monscope_core::view::wording::Line;
 use wasm_bindgen_futures::spawn_local;

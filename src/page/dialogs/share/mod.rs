@@ -4,10 +4,13 @@ mod compress;
 mod embed;
 mod link;
 
-use monscope_core::internal::{Draft, Mode, Opening, PageUrl, Sender, Shared};
+use monscope_core::editor::Draft;
 use monscope_core::mon::Time;
+use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::Origin;
-use monscope_core::view::wording::{Phrase, Said, thousandths};
+use monscope_core::share::{Opening, Sender, Shared};
+use monscope_core::text::{Phrase, Said};
+use monscope_core::view::wording::thousandths;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -16,11 +19,10 @@ pub use self::link::{apply_selection, is_local_url, link_options, page_url, prac
 use self::link::{base_url, use_link};
 use super::export;
 use crate::page::browser::{address, icon, site, use_element};
-use crate::page::navigation;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
 use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
-use crate::page::{story, troubleshoot};
+use crate::page::{navigation, story, troubleshoot};
 
 pub use embed::EmbedDialog;
 

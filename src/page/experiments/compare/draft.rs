@@ -1,9 +1,10 @@
 //! The values entered in the Compare form, and the comparison that they describe.
 
-use monscope_core::internal::FaultQuestionKind;
-use monscope_core::mon::ElectionRule;
+use monscope_core::experiment::question::FaultQuestionKind;
 use monscope_core::mon::release::options::OPTIONS;
-use monscope_core::scenario::{Action, Change, Edition, Scenario, Scripted, Strategy, read_change};
+use monscope_core::mon::{Edition, ElectionRule, Strategy};
+use monscope_core::scenario::{Change, Scenario, Scripted, read_change};
+use monscope_core::sim::Action;
 use monscope_core::text::{Phrase, Said};
 
 use crate::page::experiments::subject::Subject;

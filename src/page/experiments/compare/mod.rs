@@ -5,10 +5,10 @@ mod draft;
 use std::rc::Rc;
 
 use monscope_core::mon::release::options::OPTIONS;
-use monscope_core::mon::{ElectionRule, Span, Time};
+use monscope_core::mon::{Edition, ElectionRule, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::settings::Setting;
-use monscope_core::scenario::{Edition, Scenario, Scripted};
+use monscope_core::scenario::{Scenario, Scripted};
 use monscope_core::text::{Phrase, Said};
 use yew::prelude::*;
 

@@ -4,8 +4,9 @@ mod chart;
 mod results;
 mod settings;
 
+use monscope_core::experiment::opening::opening_time;
+use monscope_core::experiment::question::FaultQuestionKind;
 use monscope_core::experiment::{Sweep, SweepSpec, shorter_lease};
-use monscope_core::internal::{FaultQuestionKind, opening_time};
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Phrase, Said};
 use monscope_core::view::job::Job;

@@ -1,9 +1,9 @@
 //! The results of a sweep: notes, charts and tables.
 
+use monscope_core::experiment::opening::opening_time;
 use monscope_core::experiment::{Sweep, Tally, Variant};
-use monscope_core::internal::opening_time;
-use monscope_core::mon::{MonId, Time};
-use monscope_core::scenario::{Edition, Scenario};
+use monscope_core::mon::{Edition, MonId, Time};
+use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::job::Response;
 use monscope_core::view::wording::tenths;

@@ -3,7 +3,7 @@
 use monscope_core::mon::ElectionRule;
 use monscope_core::mon::rank::MONITORS_MAX;
 use monscope_core::mon::release::options::{OPTIONS, OptionInfo, Unit};
-use monscope_core::scenario::syntax::value::Number;
+use monscope_core::scenario::syntax::Number;
 use monscope_core::scenario::{Change, Scenario};
 
 pub fn names() -> impl Iterator<Item = &'static str> {

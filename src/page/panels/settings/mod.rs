@@ -5,12 +5,13 @@ mod view;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use monscope_core::internal::opening_time;
+use monscope_core::experiment::opening::opening_time;
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{Left, Setting, Settings};
-use monscope_core::view::verdict::{Telling, action as describe_action};
-use monscope_core::view::wording::{Line, Phrase};
+use monscope_core::text::Phrase;
+use monscope_core::view::action_text::{Telling, action as describe_action};
+use monscope_core::view::wording::Line;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;

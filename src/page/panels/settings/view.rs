@@ -1,10 +1,9 @@
 //! Renders the settings form: groups of fields, followed by the buttons that restart the run.
 
 use monscope_core::mon::Edition;
-use monscope_core::scenario::Session;
 use monscope_core::scenario::settings::{Group, Kind, Setting, Wrong};
-use monscope_core::view::wording::template::decimal;
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::sim::Session;
+use monscope_core::text::{Lang, Phrase, decimal};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The SVG elements of the links between monitors.
 
-use monscope_core::view::Link;
 use monscope_core::view::draw::svg::tenths;
+use monscope_core::view::stage::display::Link;
 use web_sys::Element;
 
 use crate::page::stage::shape_group::{ShapeGroup, append_svg, set_attr};

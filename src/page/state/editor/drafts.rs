@@ -1,8 +1,9 @@
 //! Connects the core's draft store to the browser's storage.
 
 use js_sys::{Math, Number, Object};
-use monscope_core::internal::{DraftStorage, StorageArea, stable_hash};
+use monscope_core::editor::store::{DraftStorage, StorageArea};
 use monscope_core::scenario::Scenario;
+use monscope_core::text::stable_hash;
 use web_sys::{Storage, window};
 
 use crate::page::browser::site;

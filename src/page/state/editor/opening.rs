@@ -1,6 +1,7 @@
 //! Finds the draft that matches the current run, and switches between editing and previewing it.
 
-use monscope_core::internal::{Draft, TextHistory};
+use monscope_core::editor::Draft;
+use monscope_core::editor::history::TextHistory;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;

@@ -1,10 +1,11 @@
 //! Analyzes the run's episodes, one slice per frame, and moves from step to step.
 
 use gloo_render::request_animation_frame;
-use monscope_core::internal::{EpisodeView, Phases};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_core::player::phases::Phases;
 use monscope_core::text::Lang;
+use monscope_core::view::episodes::EpisodeView;
 use monscope_core::view::{Direction, Stride};
 
 use super::{RunHandle, RunState};

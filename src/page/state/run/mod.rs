@@ -22,14 +22,18 @@ use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_render::AnimationFrame;
-use monscope_core::internal::{Phases, Practice};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
+use monscope_core::player::phases::Phases;
 use monscope_core::player::{Clock, Player};
-use monscope_core::scenario::{Action, BadAction, DocError, Overlay, Scenario};
-use monscope_core::sim::EventId;
+use monscope_core::scenario::syntax::DocError;
+use monscope_core::scenario::{Overlay, Scenario};
+use monscope_core::sim::{Action, BadAction, EventId};
+use monscope_core::view::Source;
+use monscope_core::view::practice::Practice;
+use monscope_core::view::recording::Recording;
+use monscope_core::view::stage::scene::Scene;
 use monscope_core::view::still::Window;
-use monscope_core::view::{Recording, Scene, Source};
 
 use comparison::ComparisonRole;
 use features::{AppFeatures, Features, FigureFeatures};

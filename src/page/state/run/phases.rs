@@ -1,8 +1,10 @@
 //! Playback and seeking by election phase.
 
-use monscope_core::internal::{PhaseSegment, Phases, TimeLapse};
 use monscope_core::mon::{MonId, Time};
+use monscope_core::player::phases::Phases;
+use monscope_core::player::phases::time_lapse::TimeLapse;
 use monscope_core::player::{Clock, Player};
+use monscope_core::view::phase_bar::PhaseSegment;
 
 use super::{RunHandle, RunState};
 

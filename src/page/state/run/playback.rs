@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use gloo_render::{AnimationFrame, request_animation_frame};
 
-use monscope_core::internal::PhaseClock;
 use monscope_core::mon::Time;
 use monscope_core::player::Clock;
+use monscope_core::player::phases::clock::PhaseClock;
 
 use super::refresh_rate::RefreshSchedule;
 

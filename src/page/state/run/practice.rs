@@ -1,8 +1,8 @@
 //! Connects the run to a [`Practice`], which controls the clock until it ends.
 
-use monscope_core::internal::{Practice, PracticeCommand};
 use monscope_core::lesson::AnswerReport;
 use monscope_core::player::Player;
+use monscope_core::view::practice::{Practice, PracticeCommand};
 
 use super::{RunHandle, RunState};
 

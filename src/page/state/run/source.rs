@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use monscope_core::mon::Time;
+use monscope_core::view::Source;
+use monscope_core::view::recording::{Recording, Replay};
 use monscope_core::view::still::Window;
-use monscope_core::view::{Recording, Replay, Source};
 
 use super::{RunHandle, RunState};
 

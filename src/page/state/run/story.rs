@@ -2,11 +2,14 @@
 
 use std::cell::{Cell, RefCell};
 
-use monscope_core::internal::{LeadIn, Outcome, Phases};
 use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, BadAction, Scenario};
+use monscope_core::player::episodes::conclusion::Outcome;
+use monscope_core::player::lead_in::LeadIn;
+use monscope_core::player::phases::Phases;
+use monscope_core::scenario::Scenario;
+use monscope_core::sim::{Action, BadAction};
 
 use super::previous::PreviousRun;
 use super::{RunHandle, RunState};

@@ -2,12 +2,15 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{Article, LearnEntry, PageUrl, Practice};
 use monscope_core::lesson::Progress;
+use monscope_core::lesson::outline::LearnEntry;
 use monscope_core::mon::Time;
+use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::still::title;
+use monscope_core::view::article::Article;
+use monscope_core::view::caption::title;
+use monscope_core::view::practice::Practice;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

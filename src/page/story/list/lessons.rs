@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use monscope_core::internal::ListedLesson;
 use monscope_core::lesson::LessonPath;
+use monscope_core::lesson::outline::ListedLesson;
 use monscope_core::text::Lang;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -4,8 +4,10 @@ mod item;
 mod lessons;
 mod thumbnail;
 
-use monscope_core::internal::{Article, LearnEntry, PageUrl};
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::lesson::outline::LearnEntry;
+use monscope_core::page_url::PageUrl;
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::article::Article;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement};

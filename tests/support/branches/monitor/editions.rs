@@ -4,11 +4,10 @@ use std::sync::Arc;
 
 use super::taken::tests;
 use monscope_core::mon::effect::Effect;
-use monscope_core::mon::elector::modern::Strategy;
 use monscope_core::mon::message::{Body, Request};
 use monscope_core::mon::monitor::DaemonSettings;
 use monscope_core::mon::monmap::{Addr, MonMap, Name, Protocols, Site};
-use monscope_core::mon::{Branch, Edition, Input, Kind, Rank, State};
+use monscope_core::mon::{Branch, Edition, Input, Kind, Rank, State, Strategy};
 
 use super::harness::{DEFAULT_REPLY, Harness, ProbeReply, joined_store, map_of};
 

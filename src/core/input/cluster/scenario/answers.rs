@@ -6,7 +6,8 @@ use crate::input::cluster::known_to_differ;
 use crate::input::observation::{Answer, Monmap};
 use crate::mon::MonId;
 use crate::scenario::format::read::check_name;
-use crate::scenario::{Led, MonSpec, Origin, Scenario, Starts, addr_key, default_addr, limits};
+use crate::scenario::{Led, Origin, Scenario, addr_key, limits};
+use crate::sim::{MonSpec, Starts, default_addr};
 use crate::text::{Phrase, Said};
 
 /// Applies each `mon_status` answer to `scenario`. `monmap` is the scenario's monmap, without placeholder addresses.

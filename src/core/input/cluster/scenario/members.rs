@@ -1,8 +1,9 @@
 //! Converts the monitors that a command listed into a scenario in which all are running.
 
 use crate::input::status::Listing;
-use crate::mon::{MonId, Release};
-use crate::scenario::{Edition, Led, MonSpec, Origin, RankOrder, Scenario, Session, limits, rank_order};
+use crate::mon::{Edition, MonId, Release};
+use crate::scenario::{Led, Origin, RankOrder, Scenario, limits, rank_order};
+use crate::sim::{MonSpec, Session};
 use crate::text::Phrase;
 
 pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {

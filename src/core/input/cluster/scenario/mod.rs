@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 use super::{choose_monmap, is_stray_solo_monmap, is_unrelated, known_to_differ};
 use crate::input::observation::{Answer, Fact, Member, Monmap, Observation};
 use crate::input::status::Listing;
-use crate::mon::Release;
-use crate::scenario::{Edition, Scenario, Strategy, limits};
+use crate::mon::{Edition, Release, Strategy};
+use crate::scenario::{Scenario, limits};
 use crate::text::{Phrase, Said};
 
 /// Maximum number of `mon_status` answers to use. Damaged input can name any number of monitors.

@@ -6,7 +6,8 @@ use crate::input::observation::{Fact, Observation};
 use crate::input::status::Listing;
 use crate::mon::MonId;
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
-use crate::scenario::{Led, Origin, Scenario, Starts, limits};
+use crate::scenario::{Led, Origin, Scenario, limits};
+use crate::sim::Starts;
 use crate::text::{Phrase, Said};
 
 /// The observed state in which the simulated cluster starts.

@@ -1,8 +1,7 @@
 //! Reads the monmap and quorum from Ceph's JSON output, ignoring unrelated fields.
 
 use super::{CrushLocation, Listing, Member, hint, strategy_from_number};
-use crate::mon::{Rank, RankSet};
-use crate::scenario::Edition;
+use crate::mon::{Edition, Rank, RankSet};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value};
 use crate::text::Phrase;
 

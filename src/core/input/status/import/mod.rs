@@ -12,9 +12,9 @@ use location::CrushLocation;
 pub(crate) use mon_stat::parse_mon_stat;
 pub(crate) use text::parse_dump;
 
-use crate::mon::{Rank, RankSet, Release};
+use crate::mon::{Edition, Rank, RankSet, Release, Strategy};
 use crate::scenario::format::read::check_name;
-use crate::scenario::{Edition, Strategy, addr_key, limits};
+use crate::scenario::{addr_key, limits};
 use crate::text::{Phrase, Said};
 
 /// The monitors and settings from one command's output. Fields that the output omits are `None` or empty.

@@ -5,8 +5,8 @@
 
 use super::hint::with_advice;
 use super::{Listing, Member};
-use crate::mon::Rank;
-use crate::scenario::{Edition, addr_key, limits};
+use crate::mon::{Edition, Rank};
+use crate::scenario::{addr_key, limits};
 use crate::text::{Phrase, Said};
 
 /// Maximum length of the text before the opening brace: enough for `monmap e1000000000: 31 mons at`.

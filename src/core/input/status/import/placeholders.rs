@@ -1,7 +1,8 @@
 //! Assigns placeholder addresses to monitors that have no usable address in the output.
 
 use super::{Listing, is_valid_addr};
-use crate::scenario::{addr_key, default_addr};
+use crate::scenario::addr_key;
+use crate::sim::default_addr;
 use crate::text::Phrase;
 
 /// The addresses that a new cluster's monmap shows for monitors that have not joined yet.

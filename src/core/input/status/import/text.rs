@@ -1,7 +1,7 @@
 //! Parses the text format of `ceph mon dump`.
 
 use super::{CrushLocation, Listing, Member, strategy_from_number};
-use crate::scenario::Edition;
+use crate::mon::Edition;
 use crate::text::{Phrase, Said};
 
 /// The result of parsing a dump, or `None` if the text lists no monitors.

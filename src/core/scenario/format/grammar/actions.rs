@@ -13,7 +13,7 @@ use crate::scenario::format::print::Names;
 use crate::scenario::format::read::MonResolver;
 use crate::scenario::format::text::Line;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
-use crate::scenario::{Action, Deed, HealLink};
+use crate::sim::{Action, Deed, HealLink};
 use crate::text::Phrase;
 
 /// Defines the action table. Each row gives the action's name, its text template, its fields in validation order, the

@@ -6,8 +6,9 @@ use crate::mon::MonId;
 use crate::scenario::format::keywords::LIST_TERMINATORS;
 use crate::scenario::format::read::MonResolver;
 use crate::scenario::format::text::Line;
+use crate::scenario::limits;
 use crate::scenario::syntax::{Data, DocError, Field, Node};
-use crate::scenario::{Address, HealLink, limits};
+use crate::sim::{Address, HealLink};
 use crate::text::Phrase;
 
 /// A link: `0 -> 1` for one direction, or `0 - 1` for both.

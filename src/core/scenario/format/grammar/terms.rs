@@ -3,14 +3,15 @@
 use super::Form;
 use super::conditions::CONDITIONS;
 use crate::mon::branches::BRANCHES;
-use crate::mon::{Branch, ClockOffset, Kind, LeaseState, MonId, RankSet, Span, Time};
+use crate::mon::{Branch, ClockOffset, Kind, LeaseState, MonId, RankSet, Span, State, Strategy, Time};
 use crate::scenario::format::keywords::LIST_TERMINATORS;
 use crate::scenario::format::print::Names;
 use crate::scenario::format::read::{
     MonResolver, check_location, is_null_or_none, read_latency_range, read_probability, read_strategy,
 };
+use crate::scenario::limits;
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, closest_match};
-use crate::scenario::{How, Share, StateName, Strategy, limits};
+use crate::sim::{How, Share};
 use crate::text::Phrase;
 
 type ReadFn<T> = fn(&Node<'_>, &MonResolver<'_>) -> Result<T, DocError>;
@@ -133,9 +134,9 @@ fn read_groups(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Vec<MonId>
     Ok(groups)
 }
 
-pub const STATE: Term<StateName> = Term::new(
+pub const STATE: Term<State> = Term::new(
     Form::Word(Phrase::DocStateSuch),
-    |node, _| Ok(StateName::ALL[node.choice_index(Phrase::DocState, &StateName::NAMES)?]),
+    |node, _| Ok(State::ALL[node.choice_index(Phrase::DocState, &State::NAMES)?]),
     |state, _| state.name().into(),
 );
 

@@ -8,7 +8,8 @@ use super::text;
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{MonId, Options, Rank, RankSet, Time};
 use crate::scenario::syntax::{Field, Number, Value, format_duration, json};
-use crate::scenario::{Action, Change, Expect, MonSpec, Scenario, default_name};
+use crate::scenario::{Change, Expect, Scenario};
+use crate::sim::{Action, MonSpec, default_name};
 
 impl Scenario {
     /// Formats the scenario in the text format.

@@ -6,9 +6,8 @@ use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{FORMAT_VERSION, NO_FEATURES, command_shows_quorum, escape_mon_prefix};
 use crate::scenario::lesson::{QuestionKind, Translations};
 use crate::scenario::syntax::{Data, Field, Number, Value};
-use crate::scenario::{
-    Answer, Ask, By, Every, Led, MonSpec, Network, Note, Origin, Overlay, Scripted, Share, Starts, When,
-};
+use crate::scenario::{Answer, Ask, By, Every, Led, Note, Origin, Overlay, Scripted, When};
+use crate::sim::{MonSpec, Network, Share, Starts};
 
 #[derive(Default)]
 struct ObjectBuilder {

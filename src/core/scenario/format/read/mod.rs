@@ -1,7 +1,7 @@
 //! Validates a [`Value`] tree and converts it to a [`Scenario`]. The text and JSON formats share this reader.
 
 mod lesson;
-pub mod mons;
+mod mons;
 
 pub use mons::{MonResolver, check_location, check_name, extend_monitors};
 
@@ -9,12 +9,12 @@ use super::grammar::{actions, changes, conditions as grammar};
 use super::keywords;
 use super::keywords::{IMPORT_COMMANDS, MODERN_ACTIONS, command_shows_quorum};
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
-use crate::mon::{ElectionRule, MonId, Options, Span, Time};
+use crate::mon::{Edition, ElectionRule, MonId, Options, Span, Strategy, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
 use crate::scenario::{
-    Action, By, Change, Condition, Edition, Every, Expect, Led, Loop, Network, Origin, Overlay, RankOrder, Scenario,
-    Scripted, Session, Share, Starts, Strategy, Then, When, limits,
+    By, Change, Condition, Every, Expect, Led, Loop, Origin, Overlay, RankOrder, Scenario, Scripted, Then, When, limits,
 };
+use crate::sim::{Action, Network, Session, Share, Starts};
 use crate::text::Phrase;
 
 pub type Reader = fn(&Value) -> Result<Scenario, DocError>;

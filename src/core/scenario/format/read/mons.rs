@@ -5,7 +5,8 @@ use crate::mon::release::feature::{FEATURES, RELEASES};
 use crate::mon::{Features, MonId, Rank, Release, State};
 use crate::scenario::format::keywords::{MON_FIELDS, MON_INTRODUCING_ACTIONS, NO_FEATURES, strip_mon_prefix};
 use crate::scenario::syntax::{DocError, Node, Number, Value, shorten};
-use crate::scenario::{MonSpec, RankOrder, Starts, addr_key, limits, rank_order};
+use crate::scenario::{RankOrder, addr_key, limits, rank_order};
+use crate::sim::{MonSpec, Starts};
 use crate::text::{Phrase, Said};
 
 /// Resolves monitor names and initial ranks to ids.

@@ -4,7 +4,7 @@
 mod continuation;
 mod line;
 mod names;
-pub(crate) mod outline;
+pub mod outline;
 mod parts;
 mod print;
 mod recognize;

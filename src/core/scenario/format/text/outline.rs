@@ -9,12 +9,13 @@ use super::token::Token;
 use super::{Line, TokenKind, parse_statement, statement_keywords};
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
-use crate::mon::{ElectionRule, Kind as MessageKind, LeaseState};
+use crate::mon::{Edition, ElectionRule, Kind as MessageKind, LeaseState, State, Strategy};
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{MON_FIELDS, spell_mon_name};
 use crate::scenario::lesson::QuestionKind;
-use crate::scenario::{Edition, Overlay, RankOrder, Scenario, Session, Starts, StateName, Strategy};
+use crate::scenario::{Overlay, RankOrder, Scenario};
+use crate::sim::{Session, Starts};
 use crate::text::Phrase;
 
 /// Statements that monscope itself writes into documents. Completion does not offer them.
@@ -144,7 +145,7 @@ fn name_candidates(expected: Phrase) -> Vec<&'static str> {
 
 fn value_candidates(expected: Phrase, previous_word: &str) -> &'static [&'static str] {
     match (expected, previous_word) {
-        (Phrase::DocStateSuch, _) => &StateName::NAMES,
+        (Phrase::DocStateSuch, _) => &State::NAMES,
         (Phrase::DocKindSuch, _) => &MessageKind::NAMES,
         (Phrase::DocLeaseStateSuch, _) => &LeaseState::NAMES,
         (Phrase::DocOverlay, _) => &Overlay::NAMES,

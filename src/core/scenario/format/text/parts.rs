@@ -3,10 +3,10 @@
 use super::continuation::format_answer;
 use super::{Line, object, push_field, quote, quote_if_punctuated};
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::scenario::default_name;
 use crate::scenario::format::grammar::{Form, Syntax, actions, find_field};
 use crate::scenario::format::keywords;
 use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration, parse_time};
+use crate::sim::default_name;
 use crate::text::Phrase;
 
 /// A title, printed without quotes if possible.

@@ -1,9 +1,10 @@
 //! Prints a value tree in the text format.
 
 use super::{STATEMENTS, Statement, Target, continuation, fields_of, items_of};
+use crate::mon::{Edition, Strategy};
+use crate::scenario::Scenario;
 use crate::scenario::format::grammar::find_field;
 use crate::scenario::syntax::{Data, Field};
-use crate::scenario::{Edition, Scenario, Strategy};
 
 /// Prints a document, omitting the statements for which `scenario` has the default value.
 pub fn print(document: &[Field], scenario: &Scenario) -> String {

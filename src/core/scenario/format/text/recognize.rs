@@ -9,12 +9,13 @@ use super::suggest::{closest_action_name, intended_action_name, is_time, standar
 use super::{Line, STATEMENTS, Statement, has_valid_syntax, is_continuation, statement_keywords};
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
-use crate::mon::{ElectionRule, Kind as MessageKind};
+use crate::mon::{Edition, ElectionRule, Kind as MessageKind, State, Strategy};
 use crate::scenario::format::grammar::Form;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::keywords;
 use crate::scenario::syntax::{Number, closest_match};
-use crate::scenario::{Edition, How, Overlay, Session, Starts, StateName, Strategy, limits};
+use crate::scenario::{Overlay, limits};
+use crate::sim::{How, Session, Starts};
 use crate::text::Phrase;
 
 /// Common English words that the grammar does not use. A line that contains any of them is treated as a sentence.
@@ -167,7 +168,7 @@ fn all_grammar_words() -> Vec<&'static str> {
         &Overlay::NAMES,
         &Session::NAMES,
         &Starts::NAMES,
-        &StateName::NAMES,
+        &State::NAMES,
         &Strategy::NAMES,
         RELEASES,
         &["existing", "true", "false"],

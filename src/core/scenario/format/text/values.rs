@@ -3,9 +3,9 @@
 use super::line::{ExpectedToken, Line};
 use super::token::{OPERATORS, Token, TokenKind, closing_quotes, is_separator, is_word_end};
 use crate::scenario::syntax::characters::{is_invisible, plain_chars, to_plain};
-use crate::scenario::syntax::number::has_ambiguous_comma;
-use crate::scenario::syntax::time::{take_range_start, take_time};
-use crate::scenario::syntax::{Cursor, Data, DocError, Number, Value, format_duration, shorten};
+use crate::scenario::syntax::{
+    Cursor, Data, DocError, Number, Value, format_duration, has_ambiguous_comma, shorten, take_range_start, take_time,
+};
 use crate::text::{Phrase, Said};
 
 impl<'a> Line<'a> {
