@@ -4,9 +4,8 @@
 //! [`Snapshot`]. The simulator uses virtual time and a seeded random generator, and does no I/O, so the same scenario
 //! always gives the same run.
 //!
-//! The items documented here are the recommended API. Other public items are hidden: they exist for monscope's page
-//! and CLI, and for code written against earlier releases. Hidden items can change in any release, unless
-//! `docs/rust-compatibility.md` in the repository promises them.
+//! The items documented here are the supported API. A release can add variants and fields to them. Other public items
+//! are hidden: they exist for monscope's page, CLI and tests, and can change in any release.
 //!
 //! # Parse a scenario
 //!
@@ -99,7 +98,7 @@ pub mod view;
 #[doc(inline)]
 pub use input::read as parse_scenario;
 #[doc(inline)]
-pub use mon::{MonId, Span, Time};
+pub use mon::{ClockOffset, MonId, Span, Time};
 #[doc(hidden)]
 pub use monscope_mon as mon;
 #[doc(inline)]
@@ -111,4 +110,4 @@ pub use scenario::Scenario;
 #[doc(inline)]
 pub use scenario::syntax::{DocError, Mistake};
 #[doc(inline)]
-pub use sim::{Action, BadAction, HealLink, How};
+pub use sim::{Action, BadAction, EventId, HealLink, How};

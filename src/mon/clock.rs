@@ -24,17 +24,20 @@ impl ClockOffset {
     }
 
     /// Returns the absolute difference between two clocks.
+    #[doc(hidden)]
     pub const fn distance(self, other: Self) -> Span {
         Span::from_ms(self.0.abs_diff(other.0) as u64)
     }
 
     /// Returns the time that this clock shows at virtual time `time`, in microseconds. The result can be negative if
     /// the clock is behind.
+    #[doc(hidden)]
     pub const fn reading(self, time: Time) -> i64 {
         (time.as_micros() as i64).saturating_add(self.0 as i64 * 1_000)
     }
 
     /// Returns the virtual time at which this clock shows `wall_time_us`, clamped to the start of the run.
+    #[doc(hidden)]
     pub const fn time_of(self, wall_time_us: i64) -> Time {
         let virtual_time_us = wall_time_us.saturating_sub(self.0 as i64 * 1_000);
         Time(if virtual_time_us < 0 { 0 } else { virtual_time_us as u64 })

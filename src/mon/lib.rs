@@ -4,10 +4,8 @@
 //! expired timer, and fills in an [`Outcome`](effect::Outcome): the effects for the simulator to apply, and the
 //! branches that the code took.
 //!
-//! **This crate's API is unstable.** monscope's compatibility promise covers only `monscope-core`, which adds the
-//! network, the clock and scenarios. Use that crate to simulate a cluster. It re-exports this one as `mon`, so
-//! contributors must keep the paths and signatures that it promises: see `docs/rust-compatibility.md` in the
-//! repository.
+//! **This crate's API is unstable.** To simulate a cluster, use `monscope-core`, which adds the network, the clock and
+//! scenarios.
 //!
 //! # Mapping to Ceph
 //!

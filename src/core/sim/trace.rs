@@ -11,6 +11,7 @@ use crate::mon::{Branch, Kind, MonId, RankSet, State, Time, Timer, named};
 pub struct EventId(pub NonZeroU32);
 
 impl EventId {
+    /// Returns the id as a number.
     pub const fn get(self) -> u32 {
         self.0.get()
     }

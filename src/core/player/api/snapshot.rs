@@ -143,6 +143,7 @@ pub struct ViolationView {
 
 impl ViolationView {
     /// Replaces the English `text` with its translation.
+    #[doc(hidden)]
     pub fn translate(&mut self, lang: Lang) {
         if let Some(property) = Property::ALL.into_iter().find(|property| property.id() == self.property) {
             self.text = describe_violation(property, lang);
