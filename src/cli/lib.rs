@@ -29,7 +29,6 @@ use clap::CommandFactory;
 
 use args::{Cli, Command};
 use error::{Error, Result};
-#[doc(hidden)]
 pub use picture::{scenes, theme};
 pub use site::Site;
 
@@ -39,7 +38,6 @@ pub fn main(site: Site) -> ExitCode {
 }
 
 /// Returns the argument parser. Public so that tests can check the manual's examples.
-#[doc(hidden)]
 pub fn command() -> clap::Command {
     Cli::command()
 }

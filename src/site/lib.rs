@@ -33,7 +33,6 @@ pub use sections::convert_sections;
 
 /// The source directories of the page and core packages. Both are needed because they are nested only in a checkout.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Sources {
     pub page: PathBuf,
     pub core: PathBuf,
@@ -46,7 +45,6 @@ impl Sources {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Profile {
     /// Omits the content security policy, because it would block Trunk's inline reload script.
     Debug,

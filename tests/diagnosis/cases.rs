@@ -151,8 +151,7 @@ fn daily_stops_are_one_finding_with_count_period_and_dates() {
         "{when:?}"
     );
 
-    let mut window = Window::default();
-    window.since = Instant::parse(&when.last[..10], 0);
+    let window = Window { since: Instant::parse(&when.last[..10], 0), until: None };
     let evidence = read_in_window(&files, window).evidence;
     let last_day = monscope_core::diagnosis::diagnose(&evidence, &Default::default());
     assert_eq!(faults_in(&last_day), ["interruption e"]);

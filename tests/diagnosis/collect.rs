@@ -28,9 +28,7 @@ const RECORDINGS: [(&str, &str, &[&str]); 4] = [
 ];
 
 fn new_install(method: Method) -> Install {
-    let mut install = Install::default();
-    install.method = method;
-    install
+    Install { method, namespace: None }
 }
 
 fn create_empty_folder(name: &str) -> PathBuf {

@@ -15,7 +15,6 @@ type EmbeddedFiles = &'static [(&'static str, &'static [u8])];
 
 /// The web interface's files, embedded in the executable, or the reason why this build omits them.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct Site {
     files: std::result::Result<EmbeddedFiles, &'static str>,
     /// Whether `wasm-opt` has processed the wasm files.

@@ -18,7 +18,6 @@ use crate::text::{Lang, Phrase, Said};
 
 /// One conclusion of the diagnosis, with its evidence and next steps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Finding {
     pub cause: &'static str,
     pub severity: Severity,
@@ -68,7 +67,6 @@ impl Finding {
 
 /// The story and the lesson that explain a finding's cause.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LearnMore {
     /// The id of a built-in scenario.
     pub story: String,
@@ -86,7 +84,6 @@ impl LearnMore {
 
 /// When and how often a finding's evidence occurs in the logs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Occurrence {
     pub first: String,
     pub last: String,
@@ -100,7 +97,6 @@ pub struct Occurrence {
 
 /// A line of input that is quoted as evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Quote {
     pub file: String,
     /// The line number, or `None` if the file as a whole is the evidence.
@@ -125,7 +121,6 @@ impl Quote {
 
 /// A suggested action, with its shell commands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct NextStep {
     pub text: String,
     pub commands: Vec<String>,

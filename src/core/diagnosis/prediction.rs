@@ -22,7 +22,6 @@ const LEASE_PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs
 const MAX_MONITORS_FOR_ALL_PHASES: usize = 9;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Prediction {
     pub text: String,
     /// The shortest and longest simulated outage, rounded down and up to whole seconds.

@@ -23,7 +23,6 @@ use crate::shell::{Install, Method};
 use crate::text::{Lang, Phrase, Said};
 
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Options {
     pub lang: Lang,
     /// The time zone in which times are displayed, in minutes east of UTC.
@@ -39,7 +38,6 @@ impl Options {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Report {
     pub quorum: QuorumSummary,
     pub install: Method,
@@ -73,7 +71,6 @@ pub struct Report {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct MonitorStatus {
     pub name: String,
     /// The display name: `mon.a`, or `rank 0` if the input does not name the monitor.
@@ -85,7 +82,6 @@ pub struct MonitorStatus {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RestartPlan {
     /// The monitors in restart order, with the leader last.
     pub order: Vec<String>,
@@ -286,7 +282,6 @@ impl Report {
     }
 
     /// Returns a warning if a scenario that was imported from the same input may start from an outdated quorum.
-    #[doc(hidden)]
     pub fn import_warning(&self) -> Option<Phrase> {
         self.quorum.is_status_in_doubt.then_some(Phrase::NoteImportOutdated)
     }

@@ -14,7 +14,6 @@ impl Report {
     }
 
     /// Adds a note if the commands are those for packages, which is the default when no other method is detected.
-    #[doc(hidden)]
     pub fn note_assumed_install(&mut self, lang: Lang) {
         if self.install == Method::Packages && self.shows_commands() {
             self.notes.push(lang.owned(Phrase::StepsAssumePackages));

@@ -13,7 +13,6 @@ use crate::mon::State;
 use crate::text::{Phrase, Said};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct QuorumSummary {
     pub state: QuorumState,
     /// The full summary: the headline, followed by any detail.

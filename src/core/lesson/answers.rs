@@ -105,7 +105,6 @@ impl Verdict {
 
     /// Returns a verdict with a single explanation: that of the chosen answer, or else of the correct one. The second
     /// value lists the explanations of the other answers.
-    #[doc(hidden)]
     pub fn with_others(
         scenario: &Scenario,
         ask_index: usize,

@@ -38,7 +38,6 @@ impl Lesson {
     }
 
     /// Like [`Self::resume`], for a player of a [`Player::held_story`]. `run` is the saved [`Player::document`].
-    #[doc(hidden)]
     pub fn resume_run(&mut self, bookmark: &str, run: &Scenario, player: &mut Player) {
         // The player gets the learner's actions below.
         let has_actions = true;

@@ -223,7 +223,6 @@ impl Lesson {
 
     /// Returns how much faster than ordinary fast-forwarding to play idle time, so that the wait for the next step is
     /// short however far away that step is. Returns `None` before the first step and after the last.
-    #[doc(hidden)]
     pub fn idle_speedup(&self, player: &Player) -> Option<u64> {
         let index = self.step_index(player)?;
         let next_step = self.steps.get(index + 1)?;

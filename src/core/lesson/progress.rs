@@ -47,7 +47,6 @@ impl Progress {
     }
 
     /// Returns labels that count the correct first guesses and the solved tasks. Empty until the lesson is started.
-    #[doc(hidden)]
     pub fn scores(&self, scenario: &Scenario, src: Option<&str>, is_finished: bool) -> Vec<Said> {
         let (correct_count, guess_count) = self.score(scenario, src);
         let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));

@@ -32,7 +32,6 @@ pub(super) fn build_screens(steps: &[Step]) -> Vec<Screen> {
     screens
 }
 
-#[doc(hidden)]
 impl Lesson {
     pub fn screens(&self) -> &[Screen] {
         &self.screens

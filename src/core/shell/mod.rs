@@ -26,7 +26,6 @@ const PRINT_EXIT_STATUS: &str = r#"|| echo "[exit status $?]""#;
 /// How Ceph was deployed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Method {
     #[default]
     Packages,
@@ -42,7 +41,6 @@ impl Method {
 
 /// The details of a Ceph installation that determine the form of the suggested commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Install {
     pub method: Method,
     /// Rook's Kubernetes namespace, if it is not `rook-ceph`.

@@ -29,7 +29,6 @@ pub fn install_embedded_catalogs() {
 
 /// The language in which text is rendered. A text without a translation falls back to English.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Lang {
     /// English.
     #[default]

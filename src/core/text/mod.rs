@@ -67,7 +67,6 @@ mod troubleshoot;
 mod xml;
 
 pub use catalog::parse_catalog;
-#[doc(hidden)]
 pub use hash::stable_hash;
 pub use lang::{Lang, install_embedded_catalogs};
 pub use template::{Arg, Said, decimal, push_decimal};

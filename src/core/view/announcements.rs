@@ -14,7 +14,6 @@ use crate::sim::{Event, EventKind};
 use crate::text::{Lang, Phrase};
 
 /// Generates announcements, omitting what has already been announced.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Announcer {
     /// Whether to leave the notes to another live region.

@@ -183,7 +183,6 @@ impl ComparisonSummary {
     }
 
     /// Compares two runs, using as much of their episodes as has been analyzed.
-    #[doc(hidden)]
     pub fn with_episodes(players: [&Player; 2], episodes: [&Episodes; 2], lang: Lang) -> Self {
         let labels = labels(players[0].scenario(), lang);
         let runs = [0, 1].map(|index| ComparedRun {

@@ -35,7 +35,6 @@ pub struct Section {
 impl Section {
     /// Reads the sections of `docs/CHAPTER.md` from a file that `src/site/sections.rs` wrote. Returns `None` if the
     /// text has another format or version.
-    #[doc(hidden)]
     pub fn parse_chapter(text: &str, chapter: &str) -> Option<Vec<Self>> {
         let mut lines = text.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
         if lines.next() != Some(("monscope-sections", "1")) {

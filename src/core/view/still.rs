@@ -290,7 +290,6 @@ pub(crate) fn verdict_shapes(verdict: &Verdict, max_width: f32, text_scale: f32)
 }
 
 /// Draws the notice that election rules are off, at the top left of an image. It counts them if the names do not fit.
-#[doc(hidden)]
 pub fn rules_notice(rules_off: RulesOff, width: f32, text_scale: f32, lang: Lang) -> Option<Shape> {
     let draw = |notice: Said| Shape::text(notice.line(lang), (20.0, 14.0), Type::new("ink", 12.0).weight(600));
     let notice = draw(rules_off_notice(rules_off)?);

@@ -46,7 +46,7 @@ fn render_entry(page: &PageHandle, entry: &Entry) -> Html {
     let provenance = match entry.confidence {
         Confidence::Observed => Known::InLog,
         Confidence::Inferred => Known::Concluded,
-        _ => Known::Unknown,
+        Confidence::Possible => Known::Unknown,
     };
     let title_class = entry.severity.is_some().then_some("strong");
     let links = entry.learn_more.as_ref().and_then(|links| learn_more_links(links, lang));

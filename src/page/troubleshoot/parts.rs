@@ -27,9 +27,8 @@ fn commands(commands: &[String]) -> Html {
 /// Renders the script that collects evidence, for the chosen deployment method.
 pub(super) fn collection_section(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let mut install = Install::default();
-    install.method = page.case.method();
-    install.namespace = page.case.variant().and_then(Variant::rook_namespace);
+    let namespace = page.case.variant().and_then(Variant::rook_namespace);
+    let install = Install { method: page.case.method(), namespace };
     let script = install.collection_script();
     let usage = if install.method == Method::Rook { Phrase::CaseCollectOnce } else { Phrase::CaseCollectOnHosts };
 
@@ -55,7 +54,7 @@ pub(super) fn method_selector(page: &PageHandle) -> Html {
         Method::Rook => "Rook",
         Method::MicroCeph => "MicroCeph",
         Method::Proxmox => "Proxmox",
-        _ => page.lang.say(Phrase::DiagnosisPackages),
+        Method::Packages => page.lang.say(Phrase::DiagnosisPackages),
     };
     let names = Method::ALL.map(|method| method_name(method).to_owned());
     let selected_index = Method::ALL.iter().position(|method| *method == page.case.method()).unwrap_or_default();

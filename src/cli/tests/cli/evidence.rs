@@ -24,8 +24,7 @@ fn write_file(folder: &Path, name: &str, text: &str) {
 #[test]
 fn without_input_the_collection_script_goes_to_standard_error() {
     for (args, method) in [("why", Method::Packages), ("why --install rook", Method::Rook)] {
-        let mut install = Install::default();
-        install.method = method;
+        let install = Install { method, namespace: None };
         let Output { status, stdout, stderr } = crate::run(args);
         let script = format!("\n{}\n", install.collection_script());
         assert!(status == 2 && stdout.is_empty() && stderr.contains(&script), "{stderr}");

@@ -26,7 +26,6 @@ const MAX_STATE_AGE_US: i64 = 40 * SECOND_US;
 /// Whether the cluster has a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum QuorumState {
     /// The evidence shows that there is a quorum.
     Shown,

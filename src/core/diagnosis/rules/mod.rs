@@ -54,7 +54,6 @@ const RULE_TABLES: &[&[Rule]] = &[
 /// How strongly the evidence supports a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Confidence {
     /// Reported directly by Ceph or the host.
     Observed,
@@ -66,7 +65,6 @@ pub enum Confidence {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Severity {
     /// A fault that keeps a monitor out of quorum, or is about to.
     Error,

@@ -12,7 +12,6 @@ impl Sweep {
     }
 
     /// Names the simulated release or, if the variants differ in it, each one in order.
-    #[doc(hidden)]
     pub fn release_note(&self) -> Said {
         let mut names = Vec::new();
         for name in self.variants.iter().map(|variant| variant.scenario.release_name()) {

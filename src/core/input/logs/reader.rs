@@ -26,7 +26,6 @@ impl Default for Assumed {
 
 /// The period of the logs to analyze. Both ends are inclusive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Window {
     pub since: Option<Instant>,
     pub until: Option<Instant>,

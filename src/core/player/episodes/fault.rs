@@ -207,7 +207,6 @@ impl World {
     }
 
     /// Whether the cluster is already in the state that `action` would put it in, or the monitor cannot perform it.
-    #[doc(hidden)]
     pub fn is_redundant(&self, action: &Action) -> bool {
         let is_participating = |mon: &MonId| self.monitor(*mon).elector.participating();
         let is_intact = |(from, to)| matches!(self.wire().link(from, to), Link { cut_by: None, filter: None, .. });

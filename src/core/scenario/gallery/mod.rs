@@ -68,7 +68,6 @@ impl Entry {
     }
 
     /// Returns the election rule that this story explains by turning it off.
-    #[doc(hidden)]
     pub fn rule(&self) -> Option<ElectionRule> {
         let name = self.text.lines().find_map(|line| line.strip_prefix("rule ")?.strip_suffix(" off"))?;
         ElectionRule::ALL.into_iter().find(|rule| rule.name() == name)

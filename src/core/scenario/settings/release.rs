@@ -38,7 +38,6 @@ impl ReleaseChoice {
     }
 }
 
-#[doc(hidden)]
 impl Settings {
     /// Returns the names of the modeled releases, followed by the scenario's own if it is mixed or not among them.
     pub fn release_choices(&self) -> Vec<String> {

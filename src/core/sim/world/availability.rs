@@ -94,7 +94,6 @@ impl World {
     }
 
     /// Returns the [`Self::leaders`] that can update maps.
-    #[doc(hidden)]
     pub fn serving_leaders(&self) -> impl Iterator<Item = &Monitor> {
         self.leaders().filter(|leader| self.can_reach_quorum(leader))
     }

@@ -83,13 +83,11 @@ impl World {
     }
 
     /// Returns the number of queue entries, including canceled ones.
-    #[doc(hidden)]
     pub fn queue_len(&self) -> usize {
         self.queue.len()
     }
 
     /// Returns the limit at which the run must stop, if it has reached one.
-    #[doc(hidden)]
     pub fn reached_limit(&self) -> Option<Limit> {
         if self.wire.in_flight() >= FLIGHTS_MAX {
             Some(Limit::MessagesInFlight)

@@ -80,7 +80,6 @@ fn text_shape(line: &LabelLine, position: Place, detail: Detail) -> Shape {
 
 impl Disc {
     /// Returns the left edge, top edge, width and height of a candidate's vote boxes.
-    #[doc(hidden)]
     pub fn vote_box_bounds(&self) -> Option<[f32; 4]> {
         self.label.ballot.as_ref().map(|ballot| ballot_bounds(ballot, self.place))
     }

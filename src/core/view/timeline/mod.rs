@@ -245,7 +245,6 @@ impl<'a> Strip<'a> {
     }
 
     /// Returns the mark or message that is drawn at a point.
-    #[doc(hidden)]
     pub fn hit_mark(&self, x: f32, y: f32) -> Option<Found> {
         let is_near = |mark: &&Landmark| vector_length(self.x(mark.at) - x, self.mark_y(mark) - y) <= HIT_TOLERANCE;
         if let Some(mark) = self.visible_marks(x, x).find(is_near) {

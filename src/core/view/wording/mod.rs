@@ -8,7 +8,6 @@ mod ids;
 mod settings;
 mod template;
 
-#[doc(hidden)]
 pub use ids::english_catalogs;
 pub use template::{Line, Role, Run, Tone, fill_by, hundredths, push_fixed, tenths, thousandths};
 
