@@ -37,18 +37,18 @@ Run `monscope help COMMAND` to see a command's options.";
 #[command(term_width = 0)]
 pub(crate) struct Cli {
     #[command(subcommand)]
-    pub command: Option<Command>,
+    pub(crate) command: Option<Command>,
     #[command(flatten)]
-    pub open: site::open::Args,
+    pub(crate) open: site::open::Args,
     #[command(flatten)]
-    pub global: GlobalArgs,
+    pub(crate) global: GlobalArgs,
 }
 
 #[derive(clap::Args)]
 pub(crate) struct GlobalArgs {
     /// Language of the output, images and web UI: en or zh
     #[arg(long, global = true, value_parser = values::parse_lang, display_order = 100)]
-    pub lang: Option<Lang>,
+    pub(crate) lang: Option<Lang>,
 }
 
 #[derive(Subcommand)]

@@ -30,14 +30,14 @@ struct Message {
 
 impl Error {
     /// The exit status for errors. As with grep, status 1 is reserved for outcomes such as "nothing found".
-    pub const EXIT_STATUS: u8 = 2;
+    pub(crate) const EXIT_STATUS: u8 = 2;
 
-    pub fn new(message: impl Into<String>) -> Self {
+    pub(crate) fn new(message: impl Into<String>) -> Self {
         Self { messages: vec![Message { text: message.into(), excerpt: Vec::new() }], help: Vec::new() }
     }
 
     /// Combines all parse errors of the file named `label`.
-    pub fn from_source_errors(label: &str, errors: &[SourceError], lang: Lang) -> Self {
+    pub(crate) fn from_source_errors(label: &str, errors: &[SourceError], lang: Lang) -> Self {
         let messages = errors.iter().map(|source_error| Message {
             text: format!("{label}: {}", source_error.error.text(lang)),
             excerpt: format_excerpt(source_error),
@@ -45,28 +45,28 @@ impl Error {
         Self { messages: messages.collect(), help: Vec::new() }
     }
 
-    pub fn cannot_read(path: &Path, cause: impl Display) -> Self {
+    pub(crate) fn cannot_read(path: &Path, cause: impl Display) -> Self {
         Self::new(format!("cannot read `{}`: {cause}", path.display()))
     }
 
-    pub fn cannot_write(path: &Path, cause: impl Display) -> Self {
+    pub(crate) fn cannot_write(path: &Path, cause: impl Display) -> Self {
         Self::new(format!("cannot write `{}`: {cause}", path.display()))
     }
 
     /// Adds a line of advice to print after the messages.
-    pub fn help(mut self, advice: impl Into<String>) -> Self {
+    pub(crate) fn help(mut self, advice: impl Into<String>) -> Self {
         self.help.push(advice.into());
         self
     }
 
     /// Shows another program's output below the message.
-    pub fn with_output<'a>(mut self, lines: impl Iterator<Item = &'a str>) -> Self {
+    pub(crate) fn with_output<'a>(mut self, lines: impl Iterator<Item = &'a str>) -> Self {
         self.messages[0].excerpt.extend(lines.map(|line| format!("  {}", line.trim())));
         self
     }
 
     /// Suggests the closest candidate, if it is close enough for `input` to be a typo.
-    pub fn suggest<'a>(self, input: &Path, candidates: impl Iterator<Item = &'a str>) -> Self {
+    pub(crate) fn suggest<'a>(self, input: &Path, candidates: impl Iterator<Item = &'a str>) -> Self {
         let input = input.to_string_lossy().to_lowercase();
         match candidates.map(|name| (strsim::osa_distance(&input, name), name)).min() {
             Some((distance, name)) if distance <= name.len() / 3 => self.help(format!("did you mean `{name}`?")),
@@ -75,7 +75,7 @@ impl Error {
     }
 
     /// Prints the error and returns the exit status.
-    pub fn report(&self) -> ExitCode {
+    pub(crate) fn report(&self) -> ExitCode {
         for Message { text, excerpt } in &self.messages {
             output::error(text);
             for line in excerpt {

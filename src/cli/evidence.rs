@@ -14,10 +14,10 @@ const CHUNK_BYTES: usize = 256 << 10;
 
 pub(crate) struct LoadedEvidence {
     /// The parsed contents of the readable files.
-    pub input: Reading,
+    pub(crate) input: Reading,
     /// Errors for unreadable files. As with grep, the remaining files are still read.
-    pub errors: Vec<Error>,
-    pub files_read: usize,
+    pub(crate) errors: Vec<Error>,
+    pub(crate) files_read: usize,
 }
 
 pub(crate) fn load(inputs: &[PathBuf], utc_offset: i64, window: Window) -> LoadedEvidence {

@@ -48,27 +48,27 @@ pub(crate) struct Report(String);
 
 impl Report {
     /// Appends `text` to the current line.
-    pub fn span(&mut self, style: Style, text: impl AsRef<str>) -> &mut Self {
+    pub(crate) fn span(&mut self, style: Style, text: impl AsRef<str>) -> &mut Self {
         self.0.push_str(&format!("{style}{}{style:#}", escape(text.as_ref())));
         self
     }
 
     /// Appends `text` and ends the line.
-    pub fn line(&mut self, style: Style, text: impl AsRef<str>) -> &mut Self {
+    pub(crate) fn line(&mut self, style: Style, text: impl AsRef<str>) -> &mut Self {
         self.span(style, text).newline()
     }
 
-    pub fn newline(&mut self) -> &mut Self {
+    pub(crate) fn newline(&mut self) -> &mut Self {
         self.0.push('\n');
         self
     }
 
     #[cfg(test)]
-    pub fn unstyled(&self) -> String {
+    pub(crate) fn unstyled(&self) -> String {
         anstream::adapter::strip_str(&self.0).to_string()
     }
 
-    pub fn print(&self) -> Result<()> {
+    pub(crate) fn print(&self) -> Result<()> {
         check_stdout_write(anstream::stdout().write_all(self.0.as_bytes()))
     }
 }

@@ -16,12 +16,12 @@ pub(crate) struct Progress {
 }
 
 impl Progress {
-    pub fn hidden() -> Self {
+    pub(crate) fn hidden() -> Self {
         Self { completed_work: Arc::default(), redraw_thread: None }
     }
 
     /// Starts a progress line that shows the elapsed time, and a percentage if `total_work` is known.
-    pub fn start(label: &'static str, total_work: Option<u64>) -> Self {
+    pub(crate) fn start(label: &'static str, total_work: Option<u64>) -> Self {
         if !io::stderr().is_terminal() || std::env::var_os("TERM").is_some_and(|term| term == "dumb") {
             return Self::hidden();
         }
@@ -33,7 +33,7 @@ impl Progress {
         Self { completed_work, redraw_thread: Some((stop_tx, redraw_thread)) }
     }
 
-    pub fn advance_to(&self, completed_work: u64) {
+    pub(crate) fn advance_to(&self, completed_work: u64) {
         self.completed_work.fetch_max(completed_work, Ordering::Relaxed);
     }
 }

@@ -43,7 +43,7 @@ pub(crate) struct WorkerPool(ThreadPool);
 
 impl WorkerPool {
     /// Starts the threads and installs a Ctrl-C handler. The first Ctrl-C interrupts the work, and the second exits.
-    pub fn start(jobs: &Jobs) -> Result<Self> {
+    pub(crate) fn start(jobs: &Jobs) -> Result<Self> {
         let thread_count = match jobs.jobs {
             Some(count) => usize::from(count),
             None => thread::available_parallelism().map_or(1, usize::from),
@@ -66,7 +66,7 @@ impl WorkerPool {
 
     /// Runs `work` in the pool and waits for the result. On Ctrl-C, returns `None` immediately, because `work` can take
     /// seconds to finish.
-    pub fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
+    pub(crate) fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
         let (sender, receiver) = mpsc::channel();
         self.0.spawn(move || {
             // After Ctrl-C, the receiver is gone.
@@ -86,7 +86,7 @@ impl WorkerPool {
     ///
     /// Batch sizes vary with the machine's speed, so the combined result must not depend on them.
     #[expect(clippy::disallowed_types, reason = "real time only sets the size of batches")]
-    pub fn run_in_batches<T: Send + 'static>(
+    pub(crate) fn run_in_batches<T: Send + 'static>(
         &self,
         run_count: u32,
         work: impl FnOnce(Range<u32>) -> T + Clone + Send + 'static,

@@ -89,7 +89,7 @@ mod spelling_test;
 // The test support crate depends on this one, so the unit tests include only this file from it.
 #[cfg(test)]
 #[path = "../../tests/support/cases.rs"]
-mod test_cases;
+pub mod test_cases;
 #[doc(hidden)]
 pub mod text;
 #[doc(hidden)]

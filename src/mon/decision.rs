@@ -58,11 +58,11 @@ impl Path {
         self.take3(branch, 0_u32, 0_u32, 0_u32);
     }
 
-    pub fn take1(&mut self, branch: Branch, a: impl Value) {
+    pub(crate) fn take1(&mut self, branch: Branch, a: impl Value) {
         self.take3(branch, a, 0_u32, 0_u32);
     }
 
-    pub fn take2(&mut self, branch: Branch, a: impl Value, b: impl Value) {
+    pub(crate) fn take2(&mut self, branch: Branch, a: impl Value, b: impl Value) {
         self.take3(branch, a, b, 0_u32);
     }
 

@@ -74,7 +74,7 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.effects.clear();
         self.path.clear();
     }

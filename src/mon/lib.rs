@@ -104,8 +104,8 @@ mod named;
 pub mod paxos;
 pub mod rank;
 pub mod release;
-pub mod state;
-pub mod time;
+mod state;
+mod time;
 pub mod tracker;
 
 pub use branches::Branch;

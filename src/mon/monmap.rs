@@ -11,7 +11,7 @@ impl Name {
     /// only by address.
     pub const PLACEHOLDERS: u8 = 32;
 
-    pub const fn is_placeholder(self) -> bool {
+    pub(crate) const fn is_placeholder(self) -> bool {
         self.0 >= Self::PLACEHOLDERS
     }
 }
@@ -27,12 +27,6 @@ impl Addr {
 
 bit_set!(NameSet of Name);
 bit_set!(AddrSet of Addr);
-
-impl NameSet {
-    pub const fn or(self, other: Self) -> Self {
-        self.union(other)
-    }
-}
 
 impl AddrSet {
     /// Returns whether the two sets intersect.
@@ -83,7 +77,7 @@ impl DeadSites {
         self.sites.count_ones() as usize
     }
 
-    pub const fn is_empty(self) -> bool {
+    pub(crate) const fn is_empty(self) -> bool {
         self.sites == 0
     }
 }
@@ -176,7 +170,7 @@ impl MonMap {
         self.ranks_of(names)
     }
 
-    pub fn rank_of_name(&self, name: Name) -> Option<Rank> {
+    pub(crate) fn rank_of_name(&self, name: Name) -> Option<Rank> {
         let index = self.members.iter().position(|member| member.name == name);
         index.map(|index| Rank(index as u8))
     }

@@ -122,7 +122,7 @@ impl RankSet {
     }
 
     /// Returns the set without `removed`, with all higher ranks shifted down by one.
-    pub const fn closed_up(self, removed: Rank) -> Self {
+    pub(crate) const fn closed_up(self, removed: Rank) -> Self {
         if removed.0 >= 64 {
             return self;
         }

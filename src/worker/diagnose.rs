@@ -17,7 +17,7 @@ const CHUNK_BYTES: u64 = 4 << 20;
 const MIN_PROGRESS_BYTES: u64 = 4_000_000;
 
 /// Diagnoses `files`, of which an earlier request has already diagnosed the first `known_file_count`.
-pub async fn files(files: &[File], known_file_count: usize, host: &Host, lang: Lang) -> Outcome {
+pub(crate) async fn files(files: &[File], known_file_count: usize, host: &Host, lang: Lang) -> Outcome {
     let mut session = new_session(lang);
     let bytes_total = files.iter().map(file_size).sum();
     for (index, file) in files.iter().enumerate() {
@@ -45,7 +45,7 @@ pub async fn files(files: &[File], known_file_count: usize, host: &Host, lang: L
     session.finish(|_| Vec::new())
 }
 
-pub fn example(symptom: Symptom, lang: Lang) -> Outcome {
+pub(crate) fn example(symptom: Symptom, lang: Lang) -> Outcome {
     let mut session = new_session(lang);
     for (name, bytes) in examples::files(symptom) {
         session.reader().begin(name);

@@ -9,7 +9,7 @@ macro_rules! files {
 }
 
 /// Returns the name and compressed contents of each file in the example for `symptom`.
-pub const fn files(symptom: Symptom) -> &'static [(&'static str, &'static [u8])] {
+pub(crate) const fn files(symptom: Symptom) -> &'static [(&'static str, &'static [u8])] {
     match symptom {
         Symptom::StatusHangs => files!("no-quorum": "mon_status.a.txt" "mon_status.b.txt" "mon_status.c.txt"),
         Symptom::MonitorOut => files!("monitor-out": "ceph-s.txt" "ceph-mon.c.log"),

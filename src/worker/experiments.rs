@@ -52,7 +52,7 @@ impl<'a> TimeSlicer<'a> {
 }
 
 /// Runs a sweep. Each progress report, and then the result, has the tallies of the runs since the previous report.
-pub async fn sweep(scenario_text: &str, spec: &SweepSpec, host: &Host, lang: Lang) -> Result<Response, String> {
+pub(crate) async fn sweep(scenario_text: &str, spec: &SweepSpec, host: &Host, lang: Lang) -> Result<Response, String> {
     let scenario = scenario::parse(scenario_text).map_err(|error| error.text(lang))?;
     let sweep = Sweep::new(&scenario, spec).map_err(|error| error.text(lang))?;
 
@@ -76,7 +76,7 @@ pub async fn sweep(scenario_text: &str, spec: &SweepSpec, host: &Host, lang: Lan
 }
 
 /// Searches for the first run that matches `spec`, and shrinks it.
-pub async fn find(scenario_text: &str, spec: &SearchSpec, host: &Host, lang: Lang) -> Result<Response, String> {
+pub(crate) async fn find(scenario_text: &str, spec: &SearchSpec, host: &Host, lang: Lang) -> Result<Response, String> {
     let scenario = scenario::parse(scenario_text).map_err(|error| error.text(lang))?;
     let search = Search::new(&scenario, spec).map_err(|error| error.text(lang))?;
 

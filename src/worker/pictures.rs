@@ -47,7 +47,7 @@ fn prepare_export(
 }
 
 /// Renders an animated SVG, with colors for light and dark pages.
-pub fn render_animation(
+pub(crate) fn render_animation(
     drawing: &Drawing,
     light_colors: Vec<String>,
     dark_colors: Vec<String>,
@@ -61,7 +61,7 @@ pub fn render_animation(
 }
 
 /// Renders a ZIP file with one PNG for each step of the run.
-pub async fn render_slide_archive(
+pub(crate) async fn render_slide_archive(
     drawing: &Drawing,
     colors: &[String],
     file_stem: &str,

@@ -24,7 +24,7 @@ fn script(name: &str) -> String {
 }
 
 /// The lessons in order, each as the build writes it for every language.
-pub fn lessons() -> Vec<(String, Vec<Scenario>)> {
+pub(crate) fn lessons() -> Vec<(String, Vec<Scenario>)> {
     let names = fs::read_to_string(course_dir().join("lessons.txt")).expect("the list of lessons");
     let lesson = |name: &str| {
         let texts = LANGUAGES.map(|tag| localize_lesson(&script(name), tag).expect("a valid script"));

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::page::build_case;
 use super::{File, fixture_path, load, read};
 
-pub fn full_report(input: &Reading) -> Report {
+pub(crate) fn full_report(input: &Reading) -> Report {
     let [report] = full_reports(input, &Options::new(&input.evidence, Lang::En), [input.evidence.install.method]);
     report
 }
@@ -21,12 +21,12 @@ fn render_lines(report: &Report) -> Vec<String> {
 }
 
 /// The lines that `monscope why` prints into a pipe.
-pub fn text_report(files: &[File]) -> Vec<String> {
+pub(crate) fn text_report(files: &[File]) -> Vec<String> {
     render_lines(&full_report(&read(files)))
 }
 
 /// The `finding` lines of `run --log`.
-pub fn json_findings(input: &Reading) -> Vec<Value> {
+pub(crate) fn json_findings(input: &Reading) -> Vec<Value> {
     let (report, options) = (full_report(input), Options::default());
     let parse = |line: String| serde_json::from_str::<Value>(&line).expect("JSON").get("finding").cloned();
     report.log_lines(&input.run, &options).filter_map(parse).collect()

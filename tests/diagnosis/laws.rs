@@ -34,12 +34,12 @@ const ABSENCE_CAUSES: [&str; 12] = [
     "unresponsive",
 ];
 
-pub fn is_all_clear(report: &Report) -> bool {
+pub(crate) fn is_all_clear(report: &Report) -> bool {
     report.has_no_fault() || report.restart_plan.is_some() || report.to_markdown(Lang::En).contains("no current fault")
 }
 
 /// Returns the monitors that an error calls down, probing or cut off.
-pub fn accused_monitors(report: &Report) -> impl Iterator<Item = &String> {
+pub(crate) fn accused_monitors(report: &Report) -> impl Iterator<Item = &String> {
     let errors = report.findings.iter().filter(|it| it.severity == Severity::Error);
     errors.filter(|error| ABSENCE_CAUSES.contains(&error.cause)).flat_map(|error| &error.monitors)
 }
@@ -67,7 +67,7 @@ fn conclusions(report: &Report, rename: &dyn Fn(&String) -> String) -> Vec<Strin
     lines
 }
 
-pub fn check(evidence: &Evidence, report: &Report) {
+pub(crate) fn check(evidence: &Evidence, report: &Report) {
     let text = || report.to_markdown(Lang::En);
     let mut anonymized = evidence.clone();
     let mapping = format_name_mapping(&anonymized.anonymize());

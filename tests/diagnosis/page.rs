@@ -8,7 +8,7 @@ use monscope_core::view::case::{Case, Outcome, Session, cluster_key};
 use super::{File, load, pasted};
 
 /// Returns the result of adding the `new` files to a page that already has the `known` ones.
-pub fn run_session(known: &[File], new: &[File]) -> Outcome {
+pub(crate) fn run_session(known: &[File], new: &[File]) -> Outcome {
     let mut session = Session::new(2026, Lang::En);
     for (index, (name, bytes)) in known.iter().chain(new).enumerate() {
         if index == known.len() {
@@ -20,7 +20,7 @@ pub fn run_session(known: &[File], new: &[File]) -> Outcome {
     session.finish(|_| Vec::new())
 }
 
-pub fn build_case(files: &[File]) -> Case {
+pub(crate) fn build_case(files: &[File]) -> Case {
     match run_session(&[], files) {
         Outcome::Case(case) => *case,
         other => panic!("{other:?}"),

@@ -12,14 +12,14 @@ const REPOSITORY: &str = env!("CARGO_MANIFEST_DIR");
 /// The real tools that the scripts may use. macOS has all of these, but neither `timeout` nor `flock`.
 const BASE_TOOLS: &str = "bash cat chmod cmp cp cut dirname env grep ln mkdir mv rm sed sleep tail touch tr";
 
-pub struct Machine {
+pub(crate) struct Machine {
     root: TempDir,
     variables: Vec<(&'static str, &'static str)>,
 }
 
 impl Machine {
     /// Creates a machine without a package manager or a compiler.
-    pub fn bare() -> Self {
+    pub(crate) fn bare() -> Self {
         let root = tempfile::Builder::new().prefix("mock machine").tempdir().expect("a temporary folder");
         let machine = Self { root, variables: Vec::new() };
         let search_path = env::var_os("PATH").expect("PATH is set");
@@ -33,67 +33,67 @@ impl Machine {
         machine.with_tools("id")
     }
 
-    pub fn macos() -> Self {
+    pub(crate) fn macos() -> Self {
         Self::bare().with_tools("cc sudo")
     }
 
     /// Creates a Linux machine with a C compiler, and without `sudo`.
-    pub fn linux(id: &str, version: &str) -> Self {
+    pub(crate) fn linux(id: &str, version: &str) -> Self {
         let machine = Self::bare().with_tools(if id == "fedora" { "cc" } else { "cc apt-get dpkg dpkg-query" });
         machine.write("etc/os-release", &format!("ID={id}\nVERSION_ID=\"{version}\"\n"));
         machine
     }
 
-    pub fn with_program(self, path: &str) -> Self {
+    pub(crate) fn with_program(self, path: &str) -> Self {
         symlink(Path::new(REPOSITORY).join("tests/setup/stand-in"), self.path(path)).expect("a link");
         self
     }
 
-    pub fn with_tools(self, tools: &str) -> Self {
+    pub(crate) fn with_tools(self, tools: &str) -> Self {
         tools.split(' ').fold(self, |machine, tool| machine.with_program(&format!("usr/bin/{tool}")))
     }
 
     /// Adds a toolchain without the wasm target.
-    pub fn with_rustup(self) -> Self {
+    pub(crate) fn with_rustup(self) -> Self {
         self.with_program(".cargo/bin/rustup").with_program(".cargo/bin/rustc").with_program(".cargo/bin/cargo")
     }
 
-    pub fn with_env(mut self, name: &'static str, value: &'static str) -> Self {
+    pub(crate) fn with_env(mut self, name: &'static str, value: &'static str) -> Self {
         self.variables.push((name, value));
         self
     }
 
     /// Returns a path on the machine, and creates its parent folder.
-    pub fn path(&self, relative: &str) -> PathBuf {
+    pub(crate) fn path(&self, relative: &str) -> PathBuf {
         let path = self.root.path().join(relative);
         fs::create_dir_all(path.parent().expect("a parent")).expect("a folder");
         path
     }
 
-    pub fn write(&self, path: &str, text: &str) {
+    pub(crate) fn write(&self, path: &str, text: &str) {
         fs::write(self.path(path), text).expect("a file");
     }
 
     /// Runs a shell command in the repository, asserts that it succeeds, and returns its output.
     #[track_caller]
-    pub fn run(&self, command: &str) -> String {
+    pub(crate) fn run(&self, command: &str) -> String {
         self.execute(command, true)
     }
 
     #[track_caller]
-    pub fn assert_fails(&self, command: &str, messages: &[&str]) {
+    pub(crate) fn assert_fails(&self, command: &str, messages: &[&str]) {
         let output = self.execute(command, false);
         assert!(messages.iter().all(|message| output.contains(message)), "expected {messages:?} in:\n{output}");
     }
 
     /// Returns the arguments of each call to `tool` during the last command.
-    pub fn calls(&self, tool: &str) -> Vec<String> {
+    pub(crate) fn calls(&self, tool: &str) -> Vec<String> {
         let calls = fs::read_to_string(self.path("calls")).expect("a command has run");
         calls.lines().filter_map(|line| line.strip_prefix(tool)?.strip_prefix(' ')).map(str::to_owned).collect()
     }
 
     #[track_caller]
-    pub fn assert_system_untouched(&self) {
+    pub(crate) fn assert_system_untouched(&self) {
         assert_eq!([self.calls("sudo"), self.calls("apt-get")].concat(), [""; 0]);
     }
 

@@ -27,7 +27,7 @@ const MAX_LISTED_WINS: usize = 5;
 
 pub struct Story {
     /// `<file stem>: <title>`
-    pub name: String,
+    pub(crate) name: String,
     /// Everything before the transcript.
     script: String,
     transcript: String,

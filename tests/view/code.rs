@@ -14,9 +14,9 @@ use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 use monscope_test_support::transcript;
 
-pub const FAILOVER: &str = "monitors 5\nlatency 40ms\nat 10s kill a";
+pub(crate) const FAILOVER: &str = "monitors 5\nlatency 40ms\nat 10s kill a";
 
-pub fn play(text: &str, seconds: u64) -> Player {
+pub(crate) fn play(text: &str, seconds: u64) -> Player {
     let mut player = Player::new(scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")));
     player.advance_to(Time::from_ms(seconds * 1000));
     player
@@ -119,7 +119,7 @@ fn check_run(player: &Player) -> Vec<Branch> {
     events.flat_map(|event| check_decision(player, event)).collect()
 }
 
-pub fn random_scenario(seed: u64) -> String {
+pub(crate) fn random_scenario(seed: u64) -> String {
     let mut dice = Dice::new(seed);
     let count = 3 + dice.below(4);
     let mut text = format!("monitors {count}\nseed {seed}\nlatency 5ms..{}ms\n", dice.pick(&[20, 300, 3000]));

@@ -1,6 +1,6 @@
 //! The cluster view's layout: at every size, nothing is clipped and nothing overlaps a label.
 
-pub use monscope_cli::scenes;
+pub(crate) use monscope_cli::scenes;
 use monscope_core::text::Lang;
 use monscope_core::view::draw::Anchor;
 use monscope_core::view::stage::display::{Disc, StagePicture};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-pub use monscope_cli::theme;
+pub(crate) use monscope_cli::theme;
 use monscope_core::input;
 use monscope_core::lesson::outline::LearnEntry;
 use monscope_core::mon::Time;

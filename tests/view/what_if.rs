@@ -7,8 +7,7 @@ use monscope_core::input;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Led, Origin, Scenario};
-use monscope_core::sim::Action;
-use monscope_core::sim::Starts;
+use monscope_core::sim::{Action, Starts};
 
 fn import(file: &str) -> Scenario {
     let path = format!("{}/tests/pasted/{file}", env!("CARGO_MANIFEST_DIR"));

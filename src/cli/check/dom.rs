@@ -25,41 +25,41 @@ pub(super) enum NodeData {
 
 impl NodeData {
     /// The tag name, which is empty unless this is an element.
-    pub fn tag(&self) -> &str {
+    pub(crate) fn tag(&self) -> &str {
         if let Self::Element { name, .. } = self { &name.local } else { "" }
     }
 
-    pub fn is_element(&self) -> bool {
+    pub(crate) fn is_element(&self) -> bool {
         !self.tag().is_empty()
     }
 
     /// The line on which the start tag ends.
-    pub fn line(&self) -> u64 {
+    pub(crate) fn line(&self) -> u64 {
         if let Self::Element { line, .. } = self { *line } else { 0 }
     }
 
-    pub fn attributes(&self) -> impl Iterator<Item = (&str, &str)> {
+    pub(crate) fn attributes(&self) -> impl Iterator<Item = (&str, &str)> {
         let attributes = if let Self::Element { attributes, .. } = self { &attributes[..] } else { &[] };
         attributes.iter().map(|attribute| (&*attribute.name.local, &*attribute.value))
     }
 
-    pub fn attribute(&self, name: &str) -> Option<&str> {
+    pub(crate) fn attribute(&self, name: &str) -> Option<&str> {
         self.attributes().find(|(other, _)| *other == name).map(|(_, value)| value)
     }
 
-    pub fn has_attribute(&self, name: &str) -> bool {
+    pub(crate) fn has_attribute(&self, name: &str) -> bool {
         self.attribute(name).is_some()
     }
 
     /// Whether this is an SVG link that has `xlink:href` instead of `href`.
-    pub fn has_only_xlink(&self) -> bool {
+    pub(crate) fn has_only_xlink(&self) -> bool {
         let Self::Element { attributes, .. } = self else { return false };
         let is_plain_href = |attribute: &Attribute| &*attribute.name.local == "href" && attribute.name.ns.is_empty();
         // `has_attribute` ignores namespaces.
         self.has_attribute("href") && !attributes.iter().any(is_plain_href)
     }
 
-    pub fn has_class(&self, name: &str) -> bool {
+    pub(crate) fn has_class(&self, name: &str) -> bool {
         self.attribute("class").is_some_and(|classes| classes.split_ascii_whitespace().any(|class| class == name))
     }
 }

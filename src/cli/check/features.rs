@@ -13,11 +13,11 @@ pub(super) enum Feature {
 }
 
 impl Feature {
-    pub const SCRIPTS: [&str; 4] =
+    pub(crate) const SCRIPTS: [&str; 4] =
         ["monscope-figure.js", "monscope-element.js", "monscope-blocks.js", "figure-blocks.js"];
     const ALL: [Self; 5] = [Self::FigureBlocks, Self::ScopeBlocks, Self::Figure, Self::CodeView, Self::Scope];
 
-    pub fn needed_by(figure: &Figure) -> impl Iterator<Item = Self> {
+    pub(crate) fn needed_by(figure: &Figure) -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().filter(|feature| feature.tag() == figure.tag).filter(|feature| match feature {
             Self::FigureBlocks | Self::ScopeBlocks => figure.is_block(),
             Self::CodeView => figure.attribute("view") == Some("code"),
@@ -26,7 +26,7 @@ impl Feature {
     }
 
     /// The features that a URL or package name suggests, for a script that cannot be read.
-    pub fn suggested_by(href: &str) -> &'static [Self] {
+    pub(crate) fn suggested_by(href: &str) -> &'static [Self] {
         match file_name(href) {
             "monscope-figure.js" => &[Self::Figure, Self::CodeView],
             "figure-blocks.js" => &[Self::FigureBlocks, Self::Figure, Self::CodeView],
@@ -38,7 +38,7 @@ impl Feature {
 
     /// The features of a script without its imports, or `None` if it is not monscope's. The name is not enough, because
     /// `monscope-blocks.js` differs in a folder written with `--figures`.
-    pub fn provided_by(name: &str, code: &str) -> Option<Vec<Self>> {
+    pub(crate) fn provided_by(name: &str, code: &str) -> Option<Vec<Self>> {
         let converts_blocks = match name {
             "monscope-figure.js" | "monscope-element.js" => false,
             "monscope-blocks.js" | "figure-blocks.js" => true,
@@ -60,7 +60,7 @@ impl Feature {
     }
 
     /// Whether another script appears to implement the feature, as a bundle does.
-    pub fn appears_in(self, code: &str) -> bool {
+    pub(crate) fn appears_in(self, code: &str) -> bool {
         let calls: &[_] = if self.is_for_blocks() {
             &["createElement", "innerHTML", "outerHTML"]
         } else {
@@ -70,7 +70,7 @@ impl Feature {
     }
 
     /// The files next to the script without which an element cannot start.
-    pub const fn files(self) -> &'static [&'static str] {
+    pub(crate) const fn files(self) -> &'static [&'static str] {
         match self {
             Self::Figure => &[
                 "monscope-figure-app_bg.wasm",
@@ -94,7 +94,7 @@ impl Feature {
     }
 
     /// What a script does to provide the feature, and which script does it.
-    pub const fn description(self) -> (&'static str, &'static str) {
+    pub(crate) const fn description(self) -> (&'static str, &'static str) {
         match self {
             Self::Figure | Self::CodeView => ("define <mon-figure>", "load `monscope-figure.js`"),
             Self::FigureBlocks => ("convert `mon-figure` blocks", "load `monscope-blocks.js`"),
@@ -107,7 +107,7 @@ impl Feature {
         }
     }
 
-    pub const fn is_for_blocks(self) -> bool {
+    pub(crate) const fn is_for_blocks(self) -> bool {
         matches!(self, Self::FigureBlocks | Self::ScopeBlocks)
     }
 

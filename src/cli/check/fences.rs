@@ -9,11 +9,11 @@ use super::dom::{Node, NodeData, closest, elements_with_tag};
 use super::markup::{Figure, Position};
 use super::text;
 
-pub(super) struct BlockKind {
+pub(crate) struct BlockKind {
     language: &'static str,
     tag: &'static str,
     /// The attributes that a block can set, separated by spaces.
-    pub options: &'static str,
+    pub(crate) options: &'static str,
     /// The scripts whose query sets attributes on all blocks, in order of precedence.
     scripts: &'static [&'static str],
 }
@@ -33,7 +33,7 @@ pub(super) const SCOPE_BLOCK: BlockKind = BlockKind {
 
 type Options = Vec<(String, String)>;
 
-pub(super) struct Block<'a> {
+pub(crate) struct Block<'a> {
     kind: &'static BlockKind,
     code: Node<'a>,
     options: Options,
@@ -172,7 +172,7 @@ fn read_option_lines<'a>(mut text: &'a str, attributes: &mut BTreeMap<String, St
 }
 
 impl Block<'_> {
-    pub fn read(self, position: Position) -> Figure {
+    pub(crate) fn read(self, position: Position) -> Figure {
         let mut attributes = BTreeMap::new();
         attributes.extend(self.options);
 

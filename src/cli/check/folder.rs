@@ -18,23 +18,23 @@ const BUNDLED_PAGES: [&str; 3] = ["manual", "primer.html", "primer.zh.html"];
 #[derive(Clone, Default)]
 pub(super) struct PageFile {
     /// The name in messages.
-    pub label: String,
+    pub(crate) label: String,
     /// The canonical path of the site's folder. Standard input has none.
-    pub root: Option<PathBuf>,
+    pub(crate) root: Option<PathBuf>,
     /// Relative to `root`.
-    pub path: PathBuf,
+    pub(crate) path: PathBuf,
     /// False if the user specified a file, whose folder may be only a part of its site.
-    pub is_whole_site: bool,
+    pub(crate) is_whole_site: bool,
     /// Shared by the pages of a site, so that its folder is searched at most once.
     has_monscope: Arc<OnceLock<bool>>,
 }
 
 impl PageFile {
-    pub fn read(&self) -> io::Result<Vec<u8>> {
+    pub(crate) fn read(&self) -> io::Result<Vec<u8>> {
         if self.root.is_some() { self.read_in_site(&self.path) } else { read_limited(io::stdin()) }
     }
 
-    pub fn read_in_site(&self, path: &Path) -> io::Result<Vec<u8>> {
+    pub(crate) fn read_in_site(&self, path: &Path) -> io::Result<Vec<u8>> {
         let path = self.confine(path)?;
         // Opening a named pipe would block.
         if !path.is_file() {
@@ -43,20 +43,20 @@ impl PageFile {
         read_limited(fs::File::open(path)?)
     }
 
-    pub fn site_has_file(&self, path: &Path) -> bool {
+    pub(crate) fn site_has_file(&self, path: &Path) -> bool {
         let Some(root) = &self.root else { return false };
         root.join(path).metadata().is_ok_and(|metadata| !metadata.is_dir())
     }
 
-    pub fn size_in_site(&self, path: &Path) -> io::Result<u64> {
+    pub(crate) fn size_in_site(&self, path: &Path) -> io::Result<u64> {
         Ok(self.confine(path)?.metadata()?.len())
     }
 
-    pub fn site_has_folder(&self, path: &Path) -> bool {
+    pub(crate) fn site_has_folder(&self, path: &Path) -> bool {
         self.confine(path).is_ok_and(|path| path.is_dir())
     }
 
-    pub fn site_has_monscope(&self) -> bool {
+    pub(crate) fn site_has_monscope(&self) -> bool {
         *self.has_monscope.get_or_init(|| self.root.as_deref().is_some_and(contains_monscope))
     }
 

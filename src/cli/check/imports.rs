@@ -5,10 +5,10 @@ use url::Url;
 
 pub(super) const QUOTES: [char; 3] = ['"', '\'', '`'];
 
-pub(super) struct Import<'a> {
-    pub specifier: &'a str,
+pub(crate) struct Import<'a> {
+    pub(crate) specifier: &'a str,
     /// False for `import()`, which also works outside modules, and whose failure does not affect the other imports.
-    pub is_static: bool,
+    pub(crate) is_static: bool,
 }
 
 /// Splits a script into its leading imports and the other code. Later imports may be conditional, or part of a string.
@@ -60,12 +60,12 @@ fn read_import(code: &str) -> Option<(Import<'_>, &str)> {
 pub(super) struct ImportMap {
     entries: Vec<(String, String)>,
     /// Scopes are not evaluated, so any import may lead to another file.
-    pub has_scopes: bool,
+    pub(crate) has_scopes: bool,
 }
 
 impl ImportMap {
     /// Like a browser, ignores invalid JSON.
-    pub fn add(&mut self, json: &str, page: &Url) {
+    pub(crate) fn add(&mut self, json: &str, page: &Url) {
         let map: Value = serde_json::from_str(json).unwrap_or_default();
         if let Some(imports) = map["imports"].as_object() {
             for (key, href) in imports {
@@ -78,7 +78,7 @@ impl ImportMap {
     }
 
     /// Applies the longest key that equals the specifier, or that ends with `/` and is a prefix of it.
-    pub fn lookup(&self, specifier: &str, importer: &Url) -> Option<String> {
+    pub(crate) fn lookup(&self, specifier: &str, importer: &Url) -> Option<String> {
         let specifier = normalize(specifier, importer);
         let matches = self.entries.iter().filter_map(|(key, href)| {
             let rest = specifier.strip_prefix(key)?;

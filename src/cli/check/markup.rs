@@ -11,47 +11,47 @@ pub(super) const CONTROL_ATTRIBUTES: [&str; 4] = ["data-do", "data-play", "data-
 /// An element, and the numbers of elements and `<h1>` headings up to it. The contents of figures are not counted.
 #[derive(Clone, Copy)]
 pub(super) struct Position<'a> {
-    pub node: Node<'a>,
-    pub index: usize,
-    pub chapter: usize,
+    pub(crate) node: Node<'a>,
+    pub(crate) index: usize,
+    pub(crate) chapter: usize,
 }
 
 /// A `<mon-figure>` or `<mon-scope>`, or a fenced block that becomes one.
 pub(super) struct Figure<'a> {
-    pub position: Position<'a>,
-    pub tag: &'static str,
-    pub attributes: BTreeMap<String, String>,
-    pub text: String,
+    pub(crate) position: Position<'a>,
+    pub(crate) tag: &'static str,
+    pub(crate) attributes: BTreeMap<String, String>,
+    pub(crate) text: String,
 }
 
 impl Figure<'_> {
-    pub fn attribute(&self, name: &str) -> Option<&str> {
+    pub(crate) fn attribute(&self, name: &str) -> Option<&str> {
         self.attributes.get(name).map(String::as_str)
     }
 
     /// Whether the figure is written as a fenced block.
-    pub fn is_block(&self) -> bool {
+    pub(crate) fn is_block(&self) -> bool {
         self.position.node.value().tag() != self.tag
     }
 
-    pub fn is_mon_figure(&self) -> bool {
+    pub(crate) fn is_mon_figure(&self) -> bool {
         self.tag == "mon-figure"
     }
 }
 
 #[derive(Default)]
 pub(super) struct Markup<'a> {
-    pub figures: Vec<Figure<'a>>,
+    pub(crate) figures: Vec<Figure<'a>>,
     /// Every element with an attribute of a figure link, even if it is not a link.
-    pub links: Vec<Position<'a>>,
+    pub(crate) links: Vec<Position<'a>>,
     /// The other links, which may have a misspelled attribute.
-    pub plain_links: Vec<Node<'a>>,
+    pub(crate) plain_links: Vec<Node<'a>>,
     /// The iframes that appear to embed monscope.
-    pub frames: Vec<Node<'a>>,
+    pub(crate) frames: Vec<Node<'a>>,
 }
 
 impl<'a> Markup<'a> {
-    pub fn find(document: Node<'a>) -> Self {
+    pub(crate) fn find(document: Node<'a>) -> Self {
         let mut blocks = fences::find_blocks(document);
         let mut markup = Self::default();
         let mut index = 0;

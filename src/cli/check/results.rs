@@ -4,34 +4,34 @@ use monscope_core::mon::Time;
 
 #[derive(Default)]
 pub(super) struct PageResult {
-    pub file: String,
-    pub figures: Vec<FigureResult>,
+    pub(crate) file: String,
+    pub(crate) figures: Vec<FigureResult>,
     /// The problems that belong to no figure, each with its line in the page, if it has one.
-    pub problems: Vec<(Option<u64>, Problem)>,
+    pub(crate) problems: Vec<(Option<u64>, Problem)>,
     /// Why the page may not work even without problems. This is not a finding, because most such pages do work.
-    pub unchecked_reason: Option<&'static str>,
+    pub(crate) unchecked_reason: Option<&'static str>,
 }
 
 impl PageResult {
-    pub fn unchecked(file: String, reason: String) -> Self {
+    pub(crate) fn unchecked(file: String, reason: String) -> Self {
         Self { file, problems: vec![(None, Problem::new(ProblemKind::Unchecked, reason))], ..Self::default() }
     }
 }
 
 pub(super) struct FigureResult {
-    pub tag: &'static str,
-    pub id: Option<String>,
-    pub line: u64,
-    pub src: Option<String>,
-    pub start: Option<Time>,
-    pub links: Vec<LinkResult>,
-    pub problems: Vec<Problem>,
+    pub(crate) tag: &'static str,
+    pub(crate) id: Option<String>,
+    pub(crate) line: u64,
+    pub(crate) src: Option<String>,
+    pub(crate) start: Option<Time>,
+    pub(crate) links: Vec<LinkResult>,
+    pub(crate) problems: Vec<Problem>,
 }
 
 pub(super) struct LinkResult {
-    pub text: String,
-    pub line: u64,
-    pub caption: Option<String>,
+    pub(crate) text: String,
+    pub(crate) line: u64,
+    pub(crate) caption: Option<String>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -45,26 +45,26 @@ pub(super) enum ProblemKind {
 
 #[derive(Clone)]
 pub(super) struct Problem {
-    pub kind: ProblemKind,
+    pub(crate) kind: ProblemKind,
     /// An index into the figure's links.
-    pub link: Option<usize>,
+    pub(crate) link: Option<usize>,
     /// The attribute, or the field of a JSON scenario.
-    pub path: Option<String>,
-    pub scenario_line: Option<u32>,
-    pub message: String,
-    pub help: Option<String>,
+    pub(crate) path: Option<String>,
+    pub(crate) scenario_line: Option<u32>,
+    pub(crate) message: String,
+    pub(crate) help: Option<String>,
 }
 
 impl Problem {
-    pub fn new(kind: ProblemKind, message: impl Into<String>) -> Self {
+    pub(crate) fn new(kind: ProblemKind, message: impl Into<String>) -> Self {
         Self { kind, link: None, path: None, scenario_line: None, message: message.into(), help: None }
     }
 
-    pub fn in_attribute(self, name: &str) -> Self {
+    pub(crate) fn in_attribute(self, name: &str) -> Self {
         Self { path: Some(name.to_owned()), ..self }
     }
 
-    pub fn help(self, advice: impl Into<String>) -> Self {
+    pub(crate) fn help(self, advice: impl Into<String>) -> Self {
         Self { help: Some(advice.into()), ..self }
     }
 }

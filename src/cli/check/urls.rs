@@ -46,7 +46,7 @@ pub(super) struct Resolver<'a> {
 }
 
 impl<'a> Resolver<'a> {
-    pub fn new(file: &'a PageFile, document: Node) -> Self {
+    pub(crate) fn new(file: &'a PageFile, document: Node) -> Self {
         let page = site_url(&file.path);
         let base_href =
             elements_with_tag(document, "base").find_map(|base| base.value().attribute("href")).unwrap_or_default();
@@ -63,20 +63,20 @@ impl<'a> Resolver<'a> {
         }
     }
 
-    pub const fn base(&self) -> &Url {
+    pub(crate) const fn base(&self) -> &Url {
         &self.base
     }
 
-    pub fn is_xhtml(&self) -> bool {
+    pub(crate) fn is_xhtml(&self) -> bool {
         self.file.path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("xhtml"))
     }
 
-    pub fn resolve(&self, href: &str) -> Option<Url> {
+    pub(crate) fn resolve(&self, href: &str) -> Option<Url> {
         self.base.join(href).ok()
     }
 
     /// Like the element, compares only the path, because generators expand `#id` to the URL of the published page.
-    pub fn link_target(&self, href: &str) -> LinkTarget {
+    pub(crate) fn link_target(&self, href: &str) -> LinkTarget {
         if href.starts_with('#') {
             return LinkTarget::ThisPage;
         }
@@ -97,7 +97,7 @@ impl<'a> Resolver<'a> {
     }
 
     /// Reads the file that a `src` attribute names, and adds any warning to `problems`.
-    pub fn read_src(&self, src: &str, problems: &mut Vec<Problem>) -> Result<Vec<u8>, Problem> {
+    pub(crate) fn read_src(&self, src: &str, problems: &mut Vec<Problem>) -> Result<Vec<u8>, Problem> {
         let problem = |kind, text: &str| Problem::new(kind, format!("`{}` {text}", display(src))).in_attribute("src");
         if src.trim().is_empty() {
             return Err(Problem::new(ProblemKind::Invalid, "expected the URL of a scenario").in_attribute("src"));
@@ -131,7 +131,7 @@ impl<'a> Resolver<'a> {
     }
 
     /// `base` is the page's base, or the URL of an earlier [`Asset::File`].
-    pub fn find_asset(&self, href: &str, base: &Url) -> Asset {
+    pub(crate) fn find_asset(&self, href: &str, base: &Url) -> Asset {
         let Ok(url) = base.join(href) else { return Asset::Unknown };
         if url.scheme() == "file" {
             let text = "is a local file, which a page cannot load";
@@ -183,12 +183,12 @@ impl<'a> Resolver<'a> {
         self.find_above(path).or_else(|| self.find_above(&usual_path))
     }
 
-    pub fn asset_size(&self, url: &Url) -> Option<u64> {
+    pub(crate) fn asset_size(&self, url: &Url) -> Option<u64> {
         let (_, path) = self.locate(url)?;
         self.file.size_in_site(&path).ok()
     }
 
-    pub fn read_asset(&self, url: &Url) -> Option<String> {
+    pub(crate) fn read_asset(&self, url: &Url) -> Option<String> {
         let (_, path) = self.locate(url)?;
         let bytes = self.file.read_in_site(&path).ok()?;
         Some(String::from_utf8_lossy(&bytes).into_owned())

@@ -22,28 +22,28 @@ Exit status: 0 if the real run finished and is within the simulated range, 1 if 
 #[command(after_help = AFTER_HELP)]
 pub(crate) struct Args {
     /// A built-in scenario, a file, or - for standard input
-    pub scenario: PathBuf,
+    pub(crate) scenario: PathBuf,
     /// Stop at this time in the scenario, such as 45s or 2m [default: 30s after the last time in the scenario]
     #[arg(long, value_name = "TIME", value_parser = values::parse_time)]
-    pub until: Option<Time>,
+    pub(crate) until: Option<Time>,
     /// The folder that contains ceph-mon and monmaptool [default: search PATH]
     #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath)]
-    pub ceph: Option<PathBuf>,
+    pub(crate) ceph: Option<PathBuf>,
     /// Print a readable report or one JSON object
     #[arg(long, value_enum, default_value = "text")]
-    pub format: Format,
+    pub(crate) format: Format,
     /// Keep the monitors' logs in this folder, with a scenario that replays the run
     #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath)]
-    pub out: Option<PathBuf>,
+    pub(crate) out: Option<PathBuf>,
     /// After the run, show it beside its simulation in the web UI
     #[arg(long)]
-    pub open: bool,
+    pub(crate) open: bool,
     /// With --open, serve the page on this port of 127.0.0.1 [default: 8080, or any free port]
     #[arg(long, requires = "open")]
-    pub port: Option<u16>,
+    pub(crate) port: Option<u16>,
     /// With --open, print the URL without opening a browser
     #[arg(long, requires = "open")]
-    pub no_browser: bool,
+    pub(crate) no_browser: bool,
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]

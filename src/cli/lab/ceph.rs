@@ -39,12 +39,12 @@ ms_bind_msgr1 = false
 
 /// The paths of the installed Ceph executables.
 pub(super) struct Ceph {
-    pub ceph_mon: PathBuf,
-    pub monmaptool: PathBuf,
+    pub(crate) ceph_mon: PathBuf,
+    pub(crate) monmaptool: PathBuf,
 }
 
 impl Ceph {
-    pub fn find(folder: Option<&Path>) -> Result<Self> {
+    pub(crate) fn find(folder: Option<&Path>) -> Result<Self> {
         let (search_dirs, search_label) = match folder {
             Some(folder) => (vec![folder.to_owned(), folder.join("bin")], format!("`{}`", folder.display())),
             None => (env::var_os("PATH").iter().flat_map(env::split_paths).collect(), "PATH".to_owned()),

@@ -38,8 +38,8 @@ pub(super) struct Cluster<'a> {
     fsid: String,
     /// A record of the actions applied so far. `observe` merges a copy of it with the events in the monitors' logs.
     action_record: RealRun,
-    pub clock: Clock,
-    pub warnings: Vec<String>,
+    pub(crate) clock: Clock,
+    pub(crate) warnings: Vec<String>,
 }
 
 /// Returns a function that converts an I/O error to the message "cannot {operation}: {error}".
@@ -65,7 +65,7 @@ fn is_same_value(a: &str, b: &str) -> bool {
 
 impl<'a> Cluster<'a> {
     /// Creates the monmap and the monitors' stores.
-    pub fn create(ceph: &'a Ceph, plan: &'a Plan) -> Result<Self> {
+    pub(crate) fn create(ceph: &'a Ceph, plan: &'a Plan) -> Result<Self> {
         let mut cluster = Self {
             processes: BTreeMap::new(),
             relay: Relay::start(&plan.scenario.by_rank()).map_err(io_context("listen on the loopback interface"))?,
@@ -136,7 +136,7 @@ impl<'a> Cluster<'a> {
 
     /// Stops all monitors, and resets the clock and the logs. Logs are written directly to `out_dir`, if given, so that
     /// they survive an aborted run.
-    pub fn reset(&mut self, options: Options, out_dir: Option<&Path>) -> Result<()> {
+    pub(crate) fn reset(&mut self, options: Options, out_dir: Option<&Path>) -> Result<()> {
         self.processes.clear();
         self.action_record.events.clear();
 
@@ -201,7 +201,11 @@ impl<'a> Cluster<'a> {
 
     /// Polls until `is_done` returns true or the deadline passes, and returns its last result. Fails after Ctrl-C, or
     /// if a monitor exits.
-    pub fn wait_until(&mut self, deadline: Time, mut is_done: impl FnMut(&Self) -> Result<bool>) -> Result<bool> {
+    pub(crate) fn wait_until(
+        &mut self,
+        deadline: Time,
+        mut is_done: impl FnMut(&Self) -> Result<bool>,
+    ) -> Result<bool> {
         while !workers::is_interrupted() {
             if let Some((mon, status)) = self.find_exited_monitor() {
                 self.kill(mon);
@@ -232,7 +236,7 @@ impl<'a> Cluster<'a> {
 
     /// Returns the events of the run so far. Reads them from the logs, because polling `mon_status` would cause Paxos
     /// commits and so disturb the run.
-    pub fn observe(&self) -> Result<RealRun> {
+    pub(crate) fn observe(&self) -> Result<RealRun> {
         let action_record = RealRun { end: self.clock.now(), ..self.action_record.clone() };
         let monitors = &self.plan.scenario.monitors;
         let logs = monitors.iter().map(|monitor| self.read_log(&monitor.name)).collect::<Result<Vec<_>>>()?;
@@ -245,7 +249,7 @@ impl<'a> Cluster<'a> {
 
     /// Applies a scenario action. As in the simulator, an inapplicable action (such as killing a stopped monitor) has
     /// no effect.
-    pub fn apply(&mut self, action: &Action) -> Result<()> {
+    pub(crate) fn apply(&mut self, action: &Action) -> Result<()> {
         match action {
             Action::Boot(mons) => self.start_all(mons)?,
             Action::Kill(mons) => self.kill_all(mons),

@@ -19,9 +19,9 @@ pub(super) const TOLERANCE: Span = Span::from_ms(500);
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Outcome {
     /// The leader and quorum of the step's last victory, if it had one.
-    pub last_victory: Option<(MonId, Vec<MonId>)>,
+    pub(crate) last_victory: Option<(MonId, Vec<MonId>)>,
     /// The state of each monitor at the end of the step, by `MonId`.
-    pub end_states: Vec<State>,
+    pub(crate) end_states: Vec<State>,
 }
 
 /// One step of one run.
@@ -34,16 +34,16 @@ struct StepObservation {
 /// The shortest and the longest time from the start of a step to a victory, over one or more runs.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct DelayRange {
-    pub min: Span,
-    pub max: Span,
+    pub(crate) min: Span,
+    pub(crate) max: Span,
 }
 
 /// Statistics on one step, over one or more runs.
 #[derive(Debug, Default)]
 pub(super) struct StepSummary {
-    pub runs_by_outcome: BTreeMap<Outcome, u64>,
+    pub(crate) runs_by_outcome: BTreeMap<Outcome, u64>,
     /// The ranges for the step's first victory and for its last.
-    pub delay_ranges: Option<[DelayRange; 2]>,
+    pub(crate) delay_ranges: Option<[DelayRange; 2]>,
 }
 
 impl StepSummary {
@@ -72,12 +72,12 @@ pub(super) enum Verdict {
 
 #[derive(Debug, Default)]
 pub(super) struct StepComparison {
-    pub real: StepSummary,
-    pub simulated: StepSummary,
+    pub(crate) real: StepSummary,
+    pub(crate) simulated: StepSummary,
 }
 
 impl StepComparison {
-    pub fn verdict(&self) -> Verdict {
+    pub(crate) fn verdict(&self) -> Verdict {
         let Self { real, simulated } = self;
         if !real.runs_by_outcome.keys().any(|outcome| simulated.runs_by_outcome.contains_key(outcome)) {
             return Verdict::DifferentResult;
@@ -104,7 +104,7 @@ impl StepComparison {
         }
     }
 
-    pub fn agrees(&self) -> bool {
+    pub(crate) fn agrees(&self) -> bool {
         self.verdict() == Verdict::Agrees
     }
 }

@@ -24,12 +24,12 @@ pub(super) enum Status {
 /// The result of checking one `expect` line against the real run.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct CheckResult {
-    pub status: Status,
+    pub(crate) status: Status,
     /// The time of the expectation in the real run.
-    pub scheduled_at: Time,
+    pub(crate) scheduled_at: Time,
     /// The start and end of a period in which all conditions held: the period that determines `status`, or else the one
     /// nearest to `scheduled_at`.
-    pub held_period: Option<(Time, Time)>,
+    pub(crate) held_period: Option<(Time, Time)>,
 }
 
 pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> CheckResult {

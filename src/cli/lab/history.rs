@@ -24,26 +24,26 @@ const MAX_COMMIT_INTERVAL: Span = Span::from_secs(20);
 /// An election that a monitor won, in a real or simulated run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Victory {
-    pub at: Time,
-    pub epoch: u32,
-    pub leader: MonId,
+    pub(crate) at: Time,
+    pub(crate) epoch: u32,
+    pub(crate) leader: MonId,
     /// The quorum's members, in rank order.
-    pub quorum: Vec<MonId>,
+    pub(crate) quorum: Vec<MonId>,
 }
 
 /// The victories and states of one run, in order of time.
 pub(super) struct History {
-    pub victories: Vec<Victory>,
+    pub(crate) victories: Vec<Victory>,
     /// The states of all monitors, by `MonId`, at 0 s and after each change.
     states: Vec<(Time, Vec<State>)>,
 }
 
 impl History {
-    pub fn new(plan: &Plan) -> Self {
+    pub(crate) fn new(plan: &Plan) -> Self {
         Self { victories: Vec::new(), states: vec![(Time::ZERO, vec![State::Down; plan.scenario.monitors.len()])] }
     }
 
-    pub fn of_real_run(plan: &Plan, real_run: &RealRun) -> Self {
+    pub(crate) fn of_real_run(plan: &Plan, real_run: &RealRun) -> Self {
         let mut history = Self { victories: real_victories(real_run), ..Self::new(plan) };
         real_run.replay(real_run.end, |at, _, state| {
             history.record_states(at, plan.mons().map(|mon| state.monitor(mon).state));
@@ -52,7 +52,7 @@ impl History {
     }
 
     /// Returns the states that the monitors had during the `period` before `end`, latest first.
-    pub fn states_before(&self, end: Time, period: Span) -> impl Iterator<Item = &Vec<State>> {
+    pub(crate) fn states_before(&self, end: Time, period: Span) -> impl Iterator<Item = &Vec<State>> {
         let last_change_before = |margin| self.states.partition_point(|(at, _)| *at + margin < end).saturating_sub(1);
         let first = last_change_before(period);
         let last = last_change_before(Span::ZERO);
@@ -60,7 +60,7 @@ impl History {
     }
 
     /// Advances a simulation, and appends its victories and states.
-    pub fn record(&mut self, simulation: &mut Simulation, until: Time) {
+    pub(crate) fn record(&mut self, simulation: &mut Simulation, until: Time) {
         let mut victory_count = simulation.world.victories();
         while simulation.step_if_due(until) {
             let world = &simulation.world;

@@ -15,16 +15,16 @@ use crate::error::{Error, Result};
 pub(super) struct Clock {
     monotonic_start: time::Instant,
     /// The wall-clock time at which the run started, for converting log timestamps.
-    pub wall_clock_start: Instant,
+    pub(crate) wall_clock_start: Instant,
 }
 
 impl Clock {
-    pub fn start() -> Self {
+    pub(crate) fn start() -> Self {
         let wall_clock_start = Instant(SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as i64);
         Self { monotonic_start: time::Instant::now(), wall_clock_start }
     }
 
-    pub fn now(&self) -> Time {
+    pub(crate) fn now(&self) -> Time {
         Time(self.monotonic_start.elapsed().as_micros() as u64)
     }
 }

@@ -25,22 +25,22 @@ const SUPPORTED_ACTIONS_HELP: &str = "the lab supports boot, kill, restart, paus
 pub(super) struct Plan {
     /// The parts of the scenario that the lab applies. The script has every action up to `end`, and each `boot` names
     /// its monitors.
-    pub scenario: Scenario,
-    pub expectations: Vec<Expect>,
-    pub end: Time,
+    pub(crate) scenario: Scenario,
+    pub(crate) expectations: Vec<Expect>,
+    pub(crate) end: Time,
     /// The time of the last boot that precedes the first quorum.
-    pub boot_time: Time,
+    pub(crate) boot_time: Time,
     /// The members of the quorum that the lab waits for after `boot_time`. Empty if the scenario applies a fault before
     /// a quorum can form.
-    pub first_quorum: Vec<MonId>,
+    pub(crate) first_quorum: Vec<MonId>,
     /// Messages that tell the user which settings the lab ignores.
-    pub notes: Vec<String>,
+    pub(crate) notes: Vec<String>,
 }
 
 impl Plan {
     /// Validates a scenario, and keeps only the parts that the lab runs. `source` is its text, and `label` its name in
     /// errors.
-    pub fn new(original: &Scenario, source: &[u8], label: &str, until: Option<Time>) -> Result<Self> {
+    pub(crate) fn new(original: &Scenario, source: &[u8], label: &str, until: Option<Time>) -> Result<Self> {
         check_features(original, source, label)?;
         check_monitors(&original.monitors, label)?;
 
@@ -66,17 +66,17 @@ impl Plan {
         })
     }
 
-    pub fn name(&self, mon: MonId) -> &str {
+    pub(crate) fn name(&self, mon: MonId) -> &str {
         &self.scenario.monitors[mon.index()].name
     }
 
     /// All monitors, in the scenario's order.
-    pub fn mons(&self) -> impl Iterator<Item = MonId> + Clone + use<> {
+    pub(crate) fn mons(&self) -> impl Iterator<Item = MonId> + Clone + use<> {
         (0..self.scenario.monitors.len() as u8).map(MonId)
     }
 
     /// The monitors of the initial monmap, in order of rank.
-    pub fn members(&self) -> Vec<MonId> {
+    pub(crate) fn members(&self) -> Vec<MonId> {
         self.scenario.by_rank()[..self.scenario.seats()].to_vec()
     }
 }

@@ -46,17 +46,17 @@ impl Drop for Watchdog {
 pub(super) struct Process {
     child: Child,
     watchdog: Watchdog,
-    pub is_paused: bool,
+    pub(crate) is_paused: bool,
 }
 
 impl Process {
-    pub fn spawn(command: &mut Command) -> io::Result<Self> {
+    pub(crate) fn spawn(command: &mut Command) -> io::Result<Self> {
         let watchdog = Watchdog::start(KILL_GROUP_SCRIPT, None)?;
         let child = command.stdin(Stdio::null()).process_group(watchdog.pid().as_raw_pid()).spawn()?;
         Ok(Self { child, watchdog, is_paused: false })
     }
 
-    pub fn set_paused(&mut self, is_paused: bool) -> io::Result<()> {
+    pub(crate) fn set_paused(&mut self, is_paused: bool) -> io::Result<()> {
         let signal = if is_paused { Signal::STOP } else { Signal::CONT };
         kill_process_group(self.watchdog.pid(), signal)?;
         self.is_paused = is_paused;
@@ -66,7 +66,7 @@ impl Process {
         Ok(())
     }
 
-    pub fn exit_status(&mut self) -> io::Result<Option<ExitStatus>> {
+    pub(crate) fn exit_status(&mut self) -> io::Result<Option<ExitStatus>> {
         self.child.try_wait()
     }
 }
@@ -87,14 +87,14 @@ pub(super) struct TempFolder {
 }
 
 impl TempFolder {
-    pub fn create() -> io::Result<Self> {
+    pub(crate) fn create() -> io::Result<Self> {
         let dir =
             tempfile::Builder::new().prefix("monscope-lab-").permissions(Permissions::from_mode(0o700)).tempdir()?;
         let watchdog = Watchdog::start(REMOVE_FOLDER_SCRIPT, Some(dir.path().as_os_str()))?;
         Ok(Self { dir, _watchdog: watchdog })
     }
 
-    pub fn path(&self) -> &Path {
+    pub(crate) fn path(&self) -> &Path {
         self.dir.path()
     }
 }

@@ -25,16 +25,16 @@ type Link = BTreeSet<MonId>;
 
 #[derive(Clone, Copy)]
 pub(super) struct Endpoint {
-    pub mon: MonId,
+    pub(crate) mon: MonId,
     /// The address in the monmap, where the relay accepts connections for this monitor.
-    pub public_addr: SocketAddr,
+    pub(crate) public_addr: SocketAddr,
     /// The address that the monitor binds, and that the relay forwards to.
-    pub bind_addr: SocketAddr,
+    pub(crate) bind_addr: SocketAddr,
 }
 
 pub(super) struct Relay {
     /// The monitors' endpoints, in rank order.
-    pub endpoints: Vec<Endpoint>,
+    pub(crate) endpoints: Vec<Endpoint>,
     cut_links: watch::Sender<BTreeSet<Link>>,
     /// Sockets that are bound but not listening, so that no other program is given a monitor's ports while it is down.
     _reserved_ports: Vec<TcpSocket>,
@@ -44,7 +44,7 @@ pub(super) struct Relay {
 impl Relay {
     /// Starts the relay. Gives the monitors the same public port and ascending IP addresses, so that their ranks are
     /// preserved if Ceph sorts them by address.
-    pub fn start(mons_by_rank: &[MonId]) -> io::Result<Self> {
+    pub(crate) fn start(mons_by_rank: &[MonId]) -> io::Result<Self> {
         let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
         let [second_octet, third_octet, ..] = getrandom::u32().map_err(io::Error::other)?.to_le_bytes();
 
@@ -71,7 +71,7 @@ impl Relay {
     }
 
     /// Cuts or heals a link, and returns whether its state changed.
-    pub fn set_cut(&self, a: MonId, b: MonId, is_cut: bool) -> bool {
+    pub(crate) fn set_cut(&self, a: MonId, b: MonId, is_cut: bool) -> bool {
         let link = Link::from([a, b]);
         self.cut_links
             .send_if_modified(|cut_links| if is_cut { cut_links.insert(link) } else { cut_links.remove(&link) })

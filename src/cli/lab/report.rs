@@ -21,20 +21,20 @@ const MAX_LISTED_OUTCOMES: usize = 3;
 
 pub(super) struct LabReport {
     plan: Plan,
-    pub trial: Trial,
-    pub comparisons: Vec<StepComparison>,
+    pub(crate) trial: Trial,
+    pub(crate) comparisons: Vec<StepComparison>,
 }
 
 impl LabReport {
-    pub fn new(plan: Plan, trial: Trial) -> Self {
+    pub(crate) fn new(plan: Plan, trial: Trial) -> Self {
         Self { comparisons: compare::compare(&plan, &trial), plan, trial }
     }
 
-    pub fn agrees(&self) -> bool {
+    pub(crate) fn agrees(&self) -> bool {
         self.trial.failure.is_none() && self.comparisons.iter().all(StepComparison::agrees)
     }
 
-    pub fn to_text(&self) -> Report {
+    pub(crate) fn to_text(&self) -> Report {
         let mut report = Report::default();
         if let Some(goal) = self.reproduced_goal() {
             report.line(SUCCESS, format!("Reproduced: {goal}.")).newline();
@@ -181,7 +181,7 @@ impl LabReport {
         format!("The real run is within the range of {RUNS} simulated runs (±{tolerance} s). It is only one sample.")
     }
 
-    pub fn to_json(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         let Trial { real_run: real, shift, failure, warnings, .. } = &self.trial;
         let mut replay = History::new(&self.plan);
         replay.record(&mut Simulation::from_scenario(&self.replay_scenario()), real.end);
@@ -273,7 +273,7 @@ impl LabReport {
 
     /// Returns a scenario that plays the real run beside one simulated run. The seed is not tuned to make the two
     /// match.
-    pub fn replay_scenario(&self) -> Scenario {
+    pub(crate) fn replay_scenario(&self) -> Scenario {
         let Trial { real_run: real, steps, .. } = &self.trial;
         let script = steps.iter().flat_map(|step| {
             step.actions.iter().map(|action| Scripted { at: step.scheduled_at, action: action.clone(), by: By::Author })

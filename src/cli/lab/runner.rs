@@ -21,22 +21,22 @@ pub(super) const SETTLE_TIME: Span = Span::from_secs(2);
 /// A group of scenario actions that are scheduled for the same time.
 pub(super) struct Step {
     /// The time at which the step was scheduled, including any delay from waiting for the first quorum.
-    pub scheduled_at: Time,
-    pub started_at: Time,
-    pub finished_at: Time,
-    pub actions: Vec<Action>,
+    pub(crate) scheduled_at: Time,
+    pub(crate) started_at: Time,
+    pub(crate) finished_at: Time,
+    pub(crate) actions: Vec<Action>,
 }
 
 /// The record of running a scenario once on real monitors.
 #[derive(Default)]
 pub(super) struct Trial {
-    pub real_run: RealRun,
-    pub steps: Vec<Step>,
+    pub(crate) real_run: RealRun,
+    pub(crate) steps: Vec<Step>,
     /// How far the steps after the boot were postponed while the lab waited for a stable first quorum.
-    pub shift: Span,
+    pub(crate) shift: Span,
     /// The error message, if the run ended early.
-    pub failure: Option<String>,
-    pub warnings: Vec<String>,
+    pub(crate) failure: Option<String>,
+    pub(crate) warnings: Vec<String>,
 }
 
 pub(super) fn run(ceph: &Ceph, plan: &Plan, out_dir: Option<&Path>) -> Result<Trial> {

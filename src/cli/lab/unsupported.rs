@@ -10,7 +10,7 @@ use crate::Site;
 use crate::error::{Error, Result};
 pub(crate) use args::Args;
 
-pub(crate) fn execute(_: &Args, _: Site, _: Option<Lang>) -> Result<ExitCode> {
+fn execute(_: &Args, _: Site, _: Option<Lang>) -> Result<ExitCode> {
     Err(Error::new("`monscope lab` starts real Ceph monitors, and works only on Linux")
         .help("run it in a Linux container or virtual machine, or simulate the scenario with `monscope run`"))
 }

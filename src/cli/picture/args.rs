@@ -39,22 +39,22 @@ pub(crate) struct Args {
     pub(super) theme: Option<Theme>,
     /// Same as --theme dark
     #[arg(long)]
-    pub(super) dark: bool,
+    pub(crate) dark: bool,
     /// Show the scenario's notes below the cluster
     #[arg(long)]
     pub(super) notes: bool,
     /// Add the legend and the timeline
     #[arg(long, help_heading = "Images")]
-    pub(super) whole: bool,
+    pub(crate) whole: bool,
     /// Draw only the timeline
     #[arg(long, help_heading = "Images")]
-    pub(super) strip: bool,
+    pub(crate) strip: bool,
     /// Draw a sequence diagram of an election, or of the rounds between --from and --to
     #[arg(long, help_heading = "Images", conflicts_with_all = ["whole", "strip", "moving", "steps", "for_page"])]
-    pub(super) sequence: bool,
+    pub(crate) sequence: bool,
     /// Draw an animation
     #[arg(long, help_heading = "Animations and slides")]
-    pub(super) moving: bool,
+    pub(crate) moving: bool,
     /// Write one slide per step to this folder
     #[arg(long, value_name = "FOLDER", help_heading = "Animations and slides")]
     #[arg(value_hint = ValueHint::DirPath)]

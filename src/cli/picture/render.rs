@@ -38,16 +38,16 @@ pub(super) struct Renderer<'a> {
     scenario: &'a Scenario,
     args: &'a Args,
     lang: Lang,
-    pub warnings: Vec<String>,
+    pub(crate) warnings: Vec<String>,
 }
 
 impl<'a> Renderer<'a> {
-    pub fn new(scenario: &'a Scenario, args: &'a Args, lang: Lang) -> Self {
+    pub(crate) fn new(scenario: &'a Scenario, args: &'a Args, lang: Lang) -> Self {
         Self { scenario, args, lang, warnings: Vec::new() }
     }
 
     /// Renders an animation, a sequence diagram or a static image as SVG.
-    pub fn render(&mut self) -> Result<String> {
+    pub(crate) fn render(&mut self) -> Result<String> {
         match self.args.kind() {
             PictureKind::Animation => self.render_animation(),
             PictureKind::Sequence => self.render_sequence(),
@@ -59,7 +59,7 @@ impl<'a> Renderer<'a> {
     }
 
     /// Returns each slide's file name and SVG.
-    pub fn render_slides(&mut self) -> Result<Vec<(String, String)>> {
+    pub(crate) fn render_slides(&mut self) -> Result<Vec<(String, String)>> {
         let clip = self.requested_clip()?;
         let deck = SlideDeck::new(self.scenario, &clip);
         if deck.slides.is_empty() {

@@ -30,9 +30,9 @@ pub(super) enum Status {
 /// The expectation results and warnings of a finished simulation.
 pub(super) struct Outcome {
     /// Each expectation in scenario syntax, with its status.
-    pub expectations: Vec<(String, Status)>,
+    pub(crate) expectations: Vec<(String, Status)>,
     end: Time,
-    pub warnings: Vec<String>,
+    pub(crate) warnings: Vec<String>,
 }
 
 /// Simulates up to `until`. Calls `on_events` after every step, because the player discards old events in a long run.
@@ -114,11 +114,11 @@ impl Outcome {
         Self { expectations, end: player.now(), warnings }
     }
 
-    pub fn passed(&self) -> bool {
+    pub(crate) fn passed(&self) -> bool {
         !self.expectations.iter().any(|(_, status)| matches!(status, Status::Failed | Status::NotReached))
     }
 
-    pub fn report_problems(&self, lang: Lang) {
+    pub(crate) fn report_problems(&self, lang: Lang) {
         for warning in &self.warnings {
             output::warn(warning);
         }

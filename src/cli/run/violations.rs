@@ -12,7 +12,7 @@ use monscope_core::view::inspect::names::Names;
 pub(super) struct Violations(BTreeMap<Property, (Event, u64)>);
 
 impl Violations {
-    pub fn record(&mut self, events: &[Event]) {
+    pub(crate) fn record(&mut self, events: &[Event]) {
         for event in events.iter().filter(|event| event.kind == EventKind::Violation) {
             let property = Property::ALL[event.index as usize];
             let (_, count) = self.0.entry(property).or_insert((*event, 0));
@@ -21,7 +21,7 @@ impl Violations {
     }
 
     /// Returns one sentence for each violated invariant.
-    pub fn sentences(&self, player: &Player, lang: Lang) -> impl Iterator<Item = String> {
+    pub(crate) fn sentences(&self, player: &Player, lang: Lang) -> impl Iterator<Item = String> {
         self.0.iter().map(move |(property, &(first, count))| {
             let phrase = if count == 1 { Phrase::CliViolation } else { Phrase::CliViolations };
             phrase

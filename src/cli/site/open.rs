@@ -60,14 +60,14 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    pub fn bind(site: Site, port: Option<u16>, no_browser: bool) -> Result<Self> {
+    pub(crate) fn bind(site: Site, port: Option<u16>, no_browser: bool) -> Result<Self> {
         Ok(Self { site_files: site.files()?, listener: listen(port)?, no_browser })
     }
 
     /// Serves a scenario and opens it in the browser, where playback pauses at each of the scenario's notes.
     ///
     /// Prints the URL to standard error, because standard output may contain JSON.
-    pub fn show_scenario(self, name: &str, text: String, lang: Option<Lang>) -> Result<ExitCode> {
+    pub(crate) fn show_scenario(self, name: &str, text: String, lang: Option<Lang>) -> Result<ExitCode> {
         let file = UserFile { path: name.into(), pipe_contents: Some(text.into()) };
         self.serve(vec!["notes=wait".to_owned()], vec![file], lang, |message| {
             output::print_detail(message);

@@ -19,11 +19,11 @@ pub(super) enum Preview {
 }
 
 impl Preview {
-    pub fn all() -> impl Iterator<Item = Self> {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
         [Self::Animation, Self::Image, Self::Text].into_iter().flat_map(|constructor| GALLERY.iter().map(constructor))
     }
 
-    pub fn path(self) -> String {
+    pub(crate) fn path(self) -> String {
         match self {
             Self::Animation(entry) => format!("films/{}.svg", entry.slug),
             Self::Image(entry) => format!("stills/{}.svg", entry.slug),
@@ -31,7 +31,7 @@ impl Preview {
         }
     }
 
-    pub fn render(self) -> Result<String> {
+    pub(crate) fn render(self) -> Result<String> {
         match self {
             Self::Animation(entry) => picture::render_preview(&entry.scenario(), true),
             Self::Image(entry) => picture::render_preview(&entry.scenario(), false),

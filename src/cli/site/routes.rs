@@ -30,22 +30,22 @@ const MIME_TEXT: &str = "text/plain; charset=utf-8";
 
 /// An input named on the command line.
 pub(super) struct UserFile {
-    pub path: PathBuf,
+    pub(crate) path: PathBuf,
     /// The buffered data, if the input is a pipe. `None` for a regular file, which is reread on each request so that
     /// reloading the page shows edits.
-    pub pipe_contents: Option<Bytes>,
+    pub(crate) pipe_contents: Option<Bytes>,
 }
 
 /// The content that the server offers.
 pub(super) struct Routes {
-    pub site_files: EmbeddedFiles,
+    pub(crate) site_files: EmbeddedFiles,
     /// The secret that a URL must contain to access the user's files.
-    pub token: String,
-    pub user_files: Vec<UserFile>,
+    pub(crate) token: String,
+    pub(crate) user_files: Vec<UserFile>,
 }
 
 impl Routes {
-    pub async fn respond(&self, request: &Request<Incoming>) -> Response {
+    pub(crate) async fn respond(&self, request: &Request<Incoming>) -> Response {
         if !has_loopback_host(request) {
             return error_response(StatusCode::FORBIDDEN, "the Host header must be 127.0.0.1 or localhost");
         }

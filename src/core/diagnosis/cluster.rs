@@ -20,21 +20,21 @@ const MAX_LOG_AGE_US: i64 = 24 * 3_600 * 1_000_000;
 
 /// Everything that the input shows about a cluster.
 pub(super) struct Cluster<'a> {
-    pub observations: &'a [Observation],
-    pub monmap: Option<&'a Monmap>,
+    pub(crate) observations: &'a [Observation],
+    pub(crate) monmap: Option<&'a Monmap>,
     /// All known monitors, with the members of the monmap first.
     pub monitors: Vec<Monitor<'a>>,
     /// The entries of `monitors` that may have been removed, or may repeat another entry by name or by rank.
     ambiguous_monitors: Vec<&'a str>,
     /// Monitors that answered for an unrelated cluster. They are not in `monitors`.
-    pub unrelated_monitors: Vec<String>,
-    pub verdict: Verdict<'a>,
+    pub(crate) unrelated_monitors: Vec<String>,
+    pub(crate) verdict: Verdict<'a>,
     /// The latest timestamp in the input, excluding client timeouts.
-    pub logs_end: Option<Instant>,
+    pub(crate) logs_end: Option<Instant>,
 }
 
 impl<'a> Cluster<'a> {
-    pub fn new(evidence: &'a Evidence) -> Self {
+    pub(crate) fn new(evidence: &'a Evidence) -> Self {
         let observations = &evidence.observations[..];
         let monmap = choose_monmap(observations);
         let logs_end = observations
@@ -78,7 +78,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Returns the current quorum, if its members are known.
-    pub fn quorum(&self) -> Option<&QuorumClaim<'a>> {
+    pub(crate) fn quorum(&self) -> Option<&QuorumClaim<'a>> {
         self.verdict.current_quorum()
     }
 
@@ -88,7 +88,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Returns the monitors to list. An ambiguous entry or a former member is listed only if a fault concerns it.
-    pub fn listed_monitors(&self, findings: &[Finding]) -> Vec<&Monitor<'a>> {
+    pub(crate) fn listed_monitors(&self, findings: &[Finding]) -> Vec<&Monitor<'a>> {
         self.monitors.iter().filter(|monitor| self.is_listed(monitor, findings)).collect()
     }
 
@@ -127,16 +127,16 @@ impl<'a> Cluster<'a> {
         signs_of_membership.iter().all(|line| quorum.observation.is_after(line))
     }
 
-    pub fn has_quorum(&self) -> bool {
+    pub(crate) fn has_quorum(&self) -> bool {
         self.verdict.state == QuorumState::Shown
     }
 
-    pub fn monmap_size(&self) -> Option<usize> {
+    pub(crate) fn monmap_size(&self) -> Option<usize> {
         self.verdict.monmap_size
     }
 
     /// Whether a monitor is in the monmap. `None` if the monmap or the monitor's name is unknown.
-    pub fn is_member(&self, name: &str) -> Option<bool> {
+    pub(crate) fn is_member(&self, name: &str) -> Option<bool> {
         if name.is_empty() || is_rank(name) {
             return None;
         }
@@ -145,7 +145,7 @@ impl<'a> Cluster<'a> {
 
     /// Returns whether the monmap can be assumed current. Returns `false` if only out-of-quorum monitors reported the
     /// monmap, because they may have missed a change.
-    pub fn is_monmap_current(&self) -> bool {
+    pub(crate) fn is_monmap_current(&self) -> bool {
         let Some(chosen_map) = self.monmap else { return false };
         self.observations.iter().any(|observation| {
             let has_same_epoch = observation.monmap().is_some_and(|monmap| monmap.epoch == chosen_map.epoch);
@@ -154,7 +154,7 @@ impl<'a> Cluster<'a> {
         })
     }
 
-    pub fn address(&self, name: &str) -> Option<&'a str> {
+    pub(crate) fn address(&self, name: &str) -> Option<&'a str> {
         let chosen_map = self.monmap?;
         let current_maps = self
             .observations
@@ -166,7 +166,7 @@ impl<'a> Cluster<'a> {
 
     /// Returns the disallowed leaders and the output that lists them. The list may be empty; `None` means that it is
     /// unknown. Only output with the current monmap is considered.
-    pub fn disallowed_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
+    pub(crate) fn disallowed_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
         let chosen_map = self.monmap?;
         let is_current = |monmap: &Monmap| {
             (chosen_map.epoch.is_none() || monmap.epoch == chosen_map.epoch)
@@ -183,19 +183,19 @@ impl<'a> Cluster<'a> {
     }
 
     /// Returns the quorum members that are not known to be disallowed leaders, in rank order.
-    pub fn eligible_leaders(&self, quorum: &QuorumClaim<'a>) -> Vec<&'a str> {
+    pub(crate) fn eligible_leaders(&self, quorum: &QuorumClaim<'a>) -> Vec<&'a str> {
         let disallowed = self.disallowed_leaders().map(|(_, disallowed)| disallowed).unwrap_or_default();
         quorum.members.iter().filter(|member| !disallowed.contains(member)).map(String::as_str).collect()
     }
 
     /// Whether the input shows stretch mode, in which connection scores decide the leader.
-    pub fn is_stretch_mode(&self) -> bool {
+    pub(crate) fn is_stretch_mode(&self) -> bool {
         self.observations
             .iter()
             .any(|observation| observation.fact == Fact::StretchMode || observation.is_message(Message::NoLocation))
     }
 
-    pub fn fsid(&self) -> Option<&'a str> {
+    pub(crate) fn fsid(&self) -> Option<&'a str> {
         if let Some(fsid) = self.monmap.and_then(|monmap| monmap.fsid.as_deref()) {
             return Some(fsid);
         }
@@ -203,26 +203,26 @@ impl<'a> Cluster<'a> {
     }
 
     /// The lines of status output that give the overall health, such as `HEALTH_WARN`.
-    pub fn health_lines(&self) -> impl Iterator<Item = &'a Observation> {
+    pub(crate) fn health_lines(&self) -> impl Iterator<Item = &'a Observation> {
         self.observations.iter().filter(|observation| observation.is_overall_health())
     }
 
     /// Whether there is health output that is assumed to be newer than the log line `line`. Output above the line is
     /// not, and a line of `ceph -w` gives way only to output further down in its file.
-    pub fn has_health_since(&self, line: &Observation) -> bool {
+    pub(crate) fn has_health_since(&self, line: &Observation) -> bool {
         if self.health_lines().any(|health| line.updates(health)) {
             return self.health_lines().any(|health| health.is_after(line) && !line.updates(health));
         }
         self.health_lines().any(|health| !line.is_after(health))
     }
 
-    pub fn has_outdated_log(&self, monitor: &Monitor<'_>) -> bool {
+    pub(crate) fn has_outdated_log(&self, monitor: &Monitor<'_>) -> bool {
         let Some(log_end) = monitor.log_end() else { return false };
         self.monitors.iter().filter_map(Monitor::log_end).any(|other_end| other_end.since(log_end) > MAX_LOG_AGE_US)
     }
 
     /// Returns whether `observation` was logged within `within_us` of the end of the logs, or has no timestamp.
-    pub fn is_recent(&self, observation: &Observation, within_us: i64) -> bool {
+    pub(crate) fn is_recent(&self, observation: &Observation, within_us: i64) -> bool {
         observation.at().zip(self.logs_end).is_none_or(|(at, end)| end.since(at) <= within_us)
     }
 }

@@ -13,12 +13,12 @@ use crate::text::{Phrase, Said};
 /// Two observations that cannot both be current.
 pub(super) struct Conflict<'a> {
     /// The monitor whose state is in doubt.
-    pub disputed_monitor: Option<&'a str>,
+    pub(crate) disputed_monitor: Option<&'a str>,
     /// The monitor name to insert into `phrase`, or an empty string.
     monitor_name: &'a str,
     phrase: Phrase,
     /// The conflicting observations, with the healthy one first.
-    pub sides: [&'a Observation; 2],
+    pub(crate) sides: [&'a Observation; 2],
 }
 
 impl<'a> Conflict<'a> {
@@ -37,29 +37,29 @@ impl<'a> Conflict<'a> {
     }
 
     /// Creates a conflict between status output from two different clusters.
-    pub fn between_clusters(chosen: &'a Observation, other: &'a Observation) -> Option<Self> {
+    pub(crate) fn between_clusters(chosen: &'a Observation, other: &'a Observation) -> Option<Self> {
         Self::new(Phrase::ConflictClusters, "", [chosen, other])
     }
 
     /// Returns whether the failure is a missing admin socket, which may only mean that the command ran on the wrong
     /// host or outside the container.
-    pub fn is_missing_socket(&self) -> bool {
+    pub(crate) fn is_missing_socket(&self) -> bool {
         let [_, failure] = self.sides;
         failure.is_message(Message::SocketMissing)
     }
 
     /// Whether a named member of a quorum appears to have stopped.
-    pub fn is_member_failure(&self) -> bool {
+    pub(crate) fn is_member_failure(&self) -> bool {
         self.phrase == Phrase::ConflictMemberFailed && !self.monitor_name.is_empty() && !self.is_missing_socket()
     }
 
     /// Creates a conflict between output that shows a stable quorum and logs that end during an election storm.
     /// `election` is the storm's last election.
-    pub fn with_storm(stable_quorum: &'a Observation, election: &'a Observation) -> Option<Self> {
+    pub(crate) fn with_storm(stable_quorum: &'a Observation, election: &'a Observation) -> Option<Self> {
         Self::new(Phrase::ConflictStorm, "", [stable_quorum, election])
     }
 
-    pub fn describe(&self, files: &[String]) -> Said {
+    pub(crate) fn describe(&self, files: &[String]) -> Said {
         let [first, second] = self.sides.map(|side| files.get(side.source.file).cloned().unwrap_or_default());
         self.phrase.with("mon", name(self.monitor_name)).with("first", first).with("second", second)
     }

@@ -15,8 +15,8 @@ pub(super) const MAX_AGE_US: i64 = 3_600_000_000;
 /// A failure from which the monitor is not known to have recovered.
 #[derive(Clone, Copy)]
 pub(super) struct Failure<'a> {
-    pub kind: FailureKind,
-    pub evidence: &'a Observation,
+    pub(crate) kind: FailureKind,
+    pub(crate) evidence: &'a Observation,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub(super) enum FailureKind {
 
 impl FailureKind {
     /// Returns the kind of failure that a line shows on its own.
-    pub fn of(line: &Observation) -> Option<Self> {
+    pub(crate) fn of(line: &Observation) -> Option<Self> {
         match &line.fact {
             Fact::NoAnswer | Fact::Process { is_running: false } => Some(Self::Query),
             Fact::Message(Message::SocketRefused | Message::SocketMissing, _) => Some(Self::Query),
@@ -55,11 +55,11 @@ impl FailureKind {
     }
 
     /// Whether the monitor's process may have stopped.
-    pub const fn is_stop(self) -> bool {
+    pub(crate) const fn is_stop(self) -> bool {
         matches!(self, Self::Query | Self::Exit) || self.is_restart()
     }
 
-    pub const fn is_restart(self) -> bool {
+    pub(crate) const fn is_restart(self) -> bool {
         matches!(self, Self::Restart | Self::UnloggedRestart)
     }
 }

@@ -32,7 +32,7 @@ pub struct Finding {
     /// The suggested next steps, with read-only steps first.
     pub next: Vec<NextStep>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub learn_more: Option<LearnMore>,
+    pub(crate) learn_more: Option<LearnMore>,
     /// Whether the finding explains why its monitors are out of quorum.
     #[serde(skip)]
     pub(crate) is_explanation: bool,
@@ -76,7 +76,7 @@ pub struct LearnMore {
 
 impl LearnMore {
     /// Returns a hint on how to open the story and the lesson from the command line.
-    pub fn text(&self, lang: Lang) -> String {
+    pub(crate) fn text(&self, lang: Lang) -> String {
         let number = self.lesson.split('-').next().unwrap_or_default().trim_start_matches('0');
         Phrase::ReportSeeStory.with("story", self.story.as_str()).with("number", number).text(lang)
     }
@@ -85,7 +85,7 @@ impl LearnMore {
 /// When and how often a finding's evidence occurs in the logs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Occurrence {
-    pub first: String,
+    pub(crate) first: String,
     pub last: String,
     pub count: u32,
     /// The mean time between repetitions.
@@ -98,11 +98,11 @@ pub struct Occurrence {
 /// A line of input that is quoted as evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
-    pub file: String,
+    pub(crate) file: String,
     /// The line number, or `None` if the file as a whole is the evidence.
     pub line: Option<u64>,
     pub text: String,
-    pub count: u32,
+    pub(crate) count: u32,
 }
 
 impl Quote {
@@ -129,13 +129,13 @@ pub struct NextStep {
 
 /// Converts rule matches to translated findings.
 pub(super) struct FindingWriter<'a> {
-    pub cluster: &'a Cluster<'a>,
-    pub evidence: &'a Evidence,
-    pub options: &'a Options,
+    pub(crate) cluster: &'a Cluster<'a>,
+    pub(crate) evidence: &'a Evidence,
+    pub(crate) options: &'a Options,
 }
 
 impl FindingWriter<'_> {
-    pub fn render_finding(&self, (rule, detection): &RuleMatch<'_>) -> Finding {
+    pub(crate) fn render_finding(&self, (rule, detection): &RuleMatch<'_>) -> Finding {
         let default_title = match rule.plural_title {
             Some(plural_title) if detection.monitors.len() > 1 => plural_title,
             _ => rule.title,
@@ -196,7 +196,7 @@ impl FindingWriter<'_> {
         quotes
     }
 
-    pub fn quote(&self, observation: &Observation) -> Quote {
+    pub(crate) fn quote(&self, observation: &Observation) -> Quote {
         let source = &observation.source;
         let text = match (&observation.fact, self.evidence.quoted_text(source)) {
             (Fact::NoAnswer, "") => self.options.lang.say(Phrase::ReportEmptyFile),
@@ -252,7 +252,7 @@ impl FindingWriter<'_> {
         }
     }
 
-    pub fn render_steps(&self, steps: &[Step], monitors: &[&str], peers: &[&str]) -> Vec<NextStep> {
+    pub(crate) fn render_steps(&self, steps: &[Step], monitors: &[&str], peers: &[&str]) -> Vec<NextStep> {
         let has_quorum = self.has_trusted_quorum();
         steps
             .iter()

@@ -24,7 +24,6 @@ pub(crate) mod wording;
 
 pub use cause::Cause;
 pub use finding::{Finding, LearnMore, NextStep, Occurrence, Quote};
-pub use prediction::Prediction;
 pub(crate) use prediction::{Simulator, kill_actions, restart_actions, shared_location_warnings, start_actions};
 pub use quorum::QuorumState;
 pub use report::{MonitorStatus, Options, Report, RestartPlan, diagnose, diagnose_for, full_reports};

@@ -52,19 +52,19 @@ pub(super) const FATAL_MESSAGES: &[Message] = &[
 /// What the input shows about one monitor.
 pub(super) struct Monitor<'a> {
     /// The monitor's name, or an empty string if the input does not name it.
-    pub name: &'a str,
+    pub(crate) name: &'a str,
     /// The observations about this monitor.
-    pub observations: Vec<&'a Observation>,
+    pub(crate) observations: Vec<&'a Observation>,
     /// The last logged election that included this monitor.
-    pub last_joined_election: Option<&'a Observation>,
+    pub(crate) last_joined_election: Option<&'a Observation>,
     /// Whether the monitor is in quorum, or `None` if the input does not say.
-    pub in_quorum: Option<bool>,
+    pub(crate) in_quorum: Option<bool>,
     /// The failures from which the monitor is not known to have recovered, even if it is listed in the quorum.
-    pub failures: Vec<Failure<'a>>,
+    pub(crate) failures: Vec<Failure<'a>>,
 }
 
 impl<'a> Monitor<'a> {
-    pub fn new(name: &'a str, all_observations: &'a [Observation]) -> Self {
+    pub(crate) fn new(name: &'a str, all_observations: &'a [Observation]) -> Self {
         let is_about_monitor = |observation: &&Observation| match observation.fact {
             // Attribute these messages only to their first monitor, the receiver. The second is the sender.
             Fact::Message(Message::LeaseExpired | Message::FutureStamp, _) => observation.monitors[0] == name,
@@ -85,18 +85,18 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns a copy without the monitor's `mon_status` output.
-    pub fn without_status(&self) -> Self {
+    pub(crate) fn without_status(&self) -> Self {
         let mut observations = self.observations.clone();
         observations.retain(|observation| !matches!(observation.fact, Fact::Answer(_)));
         Self { observations, in_quorum: None, failures: Vec::new(), ..*self }
     }
 
-    pub fn find_latest(&self, predicate: impl Fn(&Fact) -> bool) -> Option<&'a Observation> {
+    pub(crate) fn find_latest(&self, predicate: impl Fn(&Fact) -> bool) -> Option<&'a Observation> {
         latest(self.observations.iter().copied().filter(|observation| predicate(&observation.fact)))
     }
 
     /// Returns all messages of the given kinds, including superseded ones.
-    pub fn messages(&self, kinds: &[Message]) -> Vec<&'a Observation> {
+    pub(crate) fn messages(&self, kinds: &[Message]) -> Vec<&'a Observation> {
         self.observations
             .iter()
             .copied()
@@ -110,7 +110,7 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the monitor's newest `mon_status` output.
-    pub fn status_answer(&self) -> Option<(&'a Observation, &'a Answer)> {
+    pub(crate) fn status_answer(&self) -> Option<(&'a Observation, &'a Answer)> {
         let answers = self.observations.iter().filter_map(|observation| match &observation.fact {
             Fact::Answer(answer) => Some((*observation, answer)),
             _ => None,
@@ -125,7 +125,7 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the last state that the monitor logged since it started.
-    pub fn logged_state(&self) -> Option<(&'a Observation, State)> {
+    pub(crate) fn logged_state(&self) -> Option<(&'a Observation, State)> {
         let observation = self.find_latest(|fact| matches!(fact, Fact::State(_)))?;
         let Fact::State(state) = observation.fact else { return None };
 
@@ -137,7 +137,7 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the state from `mon_status`, or else the last logged state.
-    pub fn state(&self) -> Option<(&'a Observation, State)> {
+    pub(crate) fn state(&self) -> Option<(&'a Observation, State)> {
         match self.status_answer() {
             Some((observation, answer)) => Some((observation, answer.state)),
             None => self.logged_state(),
@@ -145,7 +145,7 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the reply in which a peer reported a quorum, if the monitor is still probing and receiving replies.
-    pub fn quorum_reply(&self) -> Option<&'a Observation> {
+    pub(crate) fn quorum_reply(&self) -> Option<&'a Observation> {
         let (_, state) = self.state()?;
         if state != State::Probing || self.is_stopped() {
             return None;
@@ -156,12 +156,12 @@ impl<'a> Monitor<'a> {
         is_recent.then_some(reply)
     }
 
-    pub fn log_end(&self) -> Option<Instant> {
+    pub(crate) fn log_end(&self) -> Option<Instant> {
         self.find_latest(|fact| *fact == Fact::Log)?.at()
     }
 
     /// Returns the last logged state, if it is an out-of-quorum state that has lasted longer than an election takes.
-    pub fn stuck_state(&self) -> Option<(&'a Observation, State)> {
+    pub(crate) fn stuck_state(&self) -> Option<(&'a Observation, State)> {
         let (observation, state) = self.logged_state()?;
         let period = observation.period?;
         let has_rejoined = self.last_joined_election.and_then(Observation::at).is_some_and(|at| at >= period.last);
@@ -189,7 +189,7 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the occurrences of these messages that newer evidence has not superseded.
-    pub fn current_messages(&self, kinds: &[Message]) -> Vec<&'a Observation> {
+    pub(crate) fn current_messages(&self, kinds: &[Message]) -> Vec<&'a Observation> {
         let mut messages = self.messages(kinds);
         messages.retain(|message| self.in_quorum != Some(true) && !self.is_superseded(message));
         messages.sort_by_key(|message| (message.source.file, message.source.line));
@@ -197,13 +197,13 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the monitor's last unrecognized errors, which may explain its exit.
-    pub fn last_errors(&self) -> Vec<&'a Observation> {
+    pub(crate) fn last_errors(&self) -> Vec<&'a Observation> {
         let mut errors = self.current_messages(&[Message::Unrecognized]);
         errors.split_off(errors.len().saturating_sub(MAX_LAST_ERRORS))
     }
 
     /// Returns whether newer evidence, such as a restart or an election, makes `message` obsolete.
-    pub fn is_superseded(&self, message: &Observation) -> bool {
+    pub(crate) fn is_superseded(&self, message: &Observation) -> bool {
         if self.last_joined_election.is_some_and(|election| is_later_by(election, message, 0)) {
             return true;
         }
@@ -267,7 +267,7 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the evidence that the process is not running. Empty if it may be running.
-    pub fn stop_evidence(&self) -> Vec<&'a Observation> {
+    pub(crate) fn stop_evidence(&self) -> Vec<&'a Observation> {
         let process_status = self.find_latest(|fact| matches!(fact, Fact::Process { .. }));
         let is_reported_running = process_status.is_some_and(|line| line.fact == Fact::Process { is_running: true });
 
@@ -298,22 +298,22 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the evidence of the failures in which the process may have stopped.
-    pub fn unresolved_stops(&self) -> Vec<&'a Observation> {
+    pub(crate) fn unresolved_stops(&self) -> Vec<&'a Observation> {
         self.failures.iter().filter(|failure| failure.kind.is_stop()).map(|failure| failure.evidence).collect()
     }
 
     /// Whether the monitor is in quorum, and no evidence of a failure may be newer.
-    pub fn is_healthy_member(&self) -> bool {
+    pub(crate) fn is_healthy_member(&self) -> bool {
         self.in_quorum == Some(true) && self.failures.is_empty()
     }
 
-    pub fn is_stopped(&self) -> bool {
+    pub(crate) fn is_stopped(&self) -> bool {
         !self.stop_evidence().is_empty()
     }
 
     /// Returns the state of a monitor that is running but out of quorum. A state from the logs is used only if the
     /// monitor is stuck in it.
-    pub fn out_of_quorum_state(&self) -> Option<(&'a Observation, State)> {
+    pub(crate) fn out_of_quorum_state(&self) -> Option<(&'a Observation, State)> {
         let (observation, state) = match self.status_answer() {
             Some((observation, answer)) => (observation, answer.state),
             None => self.stuck_state()?,

@@ -14,23 +14,23 @@ use crate::text::{Phrase, Said};
 const MAX_LOG_LAG_US: i64 = 10_000_000;
 
 pub(crate) struct ObservedMonitor {
-    pub name: String,
+    pub(crate) name: String,
     /// Whether the monitor is in the monmap. Assumed if no monmap is known.
-    pub is_member: bool,
+    pub(crate) is_member: bool,
     /// Whether the monitor's position in the list is its rank. Some outputs list the members in another order.
-    pub has_known_rank: bool,
+    pub(crate) has_known_rank: bool,
     /// The monitor's state, or `None` if the input does not show it.
-    pub state: Option<State>,
+    pub(crate) state: Option<State>,
     /// Whether the state follows from other output, rather than being reported.
-    pub is_state_inferred: bool,
+    pub(crate) is_state_inferred: bool,
     /// Whether the monitor is known to be running. Relevant only if `state` is `None`.
-    pub is_running: bool,
-    pub in_quorum: Option<bool>,
-    pub epoch: Option<u64>,
+    pub(crate) is_running: bool,
+    pub(crate) in_quorum: Option<bool>,
+    pub(crate) epoch: Option<u64>,
     /// Whether the input includes this monitor's `mon_status`.
-    pub has_answered: bool,
+    pub(crate) has_answered: bool,
     /// The monitors that have answered this monitor's probes, including itself.
-    pub reached_monitors: Vec<String>,
+    pub(crate) reached_monitors: Vec<String>,
 }
 
 /// The monitors that the input names, members of the monmap first.

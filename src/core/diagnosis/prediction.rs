@@ -22,28 +22,28 @@ const LEASE_PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs
 const MAX_MONITORS_FOR_ALL_PHASES: usize = 9;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Prediction {
-    pub text: String,
+pub(crate) struct Prediction {
+    pub(crate) text: String,
     /// The shortest and longest simulated outage, rounded down and up to whole seconds.
-    pub range_ms: [u64; 2],
+    range_ms: [u64; 2],
 }
 
 /// A simulated period in which map updates are blocked, and the leader after it.
 #[derive(Clone, Copy)]
 pub(crate) struct Outage {
-    pub leader: MonId,
-    pub range_ms: [u64; 2],
+    leader: MonId,
+    pub(crate) range_ms: [u64; 2],
 }
 
 impl Outage {
-    pub fn describe_range(&self) -> Said {
+    pub(crate) fn describe_range(&self) -> Said {
         let [from_ms, to_ms] = self.range_ms;
         Phrase::ReportRange.with("from", from_ms / 1_000).with("to", to_ms / 1_000)
     }
 }
 
 /// Actions to simulate, each with its time offset.
-pub(crate) type TimedActions = Vec<(Span, Action)>;
+type TimedActions = Vec<(Span, Action)>;
 
 pub(crate) fn start_actions(monitors: &[MonId]) -> TimedActions {
     vec![(Span::ZERO, Action::Restart(monitors.to_vec()))]
@@ -58,25 +58,25 @@ pub(crate) fn restart_actions(mon: MonId) -> TimedActions {
 }
 
 pub(crate) struct Simulator<'a> {
-    pub scenario: &'a Scenario,
-    pub baseline: Baseline,
+    pub(crate) scenario: &'a Scenario,
+    pub(crate) baseline: Baseline,
 }
 
 impl<'a> Simulator<'a> {
-    pub fn new(scenario: &'a Scenario) -> Self {
+    pub(crate) fn new(scenario: &'a Scenario) -> Self {
         Self { scenario, baseline: Baseline::new(scenario) }
     }
 
-    pub fn find_mon(&self, name: &str) -> Option<MonId> {
+    pub(crate) fn find_mon(&self, name: &str) -> Option<MonId> {
         self.scenario.monitors.iter().position(|mon| mon.name == name).map(|index| MonId(index as u8))
     }
 
-    pub fn name(&self, mon: MonId) -> &'a str {
+    pub(crate) fn name(&self, mon: MonId) -> &'a str {
         &self.scenario.monitors[mon.index()].name
     }
 
     /// Simulates the outage that `actions` cause. Returns `None` if the cluster ends without a quorum.
-    pub fn simulate_outage(&self, actions: &[(Span, Action)]) -> Option<Outage> {
+    pub(crate) fn simulate_outage(&self, actions: &[(Span, Action)]) -> Option<Outage> {
         let is_small = self.scenario.monitors.len() <= MAX_MONITORS_FOR_ALL_PHASES;
         let phases = if is_small { &LEASE_PHASES[..] } else { &LEASE_PHASES[..1] };
 
@@ -104,7 +104,7 @@ impl<'a> Simulator<'a> {
         Some((leads?, outage.as_micros() / 1_000))
     }
 
-    pub fn describe_start(&self, monitors: &[MonId], outage: Option<&Outage>) -> Said {
+    pub(crate) fn describe_start(&self, monitors: &[MonId], outage: Option<&Outage>) -> Said {
         let started_names = names(&monitors.iter().map(|monitor| self.name(*monitor)).collect::<Vec<_>>());
         match outage {
             Some(outage) => Phrase::DiagnosisCure

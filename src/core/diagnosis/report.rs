@@ -49,7 +49,7 @@ pub struct Report {
     /// A plan for a rolling restart. Offered only for a healthy cluster.
     pub restart_plan: Option<RestartPlan>,
     /// Simulated outage and recovery times. Empty until [`Report::predict`] is called.
-    pub predictions: Vec<Prediction>,
+    pub(crate) predictions: Vec<Prediction>,
     /// The assumptions and caveats of the diagnosis.
     pub notes: Vec<String>,
     /// A summary of the checks that were and were not made. Set only if no fault was found.
@@ -257,7 +257,7 @@ fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
 impl Report {
     /// Adds the simulator's predictions, and notes on what the log analysis assumed. If the evidence is anonymized,
     /// omits all predictions, and the notes that name a monitor.
-    pub(crate) fn add_predictions_and_assumptions(
+    fn add_predictions_and_assumptions(
         &mut self,
         evidence: &Evidence,
         log_run: &Run,
@@ -299,7 +299,7 @@ impl Report {
     }
 
     /// Adds what the simulator predicts for `scenario`, which was imported from the same input.
-    pub fn predict(&mut self, scenario: &Scenario, lang: Lang) {
+    fn predict(&mut self, scenario: &Scenario, lang: Lang) {
         self.predictions = prediction::for_report(self, scenario, lang);
         if self.quorum.state == QuorumState::Shown {
             let warnings = prediction::shared_location_warnings(scenario, &self.quorum.members);

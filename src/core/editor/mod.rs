@@ -102,7 +102,7 @@ impl Draft {
     }
 
     /// Returns the text without skipped lines or secret keys, for links, embeds and exports.
-    pub fn valid_text(&self) -> String {
+    pub(crate) fn valid_text(&self) -> String {
         if self.analysis.scenario.is_none() {
             return self.run.to_text_with_names();
         }

@@ -4,10 +4,10 @@ use crate::mon::Time;
 use crate::text::{Phrase, Said};
 
 /// Maximum number of runs in one experiment, summed over its variants.
-pub const MAX_RUNS: u32 = 10_000_000;
-pub const MAX_VARIANTS: usize = 64;
-pub const MAX_FAULTS: u32 = 20;
-pub const MAX_UNTIL: Time = Time::from_ms(24 * 3_600_000);
+pub(crate) const MAX_RUNS: u32 = 10_000_000;
+pub(crate) const MAX_VARIANTS: usize = 64;
+pub(crate) const MAX_FAULTS: u32 = 20;
+pub(crate) const MAX_UNTIL: Time = Time::from_ms(24 * 3_600_000);
 const MAX_SIMULATED_SECONDS: u64 = 1_000_000_000;
 /// Maximum number of events in one run. This bounds the delay before a job notices that it was canceled.
 pub(super) const MAX_EVENTS_PER_RUN: u32 = 20_000_000;

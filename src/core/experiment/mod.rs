@@ -25,7 +25,7 @@ mod what_if;
 
 pub use baseline::{Baseline, NO_LEADER_AT, Recovery, as_printed};
 pub use compare::{Comparison, first_difference};
-pub use limits::{MAX_FAULTS, MAX_RUNS, MAX_UNTIL, MAX_VARIANTS};
+pub(crate) use limits::{MAX_UNTIL, MAX_VARIANTS};
 pub use outcome::Outcome;
 pub use presets::{GoalPreset, shorter_lease};
 pub use search::{FaultKind, Found, Scan, Search, SearchSpec};

@@ -21,10 +21,10 @@ pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(120);
 /// A quorum that can commit map updates. It is considered lost as soon as a fault breaks it, even if the monitors have
 /// not yet detected the fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Quorum {
-    pub leader: MonId,
-    pub members: RankSet,
-    pub epoch: u32,
+pub(crate) struct Quorum {
+    pub(crate) leader: MonId,
+    pub(crate) members: RankSet,
+    pub(crate) epoch: u32,
 }
 
 impl Quorum {
@@ -39,12 +39,12 @@ impl Quorum {
 pub(super) struct RecoveryRun {
     forecast: Forecast,
     /// The current quorum. Once the run has finished, it is `None` unless the quorum lasts.
-    pub quorum: Option<Quorum>,
-    pub quorum_changed_at: Time,
+    pub(crate) quorum: Option<Quorum>,
+    pub(crate) quorum_changed_at: Time,
 }
 
 impl RecoveryRun {
-    pub fn new(world: World) -> Self {
+    pub(crate) fn new(world: World) -> Self {
         Self {
             quorum: Quorum::from_world(&world),
             quorum_changed_at: world.now(),
@@ -52,12 +52,12 @@ impl RecoveryRun {
         }
     }
 
-    pub const fn world(&self) -> &World {
+    pub(crate) const fn world(&self) -> &World {
         self.forecast.run.world()
     }
 
     /// Takes one step. Returns `false` once the outcome is known.
-    pub fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         let outcome = self.forecast.step();
         if outcome == Some(Outcome::NoQuorum) {
             // The outage continues even if no monitor is left to cause an event.
@@ -80,15 +80,15 @@ impl RecoveryRun {
 /// and figures depend on them, so it cannot judge recovery from a fault.
 #[derive(Clone, Debug)]
 pub(super) struct SettlingRun {
-    pub simulation: Simulation,
+    pub(crate) simulation: Simulation,
     /// When the quorum last changed.
-    pub quorum_changed_at: Time,
+    pub(crate) quorum_changed_at: Time,
     quorum: Option<Quorum>,
     earliest_end: Time,
 }
 
 impl SettlingRun {
-    pub fn new(simulation: Simulation) -> Self {
+    pub(crate) fn new(simulation: Simulation) -> Self {
         Self {
             quorum_changed_at: simulation.now(),
             quorum: Quorum::from_world(&simulation.world),
@@ -98,12 +98,12 @@ impl SettlingRun {
     }
 
     /// Ignores the quorums that end before `earliest_end`.
-    pub fn not_before(self, earliest_end: Time) -> Self {
+    pub(crate) fn not_before(self, earliest_end: Time) -> Self {
         Self { earliest_end, ..self }
     }
 
     /// Takes one step. Returns `false` once the cluster has settled or the time is up.
-    pub fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         let deadline = self.earliest_end + STARTUP_TIMEOUT;
         if !self.simulation.step_if_due(deadline) {
             self.simulation.advance_to(deadline);
@@ -118,13 +118,13 @@ impl SettlingRun {
         self.quorum_changed_at < self.earliest_end || self.stable_quorum().is_none()
     }
 
-    pub fn finish(mut self) -> Self {
+    pub(crate) fn finish(mut self) -> Self {
         while self.step() {}
         self
     }
 
     /// Returns the quorum if it has lasted long enough for an experiment to begin.
-    pub fn stable_quorum(&self) -> Option<Quorum> {
+    pub(crate) fn stable_quorum(&self) -> Option<Quorum> {
         let quorum = self.quorum?;
         let includes_all_running = running_monitors(&self.simulation.world).count() == quorum.members.len();
         let settle_time = if includes_all_running { FULL_QUORUM_SETTLE_TIME } else { PARTIAL_QUORUM_SETTLE_TIME };

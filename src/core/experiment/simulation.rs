@@ -27,7 +27,7 @@ impl Simulation {
     }
 
     /// Copies the player's current state, and its remaining actions before the script index `script_end`.
-    pub fn fork(player: &Player, script_end: usize) -> Self {
+    pub(crate) fn fork(player: &Player, script_end: usize) -> Self {
         Self::resume(player.world().clone(), player.script()[player.applied_action_count()..script_end].to_vec())
     }
 
@@ -44,12 +44,12 @@ impl Simulation {
         self
     }
 
-    pub const fn with_event_limit(mut self, event_limit: u32) -> Self {
+    pub(crate) const fn with_event_limit(mut self, event_limit: u32) -> Self {
         self.event_limit = event_limit;
         self
     }
 
-    pub const fn now(&self) -> Time {
+    pub(crate) const fn now(&self) -> Time {
         self.world.now()
     }
 
@@ -59,7 +59,7 @@ impl Simulation {
     }
 
     /// The time of the next event or action, if there is one.
-    pub fn next_at(&self) -> Option<Time> {
+    pub(crate) fn next_at(&self) -> Option<Time> {
         if self.has_reached_limit() {
             return None;
         }

@@ -9,26 +9,26 @@ use crate::text::{Arg, Phrase, Said};
 /// The conditions of `data-expect`, or of an `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Claim {
-    pub text: String,
-    pub is_negated: bool,
-    pub conditions: Vec<Condition>,
+    pub(crate) text: String,
+    pub(crate) is_negated: bool,
+    pub(crate) conditions: Vec<Condition>,
 }
 
 impl Claim {
-    pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, DocError> {
+    pub(crate) fn parse(text: &str, scenario: &Scenario) -> Result<Self, DocError> {
         let (is_negated, conditions) = read_conditions(text, scenario)?;
         Ok(Self { text: text.to_owned(), is_negated, conditions })
     }
 
     /// Evaluates the claim at the position of `player`.
-    pub fn check(&self, player: &Player) -> Result<(), Said> {
+    pub(crate) fn check(&self, player: &Player) -> Result<(), Said> {
         let all_hold = player.satisfies_all(&self.conditions);
         let is_true = if self.is_negated { !all_hold } else { all_hold };
         if is_true { Ok(()) } else { Err(self.refutation(player)) }
     }
 
     /// Says what the cluster is doing instead.
-    pub fn refutation(&self, player: &Player) -> Said {
+    pub(crate) fn refutation(&self, player: &Player) -> Said {
         // Describe the first condition that fails or, in a negated claim, the first that holds.
         let culprit = self.conditions.iter().find(|condition| player.satisfies(condition) == self.is_negated);
         let description = culprit.and_then(|condition| describe(condition, player));

@@ -286,7 +286,7 @@ impl Clip {
     }
 
     /// Returns the author's note to show now. A note is hidden once its phase ends, or a link or button acts.
-    pub fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
+    pub(crate) fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
         let note_index = player.step_told()?;
         let note_time = *self.note_times(player).get(note_index)?;
         let now = player.now();

@@ -19,17 +19,17 @@ const MAX_INTERRUPTIONS: usize = 32;
 
 #[derive(Clone, Copy)]
 pub(super) struct Ending {
-    pub at: Time,
+    pub(crate) at: Time,
     /// How far a link may look for its phase. A stuck cluster keeps going through phases after the conclusion.
-    pub search_limit: Time,
+    pub(crate) search_limit: Time,
     /// The state that lasts from the conclusion on, and the time from which the clip shows it.
-    pub steady_phase: Option<(PhaseKind, Time)>,
+    pub(crate) steady_phase: Option<(PhaseKind, Time)>,
 }
 
 impl Ending {
     /// Finds the end of a clip that begins at `start`, and includes `until` and the episode in progress at that time.
     /// `offers_commands` says whether the reader may request a monmap change next.
-    pub fn new(player: &Player, start: Time, until: Time, offers_commands: bool) -> Self {
+    pub(crate) fn new(player: &Player, start: Time, until: Time, offers_commands: bool) -> Self {
         let mut player = player.clone();
         player.seek(until);
         let outcome = seek_conclusion(&mut player);

@@ -39,7 +39,7 @@ pub enum FigureView {
 pub struct FigureSpec {
     pub scenario: Scenario,
     pub from: Time,
-    pub to: Option<Time>,
+    pub(crate) to: Option<Time>,
     pub should_loop: bool,
     pub autoplay: bool,
     /// Whether each link starts where the previous one stopped, whatever the reader has done.
@@ -47,7 +47,7 @@ pub struct FigureSpec {
     pub view: FigureView,
     pub actions: Vec<Action>,
     /// The name of the built-in scenario, unless the author has written one.
-    pub(super) built_in: Option<&'static str>,
+    built_in: Option<&'static str>,
     /// The actions of the steps that the notes describe.
     pub(super) narrated_actions: Vec<Action>,
     /// Whether a link or button requests a monmap change.
@@ -114,7 +114,7 @@ impl FigureSpec {
     }
 
     /// Returns the built-in scenario, unless a link or button has added a monitor to it.
-    pub fn unchanged_built_in(&self) -> Option<&'static Entry> {
+    pub(crate) fn unchanged_built_in(&self) -> Option<&'static Entry> {
         let entry = gallery::find(self.built_in?)?;
         let original = parse_with(entry.text, read_figure_scenario).ok()?;
         (original.monitors == self.scenario.monitors).then_some(entry)

@@ -61,7 +61,7 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
 }
 
 /// Parses a scenario, but not Ceph output. Secret keys are masked in any error message that quotes the text.
-pub fn parse_scenario_only(document: &str, read: Reader) -> Result<Scenario, DocError> {
+pub(crate) fn parse_scenario_only(document: &str, read: Reader) -> Result<Scenario, DocError> {
     let result = scenario::parse_with(document, read);
     if result.is_err()
         && let Some(masked) = mask_secret_keys(document)
@@ -133,7 +133,7 @@ fn has_version_field(text: &str) -> bool {
 }
 
 /// Reads an already parsed document: a scenario in its JSON form, or Ceph's JSON output.
-pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
+pub(crate) fn read_value(value: &Value) -> Result<Scenario, DocError> {
     if import::classify(value) == import::JsonKind::Scenario {
         return scenario::parse_value(value);
     }

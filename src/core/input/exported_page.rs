@@ -37,7 +37,7 @@ pub(super) struct ExportedPageFilter {
 
 impl ExportedPageFilter {
     /// Whether this line has the scenario, or the application that follows it.
-    pub fn should_skip(&mut self, line: &[u8]) -> bool {
+    pub(crate) fn should_skip(&mut self, line: &[u8]) -> bool {
         if self.is_markup.is_none() {
             self.is_markup = line.trim_ascii_start().first().map(|byte| *byte == b'<');
         }
@@ -49,7 +49,7 @@ impl ExportedPageFilter {
     }
 
     /// Ends the file, and returns the same as [`exported_scenario`].
-    pub fn finish(&mut self) -> Option<Result<String, DocError>> {
+    pub(crate) fn finish(&mut self) -> Option<Result<String, DocError>> {
         std::mem::take(&mut self.scanner).into_scenario()
     }
 }

@@ -23,11 +23,11 @@ pub(super) fn is_in_embed_folder(path: &str) -> bool {
 /// What a file name says about its contents.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct FileNameHints<'a> {
-    pub monitor: &'a str,
+    pub(crate) monitor: &'a str,
     /// Whether the file name marks `monitor` as a monitor, as `mon.a.txt` does. If not, other input must confirm the
     /// name.
-    pub is_explicit_monitor: bool,
-    pub is_log: bool,
+    pub(crate) is_explicit_monitor: bool,
+    pub(crate) is_log: bool,
 }
 
 /// Guesses a monitor from a file name such as `ceph-mon.a.log.2.gz`, `mon_status.a.json` or `status-a.txt`.
@@ -76,7 +76,7 @@ pub(super) struct KnownNames {
 impl KnownNames {
     /// Collects the monitor names in `observations`, except those guessed from file names. `guesses` holds each file's
     /// index and guessed name, sorted by index.
-    pub fn new(observations: &[Observation], guesses: &[(usize, String)]) -> Self {
+    pub(crate) fn new(observations: &[Observation], guesses: &[(usize, String)]) -> Self {
         let members = observations.iter().filter_map(Observation::monmap).flat_map(|monmap| &monmap.members);
         let is_from_file_name = |observation: &Observation, name: &String| {
             let Ok(index) = guesses.binary_search_by_key(&observation.source.file, |(file, _)| *file) else {
@@ -97,7 +97,7 @@ impl KnownNames {
     /// Returns the monitor that a name such as `b.20260301` or `b.example.com` refers to. Returns `None` if the name is
     /// ambiguous, or if there is a monmap and no monitor matches. If there is neither a match nor a monmap, returns
     /// `guess` without its date or copy suffix.
-    pub fn resolve<'a>(&'a self, guess: &'a str) -> Option<&'a str> {
+    pub(crate) fn resolve<'a>(&'a self, guess: &'a str) -> Option<&'a str> {
         let known_names =
             || self.monmap_members.union(&self.mentioned_monitors).map(String::as_str).filter(|name| !name.is_empty());
         if known_names().any(|name| name == guess) {

@@ -4,7 +4,7 @@
 pub const MAX_SAVED_BYTES: usize = 2_000_000;
 
 /// The name and the text of each file.
-pub type MaskedFiles = Vec<(String, Vec<u8>)>;
+pub(crate) type MaskedFiles = Vec<(String, Vec<u8>)>;
 
 #[derive(Default)]
 pub(super) struct MaskedCopy {
@@ -14,11 +14,11 @@ pub(super) struct MaskedCopy {
 }
 
 impl MaskedCopy {
-    pub fn begin_file(&mut self, name: &str) {
+    pub(crate) fn begin_file(&mut self, name: &str) {
         self.files.push((name.to_owned(), Vec::new()));
     }
 
-    pub fn line(&mut self, line: &[u8]) {
+    pub(crate) fn line(&mut self, line: &[u8]) {
         self.total_bytes = self.total_bytes.saturating_add(line.len() + 1);
         if self.total_bytes <= MAX_SAVED_BYTES
             && let Some((_, text)) = self.files.last_mut()
@@ -28,18 +28,18 @@ impl MaskedCopy {
         }
     }
 
-    pub fn mark_key_found(&mut self) {
+    pub(crate) fn mark_key_found(&mut self) {
         self.has_secret_key = true;
     }
 
     /// Removes the current file from the copy. Otherwise, a binary file would be saved as an empty file, which is later
     /// mistaken for the output of a command that got no response.
-    pub fn discard_file(&mut self) {
+    pub(crate) fn discard_file(&mut self) {
         self.files.pop();
     }
 
     /// Returns the masked files, an empty list if they are too large to store, or `None` if no key was masked.
-    pub fn finish(self) -> Option<MaskedFiles> {
+    pub(crate) fn finish(self) -> Option<MaskedFiles> {
         if !self.has_secret_key {
             return None;
         }

@@ -34,5 +34,6 @@ pub mod warnings;
 mod watch;
 
 pub use decode::encoding::FILE_MAX;
-pub use document::{Document, mask_secret_keys, parse_scenario_only, read, read_object, read_value};
+pub(crate) use document::parse_scenario_only;
+pub use document::{Document, mask_secret_keys, read, read_object};
 pub use reader::{Progress, Reader, Reading};

@@ -47,49 +47,49 @@ impl Evidence {
 /// A fact found in the input, with the monitors that it concerns and where and when it was reported.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Observation {
-    pub fact: Fact,
+    pub(crate) fact: Fact,
     /// The monitors that the fact is about. Empty if it concerns the cluster, or if the input does not name them.
-    pub monitors: Vec<String>,
+    pub(crate) monitors: Vec<String>,
     /// The name of the monitor that reported the fact, if known.
-    pub reporter: Option<String>,
+    pub(crate) reporter: Option<String>,
     /// The location and text of the fact's last occurrence.
-    pub source: Source,
+    pub(crate) source: Source,
     /// The times of the first and last occurrence. `None` for status output and for log lines without a timestamp.
-    pub period: Option<Period>,
+    pub(crate) period: Option<Period>,
     /// For status output that a cluster log follows, as in `ceph -w`: the time of the log's first entry.
-    pub watch_start: Option<Instant>,
+    pub(crate) watch_start: Option<Instant>,
     /// The number of times that the fact occurs.
-    pub count: u32,
-    pub detail: Option<Box<Detail>>,
+    pub(crate) count: u32,
+    pub(crate) detail: Option<Box<Detail>>,
 }
 
 /// The input line from which an observation was extracted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Source {
-    pub file: usize,
+    pub(crate) file: usize,
     /// The 1-based line number, or 0 for the whole file.
-    pub line: u64,
-    pub text: Excerpt,
+    pub(crate) line: u64,
+    pub(crate) text: Excerpt,
     /// A fixed description that replaces `text` where names and addresses must not be published.
-    pub summary: &'static str,
+    pub(crate) summary: &'static str,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Period {
-    pub first: Instant,
-    pub last: Instant,
+    pub(crate) first: Instant,
+    pub(crate) last: Instant,
 }
 
 impl Period {
-    pub const fn at(instant: Instant) -> Self {
+    pub(crate) const fn at(instant: Instant) -> Self {
         Self { first: instant, last: instant }
     }
 
-    pub fn union(self, other: Self) -> Self {
+    pub(crate) fn union(self, other: Self) -> Self {
         Self { first: self.first.min(other.first), last: self.last.max(other.last) }
     }
 
-    pub const fn duration_us(self) -> i64 {
+    pub(crate) const fn duration_us(self) -> i64 {
         self.last.since(self.first)
     }
 }
@@ -145,25 +145,25 @@ pub(crate) enum StepResult {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Monmap {
-    pub epoch: Option<u64>,
-    pub fsid: Option<String>,
-    pub members: Vec<Member>,
+    pub(crate) epoch: Option<u64>,
+    pub(crate) fsid: Option<String>,
+    pub(crate) members: Vec<Member>,
     /// Whether the members are known to be in order of rank.
-    pub is_in_rank_order: bool,
+    pub(crate) is_in_rank_order: bool,
     /// Whether the leader is known to be the quorum's lowest rank, as with the `classic` election strategy.
-    pub is_classic: bool,
-    pub min_release: Option<u8>,
+    pub(crate) is_classic: bool,
+    pub(crate) min_release: Option<u8>,
     /// The monitors that cannot lead: disallowed leaders, the tiebreaker, and those that stretch mode has marked down.
     /// `None` if the output does not show them.
-    pub barred_leaders: Option<Vec<String>>,
+    pub(crate) barred_leaders: Option<Vec<String>>,
 }
 
 impl Monmap {
-    pub fn member(&self, name: &str) -> Option<&Member> {
+    pub(crate) fn member(&self, name: &str) -> Option<&Member> {
         self.members.iter().find(|member| member.name == name)
     }
 
-    pub fn has_same_members(&self, other: &Self) -> bool {
+    pub(crate) fn has_same_members(&self, other: &Self) -> bool {
         self.members.len() == other.members.len()
             && self.members.iter().all(|member| other.member(&member.name).is_some())
     }
@@ -171,45 +171,45 @@ impl Monmap {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Member {
-    pub name: String,
+    pub(crate) name: String,
     /// The address, as `IP:PORT`.
-    pub address: Option<String>,
+    pub(crate) address: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Quorum {
-    pub leader: Option<String>,
+    pub(crate) leader: Option<String>,
     /// The number of monitors in the monmap.
-    pub size: Option<usize>,
-    pub epoch: Option<u64>,
-    pub age_secs: Option<u64>,
-    pub monmap: Option<Monmap>,
+    pub(crate) size: Option<usize>,
+    pub(crate) epoch: Option<u64>,
+    pub(crate) age_secs: Option<u64>,
+    pub(crate) monmap: Option<Monmap>,
     /// Whether the source is a health check, which can lag behind the last election.
-    pub is_from_health: bool,
+    pub(crate) is_from_health: bool,
     /// Whether the health check is an entry of the cluster log, even one whose time is unknown.
-    pub is_log_entry: bool,
+    pub(crate) is_log_entry: bool,
     /// Whether the source is the first line of the text that `ceph health` prints.
-    pub starts_health_output: bool,
+    pub(crate) starts_health_output: bool,
     /// Whether the source is one monitor's admin socket, which answers even when clients time out.
-    pub is_from_socket: bool,
+    pub(crate) is_from_socket: bool,
 }
 
 /// A monitor's response to `mon_status`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Answer {
-    pub state: State,
-    pub epoch: Option<u64>,
+    pub(crate) state: State,
+    pub(crate) epoch: Option<u64>,
     /// The monitors that this monitor has reached while probing, including itself.
-    pub reached_mons: Vec<String>,
-    pub monmap: Monmap,
+    pub(crate) reached_mons: Vec<String>,
+    pub(crate) monmap: Monmap,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Election {
-    pub leader: Option<String>,
-    pub epoch: Option<u64>,
+    pub(crate) leader: Option<String>,
+    pub(crate) epoch: Option<u64>,
     /// Whether a start, a command or a monmap change caused the election.
-    pub is_requested: bool,
+    pub(crate) is_requested: bool,
 }
 
 /// The kind of a recognized log or error message. `logs/parse/table.rs` lists the keywords of each kind.
@@ -304,75 +304,75 @@ pub(crate) enum Message {
 }
 
 impl Observation {
-    pub fn new(fact: Fact, monitors: Vec<String>, source: Source) -> Self {
+    pub(crate) fn new(fact: Fact, monitors: Vec<String>, source: Source) -> Self {
         Self { fact, monitors, reporter: None, source, period: None, watch_start: None, count: 1, detail: None }
     }
 
     /// Returns the time of the last occurrence, if known.
-    pub fn at(&self) -> Option<Instant> {
+    pub(crate) fn at(&self) -> Option<Instant> {
         self.period.map(|period| period.last)
     }
 
     /// Whether this is status output, rather than a log line, that shows a quorum or the state of a monitor.
-    pub fn is_status(&self) -> bool {
+    pub(crate) fn is_status(&self) -> bool {
         self.period.is_none() && matches!(self.fact, Fact::Quorum(_) | Fact::Answer(_))
     }
 
-    pub fn is_about(&self, monitor: &str) -> bool {
+    pub(crate) fn is_about(&self, monitor: &str) -> bool {
         self.monitors.iter().any(|name| name == monitor)
     }
 
-    pub fn is_message(&self, message: Message) -> bool {
+    pub(crate) fn is_message(&self, message: Message) -> bool {
         matches!(self.fact, Fact::Message(kind, _) if kind == message)
     }
 
-    pub fn clears_check(&self, code: &str) -> bool {
+    pub(crate) fn clears_check(&self, code: &str) -> bool {
         self.is_message(Message::Cleared) && self.value().is_none_or(|value| value == code)
     }
 
     /// Whether this quorum comes from a health check that has no timestamp, as in the output of `ceph health`.
-    pub const fn is_health_output(&self) -> bool {
+    pub(crate) const fn is_health_output(&self) -> bool {
         self.period.is_none() && matches!(self.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }
 
     /// Whether this is the line of status output that gives the overall health, such as `HEALTH_WARN`.
-    pub fn is_overall_health(&self) -> bool {
+    pub(crate) fn is_overall_health(&self) -> bool {
         matches!(self.fact, Fact::Quorum(_)) && self.source.summary == "HEALTH_"
     }
 
     /// Whether this is a warning that was not understood. Alone, it is not enough for a report.
-    pub fn is_unknown_warning(&self) -> bool {
+    pub(crate) fn is_unknown_warning(&self) -> bool {
         self.is_message(Message::Unrecognized) && self.monitors.is_empty()
     }
 
-    pub fn has_detail(&self, detail: &Detail) -> bool {
+    pub(crate) fn has_detail(&self, detail: &Detail) -> bool {
         self.detail.as_deref() == Some(detail)
     }
 
-    pub fn has_health(&self, status: &'static str) -> bool {
+    pub(crate) fn has_health(&self, status: &'static str) -> bool {
         self.has_detail(&Detail::Health(status))
     }
 
-    pub fn crash_kind(&self) -> Option<CrashKind> {
+    pub(crate) fn crash_kind(&self) -> Option<CrashKind> {
         match self.detail.as_deref() {
             Some(Detail::Crash(_, kind)) => *kind,
             _ => None,
         }
     }
 
-    pub fn slow_ops(&self) -> Option<&SlowOps> {
+    pub(crate) fn slow_ops(&self) -> Option<&SlowOps> {
         match self.detail.as_deref() {
             Some(Detail::SlowOps(ops)) => Some(ops),
             _ => None,
         }
     }
 
-    pub fn is_netsplit(&self) -> bool {
+    pub(crate) fn is_netsplit(&self) -> bool {
         self.is_message(Message::Netsplit) || self.value() == Some("MON_NETSPLIT")
     }
 
     /// Returns the amount, address or health code of a `Fact::Message`.
-    pub fn value(&self) -> Option<&str> {
+    pub(crate) fn value(&self) -> Option<&str> {
         match &self.fact {
             Fact::Message(_, value) => value.as_deref(),
             _ => None,
@@ -380,7 +380,7 @@ impl Observation {
     }
 
     /// Whether this observation is known to be later than `other`. Files without timestamps are unordered.
-    pub fn is_after(&self, other: &Self) -> bool {
+    pub(crate) fn is_after(&self, other: &Self) -> bool {
         match (self.at(), other.at()) {
             (Some(time), Some(other_time)) if time != other_time => time > other_time,
             _ => self.source.file == other.source.file && self.source.line > other.source.line,
@@ -388,13 +388,13 @@ impl Observation {
     }
 
     /// Whether this log line takes precedence over `status`, because it is no older than the log below that status.
-    pub fn updates(&self, status: &Self) -> bool {
+    pub(crate) fn updates(&self, status: &Self) -> bool {
         let Some(watch_start) = status.watch_start else { return false };
         self.at().is_some_and(|at| at >= watch_start)
     }
 
     /// Replaces every monitor name, wherever it is stored.
-    pub fn rename(&mut self, rename: &mut impl FnMut(&mut String)) {
+    pub(crate) fn rename(&mut self, rename: &mut impl FnMut(&mut String)) {
         for name in self.monitors.iter_mut().chain(&mut self.reporter) {
             rename(name);
         }
@@ -422,7 +422,7 @@ impl Observation {
         }
     }
 
-    pub fn monmap(&self) -> Option<&Monmap> {
+    pub(crate) fn monmap(&self) -> Option<&Monmap> {
         match &self.fact {
             Fact::Monmap(monmap) | Fact::Answer(Answer { monmap, .. }) => Some(monmap),
             Fact::Quorum(quorum) => quorum.monmap.as_ref(),
@@ -430,7 +430,7 @@ impl Observation {
         }
     }
 
-    pub fn monmap_mut(&mut self) -> Option<&mut Monmap> {
+    pub(crate) fn monmap_mut(&mut self) -> Option<&mut Monmap> {
         match &mut self.fact {
             Fact::Monmap(monmap) | Fact::Answer(Answer { monmap, .. }) => Some(monmap),
             Fact::Quorum(quorum) => quorum.monmap.as_mut(),

@@ -77,12 +77,12 @@ fn literal_parts(template: &Said, lang: Lang) -> Vec<String> {
 pub(super) struct ReportFilter {
     is_in_report: bool,
     /// The line number at which the first report begins.
-    pub first_line_number: Option<u64>,
+    pub(crate) first_line_number: Option<u64>,
 }
 
 impl ReportFilter {
     /// Whether this line belongs to a report.
-    pub fn should_skip(&mut self, line_number: u64, line: &[u8]) -> bool {
+    pub(crate) fn should_skip(&mut self, line_number: u64, line: &[u8]) -> bool {
         // Fast path: most lines are log entries that begin with a digit, which no report does.
         if !self.is_in_report && line.first().is_none_or(u8::is_ascii_digit) {
             return false;

@@ -13,9 +13,9 @@ use crate::scenario::syntax::DocError;
 pub struct Progress {
     /// The bytes read, before decompression.
     pub bytes: u64,
-    pub lines: u64,
+    pub(crate) lines: u64,
     /// The number of log lines that describe an election or a monitor's process.
-    pub events: u64,
+    events: u64,
 }
 
 /// The combined result of reading all input files.
@@ -36,7 +36,7 @@ impl Document {
     }
 }
 
-pub(crate) fn read_evidence(name: &str, bytes: &[u8]) -> Evidence {
+fn read_evidence(name: &str, bytes: &[u8]) -> Evidence {
     let mut reader = Reader::default();
     reader.begin(name);
     reader.feed(bytes);
@@ -68,14 +68,14 @@ impl Reader {
     }
 
     /// Ends the current file. `begin` and `into_reading` call this automatically.
-    pub fn end(&mut self) {
+    pub(crate) fn end(&mut self) {
         if let Some(decoder) = self.decoder.take() {
             decoder.finish(&mut self.collector);
         }
     }
 
     /// Returns the number of files started so far, counting each archive member separately.
-    pub fn file_count(&self) -> usize {
+    pub(crate) fn file_count(&self) -> usize {
         self.collector.evidence.files.len()
     }
 

@@ -32,14 +32,14 @@ pub(super) struct StatusText {
     /// Whether one of `LARGE_OUTPUT_MARKERS` was found, after which no window is dropped.
     has_large_output: bool,
     /// Whether parts without status output were dropped, because the file is too long to be a scenario.
-    pub has_dropped_lines: bool,
+    pub(crate) has_dropped_lines: bool,
     /// Whether the file exceeds `FILE_MAX`. Never set for a log, of which only the start is searched.
-    pub is_too_long: bool,
+    pub(crate) is_too_long: bool,
 }
 
 impl StatusText {
     /// Adds the line that has the number `file_line`. `is_log` says whether the file seems to be a log so far.
-    pub fn push(&mut self, line: &[u8], file_line: u64, is_log: bool) {
+    pub(crate) fn push(&mut self, line: &[u8], file_line: u64, is_log: bool) {
         let max_bytes = if is_log { MAX_SEARCHED_LOG_BYTES } else { FILE_MAX };
         if self.total_bytes + line.len() > max_bytes {
             self.is_too_long |= !is_log;
@@ -87,12 +87,12 @@ impl StatusText {
         self.lines_before_window = self.line_count;
     }
 
-    pub fn take(&mut self) -> String {
+    pub(crate) fn take(&mut self) -> String {
         encoding::to_utf8(&std::mem::take(&mut self.text))
     }
 
     /// Converts a line number in the buffer to the line number in the file.
-    pub fn file_line(&self, buffer_line: u64) -> u64 {
+    pub(crate) fn file_line(&self, buffer_line: u64) -> u64 {
         let gap_count = self.line_map.partition_point(|(text_start, _)| *text_start <= buffer_line);
         match self.line_map[..gap_count].last() {
             Some((text_start, file_start)) => file_start + (buffer_line - text_start),

@@ -40,10 +40,10 @@ pub(crate) enum SettingChange {
 /// One occurrence of a change. `monitors` and `line_index` are indices into the parsed logs ([`Run`]).
 #[derive(Debug)]
 pub(super) struct ChangeRecord {
-    pub change: ClusterChange,
-    pub monitors: Vec<usize>,
-    pub period: Period,
-    pub line_index: u32,
+    pub(crate) change: ClusterChange,
+    pub(crate) monitors: Vec<usize>,
+    pub(crate) period: Period,
+    pub(crate) line_index: u32,
 }
 
 /// The incidents of one kind and set of monitors.

@@ -23,7 +23,7 @@ pub(super) struct Watch {
 /// Finds the watches in one file.
 #[derive(Default)]
 pub(super) struct WatchFinder {
-    pub watches: Vec<Watch>,
+    pub(crate) watches: Vec<Watch>,
     /// The line number of the last command.
     command_line: u64,
     /// Whether the last command lacks `-w` and `--watch`.
@@ -35,7 +35,7 @@ pub(super) struct WatchFinder {
 }
 
 impl WatchFinder {
-    pub fn add_text(&mut self, line_number: u64, text: &str, is_command: bool) {
+    pub(crate) fn add_text(&mut self, line_number: u64, text: &str, is_command: bool) {
         if is_command {
             self.command_line = line_number;
             self.follows_status = false;
@@ -47,7 +47,7 @@ impl WatchFinder {
     }
 
     /// Adds an entry of the cluster log. `message` is the text after its timestamp.
-    pub fn add_entry(&mut self, line_number: u64, start: Instant, message: &[u8]) {
+    pub(crate) fn add_entry(&mut self, line_number: u64, start: Instant, message: &[u8]) {
         if !self.follows_status {
             return;
         }
@@ -72,7 +72,7 @@ fn is_prose(line: &str) -> bool {
 impl Watch {
     /// Sets `watch_start` on the status and on all earlier output in `file`, and removes their monmaps if the log shows
     /// that the members have changed since.
-    pub fn date_status(&self, file: usize, observations: &mut [Observation], log_run: &Run) {
+    pub(crate) fn date_status(&self, file: usize, observations: &mut [Observation], log_run: &Run) {
         let is_earlier_output = |output: &Observation| {
             output.period.is_none() && output.source.file == file && output.source.line <= *self.status_lines.end()
         };

@@ -17,15 +17,8 @@ pub struct AnswerLabel {
     pub range: Option<(Span, Span)>,
 }
 
-impl AnswerLabel {
-    /// The short form of a time range.
-    pub fn range_text(&self, lang: Lang) -> Option<String> {
-        self.range.map(|range| format_range(Phrase::AnswerRangeShort, range, lang))
-    }
-}
-
-fn format_range(phrase: Phrase, (from, to): (Span, Span), lang: Lang) -> String {
-    phrase.with("from", format_seconds(from)).with("to", format_seconds(to)).text(lang)
+fn format_range((from, to): (Span, Span), lang: Lang) -> String {
+    Phrase::AnswerRange.with("from", format_seconds(from)).with("to", format_seconds(to)).text(lang)
 }
 
 /// Rounds to the nearest tenth of a second, and omits a decimal of zero.
@@ -48,7 +41,7 @@ pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<A
         let text = if let Some(translated) = answer.translated_text(lang) {
             translated.to_owned()
         } else if let Some(range) = range {
-            format_range(Phrase::AnswerRange, range, lang)
+            format_range(range, lang)
         } else if let Some(mon) = monitor {
             format!("mon.{}", scenario.monitors[mon.index()].name)
         } else if answer.text == "none" {
@@ -224,8 +217,8 @@ impl<'a> LabeledQuestion<'a> {
 /// The `detail` of the element's `monscope-answer` event. The question and answer are untranslated.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct AnswerReport {
-    pub at_ms: f64,
-    pub question: String,
+    pub(crate) at_ms: f64,
+    pub(crate) question: String,
     /// The chosen answer, or `None` if the learner revealed the correct answer instead of choosing.
     pub answer: Option<String>,
     pub right: bool,

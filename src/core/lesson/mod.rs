@@ -131,7 +131,7 @@ impl Lesson {
     }
 
     /// The index of the first step with an unanswered question, or else of the last step.
-    pub fn last_reachable(&self) -> usize {
+    fn last_reachable(&self) -> usize {
         self.first_unanswered_step().unwrap_or(self.steps.len().saturating_sub(1))
     }
 

@@ -8,7 +8,7 @@ use crate::player::Player;
 pub struct Screen {
     step: usize,
     pub note: Option<usize>,
-    pub question: Option<usize>,
+    question: Option<usize>,
     /// The earlier questions that the note answers.
     pub answers: Vec<usize>,
 }

@@ -10,11 +10,11 @@ use crate::scenario::Scenario;
 pub struct Step {
     pub at: Time,
     /// An index in [`Scenario::notes`].
-    pub note: Option<usize>,
+    pub(crate) note: Option<usize>,
     /// The question's index in [`Scenario::asks`]. Tasks are not steps: they are offered after the last step.
-    pub question: Option<usize>,
+    pub(crate) question: Option<usize>,
     /// The time range that plays in a loop while this step is shown. Never extends past the next step.
-    pub section: Option<(Time, Time)>,
+    pub(crate) section: Option<(Time, Time)>,
 }
 
 pub(super) fn build_steps(scenario: &Scenario) -> Vec<Step> {

@@ -22,10 +22,10 @@ pub enum TaskStatus {
 /// The last action before the goal was reached, and the time from that action to the goal.
 #[derive(Clone, Debug)]
 pub(crate) struct Solution {
-    pub action: Scripted,
-    pub elapsed: Span,
+    pub(crate) action: Scripted,
+    pub(crate) elapsed: Span,
     /// The part of `elapsed` in which map updates were blocked.
-    pub blocked_duration: Span,
+    pub(crate) blocked_duration: Span,
 }
 
 #[derive(Clone, Debug)]

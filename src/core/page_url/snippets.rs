@@ -7,7 +7,7 @@ use crate::scenario::syntax::Number;
 use crate::text::{escape_markup, escape_text};
 
 /// The names and files needed to embed one of the custom elements.
-pub(super) struct ElementSpec {
+pub(crate) struct ElementSpec {
     tag: &'static str,
     /// The name of the element's Sphinx directive and Markdown code block.
     block_name: &'static str,
@@ -55,13 +55,13 @@ impl Host {
 }
 
 pub(super) struct Snippet<'a> {
-    pub element: &'a ElementSpec,
-    pub attributes: Vec<(&'static str, String)>,
-    pub options: &'a PageUrl,
+    pub(crate) element: &'a ElementSpec,
+    pub(crate) attributes: Vec<(&'static str, String)>,
+    pub(crate) options: &'a PageUrl,
 }
 
 impl Snippet<'_> {
-    pub fn render(&self, host: Host, folder: &str, has_previews: bool) -> String {
+    pub(crate) fn render(&self, host: Host, folder: &str, has_previews: bool) -> String {
         match host {
             Host::Html | Host::Frame => self.render_html(&escape_markup(folder), has_previews),
             Host::Sphinx => self.render_sphinx_directive(),

@@ -8,18 +8,18 @@ use crate::text::Phrase;
 #[derive(Clone, Copy)]
 pub(super) struct UrlPair<'a> {
     /// The whole pair, as the URL spells it.
-    pub text: &'a str,
-    pub name: &'a str,
-    pub encoded_value: &'a str,
-    pub is_in_fragment: bool,
+    pub(crate) text: &'a str,
+    pub(crate) name: &'a str,
+    pub(crate) encoded_value: &'a str,
+    pub(crate) is_in_fragment: bool,
 }
 
 impl<'a> UrlPair<'a> {
-    pub fn in_query(query: &'a str) -> impl Iterator<Item = Self> {
+    pub(crate) fn in_query(query: &'a str) -> impl Iterator<Item = Self> {
         Self::split(query.strip_prefix('?').unwrap_or(query), false)
     }
 
-    pub fn in_fragment(fragment: &'a str) -> impl Iterator<Item = Self> {
+    pub(crate) fn in_fragment(fragment: &'a str) -> impl Iterator<Item = Self> {
         Self::split(fragment.strip_prefix('#').unwrap_or(fragment), true)
     }
 
@@ -30,7 +30,7 @@ impl<'a> UrlPair<'a> {
         })
     }
 
-    pub fn value(self) -> Result<String, DocError> {
+    pub(crate) fn value(self) -> Result<String, DocError> {
         // `+` means a space only in the query. `src` is an exception, to agree with the scripts that fetch it: they use
         // `URLSearchParams`, which reads `+` as a space in the fragment too.
         let plus_is_space = !self.is_in_fragment || self.name == "src";

@@ -10,7 +10,7 @@ use crate::sim::{Event, EventKind, Property, Trace, World};
 use crate::text::Phrase;
 
 /// The maximum number of breakpoints.
-pub const STOPS_MAX: usize = 20;
+const STOPS_MAX: usize = 20;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Breakpoint {
@@ -137,7 +137,7 @@ pub(super) struct StopConditions {
 
 impl StopConditions {
     /// Re-evaluates the breakpoints without triggering them, so that conditions that already hold do not stop playback.
-    pub(super) fn reset(&mut self, world: &World, trace: &Trace) {
+    fn reset(&mut self, world: &World, trace: &Trace) {
         self.hit_index = None;
         for breakpoint in &mut self.breakpoints {
             breakpoint.was_met = breakpoint.is_met(&[], world, trace);
@@ -158,7 +158,7 @@ impl StopConditions {
     }
 
     /// Returns the next time at which the current outage would trigger a breakpoint, if it lasts.
-    pub(super) fn next_outage_trigger_time(&self, world: &World) -> Option<Time> {
+    fn next_outage_trigger_time(&self, world: &World) -> Option<Time> {
         let conditions = self.breakpoints.iter().flat_map(|breakpoint| &breakpoint.conditions);
         let trigger_times = conditions.filter_map(|condition| outage_trigger_time(condition, world));
         trigger_times.filter(|at| *at > world.now()).min()

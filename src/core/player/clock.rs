@@ -38,8 +38,8 @@ const MAX_FRAME_DURATION_US: u64 = 8_000_000;
 const FAST_FORWARD_FACTOR: u64 = 5;
 
 /// The minimum speed, in thousandths of real time.
-pub const SPEED_MIN: u32 = 10;
-pub const SPEED_MAX: u32 = 100_000;
+const SPEED_MIN: u32 = 10;
+const SPEED_MAX: u32 = 100_000;
 
 /// The playback clock, which converts elapsed real time to virtual time.
 #[derive(Clone, Debug, PartialEq, Eq)]

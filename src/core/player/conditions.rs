@@ -62,7 +62,7 @@ fn fits_leader(condition: &Condition, leader: &Monitor, world: &World) -> bool {
 }
 
 /// Returns whether the condition holds at `at`, which must be between the world's latest event and its next one.
-pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> bool {
+pub(crate) fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> bool {
     match condition {
         Condition::Leader(None) | Condition::Quorum(RankSet::EMPTY) => world.leader().is_none(),
         Condition::Leader(Some(_)) | Condition::Quorum(_) | Condition::LeftOut => {

@@ -54,7 +54,7 @@ impl Player {
 }
 
 impl Score {
-    pub fn new(expects: &[Expect]) -> Self {
+    pub(crate) fn new(expects: &[Expect]) -> Self {
         Self {
             rows: expects.iter().map(|expect| (expect.clone(), Met::Open)).collect(),
             undecided_count: expects.len(),

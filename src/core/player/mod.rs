@@ -27,7 +27,7 @@ mod leadership;
 mod link_position;
 pub mod phases;
 mod rerun;
-pub mod script;
+mod script;
 mod story;
 mod takeover;
 
@@ -44,7 +44,8 @@ pub use clock::Clock;
 pub use expectations::{Met, Score};
 use history::abandoned_run::AbandonedRun;
 use history::keyframes::{History, Keyframe};
-pub use history::seek::{Target, is_mark};
+pub use history::seek::Target;
+pub(crate) use history::seek::is_mark;
 use leadership::LeaderHistory;
 pub use leadership::Reign;
 use script::Timeline;

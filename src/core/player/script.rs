@@ -8,7 +8,7 @@ use crate::scenario::{By, Scenario, Scripted};
 
 /// All actions of a run, in execution order.
 #[derive(Clone, Debug)]
-pub struct Timeline {
+pub(crate) struct Timeline {
     pub(crate) entries: Vec<Scripted>,
     /// The number of entries applied so far.
     pub(crate) applied_count: usize,
@@ -20,11 +20,11 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    pub fn new(scenario: &Scenario) -> Self {
+    pub(crate) fn new(scenario: &Scenario) -> Self {
         Self { entries: scenario.timeline(), applied_count: 0, revision: 0, takeover: None, replaced: None }
     }
 
-    pub fn next_at(&self) -> Option<Time> {
+    pub(crate) fn next_at(&self) -> Option<Time> {
         self.entries.get(self.applied_count).map(|entry| entry.at)
     }
 

@@ -23,7 +23,7 @@ const CEPH_OPTION_RANGES: &[OptionRange] = &[
 #[doc(hidden)]
 impl Scenario {
     /// Returns a warning for each setting that Ceph would reject.
-    pub fn refused_by_ceph(&self) -> Vec<Said> {
+    pub(crate) fn refused_by_ceph(&self) -> Vec<Said> {
         let mut warnings = Vec::new();
         if self.tiebreaker.is_some() && self.strategy != Strategy::Connectivity {
             let strategy = self.strategy.name();

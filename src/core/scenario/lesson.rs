@@ -8,7 +8,7 @@ use crate::sim::Action;
 use crate::text::Lang;
 
 /// The translations of one text, keyed by language tag, such as `zh`.
-pub type Translations = BTreeMap<String, String>;
+pub(crate) type Translations = BTreeMap<String, String>;
 
 named! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,14 +22,14 @@ named! {
 
 /// Constraints on the actions with which the learner may solve a task. The strings are [`Action::name`] values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct TaskRules {
-    pub forbid: Vec<&'static str>,
+pub(crate) struct TaskRules {
+    pub(crate) forbid: Vec<&'static str>,
     /// The allowed actions. If empty, any action that is not forbidden is allowed.
-    pub only: Vec<&'static str>,
+    pub(crate) only: Vec<&'static str>,
     /// The maximum number of actions.
-    pub limit: Option<u32>,
+    pub(crate) limit: Option<u32>,
     /// The actions that a solution must include.
-    pub require: Vec<Action>,
+    pub(crate) require: Vec<Action>,
 }
 
 impl Ask {

@@ -29,7 +29,7 @@ mod variant;
 pub(crate) use anonymize::{is_placeholder_name, placeholder_name};
 pub use model::*;
 pub use overlays::{Overlay, Overlays};
-pub use rank_order::*;
+pub(crate) use rank_order::{addr_key, rank_order};
 pub(crate) use release::{connectivity_caveat, release_note, rule_names, rules_off_notice};
 pub use variant::Change;
 
@@ -39,7 +39,7 @@ use crate::text::Phrase;
 
 /// The maximum size of a saved run, in bytes. A saved run is larger than its source, because repeated actions are
 /// expanded and the user's actions are added.
-pub const SAVED_MAX: usize = 32 << 20;
+const SAVED_MAX: usize = 32 << 20;
 /// The maximum timestamp in a saved run, in microseconds. It is far above `limits::TIME_MAX`, because an interactive
 /// run can be played past that limit.
 pub(crate) const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;

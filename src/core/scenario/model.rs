@@ -143,10 +143,10 @@ pub struct Scripted {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Every {
     /// The interval between repetitions; never zero.
-    pub period: Span,
-    pub from: Time,
+    pub(crate) period: Span,
+    pub(crate) from: Time,
     /// The latest time at which a repetition can start. Its `then` actions may run later.
-    pub to: Time,
+    pub(crate) to: Time,
     pub action: Action,
     pub then: Vec<Then>,
 }
@@ -155,7 +155,7 @@ pub struct Every {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Then {
     /// The delay after the previous action.
-    pub after: Span,
+    pub(crate) after: Span,
     pub action: Action,
 }
 
@@ -268,28 +268,28 @@ pub enum Condition {
 pub struct Ask {
     pub at: Time,
     /// The key under which the learner's progress is saved, so that progress survives a rewording of the question.
-    pub id: Option<String>,
+    pub(crate) id: Option<String>,
     /// The explicit kind. If `None`, the kind is inferred from the answers.
-    pub kind: Option<QuestionKind>,
+    pub(crate) kind: Option<QuestionKind>,
     pub question: String,
-    pub translations: Translations,
+    pub(crate) translations: Translations,
     pub answers: Vec<Answer>,
     /// The time from which the *Replay* button replays the run, just before the event that decides the answer.
     /// Defaults to the time of the question.
-    pub replay: Option<Time>,
-    pub rules: TaskRules,
+    pub(crate) replay: Option<Time>,
+    pub(crate) rules: TaskRules,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
     pub text: String,
-    pub text_translations: Translations,
+    pub(crate) text_translations: Translations,
     pub right: bool,
     /// The explanation shown when this answer is chosen.
     pub because: Option<String>,
-    pub because_translations: Translations,
+    pub(crate) because_translations: Translations,
     /// The actions to apply if this answer is chosen, sorted by time. All are later than the question.
-    pub script: Vec<Scripted>,
+    pub(crate) script: Vec<Scripted>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

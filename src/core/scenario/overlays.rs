@@ -35,12 +35,12 @@ impl Overlays {
 
     /// Returns the set with `overlay` added, or removed if it was present.
     #[must_use]
-    pub const fn toggled(self, overlay: Overlay) -> Self {
+    pub(crate) const fn toggled(self, overlay: Overlay) -> Self {
         Self(self.0 ^ overlay.bit())
     }
 
     /// Iterates in the order of [`Overlay::ALL`].
-    pub fn iter(self) -> impl Iterator<Item = Overlay> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = Overlay> {
         Overlay::ALL.into_iter().filter(move |overlay| self.contains(*overlay))
     }
 }

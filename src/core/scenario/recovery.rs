@@ -17,13 +17,13 @@ const MAX_REPARSED_BYTES: usize = 2 << 20;
 #[derive(Default)]
 pub(crate) struct PartialParse {
     /// The scenario without the skipped lines. `None` if skipping lines cannot make the text valid.
-    pub scenario: Option<Scenario>,
+    pub(crate) scenario: Option<Scenario>,
     /// The syntax tree that `scenario` was built from. Always `None` for formats other than the text format.
-    pub tree: Option<Value>,
+    pub(crate) tree: Option<Value>,
     /// At most one error per line, sorted by line. Errors without a position come last.
-    pub errors: Vec<DocError>,
+    pub(crate) errors: Vec<DocError>,
     /// The line numbers left out of `scenario`: invalid lines and their continuation lines.
-    pub skipped_lines: BTreeSet<u32>,
+    pub(crate) skipped_lines: BTreeSet<u32>,
 }
 
 /// Parses `document`. In the text format, skips each invalid line and continues, so that all errors are reported.

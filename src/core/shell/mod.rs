@@ -245,7 +245,7 @@ impl Command {
     }
 
     /// Returns the lines to run, in order, or none if the installation has no equivalent command.
-    pub(crate) fn lines(self, target: &CommandTarget<'_>) -> Vec<String> {
+    fn lines(self, target: &CommandTarget<'_>) -> Vec<String> {
         use Method::*;
         let CommandTarget { method, name, .. } = *target;
         let unit = target.systemd_unit();

@@ -170,7 +170,7 @@ impl Action {
     ///
     /// # Errors
     /// Returns the reason why the action is invalid.
-    pub fn check(&self, monitor_count: usize, session: Session) -> Result<(), BadAction> {
+    pub(crate) fn check(&self, monitor_count: usize, session: Session) -> Result<(), BadAction> {
         if let Some(mon) = self.monitors().find(|mon| mon.index() >= monitor_count) {
             return Err(BadAction::Unknown(mon));
         }
@@ -191,7 +191,7 @@ impl Action {
     }
 
     /// Calls `visit` on every monitor id in the action. For a link, the sender comes first.
-    pub fn each_mon(&mut self, visit: &mut dyn FnMut(&mut MonId)) {
+    pub(crate) fn each_mon(&mut self, visit: &mut dyn FnMut(&mut MonId)) {
         match self {
             Self::Boot(mons)
             | Self::Kill(mons)
@@ -237,7 +237,7 @@ impl Action {
     }
 
     /// Returns the action's single target, or both ends of its link. Other actions yield `(None, None)`.
-    pub fn about(&self) -> (Option<MonId>, Option<MonId>) {
+    pub(crate) fn about(&self) -> (Option<MonId>, Option<MonId>) {
         let is_link = matches!(
             self,
             Self::Cut { .. }

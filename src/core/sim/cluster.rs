@@ -25,12 +25,12 @@ pub struct Cluster {
 
 impl Cluster {
     /// Returns whether the cluster is newly created, and so has no committed monmap.
-    pub const fn is_new(&self) -> bool {
+    pub(crate) const fn is_new(&self) -> bool {
         self.monmap_epoch == 0
     }
 
     /// Returns the monitors in order of starting rank: members of the initial monmap first, then the others.
-    pub fn by_rank(&self) -> Vec<MonId> {
+    pub(crate) fn by_rank(&self) -> Vec<MonId> {
         let mut ids = self.by_addr.clone();
         ids.sort_by_cached_key(|id| u64::from(!self.monitors[id.index()].seat));
         ids
@@ -112,7 +112,7 @@ named! {
 
 impl MonSpec {
     /// Returns whether the monitor has its own monmap epoch, fsid or listening address instead of the cluster's.
-    pub const fn is_apart(&self) -> bool {
+    pub(crate) const fn is_apart(&self) -> bool {
         self.monmap_epoch.is_some() || self.fsid.is_some() || self.public_addr.is_some()
     }
 
@@ -123,12 +123,12 @@ impl MonSpec {
 }
 
 /// Returns the default name for a monitor index: `a` to `z`, then `aa`, `ab`, ….
-pub fn default_name(index: usize) -> String {
+pub(crate) fn default_name(index: usize) -> String {
     let letter = char::from(b'a' + (index % 26) as u8);
     if index < 26 { String::from(letter) } else { String::from_iter(['a', letter]) }
 }
 
 /// Returns the default address for a monitor index, starting at `10.0.0.1:6789`.
-pub fn default_addr(index: usize) -> String {
+pub(crate) fn default_addr(index: usize) -> String {
     format!("10.0.0.{}:6789", index + 1)
 }

@@ -39,7 +39,7 @@ pub(super) struct EventRate {
 }
 
 impl EventRate {
-    pub fn record(&mut self, at: Time) {
+    pub(crate) fn record(&mut self, at: Time) {
         if at >= self.second_end {
             self.second_end = at + Span::SECOND;
             self.reset();
@@ -48,13 +48,13 @@ impl EventRate {
     }
 
     /// A stopped run stays stopped, because its clock may have passed the events that are still in the queue.
-    pub const fn reset(&mut self) {
+    pub(crate) const fn reset(&mut self) {
         if !self.is_at_limit() {
             self.count = 0;
         }
     }
 
-    pub const fn is_at_limit(self) -> bool {
+    pub(crate) const fn is_at_limit(self) -> bool {
         self.count >= MAX_EVENTS_PER_SECOND
     }
 }

@@ -24,10 +24,13 @@ mod trace;
 mod world;
 
 pub use action::{Action, Address, BadAction, Deed, HealLink};
-pub use cluster::{Cluster, MonSpec, Starts, default_addr, default_name};
+pub use cluster::{Cluster, MonSpec, Starts};
+pub(crate) use cluster::{default_addr, default_name};
 pub use invariants::Property;
-pub use network::{Flight, HELD_MAX, How, Link, LinkState, Network, Session, Share, Wire, all_links};
-pub use queue::{Due, Queue};
+pub(crate) use network::all_links;
+pub use network::{Flight, HELD_MAX, How, Link, LinkState, Network, Session, Share, Wire};
+pub(crate) use queue::{Due, Queue};
 pub use random::{Chance, Purpose};
 pub use trace::{EVENTS_KEPT, Event, EventId, EventKind, Loss, MARKS_KEPT, Trace};
-pub use world::{Skew, Stretch, Watched, World};
+pub(crate) use world::{Skew, Stretch};
+pub use world::{Watched, World};

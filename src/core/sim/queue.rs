@@ -13,7 +13,7 @@ const MIN_LEN_TO_COMPACT: usize = 256;
 /// A task is canceled if its `token` no longer matches the one stored with its message, timer or connection attempt.
 /// It stays in the queue until it is due, or until the queue is compacted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Due {
+pub(crate) enum Due {
     Arrival {
         slot: u32,
         token: u32,
@@ -62,7 +62,7 @@ impl PartialOrd for QueueEntry {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Queue {
+pub(crate) struct Queue {
     heap: BinaryHeap<QueueEntry>,
     next_insertion_index: u64,
     /// The number of entries that the last compaction left.
@@ -71,16 +71,16 @@ pub struct Queue {
 
 impl Queue {
     /// Schedules a task. Tasks with equal times run in insertion order.
-    pub fn push(&mut self, due_at: Time, task: Due) {
+    pub(crate) fn push(&mut self, due_at: Time, task: Due) {
         self.heap.push(QueueEntry { due_at, insertion_index: self.next_insertion_index, task });
         self.next_insertion_index += 1;
     }
 
-    pub fn peek(&self) -> Option<(Time, Due)> {
+    pub(crate) fn peek(&self) -> Option<(Time, Due)> {
         self.heap.peek().map(|entry| (entry.due_at, entry.task))
     }
 
-    pub fn pop(&mut self) -> Option<(Time, Due)> {
+    pub(crate) fn pop(&mut self) -> Option<(Time, Due)> {
         self.heap.pop().map(|entry| (entry.due_at, entry.task))
     }
 

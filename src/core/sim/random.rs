@@ -43,7 +43,7 @@ impl Chance {
     }
 
     /// Creates one stream per link, in the order of [`all_links`].
-    pub fn of_links(seed: u64, purpose: Purpose, monitor_count: usize) -> Vec<Self> {
+    pub(crate) fn of_links(seed: u64, purpose: Purpose, monitor_count: usize) -> Vec<Self> {
         all_links(monitor_count).map(|(from, to)| Self::of_link(seed, purpose, from, to)).collect()
     }
 
@@ -66,7 +66,7 @@ impl Chance {
     }
 
     /// Returns `true` with the given probability.
-    pub fn hits(&mut self, probability: Share) -> bool {
+    pub(crate) fn hits(&mut self, probability: Share) -> bool {
         probability > Share::NONE && self.below(Share::ALL.0.into()) < probability.0.into()
     }
 

@@ -78,7 +78,7 @@ named! {
 }
 
 /// The maximum number of branches stored in an event.
-pub const PATH_MAX: usize = 8;
+pub(crate) const PATH_MAX: usize = 8;
 
 /// The number of branch ids that fit in one `u64` when an event is hashed. Any further branches go in a second `u64`.
 const BRANCHES_PER_WORD: usize = 4;
@@ -156,7 +156,7 @@ impl Event {
 
     /// Returns whether this is a key event, which the trace keeps after discarding the events around it. Key events are
     /// rare, and can explain much later events.
-    pub const fn is_kept(&self) -> bool {
+    const fn is_kept(&self) -> bool {
         matches!(
             self.kind,
             EventKind::User
@@ -190,7 +190,7 @@ impl Event {
     }
 
     /// Folds the event into a rolling hash that identifies the run's history.
-    pub fn fold(&self, hash: u64) -> u64 {
+    pub(crate) fn fold(&self, hash: u64) -> u64 {
         let hash = self.hash_words().into_iter().fold(hash, mix_word);
         // Skip an empty second word, so that the hashes of runs with only short paths do not depend on `PATH_MAX`.
         match pack_branches(&self.path[BRANCHES_PER_WORD..]) {
@@ -242,7 +242,7 @@ impl Trace {
 
     /// Appends an event. Ignores an event whose id is at or before the end of the window, as happens during a replay.
     /// If ids were skipped, discards the window and starts a new one.
-    pub fn record(&mut self, event: Event) {
+    pub(crate) fn record(&mut self, event: Event) {
         let id = event.id.get();
         let last_window_id = self.window_offset + self.events.len() as u32;
         if self.is_disabled || id <= last_window_id {
@@ -306,13 +306,13 @@ impl Trace {
     }
 
     /// Empties the window, so that it next starts with the event after `last_id`.
-    pub fn begin_after(&mut self, last_id: u32) {
+    pub(crate) fn begin_after(&mut self, last_id: u32) {
         self.events.clear();
         self.window_offset = last_id;
     }
 
     /// Discards all events after `last_id`.
-    pub fn truncate(&mut self, last_id: u32) {
+    pub(crate) fn truncate(&mut self, last_id: u32) {
         self.events.truncate(last_id.saturating_sub(self.window_offset) as usize);
         self.window_offset = self.window_offset.min(last_id);
 
@@ -327,14 +327,14 @@ impl Trace {
     }
 
     /// Returns the events in the window with ids greater than `after_id`, up to and including `last_id`.
-    pub fn between(&self, after_id: u32, last_id: u32) -> &[Event] {
+    pub(crate) fn between(&self, after_id: u32, last_id: u32) -> &[Event] {
         let index_after = |event_id: u32| self.events.len().min(event_id.saturating_sub(self.window_offset) as usize);
         let end_index = index_after(last_id);
         let start_index = index_after(after_id).min(end_index);
         &self.events[start_index..end_index]
     }
 
-    pub fn get(&self, id: EventId) -> Option<&Event> {
+    pub(crate) fn get(&self, id: EventId) -> Option<&Event> {
         if let Some(window_index) = (id.get() - 1).checked_sub(self.window_offset)
             && let Some(event) = self.events.get(window_index as usize)
         {

@@ -22,7 +22,6 @@ phrases! {
     QuestionAnswered = "You answered: {answer}. Now watch what happens.",
     QuestionWatch = "Watch the run.",
     AnswerRange = "in {from} to {to} s",
-    AnswerRangeShort = "{from}–{to} s",
     AnswerNoLeader = "none of them",
     AnswerSeparator = ", ",
     AnswerLettered = "{letter}, {answer}",

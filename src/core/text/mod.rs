@@ -69,8 +69,8 @@ mod xml;
 pub use catalog::parse_catalog;
 pub use hash::stable_hash;
 pub use lang::{Lang, install_embedded_catalogs};
-pub use template::{Arg, Said, decimal, push_decimal};
-pub(crate) use template::{TemplatePiece, parse_template};
+pub use template::{Arg, Said, decimal};
+pub(crate) use template::{TemplatePiece, parse_template, push_decimal};
 pub use xml::escape_xml;
 pub(crate) use xml::{escape_markup, escape_text};
 

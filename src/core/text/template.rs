@@ -83,7 +83,7 @@ impl Said {
         self.substitute(lang.template(self.phrase), lang, emit);
     }
 
-    pub(crate) fn substitute(&self, template: &str, lang: Lang, emit: &mut dyn FnMut(TemplatePiece<'_>)) {
+    fn substitute(&self, template: &str, lang: Lang, emit: &mut dyn FnMut(TemplatePiece<'_>)) {
         parse_template(template, &mut |piece| match piece {
             TemplatePiece::Text(_) => emit(piece),
             TemplatePiece::Placeholder(name) => match self.value(name) {
@@ -120,7 +120,7 @@ args! {
     u64: n => Self::Text(n.to_string());
 }
 
-pub fn push_decimal(out: &mut String, n: u64) {
+pub(crate) fn push_decimal(out: &mut String, n: u64) {
     out.push_str(&n.to_string());
 }
 

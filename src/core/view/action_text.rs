@@ -8,7 +8,7 @@ use crate::sim::{Action, Address, Deed, How, Share};
 use crate::text::{Lang, Phrase};
 
 /// Describes a past action as a clause: `you killed mon.a`.
-pub fn did(past_action: &DeedScene, scene: &Scene, lang: Lang) -> String {
+pub(crate) fn did(past_action: &DeedScene, scene: &Scene, lang: Lang) -> String {
     let actor = lang.say(match past_action.by {
         By::User => Phrase::WhoYou,
         By::Author => Phrase::WhoScript,
@@ -90,7 +90,7 @@ fn format_message<'n>(message: &Address, name_of: &dyn Fn(&MonId) -> &'n str, la
 }
 
 /// Formats a latency range: `20–60 ms`, `1–2 s`.
-pub fn range_words((min_latency, max_latency): (Span, Span), lang: Lang) -> String {
+pub(crate) fn range_words((min_latency, max_latency): (Span, Span), lang: Lang) -> String {
     if min_latency == max_latency {
         return lang.span_fine(min_latency);
     }
@@ -103,7 +103,7 @@ pub fn range_words((min_latency, max_latency): (Span, Span), lang: Lang) -> Stri
 }
 
 /// Formats a loss rate: `10 %`, `0.5 %`.
-pub fn loss_words(loss_rate: Share, lang: Lang) -> String {
+pub(crate) fn loss_words(loss_rate: Share, lang: Lang) -> String {
     let Share(parts_per_million) = loss_rate;
     let percent = format_in_units(parts_per_million.into(), 10_000);
     Phrase::Percent.with("n", &percent).text(lang)

@@ -22,7 +22,7 @@ pub fn title(scenario: &Scenario, lang: Lang) -> &str {
 }
 
 /// Returns the file name for an export of the current instant: `leader-dies-25.482s.svg`.
-pub fn file_name(player: &Player, extension: &str, lang: Lang) -> String {
+pub(crate) fn file_name(player: &Player, extension: &str, lang: Lang) -> String {
     file_name_at(player.scenario(), player.now(), extension, lang)
 }
 

@@ -35,7 +35,7 @@ pub mod stage;
 pub mod still;
 pub mod thumbnail;
 pub mod timeline;
-pub(crate) mod vector;
+mod vector;
 pub mod verdict;
 pub mod why;
 pub mod wording;

@@ -54,7 +54,7 @@ pub struct PhaseSegment {
     pub start: Time,
     pub end: Time,
     /// The monitor whose proposals and acks the timeline draws.
-    pub candidate: Option<MonId>,
+    pub(crate) candidate: Option<MonId>,
     /// The segment's fraction of the bar's width, from 0 to 1.
     pub width_fraction: f32,
 }
@@ -74,7 +74,7 @@ pub struct PhaseBar {
     pub segments: Vec<PhaseSegment>,
     pub current_index: usize,
     /// The monitors on the side of the partition that the bar describes. Empty if there is no partition.
-    pub side: Vec<MonId>,
+    pub(crate) side: Vec<MonId>,
 }
 
 impl PhaseBar {

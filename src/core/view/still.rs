@@ -232,7 +232,7 @@ pub fn ring(scene: &Scene, still: &Still) -> Picture {
 }
 
 /// The width and height of a built-in scenario's thumbnail, in pixels.
-pub const SIGN: f32 = 48.0;
+const SIGN: f32 = 48.0;
 
 pub(crate) fn render_thumbnail(scenario: Scenario, at: Time) -> String {
     let mut player = Player::new(scenario);
@@ -277,7 +277,7 @@ fn thumbnail_link_pen(a: &MonScene, b: &MonScene, scene: &Scene) -> Option<Pen> 
 }
 
 /// Lays out the verdict as text shapes, wrapping the lines below the headline at `max_width`.
-pub(crate) fn verdict_shapes(verdict: &Verdict, max_width: f32, text_scale: f32) -> impl Iterator<Item = Shape> {
+fn verdict_shapes(verdict: &Verdict, max_width: f32, text_scale: f32) -> impl Iterator<Item = Shape> {
     let mut headline = verdict.headline.clone();
     headline.append(&verdict.count);
     let headline = Shape::text(headline, (20.0, 34.0), HEADLINE_STYLE);

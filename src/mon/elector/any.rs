@@ -40,7 +40,7 @@ impl AnyElector {
         }
     }
 
-    pub const fn set_participating(&mut self, participating: bool) {
+    pub(crate) const fn set_participating(&mut self, participating: bool) {
         match self {
             Self::Luminous(elector) => elector.participating = participating,
             Self::Modern(elector) => elector.logic.participating = participating,
@@ -115,7 +115,7 @@ impl AnyElector {
     }
 
     /// Returns the stored `connectivity_scores`, which only the modern edition has.
-    pub fn stored_scores(&self) -> Option<&ConnectionTracker> {
+    pub(crate) fn stored_scores(&self) -> Option<&ConnectionTracker> {
         self.modern()?.logic.store.scores.as_ref()
     }
 }

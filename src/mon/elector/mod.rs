@@ -128,7 +128,7 @@ impl Out<'_> {
 
 /// The error for a failed Ceph assertion. The `Abort` effect identifies the assertion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Aborted;
+struct Aborted;
 
 type ElectorResult<T = ()> = Result<T, Aborted>;
 

@@ -1,6 +1,6 @@
 //! The messages that monitors exchange.
 
-pub mod kind;
+pub(crate) mod kind;
 
 use std::sync::Arc;
 
@@ -144,19 +144,19 @@ pub struct Scoring {
     pub release: Release,
     pub strategy: Strategy,
     /// The sender's live scores. (`scoring_bl`)
-    pub live: ConnectionTracker,
+    pub(crate) live: ConnectionTracker,
     /// The sender's snapshot of its scores for this election round. Sent only in proposals under the connectivity
     /// strategy. (`sharing_bl`)
-    pub stable: Option<ConnectionTracker>,
+    pub(crate) stable: Option<ConnectionTracker>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ping {
     /// Whether this message answers a ping.
-    pub reply: bool,
+    pub(crate) reply: bool,
     /// The time at which the ping was sent. The reply echoes it.
-    pub stamp: Time,
-    pub scores: ConnectionTracker,
+    pub(crate) stamp: Time,
+    pub(crate) scores: ConnectionTracker,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -214,7 +214,7 @@ pub enum PaxosOp {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Forward {
     /// The transaction id, which the reply repeats.
-    pub tid: u64,
+    pub(crate) tid: u64,
     pub request: Request,
 }
 

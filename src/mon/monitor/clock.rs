@@ -5,7 +5,7 @@ use crate::{ClockOffset, LeaseState, Monitor, Span, Time, Timer};
 
 impl Monitor {
     /// Returns the lease's expiry timestamp on the leader's clock, in microseconds. (`lease_expire`)
-    pub fn lease_stamp(&self) -> Option<i64> {
+    pub(crate) fn lease_stamp(&self) -> Option<i64> {
         if self.paxos.lease_expire == Time::ZERO {
             return None;
         }
@@ -35,7 +35,7 @@ impl Monitor {
     ///
     /// In Ceph, every peon needs a valid lease to forward a command. The simulator checks the lease only if the peon's
     /// clock is ahead. Other peons forward immediately, and resend the command after an election.
-    pub fn is_blocked_by_skew(&self, now: Time) -> bool {
+    pub(crate) fn is_blocked_by_skew(&self, now: Time) -> bool {
         self.clock > self.paxos.lease_clock && self.lease_state(now) != Some(LeaseState::Valid)
     }
 

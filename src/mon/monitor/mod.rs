@@ -82,16 +82,16 @@ impl DaemonSettings {
 }
 
 /// The address of the peon that forwarded a request, and the request's transaction id.
-pub type Forwarder = (Addr, u64);
+type Forwarder = (Addr, u64);
 
 /// An in-flight request, whose value the leader has not yet committed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnderWay {
     pub request: Request,
     /// The Paxos value that must be committed before the leader sends its next reply to this request.
-    pub value: Value,
+    value: Value,
     /// The forwarding peon, or `None` if the client is connected to this monitor.
-    pub by: Option<Forwarder>,
+    by: Option<Forwarder>,
 }
 
 /// A pending timer's deadline and total duration.
@@ -152,7 +152,7 @@ pub struct Monitor {
     /// The start time and common features of the latest quorum, or `None` if this process has not been in one.
     pub latest_quorum: Option<(Time, Features)>,
     /// The time at which this monitor last left a quorum. Zero while in quorum, and before the first quorum.
-    pub exited_quorum: Time,
+    exited_quorum: Time,
     pub elector: AnyElector,
     pub paxos: Paxos,
     /// The progress of copying a peer's store, or `None` if this monitor is not synchronizing.
@@ -162,24 +162,24 @@ pub struct Monitor {
     /// The peers that are copying this monitor's store.
     pub sync_clients: Vec<Client>,
     /// A counter that gives each sync session a unique cookie.
-    pub sync_counter: u64,
+    sync_counter: u64,
     /// Requests that are waiting for a quorum, or for a valid lease under clock skew.
     pub waiting: Vec<Request>,
     /// Requests that were forwarded to the leader and have not been answered. (`routed_requests`)
     pub routed: Vec<Forward>,
     /// The transaction id of the most recently forwarded request.
-    pub routed_tid: u64,
+    routed_tid: u64,
     /// The requests that this monitor has accepted as the leader, but not yet committed.
     pub under_way: Vec<UnderWay>,
     /// In stretch mode, the sites that had no quorum member when this monitor last won an election.
-    pub dead_sites: DeadSites,
+    dead_sites: DeadSites,
     /// Whether a switch to degraded stretch mode is pending.
-    pub wants_degraded: bool,
+    wants_degraded: bool,
     /// The pairs of quorum members that cannot reach each other. Tracked only by the leader.
-    pub netsplits: Netsplits,
+    netsplits: Netsplits,
     /// The start time of the process, from which the periodic `mon_tick_interval` ticks are counted.
     pub started: Time,
-    pub timers: [Option<Armed>; Timer::ALL.len()],
+    timers: [Option<Armed>; Timer::ALL.len()],
 
     /// A reusable buffer for the elector's effects.
     effect_buffer: Vec<elector::ElectorEffect>,
@@ -187,9 +187,9 @@ pub struct Monitor {
 
 /// The error for a process that exited or aborted while handling an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct ProcessEnded;
+struct ProcessEnded;
 
-pub(crate) type MonitorResult<T = ()> = Result<T, ProcessEnded>;
+type MonitorResult<T = ()> = Result<T, ProcessEnded>;
 
 impl Monitor {
     /// Creates a monitor that is not running yet. `features` holds the supported features, then the required ones.
@@ -298,7 +298,7 @@ impl Monitor {
 
     /// Returns the rank of this monitor's address in the current monmap. This can differ from the `rank` field, which
     /// is updated only on bootstrap.
-    pub fn seat(&self) -> Option<Rank> {
+    fn seat(&self) -> Option<Rank> {
         self.monmap.rank_of_addr(self.addr)
     }
 

@@ -44,7 +44,7 @@ pub struct PaxosStore {
 }
 
 /// Monmaps, each with the Paxos version that committed it, in ascending order.
-pub type Maps = Vec<(u64, Arc<MonMap>)>;
+type Maps = Vec<(u64, Arc<MonMap>)>;
 
 /// The committed versions `from..=to`, as sent to another monitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,7 +58,7 @@ pub struct Share {
 
 impl Share {
     /// Appends the versions in `next`, which must directly follow these.
-    pub fn extend(&mut self, next: &Self) {
+    pub(crate) fn extend(&mut self, next: &Self) {
         self.to = next.to;
         self.first_committed = self.first_committed.max(next.first_committed);
         self.maps.extend(next.maps.iter().cloned());
@@ -67,12 +67,12 @@ impl Share {
 
 impl PaxosStore {
     /// Returns the committed versions after `peer_last_version`, or `None` if there are none.
-    pub fn share_beyond(&self, peer_last_version: u64) -> Option<Share> {
+    pub(crate) fn share_beyond(&self, peer_last_version: u64) -> Option<Share> {
         self.share_between(peer_last_version, self.last_committed)
     }
 
     /// Returns the versions after `peer_last_version`, up to and including `to`, or `None` if there are none.
-    pub fn share_between(&self, peer_last_version: u64, to: u64) -> Option<Share> {
+    pub(crate) fn share_between(&self, peer_last_version: u64, to: u64) -> Option<Share> {
         if peer_last_version >= to {
             return None;
         }
@@ -85,7 +85,7 @@ impl PaxosStore {
     /// STORE: appends the new versions in `share`, unless that would leave a gap. Returns whether the store changed.
     ///
     /// Also adopts the sender's `first_committed`, because `share` does not list the trims among its versions.
-    pub fn apply(&mut self, share: &Share) -> bool {
+    pub(crate) fn apply(&mut self, share: &Share) -> bool {
         if share.from > self.last_committed + 1 || share.to <= self.last_committed {
             return false;
         }
@@ -97,7 +97,7 @@ impl PaxosStore {
         true
     }
 
-    pub fn commit(&mut self, value: &Value) {
+    pub(crate) fn commit(&mut self, value: &Value) {
         self.last_committed += 1;
         match value {
             Value::Plain(_) => {}
@@ -108,7 +108,7 @@ impl PaxosStore {
         self.clear_stale_accepted();
     }
 
-    pub fn latest_map(&self) -> Option<&Arc<MonMap>> {
+    pub(crate) fn latest_map(&self) -> Option<&Arc<MonMap>> {
         self.maps.last().map(|(_, map)| map)
     }
 
@@ -150,7 +150,7 @@ impl Phase {
         matches!(self, Self::Writing | Self::WritingPrevious)
     }
 
-    pub const fn is_updating(self) -> bool {
+    pub(crate) const fn is_updating(self) -> bool {
         matches!(self, Self::Updating | Self::UpdatingPrevious)
     }
 }
@@ -159,12 +159,12 @@ impl Phase {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PeerVersions {
     pub peer: Rank,
-    pub last: u64,
+    pub(crate) last: u64,
 }
 
 impl Paxos {
     /// Creates the initial in-memory state from the on-disk state.
-    pub fn of(store: &PaxosStore) -> Self {
+    pub(crate) fn of(store: &PaxosStore) -> Self {
         Self { accepted_pn: store.accepted_pn, ..Self::default() }
     }
 }

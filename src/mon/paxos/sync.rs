@@ -23,11 +23,11 @@ pub enum Extent {
 pub struct Requester {
     pub provider: Addr,
     pub cookie: Option<Cookie>,
-    pub extent: Extent,
+    pub(crate) extent: Extent,
     /// In a full sync, the snapshot of the provider's store, once it has fully arrived.
-    pub content: Option<Arc<PaxosStore>>,
+    pub(crate) content: Option<Arc<PaxosStore>>,
     /// In a full sync, the versions committed after the snapshot, buffered until the last chunk.
-    pub beside: Option<Share>,
+    pub(crate) beside: Option<Share>,
 }
 
 /// The state of a sync session on the monitor that provides the data.
@@ -38,18 +38,18 @@ pub struct Client {
     /// The Paxos version after which the next chunk starts.
     pub position: u64,
     /// In a full sync, the snapshot that is still being sent.
-    pub scan: Option<Scan>,
+    pub(crate) scan: Option<Scan>,
     /// The time at which the cookie expires, unless another chunk is requested.
     pub expires: Time,
 }
 
 /// The progress of sending a store snapshot, which the provider took when the sync session began.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Scan {
+pub(crate) struct Scan {
     /// The number of keys that remain to be sent.
-    pub left: u64,
+    pub(crate) left: u64,
     /// The store snapshot. The simulator delivers all of it in the chunk that completes the scan.
-    pub content: Arc<PaxosStore>,
+    pub(crate) content: Arc<PaxosStore>,
 }
 
 /// The on-disk markers of a full sync in progress (store prefix `mon_sync`).

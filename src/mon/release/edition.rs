@@ -32,7 +32,13 @@ named! {
 
 impl Edition {
     /// Creates this edition's elector from the stored epoch and scores.
-    pub fn elector(self, map: &MonMap, options: &Options, epoch: u32, scores: Option<ConnectionTracker>) -> AnyElector {
+    pub(crate) fn elector(
+        self,
+        map: &MonMap,
+        options: &Options,
+        epoch: u32,
+        scores: Option<ConnectionTracker>,
+    ) -> AnyElector {
         match self {
             Self::Luminous => AnyElector::Luminous(luminous::Elector::new(epoch)),
             Self::Modern => {
@@ -71,7 +77,7 @@ impl Edition {
 
     /// Returns whether a process starts in Ceph's INIT state before probing. The monitor leaves INIT within the boot
     /// event, so the state is visible only in that event's recorded decision.
-    pub const fn begins_in_init(self) -> bool {
+    pub(crate) const fn begins_in_init(self) -> bool {
         matches!(self, Self::Modern)
     }
 
@@ -82,7 +88,7 @@ impl Edition {
     }
 
     /// Returns whether a daemon respawns because the monmap lists different protocols than it is listening on.
-    pub fn starts_again(self, bound_protocols: Protocols, monmap_protocols: Protocols) -> bool {
+    pub(crate) fn starts_again(self, bound_protocols: Protocols, monmap_protocols: Protocols) -> bool {
         matches!(self, Self::Modern) && bound_protocols != monmap_protocols
     }
 
@@ -92,7 +98,7 @@ impl Edition {
     }
 
     /// Returns the recipient of a join request: the quorum's lowest rank in luminous, and otherwise the leader.
-    pub fn asked_to_join(self, quorum: RankSet, leader: Option<Rank>) -> Option<Rank> {
+    pub(crate) fn asked_to_join(self, quorum: RankSet, leader: Option<Rank>) -> Option<Rank> {
         match self {
             Self::Luminous => quorum.first(),
             Self::Modern => leader,
@@ -100,7 +106,7 @@ impl Edition {
     }
 
     /// Returns the maximum number of keys in a sync chunk. Luminous limits only a chunk's size in bytes.
-    pub fn keys_in_a_chunk(self, options: &Options) -> u64 {
+    pub(crate) fn keys_in_a_chunk(self, options: &Options) -> u64 {
         match self {
             Self::Luminous => u64::MAX,
             Self::Modern => options.mon_sync_max_payload_keys.max(1),
@@ -108,7 +114,7 @@ impl Edition {
     }
 
     /// Returns whether timers use the wall clock. Since Quincy, they use a monotonic clock.
-    pub const fn has_wall_clock_timers(self, release: Release) -> bool {
+    pub(crate) const fn has_wall_clock_timers(self, release: Release) -> bool {
         matches!(self, Self::Luminous) || release.0 < Release::QUINCY.0
     }
 

@@ -39,12 +39,12 @@ pub const FEATURES: &[Named] = &[
 ];
 
 /// The monitor feature that enables pings.
-pub const PINGING: u64 = 64;
+pub(crate) const PINGING: u64 = 64;
 
 impl Features {
     pub const NONE: Self = Self { con: 0, mon: 0 };
 
-    pub const LUMINOUS: Self = Self { con: 7, mon: 3 };
+    pub(crate) const LUMINOUS: Self = Self { con: 7, mon: 3 };
 
     pub const ALL: Self = Self { con: 7, mon: 127 };
 
@@ -124,7 +124,7 @@ impl Release {
     }
 
     /// Returns whether this release can start in a cluster whose `min_mon_release` is `min_release`.
-    pub const fn upgrades_from(self, min_release: Self) -> bool {
+    pub(crate) const fn upgrades_from(self, min_release: Self) -> bool {
         min_release.0 == 0 || min_release.0 + Self::MAX_UPGRADE_DISTANCE >= self.0
     }
 }

@@ -1,5 +1,5 @@
 //! Differences between Ceph releases: editions, features and options.
 
-pub mod edition;
+pub(crate) mod edition;
 pub mod feature;
 pub mod options;

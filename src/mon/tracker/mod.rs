@@ -11,7 +11,7 @@ use crate::{Branch, Rank, RankSet};
 use std::ops::Deref;
 use std::sync::Arc;
 
-pub use netsplit::{Netsplits, Pair};
+pub(crate) use netsplit::{Netsplits, Pair};
 pub use real::Real;
 pub use report::ConnectionReport;
 
@@ -82,9 +82,9 @@ pub struct Held {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Merge {
     /// The ranks whose report was replaced by a newer one.
-    pub replaced: RankSet,
+    pub(crate) replaced: RankSet,
     /// The ranks for which an empty report was added, because the incoming report was empty too.
-    pub created: RankSet,
+    pub(crate) created: RankSet,
 }
 
 /// A monitor's view of the connectivity between all monitors.
@@ -316,7 +316,7 @@ impl ConnectionTracker {
     }
 
     /// Returns the tracker as a new process would load it from the store, with that process's `persist_interval`.
-    pub fn restored(&self, persist_interval: u64) -> Self {
+    pub(crate) fn restored(&self, persist_interval: u64) -> Self {
         let mut tracker = self.decoded();
         if tracker.persist_interval != persist_interval {
             Arc::make_mut(&mut tracker.0).persist_interval = persist_interval;

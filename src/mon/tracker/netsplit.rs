@@ -5,7 +5,7 @@ use super::ConnectionTracker;
 use crate::{Rank, RankSet, Span, Time};
 
 /// Two monitors, the lower rank first.
-pub type Pair = (Rank, Rank);
+pub(crate) type Pair = (Rank, Rank);
 
 impl ConnectionTracker {
     /// Returns the split pairs among `up_ranks`, in ascending order. A pair is split if, according to the reports,
@@ -38,13 +38,13 @@ impl ConnectionTracker {
 
 /// The current netsplits and their start times.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Netsplits {
+pub(crate) struct Netsplits {
     start_times: Vec<(Pair, Time)>,
 }
 
 impl Netsplits {
     /// Replaces the current splits. Pairs that were already split keep their start times.
-    pub fn look(&mut self, now: Time, splits: &[Pair]) {
+    pub(crate) fn look(&mut self, now: Time, splits: &[Pair]) {
         self.start_times.retain(|(pair, _)| splits.contains(pair));
         for pair in splits {
             if !self.start_times.iter().any(|(known_pair, _)| known_pair == pair) {
@@ -54,7 +54,7 @@ impl Netsplits {
     }
 
     /// Returns the pairs that have been split for at least `grace_period`.
-    pub fn reported(&self, now: Time, grace_period: Span) -> impl Iterator<Item = Pair> {
+    pub(crate) fn reported(&self, now: Time, grace_period: Span) -> impl Iterator<Item = Pair> {
         self.start_times
             .iter()
             .filter(move |(_, start_time)| now.since(*start_time) >= grace_period)

@@ -31,7 +31,7 @@ impl Real {
     }
 
     /// Converts a duration to seconds.
-    pub const fn seconds(span: Span) -> Self {
+    pub(crate) const fn seconds(span: Span) -> Self {
         Self::of(span.as_micros() as f64 / 1e6)
     }
 

@@ -65,7 +65,7 @@ impl ConnectionReport {
     }
 
     /// Removes a rank's entry, and shifts higher ranks down by one.
-    pub fn remove_rank(&mut self, removed_rank: Rank) {
+    pub(crate) fn remove_rank(&mut self, removed_rank: Rank) {
         self.current = self.current.closed_up(removed_rank);
         self.alive = self.alive.closed_up(removed_rank);
         self.history = self.history.closed_up(removed_rank);

@@ -46,7 +46,7 @@ fn fallback_for(element: &Element) -> Option<&'static str> {
 }
 
 /// The root element's handlers for [`use_focus_retention`], and access to the focus that they track.
-pub struct FocusTracker {
+pub(super) struct FocusTracker {
     pub onfocusin: Callback<FocusEvent>,
     pub onfocusout: Callback<FocusEvent>,
     focused_control: Rc<RefCell<Option<FocusedControl>>>,
@@ -54,7 +54,7 @@ pub struct FocusTracker {
 
 impl FocusTracker {
     /// Whether the keyboard placed the current focus. This is also true if no control has the focus.
-    pub fn is_keyboard_focus(&self) -> bool {
+    pub(super) fn is_keyboard_focus(&self) -> bool {
         self.focused_control.borrow().as_ref().is_none_or(|control| control.is_keyboard_focus)
     }
 }

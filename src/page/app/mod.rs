@@ -46,7 +46,7 @@ use layout::{CaptionPlace, ColumnContent, Layout};
 const MAX_PHONE_WIDTH_PX: i32 = 639;
 
 /// The state that the page starts with.
-pub struct InitialState {
+pub(super) struct InitialState {
     pub run: RunHandle,
     pub ring: Ring,
     pub ui: UiState,
@@ -68,12 +68,12 @@ impl PartialEq for InitialState {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct AppProps {
+pub(super) struct AppProps {
     pub initial_state: Rc<InitialState>,
 }
 
 #[component]
-pub fn App(props: &AppProps) -> Html {
+pub(super) fn App(props: &AppProps) -> Html {
     let initial = &props.initial_state;
     let standalone = initial.standalone;
     let ui = use_reducer(|| initial.ui.clone());

@@ -9,19 +9,19 @@ use crate::page::browser::use_element;
 use crate::page::state::{Change, PageHandle};
 use crate::page::troubleshoot;
 
-pub fn on_drag_over(page: &PageHandle, event: DragEvent) {
+pub(super) fn on_drag_over(page: &PageHandle, event: DragEvent) {
     event.prevent_default();
     page.dispatch(Change::SetDragging(true));
 }
 
-pub fn on_drag_leave(page: &PageHandle, event: DragEvent) {
+pub(super) fn on_drag_leave(page: &PageHandle, event: DragEvent) {
     // Ignore moves between two elements of the page, for which `dragleave` also fires.
     if event.related_target().is_none() {
         page.dispatch(Change::SetDragging(false));
     }
 }
 
-pub fn on_drop(page: &PageHandle, event: DragEvent) {
+pub(super) fn on_drop(page: &PageHandle, event: DragEvent) {
     event.prevent_default();
     page.dispatch(Change::SetDragging(false));
     if let Some(dropped_data) = event.data_transfer() {

@@ -7,22 +7,22 @@ use web_sys::window;
 use super::site;
 
 /// Returns the page's URL, and an error for each of its invalid parameters.
-pub fn read() -> (PageUrl, Vec<DocError>) {
+pub(crate) fn read() -> (PageUrl, Vec<DocError>) {
     with_address_bar(|address_bar| address_bar.read())
 }
 
-pub fn current_url() -> PageUrl {
+pub(crate) fn current_url() -> PageUrl {
     let (url, _) = read();
     url
 }
 
 /// Whether the address has parameters that belong to the page's host.
-pub fn has_host_params() -> bool {
+pub(crate) fn has_host_params() -> bool {
     with_address_bar(|address_bar| address_bar.has_host_params())
 }
 
 /// Returns the address that opens `url` in this tab. Unlike a link, it has the host's parameters.
-pub fn for_url(url: &PageUrl) -> String {
+pub(crate) fn for_url(url: &PageUrl) -> String {
     site::document_url() + &with_address_bar(|address_bar| address_bar.rewrite(url))
 }
 

@@ -18,14 +18,14 @@ use yew::prelude::*;
 /// How often a hidden element in the viewport is tested. No event reports a change of its styles.
 const STYLE_POLL_MS: u32 = 250;
 
-pub struct SizeObserver {
+pub(crate) struct SizeObserver {
     observer: ResizeObserver,
     _callback: Closure<dyn FnMut()>,
 }
 
 impl SizeObserver {
     /// Calls `callback` once initially, and then whenever `element` is resized.
-    pub fn new(element: &Element, callback: impl FnMut() + 'static) -> Option<Self> {
+    pub(crate) fn new(element: &Element, callback: impl FnMut() + 'static) -> Option<Self> {
         let closure = Closure::new(callback);
         let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
@@ -39,7 +39,7 @@ impl Drop for SizeObserver {
     }
 }
 
-pub struct VisibilityObserver {
+pub(crate) struct VisibilityObserver {
     observer: IntersectionObserver,
     _callback: Closure<dyn FnMut(Array)>,
 }
@@ -47,7 +47,7 @@ pub struct VisibilityObserver {
 impl VisibilityObserver {
     /// Calls `callback` with the new visibility whenever `element` enters or leaves the viewport. If a style is hiding
     /// it when it enters, it becomes visible once that ends. A visible element needs no timer.
-    pub fn new(element: &Element, callback: impl Fn(bool) + 'static) -> Option<Self> {
+    pub(crate) fn new(element: &Element, callback: impl Fn(bool) + 'static) -> Option<Self> {
         // The observer's first report can arrive after a frame has been played.
         if is_hidden_by_style(element) {
             callback(false);
@@ -106,7 +106,7 @@ fn is_hidden_by_style(element: &Element) -> bool {
 
 /// Adds listeners directly to `element`, and removes them when the result is dropped. Use this instead of yew's
 /// handlers for events that fire many times per frame or need `prevent_default`.
-pub fn listen(
+pub(crate) fn listen(
     element: &Element,
     event_types: &[&'static str],
     handler: impl Fn(&Event) + 'static,
@@ -138,16 +138,16 @@ where
 }
 
 /// Returns the wall-clock time since the page was opened, in milliseconds.
-pub fn now_ms() -> f64 {
+pub(crate) fn now_ms() -> f64 {
     window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
 }
 
-pub fn prefers_reduced_motion() -> bool {
+pub(crate) fn prefers_reduced_motion() -> bool {
     REDUCED_MOTION_QUERY.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
 }
 
 /// Whether the primary pointer is imprecise, as on a touchscreen.
-pub fn has_coarse_pointer() -> bool {
+pub(crate) fn has_coarse_pointer() -> bool {
     COARSE_POINTER_QUERY.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
 }
 
@@ -161,14 +161,14 @@ thread_local! {
 }
 
 /// Scrolls by the shortest distance that makes `element` visible.
-pub fn scroll_into_view(element: &Element) {
+pub(crate) fn scroll_into_view(element: &Element) {
     let options = ScrollIntoViewOptions::new();
     options.set_block(ScrollLogicalPosition::Nearest);
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
 /// Copies `text` to the clipboard. Returns `false` if the Clipboard API is unavailable or the browser refuses.
-pub async fn write_to_clipboard(text: &str) -> bool {
+pub(crate) async fn write_to_clipboard(text: &str) -> bool {
     let Some(navigator) = window().map(|window| window.navigator()) else { return false };
     if Reflect::has(&navigator, &"clipboard".into()) != Ok(true) {
         return false;
@@ -178,7 +178,7 @@ pub async fn write_to_clipboard(text: &str) -> bool {
 
 /// Positions the top left corner of `element` in its container, in CSS pixels. Uses the CSSOM, because a content
 /// security policy may forbid `style` attributes.
-pub fn set_position(element: &HtmlElement, x: f32, y: f32) {
+pub(crate) fn set_position(element: &HtmlElement, x: f32, y: f32) {
     let format_px = |length: f32| [&tenths(length), "px"].concat();
     // Ignore the results, because setting a known property to a length cannot fail.
     let _ = element.style().set_property("left", &format_px(x));
@@ -186,7 +186,7 @@ pub fn set_position(element: &HtmlElement, x: f32, y: f32) {
 }
 
 /// Returns the factor by which CSS zoom and transforms enlarge `element`. A deck scales its slides to the screen.
-pub fn rendered_scale(element: &Element) -> f32 {
+pub(crate) fn rendered_scale(element: &Element) -> f32 {
     let rendered_width = element.get_bounding_client_rect().width() as f32;
     let width = element.dyn_ref().map_or(0, HtmlElement::offset_width) as f32;
     // The layout width is rounded.
@@ -194,7 +194,7 @@ pub fn rendered_scale(element: &Element) -> f32 {
 }
 
 /// Returns the position of the pointer in `element`, in the element's own pixels. Presenter mode zooms some elements.
-pub fn local_position(element: &Element, event: &MouseEvent) -> (f32, f32) {
+pub(crate) fn local_position(element: &Element, event: &MouseEvent) -> (f32, f32) {
     let bounds = element.get_bounding_client_rect();
     let scale = rendered_scale(element);
     let x = f64::from(event.client_x()) - bounds.left();

@@ -17,12 +17,12 @@ extern "C" {
 }
 
 /// Fetches `url`, relative to the document. The error names the URL and the HTTP status, if there is one.
-pub async fn fetch_text(url: &str) -> Result<String, String> {
+pub(crate) async fn fetch_text(url: &str) -> Result<String, String> {
     fetch_text_with_cache(url, "default").await
 }
 
 /// Like [`fetch_text`], with a value for the `cache` option of `fetch`.
-pub async fn fetch_text_with_cache(url: &str, cache: &str) -> Result<String, String> {
+pub(crate) async fn fetch_text_with_cache(url: &str, cache: &str) -> Result<String, String> {
     let source: Source = offline_loader().unwrap_or_else(|| global().into()).unchecked_into();
     let options = Object::new();
     let _ = Reflect::set(&options, &"cache".into(), &cache.into());

@@ -8,7 +8,7 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
 /// Serializes to a JSON-compatible value: maps become plain objects, and `None` becomes `null`.
-pub fn to_js(value: &impl Serialize) -> JsValue {
+pub(crate) fn to_js(value: &impl Serialize) -> JsValue {
     // The `null` fallback is never used: serialization fails only for maps with non-string keys, and callers pass none.
     let result = value.serialize(&Serializer::json_compatible());
     result.unwrap_or(JsValue::NULL)
@@ -16,7 +16,7 @@ pub fn to_js(value: &impl Serialize) -> JsValue {
 
 /// Converts a JavaScript value to the scenario parser's `Value`. Serde is not used because it cannot distinguish
 /// `undefined` (an omitted field) from `null` (an explicit "none").
-pub fn from_js(value: &JsValue) -> Result<Value, DocError> {
+pub(crate) fn from_js(value: &JsValue) -> Result<Value, DocError> {
     convert_at_path(value, "", 0)
 }
 

@@ -1,19 +1,19 @@
 //! Browser support code: wrappers for APIs that yew does not cover, icons, and bindings to the custom element's
 //! JavaScript.
 
-pub mod address;
+pub(super) mod address;
 mod dom;
 mod fetch;
-pub mod icon;
+pub(super) mod icon;
 mod js_value;
-pub mod print;
-pub mod scripts;
-pub mod site;
+pub(super) mod print;
+pub(super) mod scripts;
+pub(super) mod site;
 
-pub use dom::{
+pub(super) use dom::{
     SizeObserver, VisibilityObserver, has_coarse_pointer, listen, local_position, now_ms, prefers_reduced_motion,
     rendered_scale, scroll_into_view, set_position, use_element, write_to_clipboard,
 };
-pub use fetch::{fetch_text, fetch_text_with_cache};
-pub use icon::Icon;
-pub use js_value::{from_js, to_js};
+pub(super) use fetch::{fetch_text, fetch_text_with_cache};
+pub(super) use icon::Icon;
+pub(super) use js_value::{from_js, to_js};

@@ -9,7 +9,7 @@ use web_sys::{Element, window};
 ///
 /// This bypasses yew, which postpones rendering after 16 ms of work. The browser does not wait, so on a page with
 /// several elements, the later ones would be blank.
-pub fn fill_while_printing(
+pub(crate) fn fill_while_printing(
     container: Element,
     render: impl Fn(&Element) -> String + 'static,
 ) -> Option<[EventListener; 2]> {
@@ -22,7 +22,7 @@ pub fn fill_while_printing(
 }
 
 /// Returns the markup of an image that scales to the width of the paper. The core escapes the text in `shapes`.
-pub fn scalable_svg(class: &str, shapes: &[Shape], (width, height): (f32, f32)) -> String {
+pub(crate) fn scalable_svg(class: &str, shapes: &[Shape], (width, height): (f32, f32)) -> String {
     let shapes: String = shapes.iter().map(element).collect();
     format!(r#"<svg class="{class}" viewBox="0 0 {} {}">{shapes}</svg>"#, tenths(width), tenths(height))
 }

@@ -40,28 +40,28 @@ thread_local! {
 }
 
 /// Stores the JavaScript services that this module calls. Call this before any other function in the module.
-pub fn set_kit(kit: Kit) {
+pub(crate) fn set_kit(kit: Kit) {
     KIT.replace(Some(kit));
 }
 
 /// Returns the URL of one of the page's files, which a bundler may have renamed. Empty if the URL is unknown.
-pub fn asset_url(file: &str) -> String {
+pub(crate) fn asset_url(file: &str) -> String {
     KIT.with_borrow(|kit| kit.as_ref().map(|kit| kit.address(file))).unwrap_or_default()
 }
 
 /// Returns the translation catalog for `host`'s language, if it has been fetched.
-pub fn translation_catalog(host: &HtmlElement) -> Option<String> {
+pub(crate) fn translation_catalog(host: &HtmlElement) -> Option<String> {
     KIT.with_borrow(|kit| kit.as_ref()?.catalog(host))
 }
 
 /// Creates a `Painter` (see `painter.js`) for `canvas`. Unless `on_main_thread` is set, it may run in a worker.
-pub fn create_painter<T: JsCast>(canvas: &HtmlCanvasElement, on_main_thread: bool) -> Option<T> {
+pub(crate) fn create_painter<T: JsCast>(canvas: &HtmlCanvasElement, on_main_thread: bool) -> Option<T> {
     KIT.with_borrow(|kit| Some(kit.as_ref()?.painter(canvas, on_main_thread)?.unchecked_into()))
 }
 
 /// Runs a job in the web worker. Aborting `controller` asks the job to finish early. Returns `None` if the worker
 /// cannot be loaded or crashes.
-pub async fn run_job(
+pub(crate) async fn run_job(
     job: Job,
     files: Vec<File>,
     lang: Lang,

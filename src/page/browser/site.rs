@@ -14,12 +14,12 @@ pub(super) fn offline_loader() -> Option<JsValue> {
 }
 
 /// Whether this is an exported web page, which has no manual and no files to embed.
-pub fn is_single_file() -> bool {
+pub(crate) fn is_single_file() -> bool {
     offline_loader().is_some_and(|loader| Reflect::get(&loader, &"isSingleFile".into()) == Ok(JsValue::TRUE))
 }
 
 /// Returns the content of the file, if this is an exported web page.
-pub fn exported_page() -> Option<ExportedPage> {
+pub(crate) fn exported_page() -> Option<ExportedPage> {
     if !is_single_file() {
         return None;
     }
@@ -39,12 +39,12 @@ extern "C" {
 }
 
 /// Whether the application's URL is a local path, which is private and of no use to other people.
-pub fn is_on_disk() -> bool {
+pub(crate) fn is_on_disk() -> bool {
     offline_loader().is_some() && app_url().is_some_and(|url| !url.starts_with("http"))
 }
 
 /// Returns the prefix with which the page's files can be fetched, or `None` if a bundler has renamed them.
-pub fn asset_prefix() -> Option<String> {
+pub(crate) fn asset_prefix() -> Option<String> {
     const KNOWN_ASSET: &str = "monscope.sheet.txt";
     if is_single_file() {
         return Some(String::new());
@@ -53,25 +53,25 @@ pub fn asset_prefix() -> Option<String> {
 }
 
 /// Returns the URL of the folder with the manual and the elements' scripts, if there is one.
-pub fn folder_url() -> Option<String> {
+pub(crate) fn folder_url() -> Option<String> {
     if is_single_file() { None } else { asset_prefix() }
 }
 
 /// Whether the elements' scripts are on a server, from which the Embed dialog loads its preview.
-pub fn can_embed() -> bool {
+pub(crate) fn can_embed() -> bool {
     folder_url().is_some() && !is_on_disk()
 }
 
 /// Whether this build has the packed script that a web page needs. Packing would slow down `trunk serve`.
-pub const IS_PACKED: bool = !cfg!(debug_assertions);
+pub(crate) const IS_PACKED: bool = !cfg!(debug_assertions);
 
 /// Returns the URL of the standalone page. A bundle has none.
-pub fn app_url() -> Option<String> {
+pub(crate) fn app_url() -> Option<String> {
     if is_single_file() { Some(document_url()) } else { Some(folder_url()? + "index.html") }
 }
 
 /// Returns the URL of the current document, without query or fragment.
-pub fn document_url() -> String {
+pub(crate) fn document_url() -> String {
     let href = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }

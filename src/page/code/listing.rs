@@ -6,7 +6,7 @@ use monscope_core::view::code::{CodeFunction, CodeLine};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct ListingProps {
+pub(crate) struct ListingProps {
     pub function: CodeFunction,
     pub lang: Lang,
     /// Opens the story of a rule. Without it, the lines have no links.
@@ -15,7 +15,7 @@ pub struct ListingProps {
 }
 
 #[component]
-pub fn Listing(props: &ListingProps) -> Html {
+pub(crate) fn Listing(props: &ListingProps) -> Html {
     let function = &props.function;
     // Both hold line indices. A group of routine checks is identified by its first line.
     let open_checks = use_state(Vec::new);

@@ -16,10 +16,10 @@ use super::browser::icon;
 use super::stage::svg;
 use super::state::{RunHandle, use_run};
 use super::widgets::icon_button;
-pub use listing::Listing;
+pub(super) use listing::Listing;
 
 #[derive(PartialEq, Properties)]
-pub struct DecisionProps {
+pub(super) struct DecisionProps {
     pub run: RunHandle,
     pub mon: MonId,
     pub event: Option<EventId>,
@@ -34,7 +34,7 @@ pub struct DecisionProps {
 }
 
 #[component]
-pub fn DecisionView(props: &DecisionProps) -> Html {
+pub(super) fn DecisionView(props: &DecisionProps) -> Html {
     let &DecisionProps { ref run, mon, event, listings, lang, ref function, ref on_story } = props;
     let history = use_run(run, |run| (run.revision().loads, run.revision().history));
     let decision = use_memo((event, history, lang), |_| {
@@ -60,13 +60,13 @@ pub fn DecisionView(props: &DecisionProps) -> Html {
     }
 }
 
-pub fn variable_table(variables: &[Story]) -> Html {
+pub(super) fn variable_table(variables: &[Story]) -> Html {
     let render_row = |row: &Story| html! { <div><dt>{ row.name }</dt><dd>{ svg::line(&row.words) }</dd></div> };
     html! { <dl class="variables">{ for variables.iter().map(render_row) }</dl> }
 }
 
 /// Formats `phrase` with the name of `mon`.
-pub fn about_monitor(phrase: Phrase, run: &RunHandle, mon: MonId, lang: Lang) -> String {
+pub(super) fn about_monitor(phrase: Phrase, run: &RunHandle, mon: MonId, lang: Lang) -> String {
     phrase.with("mon", run.with_player(|player| Names { player, lang }.mon(mon))).text(lang)
 }
 
@@ -122,7 +122,7 @@ fn calls_to_show<'a>(root: &'a CodeFunction, name: Option<&str>) -> Vec<&'a Code
 }
 
 #[derive(PartialEq, Properties)]
-pub struct DecisionButtonsProps {
+pub(super) struct DecisionButtonsProps {
     pub run: RunHandle,
     pub mon: MonId,
     /// The decision that is shown.
@@ -134,7 +134,7 @@ pub struct DecisionButtonsProps {
 
 /// Renders "Previous decision" and "Next decision", and a status line that says where they led.
 #[component]
-pub fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
+pub(super) fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
     let &DecisionButtonsProps { ref run, mon, event, lang, ref on_step } = props;
     let history = use_run(run, |run| run.revision().history);
     // The position at which a button found no decision, and the message to show until the position changes.

@@ -39,7 +39,7 @@ fn release_label(page: &PageHandle) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct TopBarProps {
+pub(crate) struct TopBarProps {
     pub standalone: bool,
     /// Whether a story or lesson is shown. If so, the bar omits the run's title, because the story has its own.
     pub in_story: bool,
@@ -48,7 +48,7 @@ pub struct TopBarProps {
 }
 
 #[component]
-pub fn TopBar(props: &TopBarProps) -> Html {
+pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
 

@@ -32,7 +32,7 @@ const EXAMPLE_CONDITIONS: [&str; 6] = [
 ];
 
 /// Renders the button that shows or hides the breakpoint form.
-pub fn toggle_button(page: &PageHandle) -> Html {
+pub(crate) fn toggle_button(page: &PageHandle) -> Html {
     let count = page.run.with_player(|player| player.stops().len());
     html! {
         <button type="button" class={classes!("chip", (count > 0).then_some("act"))}
@@ -45,7 +45,7 @@ pub fn toggle_button(page: &PageHandle) -> Html {
 }
 
 /// Returns the label of a preset breakpoint, or else the condition as it was typed.
-pub fn breakpoint_label(run: &RunHandle, lang: Lang, condition: &str) -> String {
+pub(crate) fn breakpoint_label(run: &RunHandle, lang: Lang, condition: &str) -> String {
     if let Some((phrase, _)) = PRESETS.iter().find(|(_, preset)| *preset == condition) {
         return lang.owned(*phrase);
     }
@@ -98,7 +98,7 @@ fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
 }
 
 /// Renders the breakpoint form.
-pub fn view(page: &PageHandle) -> Html {
+pub(crate) fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let presets = preset_conditions(page);
     let custom_items = custom_items(page, &presets);

@@ -26,12 +26,12 @@ pub(super) const MESSAGE_LIST_WIDTH_PX: f32 = 216.0;
 const MAX_LISTED_MESSAGES: usize = 100;
 
 #[derive(PartialEq, Properties)]
-pub struct ContextMenuProps {
+pub(crate) struct ContextMenuProps {
     pub ring: Ring,
     pub menu: Menu,
 }
 
-pub fn view(page: &PageHandle, ring: &Ring) -> Html {
+pub(crate) fn view(page: &PageHandle, ring: &Ring) -> Html {
     match page.menu {
         None | Some(Menu::Share | Menu::Overlays | Menu::More) => Html::default(),
         Some(menu) => html! { <ContextMenu ring={ring.clone()} {menu} /> },
@@ -75,7 +75,7 @@ fn belongs_in_submenu(item: &Item) -> bool {
 }
 
 #[component]
-pub fn ContextMenu(props: &ContextMenuProps) -> Html {
+pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
     let page = &use_page();
     let ring = &props.ring;
     let target = props.menu;

@@ -17,7 +17,7 @@ use crate::page::widgets::focus;
 use crate::page::{panels, story};
 
 /// Runs the shortcut for a key press. `is_keyboard_focus` says whether the user moved the focus with the keyboard.
-pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) {
+pub(crate) fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) {
     let key = event.key();
     let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
     let is_undo = !event.alt_key() && !event.shift_key() && key == "z";

@@ -1,12 +1,12 @@
 //! The toolbars, menus and keyboard shortcuts that control the cluster and playback.
 
-pub mod bar;
-pub mod breakpoints;
-pub mod context_menu;
-pub mod keyboard;
+pub(super) mod bar;
+pub(super) mod breakpoints;
+pub(super) mod context_menu;
+pub(super) mod keyboard;
 mod menu_position;
 mod overlays;
-pub mod presenter;
-pub mod timeline_options;
-pub mod toolbar;
-pub mod transport;
+pub(super) mod presenter;
+pub(super) mod timeline_options;
+pub(super) mod toolbar;
+pub(super) mod transport;

@@ -9,7 +9,7 @@ use crate::page::browser::icon;
 use crate::page::state::PageHandle;
 
 /// Renders a checkbox for each overlay. Toggling one leaves the menu open, so that overlays can be compared.
-pub fn menu_items(page: &PageHandle) -> Html {
+pub(super) fn menu_items(page: &PageHandle) -> Html {
     let enabled_overlays = page.run.with_player(|player| player.scenario().overlays);
     let edition = page.run.with_player(|player| player.scenario().edition);
 

@@ -13,7 +13,7 @@ use crate::page::state::{Change, use_page};
 const HIDE_DELAY_MS: u32 = 4_000;
 
 #[component]
-pub fn PresenterHelp() -> Html {
+pub(crate) fn PresenterHelp() -> Html {
     let page = &use_page();
     let node = use_node_ref();
     let is_pointer_idle = use_pointer_idle(&node);

@@ -9,7 +9,7 @@ use super::breakpoints;
 use crate::page::browser::icon;
 use crate::page::state::{Axis, Change, PageHandle};
 
-pub fn view(page: &PageHandle) -> Html {
+pub(crate) fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let is_recorded = page.run.is_recorded();
     // A recording has no phases, and only a recording offers the linear scale.
@@ -43,7 +43,7 @@ pub fn view(page: &PageHandle) -> Html {
 
 /// Renders the buttons in the timeline's corner: one stops looping, and the other returns to the run that the user
 /// abandoned.
-pub fn corner_buttons(page: &PageHandle) -> Html {
+pub(crate) fn corner_buttons(page: &PageHandle) -> Html {
     let can_return = !page.run.is_recorded() && page.run.with_player(|player| player.has_left());
     let end_loop_button = page.run.loop_range().map(|(from, to)| end_loop_button(page, from, to));
 

@@ -12,7 +12,7 @@ use crate::page::state::{Change, Menu, PageHandle, Tool, use_page, use_run};
 use crate::page::widgets::{arrow_key_target, focus, is_repeated_click, keep_focus, tooltip_text, with_shortcut};
 
 /// The tools with their labels and shortcuts. The first [`COMMON_TOOL_COUNT`] are always visible. Select has no button.
-pub const TOOLS: [(Tool, Phrase, &str); 9] = [
+pub(crate) const TOOLS: [(Tool, Phrase, &str); 9] = [
     (Tool::Kill, Phrase::ToolKill, "K"),
     (Tool::Restart, Phrase::ToolRestart, "R"),
     (Tool::Partition, Phrase::ToolPartition, "G"),
@@ -25,9 +25,9 @@ pub const TOOLS: [(Tool, Phrase, &str); 9] = [
 ];
 const COMMON_TOOL_COUNT: usize = 5;
 
-pub const HEAL_KEY: &str = "H";
-pub const MESSAGE_LIST_KEY: &str = "F";
-pub const UNDO_KEY: &str = "Z";
+pub(crate) const HEAL_KEY: &str = "H";
+pub(crate) const MESSAGE_LIST_KEY: &str = "F";
+pub(crate) const UNDO_KEY: &str = "Z";
 
 /// Returns the hint that is shown for a tool before any monitor is picked.
 const fn default_hint(tool: Tool) -> Phrase {
@@ -45,13 +45,13 @@ const fn default_hint(tool: Tool) -> Phrase {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct ToolbarProps {
+pub(crate) struct ToolbarProps {
     /// Whether a story is shown, which hides Undo until there is an action to undo.
     pub in_story: bool,
 }
 
 #[component]
-pub fn Toolbar(props: &ToolbarProps) -> Html {
+pub(crate) fn Toolbar(props: &ToolbarProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
 

@@ -14,13 +14,14 @@ use crate::page::state::{Change, PageHandle, RunHandle, UpdateRate, use_page, us
 use crate::page::widgets::with_shortcut;
 
 /// The slider's speeds, in thousandths of real time, spaced roughly logarithmically.
-pub const SPEEDS_MILLI: [u32; 13] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
+pub(crate) const SPEEDS_MILLI: [u32; 13] =
+    [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
 
 /// The speed at which a simulated second takes a second.
 const REAL_TIME_SPEED_MILLI: u32 = 1_000;
 
 #[derive(PartialEq, Properties)]
-pub struct TransportProps {
+pub(crate) struct TransportProps {
     /// The element that [`use_clock`] writes the time to.
     pub clock: NodeRef,
     /// The playback status to show beside the clock, such as "paused".
@@ -31,7 +32,7 @@ pub struct TransportProps {
 /// The playback controls. A simulation has one row, and a menu for the less common controls. A recording has no
 /// caption, which leaves room for all of its controls in the row.
 #[component]
-pub fn Transport(props: &TransportProps) -> Html {
+pub(crate) fn Transport(props: &TransportProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
 
@@ -103,7 +104,7 @@ fn time_menu(page: &PageHandle) -> Html {
 }
 
 /// Closes the menu when the user clicks outside the playback controls.
-pub fn close_menu_on_click(page: &PageHandle, event: MouseEvent) {
+pub(crate) fn close_menu_on_click(page: &PageHandle, event: MouseEvent) {
     let is_outside = |target: Element| matches!(target.closest(".playback"), Ok(None));
     if page.shows_time_controls && event.target_dyn_into().is_some_and(is_outside) {
         page.dispatch(Change::ShowTimeControls(false));
@@ -201,12 +202,12 @@ fn provenance_legend(lang: Lang) -> Html {
     html! { <ul class="provenance" aria-label={lang.say(Phrase::RecordedMarks)}>{ for Known::ALL.map(to_item) }</ul> }
 }
 
-pub fn toggle_playback(run: &RunHandle) {
+pub(crate) fn toggle_playback(run: &RunHandle) {
     run.set_playing(!run.is_playing());
 }
 
 /// Returns the status to show beside the clock, such as "paused".
-pub fn playback_status(run: &RunHandle, lang: Lang) -> Option<String> {
+pub(crate) fn playback_status(run: &RunHandle, lang: Lang) -> Option<String> {
     if run.is_recorded() {
         return Some(lang.owned(Phrase::RecordedChip));
     }

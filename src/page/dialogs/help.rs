@@ -10,8 +10,8 @@ use crate::page::panels::PANELS;
 use crate::page::state::PageHandle;
 use crate::page::widgets::Modal;
 
-pub const PRESENTER_MODE_KEY: &str = "V";
-pub const PASTE_KEY: &str = "O";
+pub(crate) const PRESENTER_MODE_KEY: &str = "V";
+pub(crate) const PASTE_KEY: &str = "O";
 
 const SHORTCUTS: [(&str, Phrase); 15] = [
     ("Space", Phrase::HelpPlay),
@@ -31,7 +31,7 @@ const SHORTCUTS: [(&str, Phrase); 15] = [
     ("Esc", Phrase::HelpEscape),
 ];
 
-pub fn view(page: &PageHandle) -> Html {
+pub(crate) fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let panel_shortcuts = PANELS.iter().map(|panel| (panel.shortcut_key, panel.title));
     let shortcuts = SHORTCUTS.into_iter().chain(panel_shortcuts);

@@ -1,6 +1,6 @@
 //! Modal dialogs, exports and notifications.
 
-pub mod export;
-pub mod help;
-pub mod notifications;
-pub mod share;
+pub(super) mod export;
+pub(super) mod help;
+pub(super) mod notifications;
+pub(super) mod share;

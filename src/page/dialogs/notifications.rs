@@ -11,7 +11,7 @@ use crate::page::stage::svg::line;
 use crate::page::state::{Change, PageHandle};
 use crate::page::widgets::icon_button;
 
-pub fn view(page: &PageHandle) -> Html {
+pub(crate) fn view(page: &PageHandle) -> Html {
     let is_error = page.notice.as_ref().is_some_and(|notice| notice.is_error);
     let shown_notice = if page.dialog.is_none() { page.notice.as_ref() } else { None };
 

@@ -57,7 +57,7 @@ fn listen_to_window(page: PageHandle) -> Option<[EventListener; 2]> {
 }
 
 #[component]
-pub fn EditorPanel() -> Html {
+pub(crate) fn EditorPanel() -> Html {
     let inspected_page = use_page();
     let page = &PageHandle::new(&inspected_page.run.first(), &inspected_page.ui);
     use_run(&page.run, |run| run.revision().commands);

@@ -14,7 +14,7 @@ const STANDALONE_ATTRIBUTE: &str = "from-address";
 
 /// An element's configuration, and the errors found in it.
 #[derive(Clone, Default)]
-pub struct ElementConfig {
+pub(crate) struct ElementConfig {
     /// The page's URL, or the equivalent of an embedded element's attributes. Its `text` is the element's scenario
     /// document.
     pub url: PageUrl,
@@ -26,7 +26,7 @@ pub struct ElementConfig {
 impl ElementConfig {
     /// Reads the configuration of `host`. `document` is the scenario's text, or empty. Invalid options are skipped and
     /// recorded in `errors`.
-    pub fn read(host: &HtmlElement, document: &str) -> Self {
+    pub(crate) fn read(host: &HtmlElement, document: &str) -> Self {
         let standalone = host.has_attribute(STANDALONE_ATTRIBUTE);
         let (mut url, errors) = if standalone {
             address::read()
@@ -42,13 +42,13 @@ impl ElementConfig {
     }
 
     /// Whether the two configurations differ in scenario, seed or document.
-    pub fn has_different_run(&self, other: &Self) -> bool {
+    pub(crate) fn has_different_run(&self, other: &Self) -> bool {
         let (own, other) = (&self.url, &other.url);
         own.scenario != other.scenario || own.seed != other.seed || own.text != other.text
     }
 
     /// Returns the scenario to load. Unlike the standalone page, an embedded element does not replace an unknown one.
-    pub fn scenario(&self) -> Result<Scenario, DocError> {
+    pub(crate) fn scenario(&self) -> Result<Scenario, DocError> {
         match self.errors.iter().find(|error| error.path == "scenario") {
             Some(error) if !self.standalone => Err(error.clone()),
             _ => self.url.load_scenario(),
@@ -57,7 +57,7 @@ impl ElementConfig {
 }
 
 /// Warns the page's author in the console. The scenario may still be valid, but mean something else.
-pub fn warn_about_joined_lines(host: &HtmlElement, text: &str) {
+pub(crate) fn warn_about_joined_lines(host: &HtmlElement, text: &str) {
     if !host.has_attribute("src") && has_joined_lines(text) {
         web_sys::console::warn_2(&["monscope: ", Lang::En.say(Phrase::FigureJoinedLines)].concat().into(), host);
     }
@@ -65,7 +65,7 @@ pub fn warn_about_joined_lines(host: &HtmlElement, text: &str) {
 
 /// Returns the language of the nearest `lang` attribute, and loads its translations. Falls back to English if the
 /// language is unsupported or its translations could not be fetched.
-pub fn resolve_language(host: &HtmlElement) -> Lang {
+pub(crate) fn resolve_language(host: &HtmlElement) -> Lang {
     let lang_element = host.closest("[lang]").ok().flatten();
     let Some(lang) = lang_element.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?)) else {
         return Lang::default();

@@ -30,7 +30,7 @@ fn dispatch(host: &HtmlElement, name: &str, detail: &impl Serialize) {
 }
 
 /// Reports simulation events and errors to the host page until it is dropped.
-pub struct ElementEvents {
+pub(crate) struct ElementEvents {
     queue: Rc<EventQueue>,
     _subscription: Subscription,
 }
@@ -54,7 +54,7 @@ struct EventQueue {
 }
 
 impl ElementEvents {
-    pub fn new(host: HtmlElement, run: &RunHandle, lang: Lang) -> Self {
+    pub(crate) fn new(host: HtmlElement, run: &RunHandle, lang: Lang) -> Self {
         let queue = Rc::new(EventQueue {
             host,
             run: run.clone(),
@@ -77,7 +77,7 @@ impl ElementEvents {
         Self { queue, _subscription: subscription }
     }
 
-    pub fn report_errors(&self, errors: &[DocError]) {
+    pub(crate) fn report_errors(&self, errors: &[DocError]) {
         if !errors.is_empty() {
             let localized_errors = errors.iter().map(|error| Problem::new(error, self.queue.lang));
             self.queue.pending_errors.borrow_mut().extend(localized_errors);

@@ -1,9 +1,9 @@
 //! The Rust side of the custom elements: attributes, events, startup and the JavaScript API.
 
-pub mod attributes;
-pub mod events;
-pub mod exports;
-pub mod figure;
-pub mod input;
+pub(super) mod attributes;
+pub(super) mod events;
+pub(super) mod exports;
+pub(super) mod figure;
+pub(super) mod input;
 mod root;
-pub mod startup;
+pub(super) mod startup;

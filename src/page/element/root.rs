@@ -18,7 +18,7 @@ thread_local! {
 }
 
 /// A reusable yew application root and the DOM element that it renders into.
-pub struct Root {
+pub(super) struct Root {
     element: HtmlElement,
     app: AppHandle<Tree>,
     _listeners: [EventListener; 5],
@@ -38,7 +38,7 @@ fn Tree(props: &RootContentProps) -> Html {
 
 impl Root {
     /// Replaces the children of `container` with `content`, reusing a root if possible. Returns `None` on a DOM error.
-    pub fn acquire(container: &HtmlElement, content: Html) -> Option<Self> {
+    pub(super) fn acquire(container: &HtmlElement, content: Html) -> Option<Self> {
         let page_key = NEXT_KEY.get();
         NEXT_KEY.set(page_key.wrapping_add(1));
         let props = RootContentProps { keyed_content: Some((page_key, content)) };
@@ -67,7 +67,7 @@ impl Root {
         })
     }
 
-    pub fn release(mut self) {
+    pub(super) fn release(mut self) {
         self.element.remove();
         // Defer the cleanup, so that any pending yew render runs before the content is removed.
         spawn_local(async move {

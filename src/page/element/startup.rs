@@ -31,7 +31,7 @@ use crate::page::state::{Change, EditorHandle, Notice, RunHandle, UiState, View,
 use crate::page::troubleshoot::{opens_report, prepare_document};
 
 /// The application running in one `<mon-scope>` element.
-pub struct Page {
+pub(crate) struct Page {
     initial_state: Rc<InitialState>,
     root: Root,
     host: HtmlElement,
@@ -43,7 +43,7 @@ pub struct Page {
 impl Page {
     /// Renders the page into `container`. For `document`, see [`ElementConfig::read`]. The run continues from
     /// `preview_ms`, the time that the preview animation has reached.
-    pub fn mount(
+    pub(crate) fn mount(
         host: HtmlElement,
         container: &HtmlElement,
         document: &str,
@@ -109,20 +109,20 @@ impl Page {
         })
     }
 
-    pub fn run(&self) -> &RunHandle {
+    pub(crate) fn run(&self) -> &RunHandle {
         &self.initial_state.run
     }
 
-    pub fn lang(&self) -> Lang {
+    pub(crate) fn lang(&self) -> Lang {
         self.initial_state.ui.lang
     }
 
-    pub fn unmount(self) {
+    pub(crate) fn unmount(self) {
         self.root.release();
     }
 
     /// Applies the options that have changed, and leaves the rest of the state as the user set it.
-    pub fn update(&self, document: &str) {
+    pub(crate) fn update(&self, document: &str) {
         let previous_document = self.document.replace(document.to_owned());
         // Ignore updates that are caused only by the standalone page rewriting its own URL.
         if previous_document == document && self.initial_state.standalone {

@@ -15,7 +15,7 @@ use crate::page::widgets::with_code;
 
 type FindHandle = JobHandle<FindForm, FindResults>;
 
-pub struct FindForm {
+pub(super) struct FindForm {
     /// The preset goal, or `None` to search for `condition`.
     preset: Option<GoalPreset>,
     condition: String,
@@ -84,7 +84,7 @@ impl FindForm {
     }
 }
 
-pub struct FindResults {
+pub(super) struct FindResults {
     goal: Said,
     /// Whether the goal is two leaders, and the majority rule keeps them from both committing.
     seeks_harmless_leaders: bool,
@@ -155,7 +155,7 @@ fn start_search(handle: &FindHandle) -> Result<(), Said> {
     Ok(())
 }
 
-pub fn view(handle: &FindHandle) -> Html {
+pub(super) fn view(handle: &FindHandle) -> Html {
     let state = handle.state();
     let results = state.job.as_ref().and_then(|job| render_results(handle, &job.results));
     let fields = html! { <>{ goal_fields(handle, &state.form) }{ limit_fields(handle, &state.form) }</> };

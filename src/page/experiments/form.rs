@@ -17,7 +17,7 @@ use crate::page::widgets::with_code;
 /// The space that stays visible above the form's buttons when the results appear.
 const BUTTON_MARGIN_PX: i32 = 8;
 
-pub fn text_field(
+pub(super) fn text_field(
     label: &'static str,
     value: &str,
     placeholder: Option<&'static str>,
@@ -38,29 +38,29 @@ pub fn text_field(
 }
 
 /// Renders a radio button in `group`, or a checkbox if `group` is `None`.
-pub fn choice_input(group: Option<&'static str>, label: &str, checked: bool, onchange: Callback<Event>) -> Html {
+pub(super) fn choice_input(group: Option<&'static str>, label: &str, checked: bool, onchange: Callback<Event>) -> Html {
     let input_type = if group.is_some() { "radio" } else { "checkbox" };
     html! { <label class="check"><input type={input_type} name={group} {checked} {onchange} />{ label }</label> }
 }
 
-pub fn parse_integer<T: FromStr<Err = ParseIntError>>(text: &str, field_label: Phrase) -> Result<T, Said> {
+pub(super) fn parse_integer<T: FromStr<Err = ParseIntError>>(text: &str, field_label: Phrase) -> Result<T, Said> {
     text.trim().replace(',', "").parse().map_err(|error: ParseIntError| match error.kind() {
         IntErrorKind::PosOverflow => Phrase::ExperimentLargeNumber.with("field", field_label),
         _ => Phrase::ExperimentBadNumber.with("field", field_label),
     })
 }
 
-pub fn parse_end_time(text: &str) -> Result<Time, Said> {
+pub(super) fn parse_end_time(text: &str) -> Result<Time, Said> {
     let micros = parse_time_with_default_unit(text, Span::SECOND.as_micros());
     micros.map(Time).ok_or_else(|| Phrase::ExperimentBadTime.into())
 }
 
-pub fn format_seconds(time: Time) -> String {
+pub(super) fn format_seconds(time: Time) -> String {
     Number::millionths(time.as_micros()).to_string()
 }
 
 /// Formats a number with thousands separators, such as `10,000`.
-pub fn format_count(number: u32) -> String {
+pub(super) fn format_count(number: u32) -> String {
     match number {
         ..1_000 => number.to_string(),
         _ => format!("{},{:03}", format_count(number / 1_000), number % 1_000),
@@ -68,7 +68,7 @@ pub fn format_count(number: u32) -> String {
 }
 
 /// The layout that Sweep and Find share: a form with state `F`, the job's progress, and results of type `R`.
-pub struct JobLayout<F, R> {
+pub(super) struct JobLayout<F, R> {
     pub fields: Html,
     pub start_label: Phrase,
     pub start: fn(&JobHandle<F, R>) -> Result<(), Said>,
@@ -78,7 +78,7 @@ pub struct JobLayout<F, R> {
 }
 
 impl<F: 'static, R: JobResults> JobLayout<F, R> {
-    pub fn view(self, handle: &JobHandle<F, R>) -> Html {
+    pub(super) fn view(self, handle: &JobHandle<F, R>) -> Html {
         let lang = handle.page.lang;
         let state = handle.state();
         // Hide the previous job's summary while an error is shown, because the two would seem contradictory.

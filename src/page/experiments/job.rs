@@ -17,7 +17,7 @@ use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::focus;
 
 /// The results that a job has produced so far.
-pub trait JobResults: 'static {
+pub(super) trait JobResults: 'static {
     /// Describes a job that was canceled after `{done}` of `{total}` runs.
     const CANCELED_MESSAGE: Phrase;
 
@@ -32,13 +32,13 @@ pub trait JobResults: 'static {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum JobStatus {
+pub(super) enum JobStatus {
     Running,
     Finished,
     Canceled,
 }
 
-pub struct StartedJob<R> {
+pub(super) struct StartedJob<R> {
     pub results: R,
     pub status: JobStatus,
     /// The title of the job's scenario, which may no longer be loaded.
@@ -56,14 +56,14 @@ impl<R> Drop for StartedJob<R> {
 }
 
 /// The state of the Sweep or Find tab, with form values `F` and job results `R`.
-pub struct ExperimentState<F, R> {
+pub(super) struct ExperimentState<F, R> {
     pub form: F,
     pub error: Option<String>,
     pub job: Option<StartedJob<R>>,
 }
 
 impl<F, R> ExperimentState<F, R> {
-    pub fn is_running(&self) -> bool {
+    pub(super) fn is_running(&self) -> bool {
         self.job.as_ref().is_some_and(|job| job.status == JobStatus::Running)
     }
 
@@ -92,7 +92,7 @@ impl<F, R> ExperimentState<F, R> {
 
 /// Handles for re-rendering the form and moving its focus when the state changes.
 #[derive(Clone)]
-pub struct FormUi {
+pub(super) struct FormUi {
     pub start_button: NodeRef,
     pub cancel_button: NodeRef,
     rerender: UseForceUpdateHandle,
@@ -113,7 +113,7 @@ impl FormUi {
 }
 
 /// A handle for updating a tab's form, and for starting and canceling its job.
-pub struct JobHandle<F, R> {
+pub(super) struct JobHandle<F, R> {
     pub page: PageHandle,
     pub ui: FormUi,
     state: Rc<RefCell<ExperimentState<F, R>>>,
@@ -131,28 +131,28 @@ where
 }
 
 impl<F: 'static, R: JobResults> JobHandle<F, R> {
-    pub fn state(&self) -> Ref<'_, ExperimentState<F, R>> {
+    pub(super) fn state(&self) -> Ref<'_, ExperimentState<F, R>> {
         self.state.borrow()
     }
 
-    pub fn callback<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
+    pub(super) fn callback<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
         let handle = Self { page: self.page.clone(), ui: self.ui.clone(), state: self.state.clone() };
         Callback::from(move |event| handler(&handle, event))
     }
 
-    pub fn update(&self, change: impl FnOnce(&mut ExperimentState<F, R>)) {
+    pub(super) fn update(&self, change: impl FnOnce(&mut ExperimentState<F, R>)) {
         change(&mut self.state.borrow_mut());
         let is_running = self.state().is_running();
         self.ui.update(is_running);
     }
 
     /// Returns a callback that applies `change` to the form.
-    pub fn edit<T>(&self, change: impl Fn(&mut F, T) + 'static) -> Callback<T> {
+    pub(super) fn edit<T>(&self, change: impl Fn(&mut F, T) + 'static) -> Callback<T> {
         self.callback(move |handle, value| handle.update(|state| change(&mut state.form, value)))
     }
 
     /// Starts `job` in the worker, and aborts the previous job.
-    pub fn start(&self, scenario: &Scenario, job: Job, results: R) {
+    pub(super) fn start(&self, scenario: &Scenario, job: Job, results: R) {
         let Ok(abort_controller) = AbortController::new() else { return };
         let lang = self.page.lang;
         let title = title(scenario, lang).to_owned();
@@ -191,7 +191,7 @@ impl<F: 'static, R: JobResults> JobHandle<F, R> {
     }
 
     /// Cancels the job and keeps its partial results. Does not wait for the worker, which may still be downloading.
-    pub fn cancel(&self) {
+    pub(super) fn cancel(&self) {
         self.update(|state| {
             if let Some(job) = state.job.as_mut().filter(|job| job.status == JobStatus::Running) {
                 job.abort_controller.abort();
@@ -201,7 +201,7 @@ impl<F: 'static, R: JobResults> JobHandle<F, R> {
     }
 
     /// Plays a scenario from the results. The Experiments sheet stays open unless it covers the cluster view.
-    pub fn open_result(&self, scenario: Scenario, at: Time) {
+    pub(super) fn open_result(&self, scenario: Scenario, at: Time) {
         let stays_open = super::is_beside_cluster(&self.ui.start_button);
         let tab_to_keep_open = if stays_open { self.page.experiment } else { None };
         self.page.open_playing(scenario, at);
@@ -215,7 +215,7 @@ impl<F: 'static, R: JobResults> JobHandle<F, R> {
         self.page.dispatch(Change::Experiment(tab_to_keep_open));
     }
 
-    pub fn is_result_loaded(&self) -> bool {
+    pub(super) fn is_result_loaded(&self) -> bool {
         self.state().job.as_ref().is_some_and(|job| job.result_load_count == Some(self.page.run.revision().loads))
     }
 }

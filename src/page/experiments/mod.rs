@@ -6,7 +6,7 @@ mod form;
 mod job;
 mod subject;
 mod sweep;
-pub mod what_if;
+pub(super) mod what_if;
 
 use std::rc::Rc;
 
@@ -33,7 +33,7 @@ fn is_beside_cluster(node: &NodeRef) -> bool {
 
 /// The Experiments sheet. Stays mounted while closed, so that forms, jobs and results are kept.
 #[component]
-pub fn Experiments() -> Html {
+pub(crate) fn Experiments() -> Html {
     let page = use_page();
     let sweep_job = use_job();
     let find_job = use_job();

@@ -14,7 +14,7 @@ use crate::page::state::PageHandle;
 
 /// The scenario that an experiment examines, and the faults that the form offers to add to it.
 #[derive(PartialEq)]
-pub struct Subject {
+pub(super) struct Subject {
     scenario: Scenario,
     scripted_fault: Option<Scripted>,
     /// The faults that can be added, each phrased as a question for the user to choose.
@@ -25,7 +25,7 @@ pub struct Subject {
 }
 
 impl Subject {
-    pub fn from_page(page: &PageHandle) -> Self {
+    pub(super) fn from_page(page: &PageHandle) -> Self {
         let scenario = page.run.with_player(Player::as_made);
         Self {
             scripted_fault: scenario.first_fault(),
@@ -37,20 +37,20 @@ impl Subject {
         }
     }
 
-    pub const fn scripted_fault(&self) -> Option<&Scripted> {
+    pub(super) const fn scripted_fault(&self) -> Option<&Scripted> {
         self.scripted_fault.as_ref()
     }
 
     /// Returns the offered question about `fault_kind`. Falls back to the first question if the cluster is too small
     /// for that kind of fault.
-    pub fn question(&self, fault_kind: Option<FaultQuestionKind>) -> Option<&FaultQuestion> {
+    pub(super) fn question(&self, fault_kind: Option<FaultQuestionKind>) -> Option<&FaultQuestion> {
         let fault_kind = fault_kind?;
         self.questions.iter().find(|question| question.topic == fault_kind).or(self.questions.first())
     }
 
     /// Returns the scenario with a fault of `fault_kind` added. Uses the fault's question as the title, unless
     /// `keeps_title` is set.
-    pub fn scenario_with_fault(&self, fault_kind: Option<FaultQuestionKind>) -> Scenario {
+    pub(super) fn scenario_with_fault(&self, fault_kind: Option<FaultQuestionKind>) -> Scenario {
         let mut scenario = self.scenario.clone();
         if let Some(question) = self.question(fault_kind) {
             scenario.script.push(question.fault.clone());
@@ -63,13 +63,17 @@ impl Subject {
     }
 
     /// Formats an action as a command, such as `kill mon.a`.
-    pub fn action_text(&self, scripted: &Scripted) -> String {
+    pub(super) fn action_text(&self, scripted: &Scripted) -> String {
         let monitor_name = |id: &MonId| self.scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
         action(&scripted.action, &monitor_name, Telling::Command, self.lang)
     }
 
     /// Renders a radio button for each question, and a sentence describing the fault that the experiment uses.
-    pub fn view(&self, fault_kind: Option<FaultQuestionKind>, on_select: &Callback<Option<FaultQuestionKind>>) -> Html {
+    pub(super) fn view(
+        &self,
+        fault_kind: Option<FaultQuestionKind>,
+        on_select: &Callback<Option<FaultQuestionKind>>,
+    ) -> Html {
         if self.questions.is_empty() {
             return match self.scripted_fault() {
                 Some(fault) => self.describe_fault(Phrase::AskOwnFault, fault),

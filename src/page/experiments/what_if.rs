@@ -29,7 +29,7 @@ pub(super) fn view(page: &PageHandle) -> Html {
 }
 
 /// Opens the tab and highlights the case in which `failed_mons` fail.
-pub fn show_case(page: &PageHandle, failed_mons: Vec<MonId>) {
+pub(crate) fn show_case(page: &PageHandle, failed_mons: Vec<MonId>) {
     page.dispatch(Change::Experiment(Some(Experiment::WhatIf)));
     page.dispatch(Change::SelectFailure(failed_mons));
 }

@@ -47,7 +47,7 @@ struct CachedClip {
 }
 
 /// Plays, pauses and seeks the run that a figure shows.
-pub struct Controller {
+pub(crate) struct Controller {
     pub run: RunHandle,
     pub spec: FigureSpec,
     pub lang: Lang,
@@ -98,7 +98,7 @@ fn weak_callback(controller: &Weak<Controller>, handler: fn(&Controller)) -> imp
 }
 
 impl Controller {
-    pub fn new(
+    pub(crate) fn new(
         run: RunHandle,
         spec: FigureSpec,
         listings: Option<&'static Listings>,
@@ -134,7 +134,7 @@ impl Controller {
     }
 
     /// Returns the range that the figure plays. It is rebuilt after every action.
-    pub fn clip(&self) -> Rc<Clip> {
+    pub(crate) fn clip(&self) -> Rc<Clip> {
         let mut cache = self.cached_clip.borrow_mut();
         let version = script_version(&self.run);
         if cache.version.is_some_and(|cached_version| cached_version != version) {
@@ -146,7 +146,7 @@ impl Controller {
 
     /// Returns the index of the scrubber segment to highlight. When a link has played a phase to its end, that phase
     /// stays highlighted instead of the next one.
-    pub fn current_segment_index(&self) -> usize {
+    pub(crate) fn current_segment_index(&self) -> usize {
         let clip = self.clip();
         let now = self.run.now();
         let linked_segment = self.cue().and_then(|cue| cue.phase).filter(|segment| segment.end == now);
@@ -163,7 +163,7 @@ impl Controller {
     }
 
     /// Returns the index of the link whose run the figure is showing, unless the reader has scrubbed past its end.
-    pub fn current_link(&self) -> Option<usize> {
+    pub(crate) fn current_link(&self) -> Option<usize> {
         let cue = self.cue()?;
         if self.run.now() > cue.stop {
             return None;
@@ -172,7 +172,7 @@ impl Controller {
     }
 
     /// Replaces the links that control playback. Returns whether they have changed.
-    pub fn set_links(&self, links: &[LinkAttributes]) -> bool {
+    pub(crate) fn set_links(&self, links: &[LinkAttributes]) -> bool {
         let previous_links = self.links.replace(links.to_vec());
         // Forget the link that was followed last if it, or any link before it, has changed.
         if self.link_index.get().is_some_and(|index| previous_links.get(..=index) != links.get(..=index)) {
@@ -188,7 +188,7 @@ impl Controller {
     }
 
     /// Returns the moment to print instead of the current one, unless the reader or a script has chosen that.
-    pub fn printed_subject(&self) -> Option<Rc<Subject>> {
+    pub(crate) fn printed_subject(&self) -> Option<Rc<Subject>> {
         let is_untouched = if self.spec.autoplay {
             // Autoplay itself moves the clock and follows links.
             self.is_unmodified() || self.cue().is_some()
@@ -203,28 +203,28 @@ impl Controller {
         self.subject.borrow().get_or_init(find).clone()
     }
 
-    pub fn is_playing(&self) -> bool {
+    pub(crate) fn is_playing(&self) -> bool {
         self.playback.get().is_some() || self.auto_pause_ms().is_some()
     }
 
-    pub fn is_playing_link(&self) -> bool {
+    pub(crate) fn is_playing_link(&self) -> bool {
         matches!(self.playback.get(), Some(Playback::Link | Playback::Step))
     }
 
-    pub fn auto_pause_ms(&self) -> Option<u32> {
+    pub(crate) fn auto_pause_ms(&self) -> Option<u32> {
         self.auto_pause.borrow().as_ref().map(|(ms, _)| *ms)
     }
 
-    pub fn has_reader_acted(&self) -> bool {
+    pub(crate) fn has_reader_acted(&self) -> bool {
         self.has_reader_acted.get()
     }
 
-    pub fn error(&self) -> Option<String> {
+    pub(crate) fn error(&self) -> Option<String> {
         self.error.borrow().clone()
     }
 
     /// Reports errors to the host page, and shows the first in place of the caption until the next command.
-    pub fn show_errors(&self, errors: Vec<DocError>) {
+    pub(crate) fn show_errors(&self, errors: Vec<DocError>) {
         let Some(first_error) = errors.first() else { return };
         self.stop();
         self.error.replace(Some(first_error.text(self.lang)));
@@ -235,7 +235,7 @@ impl Controller {
         }
     }
 
-    pub fn set_visible(&self, is_visible: bool) {
+    pub(crate) fn set_visible(&self, is_visible: bool) {
         self.run.set_visible(is_visible);
         if is_visible && self.awaits_autoplay.get() {
             self.awaits_autoplay.set(false);
@@ -243,28 +243,28 @@ impl Controller {
         }
     }
 
-    pub fn pause(&self) {
+    pub(crate) fn pause(&self) {
         self.has_reader_acted.set(true);
         self.stop();
     }
 
-    pub fn play(&self) {
+    pub(crate) fn play(&self) {
         self.pause();
         self.play_next();
     }
 
-    pub fn pause_at(&self, at: Time) {
+    pub(crate) fn pause_at(&self, at: Time) {
         self.pause();
         self.seek(at);
     }
 
-    pub fn selected_decision(&self) -> Option<EventId> {
+    pub(crate) fn selected_decision(&self) -> Option<EventId> {
         self.selection.get()?.decision(&self.run)
     }
 
     /// Pauses right after a decision. Returns `false` if it is after the clip. An earlier one extends the clip, because
     /// even the decision that the figure opens on precedes `from`.
-    pub fn step_to(&self, decision: &Event) -> bool {
+    pub(crate) fn step_to(&self, decision: &Event) -> bool {
         self.pause();
         let clip = self.clip();
         if decision.at > clip.end().max(self.run.now()) {
@@ -281,7 +281,7 @@ impl Controller {
     }
 
     /// Discards the reader's actions, and plays the original scenario or its first step.
-    pub fn replay(&self) {
+    pub(crate) fn replay(&self) {
         self.pause();
         self.link_index.set(None);
         self.load(self.spec.scenario.clone(), self.spec.from);
@@ -289,7 +289,7 @@ impl Controller {
     }
 
     /// Applies `actions` to the current run, and plays to their conclusion.
-    pub fn apply_actions(&self, actions: &[Action]) {
+    pub(crate) fn apply_actions(&self, actions: &[Action]) {
         self.pause();
         match self.apply(actions) {
             Ok(()) => self.start(Playback::Clip),
@@ -297,7 +297,7 @@ impl Controller {
         }
     }
 
-    pub fn follow_link(&self, index: usize) {
+    pub(crate) fn follow_link(&self, index: usize) {
         self.has_reader_acted.set(true);
         self.play_link(index, Playback::Link);
     }

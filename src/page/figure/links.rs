@@ -16,7 +16,7 @@ use super::Controller;
 use crate::page::state::{Subscription, UpdateRate};
 
 /// The links in the host page's text that control a figure or show a monitor's state as a badge.
-pub struct ProseLinks {
+pub(crate) struct ProseLinks {
     controller: Rc<Controller>,
     /// The links in document order.
     elements: RefCell<Vec<HtmlElement>>,
@@ -48,7 +48,7 @@ impl Drop for ProseLinks {
 }
 
 impl ProseLinks {
-    pub fn new(controller: Rc<Controller>) -> Rc<Self> {
+    pub(crate) fn new(controller: Rc<Controller>) -> Rc<Self> {
         Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
             _subscription: controller.run.subscribe(UpdateRate::ClusterRedraw, {
                 let weak_self = weak_self.clone();
@@ -66,12 +66,12 @@ impl ProseLinks {
         })
     }
 
-    pub fn attributes(link: &HtmlElement) -> LinkAttributes {
+    pub(crate) fn attributes(link: &HtmlElement) -> LinkAttributes {
         LinkAttributes::read(&|name| link.get_attribute(name))
     }
 
     /// Replaces the links. Returns whether those that control playback have changed.
-    pub fn set_elements(&self, elements: Vec<HtmlElement>) -> bool {
+    pub(crate) fn set_elements(&self, elements: Vec<HtmlElement>) -> bool {
         self.set_mark(None);
         self.elements.replace(elements);
 
@@ -83,22 +83,22 @@ impl ProseLinks {
         has_changed
     }
 
-    pub fn parse(&self, link: &HtmlElement) -> Result<ProseLink, DocError> {
+    pub(crate) fn parse(&self, link: &HtmlElement) -> Result<ProseLink, DocError> {
         Self::attributes(link).parse(&self.controller.spec.scenario)
     }
 
-    pub fn errors(&self) -> Vec<DocError> {
+    pub(crate) fn errors(&self) -> Vec<DocError> {
         self.elements.borrow().iter().filter_map(|link| self.parse(link).err()).collect()
     }
 
-    pub fn follow(&self, link: &HtmlElement) {
+    pub(crate) fn follow(&self, link: &HtmlElement) {
         match self.steps().iter().position(|step| step == link) {
             Some(index) => self.controller.follow_link(index),
             None => self.controller.show_errors(Vec::from_iter(self.parse(link).err())),
         }
     }
 
-    pub fn set_palette(&self, palette: Palette) {
+    pub(crate) fn set_palette(&self, palette: Palette) {
         self.palette_colors.replace(palette.colours);
         self.update_badges();
     }

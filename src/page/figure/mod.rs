@@ -25,8 +25,8 @@ use super::state::{RunHandle, UpdateRate, use_run_at};
 use super::widgets::{icon_button, page_link};
 use caption::Caption;
 use code::Code;
-pub use controller::Controller;
-pub use links::ProseLinks;
+pub(super) use controller::Controller;
+pub(super) use links::ProseLinks;
 use print::{Part, Printed};
 use scrubber::Scrubber;
 
@@ -34,7 +34,7 @@ use scrubber::Scrubber;
 const LIGHT_TEXT_THRESHOLD: f64 = 0.58;
 
 #[derive(PartialEq, Properties)]
-pub struct FigureProps {
+pub(super) struct FigureProps {
     pub controller: Rc<Controller>,
     pub links: Rc<ProseLinks>,
     /// The cluster view, or `None` if the figure shows the sequence diagram.
@@ -52,7 +52,7 @@ struct ControllerProps {
 }
 
 #[component]
-pub fn Figure(FigureProps { controller, links, ring, column, container, page_url }: &FigureProps) -> Html {
+pub(super) fn Figure(FigureProps { controller, links, ring, column, container, page_url }: &FigureProps) -> Html {
     let root = use_node_ref();
     let rerender = use_force_update();
     use_visibility(&root, controller, &rerender);

@@ -8,7 +8,7 @@ use super::is_top_level;
 use crate::page::state::RunHandle;
 
 #[derive(Clone, Default, PartialEq)]
-pub struct EntryState {
+pub(crate) struct EntryState {
     /// The position in the tab's history. `None` if the page has not written this entry yet.
     pub index: Option<u32>,
     /// The user's progress in the current lesson, as encoded by [`Lesson::bookmark`].
@@ -23,7 +23,7 @@ impl EntryState {
         Self { index, lesson_bookmark: run.story().with_lesson(Lesson::bookmark), practice_bookmark }
     }
 
-    pub fn current() -> Self {
+    pub(crate) fn current() -> Self {
         // A frame has a state only after a change of language.
         let text = window().and_then(|window| window.history().ok()?.state().ok()?.as_string()).unwrap_or_default();
 

@@ -19,12 +19,12 @@ use web_sys::window;
 use super::browser::{address, prefers_reduced_motion, site};
 use super::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 use super::{story, troubleshoot};
-pub use entry_state::EntryState;
-pub use history::use_history;
-pub use open::{example_change, go_home, open_url};
-pub use saved_run::SavedRun;
+pub(super) use entry_state::EntryState;
+pub(super) use history::use_history;
+pub(super) use open::{example_change, go_home, open_url};
+pub(super) use saved_run::SavedRun;
 
-pub fn current_mode(page: &PageHandle) -> Mode {
+pub(super) fn current_mode(page: &PageHandle) -> Mode {
     match page.view {
         View::Lessons => Mode::Learn,
         View::Troubleshoot => Mode::Troubleshoot,
@@ -34,7 +34,7 @@ pub fn current_mode(page: &PageHandle) -> Mode {
     }
 }
 
-pub fn open_mode(page: &PageHandle, mode: Mode) {
+pub(super) fn open_mode(page: &PageHandle, mode: Mode) {
     page.dispatch(Change::View(View::for_mode(Some(mode))));
     if mode == Mode::Sandbox {
         open_sandbox(page);
@@ -44,7 +44,7 @@ pub fn open_mode(page: &PageHandle, mode: Mode) {
 }
 
 /// Adds the current mode, and the example that Troubleshoot is showing.
-pub fn with_mode(url: PageUrl, page: &PageHandle) -> PageUrl {
+pub(super) fn with_mode(url: PageUrl, page: &PageHandle) -> PageUrl {
     PageUrl { mode: Some(current_mode(page)), example: shown_example(page), ..url }
 }
 
@@ -75,7 +75,7 @@ fn open_sandbox(page: &PageHandle) {
 }
 
 /// Restores a saved run and its position. `lesson_bookmark` is empty if the run is not a lesson.
-pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str) {
+pub(super) fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str) {
     let run = &page.run;
     let PageUrl { at, events, autoplay, .. } = saved_run.position;
     let at = at.unwrap_or_default();
@@ -136,7 +136,7 @@ fn with_step(mut url: PageUrl, page: &PageHandle) -> PageUrl {
 }
 
 /// Reloads the page in another language. `link` opens the current moment.
-pub async fn switch_language(page: PageHandle, lang_tag: &str, link: PageUrl) {
+pub(super) async fn switch_language(page: PageHandle, lang_tag: &str, link: PageUrl) {
     let has_actions = page.run.with_player(Player::by_hand) > 0;
     // The URL identifies the lesson in the learner's progress.
     let keeps_src = page.run.story().has_questions() && !has_actions;

@@ -16,7 +16,13 @@ use crate::page::{story, troubleshoot};
 ///
 /// `default_start` is the time at which the scenario opens if the URL has none. `is_shown` is false if another view
 /// hides the run.
-pub fn open_url(url: &PageUrl, run: &RunHandle, default_start: Time, is_standalone: bool, is_shown: bool) -> bool {
+pub(crate) fn open_url(
+    url: &PageUrl,
+    run: &RunHandle,
+    default_start: Time,
+    is_standalone: bool,
+    is_shown: bool,
+) -> bool {
     let story = run.story();
     let story_start = url.story_start(is_standalone);
     let default_start = if url.is_empty_sandbox() { SANDBOX_START } else { default_start };
@@ -48,7 +54,7 @@ pub fn open_url(url: &PageUrl, run: &RunHandle, default_start: Time, is_standalo
 
 /// Returns the change that opens the example named in `url`, or closes the example if it names none. Returns `None` if
 /// nothing has to change, or if the user's own case is open.
-pub fn example_change(url: &PageUrl, case: &CaseState) -> Option<CaseChange> {
+pub(crate) fn example_change(url: &PageUrl, case: &CaseState) -> Option<CaseChange> {
     let is_user_case = case.example().is_none() && (case.open.is_some() || case.is_busy());
     if is_user_case || url.example == case.example() {
         return None;
@@ -61,7 +67,7 @@ pub fn example_change(url: &PageUrl, case: &CaseState) -> Option<CaseChange> {
 
 /// Opens the first story or, in an exported web page, that file's own content. It opens in place, because navigating to
 /// it could lose the host's access token, or leave a `srcdoc` frame.
-pub fn go_home(page: &PageHandle) {
+pub(crate) fn go_home(page: &PageHandle) {
     let Some(url) = site::exported_page().map(|exported| exported.start_url()) else {
         if let Some(entry) = gallery::find(gallery::FIRST) {
             page.open_built_in(entry);

@@ -31,7 +31,7 @@ thread_local! {
 }
 
 #[derive(Clone, PartialEq)]
-pub struct SavedRun {
+pub(crate) struct SavedRun {
     /// Whether the run differs from the one that `url` opens.
     pub(super) is_changed: bool,
     /// False for a real cluster in a page on disk, whose storage other local files can read.
@@ -83,12 +83,12 @@ impl SavedRun {
 
     /// Loads the run that the user had modified at this URL, if the page was just reloaded or reached with Back or
     /// Forward.
-    pub fn load_after_reload() -> Option<Self> {
+    pub(crate) fn load_after_reload() -> Option<Self> {
         Self::load_from_last_unload().filter(Self::matches_reloaded_page)
     }
 
     /// Takes the text of `lesson`, if the URL now names another translation with the same notes and questions.
-    pub fn translate(&mut self, lesson: Scenario) {
+    pub(crate) fn translate(&mut self, lesson: Scenario) {
         let story = self.held_story.as_mut().unwrap_or(&mut self.scenario);
         if self.url.src != address::current_url().src && has_same_outline(story, &lesson) {
             replace_text(story, lesson);
@@ -96,7 +96,7 @@ impl SavedRun {
     }
 
     /// Returns the options that open this run, with the appearance settings of `base_options`.
-    pub fn page_options(&self, base_options: &PageUrl) -> PageUrl {
+    pub(crate) fn page_options(&self, base_options: &PageUrl) -> PageUrl {
         let PageUrl { at, events, autoplay, speed_milli, waits_at_notes, .. } = self.position;
         let text = Some(self.scenario.to_text());
         let waits_at_notes = waits_at_notes.or(base_options.waits_at_notes);
@@ -114,7 +114,7 @@ impl SavedRun {
     }
 
     /// Returns the changes that mark a restored run as a simulation derived from the user's evidence, if it is one.
-    pub fn case_changes(&self, run: &RunHandle) -> Vec<CaseChange> {
+    pub(crate) fn case_changes(&self, run: &RunHandle) -> Vec<CaseChange> {
         if self.view != View::Run || self.url.requested_mode() != Some(Mode::Troubleshoot) {
             return Vec::new();
         }
@@ -126,12 +126,12 @@ impl SavedRun {
         changes
     }
 
-    pub const fn view(&self) -> View {
+    pub(crate) const fn view(&self) -> View {
         self.view
     }
 
     /// Lets Undo bring back a run that the user changed before opening another URL in this tab.
-    pub fn offer_previous_for_undo(run: &RunHandle) {
+    pub(crate) fn offer_previous_for_undo(run: &RunHandle) {
         let Some(saved_run) = Self::load_from_last_unload() else { return };
         if !saved_run.is_changed || saved_run.matches_reloaded_page() {
             return;
@@ -143,7 +143,7 @@ impl SavedRun {
         run.push_previous(scenario, held_story, moment, was_playing);
     }
 
-    pub fn load_last_changed() -> Option<Self> {
+    pub(crate) fn load_last_changed() -> Option<Self> {
         Self::load(window()?.local_storage().ok()?, LAST_CHANGED_RUN_KEY)
     }
 

@@ -14,7 +14,7 @@ use crate::page::code::{DecisionButtons, DecisionView};
 use crate::page::state::{CODE_TAB, Change, Dialog, Followed, PageHandle, RunHandle, UpdateRate, use_page, use_run_at};
 use crate::page::widgets::select;
 
-pub const PANEL: PanelEntry =
+pub(super) const PANEL: PanelEntry =
     PanelEntry { id: CODE_TAB, title: Phrase::CodeTitle, shortcut_key: "2", view: |_| html! { <CodeView /> } };
 
 /// Returns what the tab follows. Until the reader chooses, that is the event or the monitor in the URL.

@@ -7,5 +7,5 @@ use super::PanelEntry;
 use crate::page::editor::EditorPanel;
 use crate::page::state::EDITOR_TAB;
 
-pub const PANEL: PanelEntry =
+pub(super) const PANEL: PanelEntry =
     PanelEntry { id: EDITOR_TAB, title: Phrase::EditorTitle, shortcut_key: "4", view: |_| html! { <EditorPanel /> } };

@@ -17,7 +17,7 @@ const MAX_COLLAPSED_CAUSES: usize = 8;
 const EARLIEST_CAUSE_COUNT: usize = 2;
 
 /// Returns the event to explain: the selected one, or else the latest relevant one.
-pub fn explained_event(page: &PageHandle) -> Option<EventId> {
+pub(super) fn explained_event(page: &PageHandle) -> Option<EventId> {
     page.run.with_player(|player| {
         if let Some(selected_event) = page.selected_event
             && player.known_event(selected_event).is_some()
@@ -29,18 +29,18 @@ pub fn explained_event(page: &PageHandle) -> Option<EventId> {
     })
 }
 
-pub fn select_event(page: &PageHandle, event: EventId) {
+pub(super) fn select_event(page: &PageHandle, event: EventId) {
     page.run.go_to_event(event);
     page.select_event(Some(event));
 }
 
 #[derive(PartialEq, Properties)]
-pub struct EventDetailsProps {
+pub(super) struct EventDetailsProps {
     pub on_close: Callback<()>,
 }
 
 #[component]
-pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html {
+pub(super) fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let event = explained_event(page);
@@ -118,7 +118,7 @@ fn jumps(page: &PageHandle) -> &[Jump] {
 }
 
 /// Selects an event, and offers a way back to the current selection and time.
-pub fn jump_to_event(page: &PageHandle, target_event: EventId) {
+pub(super) fn jump_to_event(page: &PageHandle, target_event: EventId) {
     let jump = Jump { previous_event: page.selected_event, previous_time: page.run.now(), target_event };
     page.dispatch(Change::Jumps([jumps(page), &[jump]].concat()));
     select_event(page, target_event);
@@ -139,7 +139,7 @@ fn back_button(page: &PageHandle) -> Html {
 }
 
 /// Renders a button that sets a breakpoint on the monitor and the final branch of `event`.
-pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'static str) -> Html {
+pub(super) fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'static str) -> Html {
     // Offer no button for the second run of a comparison, because breakpoints apply only to the first.
     if page.run.is_second() {
         return Html::default();

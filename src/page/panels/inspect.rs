@@ -16,7 +16,7 @@ use crate::page::stage::svg;
 use crate::page::state::{Change, PageHandle, use_page, use_run};
 use crate::page::widgets::{select, toggle_group};
 
-pub const PANEL: PanelEntry =
+pub(super) const PANEL: PanelEntry =
     PanelEntry { id: "inspect", title: Phrase::InspectTitle, shortcut_key: "5", view: |_| html! { <InspectView /> } };
 
 const TIMER_BAR_WIDTH_PX: u32 = 132;

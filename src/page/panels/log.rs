@@ -17,7 +17,7 @@ use crate::page::stage::svg;
 use crate::page::state::{PageHandle, RunHandle, use_page, use_run};
 use crate::page::widgets::{select, toggle_group};
 
-pub const PANEL: PanelEntry =
+pub(super) const PANEL: PanelEntry =
     PanelEntry { id: "log", title: Phrase::LogTitle, shortcut_key: "6", view: |_| html! { <LogView /> } };
 
 /// Returns the row height in pixels, which is larger on touchscreens. Must match the style sheet.

@@ -13,7 +13,7 @@ use crate::page::state::{Change, PageHandle, UpdateRate, use_page, use_run_at};
 const MAX_ROWS: usize = 160;
 
 #[component]
-pub fn RecordedLog() -> Html {
+pub(crate) fn RecordedLog() -> Html {
     let page = &use_page();
     let lang = page.lang;
     let list = use_node_ref();

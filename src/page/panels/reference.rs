@@ -14,12 +14,12 @@ use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::{Modal, load_chapter, render_blocks, use_loaded, with_code};
 
 #[derive(PartialEq, Properties)]
-pub struct ReferenceProps {
+pub(crate) struct ReferenceProps {
     pub branch: Branch,
 }
 
 #[component]
-pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
+pub(crate) fn ReferenceDialog(props: &ReferenceProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let current_branch = props.branch;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::PanelEntry;
 use crate::page::sequence::SequenceDiagram;
 
-pub const PANEL: PanelEntry = PanelEntry {
+pub(super) const PANEL: PanelEntry = PanelEntry {
     id: "sequence",
     title: Phrase::SequenceTitle,
     shortcut_key: "3",

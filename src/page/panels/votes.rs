@@ -11,7 +11,7 @@ use crate::page::state::{CODE_TAB, Change, PageHandle};
 
 /// Renders a button for each row, which leads to the row's event. In a menu, the button also opens a panel that
 /// explains the event.
-pub fn vote_buttons(page: &PageHandle, rows: &[VoteRow], is_in_menu: bool) -> Html {
+pub(crate) fn vote_buttons(page: &PageHandle, rows: &[VoteRow], is_in_menu: bool) -> Html {
     let button = |row: &VoteRow| {
         let event = row.event;
         let onclick = page.on_single_click(move |page| {

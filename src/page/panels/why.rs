@@ -16,7 +16,7 @@ use crate::page::stage::{prose, svg};
 use crate::page::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
 use crate::page::widgets::{step_buttons, translatable, with_stage_in_view};
 
-pub const PANEL: PanelEntry =
+pub(crate) const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, shortcut_key: "1", view: |_| html! { <WhyView /> } };
 
 /// The number of earlier episodes that are summarized above the current one.
@@ -144,7 +144,7 @@ fn has_next_step(page: &PageHandle) -> bool {
 }
 
 /// Moves by one step. After the last one, resumes playback.
-pub fn turn_step(page: &PageHandle, direction: Direction) {
+pub(crate) fn turn_step(page: &PageHandle, direction: Direction) {
     if direction == Direction::Back || has_next_step(page) {
         page.run.skip_step(direction)
     } else {
@@ -209,7 +209,7 @@ fn apply_repair(page: &PageHandle) {
 }
 
 /// Renders how an episode ends, with buttons that repair the cluster and that replay the episode from `replay_from`.
-pub fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: Option<Time>) -> Html {
+pub(crate) fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: Option<Time>) -> Html {
     let lang = page.lang;
     let scene = page.run.scene();
     let repair = repair_label(page);

@@ -10,7 +10,7 @@ use crate::page::browser::{SizeObserver, use_element};
 use crate::page::state::{EDITOR_TAB, UpdateRate, use_page, use_run_at};
 
 #[component]
-pub fn EpisodeRow() -> Html {
+pub(crate) fn EpisodeRow() -> Html {
     let page = &use_page();
     let lang = page.lang;
     let has_notes = page.tab == EDITOR_TAB;

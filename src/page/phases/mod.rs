@@ -16,21 +16,21 @@ use super::browser::{icon, use_element};
 use super::stage::svg;
 use super::state::{RunHandle, UpdateRate, use_run_at};
 use super::widgets::translatable;
-pub use episode_row::EpisodeRow;
+pub(super) use episode_row::EpisodeRow;
 
 #[derive(PartialEq, Properties)]
-pub struct PhaseProps {
+pub(super) struct PhaseProps {
     pub run: RunHandle,
     pub lang: Lang,
 }
 
-pub fn current_caption(run: &RunHandle, lang: Lang) -> Line {
+pub(super) fn current_caption(run: &RunHandle, lang: Lang) -> Line {
     let caption = if run.is_stepping() { Phases::caption_beside_why } else { Phases::playback_caption };
     run.phases(|phases, player| caption(phases, player, lang))
 }
 
 #[component]
-pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
+pub(super) fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let lang = *lang;
     let line = use_run_at(UpdateRate::ClusterRedraw, run, move |run| current_caption(run, lang));
     html! {
@@ -41,7 +41,7 @@ pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
 }
 
 #[component]
-pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
+pub(super) fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let bar =
         use_run_at(UpdateRate::ClusterRedraw, run, |run| run.phases(|phases, player| PhaseBar::new(player, phases)));
     let root = use_node_ref();

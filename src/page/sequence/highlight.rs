@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 /// A shared handle to the monitor whose column is highlighted.
 #[derive(Clone, Default)]
-pub struct ColumnHighlight(Rc<Shared>);
+pub(crate) struct ColumnHighlight(Rc<Shared>);
 
 #[derive(Default)]
 struct Shared {
@@ -23,7 +23,7 @@ impl PartialEq for ColumnHighlight {
 }
 
 impl ColumnHighlight {
-    pub fn set(&self, monitor: Option<MonId>) {
+    pub(crate) fn set(&self, monitor: Option<MonId>) {
         self.0.monitor.set(monitor);
         if let Some(rerender) = self.0.rerender.take() {
             rerender.force_update();

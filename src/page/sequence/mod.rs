@@ -17,11 +17,11 @@ use yew::prelude::*;
 use super::browser::{SizeObserver, has_coarse_pointer, rendered_scale, use_element};
 use super::stage::canvas::{measure_text_scale, read_palette};
 use super::state::{RunHandle, use_run};
-pub use highlight::ColumnHighlight;
+pub(super) use highlight::ColumnHighlight;
 use highlight::use_highlighted_monitor;
 
 /// Returns the diagram of the election in progress, or else of the latest election.
-pub fn current_sequence(run: &RunHandle) -> Sequence {
+pub(super) fn current_sequence(run: &RunHandle) -> Sequence {
     run.phases(|phases, player| Sequence::new(player, phases, &SequenceRounds::current(phases, player)))
 }
 
@@ -56,7 +56,7 @@ fn render_svg(shapes: &[Shape], view_box: &str) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct SequenceProps {
+pub(super) struct SequenceProps {
     pub run: RunHandle,
     pub lang: Lang,
     #[prop_or_default]
@@ -67,7 +67,7 @@ pub struct SequenceProps {
 }
 
 #[component]
-pub fn SequenceDiagram(props: &SequenceProps) -> Html {
+pub(super) fn SequenceDiagram(props: &SequenceProps) -> Html {
     let run = &props.run;
     let lang = props.lang;
     let node = use_node_ref();

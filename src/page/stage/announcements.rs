@@ -14,7 +14,7 @@ use crate::page::state::{PageHandle, RunHandle, UiHandle, use_page, use_run};
 const MIN_ANNOUNCEMENT_INTERVAL_MS: f64 = 1_500.0;
 
 #[derive(PartialEq, Properties)]
-pub struct LiveRegionProps {
+pub(crate) struct LiveRegionProps {
     /// Whether to stay silent until the element is focused, as it should when it autoplays in a host page.
     pub waits_for_focus: bool,
 }
@@ -96,7 +96,7 @@ fn is_note_in_column(run: &RunHandle, is_playing: bool) -> bool {
 }
 
 #[component]
-pub fn LiveRegion(props: &LiveRegionProps) -> Html {
+pub(crate) fn LiveRegion(props: &LiveRegionProps) -> Html {
     let PageHandle { run, ui } = &use_page();
     use_run(run, |run| run.revision().redraws);
     let node = use_node_ref();

@@ -32,7 +32,7 @@ extern "C" {
     fn end(this: &Painter);
 }
 
-pub struct Canvas {
+pub(crate) struct Canvas {
     painter: Painter,
     /// Device pixels per CSS pixel.
     pub pixel_ratio: f32,
@@ -49,17 +49,17 @@ impl Drop for Canvas {
 
 impl Canvas {
     /// Returns `None` if no painter can be created for the canvas.
-    pub fn new(canvas: &HtmlCanvasElement) -> Option<Self> {
+    pub(crate) fn new(canvas: &HtmlCanvasElement) -> Option<Self> {
         let painter = scripts::create_painter(canvas, false)?;
         Some(Self { painter, pixel_ratio: 1.0, zoom: 1.0, size: (0.0, 0.0) })
     }
 
-    pub fn set_palette(&self, palette: &Palette) {
+    pub(crate) fn set_palette(&self, palette: &Palette) {
         set_palette(&self.painter, palette);
     }
 
     /// Updates the pixel ratio. Returns whether it changed, which requires a full repaint.
-    pub fn update_pixel_ratio(&mut self) -> bool {
+    pub(crate) fn update_pixel_ratio(&mut self) -> bool {
         let device_ratio = window().map_or(1.0, |window| window.device_pixel_ratio());
         let pixel_ratio = (device_ratio as f32 * self.zoom).clamp(1.0, 4.0);
         let has_changed = pixel_ratio != self.pixel_ratio;
@@ -68,7 +68,7 @@ impl Canvas {
     }
 
     /// Repaints the area between the x coordinates `from` and `to`.
-    pub fn paint(&self, shapes: &[Shape], (from, to): (f32, f32)) {
+    pub(crate) fn paint(&self, shapes: &[Shape], (from, to): (f32, f32)) {
         let mut commands = Commands::new(self.size, self.pixel_ratio, (from, to));
         commands.add(shapes);
         let numbers = Float32Array::from(&commands.numbers[..]);
@@ -76,7 +76,7 @@ impl Canvas {
     }
 
     /// Starts an expanding circle at the next repaint, to draw attention to a change.
-    pub fn pulse(&self, (x, y): Point, radius: f32, color_name: &str, duration_ms: u32) {
+    pub(crate) fn pulse(&self, (x, y): Point, radius: f32, color_name: &str, duration_ms: u32) {
         let color_index = HUES.iter().position(|name| *name == color_name).unwrap_or_default();
         self.painter.pulse(x, y, radius, color_index as u32, duration_ms);
     }
@@ -88,7 +88,12 @@ fn set_palette(painter: &Painter, palette: &Palette) {
 }
 
 /// Paints `shapes` on a new, detached canvas. Returns `None` if the browser cannot create one.
-pub fn rasterize(shapes: &[Shape], size: (f32, f32), palette: &Palette, pixel_ratio: f32) -> Option<HtmlCanvasElement> {
+pub(crate) fn rasterize(
+    shapes: &[Shape],
+    size: (f32, f32),
+    palette: &Palette,
+    pixel_ratio: f32,
+) -> Option<HtmlCanvasElement> {
     let canvas = new_canvas()?;
     let painter = scripts::create_painter(&canvas, true)?;
     set_palette(&painter, palette);
@@ -107,7 +112,7 @@ fn new_canvas() -> Option<HtmlCanvasElement> {
 }
 
 /// Reads the colors and the font that apply inside `element`. Returns `None` on a DOM error.
-pub fn read_palette(element: &Element) -> Option<Palette> {
+pub(crate) fn read_palette(element: &Element) -> Option<Palette> {
     // The browser resolves a color variable when an element uses it, so each one is applied to a hidden element.
     let probe_element = element.owner_document()?.create_element("i").ok()?;
     let probe_element: HtmlElement = probe_element.dyn_into().ok()?;
@@ -131,7 +136,7 @@ pub fn read_palette(element: &Element) -> Option<Palette> {
 }
 
 /// Returns the ratio of a sample text's measured width in `font` to the width that the layout code estimates.
-pub fn measure_text_scale(font: &str) -> f32 {
+pub(crate) fn measure_text_scale(font: &str) -> f32 {
     let scale = measure_sample(font).unwrap_or_default() / text_width(SAMPLE, 12.0, false, 1.0);
     // Ignore implausible results, so that an unusual or unloaded font cannot break the layout.
     if scale > 0.6 && scale < 1.4 { scale + 0.01 } else { 1.0 }

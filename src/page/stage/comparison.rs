@@ -39,7 +39,7 @@ pub fn use_comparison_height(root: &NodeRef, page: &PageHandle) {
 }
 
 /// Renders what the stage says about both runs, in place of the verdict.
-pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
+pub(crate) fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
     let lang = first.lang;
     let warnings = first.run.comparison(|comparison| comparison.warnings().to_vec()).unwrap_or_default();
     let has_stopped = stop_time(first).is_some() || stop_time(second).is_some();
@@ -120,12 +120,12 @@ fn outcomes_view(first: &PageHandle, second: &PageHandle) -> Html {
 }
 
 /// Returns a sentence about the run's latest conflicting commit, if it has one.
-pub fn conflict(page: &PageHandle) -> Option<Said> {
+pub(crate) fn conflict(page: &PageHandle) -> Option<Said> {
     page.run.scene().annotations.conflict()
 }
 
 /// Renders a run's name and its current state.
-pub fn run_heading(page: &PageHandle) -> Html {
+pub(crate) fn run_heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
     let is_inspected = page.for_inspected_run().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));

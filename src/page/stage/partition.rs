@@ -12,12 +12,12 @@ use crate::page::browser::set_position;
 use crate::page::state::{PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
-pub struct PartitionButtonsProps {
+pub(super) struct PartitionButtonsProps {
     pub ring: Ring,
 }
 
 #[component]
-pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
+pub(super) fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     let page = use_page();
     let controls = use_state_eq(|| None::<PartitionControls>);
     let container = use_node_ref();

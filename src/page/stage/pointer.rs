@@ -40,7 +40,7 @@ enum Gesture {
 }
 
 #[derive(Clone)]
-pub struct PointerHandler {
+pub(crate) struct PointerHandler {
     run: RunHandle,
     ring: Ring,
     ui: UiHandle,
@@ -62,18 +62,18 @@ pub fn use_pointer_handler(run: &RunHandle, ring: &Ring, ui: &UiHandle) -> Point
 }
 
 impl PointerHandler {
-    pub fn lasso_view(&self) -> Html {
+    pub(crate) fn lasso_view(&self) -> Html {
         html! { <svg class="lasso" aria-hidden="true"><path ref={self.lasso_path.clone()} /></svg> }
     }
 
     /// Returns a callback that passes an event and its position in ring coordinates to `handler`.
-    pub fn callback(&self, handler: fn(&Self, &PointerEvent, (f32, f32))) -> Callback<PointerEvent> {
+    pub(crate) fn callback(&self, handler: fn(&Self, &PointerEvent, (f32, f32))) -> Callback<PointerEvent> {
         let this = self.clone();
         Callback::from(move |event: PointerEvent| handler(&this, &event, local_position(this.ring.element(), &event)))
     }
 
     /// Starts a gesture. Pressing a message suspends playback until the pointer is released.
-    pub fn on_down(&self, event: &PointerEvent, position: (f32, f32)) {
+    pub(crate) fn on_down(&self, event: &PointerEvent, position: (f32, f32)) {
         if !event.is_primary() || self.run.is_recorded() {
             return;
         }
@@ -104,7 +104,7 @@ impl PointerHandler {
     }
 
     /// Starts or extends the lasso, once the pointer has moved far enough.
-    pub fn on_move(&self, event: &PointerEvent, position: (f32, f32)) {
+    pub(crate) fn on_move(&self, event: &PointerEvent, position: (f32, f32)) {
         let mut gesture = self.gesture.borrow_mut();
         if let Gesture::Pressed(press_position, message_id) = *gesture {
             if !self.starts_lasso(event, distance(press_position, position), message_id) {
@@ -148,7 +148,7 @@ impl PointerHandler {
     }
 
     /// Completes the lasso, if one is being drawn.
-    pub fn on_up(&self, _event: &PointerEvent, (x, y): (f32, f32)) {
+    pub(crate) fn on_up(&self, _event: &PointerEvent, (x, y): (f32, f32)) {
         self.resume_playback();
         let gesture = self.gesture.take();
         let Gesture::Lasso(outline) = gesture else {
@@ -171,7 +171,7 @@ impl PointerHandler {
         }
     }
 
-    pub fn on_cancel(&self, _event: &PointerEvent, _position: (f32, f32)) {
+    pub(crate) fn on_cancel(&self, _event: &PointerEvent, _position: (f32, f32)) {
         if let Gesture::Lasso(_) = self.gesture.take() {
             self.draw_lasso(&[]);
             self.ui.dispatch(Change::PickAll(Vec::new()));
@@ -185,7 +185,7 @@ impl PointerHandler {
     }
 
     /// Ends the gesture on a click event. Returns whether the click was consumed.
-    pub fn consume_click(&self) -> bool {
+    pub(crate) fn consume_click(&self) -> bool {
         self.resume_playback();
         match self.gesture.take() {
             Gesture::Pressed(_, Some(message_id)) => {

@@ -17,7 +17,7 @@ use crate::page::state::{PageHandle, RunHandle, use_page};
 use crate::page::widgets::translatable;
 
 /// Returns the monitor to highlight for the story's current step.
-pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
+pub(crate) fn step_monitor(run: &RunHandle) -> Option<MonId> {
     // Highlight nothing if there is a recording, because the note may describe only the recorded run.
     let has_recording = run.is_recorded() || run.with_player(|player| player.scenario().has_real_run());
     if !run.story().is_followed() || has_recording {
@@ -29,7 +29,7 @@ pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
 }
 
 /// Returns the scenario's note for the current time, if it applies to the run that is shown.
-pub fn current_note(page: &PageHandle) -> Option<String> {
+pub(crate) fn current_note(page: &PageHandle) -> Option<String> {
     let has_real_run_ended =
         page.for_second_run().is_none() && page.run.with_player(|player| player.scenario().has_real_run());
     if page.run.is_recorded() || has_real_run_ended || page.run.with_player(Player::is_note_outdated) {
@@ -39,12 +39,12 @@ pub fn current_note(page: &PageHandle) -> Option<String> {
 }
 
 /// Renders a note or question. In a comparison, its monitor icons take both runs into account.
-pub fn view(page: &PageHandle, text: &str) -> Html {
+pub(crate) fn view(page: &PageHandle, text: &str) -> Html {
     render_with_icons(page, text, page.run.second().map(|second| second.scene()).as_deref())
 }
 
 /// Like [`view`], but the monitor icons show only the state in this handle's run.
-pub fn view_for_run(page: &PageHandle, text: &str) -> Html {
+pub(crate) fn view_for_run(page: &PageHandle, text: &str) -> Html {
     render_with_icons(page, text, None)
 }
 
@@ -155,7 +155,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
 }
 
 /// Renders `text` with tooltips for the glossary terms.
-pub fn with_terms(text: &str) -> Html {
+pub(crate) fn with_terms(text: &str) -> Html {
     let render_piece = |piece: Piece<'_>| match piece {
         Piece::Term(term, word) => glossary_term(term, word),
         Piece::Text(text) | Piece::Code(text) | Piece::Mon(_, text) => {

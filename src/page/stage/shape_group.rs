@@ -5,7 +5,7 @@ use monscope_core::view::draw::{Form, Shape};
 use web_sys::{Element, Node};
 
 /// Appends a new SVG element to `parent`. Returns `None` on a DOM error.
-pub fn append_svg(parent: &Element, tag: &str, class: &str) -> Option<Element> {
+pub(crate) fn append_svg(parent: &Element, tag: &str, class: &str) -> Option<Element> {
     let document = parent.owner_document()?;
     let element = document.create_element_ns(Some("http://www.w3.org/2000/svg"), tag).ok()?;
     set_attr(&element, "class", class);
@@ -13,27 +13,27 @@ pub fn append_svg(parent: &Element, tag: &str, class: &str) -> Option<Element> {
     Some(element)
 }
 
-pub fn set_attr(element: &Element, name: &str, value: &str) {
+pub(crate) fn set_attr(element: &Element, name: &str, value: &str) {
     // Fails only for an invalid attribute name.
     let _ = element.set_attribute(name, value);
 }
 
 /// An SVG group with one element per shape. Only changed shapes are replaced, so that a click is not lost while a label
 /// counts down.
-pub struct ShapeGroup {
+pub(crate) struct ShapeGroup {
     group: Element,
     shapes: Vec<Shape>,
 }
 
 impl ShapeGroup {
-    pub fn new(parent: &Element) -> Option<Self> {
+    pub(crate) fn new(parent: &Element) -> Option<Self> {
         let group = append_svg(parent, "g", "")?;
         let shapes = Vec::new();
         Some(Self { group, shapes })
     }
 
     /// Updates the group to contain exactly `shapes`.
-    pub fn update(&mut self, shapes: Vec<Shape>) {
+    pub(crate) fn update(&mut self, shapes: Vec<Shape>) {
         let children = self.group.children();
         for (index, shape) in shapes.iter().enumerate() {
             let old_shape = self.shapes.get(index);

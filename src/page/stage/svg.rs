@@ -7,7 +7,7 @@ use monscope_core::view::why::Head;
 use monscope_core::view::wording::{Line, Role, Run};
 use yew::prelude::*;
 
-pub fn line(line: &Line) -> Html {
+pub(crate) fn line(line: &Line) -> Html {
     let render_run = |run: &Run| match run.role {
         Role::Plain => html! { { run.text.clone() } },
         Role::Strong => html! { <b>{ run.text.clone() }</b> },
@@ -20,7 +20,7 @@ pub fn line(line: &Line) -> Html {
 }
 
 /// Renders a message's icon. It is hidden from screen readers, so it needs a label beside it.
-pub fn glyph(glyph: Glyph, size: &'static str) -> Html {
+pub(crate) fn glyph(glyph: Glyph, size: &'static str) -> Html {
     let class = match glyph.paint {
         Paint::Fill => "f",
         Paint::Hollow => "s2",
@@ -33,7 +33,7 @@ pub fn glyph(glyph: Glyph, size: &'static str) -> Html {
 }
 
 /// Renders an event's headline, with the icon of its message.
-pub fn headline(heading: &Head) -> Html {
+pub(crate) fn headline(heading: &Head) -> Html {
     html! {
         <>
             { &heading.before }
@@ -47,7 +47,7 @@ pub fn headline(heading: &Head) -> Html {
 }
 
 /// Returns the CSS class with the colors of a monitor state.
-pub const fn state_class(state: State) -> &'static str {
+pub(crate) const fn state_class(state: State) -> &'static str {
     match state {
         State::Down => "st-down",
         State::Probing => "st-probing",
@@ -60,7 +60,7 @@ pub const fn state_class(state: State) -> &'static str {
 
 /// Renders the icon for observed, inferred or unknown. Without a `label` it is hidden from screen readers, so adjacent
 /// text must give its meaning.
-pub fn provenance_mark(provenance: Known, label: Option<&'static str>) -> Html {
+pub(crate) fn provenance_mark(provenance: Known, label: Option<&'static str>) -> Html {
     let class = match provenance {
         Known::InLog => "observed",
         Known::Concluded => "inferred",

@@ -12,7 +12,7 @@ use crate::page::state::{PageHandle, RunHandle, UpdateRate, use_page, use_run_at
 use crate::page::widgets::translatable;
 
 /// Renders the headline, followed by the story's current note if `has_notes` is set.
-pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
+pub(crate) fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
     html! {
         <div class="verdict" part="verdict">
             { rules_notice(&page.run, page.lang) }
@@ -25,7 +25,7 @@ pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
 }
 
 /// Renders the notice that an election rule is off, if one is.
-pub fn rules_notice(run: &RunHandle, lang: Lang) -> Option<Html> {
+pub(crate) fn rules_notice(run: &RunHandle, lang: Lang) -> Option<Html> {
     if run.is_recorded() {
         return None;
     }
@@ -73,7 +73,7 @@ pub(super) fn render_note(page: &PageHandle) -> Html {
 }
 
 /// Returns the headline and its details for the current instant.
-pub fn current(page: &PageHandle) -> Verdict {
+pub(crate) fn current(page: &PageHandle) -> Verdict {
     let scene = page.run.scene();
     page.run.with_source(|source| source.verdict(&scene, page.lang))
 }

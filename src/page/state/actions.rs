@@ -16,7 +16,7 @@ use crate::page::browser::prefers_reduced_motion;
 
 impl PageHandle {
     /// Adds a breakpoint, or shows why it is refused. Returns whether it was added.
-    pub fn add_breakpoint(&self, text: &str) -> bool {
+    pub(crate) fn add_breakpoint(&self, text: &str) -> bool {
         let result = self.run.add_breakpoint(text);
         match &result {
             Ok(()) => self.dispatch(Change::Notice(None)),
@@ -26,7 +26,7 @@ impl PageHandle {
     }
 
     /// Applies an action to the cluster, or shows an error if it is invalid.
-    pub fn apply(&self, action: Action) {
+    pub(crate) fn apply(&self, action: Action) {
         self.deselect_future_event();
         if self.is_editing() {
             self.seek_to_rounded_time();
@@ -48,7 +48,7 @@ impl PageHandle {
     }
 
     /// Undoes the user's last action. If this run has none, restores the previous run.
-    pub fn undo(&self) {
+    pub(crate) fn undo(&self) {
         if self.is_editing() {
             self.undo_line();
             return;
@@ -69,7 +69,7 @@ impl PageHandle {
     }
 
     /// Returns the action that [`Self::undo`] would revert.
-    pub fn last_action(&self) -> Option<Action> {
+    pub(crate) fn last_action(&self) -> Option<Action> {
         let step = match self.with_draft(|draft| draft.last_action().cloned()) {
             Some(draft_step) => draft_step,
             None => self.run.with_player(|player| player.last_by_user().cloned()),
@@ -86,7 +86,7 @@ impl PageHandle {
     }
 
     /// Applies `tool` to a monitor. Returns `false`, and does nothing, if the tool would not change that monitor.
-    pub fn apply_to_monitor(&self, tool: Tool, id: MonId) -> bool {
+    pub(crate) fn apply_to_monitor(&self, tool: Tool, id: MonId) -> bool {
         let scene = self.run.scene();
         let Some(monitor) = scene.mon(id) else {
             return false;
@@ -128,7 +128,7 @@ impl PageHandle {
     }
 
     /// Activates a tool, or applies it at once to the monitor whose menu is open.
-    pub fn choose_tool(&self, tool: Tool) {
+    pub(crate) fn choose_tool(&self, tool: Tool) {
         let target = self.menu.and_then(Menu::monitor);
         if matches!(tool, Tool::Cut | Tool::Partition) {
             self.dispatch(Change::Tool(tool));
@@ -143,7 +143,7 @@ impl PageHandle {
     }
 
     /// Cuts a link in both directions. Returns `false` if it is already cut.
-    pub fn cut(&self, from: MonId, to: MonId) -> bool {
+    pub(crate) fn cut(&self, from: MonId, to: MonId) -> bool {
         let scene = self.run.scene();
         if scene.cuts.contains(&(from, to)) && scene.cuts.contains(&(to, from)) {
             return false;
@@ -153,7 +153,7 @@ impl PageHandle {
     }
 
     /// Partitions `side` from the remaining monitors, if there are any.
-    pub fn partition(&self, side: &[MonId]) {
+    pub(crate) fn partition(&self, side: &[MonId]) {
         if let Some(action) = self.run.with_player(|player| menu::cut_off(player, side)) {
             self.apply(action);
             self.dispatch(Change::Tool(Tool::Select));
@@ -161,7 +161,7 @@ impl PageHandle {
     }
 
     /// Opens a built-in story, which plays up to its first note.
-    pub fn open_built_in(&self, entry: &Entry) {
+    pub(crate) fn open_built_in(&self, entry: &Entry) {
         let run = self.run.first();
         let may_play = !run.is_autoplay_disabled() && !prefers_reduced_motion();
         self.load_paused(entry.scenario(), Time::ZERO);
@@ -176,7 +176,7 @@ impl PageHandle {
     }
 
     /// Starts Practice as `mon`, or as all monitors, or explains why there is nothing to ask.
-    pub fn start_practice(&self, mon: Option<MonId>, from: Time) {
+    pub(crate) fn start_practice(&self, mon: Option<MonId>, from: Time) {
         if self.run.is_second() {
             // Only the first run of a comparison can pause between two events.
             self.open_practice(self.run.with_player(|player| player.as_made()), mon, from);
@@ -192,7 +192,7 @@ impl PageHandle {
     }
 
     /// Loads a scenario, and starts Practice in it as [`Self::start_practice`] does.
-    pub fn open_practice(&self, scenario: Scenario, mon: Option<MonId>, from: Time) {
+    pub(crate) fn open_practice(&self, scenario: Scenario, mon: Option<MonId>, from: Time) {
         let page = Self::new(&self.run.first(), &self.ui);
         page.load_paused(scenario, Time::ZERO);
         page.run.story().skip_questions_before(from);
@@ -200,18 +200,18 @@ impl PageHandle {
     }
 
     /// Loads a scenario and plays it from `at`.
-    pub fn open_playing(&self, scenario: Scenario, at: Time) {
+    pub(crate) fn open_playing(&self, scenario: Scenario, at: Time) {
         self.load(scenario, at, true);
     }
 
     /// Opens a scenario paused at its first note.
-    pub fn open_paused(&self, scenario: Scenario) {
+    pub(crate) fn open_paused(&self, scenario: Scenario) {
         let at = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
         self.load_paused(scenario, at);
     }
 
     /// Like [`Self::open_playing`], but stays paused if autoplay is disabled.
-    pub fn open(&self, scenario: Scenario, at: Time) {
+    pub(crate) fn open(&self, scenario: Scenario, at: Time) {
         self.load(scenario, at, !self.run.is_autoplay_disabled());
     }
 
@@ -232,7 +232,7 @@ impl PageHandle {
 
     /// Returns the Undo button's description for restoring the previous run, or `None` if there is no such run.
     /// [`Self::undo`] restores that run once this run has no user actions left.
-    pub fn previous_run_label(&self) -> Option<String> {
+    pub(crate) fn previous_run_label(&self) -> Option<String> {
         self.run.with_previous(|scenario| {
             let title = title(scenario, self.lang);
             Phrase::BackTo.with("title", title).text(self.lang)
@@ -240,7 +240,7 @@ impl PageHandle {
     }
 
     /// Opens a scenario as a story or lesson, at its first step. `src` is the URL that it was fetched from.
-    pub fn open_story(&self, scenario: Scenario, src: Option<&str>) {
+    pub(crate) fn open_story(&self, scenario: Scenario, src: Option<&str>) {
         self.run.show_recording(None);
         self.run.replace(scenario);
         self.run.story().set_pauses_at_notes(Some(Time::ZERO));

@@ -10,10 +10,10 @@ use monscope_core::view::recording::Recording;
 use web_sys::File;
 
 /// An `Rc` that is compared by address, to keep the comparison of the UI state after every change cheap.
-pub struct Shared<T>(Rc<T>);
+pub(crate) struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {
-    pub fn new(value: T) -> Self {
+    pub(crate) fn new(value: T) -> Self {
         Self(Rc::new(value))
     }
 }
@@ -40,7 +40,7 @@ impl<T> Deref for Shared<T> {
 
 /// Why evidence is being read.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum SubmissionCause {
+pub(crate) enum SubmissionCause {
     NewCase,
     /// Files were added. Holds the number of files that the case already had.
     FilesAdded(usize),
@@ -53,7 +53,7 @@ pub enum SubmissionCause {
 }
 
 /// The complete evidence of a case, for the worker to read.
-pub struct Submission {
+pub(crate) struct Submission {
     pub cause: SubmissionCause,
     pub files: Vec<File>,
     /// Whether the evidence was restored from storage after a reload.
@@ -61,28 +61,28 @@ pub struct Submission {
 }
 
 impl Submission {
-    pub const fn new(cause: SubmissionCause, files: Vec<File>) -> Self {
+    pub(crate) const fn new(cause: SubmissionCause, files: Vec<File>) -> Self {
         Self { cause, files, is_restored: false }
     }
 
     /// Whether the evidence was submitted without a user action.
-    pub const fn is_automatic(&self) -> bool {
+    pub(crate) const fn is_automatic(&self) -> bool {
         self.is_restored || matches!(self.cause, SubmissionCause::Document)
     }
 
     /// Whether the evidence starts a new case rather than updating or restoring one.
-    pub const fn starts_case(&self) -> bool {
+    pub(crate) const fn starts_case(&self) -> bool {
         !self.is_restored
             && matches!(self.cause, SubmissionCause::NewCase | SubmissionCause::Example(_) | SubmissionCause::Document)
     }
 
     /// Whether the user supplied the evidence. Only such evidence can be extended with more files.
-    pub const fn is_from_user(&self) -> bool {
+    pub(crate) const fn is_from_user(&self) -> bool {
         !matches!(self.cause, SubmissionCause::Example(_) | SubmissionCause::Document)
     }
 }
 
-pub struct OpenCase {
+pub(crate) struct OpenCase {
     /// The files that were diagnosed.
     pub evidence: Shared<Submission>,
     pub case: Case,
@@ -93,7 +93,7 @@ pub struct OpenCase {
 }
 
 impl OpenCase {
-    pub fn new(evidence: Shared<Submission>, mut case: Case, is_unsaved: bool) -> Shared<Self> {
+    pub(crate) fn new(evidence: Shared<Submission>, mut case: Case, is_unsaved: bool) -> Shared<Self> {
         let recordings = [&mut case.named, &mut case.anonymous].map(|variant| variant.recording.take().map(Rc::new));
         Shared::new(Self { evidence, case, recordings, is_unsaved })
     }
@@ -101,14 +101,14 @@ impl OpenCase {
 
 /// The user's case that was closed or replaced last. It can be reopened, or merged into the one that replaced it.
 #[derive(Clone, PartialEq)]
-pub struct PreviousCase {
+pub(crate) struct PreviousCase {
     pub files: Vec<File>,
     chosen_method: Option<Method>,
     is_anonymous: bool,
 }
 
 #[derive(Clone, Default, PartialEq)]
-pub struct CaseState {
+pub(crate) struct CaseState {
     pub open: Option<Shared<OpenCase>>,
     pub previous: Option<PreviousCase>,
     /// The submission that the worker is reading. The open case stays until that succeeds.
@@ -136,7 +136,7 @@ pub struct CaseState {
 }
 
 #[derive(Clone, PartialEq)]
-pub enum CaseChange {
+pub(crate) enum CaseChange {
     /// The player has loaded a document from a URL or from the element. `stays_in_run_view` is set if a specific time
     /// was requested, in which case the report must not open.
     DocumentLoaded {
@@ -164,7 +164,7 @@ pub enum CaseChange {
 }
 
 impl CaseState {
-    pub fn apply(&mut self, change: CaseChange) {
+    pub(crate) fn apply(&mut self, change: CaseChange) {
         match change {
             CaseChange::DocumentLoaded { stays_in_run_view, text } => {
                 self.unexamined_document = Some(stays_in_run_view);
@@ -254,18 +254,18 @@ impl CaseState {
     }
 
     /// The label of the simulation that is still loaded, given the run's load count.
-    pub fn simulation_label(&self, load_count: u32) -> Option<&str> {
+    pub(crate) fn simulation_label(&self, load_count: u32) -> Option<&str> {
         let (label, simulation_load_count) = self.simulation.as_ref()?;
         (*simulation_load_count == load_count).then_some(label.as_str())
     }
 
     /// Whether there is a cluster to draw beside the report.
-    pub fn has_cluster(&self) -> bool {
+    pub(crate) fn has_cluster(&self) -> bool {
         self.recording().is_some()
     }
 
     /// The example that is open or being read.
-    pub fn example(&self) -> Option<Symptom> {
+    pub(crate) fn example(&self) -> Option<Symptom> {
         let submission = match &self.pending {
             Some(pending) => pending,
             None => &self.open.as_ref()?.evidence,
@@ -276,26 +276,26 @@ impl CaseState {
         }
     }
 
-    pub const fn is_busy(&self) -> bool {
+    pub(crate) const fn is_busy(&self) -> bool {
         self.pending.is_some() || self.is_downloading
     }
 
-    pub fn method(&self) -> Method {
+    pub(crate) fn method(&self) -> Method {
         let detected_method = self.open.as_ref().map(|open_case| open_case.case.method);
         self.chosen_method.or(detected_method).unwrap_or_default()
     }
 
     /// Returns the original or the anonymized version of the open case, as the user has chosen.
-    pub fn variant(&self) -> Option<&Variant> {
+    pub(crate) fn variant(&self) -> Option<&Variant> {
         let case = &self.open.as_ref()?.case;
         Some(if self.is_anonymous { &case.anonymous } else { &case.named })
     }
 
-    pub fn report(&self) -> Option<&CaseReport> {
+    pub(crate) fn report(&self) -> Option<&CaseReport> {
         Some(self.variant()?.report(self.method()))
     }
 
-    pub fn recording(&self) -> Option<&Rc<Recording>> {
+    pub(crate) fn recording(&self) -> Option<&Rc<Recording>> {
         let [named, anonymous] = &self.open.as_ref()?.recordings;
         if self.is_anonymous { anonymous.as_ref() } else { named.as_ref() }
     }

@@ -3,7 +3,7 @@
 use monscope_core::text::Phrase;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Experiment {
+pub(crate) enum Experiment {
     WhatIf,
     Compare,
     Sweep,
@@ -11,9 +11,9 @@ pub enum Experiment {
 }
 
 impl Experiment {
-    pub const ALL: [Self; 4] = [Self::WhatIf, Self::Compare, Self::Sweep, Self::Find];
+    pub(crate) const ALL: [Self; 4] = [Self::WhatIf, Self::Compare, Self::Sweep, Self::Find];
 
-    pub const fn title(self) -> Phrase {
+    pub(crate) const fn title(self) -> Phrase {
         match self {
             Self::WhatIf => Phrase::WhatIfTitle,
             Self::Compare => Phrase::ExperimentCompare,
@@ -23,7 +23,7 @@ impl Experiment {
     }
 
     /// Returns a one-sentence description of the experiment.
-    pub const fn purpose(self) -> Phrase {
+    pub(crate) const fn purpose(self) -> Phrase {
         match self {
             Self::WhatIf => Phrase::WhatIfHead,
             Self::Compare => Phrase::ExperimentComparePurpose,

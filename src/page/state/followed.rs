@@ -5,10 +5,10 @@ use monscope_core::sim::EventId;
 
 use super::{Change, PageHandle, RunHandle};
 
-pub const CODE_TAB: &str = "code";
+pub(crate) const CODE_TAB: &str = "code";
 
 #[derive(Clone, Copy, PartialEq)]
-pub struct Followed {
+pub(crate) struct Followed {
     pub mon: MonId,
     selection: Option<Selection>,
 }
@@ -28,12 +28,12 @@ struct RunPosition {
 }
 
 impl Followed {
-    pub const fn monitor(mon: MonId) -> Self {
+    pub(crate) const fn monitor(mon: MonId) -> Self {
         Self { mon, selection: None }
     }
 
     /// Selects the decision that an event belongs to, if there is one.
-    pub fn event(run: &RunHandle, event: EventId) -> Option<Self> {
+    pub(crate) fn event(run: &RunHandle, event: EventId) -> Option<Self> {
         let decision = run.with_player(|player| player.decision_of(event).copied())?;
         let mon = decision.mon?;
         let selection = Selection { decision: decision.id, position: position(run) };
@@ -41,7 +41,7 @@ impl Followed {
     }
 
     /// Returns the selected decision, unless the run has moved on.
-    pub fn decision(self, run: &RunHandle) -> Option<EventId> {
+    pub(crate) fn decision(self, run: &RunHandle) -> Option<EventId> {
         let selection = self.selection?;
         (selection.position == position(run)).then_some(selection.decision)
     }
@@ -54,14 +54,14 @@ fn position(run: &RunHandle) -> RunPosition {
 
 impl PageHandle {
     /// Makes the Code tab show the decision that `event` belongs to. Move the clock first.
-    pub fn select_decision(&self, event: EventId) {
+    pub(crate) fn select_decision(&self, event: EventId) {
         if let Some(followed) = Followed::event(&self.run, event) {
             self.dispatch(Change::Follow(followed));
         }
     }
 
     /// Selects an event in all panels.
-    pub fn select_event(&self, event: Option<EventId>) {
+    pub(crate) fn select_event(&self, event: Option<EventId>) {
         self.dispatch(Change::SelectEvent(event));
         if let Some(event) = event {
             self.select_decision(event);

@@ -1,7 +1,7 @@
 //! The state that components share: the current run and the UI state.
 
 mod actions;
-pub mod case;
+pub(super) mod case;
 mod editor;
 mod experiments;
 mod followed;
@@ -16,16 +16,18 @@ use monscope_core::view::comparison;
 use monscope_core::view::wording::Line;
 use yew::prelude::*;
 
-pub use editor::{EDITOR_TAB, EditorHandle};
-pub use experiments::Experiment;
-pub use followed::{CODE_TAB, Followed};
-pub use monscope_core::experiment::opening::{SANDBOX_START, sandbox_scenario};
-pub use run::{PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
-pub use ui_state::{Axis, Change, Dialog, Jump, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts};
+pub(super) use editor::{EDITOR_TAB, EditorHandle};
+pub(super) use experiments::Experiment;
+pub(super) use followed::{CODE_TAB, Followed};
+pub(super) use monscope_core::experiment::opening::{SANDBOX_START, sandbox_scenario};
+pub(super) use run::{PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
+pub(super) use ui_state::{
+    Axis, Change, Dialog, Jump, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts,
+};
 
 /// The context that gives components access to the run and the UI state.
 #[derive(Clone, PartialEq)]
-pub struct PageHandle {
+pub(super) struct PageHandle {
     pub run: RunHandle,
     pub ui: UiHandle,
 }
@@ -45,12 +47,12 @@ impl Deref for PageHandle {
 }
 
 impl PageHandle {
-    pub fn new(run: &RunHandle, ui: &UiHandle) -> Self {
+    pub(super) fn new(run: &RunHandle, ui: &UiHandle) -> Self {
         Self { run: run.clone(), ui: ui.clone() }
     }
 
     /// Returns a handle for the second run, if two runs are shown side by side.
-    pub fn for_second_run(&self) -> Option<Self> {
+    pub(super) fn for_second_run(&self) -> Option<Self> {
         if self.view != View::Run {
             return None;
         }
@@ -59,7 +61,7 @@ impl PageHandle {
     }
 
     /// Returns a handle for the run that the panels and menus describe. A recorded second run is never inspected.
-    pub fn for_inspected_run(&self) -> Self {
+    pub(super) fn for_inspected_run(&self) -> Self {
         match self.for_second_run() {
             Some(second) if self.inspects_second && !second.run.is_recorded() => second,
             _ => Self::new(&self.run.first(), &self.ui),
@@ -67,49 +69,49 @@ impl PageHandle {
     }
 
     /// The selected monitor, if this run has it. It may have been selected in the other run of a comparison.
-    pub fn selected_monitor(&self) -> Option<MonId> {
+    pub(super) fn selected_monitor(&self) -> Option<MonId> {
         self.selected.filter(|mon| mon.index() < self.run.with_player(|player| player.world().monitors().len()))
     }
 
     /// The name of this run, while two runs are shown side by side.
-    pub fn run_label(&self) -> Option<String> {
+    pub(super) fn run_label(&self) -> Option<String> {
         self.for_second_run()?;
         let [first, second] = self.run.first().with_player(|player| comparison::labels(player.scenario(), self.lang));
         Some(if self.run.is_second() { second } else { first })
     }
 
-    pub fn dispatch(&self, change: Change) {
+    pub(super) fn dispatch(&self, change: Change) {
         self.ui.dispatch(change);
     }
 
-    pub fn callback<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
+    pub(super) fn callback<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
         let page = self.clone();
         Callback::from(move |event| handler(&page, event))
     }
 
     /// Returns a click handler that dispatches `change`.
-    pub fn on_click(&self, change: Change) -> Callback<MouseEvent> {
+    pub(super) fn on_click(&self, change: Change) -> Callback<MouseEvent> {
         self.callback(move |page, _| page.dispatch(change.clone()))
     }
 
-    pub fn notify(&self, is_error: bool, line: Line) {
+    pub(super) fn notify(&self, is_error: bool, line: Line) {
         let lines = vec![line];
         self.dispatch(Change::Notice(Some(Notice { is_error, lines })));
     }
 
     /// Returns a monitor's name without the `mon.` prefix.
-    pub fn name(&self, mon: MonId) -> String {
+    pub(super) fn name(&self, mon: MonId) -> String {
         self.run.scene().mon(mon).map_or_else(|| "?".to_owned(), |mon| mon.name.clone())
     }
 
     /// Returns a monitor's name with the `mon.` prefix.
-    pub fn full_name(&self, mon: MonId) -> String {
+    pub(super) fn full_name(&self, mon: MonId) -> String {
         let name = self.name(mon);
         Phrase::Mon.with("mon", &name).text(self.lang)
     }
 
     /// The full names of all monitors, in the order of their ids.
-    pub fn full_names(&self) -> Vec<String> {
+    pub(super) fn full_names(&self) -> Vec<String> {
         let count = self.run.scene().monitors.len();
         (0..count).map(|mon| self.full_name(MonId(mon as u8))).collect()
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use monscope_core::mon::{Branch, MonId, Time};
 use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::links::page_options::Panel;
-pub use monscope_core::scenario::links::page_options::Theme;
+pub(crate) use monscope_core::scenario::links::page_options::Theme;
 use monscope_core::sim::EventId;
 use monscope_core::text::Lang;
 use monscope_core::view::wording::Line;
@@ -18,7 +18,7 @@ use super::followed::Followed;
 
 /// The content of the text column beside the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum View {
+pub(crate) enum View {
     /// The run's story, lesson or panels.
     #[default]
     Run,
@@ -29,7 +29,7 @@ pub enum View {
 
 impl View {
     /// Returns the view that a URL's `mode` selects.
-    pub const fn for_mode(mode: Option<Mode>) -> Self {
+    pub(crate) const fn for_mode(mode: Option<Mode>) -> Self {
         match mode {
             None | Some(Mode::Sandbox) => Self::Run,
             Some(Mode::Learn) => Self::Lessons,
@@ -38,7 +38,7 @@ impl View {
     }
 
     /// Returns the mode that this view belongs to. A run can belong to any mode.
-    pub const fn mode(self) -> Option<Mode> {
+    pub(crate) const fn mode(self) -> Option<Mode> {
         match self {
             Self::Run => None,
             Self::Lessons => Some(Mode::Learn),
@@ -49,7 +49,7 @@ impl View {
 
 /// The scale of the timeline's horizontal axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Axis {
+pub(crate) enum Axis {
     /// The phases of one election round, aligned with the phase bar.
     #[default]
     Phases,
@@ -60,7 +60,7 @@ pub enum Axis {
 
 /// What a click on a monitor or link does.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub enum Tool {
+pub(crate) enum Tool {
     /// Opens the context menu.
     #[default]
     Select,
@@ -79,7 +79,7 @@ pub enum Tool {
 
 /// A jump to a cause, an effect or a vote, with the previous selection and time for the Back button.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Jump {
+pub(crate) struct Jump {
     pub previous_event: Option<EventId>,
     pub previous_time: Time,
     pub target_event: EventId,
@@ -87,7 +87,7 @@ pub struct Jump {
 
 /// Identifies the open menu.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Menu {
+pub(crate) enum Menu {
     Monitor(MonId),
     /// The second level of a monitor's menu.
     MonitorMore(MonId),
@@ -108,13 +108,13 @@ pub enum Menu {
 
 impl Menu {
     /// The monitor whose actions the menu lists.
-    pub const fn monitor(self) -> Option<MonId> {
+    pub(crate) const fn monitor(self) -> Option<MonId> {
         if let Self::Monitor(mon) | Self::MonitorMore(mon) = self { Some(mon) } else { None }
     }
 }
 
 #[derive(Clone, PartialEq, Eq)]
-pub enum Dialog {
+pub(crate) enum Dialog {
     Help,
     Share,
     Embed,
@@ -128,7 +128,7 @@ pub enum Dialog {
 }
 
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct Notice {
+pub(crate) struct Notice {
     pub is_error: bool,
     pub lines: Vec<Line>,
 }
@@ -138,7 +138,7 @@ const THEMES: [(Theme, &str); 3] = [(Theme::Auto, "auto"), (Theme::Light, "light
 
 /// The parts of the page that are shown.
 #[derive(Clone, Default, PartialEq)]
-pub struct VisibleParts {
+pub(crate) struct VisibleParts {
     /// The parts listed in the `show` option, or `None` for all.
     pub requested_panels: Option<Vec<Panel>>,
     hides_top_bar: bool,
@@ -146,28 +146,28 @@ pub struct VisibleParts {
 
 impl VisibleParts {
     /// Derives the parts from the options. An embedded element that selects only some parts has no top bar.
-    pub fn from_options(options: &PageUrl, is_standalone: bool) -> Self {
+    pub(crate) fn from_options(options: &PageUrl, is_standalone: bool) -> Self {
         let requested_panels = options.show.clone();
         let hides_top_bar = options.embed || (!is_standalone && requested_panels.is_some());
         Self { requested_panels, hides_top_bar }
     }
 
-    pub const fn has_all(&self) -> bool {
+    pub(crate) const fn has_all(&self) -> bool {
         self.requested_panels.is_none()
     }
 
-    pub fn has(&self, part: Panel) -> bool {
+    pub(crate) fn has(&self, part: Panel) -> bool {
         let requested = self.requested_panels.as_ref();
         requested.is_none_or(|requested| requested.contains(&part))
     }
 
-    pub const fn has_top_bar(&self) -> bool {
+    pub(crate) const fn has_top_bar(&self) -> bool {
         !self.hides_top_bar
     }
 }
 
 #[derive(Clone, Default, PartialEq)]
-pub struct UiState {
+pub(crate) struct UiState {
     pub lang: Lang,
     pub tool: Tool,
     /// The monitors picked for the active tool: one end of a link, or one side of a partition.
@@ -219,7 +219,7 @@ pub struct UiState {
 
 /// An update to [`UiState`].
 #[derive(Clone, PartialEq)]
-pub enum Change {
+pub(crate) enum Change {
     /// Activates a tool, or deactivates it if it is already active.
     Tool(Tool),
     /// Toggles whether a monitor is picked for the active tool.
@@ -372,12 +372,12 @@ impl Reducible for UiState {
 }
 
 impl UiState {
-    pub fn theme_name(&self) -> &'static str {
+    pub(crate) fn theme_name(&self) -> &'static str {
         let entry = THEMES.iter().find(|(theme, _)| *theme == self.theme);
         entry.map_or("", |(_, name)| name)
     }
 
-    pub fn next_theme(&self) -> Theme {
+    pub(crate) fn next_theme(&self) -> Theme {
         let index = THEMES.iter().position(|(theme, _)| *theme == self.theme);
         let next_index = index.map_or(0, |index| index + 1) % THEMES.len();
         let (theme, _) = THEMES[next_index];
@@ -385,7 +385,7 @@ impl UiState {
     }
 
     /// Returns the name of the open Settings or Experiments sheet, which covers the panels.
-    pub fn open_sheet_name(&self) -> Option<&'static str> {
+    pub(crate) fn open_sheet_name(&self) -> Option<&'static str> {
         if self.shows_settings {
             Some("settings")
         } else if self.experiment.is_some() {
@@ -500,7 +500,7 @@ impl UiState {
     }
 
     /// Whether [`Change::Escape`] would change anything.
-    pub fn handles_escape(&self) -> bool {
+    pub(crate) fn handles_escape(&self) -> bool {
         let mut after_escape = self.clone();
         after_escape.apply_escape();
         after_escape != *self
@@ -544,4 +544,4 @@ impl UiState {
     }
 }
 
-pub type UiHandle = UseReducerHandle<UiState>;
+pub(crate) type UiHandle = UseReducerHandle<UiState>;

@@ -76,7 +76,7 @@ pub(super) fn built_in_path(lang: Lang) -> Option<LessonPath> {
 }
 
 /// The path of the open lesson in the page's own folder, if it belongs to the built-in course.
-pub fn built_in_src(page: &PageHandle) -> Option<String> {
+pub(crate) fn built_in_src(page: &PageHandle) -> Option<String> {
     let lesson = current_lesson(page)?;
     let built_in_course = built_in_path(page.lang)?.course;
     if absolute_url(&lesson.course) != absolute_url(&built_in_course) {
@@ -106,7 +106,7 @@ pub(super) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenar
 }
 
 /// Fetches and opens a lesson, or reports why that failed. Another run that is opened meanwhile takes precedence.
-pub async fn open_lesson(page: PageHandle, path: LessonPath) {
+pub(crate) async fn open_lesson(page: PageHandle, path: LessonPath) {
     let load_count = page.run.revision().loads;
     let result = fetch_lesson(&path, page.lang).await;
     if page.run.revision().loads != load_count {
@@ -135,7 +135,7 @@ pub(super) fn open_next(page: &PageHandle) {
 }
 
 /// Returns the URL of the lesson at `src` in the language `tag`, if that translation exists.
-pub async fn translated_src(src: &str, tag: &str) -> Option<String> {
+pub(crate) async fn translated_src(src: &str, tag: &str) -> Option<String> {
     let url = LessonPath { language: tag.to_owned(), ..LessonPath::parse(src)? }.url();
     let exists = fetch_text(&url).await.is_ok();
     exists.then_some(url)

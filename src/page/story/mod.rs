@@ -22,10 +22,10 @@ use yew::prelude::*;
 use crate::page::panels;
 use crate::page::state::{Change, PageHandle, Tool, View, use_page, use_run};
 use course::{CoursePosition, use_placement};
-pub use course::{built_in_src, open_lesson, translated_src};
-pub use list::Course;
-pub use practice::PracticeView;
-pub use presenter::PresenterText;
+pub(super) use course::{built_in_src, open_lesson, translated_src};
+pub(super) use list::Course;
+pub(super) use practice::PracticeView;
+pub(super) use presenter::PresenterText;
 
 /// Where the reader is in the story.
 #[derive(Clone, PartialEq)]
@@ -83,14 +83,14 @@ impl StoryPosition {
 }
 
 /// Whether the page shows only a lesson's text, the cluster and the timeline. False if `show` lists the parts.
-pub fn hides_controls(page: &PageHandle) -> bool {
+pub(super) fn hides_controls(page: &PageHandle) -> bool {
     let story = page.run.story();
     let needs_controls = page.is_exploring || page.tool != Tool::Select || panels::is_expanded(page);
     page.view == View::Run && page.parts.has_all() && story.has_questions() && story.is_followed() && !needs_controls
 }
 
 #[component]
-pub fn Story() -> Html {
+pub(crate) fn Story() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let section_ref = use_node_ref();
@@ -230,7 +230,7 @@ fn command_callback(page: &PageHandle, command: Command) -> Callback<MouseEvent>
 }
 
 /// Answers the open question with a monitor, if that is one of its answers.
-pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
+pub(super) fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
     let Phase::Question(ask_index) = page.run.story().with_lesson(Lesson::phase) else { return };
     let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask_index, page.lang));
     if let Some(answer_index) = labels.iter().position(|label| label.monitor == Some(monitor)) {
@@ -239,7 +239,7 @@ pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
 }
 
 /// Returns the learner's score, if the page shows the last step of a lesson.
-pub fn final_score(page: &PageHandle) -> Option<String> {
+pub(super) fn final_score(page: &PageHandle) -> Option<String> {
     // Revealed answers are not recorded, so a presented lesson has no score of its own.
     let is_shown =
         page.run.story().has_questions() && !page.is_presenting && StoryPosition::from_page(page).is_at_end();
@@ -260,7 +260,7 @@ pub fn final_score(page: &PageHandle) -> Option<String> {
 }
 
 /// Whether the text column is showing choices that the learner has not answered.
-pub fn is_asking(page: &PageHandle) -> bool {
+pub(super) fn is_asking(page: &PageHandle) -> bool {
     match page.run.practice(|practice, _| practice.is_answered()) {
         Some(is_answered) => !is_answered,
         None => matches!(page.run.story().with_lesson(Lesson::screen_phase), Phase::Question(_)),
@@ -268,7 +268,7 @@ pub fn is_asking(page: &PageHandle) -> bool {
 }
 
 /// Goes back or continues in whatever the text column shows. `source` is the element that received the key.
-pub fn turn_step(page: &PageHandle, source: &Element, direction: Direction) {
+pub(super) fn turn_step(page: &PageHandle, source: &Element, direction: Direction) {
     let story = page.run.story();
     if page.run.is_practicing() {
         practice::turn_step(page, source, direction);

@@ -20,7 +20,7 @@ use crate::page::state::{Change, Dialog, PageHandle, use_page, use_run};
 use crate::page::widgets::{is_repeated_click, step_buttons, translatable, with_code};
 
 #[component]
-pub fn PracticeView() -> Html {
+pub(crate) fn PracticeView() -> Html {
     let page = &use_page();
     let run = &page.run;
     let section_ref = use_node_ref();

@@ -9,7 +9,7 @@ use crate::page::widgets::translatable;
 
 /// Shows the caption of the current episode, and then its conclusion. Compared runs keep a caption each.
 #[component]
-pub fn PresenterText() -> Html {
+pub(crate) fn PresenterText() -> Html {
     let page = &use_page();
     use_refresh(page);
 

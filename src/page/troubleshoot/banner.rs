@@ -14,17 +14,17 @@ use crate::page::state::{Change, PageHandle, View, use_page};
 use crate::page::widgets::focus;
 
 /// Whether the run on the stage is a simulation of the user's cluster.
-pub fn is_simulating(page: &PageHandle) -> bool {
+pub(crate) fn is_simulating(page: &PageHandle) -> bool {
     page.view == View::Run && page.run.with_player(|player| is_real_cluster(page, player.scenario()))
 }
 
 /// Whether a scenario was imported from a real cluster, or made from its logs.
-pub fn is_real_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
+pub(crate) fn is_real_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
     scenario.origin != Origin::Written || page.case.derived_cluster_keys.contains(&cluster_key(scenario))
 }
 
 /// Whether the loaded scenario was derived from the open case.
-pub fn run_belongs_to_case(page: &PageHandle) -> bool {
+pub(crate) fn run_belongs_to_case(page: &PageHandle) -> bool {
     let Some(open_case) = &page.case.open else { return false };
     let key = page.run.with_player(|player| cluster_key(player.scenario()));
     open_case.case.named.keys.contains(&key) || open_case.case.anonymous.keys.contains(&key)
@@ -42,7 +42,7 @@ pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
 
 /// Labels the run as a simulation of the user's cluster, and links back to the report.
 #[component]
-pub fn SimulationBanner() -> Html {
+pub(crate) fn SimulationBanner() -> Html {
     let page = &use_page();
     let lang = page.lang;
     let load_count = page.run.revision().loads;

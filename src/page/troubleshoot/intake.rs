@@ -18,7 +18,7 @@ use crate::page::state::case::{CaseChange, Submission, SubmissionCause};
 use crate::page::state::{Change, Notice, PageHandle, View};
 
 /// Opens files or text that were dropped or pasted on the page.
-pub fn open_transfer(page: &PageHandle, data: &DataTransfer) {
+pub(crate) fn open_transfer(page: &PageHandle, data: &DataTransfer) {
     if let Some(files) = data.files()
         && files.length() > 0
     {
@@ -145,7 +145,7 @@ fn is_same_file(a: &File, b: &File) -> bool {
 
 /// Returns the time at which to open a scenario, and a notice with any remarks about it. An imported cluster opens at
 /// the time when the simulation matches its status output.
-pub fn prepare_document(scenario: &mut Scenario, lang: Lang) -> (Time, Option<Notice>) {
+pub(crate) fn prepare_document(scenario: &mut Scenario, lang: Lang) -> (Time, Option<Notice>) {
     let remarks = scenario.remarks();
     let start_time = adjust_and_find_start(scenario);
 

@@ -103,7 +103,7 @@ pub(super) fn is_run_imported(page: &PageHandle) -> bool {
 
 /// Whether a scenario opens as a diagnosis report: it was imported from a real cluster, and has no added actions or
 /// notes.
-pub fn opens_report(scenario: &Scenario) -> bool {
+pub(crate) fn opens_report(scenario: &Scenario) -> bool {
     scenario.origin != Origin::Written && scenario.script.is_empty() && scenario.notes.is_empty()
 }
 

@@ -21,15 +21,15 @@ use super::browser::{icon, use_element};
 use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, View, use_page};
 use super::widgets::{focus, icon_button, with_code};
-pub use banner::{SimulationBanner, is_real_cluster, is_simulating, run_belongs_to_case};
-pub use intake::{open_transfer, prepare_document};
-pub use lifecycle::{opens_report, use_case};
+pub(super) use banner::{SimulationBanner, is_real_cluster, is_simulating, run_belongs_to_case};
+pub(super) use intake::{open_transfer, prepare_document};
+pub(super) use lifecycle::{opens_report, use_case};
 
 const BYTES_PER_MB: u64 = 1_000_000;
 
 /// The text column of Troubleshoot mode: the start screen, or the report once a case is open.
 #[component]
-pub fn Troubleshoot() -> Html {
+pub(crate) fn Troubleshoot() -> Html {
     let page = &use_page();
     let root = use_node_ref();
     use_focus_after_closing(page, &root);

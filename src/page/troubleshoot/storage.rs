@@ -35,7 +35,7 @@ pub(super) struct SavedCase {
 
 impl SavedCase {
     /// Submits the saved evidence again, with the saved options. Reports an error if it was too large to save.
-    pub fn restore(self, page: &PageHandle) {
+    pub(super) fn restore(self, page: &PageHandle) {
         let dispatch = |change| page.dispatch(Change::Case(change));
         if self.files.is_empty() && self.example.is_none() {
             clear();

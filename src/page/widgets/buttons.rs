@@ -9,13 +9,13 @@ use crate::page::browser::{Icon, icon, scroll_into_view};
 use crate::page::state::PageHandle;
 
 /// Whether the event belongs to the second or a later click of a double click.
-pub fn is_repeated_click(event: &MouseEvent) -> bool {
+pub(crate) fn is_repeated_click(event: &MouseEvent) -> bool {
     event.detail() > 1
 }
 
 impl PageHandle {
     /// Returns a handler that ignores a repeated click, for buttons whose first click changes what is under it.
-    pub fn on_single_click(&self, handler: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
+    pub(crate) fn on_single_click(&self, handler: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
         self.callback(move |page, event: MouseEvent| {
             if !is_repeated_click(&event) {
                 handler(page);
@@ -25,7 +25,7 @@ impl PageHandle {
 }
 
 /// Makes a button also scroll to the cluster view, which a phone cannot show together with a panel or a report.
-pub fn with_stage_in_view(onclick: Callback<MouseEvent>) -> Callback<MouseEvent> {
+pub(crate) fn with_stage_in_view(onclick: Callback<MouseEvent>) -> Callback<MouseEvent> {
     onclick.reform(|event: MouseEvent| {
         if let Some(button) = event.target_dyn_into::<Element>()
             && let Ok(Some(root)) = button.closest(".monscope")
@@ -37,7 +37,7 @@ pub fn with_stage_in_view(onclick: Callback<MouseEvent>) -> Callback<MouseEvent>
     })
 }
 
-pub fn icon_button(icon: Icon, label: &str, onclick: Callback<MouseEvent>) -> Html {
+pub(crate) fn icon_button(icon: Icon, label: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" class="icon-only" aria-label={label.to_owned()} title={label.to_owned()} {onclick}>
             { icon.view() }
@@ -46,7 +46,7 @@ pub fn icon_button(icon: Icon, label: &str, onclick: Callback<MouseEvent>) -> Ht
 }
 
 /// Renders a row of mutually exclusive toggle buttons.
-pub fn toggle_group<T: Copy + PartialEq + 'static>(
+pub(crate) fn toggle_group<T: Copy + PartialEq + 'static>(
     options: &[(T, &'static str)],
     selected: T,
     on_select: &Callback<T>,
@@ -62,7 +62,7 @@ pub fn toggle_group<T: Copy + PartialEq + 'static>(
 }
 
 /// Renders a dropdown. `on_select` receives the index of the chosen option.
-pub fn select(
+pub(crate) fn select(
     class: impl Into<Classes>,
     accessible_name: &'static str,
     options: impl IntoIterator<Item = String>,
@@ -89,18 +89,23 @@ pub fn select(
 }
 
 /// Formats a tool's tooltip from its name, shortcut and description.
-pub fn tooltip_text(lang: Lang, tool: Phrase, key: &str, description: Phrase) -> String {
+pub(crate) fn tooltip_text(lang: Lang, tool: Phrase, key: &str, description: Phrase) -> String {
     Phrase::ToolTip.with("tool", lang.say(tool)).with("key", key).with("what", lang.say(description)).text(lang)
 }
 
 /// Appends a keyboard shortcut to a control's description.
-pub fn with_shortcut(lang: Lang, description: &str, key: &str) -> String {
+pub(crate) fn with_shortcut(lang: Lang, description: &str, key: &str) -> String {
     Phrase::TipKey.with("what", description).with("key", key).text(lang)
 }
 
 /// Renders a link that calls `on_open`, unless a modifier key asks for a new tab or window. Renders a button if `url`
 /// is `None`.
-pub fn link(url: Option<String>, aria_current: Option<&'static str>, on_open: Callback<()>, content: Html) -> Html {
+pub(crate) fn link(
+    url: Option<String>,
+    aria_current: Option<&'static str>,
+    on_open: Callback<()>,
+    content: Html,
+) -> Html {
     let Some(href) = url else {
         let onclick = on_open.reform(|_| ());
         return html! { <button type="button" aria-current={aria_current} {onclick}>{ content }</button> };
@@ -116,7 +121,12 @@ pub fn link(url: Option<String>, aria_current: Option<&'static str>, on_open: Ca
 }
 
 /// Renders a link that opens the current run in the standalone page at `url`.
-pub fn page_link(url: String, label: Phrase, lang: Lang, current_options: impl Fn() -> PageUrl + 'static) -> Html {
+pub(crate) fn page_link(
+    url: String,
+    label: Phrase,
+    lang: Lang,
+    current_options: impl Fn() -> PageUrl + 'static,
+) -> Html {
     let href = url.clone();
     let label = lang.say(label);
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::page::browser::write_to_clipboard;
 use crate::page::state::use_page;
 
-pub struct CopyHandle {
+pub(crate) struct CopyHandle {
     /// Whether the last copy succeeded. `None` before a copy, and after a successful copy of another text.
     pub was_copied: Option<bool>,
     pub copy: Callback<()>,
@@ -40,7 +40,7 @@ pub fn use_copy(text: AttrValue) -> CopyHandle {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct CopyButtonProps {
+pub(crate) struct CopyButtonProps {
     pub text: AttrValue,
     pub label: Phrase,
     #[prop_or_default]
@@ -49,7 +49,7 @@ pub struct CopyButtonProps {
 
 /// A button whose label shows the result.
 #[component]
-pub fn CopyButton(props: &CopyButtonProps) -> Html {
+pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
     let lang = use_page().lang;
     let CopyHandle { was_copied, copy, reset } = use_copy(props.text.clone());
 
@@ -67,7 +67,7 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
 }
 
 /// Renders a shell command with a Copy button.
-pub fn copyable_command(command: &str, label: Phrase) -> Html {
+pub(crate) fn copyable_command(command: &str, label: Phrase) -> Html {
     html! {
         <div class="command">
             <code>{ command }</code>

@@ -7,14 +7,14 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, FocusOptions, HtmlElement, Node, ShadowRoot};
 use yew::prelude::*;
 
-pub fn focus(element: Option<Element>) {
+pub(crate) fn focus(element: Option<Element>) {
     if let Some(element) = element {
         // SVG elements have the same `focus` method as HTML elements.
         let _ = element.unchecked_into::<HtmlElement>().focus();
     }
 }
 
-pub fn focus_without_scrolling(element: &HtmlElement) {
+pub(crate) fn focus_without_scrolling(element: &HtmlElement) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
     let _ = element.focus_with_options(&options);
@@ -27,7 +27,7 @@ fn active_element(node: &Node) -> Option<Element> {
 }
 
 /// Returns the enabled buttons of the list that contains `button`, and its index among them.
-pub fn sibling_buttons(button: &Element) -> Option<(Vec<Element>, usize)> {
+pub(crate) fn sibling_buttons(button: &Element) -> Option<(Vec<Element>, usize)> {
     let list = button.closest("[role=menu], [role=tablist], .row").ok()??;
     let buttons = list.query_selector_all("button:enabled").ok()?;
     let items: Vec<Element> = (0..buttons.length()).filter_map(|i| buttons.item(i)?.dyn_into().ok()).collect();
@@ -36,7 +36,7 @@ pub fn sibling_buttons(button: &Element) -> Option<(Vec<Element>, usize)> {
 }
 
 /// Returns the list item that an arrow key, Home or End moves to, wrapping around. Returns `None` for other keys.
-pub fn arrow_key_target(event: &KeyboardEvent) -> Option<Element> {
+pub(crate) fn arrow_key_target(event: &KeyboardEvent) -> Option<Element> {
     let (items, index) = sibling_buttons(&event.target_dyn_into()?)?;
     let target_index = match event.key().as_str() {
         "ArrowRight" | "ArrowDown" => index + 1,
@@ -51,7 +51,7 @@ pub fn arrow_key_target(event: &KeyboardEvent) -> Option<Element> {
 }
 
 /// Handles arrow keys in a tab list by focusing and opening the adjacent tab.
-pub fn on_tab_list_key(event: KeyboardEvent) {
+pub(crate) fn on_tab_list_key(event: KeyboardEvent) {
     if let Some(tab) = arrow_key_target(&event) {
         tab.unchecked_ref::<HtmlElement>().click();
         focus(Some(tab));
@@ -96,6 +96,6 @@ fn restore_focus(opener: Option<Element>, popup: &NodeRef) {
 }
 
 /// A `mousedown` handler that keeps the click from moving the focus.
-pub fn keep_focus(event: MouseEvent) {
+pub(crate) fn keep_focus(event: MouseEvent) {
     event.prevent_default();
 }

@@ -10,17 +10,17 @@ mod step_buttons;
 mod text;
 mod translation;
 
-pub use buttons::{
+pub(super) use buttons::{
     icon_button, is_repeated_click, link, page_link, select, toggle_group, tooltip_text, with_shortcut,
     with_stage_in_view,
 };
-pub use copy::{CopyButton, copyable_command, use_copy};
-pub use focus::{
+pub(super) use copy::{CopyButton, copyable_command, use_copy};
+pub(super) use focus::{
     arrow_key_target, focus, focus_without_scrolling, keep_focus, on_tab_list_key, sibling_buttons, use_popup_focus,
 };
-pub use loaded::use_loaded;
-pub use modal::Modal;
-pub use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};
-pub use step_buttons::step_buttons;
-pub use text::{code_spans, load_chapter, render_blocks, with_code};
-pub use translation::translatable;
+pub(super) use loaded::use_loaded;
+pub(super) use modal::Modal;
+pub(super) use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};
+pub(super) use step_buttons::step_buttons;
+pub(super) use text::{code_spans, load_chapter, render_blocks, with_code};
+pub(super) use translation::translatable;

@@ -9,7 +9,7 @@ use crate::page::browser::icon;
 use crate::page::state::{Change, use_page};
 
 #[derive(PartialEq, Properties)]
-pub struct ModalProps {
+pub(crate) struct ModalProps {
     pub title: &'static str,
     /// Whether a click on the backdrop leaves the dialog open, to protect typed input.
     pub is_sticky: bool,
@@ -18,7 +18,7 @@ pub struct ModalProps {
 
 /// A native `<dialog>`, for which the browser traps the focus and handles Escape.
 #[component]
-pub fn Modal(props: &ModalProps) -> Html {
+pub(crate) fn Modal(props: &ModalProps) -> Html {
     let page = &use_page();
     let ModalProps { title, is_sticky, .. } = *props;
     let node = use_node_ref();

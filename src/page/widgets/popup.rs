@@ -35,7 +35,7 @@ fn MenuList(props: &MenuListProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct MenuButtonProps {
+pub(crate) struct MenuButtonProps {
     pub menu: Menu,
     pub name: &'static str,
     /// The icon that is shown instead of the name on a narrow page.
@@ -47,7 +47,7 @@ pub struct MenuButtonProps {
 
 /// A button in the top bar, with its dropdown menu.
 #[component]
-pub fn MenuButton(props: &MenuButtonProps) -> Html {
+pub(crate) fn MenuButton(props: &MenuButtonProps) -> Html {
     let page = &use_page();
     let button = use_node_ref();
 
@@ -76,7 +76,7 @@ pub fn MenuButton(props: &MenuButtonProps) -> Html {
     }
 }
 
-pub fn menu_item(label: &str, onclick: Callback<MouseEvent>) -> Html {
+pub(crate) fn menu_item(label: &str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" role="menuitem" tabindex="-1" {onclick}>{ label.to_owned() }</button> }
 }
 
@@ -92,7 +92,7 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
 
 /// Returns a handler that closes the menu matching `selector` when the focus leaves it, unless the window lost the
 /// focus.
-pub fn close_on_blur(page: &PageHandle, selector: &'static str) -> Callback<FocusEvent> {
+pub(crate) fn close_on_blur(page: &PageHandle, selector: &'static str) -> Callback<FocusEvent> {
     page.callback(move |page, event: FocusEvent| {
         let Some(item) = event.target_dyn_into::<Element>() else { return };
         let Ok(Some(menu)) = item.closest(selector) else { return };
@@ -107,14 +107,14 @@ pub fn close_on_blur(page: &PageHandle, selector: &'static str) -> Callback<Focu
 }
 
 #[derive(PartialEq, Properties)]
-pub struct TooltipProps {
+pub(crate) struct TooltipProps {
     /// The point that the tooltip describes, and the gap between that point and the tooltip, as `(x, y, gap)`.
     pub anchor: (f32, f32, f32),
     pub children: Html,
 }
 
 #[component]
-pub fn Tooltip(props: &TooltipProps) -> Html {
+pub(crate) fn Tooltip(props: &TooltipProps) -> Html {
     let node = use_node_ref();
     let anchor = props.anchor;
     use_element(&node, anchor, move |tip: HtmlElement| position_popup(&tip, anchor));
@@ -122,14 +122,14 @@ pub fn Tooltip(props: &TooltipProps) -> Html {
 }
 
 /// Positions `popup` beside `anchor`, within its offset parent.
-pub fn position_popup(popup: &HtmlElement, anchor: (f32, f32, f32)) {
+pub(crate) fn position_popup(popup: &HtmlElement, anchor: (f32, f32, f32)) {
     if let Some(container) = popup.offset_parent() {
         position_beside(popup, &container, anchor, 0.0);
     }
 }
 
 /// Positions `popup` to the right of a point, or to the left if it does not fit, inside `container` and below `top`.
-pub fn position_beside(popup: &HtmlElement, container: &Element, (x, y, gap): (f32, f32, f32), top: f32) {
+pub(crate) fn position_beside(popup: &HtmlElement, container: &Element, (x, y, gap): (f32, f32, f32), top: f32) {
     let (popup_width, popup_height) = (popup.offset_width() as f32, popup.offset_height() as f32);
     let (width, height) = (container.client_width() as f32, container.client_height() as f32);
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 type Handler = Option<Callback<MouseEvent>>;
 
 /// Renders Back, then the main button with its label, if there is one, and then `extra`.
-pub fn step_buttons(lang: Lang, on_back: Handler, main: Option<(String, Handler)>, extra: Html) -> Html {
+pub(crate) fn step_buttons(lang: Lang, on_back: Handler, main: Option<(String, Handler)>, extra: Html) -> Html {
     html! {
         <div class="story-foot">
             <button type="button" class="line" aria-keyshortcuts="ArrowLeft" disabled={on_back.is_none()}

@@ -8,7 +8,7 @@ use yew::prelude::*;
 /// Renders `content` in an element that is replaced, not updated, whenever the text or the structure changes.
 ///
 /// A component in `content` needs a key that identifies its text, and must not update that text itself.
-pub fn translatable(content: impl Into<Html>) -> Html {
+pub(crate) fn translatable(content: impl Into<Html>) -> Html {
     let content = content.into();
     let mut key = String::new();
     push_outline(&mut key, &content);

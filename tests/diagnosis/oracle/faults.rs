@@ -8,7 +8,7 @@ use monscope_test_support::dice::Dice;
 const SETTLING_TIME_MS: u64 = 30_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
+pub(super) enum Fault {
     Kill,
     Terminate,
     Pause,
@@ -19,11 +19,11 @@ pub enum Fault {
 }
 
 impl Fault {
-    pub const ALL: [Self; 7] =
+    pub(super) const ALL: [Self; 7] =
         [Self::Kill, Self::Terminate, Self::Pause, Self::QuorumExit, Self::Partition, Self::CutLink, Self::Mtu];
 
     /// The findings whose title or likely cause names this fault. "Down, hung or unreachable" does not count.
-    pub fn expected_causes(self) -> &'static [&'static str] {
+    pub(super) fn expected_causes(self) -> &'static [&'static str] {
         match self {
             Self::Kill | Self::Terminate => &["stopped"],
             Self::Pause => &["hung"],
@@ -62,7 +62,7 @@ impl Fault {
     }
 }
 
-pub struct Case {
+pub(super) struct Case {
     pub player: Player,
     /// Each fault with its victims.
     pub faults: Vec<(Fault, Vec<MonId>)>,
@@ -72,7 +72,7 @@ pub struct Case {
 }
 
 impl Case {
-    pub fn generate(seed: u64, dice: &mut Dice) -> Self {
+    pub(super) fn generate(seed: u64, dice: &mut Dice) -> Self {
         let is_basic = dice.once_in(2);
         let (scenario, features) = generate_cluster(is_basic, dice);
         let mut player = Player::new(parse_scenario(&format!("{scenario}seed {seed}")).expect("a scenario"));
@@ -128,10 +128,10 @@ fn generate_cluster(is_basic: bool, dice: &mut Dice) -> (String, Vec<&'static st
     (text, features)
 }
 
-pub fn monitor_name(monitor: MonId) -> &'static str {
+pub(super) fn monitor_name(monitor: MonId) -> &'static str {
     &"abcdefgh"[monitor.index()..=monitor.index()]
 }
 
-pub fn advance(player: &mut Player, ms: u64) {
+pub(super) fn advance(player: &mut Player, ms: u64) {
     player.advance_to(player.now() + Span::from_ms(ms));
 }

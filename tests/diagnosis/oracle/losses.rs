@@ -15,7 +15,7 @@ const MAX_RECOVERY_TIME: Span = Span::from_secs(60);
 
 /// Caches whether the quorum recovers, by time and killed monitors, because a case's reports often make the same claim.
 #[derive(Default)]
-pub struct SurvivalCache(BTreeMap<(Time, Vec<MonId>), bool>);
+pub(super) struct SurvivalCache(BTreeMap<(Time, Vec<MonId>), bool>);
 
 impl SurvivalCache {
     fn survives(&mut self, world: &World, lost: &[MonId]) -> bool {
@@ -32,7 +32,7 @@ impl SurvivalCache {
     }
 
     /// Returns the kind of the report's claim, and whether it held. `reported_links` are the broken links in the input.
-    pub fn check_claim(
+    pub(super) fn check_claim(
         &mut self,
         report: &Report,
         truth: &Truth,

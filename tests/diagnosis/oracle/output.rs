@@ -11,7 +11,7 @@ use super::truth::{Truth, is_cut, is_running, members_of, quorum_of};
 use crate::{File, pasted};
 
 /// Runs each command in random order, up to four seconds apart. Returns its file name, command line and output.
-pub fn collect(case: &mut Case, dice: &mut Dice) -> (Vec<[String; 3]>, Truth) {
+pub(super) fn collect(case: &mut Case, dice: &mut Dice) -> (Vec<[String; 3]>, Truth) {
     let outage_before = case.player.world().unwritable();
     let size = case.player.world().monitors().len();
     // Older releases have no `MON_NETSPLIT`.
@@ -110,7 +110,7 @@ fn format_status(server: &Monitor, netsplits: &[[MonId; 2]]) -> String {
 }
 
 /// A random subset in random order, truncated, wrapped or quoted, as separate files or as one paste.
-pub fn damage(mut outputs: Vec<[String; 3]>, dice: &mut Dice) -> Vec<File> {
+pub(super) fn damage(mut outputs: Vec<[String; 3]>, dice: &mut Dice) -> Vec<File> {
     outputs.retain(|_| !dice.once_in(3));
     for index in 1..outputs.len() {
         outputs.swap(index, dice.below(index as u64 + 1) as usize);

@@ -8,7 +8,7 @@ use monscope_core::sim::World;
 use super::faults::monitor_name;
 
 #[derive(Default)]
-pub struct Truth {
+pub(super) struct Truth {
     /// The simulator at each instant at which output was collected.
     pub worlds: Vec<World>,
     pub had_outage: bool,
@@ -16,21 +16,21 @@ pub struct Truth {
     pub netsplits: Vec<[MonId; 2]>,
 }
 
-pub fn is_running(world: &World, monitor: MonId) -> bool {
+pub(super) fn is_running(world: &World, monitor: MonId) -> bool {
     world.process(monitor).up && world.process(monitor).paused_by.is_none()
 }
 
-pub fn is_cut(world: &World, one: MonId, other: MonId) -> bool {
+pub(super) fn is_cut(world: &World, one: MonId, other: MonId) -> bool {
     one != other && world.wire().link(one, other).cut_by.is_some()
 }
 
 /// Whether the link drops all messages, or the large ones.
-pub fn is_faulty(world: &World, one: MonId, other: MonId) -> bool {
+pub(super) fn is_faulty(world: &World, one: MonId, other: MonId) -> bool {
     is_cut(world, one, other) || one != other && world.wire().link(one, other).filter.is_some()
 }
 
 /// The members of the monitor's own monmap, in rank order.
-pub fn members_of(monitor: &Monitor) -> Vec<MonId> {
+pub(super) fn members_of(monitor: &Monitor) -> Vec<MonId> {
     monitor.monmap.members.iter().map(|member| MonId(member.name.0)).collect()
 }
 
@@ -38,17 +38,17 @@ fn at_rank(monitor: &Monitor, rank: Rank) -> MonId {
     MonId(monitor.monmap.members[usize::from(rank.0)].name.0)
 }
 
-pub fn quorum_of(monitor: &Monitor) -> Vec<MonId> {
+pub(super) fn quorum_of(monitor: &Monitor) -> Vec<MonId> {
     monitor.quorum.iter().map(|rank| at_rank(monitor, rank)).collect()
 }
 
-pub fn is_eligible_leader(server: &Monitor, monitor: MonId) -> bool {
+pub(super) fn is_eligible_leader(server: &Monitor, monitor: MonId) -> bool {
     !server.monmap.disallowed_leaders().iter().any(|rank| at_rank(server, rank) == monitor)
 }
 
 impl Truth {
     /// Every monitor at every instant.
-    pub fn states(&self) -> impl DoubleEndedIterator<Item = (&World, &Monitor)> {
+    pub(super) fn states(&self) -> impl DoubleEndedIterator<Item = (&World, &Monitor)> {
         self.worlds.iter().flat_map(|world| world.monitors().iter().map(move |monitor| (world, monitor)))
     }
 
@@ -57,7 +57,7 @@ impl Truth {
     }
 
     /// The last instant at which a monitor was in the reported quorum, and that monitor.
-    pub fn find_quorum(&self, report: &Report) -> Option<(&World, &Monitor)> {
+    pub(super) fn find_quorum(&self, report: &Report) -> Option<(&World, &Monitor)> {
         let quorum = &report.quorum;
         self.in_quorum().rfind(|(_, it)| {
             (quorum.members.is_empty() || quorum_of(it).into_iter().map(monitor_name).eq(&quorum.members))
@@ -67,7 +67,7 @@ impl Truth {
         })
     }
 
-    pub fn confirms_verdict(&self, report: &Report) -> bool {
+    pub(super) fn confirms_verdict(&self, report: &Report) -> bool {
         report.quorum.monitors.is_none_or(|size| self.states().any(|(_, it)| it.monmap.len() == size))
             && match report.quorum.state {
                 QuorumState::Shown => self.find_quorum(report).is_some(),
@@ -91,7 +91,7 @@ impl Truth {
 
     /// Whether everything that the finding states as a fact was true. Any cause that is not listed here is false,
     /// even if the finding only calls it possible.
-    pub fn confirms(&self, finding: &Finding) -> bool {
+    pub(super) fn confirms(&self, finding: &Finding) -> bool {
         let is_possible = finding.confidence == Confidence::Possible;
         let is_out_of_quorum =
             self.holds_for_each(finding, |world, it| is_running(world, it.id) && !it.state.in_quorum());
@@ -162,7 +162,7 @@ impl Truth {
     }
 
     /// Whether the cause that the finding calls possible or probable was present. `None` if it suggests no cause.
-    pub fn confirms_suspicion(&self, finding: &Finding) -> Option<bool> {
+    pub(super) fn confirms_suspicion(&self, finding: &Finding) -> Option<bool> {
         let is_cut_off =
             |world: &World, it: &Monitor| world.monitors().iter().any(|peer| is_faulty(world, it.id, peer.id));
         match finding.cause {

@@ -52,7 +52,7 @@ pub struct Script {
 }
 
 /// Replays one scenario.
-pub fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
+pub(crate) fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
     let script = Script::read(scenario);
     let mut nodes = script.nodes.clone();
     let mut output = CallOutput::default();

@@ -36,7 +36,7 @@ pub struct CallOutput {
     scores: Vec<Real>,
 }
 
-pub fn strategy(name: &Value) -> Strategy {
+pub(crate) fn strategy(name: &Value) -> Strategy {
     match name.as_str() {
         Some("classic") => Strategy::Classic,
         Some("disallow") => Strategy::Disallow,
@@ -237,7 +237,7 @@ impl Script {
 }
 
 /// Replays one scenario.
-pub fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
+pub(crate) fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
     let Script { mut nodes, calls, tables } = Script::read(scenario);
     let mut output = CallOutput::default();
     for (index, (view, call)) in calls.iter().enumerate() {

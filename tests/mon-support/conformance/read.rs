@@ -7,42 +7,42 @@ use monscope_mon::{Rank, RankSet};
 use serde_json::Value;
 
 /// An unsigned integer; 0 if absent.
-pub fn uint(value: &Value) -> u32 {
+pub(crate) fn uint(value: &Value) -> u32 {
     u32::try_from(value.as_u64().unwrap_or(0)).unwrap_or(u32::MAX)
 }
 
 /// A required rank; 255 if absent or invalid.
-pub fn rank(value: &Value) -> Rank {
+pub(crate) fn rank(value: &Value) -> Rank {
     Rank(u8::try_from(value.as_u64().unwrap_or(255)).unwrap_or(255))
 }
 
 /// A rank, or -1 or null for none.
-pub fn maybe_rank(value: &Value) -> Option<Rank> {
+pub(crate) fn maybe_rank(value: &Value) -> Option<Rank> {
     value.as_u64().map(|_| rank(value))
 }
 
-pub fn ranks(value: &Value) -> RankSet {
+pub(crate) fn ranks(value: &Value) -> RankSet {
     value.as_array().into_iter().flatten().map(rank).collect()
 }
 
 /// NaN if absent.
-pub fn real(value: &Value) -> Real {
+pub(crate) fn real(value: &Value) -> Real {
     Real::of(value.as_f64().unwrap_or(f64::NAN))
 }
 
 /// The entries of an object keyed by rank. Skips rank -1, which trackers never read.
-pub fn by_rank(value: &Value) -> impl Iterator<Item = (Rank, &Value)> {
+pub(crate) fn by_rank(value: &Value) -> impl Iterator<Item = (Rank, &Value)> {
     value.as_object().into_iter().flatten().filter_map(|(key, value)| Some((Rank(key.parse().ok()?), value)))
 }
 
 /// The reports and trackers that a scenario refers to by index.
-pub struct Tables {
+pub(crate) struct Tables {
     trackers: Vec<ConnectionTracker>,
 }
 
 impl Tables {
     /// Takes `persist_interval` because the recorded trackers omit it.
-    pub fn read(scenario: &Value, persist_interval: u64) -> Self {
+    pub(crate) fn read(scenario: &Value, persist_interval: u64) -> Self {
         let list = |key: &str| scenario[key].as_array().into_iter().flatten();
         let reports: Vec<Arc<ConnectionReport>> = list("reports").map(report).collect();
         let report_at = |index: &Value| Arc::clone(&reports[uint(index) as usize]);
@@ -65,7 +65,7 @@ impl Tables {
     }
 
     /// Returns `None` for a null index.
-    pub fn tracker(&self, index: &Value) -> Option<&ConnectionTracker> {
+    pub(crate) fn tracker(&self, index: &Value) -> Option<&ConnectionTracker> {
         self.trackers.get(usize::try_from(index.as_u64()?).ok()?)
     }
 }

@@ -19,7 +19,7 @@ struct Replay<'a> {
 }
 
 /// Replays one test. If it passed in Ceph, its assertions must also hold here.
-pub fn replay(file: &str, test: &Value, tally: &mut Tally) {
+pub(crate) fn replay(file: &str, test: &Value, tally: &mut Tally) {
     // The persist interval is not compared, so any value works.
     let tables = Tables::read(test, 0);
     let mut replay: Option<Replay<'_>> = None;

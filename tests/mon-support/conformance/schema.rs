@@ -93,7 +93,7 @@ impl Kind {
     ///
     /// # Errors
     /// The kind is unknown.
-    pub fn of(header: &Value) -> Result<Self, String> {
+    pub(crate) fn of(header: &Value) -> Result<Self, String> {
         let field = |key: &str| header[key].as_str().unwrap_or("-");
         let (format, edition, kind) = (field("format"), field("edition"), field("kind"));
         Ok(match (format, edition, kind) {
@@ -113,7 +113,7 @@ impl Kind {
     ///
     /// # Errors
     /// Describes the first malformed field.
-    pub fn check(self, scenario: &Value) -> CheckResult {
+    pub(crate) fn check(self, scenario: &Value) -> CheckResult {
         ensure(scenario.is_object(), || "no scenario".to_owned())?;
         let trackers = match scenario.get("trackers") {
             Some(_) => check_tables(scenario)?,

@@ -31,18 +31,18 @@ pub struct Tally {
 }
 
 /// A position in a recording, for messages.
-pub struct Location(String);
+pub(crate) struct Location(String);
 
 impl Location {
     /// A call of a scenario.
-    pub fn call(file: &str, scenario: &Value, index: usize, call: &Value) -> Self {
+    pub(crate) fn call(file: &str, scenario: &Value, index: usize, call: &Value) -> Self {
         let number = &scenario["scenario"];
         let name = &call["call"];
         Self(format!("{file} scenario {number} call {index}: {name}"))
     }
 
     /// A time step of a test, or an operation of it.
-    pub fn step(file: &str, test: &Value, op: usize, step: Option<u64>) -> Self {
+    pub(crate) fn step(file: &str, test: &Value, op: usize, step: Option<u64>) -> Self {
         let name = &test["test"];
         let step = step.map_or(String::new(), |t| format!(" step {t}"));
         Self(format!("{file} test {name} op {op}{step}"))
@@ -50,7 +50,7 @@ impl Location {
 }
 
 impl Tally {
-    pub fn record_path(&mut self, path: &Path) {
+    pub(crate) fn record_path(&mut self, path: &Path) {
         self.taken.extend(path.steps().iter().map(|step| step.branch));
     }
 
@@ -61,7 +61,7 @@ impl Tally {
     }
 
     /// Counts a mismatch. Only the first few are printed.
-    pub fn record_mismatch(&mut self, location: &Location, path: &Path, details: &str) {
+    pub(crate) fn record_mismatch(&mut self, location: &Location, path: &Path, details: &str) {
         self.mismatches += 1;
         self.first_mismatch.get_or_insert_with(|| location.0.clone());
         if self.mismatches <= MAX_PRINTED_MISMATCHES && !self.quiet {
@@ -70,7 +70,7 @@ impl Tally {
         }
     }
 
-    pub fn same_real(&mut self, actual: Real, recorded: Real) -> bool {
+    pub(crate) fn same_real(&mut self, actual: Real, recorded: Real) -> bool {
         self.reals += 1;
         if actual == recorded {
             return true;
@@ -93,7 +93,7 @@ impl Tally {
     }
 
     /// Compares every encoded field, and the trackers' own reports.
-    pub fn same_tracker(&mut self, actual: &ConnectionTracker, recorded: &ConnectionTracker) -> bool {
+    fn same_tracker(&mut self, actual: &ConnectionTracker, recorded: &ConnectionTracker) -> bool {
         let mut pairs = actual.peer_reports.iter().zip(recorded.peer_reports.iter());
         (actual.rank, actual.epoch, actual.version) == (recorded.rank, recorded.epoch, recorded.version)
             && self.same_real(actual.half_life, recorded.half_life)
@@ -104,7 +104,7 @@ impl Tally {
             })
     }
 
-    pub fn same_optional_tracker(
+    pub(crate) fn same_optional_tracker(
         &mut self,
         actual: Option<&ConnectionTracker>,
         recorded: Option<&ConnectionTracker>,

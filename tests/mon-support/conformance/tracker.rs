@@ -26,7 +26,7 @@ pub enum Call {
 
 impl Call {
     /// Returns `None` if this is not a tracker call.
-    pub fn read(call: &Value, tables: &Tables) -> Option<Self> {
+    pub(crate) fn read(call: &Value, tables: &Tables) -> Option<Self> {
         let args = &call["args"];
         let link = || (maybe_rank(&args["peer"]), real(&args["units"]));
         Some(match call["call"].as_str()? {
@@ -139,7 +139,7 @@ impl Script {
 }
 
 /// Replays one scenario.
-pub fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
+pub(crate) fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
     let Script { mut nodes, calls, tables } = Script::read(scenario);
     for (index, (node, call)) in calls.iter().enumerate() {
         tally.calls += 1;
@@ -167,7 +167,7 @@ pub fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
 }
 
 /// Whether the recording has exactly the persist effect if `persist` is set, and no effect otherwise.
-pub fn same_effects(persist: bool, recorded: &Value) -> bool {
+pub(crate) fn same_effects(persist: bool, recorded: &Value) -> bool {
     let store = json!({ "persist_connectivity_scores": {} });
     recorded["effects"] == Value::from_iter(persist.then_some(store))
 }

@@ -27,19 +27,19 @@ pub struct WorldConfig {
 pub struct Owner {
     /// Stays the same when ranks change.
     id: usize,
-    pub rank: Rank,
+    pub(crate) rank: Rank,
     pub logic: ElectionLogic,
-    pub quorum: RankSet,
+    pub(crate) quorum: RankSet,
     /// Steps until the timer fires; -1 if it is not armed.
-    pub timer_steps: i64,
+    pub(crate) timer_steps: i64,
     /// True if the election timer was armed last, false if the victory timer was.
-    pub timer_election: bool,
-    pub victory_accepters: usize,
+    pub(crate) timer_election: bool,
+    pub(crate) victory_accepters: usize,
     pub ever_joined: bool,
 }
 
 #[derive(Clone, Debug)]
-pub enum Body {
+pub(crate) enum Body {
     Propose(u32, Option<ConnectionTracker>),
     Ack(u32),
     Victory(u32, RankSet),
@@ -51,11 +51,11 @@ pub enum Body {
 
 /// A message in the queue.
 #[derive(Clone, Debug)]
-pub struct Message {
+pub(crate) struct Message {
     /// Both ranks as they were when it was sent.
-    pub from: Rank,
-    pub to: Rank,
-    pub body: Body,
+    pub(crate) from: Rank,
+    pub(crate) to: Rank,
+    pub(crate) body: Body,
     /// The id of the receiver.
     owner: usize,
     /// The sender's scores, as the receiver decodes them.
@@ -63,7 +63,7 @@ pub struct Message {
 }
 
 impl Message {
-    pub const fn is_election(&self) -> bool {
+    pub(crate) const fn is_election(&self) -> bool {
         !matches!(self.body, Body::Ping | Body::Timeout)
     }
 }
@@ -71,18 +71,18 @@ impl Message {
 pub struct World {
     pub owners: Vec<Owner>,
     pub disallowed: RankSet,
-    pub ping_interval: u32,
+    pub(crate) ping_interval: u32,
     /// Blocked one-way links, as `(from, to)`.
-    pub blocked: BTreeSet<(Rank, Rank)>,
-    pub queue: Vec<Message>,
+    blocked: BTreeSet<(Rank, Rank)>,
+    pub(crate) queue: Vec<Message>,
     /// Steps run.
     pub now: i64,
-    pub last_quorum_change: i64,
-    pub last_quorum_formed: i64,
+    pub(crate) last_quorum_change: i64,
+    pub(crate) last_quorum_formed: i64,
     pub last_quorum_reported: RankSet,
     pub last_leader: Option<Rank>,
     /// The branches taken since the path was last cleared.
-    pub path: Path,
+    pub(crate) path: Path,
     /// One entry per election logic call with a notable effect, and one per quorum formed.
     pub log: Vec<String>,
     /// An assertion failed.
@@ -169,7 +169,7 @@ impl World {
     }
 
     /// Removes a monitor and renumbers the others.
-    pub fn remove(&mut self, removed: Rank) {
+    pub(crate) fn remove(&mut self, removed: Rank) {
         self.owners.remove(removed.index());
         for (owner, rank) in self.owners.iter_mut().zip(0..) {
             owner.rank = Rank(rank);
@@ -196,7 +196,7 @@ impl World {
     // -- predicates
 
     /// Whether no timer is armed and no election message is in flight.
-    pub fn is_election_stable(&self) -> bool {
+    pub(crate) fn is_election_stable(&self) -> bool {
         self.owners.iter().all(|owner| owner.timer_steps == -1) && !self.queue.iter().any(Message::is_election)
     }
 

@@ -64,7 +64,7 @@ pub(crate) enum Request {
 #[derive(Clone, Debug)]
 pub struct Rules {
     /// `None` selects the luminous edition.
-    pub(crate) strategy: Option<Strategy>,
+    strategy: Option<Strategy>,
     pub(crate) monitors: usize,
     pub(crate) disallowed: RankSet,
     map: Arc<MonMap>,

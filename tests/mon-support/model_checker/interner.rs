@@ -6,18 +6,18 @@ const EMPTY_SLOT: u64 = u64::MAX;
 
 /// An open-addressing hash table. Each slot holds the upper half of a hash and an index into the caller's values.
 #[derive(Debug)]
-pub(crate) struct IndexTable {
+struct IndexTable {
     slots: Vec<u64>,
     used: usize,
 }
 
 impl IndexTable {
-    pub(crate) fn new() -> Self {
+    fn new() -> Self {
         Self { slots: vec![EMPTY_SLOT; 1024], used: 0 }
     }
 
     /// Returns the index of an equal value. If there is none, inserts the index `next` and returns `None`.
-    pub(crate) fn find_or_add(&mut self, hash: u64, next: u32, is_equal: impl Fn(u32) -> bool) -> Option<u32> {
+    fn find_or_add(&mut self, hash: u64, next: u32, is_equal: impl Fn(u32) -> bool) -> Option<u32> {
         if self.used * 4 > self.slots.len() * 3 {
             let old = std::mem::take(&mut self.slots);
             self.slots = vec![EMPTY_SLOT; old.len() * 2];

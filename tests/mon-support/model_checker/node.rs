@@ -5,7 +5,7 @@ use monscope_mon::{Branch, Rank, RankSet};
 
 use super::adapter::{Call, ElectorAdapter, Message, MonitorView, Request, Rules};
 
-pub(crate) const MONITORS_MAX: usize = 5;
+const MONITORS_MAX: usize = 5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Role {

@@ -39,7 +39,7 @@ impl SourceKind {
 
 pub struct Source {
     pub kind: SourceKind,
-    pub name: String,
+    pub(crate) name: String,
     pub taken: BTreeSet<Branch>,
 }
 

@@ -7,16 +7,16 @@ use serde_json::Value;
 use super::recording::{list, number, span, strategy, text};
 
 #[derive(Clone, Debug)]
-pub struct Intervention {
+pub(crate) struct Intervention {
     /// When it was issued, relative to the start of the run.
-    pub at: Span,
-    pub delay: Delay,
-    pub action: Action,
+    pub(crate) at: Span,
+    pub(crate) delay: Delay,
+    pub(crate) action: Action,
 }
 
 /// The delay between issuing an intervention and its effect on the monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Delay {
+pub(crate) enum Delay {
     /// Negligible.
     None,
     /// A running process has to receive a signal or an admin command.
@@ -31,7 +31,7 @@ pub enum Delay {
 ///
 /// # Errors
 /// The intervention is unknown, or a field is missing.
-pub fn read(value: &Value) -> Result<Vec<Intervention>, String> {
+pub(crate) fn read(value: &Value) -> Result<Vec<Intervention>, String> {
     let at = span(value, "t")?;
     let kind = text(value, "do")?;
     let mon = || number(value, "mon").map(|mon| MonId(mon as u8));
@@ -76,7 +76,7 @@ fn latency(ms: u64) -> Action {
     Action::Latency { link: None, range: (Span::from_ms(ms), Span::from_ms(ms)) }
 }
 
-pub fn loss(fraction: f64) -> Share {
+pub(crate) fn loss(fraction: f64) -> Share {
     Share((fraction.clamp(0.0, 1.0) * 1e6).round() as u32)
 }
 

@@ -4,25 +4,25 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// The final leader and its quorum, such as `0/01234`, or `none`.
-    pub end: String,
+    pub(crate) end: String,
     /// The quorum of the first victory, or `-` if there was none.
-    pub first_quorum: String,
+    pub(crate) first_quorum: String,
     /// How many victories were declared.
-    pub victories: u32,
+    pub(crate) victories: u32,
     /// How many times a monitor proposed itself.
-    pub starts: u32,
+    pub(crate) starts: u32,
     /// The increase of the highest election epoch.
-    pub epoch_increase: u32,
+    pub(crate) epoch_increase: u32,
     /// Microseconds until a monitor called an election.
-    pub first_call_us: Option<u64>,
+    pub(crate) first_call_us: Option<u64>,
     /// Microseconds until the first victory.
-    pub first_victory_us: Option<u64>,
+    pub(crate) first_victory_us: Option<u64>,
     /// Microseconds until the last member joined the final quorum, if that happened in this phase.
-    pub settle_us: Option<u64>,
+    pub(crate) settle_us: Option<u64>,
 }
 
 /// The headings of [`Outcome::text_columns`].
-pub const TEXT_COLUMNS: [&str; 2] = ["end", "first quorum"];
+pub(crate) const TEXT_COLUMNS: [&str; 2] = ["end", "first quorum"];
 
 /// The headings of [`Outcome::numeric_columns`].
 pub const NUMERIC_COLUMNS: [&str; 6] = ["elections", "starts", "epoch +", "notice", "victory", "settle"];
@@ -31,12 +31,12 @@ pub const NUMERIC_COLUMNS: [&str; 6] = ["elections", "starts", "epoch +", "notic
 pub const COUNT_COLUMNS: usize = 3;
 
 impl Outcome {
-    pub fn text_columns(&self) -> [&str; 2] {
+    pub(crate) fn text_columns(&self) -> [&str; 2] {
         [&self.end, &self.first_quorum]
     }
 
     /// Times are in microseconds, or `None` if the event did not occur.
-    pub fn numeric_columns(&self) -> [Option<u64>; 6] {
+    pub(crate) fn numeric_columns(&self) -> [Option<u64>; 6] {
         let count = |n: u32| Some(u64::from(n));
         [
             count(self.victories),

@@ -20,7 +20,7 @@ pub struct Playback {
     /// The start time of each run.
     pub origins: Vec<Time>,
     /// The number of property violations.
-    pub violations: usize,
+    pub(crate) violations: usize,
     /// The scenario, including every applied action.
     pub scenario: Scenario,
 }
@@ -109,7 +109,7 @@ fn matches_initial_state(run: &Run, world: &World) -> bool {
 }
 
 /// Concatenates the ranks, such as `012`.
-pub fn digits(ranks: RankSet) -> String {
+pub(crate) fn digits(ranks: RankSet) -> String {
     ranks.iter().map(|rank| rank.to_string()).collect()
 }
 

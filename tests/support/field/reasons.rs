@@ -52,7 +52,7 @@ const SLOW_MAPS: &str = "real monitors, the leader too, take up to 20 ms to look
                          other's proposals by that; here it takes no time, and the leader is always first";
 
 /// Why this row differs in this column, if that is known.
-pub fn find(scenario: &str, variant: &str, title: &str, column: &str) -> Option<&'static str> {
+pub(crate) fn find(scenario: &str, variant: &str, title: &str, column: &str) -> Option<&'static str> {
     let title = format!("{variant} / {title}");
     let applies = |reason: &&Reason| {
         let column = reason.columns.is_empty() || reason.columns.contains(&column);

@@ -26,62 +26,62 @@ pub struct Run {
     /// `S2`
     pub scenario: String,
     /// `kill leader 0`
-    pub variant: String,
+    pub(crate) variant: String,
     /// Runs of one chain followed each other in one cluster.
-    pub chain: String,
+    chain: String,
     /// When it began, on the recording's clock.
-    pub began: Time,
-    pub strategy: Strategy,
-    pub options: Options,
-    pub monmap_size: usize,
+    began: Time,
+    pub(crate) strategy: Strategy,
+    pub(crate) options: Options,
+    pub(crate) monmap_size: usize,
     /// Whether the cluster was stable when the run began.
-    pub settled: bool,
+    pub(crate) settled: bool,
     /// Whether the cluster had seen no earlier intervention.
-    pub fresh: bool,
-    pub duration: Span,
-    pub initial: Vec<InitialState>,
+    pub(crate) fresh: bool,
+    pub(crate) duration: Span,
+    pub(crate) initial: Vec<InitialState>,
     /// In chronological order.
-    pub interventions: Vec<Intervention>,
+    pub(crate) interventions: Vec<Intervention>,
     /// The measurements after each group of interventions.
     pub phases: Vec<Phase>,
 }
 
 /// A monitor at the beginning of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InitialState {
-    pub up: bool,
+pub(crate) struct InitialState {
+    pub(crate) up: bool,
     /// Its election epoch, or the one on its disk; `None`: its disk is empty.
-    pub epoch: Option<u64>,
-    pub is_leader: bool,
-    pub is_electing: bool,
+    pub(crate) epoch: Option<u64>,
+    is_leader: bool,
+    pub(crate) is_electing: bool,
     /// The quorum it was in, as digits.
-    pub quorum: String,
+    pub(crate) quorum: String,
 }
 
 /// The period from one intervention, or group of related interventions, to the next.
 #[derive(Clone, Debug)]
 pub struct Phase {
     /// What was done: `kill mon.0`.
-    pub title: String,
+    pub(crate) title: String,
     /// Relative to the start of the run.
     pub at: Span,
     pub length: Span,
     /// The outcome in the real cluster.
-    pub real: Outcome,
+    pub(crate) real: Outcome,
 }
 
 impl Run {
     /// Whether this run directly followed `before` in the same cluster.
-    pub fn follows(&self, before: &Self) -> bool {
+    pub(crate) fn follows(&self, before: &Self) -> bool {
         let end = before.began + before.duration;
         self.chain == before.chain && self.began > before.began && self.began < end + MAX_GAP
     }
 
-    pub fn is_new_cluster(&self) -> bool {
+    pub(crate) fn is_new_cluster(&self) -> bool {
         self.initial.iter().all(|mon| !mon.up && mon.epoch.is_none())
     }
 
-    pub fn initial_leader(&self) -> Option<MonId> {
+    pub(crate) fn initial_leader(&self) -> Option<MonId> {
         let index = self.initial.iter().position(|mon| mon.is_leader)?;
         Some(MonId(index as u8))
     }
@@ -245,7 +245,7 @@ fn parse_options(value: &Value) -> Result<Options, String> {
 
 /// # Errors
 /// When there is no such strategy.
-pub fn strategy(name: &str) -> Result<Strategy, String> {
+pub(crate) fn strategy(name: &str) -> Result<Strategy, String> {
     match name {
         "classic" => Ok(Strategy::Classic),
         "disallow" => Ok(Strategy::Disallow),
@@ -286,21 +286,21 @@ fn micros(seconds: f64) -> u64 {
 }
 
 /// Parses a JSON field that holds a duration in seconds.
-pub fn span(value: &Value, field: &str) -> Result<Span, String> {
+pub(crate) fn span(value: &Value, field: &str) -> Result<Span, String> {
     let seconds = value.get(field).and_then(Value::as_f64);
     seconds.map(|s| Span(micros(s))).ok_or_else(|| format!("`{field}`: seconds are expected"))
 }
 
-pub fn number(value: &Value, field: &str) -> Result<u64, String> {
+pub(crate) fn number(value: &Value, field: &str) -> Result<u64, String> {
     let number = value.get(field).and_then(Value::as_u64);
     number.ok_or_else(|| format!("`{field}`: a whole number is expected"))
 }
 
-pub fn text(value: &Value, field: &str) -> Result<String, String> {
+pub(crate) fn text(value: &Value, field: &str) -> Result<String, String> {
     let text = value.get(field).and_then(Value::as_str);
     text.map(str::to_owned).ok_or_else(|| format!("`{field}`: text is expected"))
 }
 
-pub fn list<'a>(value: &'a Value, field: &str) -> Result<&'a Vec<Value>, String> {
+pub(crate) fn list<'a>(value: &'a Value, field: &str) -> Result<&'a Vec<Value>, String> {
     value.get(field).and_then(Value::as_array).ok_or_else(|| format!("`{field}`: a list is expected"))
 }

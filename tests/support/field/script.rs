@@ -61,25 +61,25 @@ impl Distribution {
     }
 }
 
-pub type TimedAction = (Time, Action);
+pub(crate) type TimedAction = (Time, Action);
 
 /// Seeded timing variation, in addition to the simulator's own.
 #[derive(Clone, Debug)]
-pub struct Jitter {
+pub(crate) struct Jitter {
     rng: Chance,
     /// The latency range without injected delay.
     latency: (Span, Span),
 }
 
 impl Jitter {
-    pub fn of(seed: u64) -> Self {
+    pub(crate) fn of(seed: u64) -> Self {
         let mut rng = Chance::of_link(seed, Purpose::Latency, MonId(254), MonId(255));
         let latency = (MIN_LATENCY, MAX_LATENCY.draw(&mut rng));
         Self { rng, latency }
     }
 
     /// A random offset within the lease cycle.
-    pub fn lease_offset(&mut self) -> Span {
+    pub(crate) fn lease_offset(&mut self) -> Span {
         self.rng.span(Span::ZERO, LEASE_CYCLE)
     }
 
@@ -114,7 +114,7 @@ pub fn chains(all: &[Run]) -> Vec<Vec<&Run>> {
 }
 
 /// Returns a chain's scenario, the actions that produce its initial state, and the start time of its first run.
-pub fn set_up(first: &Run, seed: u64, jitter: &mut Jitter) -> (Scenario, Vec<TimedAction>, Time) {
+pub(crate) fn set_up(first: &Run, seed: u64, jitter: &mut Jitter) -> (Scenario, Vec<TimedAction>, Time) {
     let mut scenario = cluster(first, seed);
     scenario.network.session = Session::Messenger;
     scenario.network.latency = jitter.latency;
@@ -134,7 +134,7 @@ pub fn set_up(first: &Run, seed: u64, jitter: &mut Jitter) -> (Scenario, Vec<Tim
 }
 
 /// The actions of a run that starts at `origin`, with random delays.
-pub fn timed_actions(run: &Run, origin: Time, jitter: &mut Jitter) -> Vec<TimedAction> {
+pub(crate) fn timed_actions(run: &Run, origin: Time, jitter: &mut Jitter) -> Vec<TimedAction> {
     let mut plan = Vec::with_capacity(run.interventions.len());
     let slowdown = CONCURRENT_BOOT_SLOWDOWN.draw(&mut jitter.rng);
     for intervention in &run.interventions {

@@ -20,7 +20,7 @@ pub struct Summary {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Range {
     pub span: Option<(u64, u64)>,
-    pub sometimes_none: bool,
+    pub(crate) sometimes_none: bool,
 }
 
 impl Range {
@@ -34,7 +34,7 @@ impl Range {
     }
 
     /// Whether `value` is within `tolerance` of the bounds. `None` matches if the number was sometimes missing.
-    pub fn contains(&self, value: Option<u64>, tolerance: u64) -> bool {
+    pub(crate) fn contains(&self, value: Option<u64>, tolerance: u64) -> bool {
         match (value, self.span) {
             (None, _) => self.sometimes_none,
             (Some(value), Some((min, max))) => value + tolerance >= min && value <= max + tolerance,
@@ -44,13 +44,13 @@ impl Range {
 }
 
 impl Summary {
-    pub fn of(outcomes: &[Outcome]) -> Self {
+    pub(crate) fn of(outcomes: &[Outcome]) -> Self {
         let mut all = Self::default();
         outcomes.iter().for_each(|outcome| all.add(outcome));
         all
     }
 
-    pub fn add(&mut self, outcome: &Outcome) {
+    pub(crate) fn add(&mut self, outcome: &Outcome) {
         self.total += 1;
         for (names, name) in self.text_columns.iter_mut().zip(outcome.text_columns()) {
             *names.entry(name.to_owned()).or_insert(0) += 1;
@@ -74,7 +74,7 @@ impl Summary {
 
     // -- serialization
 
-    pub fn to_json(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         let ranges = self.numeric_columns.iter().map(|range| {
             let (min, max) = range.span.unzip();
             json!([min, max, range.sometimes_none])
@@ -83,7 +83,7 @@ impl Summary {
     }
 
     /// Returns `None` if the value is malformed.
-    pub fn from_json(value: &Value) -> Option<Self> {
+    pub(crate) fn from_json(value: &Value) -> Option<Self> {
         let mut all = Self { total: usize::try_from(value.get("of")?.as_u64()?).ok()?, ..Self::default() };
         let (text_columns, numeric_columns) = (value.get("named")?, value.get("counted")?);
         for (column, names) in all.text_columns.iter_mut().enumerate() {

@@ -10,18 +10,18 @@ use super::summary::{Range, Summary};
 #[derive(Clone, Debug)]
 pub struct Row {
     pub scenario: String,
-    pub variant: String,
+    pub(crate) variant: String,
     /// The title of the phase.
-    pub title: String,
-    pub real: Vec<Outcome>,
+    pub(crate) title: String,
+    pub(crate) real: Vec<Outcome>,
     pub simulated: Summary,
 }
 
 /// A measure in which a row's real and simulated outcomes differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    pub column: &'static str,
-    pub description: String,
+    column: &'static str,
+    description: String,
     /// The known explanation, if any.
     pub reason: Option<&'static str>,
 }

@@ -19,23 +19,23 @@ const MISMATCH_KINDS: [Kind; 3] = [Kind::ClockSkew, Kind::LateLease, Kind::Other
 /// An incident from the logs, or the summary of their elections, with its translated description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Event {
-    pub episode: Episode,
-    pub text: String,
+    pub(crate) episode: Episode,
+    pub(crate) text: String,
     /// The indices of the findings that report the same fault.
-    pub explained_by: Vec<usize>,
+    pub(crate) explained_by: Vec<usize>,
 }
 
 /// The part of a report that lists events.
 pub(crate) struct EventList<'a> {
-    pub election_summary: &'a str,
+    pub(crate) election_summary: &'a str,
     /// The events that no finding explains, in order of time.
-    pub events: Vec<&'a Event>,
+    pub(crate) events: Vec<&'a Event>,
     /// A note that gives the number of unlisted events.
-    pub omitted_note: Option<String>,
+    pub(crate) omitted_note: Option<String>,
 }
 
 impl Event {
-    pub const fn confidence(&self) -> Confidence {
+    pub(crate) const fn confidence(&self) -> Confidence {
         match self.episode.certainty {
             Sure::InLog => Confidence::Observed,
             Sure::Concluded => Confidence::Inferred,
@@ -45,16 +45,16 @@ impl Event {
 
     /// Returns the time at which the event first appears in the timeline. For a stop with no log message, this is the
     /// latest time at which the monitor can have stopped.
-    pub fn start(&self) -> Instant {
+    pub(crate) fn start(&self) -> Instant {
         let Episode { kind, occurrences, when, .. } = self.episode;
         if kind == Kind::Stop && occurrences == 1 { when.to } else { when.from }
     }
 
-    pub fn monitors<'a>(&self, log_run: &'a Run) -> Vec<&'a str> {
+    pub(crate) fn monitors<'a>(&self, log_run: &'a Run) -> Vec<&'a str> {
         self.episode.monitors.iter().map(|monitor| log_run.name(*monitor)).collect()
     }
 
-    pub fn steps(&self, log_run: &Run, options: &Options) -> Vec<NextStep> {
+    pub(crate) fn steps(&self, log_run: &Run, options: &Options) -> Vec<NextStep> {
         let Some(step) = step_for_incident(self.episode.kind) else { return Vec::new() };
         let address_of = |name: &str| log_run.monitors.iter().find(|monitor| monitor.name == name)?.address.as_deref();
         vec![render_step(&step, &self.monitors(log_run), &[], None, &address_of, options)]

@@ -38,28 +38,28 @@ pub enum QuorumState {
 
 /// The conclusion about the cluster's quorum, with its supporting evidence.
 pub(super) struct Verdict<'a> {
-    pub state: QuorumState,
+    pub(crate) state: QuorumState,
     /// The newest quorum. It may have ended.
-    pub last_quorum: Option<QuorumClaim<'a>>,
+    pub(crate) last_quorum: Option<QuorumClaim<'a>>,
     /// Whether `last_quorum` still describes the current membership.
-    pub is_current: bool,
-    pub monmap_size: Option<usize>,
+    pub(crate) is_current: bool,
+    pub(crate) monmap_size: Option<usize>,
     /// A different quorum that may be newer than `last_quorum`.
-    pub rival_quorum: Option<QuorumClaim<'a>>,
+    pub(crate) rival_quorum: Option<QuorumClaim<'a>>,
     /// Whether the logs show that the quorum in the newest status output has ended.
-    pub is_status_outdated: bool,
+    pub(crate) is_status_outdated: bool,
     /// The elections of a storm that lasts until the logs end.
-    pub storm_elections: Vec<&'a Observation>,
+    pub(crate) storm_elections: Vec<&'a Observation>,
     /// Two status outputs and their epochs, if more than two elections separate them.
-    pub epoch_rise: Option<[(u64, &'a Observation); 2]>,
+    pub(crate) epoch_rise: Option<[(u64, &'a Observation); 2]>,
     /// The monitors that are known to be stopped or out of quorum.
-    pub lost_monitors: Vec<&'a str>,
+    pub(crate) lost_monitors: Vec<&'a str>,
     /// The running monitors whose logs end without a quorum, and the time at which the last of them lost it.
-    pub outage: Option<(Vec<&'a str>, Instant)>,
+    pub(crate) outage: Option<(Vec<&'a str>, Instant)>,
     /// A log line that shows a monitor in quorum, and that monitor's state. Set only if `last_quorum` is `None`.
-    pub in_quorum_evidence: Option<(&'a Observation, State)>,
+    pub(crate) in_quorum_evidence: Option<(&'a Observation, State)>,
     /// Contradictions in the evidence. If there are any, `state` is `Unknown`.
-    pub conflicts: Vec<Conflict<'a>>,
+    pub(crate) conflicts: Vec<Conflict<'a>>,
 }
 
 impl<'a> Verdict<'a> {
@@ -77,12 +77,12 @@ impl<'a> Verdict<'a> {
 
 /// The evidence from which the quorum state is determined.
 pub(super) struct VerdictInputs<'a, 'b> {
-    pub observations: &'a [Observation],
-    pub monitors: &'b [Monitor<'a>],
-    pub monmap: Option<&'a Monmap>,
-    pub logs_end: Option<Instant>,
+    pub(crate) observations: &'a [Observation],
+    pub(crate) monitors: &'b [Monitor<'a>],
+    pub(crate) monmap: Option<&'a Monmap>,
+    pub(crate) logs_end: Option<Instant>,
     /// Monitors that lead a one-member cluster of their own.
-    pub standalone_monitors: Vec<&'a str>,
+    pub(crate) standalone_monitors: Vec<&'a str>,
 }
 
 /// Determines the quorum state. `conflicts` holds the conflicts found so far.

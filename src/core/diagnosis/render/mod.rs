@@ -1,6 +1,6 @@
 //! Renders reports, and decides which sections all formats show. `why --format json` serializes the report directly.
 
-pub(crate) mod json_lines;
+mod json_lines;
 mod markdown;
 pub mod text;
 

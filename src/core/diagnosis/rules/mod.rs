@@ -95,23 +95,23 @@ impl Severity {
 
 /// Describes how to detect one cause, and how to report it.
 pub(super) struct Rule {
-    pub cause: Cause,
-    pub severity: Severity,
-    pub role: FindingRole,
+    pub(crate) cause: Cause,
+    severity: Severity,
+    pub(crate) role: FindingRole,
     /// Whether to run this rule even if an earlier rule has explained why the monitor is out of quorum. Set for faults
     /// that need their own fix.
     is_independent: bool,
     detector: Detector,
-    pub title: Phrase,
+    pub(crate) title: Phrase,
     /// The title for several monitors. If it is set, identical detections are merged into one finding.
-    pub plural_title: Option<Phrase>,
+    pub(crate) plural_title: Option<Phrase>,
     /// The sentence that describes the likely cause.
-    pub likely_cause: Option<Phrase>,
-    pub steps: &'static [Step],
+    pub(crate) likely_cause: Option<Phrase>,
+    pub(crate) steps: &'static [Step],
     /// The kinds of logged incident that this rule's cause can produce.
-    pub explained_incidents: &'static [Kind],
+    pub(crate) explained_incidents: &'static [Kind],
     /// The ids of the story and the lesson that explain the cause.
-    pub learn_more: Option<(&'static str, &'static str)>,
+    pub(crate) learn_more: Option<(&'static str, &'static str)>,
 }
 
 /// The purpose that a rule's findings serve in the report.
@@ -210,25 +210,25 @@ impl Rule {
 
 /// One match of a rule, with its evidence.
 pub(super) struct Detection<'a> {
-    pub monitors: Vec<&'a str>,
+    pub(crate) monitors: Vec<&'a str>,
     /// Other monitors that the finding involves.
-    pub peers: Vec<&'a str>,
-    pub confidence: Confidence,
+    pub(crate) peers: Vec<&'a str>,
+    pub(crate) confidence: Confidence,
     /// The supporting observations, strongest first.
-    pub evidence: Vec<&'a Observation>,
-    pub template_args: Vec<(&'static str, Arg)>,
+    pub(crate) evidence: Vec<&'a Observation>,
+    pub(crate) template_args: Vec<(&'static str, Arg)>,
     /// When the monitor was last seen. Fills the `{time}` placeholder, in the report's time zone.
-    pub last_seen: Option<Instant>,
+    pub(crate) last_seen: Option<Instant>,
     /// Extra sentences that the report prints before the likely cause.
-    pub remarks: Vec<Said>,
+    pub(crate) remarks: Vec<Said>,
     /// Overrides the rule's severity.
     severity: Option<Severity>,
     /// Overrides the rule's next steps.
-    pub steps: Option<&'static [Step]>,
+    pub(crate) steps: Option<&'static [Step]>,
     /// Overrides the rule's title.
-    pub title: Option<Phrase>,
+    pub(crate) title: Option<Phrase>,
     /// Overrides the rule's likely cause.
-    pub likely_cause: Option<Phrase>,
+    pub(crate) likely_cause: Option<Phrase>,
 }
 
 impl<'a> Detection<'a> {
@@ -272,7 +272,7 @@ impl<'a> Detection<'a> {
         Self { steps: Some(steps), ..self }
     }
 
-    pub fn severity(&self, rule: &Rule) -> Severity {
+    pub(crate) fn severity(&self, rule: &Rule) -> Severity {
         self.severity.unwrap_or(rule.severity)
     }
 
@@ -372,7 +372,7 @@ impl<'a, 'b> Context<'a, 'b> {
     }
 }
 
-pub(super) fn all() -> impl Iterator<Item = &'static Rule> {
+fn all() -> impl Iterator<Item = &'static Rule> {
     RULE_TABLES.iter().copied().flatten()
 }
 

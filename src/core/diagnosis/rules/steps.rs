@@ -8,10 +8,10 @@ use crate::text::{Phrase, Said};
 /// A troubleshooting instruction, and the shell commands that perform it.
 #[derive(Clone, Copy)]
 pub(in crate::diagnosis) struct Step {
-    pub text: Phrase,
-    pub commands: &'static [Command],
-    pub scope: StepScope,
-    pub condition: StepCondition,
+    pub(crate) text: Phrase,
+    pub(crate) commands: &'static [Command],
+    pub(crate) scope: StepScope,
+    pub(crate) condition: StepCondition,
 }
 
 /// The monitors whose names and addresses are substituted into a step's commands.

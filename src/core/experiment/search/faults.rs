@@ -44,7 +44,7 @@ pub(super) struct FaultGenerator {
 }
 
 impl FaultGenerator {
-    pub fn new(world: &World, scenario: &Scenario, spec: &SearchSpec) -> Result<Self, Said> {
+    pub(crate) fn new(world: &World, scenario: &Scenario, spec: &SearchSpec) -> Result<Self, Said> {
         let members = world.newest_map().into_iter().flat_map(|map| world.members(map));
         let monitors: Vec<MonId> = members.map(|(_, mon)| mon).collect();
         let is_cut = |from: MonId, to: MonId| world.wire().link(from, to).cut_by.is_some();
@@ -73,12 +73,12 @@ impl FaultGenerator {
         })
     }
 
-    pub fn kinds(&self) -> &[FaultKind] {
+    pub(crate) fn kinds(&self) -> &[FaultKind] {
         &self.kinds
     }
 
     /// Returns between one and the maximum number of faults, in order of time. Times are whole milliseconds.
-    pub fn generate(&self, rng: &mut Chance) -> Vec<Scripted> {
+    pub(crate) fn generate(&self, rng: &mut Chance) -> Vec<Scripted> {
         // Take the larger of two random counts to favor long sequences. Unneeded faults are removed once the goal is
         // reached.
         let fault_count = 1 + rng.below(self.max_faults.into()).max(rng.below(self.max_faults.into()));

@@ -21,7 +21,7 @@ pub(super) struct Goal {
 }
 
 impl Goal {
-    pub fn parse(spec: &SearchSpec, scenario: &Scenario) -> Result<Self, Said> {
+    pub(crate) fn parse(spec: &SearchSpec, scenario: &Scenario) -> Result<Self, Said> {
         let (has_never, conditions) =
             parse_goal(&spec.goal, scenario).map_err(|reason| Phrase::FindBadGoal.with("reason", reason))?;
         let is_negated = has_never != spec.violate;
@@ -41,7 +41,7 @@ impl Goal {
     }
 
     /// Enables the event counters and invariant checks that the goal's conditions need.
-    pub fn prepare(&self, world: &mut World) {
+    pub(crate) fn prepare(&self, world: &mut World) {
         for filter in self.conditions.iter().filter_map(event_filter) {
             world.count(filter);
         }
@@ -50,13 +50,13 @@ impl Goal {
         }
     }
 
-    pub fn expectation(&self, at: Time) -> Expect {
+    pub(crate) fn expectation(&self, at: Time) -> Expect {
         Expect { when: When::At(at), never: self.is_negated, what: self.conditions.clone() }
     }
 
     /// Runs until the goal holds, and returns that time. Like an expectation, the goal is checked only after all
     /// simultaneous events have run.
-    pub fn run_until_reached(&self, simulation: &mut Simulation) -> Option<Time> {
+    pub(crate) fn run_until_reached(&self, simulation: &mut Simulation) -> Option<Time> {
         let trace = Trace::off();
         simulation.advance_to(self.check_from);
         while !simulation.has_reached_limit() {
@@ -78,7 +78,7 @@ impl Goal {
         None
     }
 
-    pub fn holds_at(&self, simulation: &mut Simulation, at: Time) -> bool {
+    pub(crate) fn holds_at(&self, simulation: &mut Simulation, at: Time) -> bool {
         simulation.advance_to(at);
         at <= self.until && !simulation.has_reached_limit() && self.holds(at, &simulation.world, &Trace::off())
     }

@@ -60,7 +60,7 @@ pub struct Scan {
     /// The number of runs tried, up to and including the first that reaches the goal.
     pub runs: u32,
     /// The number of runs that were stopped for having too many events or messages in flight.
-    pub incomplete: u32,
+    incomplete: u32,
     /// The index of the first run in which the goal holds.
     pub hit: Option<u32>,
 }

@@ -17,11 +17,11 @@ const VALUE_SEPARATORS: [char; 3] = [',', '，', '、'];
 pub(super) struct Axis {
     name: String,
     /// Each value as the user wrote it, paired with the scenario change that applies it.
-    pub values: Vec<(String, Change)>,
+    pub(crate) values: Vec<(String, Change)>,
 }
 
 impl Axis {
-    pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, Said> {
+    pub(crate) fn parse(text: &str, scenario: &Scenario) -> Result<Self, Said> {
         let (name, values) = text.split_once('=').ok_or_else(|| Phrase::SweepVaryForm.with("text", shorten(text)))?;
         let name = name.trim();
         check_name(name)?;
@@ -51,7 +51,7 @@ impl Axis {
     }
 
     /// Fails if the two settings cannot be varied together.
-    pub fn check_compatible(&self, other: &Self) -> Result<(), Said> {
+    pub(crate) fn check_compatible(&self, other: &Self) -> Result<(), Said> {
         if self.name == other.name {
             return Err(Phrase::SweepSettingTwice.with("name", &self.name));
         }
@@ -108,8 +108,8 @@ fn parse_percentage(text: &str) -> Option<u64> {
 #[derive(Clone, Default)]
 pub(super) struct Combination {
     /// Each setting and its value, as they were written.
-    pub values: Vec<(String, String)>,
-    pub changes: Vec<Change>,
+    pub(crate) values: Vec<(String, String)>,
+    pub(crate) changes: Vec<Change>,
 }
 
 /// Returns every combination of the axes' values.

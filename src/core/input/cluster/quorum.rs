@@ -9,17 +9,17 @@ pub(crate) const MAX_HEALTH_LAG_SECS: u64 = 60;
 /// A quorum as reported by one command output or log line. It may be outdated.
 #[derive(Clone)]
 pub(crate) struct QuorumClaim<'a> {
-    pub observation: &'a Observation,
+    pub(crate) observation: &'a Observation,
     /// The quorum's members. Empty if the output only proves that a quorum exists.
-    pub members: &'a [String],
-    pub leader: Option<&'a str>,
-    pub size: Option<usize>,
-    pub epoch: Option<u64>,
-    pub age_secs: Option<u64>,
+    pub(crate) members: &'a [String],
+    pub(crate) leader: Option<&'a str>,
+    pub(crate) size: Option<usize>,
+    pub(crate) epoch: Option<u64>,
+    pub(crate) age_secs: Option<u64>,
 }
 
 impl<'a> QuorumClaim<'a> {
-    pub fn from_observation(observation: &'a Observation) -> Option<Self> {
+    pub(crate) fn from_observation(observation: &'a Observation) -> Option<Self> {
         let claim = Self::without_details(observation);
         match &observation.fact {
             Fact::Quorum(Quorum { leader, size, epoch, age_secs, .. }) => {
@@ -32,15 +32,15 @@ impl<'a> QuorumClaim<'a> {
         }
     }
 
-    pub fn without_details(observation: &'a Observation) -> Self {
+    pub(crate) fn without_details(observation: &'a Observation) -> Self {
         Self { observation, members: &observation.monitors, leader: None, size: None, epoch: None, age_secs: None }
     }
 
-    pub fn contains(&self, name: &str) -> bool {
+    pub(crate) fn contains(&self, name: &str) -> bool {
         self.members.iter().any(|member| member == name)
     }
 
-    pub fn has_same_members(&self, other: &Self) -> bool {
+    pub(crate) fn has_same_members(&self, other: &Self) -> bool {
         self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
     }
 
@@ -57,7 +57,7 @@ impl<'a> QuorumClaim<'a> {
     }
 
     /// Whether the input establishes that this claim is more recent than `other`.
-    pub fn is_newer_than(&self, other: &Self) -> bool {
+    pub(crate) fn is_newer_than(&self, other: &Self) -> bool {
         if known_to_differ(&self.epoch, &other.epoch) {
             return self.epoch > other.epoch;
         }
@@ -69,7 +69,7 @@ impl<'a> QuorumClaim<'a> {
     }
 
     /// Whether a member's `mon_status` shows that it has since left this quorum.
-    pub fn is_ended_by(&self, status: &Observation) -> bool {
+    pub(crate) fn is_ended_by(&self, status: &Observation) -> bool {
         let Fact::Answer(answer) = &status.fact else { return false };
         if answer.state.in_quorum() {
             return false;
@@ -83,7 +83,7 @@ impl<'a> QuorumClaim<'a> {
     }
 
     /// Whether the quorum comes from a health message.
-    pub fn is_from_health(&self) -> bool {
+    pub(crate) fn is_from_health(&self) -> bool {
         matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }
 
@@ -92,11 +92,11 @@ impl<'a> QuorumClaim<'a> {
         matches!(self.observation.fact, Fact::Quorum(Quorum { is_log_entry: true, .. }))
     }
 
-    pub fn is_from_socket(&self) -> bool {
+    pub(crate) fn is_from_socket(&self) -> bool {
         matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_socket: true, .. }))
     }
 
-    pub fn is_from_log(&self) -> bool {
+    pub(crate) fn is_from_log(&self) -> bool {
         self.observation.period.is_some()
     }
 }
@@ -104,12 +104,12 @@ impl<'a> QuorumClaim<'a> {
 /// A view of the quorums reported by status commands, excluding logs and output from other clusters.
 #[derive(Clone, Copy)]
 pub(crate) struct StatusClaims<'a> {
-    pub observations: &'a [Observation],
-    pub monmap: Option<&'a Monmap>,
+    pub(crate) observations: &'a [Observation],
+    pub(crate) monmap: Option<&'a Monmap>,
 }
 
 impl<'a> StatusClaims<'a> {
-    pub fn iter(self) -> impl Iterator<Item = QuorumClaim<'a>> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = QuorumClaim<'a>> {
         let is_other_cluster = move |monmap: &Monmap| {
             self.monmap.is_some_and(|chosen_monmap| known_to_differ(&monmap.fsid, &chosen_monmap.fsid))
                 || is_stray_solo_monmap(monmap, self.observations)
@@ -124,7 +124,7 @@ impl<'a> StatusClaims<'a> {
 
     /// Returns the claim that best shows the current quorum. It prefers a claim that lists members, then status output
     /// to health checks, then the highest epoch, and then the last in the input.
-    pub fn newest(self) -> Option<QuorumClaim<'a>> {
+    pub(crate) fn newest(self) -> Option<QuorumClaim<'a>> {
         let is_cleared_check = |claim: &QuorumClaim<'_>| claim.is_logged_check() && self.may_have_cleared(claim);
         let candidates = self.iter().filter(|claim| !is_cleared_check(claim));
         let best = candidates.max_by_key(|claim| {
@@ -200,7 +200,7 @@ impl<'a> StatusClaims<'a> {
     }
 
     /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.
-    pub fn fill_in_details(self, mut claim: QuorumClaim<'a>) -> QuorumClaim<'a> {
+    pub(crate) fn fill_in_details(self, mut claim: QuorumClaim<'a>) -> QuorumClaim<'a> {
         for other_claim in self.iter() {
             if other_claim.repeats(&claim) {
                 claim.leader = claim.leader.or(other_claim.leader);

@@ -16,7 +16,7 @@ use crate::shell::Method;
 use crate::text::{Arg, Phrase};
 
 impl Collector {
-    pub fn finish(mut self) -> Reading {
+    pub(crate) fn finish(mut self) -> Reading {
         self.skip_exported_pages();
         self.detect_container_method();
 

@@ -32,7 +32,7 @@ const MAX_LOG_LINE_BYTES: usize = 8_192;
 /// Accumulates observations and errors from the decoded lines of all input files.
 #[derive(Default)]
 pub(super) struct Collector {
-    pub log_reader: LogReader,
+    pub(crate) log_reader: LogReader,
     outputs: Outputs,
     /// The first file that is a scenario.
     scenario: Option<Scenario>,
@@ -40,7 +40,7 @@ pub(super) struct Collector {
     first_parse_error: Option<DocError>,
     time_window: Window,
     current_file: OpenFile,
-    pub evidence: Evidence,
+    pub(crate) evidence: Evidence,
     rank_by_name: BTreeMap<String, u8>,
     /// Observations whose monitor is guessed from a file or host name. Kept only if that monitor is otherwise known.
     tentative_observations: Vec<Observation>,
@@ -61,8 +61,8 @@ pub(super) struct Collector {
     watches: Vec<(usize, Watch)>,
     has_container_log: bool,
     has_entry_in_window: bool,
-    pub masked_copy: Option<MaskedCopy>,
-    pub progress: Progress,
+    pub(crate) masked_copy: Option<MaskedCopy>,
+    pub(crate) progress: Progress,
 }
 
 /// Parsing state for the file that is being read.
@@ -173,7 +173,7 @@ impl Sink for Collector {
 }
 
 impl Collector {
-    pub fn new(time_defaults: Assumed, time_window: Window) -> Self {
+    pub(crate) fn new(time_defaults: Assumed, time_window: Window) -> Self {
         Self { log_reader: LogReader::new(time_defaults, time_window), time_window, ..Self::default() }
     }
 

@@ -109,7 +109,7 @@ impl Crash {
         KIND_KEYWORDS.iter().find(|(_, keywords)| keywords.iter().any(has_keyword)).map(|(kind, _)| *kind)
     }
 
-    pub fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         match self {
             Self::Assertion(text) | Self::Abort(text) | Self::Exception(text) | Self::ExceptionMessage(text) => text,
             Self::Signal(name) => name,

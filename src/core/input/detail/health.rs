@@ -75,21 +75,21 @@ impl HealthTopic {
 /// A failed Ceph health check.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct FailedCheck {
-    pub code: Option<String>,
+    pub(crate) code: Option<String>,
     /// Whether the summary is that of `MON_DOWN`. `ceph status` prints no codes.
-    pub is_mon_down: bool,
-    pub topic: HealthTopic,
+    pub(crate) is_mon_down: bool,
+    pub(crate) topic: HealthTopic,
     /// The number that the summary starts with.
-    pub count: Option<u64>,
+    pub(crate) count: Option<u64>,
     /// The OSDs that have slow operations.
-    pub slow_osds: Vec<u32>,
+    pub(crate) slow_osds: Vec<u32>,
     /// The host that is down.
-    pub host: Option<String>,
+    pub(crate) host: Option<String>,
 }
 
 impl FailedCheck {
     /// Classifies a health check. Returns `None` if it has neither a code nor a known keyword.
-    pub fn new(code: Option<&str>, summary: &str) -> Option<Self> {
+    pub(crate) fn new(code: Option<&str>, summary: &str) -> Option<Self> {
         let text = format!("{summary} {}", code.unwrap_or_default()).to_ascii_lowercase();
         let slow_osds = parse_slow_osds(&text);
         let topic = match HealthTopic::detect(&text, !slow_osds.is_empty()) {
@@ -109,12 +109,12 @@ impl FailedCheck {
     }
 
     /// Parses a summary that is known to be a health check.
-    pub fn from_summary(summary: &str) -> Self {
+    pub(crate) fn from_summary(summary: &str) -> Self {
         Self::new(None, summary).unwrap_or_default()
     }
 
     /// Parses free text if it is about monitors. OSD warnings mention them too, as in `Monitor daemon marked osd.3`.
-    pub fn about_monitors(text: &str) -> Option<Self> {
+    pub(crate) fn about_monitors(text: &str) -> Option<Self> {
         // Match whole words, because the names of hosts, pools and options often contain `mon`.
         let is_mention = |word: &str| {
             let noun = word.trim_end_matches(['s', '.']).to_ascii_lowercase();
@@ -127,7 +127,7 @@ impl FailedCheck {
     }
 
     /// Parses a log line such as `Health check failed: 1 osds down (OSD_DOWN)`.
-    pub fn from_log(line: &str) -> Option<Self> {
+    pub(crate) fn from_log(line: &str) -> Option<Self> {
         let after_heading = text_after(line, "Health check ")?;
         let (summary, rest) = text_after(after_heading, ": ")?.rsplit_once(" (")?;
         let (code, _) = rest.split_once(')')?;
@@ -139,7 +139,7 @@ impl FailedCheck {
 
     /// Parses a line that reports a host as down: `host n3 (root=default) (3 osds) is down`, cephadm's
     /// `host n3 (10.0.0.3) failed check: Can't communicate`, or an offline host in `ceph orch host ls`.
-    pub fn from_host_detail(line: &str) -> Option<Self> {
+    pub(crate) fn from_host_detail(line: &str) -> Option<Self> {
         let (host, rest) = line.strip_prefix("host ").or(line.strip_suffix("  Offline"))?.split_once(' ')?;
         let is_unreachable =
             |reason: &str| ["connect", "communicate", "reach"].iter().any(|word| reason.contains(word));
@@ -154,7 +154,7 @@ impl FailedCheck {
         Some(Self { topic: HealthTopic::HostDown, host: Some(short_name.to_owned()), ..Self::default() })
     }
 
-    pub fn is_code(word: &str) -> bool {
+    pub(crate) fn is_code(word: &str) -> bool {
         word.contains('_') && word.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
     }
 }

@@ -40,7 +40,7 @@ pub(crate) enum Detail {
 
 impl Detail {
     /// Extracts the details from a line that has been recognized as `fact`.
-    pub fn parse(fact: &Fact, line: &str) -> Option<Box<Self>> {
+    pub(crate) fn parse(fact: &Fact, line: &str) -> Option<Box<Self>> {
         use Message::{ClusterCheck, CrashDetail, Crashed, Exited, Netsplit, StoreForbidden, StoreUnreadable};
         let detail = match fact {
             Fact::Message(Crashed | CrashDetail | Message::ClientError, _) => {
@@ -69,7 +69,7 @@ impl Detail {
     }
 
     /// Returns a key for merging repeated messages. Messages with different keys are kept separate.
-    pub fn dedup_key(&self) -> String {
+    pub(crate) fn dedup_key(&self) -> String {
         match self {
             Self::Crash(crash @ (Crash::Frame { .. } | Crash::Signal(_)), _) => crash.text().to_owned(),
             Self::System(error) => error.reason.to_owned(),
@@ -81,7 +81,7 @@ impl Detail {
 
     /// Removes free text, but keeps numbers and identifiers from Ceph's source code. `placeholder_for` maps a monitor's
     /// name to its replacement. It is also applied to host names, which often match monitor names.
-    pub fn anonymize(
+    pub(crate) fn anonymize(
         &mut self,
         placeholder_for: impl Fn(&str) -> Option<String>,
         mut site_index: impl FnMut(&str) -> usize,
@@ -111,10 +111,10 @@ pub(super) fn observe_output(text: &str, file: usize) -> Vec<Observation> {
 }
 
 /// An error line that is recognized by its format, such as a stack frame, rather than as a known message.
-pub(super) struct GenericError {
-    pub message: Message,
+pub(crate) struct GenericError {
+    pub(crate) message: Message,
     /// Whether only a monitor can have written the line.
-    pub is_from_monitor: bool,
+    pub(crate) is_from_monitor: bool,
 }
 
 impl GenericError {

@@ -5,22 +5,22 @@ use crate::input::logs::Instant;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SlowOps {
-    pub count: u64,
+    pub(crate) count: u64,
     /// How long the oldest operation has been blocked, according to the health check.
-    pub age_secs: Option<u64>,
+    pub(crate) age_secs: Option<u64>,
     /// When the oldest operation was created, according to the monitor's log.
-    pub oldest_created_at: Option<Instant>,
+    pub(crate) oldest_created_at: Option<Instant>,
     /// The message type of the oldest operation, such as `osd_failure`.
-    pub oldest_op_type: Option<String>,
+    pub(crate) oldest_op_type: Option<String>,
     /// Whether the count and the age cover other daemons too.
-    pub includes_other_daemons: bool,
+    pub(crate) includes_other_daemons: bool,
     /// Whether the monitor logged monmap epoch 0, which a new store has until it reaches the cluster.
-    pub has_initial_monmap: bool,
+    pub(crate) has_initial_monmap: bool,
 }
 
 impl SlowOps {
     /// Whether the line has the start of the health check, but not the end of its list of daemons.
-    pub fn is_truncated(line: &str) -> bool {
+    pub(crate) fn is_truncated(line: &str) -> bool {
         text_after(line, " slow ops, oldest one").is_some_and(|rest| !rest.contains(" has") && !rest.contains(" have"))
     }
 

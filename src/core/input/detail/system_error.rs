@@ -55,17 +55,17 @@ pub(crate) enum PathKind {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SystemError {
     /// The failed operation, such as `cannot set permissions`.
-    pub operation: Option<String>,
-    pub path: Option<String>,
+    pub(crate) operation: Option<String>,
+    pub(crate) path: Option<String>,
     /// What `path` refers to. Unlike the operation and the path, this remains in anonymized evidence.
-    pub path_kind: Option<PathKind>,
+    pub(crate) path_kind: Option<PathKind>,
     /// The `strerror` text, such as `Operation not permitted`.
-    pub reason: &'static str,
-    pub class: ErrorClass,
+    pub(crate) reason: &'static str,
+    pub(crate) class: ErrorClass,
 }
 
 impl SystemError {
-    pub fn parse(line: &str) -> Option<Self> {
+    pub(crate) fn parse(line: &str) -> Option<Self> {
         let (reason, class) = ERROR_CLASSES.into_iter().find(|(reason, _)| line.contains(reason))?;
         let before_reason = &line[..line.find(reason)?];
 

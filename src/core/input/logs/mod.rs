@@ -17,10 +17,9 @@ mod replay;
 mod run;
 
 pub use analysis::clocks::Clock;
-pub(crate) use analysis::episodes::ElectionAssessment;
-pub use analysis::episodes::{Episode, EpisodeDetail};
+pub use analysis::episodes::Episode;
+pub(crate) use analysis::episodes::{ElectionAssessment, EpisodeDetail};
 pub use analysis::merge::Mon;
-pub use analysis::votes::Vote;
 pub use is_log::is_log;
 pub use model::{Election, File, Kind, Outage, Reason, State, Stretch, Sure, Trouble, When};
 pub use parse::instant::Instant;

@@ -6,20 +6,20 @@ use crate::mon::named;
 /// A summary of one input file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct File {
-    pub name: String,
-    pub lines: u64,
+    pub(crate) name: String,
+    pub(crate) lines: u64,
     /// The number of lines with a timestamp.
-    pub entries: u64,
-    pub from: Option<Instant>,
-    pub to: Option<Instant>,
+    pub(crate) entries: u64,
+    pub(crate) from: Option<Instant>,
+    pub(crate) to: Option<Instant>,
     /// Whether a time zone had to be assumed.
-    pub lacks_zone: bool,
+    pub(crate) lacks_zone: bool,
     /// Whether a year had to be assumed.
     pub lacks_year: bool,
     /// The lowest `debug_mon` or `debug_paxos` level at which Ceph logs all of this file's events. Ceph's default is 1.
-    pub level: i8,
+    pub(crate) level: i8,
     /// The oldest release that can have written these lines, such as `12.2.3`. Empty if any release can.
-    pub since: &'static str,
+    pub(crate) since: &'static str,
     pub trouble: Option<Trouble>,
 }
 
@@ -53,7 +53,7 @@ pub struct When {
 }
 
 impl When {
-    pub const fn at(instant: Instant) -> Self {
+    pub(crate) const fn at(instant: Instant) -> Self {
         Self { from: instant, to: instant }
     }
 }
@@ -89,12 +89,12 @@ named! {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Election {
     /// When the election was first called, or when it was won if no call was logged.
-    pub at: Instant,
+    pub(crate) at: Instant,
     /// The monitors that called the election independently, in order. Excludes those that only reacted to a call.
     pub called_by: Vec<usize>,
     pub reason: Reason,
     /// How certain `reason` is.
-    pub reason_is: Sure,
+    pub(crate) reason_is: Sure,
     pub won_by: Option<usize>,
     /// The members of the resulting quorum, in order of rank.
     pub quorum: Option<Vec<usize>>,
@@ -102,7 +102,7 @@ pub struct Election {
     pub epoch: Option<u32>,
     pub won_at: Option<Instant>,
     /// When a monitor last called this election, which is a lower bound for its end.
-    pub tried_at: Instant,
+    pub(crate) tried_at: Instant,
     /// The number of rounds. A round that gets too few votes is followed by another.
     pub rounds: u32,
     /// The log lines of the first call and the victory.

@@ -32,7 +32,7 @@ pub struct Window {
 }
 
 impl Window {
-    pub fn contains(self, at: Instant) -> bool {
+    pub(crate) fn contains(self, at: Instant) -> bool {
         self.since.is_none_or(|since| since <= at) && self.until.is_none_or(|until| at <= until)
     }
 
@@ -47,11 +47,11 @@ impl Window {
 /// The parts of a line that has a timestamp.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct LogLine<'a> {
-    pub at: Instant,
+    pub(crate) at: Instant,
     /// Whether the line is in the format of a Ceph log, and not that of another tool.
-    pub is_ceph_format: bool,
+    pub(crate) is_ceph_format: bool,
     /// The text after the timestamps, the thread and the level.
-    pub message: &'a [u8],
+    pub(crate) message: &'a [u8],
 }
 
 /// Parses a series of log files and combines them into one `Run`.
@@ -68,23 +68,23 @@ pub(in crate::input) struct LogReader {
 }
 
 impl LogReader {
-    pub fn new(time_defaults: Assumed, window: Window) -> Self {
+    pub(crate) fn new(time_defaults: Assumed, window: Window) -> Self {
         Self { time_defaults, store: EventStore { window, ..EventStore::default() }, ..Self::default() }
     }
 
     /// Starts the next file. Its name may identify the monitor that wrote it.
-    pub fn begin_file(&mut self, name: &str) {
+    pub(crate) fn begin_file(&mut self, name: &str) {
         self.end_file(None);
         self.parser = Some(FileParser::new(self.files.len(), name, self.time_defaults, &mut self.store));
         self.files.push(File { name: name.to_owned(), ..File::default() });
     }
 
     /// Parses one line, or returns `None` if it has no timestamp. The time is provisional: see `Run::corrected_time`.
-    pub fn parse_line<'a>(&mut self, line: &'a [u8]) -> Option<LogLine<'a>> {
+    pub(crate) fn parse_line<'a>(&mut self, line: &'a [u8]) -> Option<LogLine<'a>> {
         self.parser.as_mut()?.parse_line(line, &mut self.store)
     }
 
-    pub fn end_file(&mut self, problem: Option<&Problem>) -> ParsedFile {
+    pub(crate) fn end_file(&mut self, problem: Option<&Problem>) -> ParsedFile {
         let Some(parser) = self.parser.take() else { return ParsedFile::default() };
         let index = self.files.len() - 1;
         let file = &mut self.files[index];
@@ -104,11 +104,11 @@ impl LogReader {
         parsed_file
     }
 
-    pub fn event_count(&self) -> u64 {
+    pub(crate) fn event_count(&self) -> u64 {
         self.store.events.len() as u64
     }
 
-    pub fn finish(mut self) -> Run {
+    pub(crate) fn finish(mut self) -> Run {
         self.end_file(None);
         self.store.timebase.finish(self.time_defaults);
         self.reorder_reversed_files();

@@ -8,10 +8,10 @@ use crate::text::{Phrase, Said};
 /// The information that `build_remarks` needs in addition to the `Run`.
 pub(super) struct RemarkContext {
     /// The index of each file that is not text, and the message that names its format.
-    pub unsupported_files: Vec<(usize, Said)>,
+    pub(crate) unsupported_files: Vec<(usize, Said)>,
     /// The name of each monitor in another time zone, and how far its times are ahead, in microseconds.
-    pub zone_offsets: Vec<(String, i64)>,
-    pub hit_event_limit: bool,
+    pub(crate) zone_offsets: Vec<(String, i64)>,
+    pub(crate) hit_event_limit: bool,
 }
 
 impl RemarkContext {

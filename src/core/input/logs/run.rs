@@ -32,7 +32,7 @@ pub struct Run {
     /// Each monitor's states, in chronological order and without gaps.
     pub states: Vec<Vec<Stretch>>,
     /// The votes in chronological order.
-    pub votes: Vec<Vote>,
+    pub(crate) votes: Vec<Vote>,
     /// The incidents in chronological order.
     incidents: Vec<Incident>,
     pub clocks: Vec<Clock>,
@@ -139,7 +139,7 @@ impl Run {
     }
 
     /// Returns the indexes of the monmap's members in order of rank, with unknown ranks last.
-    pub fn members(&self) -> Vec<usize> {
+    pub(crate) fn members(&self) -> Vec<usize> {
         let mut members: Vec<usize> = (0..self.monitors.len()).filter(|mon| self.monitors[*mon].is_member()).collect();
         members.sort_by_key(|mon| (self.monitors[*mon].rank.unwrap_or(u8::MAX), self.name(*mon)));
         members

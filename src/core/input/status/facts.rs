@@ -17,7 +17,7 @@ pub(super) fn new_member(name: &str, address: &str) -> Member {
 }
 
 impl Listing {
-    pub fn monmap(&self) -> Monmap {
+    pub(crate) fn monmap(&self) -> Monmap {
         // Summaries omit the strategy, so it is unknown. The exception is `ceph status`, which lists the monmap only in
         // old releases that always use `classic`.
         let is_classic = (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic;

@@ -42,7 +42,7 @@ struct Output {
 }
 
 impl Outputs {
-    pub fn from_text(text: &str) -> Self {
+    pub(crate) fn from_text(text: &str) -> Self {
         let mut outputs = Self::default();
         gather::scan_text(text, 0, &mut outputs);
         if !outputs.entries.is_empty() {
@@ -51,7 +51,7 @@ impl Outputs {
         outputs
     }
 
-    pub fn from_value(value: &Value) -> Self {
+    pub(crate) fn from_value(value: &Value) -> Self {
         let mut outputs = Self::default();
         gather::scan_value(&Node::root(value), 0, &mut outputs);
         outputs
@@ -76,7 +76,7 @@ impl Outputs {
     }
 
     /// Adds the outputs of another file.
-    pub fn append(&mut self, other: Self) {
+    pub(crate) fn append(&mut self, other: Self) {
         let file_index = self.entries.last().map_or(0, |last| last.file_index + 1);
         self.entries.extend(other.entries.into_iter().map(|output| Output { file_index, ..output }));
         self.stretch_check_source = self.stretch_check_source.take().or(other.stretch_check_source);
@@ -84,7 +84,7 @@ impl Outputs {
     }
 
     /// Merges the outputs into one scenario. Fails if they describe no cluster, with the reason if it is known.
-    pub fn merge(&self) -> Result<Scenario, Option<DocError>> {
+    pub(crate) fn merge(&self) -> Result<Scenario, Option<DocError>> {
         let mut observations = Vec::new();
         let mut listing_ranges = Vec::new();
         for (output, parsed) in self.parsed_outputs() {
@@ -126,12 +126,12 @@ impl Outputs {
     }
 
     /// Whether no output was found, not even a damaged one.
-    pub const fn is_empty(&self) -> bool {
+    pub(crate) const fn is_empty(&self) -> bool {
         self.entries.is_empty() && self.parse_error.is_none()
     }
 
     /// Returns a warning for each kind of output that was ignored, with the line of its first occurrence.
-    pub fn ignored_output_warnings(&self) -> impl Iterator<Item = (Phrase, u64)> {
+    pub(crate) fn ignored_output_warnings(&self) -> impl Iterator<Item = (Phrase, u64)> {
         let mut warnings = Vec::new();
         if let Some(error) = &self.parse_error {
             warnings.push((Phrase::GivenLeftOut, error.line.into()));
@@ -144,7 +144,7 @@ impl Outputs {
         warnings.into_iter()
     }
 
-    pub fn observations(&self, file: usize) -> Vec<Observation> {
+    pub(crate) fn observations(&self, file: usize) -> Vec<Observation> {
         self.entries.iter().flat_map(|output| output.observations(file)).chain(self.stretch_observation(file)).collect()
     }
 

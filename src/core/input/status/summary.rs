@@ -31,7 +31,7 @@ pub(super) struct Summary {
 #[derive(Clone, Default)]
 pub(super) struct ListedMon {
     pub(super) name: String,
-    pub(super) addr: Option<String>,
+    pub(crate) addr: Option<String>,
     pub(super) rank: Option<usize>,
     /// Whether the monitor is in quorum or, in a process list, running.
     pub(super) is_up: Option<bool>,

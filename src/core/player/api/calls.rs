@@ -30,10 +30,10 @@ pub enum Call {
 /// The filter of an `events` call. Both times are inclusive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EventRange {
-    pub from: Time,
-    pub to: Time,
+    from: Time,
+    to: Time,
     /// The id of the last event to skip. Only events with a greater id are included.
-    pub after: u32,
+    after: u32,
 }
 
 impl EventRange {
@@ -122,11 +122,11 @@ impl Call {
 /// An error in the form returned to API callers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Problem {
-    pub message: String,
+    message: String,
     /// The path of the invalid field, such as `script[0].do`, or empty if no field is at fault.
-    pub path: String,
-    pub line: Option<u32>,
-    pub column: Option<u32>,
+    path: String,
+    line: Option<u32>,
+    column: Option<u32>,
 }
 
 impl Problem {
@@ -218,7 +218,7 @@ impl Player {
 
     /// Returns a batch of past events in `range`, and whether there are more. Replays the run to recover events that
     /// are no longer in memory.
-    pub(in crate::player) fn events_in_range(&self, range: EventRange) -> (Vec<Event>, bool) {
+    fn events_in_range(&self, range: EventRange) -> (Vec<Event>, bool) {
         let retained_events = self.events();
         let has_evicted_events = self.trace.window_offset > 0;
         let is_range_retained =

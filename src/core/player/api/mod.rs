@@ -3,6 +3,6 @@
 pub mod calls;
 pub mod json_lines;
 mod notifications;
-pub mod snapshot;
+pub(crate) mod snapshot;
 
 pub use notifications::News;

@@ -154,51 +154,51 @@ impl ViolationView {
 /// A simulation event, as the API returns it.
 #[derive(Clone, Debug, Serialize)]
 pub struct EventView {
-    pub id: u32,
-    pub at_ms: f64,
+    id: u32,
+    pub(crate) at_ms: f64,
     /// The event type: `send`, `deliver`, `drop`, `timer`, `state`, `epoch`, `victory`, `violation`, `user`, `boot`,
     /// `command`, `exit`, `abort`, `write` or `timecheck`.
     pub kind: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mon: Option<u8>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<u8>,
+    peer: Option<u8>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub message: Option<&'static str>,
+    message: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub message_epoch: Option<u32>,
+    message_epoch: Option<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub timer: Option<&'static str>,
+    timer: Option<&'static str>,
     /// Why the message was lost, such as `cut`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub reason: Option<&'static str>,
+    reason: Option<&'static str>,
     /// The name of the action, such as `kill`. Its JSON name is `do`, which is a keyword in Rust.
     #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
-    pub deed: Option<&'static str>,
+    deed: Option<&'static str>,
     /// The full action in scenario syntax, such as `partition 0 1 | 2 3 4`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub action: Option<String>,
+    action: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub property: Option<&'static str>,
+    property: Option<&'static str>,
     /// The monitor's state after the event.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub state: Option<&'static str>,
+    state: Option<&'static str>,
     /// The monitor's epoch after the event.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub epoch: Option<u32>,
+    pub(crate) epoch: Option<u32>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub quorum: Vec<u8>,
+    pub(crate) quorum: Vec<u8>,
     /// The monitors in the `MON_CLOCK_SKEW` warning after this event. Set only for time checks.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub skewed: Option<Box<[u8]>>,
+    skewed: Option<Box<[u8]>>,
     /// The last entry of `path`.
-    pub branch: Option<&'static str>,
+    branch: Option<&'static str>,
     /// The ids of the decision branches that the monitor took, in order.
-    pub path: Vec<&'static str>,
-    pub cause: Option<u32>,
+    path: Vec<&'static str>,
+    cause: Option<u32>,
     /// For a timeout or a lost message, the id of the earlier event that explains it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub missing: Option<u32>,
+    missing: Option<u32>,
 }
 
 fn describe_violation(property: Property, lang: Lang) -> &'static str {

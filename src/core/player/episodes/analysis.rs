@@ -27,10 +27,10 @@ const MAX_CONCLUSION_DELAY_EVENTS: u32 = 20_000;
 
 #[derive(Clone, Debug)]
 pub(super) struct Analysis {
-    pub steps: Vec<Step>,
+    pub(crate) steps: Vec<Step>,
     /// The phases up to the conclusion.
-    pub phases: Vec<Phase>,
-    pub conclusion: Conclusion,
+    pub(crate) phases: Vec<Phase>,
+    pub(crate) conclusion: Conclusion,
 }
 
 /// Running totals, from which a conclusion derives what changed during the episode.
@@ -85,7 +85,7 @@ pub(super) struct AnalysisJob {
 }
 
 impl AnalysisJob {
-    pub fn new(player: &Player, entry: &Entry) -> Self {
+    pub(crate) fn new(player: &Player, entry: &Entry) -> Self {
         let mut run = player.replay_rounds_before(entry.first_event);
         truncate_script(&mut run.timeline.entries, entry);
         Self {
@@ -106,12 +106,12 @@ impl AnalysisJob {
         }
     }
 
-    pub fn is_for(&self, entry: &Entry) -> bool {
+    pub(crate) fn is_for(&self, entry: &Entry) -> bool {
         self.first_event == entry.first_event && self.actions == opening_actions(entry)
     }
 
     /// Takes simulation steps until the analysis is complete or `budget` is used up.
-    pub fn advance(&mut self, budget: &mut usize, checkpoints: &mut Checkpoints) -> Option<Analysis> {
+    pub(crate) fn advance(&mut self, budget: &mut usize, checkpoints: &mut Checkpoints) -> Option<Analysis> {
         while *budget > 0 {
             *budget -= 1;
             if let Some(search) = &mut self.blame_search {

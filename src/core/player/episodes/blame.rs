@@ -40,7 +40,7 @@ pub(super) struct BlameSearch {
 }
 
 impl BlameSearch {
-    pub fn new(run: &Player, is_random: bool) -> Self {
+    pub(crate) fn new(run: &Player, is_random: bool) -> Self {
         let faults = run.world.faults();
         let search = FaultSearch::new(run.clone(), Goal::Cause, faults.clone(), Vec::new());
         let steps_left = MAX_SLICES * slice_budget(run);
@@ -48,7 +48,7 @@ impl BlameSearch {
     }
 
     /// Takes one simulation step, or returns the result.
-    pub fn step(&mut self) -> Option<Blame> {
+    pub(crate) fn step(&mut self) -> Option<Blame> {
         self.steps_left = self.steps_left.saturating_sub(1);
         if self.search.trial.is_some() {
             self.step_search();

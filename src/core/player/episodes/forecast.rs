@@ -151,26 +151,26 @@ impl ClusterState {
 /// What the monitors kept doing after their first reactions.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Evidence {
-    pub winners: MonSet,
+    pub(crate) winners: MonSet,
     /// For each monitor, the winners whose quorum it ended by proposing from outside it.
-    pub disrupted: Vec<MonSet>,
+    pub(crate) disrupted: Vec<MonSet>,
     /// The monitors that left a quorum after a timeout.
-    pub timed_out: MonSet,
+    pub(crate) timed_out: MonSet,
     /// For each candidate, the monitors that acked it.
-    pub voters: Vec<MonSet>,
+    pub(crate) voters: Vec<MonSet>,
     /// The monitors whose proposals were dropped because of scores, stretch mode or a rule that is off.
-    pub ignored: MonSet,
+    pub(crate) ignored: MonSet,
     /// The monitors that were told that they lack a required feature.
-    pub too_old: MonSet,
+    pub(crate) too_old: MonSet,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct Forecast {
-    pub run: Player,
+    pub(crate) run: Player,
     pub(super) evidence: Evidence,
     /// Whether chance can change the outcome later.
-    pub is_random: bool,
-    pub step_count: usize,
+    pub(crate) is_random: bool,
+    step_count: usize,
     max_steps: usize,
     start: Time,
     start_event: u32,
@@ -198,7 +198,7 @@ pub(crate) struct Forecast {
 
 impl Forecast {
     /// Starts a forecast for a copy of a run that has no actions left, other than periodic ones.
-    pub fn new(run: Player) -> Self {
+    pub(crate) fn new(run: Player) -> Self {
         let world = &run.world;
         let empty_sets = vec![MonSet::EMPTY; world.monitors().len()];
         Self {
@@ -227,13 +227,13 @@ impl Forecast {
     }
 
     /// Starts a forecast that finds only the outcome. It is faster, because it traces no events to collect evidence.
-    pub fn without_evidence(world: World, max_steps: usize) -> Self {
+    pub(crate) fn without_evidence(world: World, max_steps: usize) -> Self {
         let timeline = Timeline { entries: Vec::new(), applied_count: 0, revision: 0, takeover: None, replaced: None };
         Self { max_steps, ..Self::new(Player::without_history(Scenario::of(0), world, timeline)) }
     }
 
     /// Takes one step of the simulation, or returns the outcome if it is known.
-    pub fn step(&mut self) -> Option<Outcome> {
+    pub(crate) fn step(&mut self) -> Option<Outcome> {
         if self.step_count == self.max_steps || self.run.is_full() {
             return Some(Outcome::Undecided);
         }
@@ -326,7 +326,7 @@ impl Forecast {
     }
 
     /// Returns whether the periodic actions that are still to come include anything but updates.
-    pub fn has_recurring_faults(&self) -> bool {
+    pub(crate) fn has_recurring_faults(&self) -> bool {
         self.last_fault_index.is_some_and(|index| index >= self.run.applied_action_count())
     }
 
@@ -399,7 +399,7 @@ impl Forecast {
     }
 
     /// Returns the event by which a reader has seen the outcome: a working quorum, a failed round or a repetition.
-    pub fn evident_at(&self, outcome: Outcome) -> u32 {
+    pub(crate) fn evident_at(&self, outcome: Outcome) -> u32 {
         if self.has_recurring_faults() {
             return match outcome {
                 Outcome::Quorum | Outcome::SeveralLeaders | Outcome::NoQuorum => self.leader_changed_event,

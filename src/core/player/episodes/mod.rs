@@ -17,7 +17,7 @@ mod narrative;
 mod observer;
 mod reasons;
 mod repair;
-pub(crate) mod requests;
+mod requests;
 pub mod rule_blame;
 pub mod scores;
 mod search;
@@ -78,10 +78,10 @@ pub struct Episode<'a> {
     pub start: Time,
     pub first_event: u32,
     /// The start of the next episode, if the run has been played that far.
-    pub end: Option<Time>,
+    pub(crate) end: Option<Time>,
     /// The actions that have been applied.
     pub actions: &'a [Scripted],
-    pub is_periodic: bool,
+    pub(crate) is_periodic: bool,
     pub conclusion: Option<&'a Conclusion>,
     /// The steps so far, including those that only have a caption.
     pub all_steps: &'a [Step],
@@ -98,7 +98,7 @@ impl<'a> Episode<'a> {
     }
 
     /// Returns the time at which a step is best seen, before the next episode interrupts it.
-    pub fn moment_of(&self, step: &Step) -> Time {
+    pub(crate) fn moment_of(&self, step: &Step) -> Time {
         if self.end.is_some_and(|end| end <= step.moment) { step.at } else { step.moment }
     }
 }
@@ -106,8 +106,8 @@ impl<'a> Episode<'a> {
 /// What the current episode will bring if no action interrupts it.
 #[derive(Clone, Copy)]
 pub(crate) struct Outlook<'a> {
-    pub phases: &'a [Phase],
-    pub conclusion: &'a Conclusion,
+    pub(crate) phases: &'a [Phase],
+    pub(crate) conclusion: &'a Conclusion,
 }
 
 impl Episodes {

@@ -17,9 +17,9 @@ use crate::sim::{Event, EventId, EventKind, Flight, World};
 
 #[derive(Clone, Debug)]
 pub(super) struct Observer {
-    pub classifier: PhaseClassifier,
+    pub(crate) classifier: PhaseClassifier,
     /// Every possible step, in order.
-    pub steps: Vec<Step>,
+    pub(crate) steps: Vec<Step>,
     first_event: u32,
     rounds: RoundTracker,
     voters: VoterTracker,
@@ -39,7 +39,7 @@ pub(super) struct Observer {
 
 impl Observer {
     /// Creates an observer that records steps from `first_event` on.
-    pub fn new(world: &World, first_event: u32) -> Self {
+    pub(crate) fn new(world: &World, first_event: u32) -> Self {
         Self {
             classifier: PhaseClassifier::new(world, None),
             steps: Vec::new(),
@@ -56,7 +56,7 @@ impl Observer {
     }
 
     /// Advances `run` by one simulation step, and records what happened.
-    pub fn step(&mut self, run: &mut Player) {
+    pub(crate) fn step(&mut self, run: &mut Player) {
         if run.world.last_event() < self.first_event {
             self.record_initial_quorum(&run.world);
         }

@@ -22,19 +22,19 @@ pub(super) struct Trigger {
     /// The timer's length, including any clock jump.
     length: Span,
     /// Whether the timer came due while the monitor was paused, or the message was held up.
-    pub is_overdue: bool,
+    pub(crate) is_overdue: bool,
     /// Whether a cut held the message, however briefly.
     was_held: bool,
     /// What the trace shows to have become of that candidate.
     candidate_status: Option<PeerStatus>,
     /// Whether the timer ends the monitor's own round.
-    pub ends_round: bool,
+    pub(crate) ends_round: bool,
     /// Whether the message is a probe reply whose quorum includes the receiver.
     names_own_quorum: bool,
 }
 
 impl Trigger {
-    pub fn peek(world: &World, voters: &VoterTracker) -> Option<Self> {
+    pub(crate) fn peek(world: &World, voters: &VoterTracker) -> Option<Self> {
         match world.next_task()? {
             (at, Due::Timer { mon, timer, .. }) if timer != Timer::Ping => {
                 Self::for_timer(at, mon, timer, world, voters)
@@ -71,7 +71,7 @@ impl Trigger {
         }
     }
 
-    pub fn probe_step(self, event: &Event, monitor: &Monitor) -> StepKind {
+    pub(crate) fn probe_step(self, event: &Event, monitor: &Monitor) -> StepKind {
         let options = &monitor.options;
         match event.timer {
             Some(timer @ (Timer::LeaseTimeout | Timer::LeaseAck)) => {
@@ -95,7 +95,7 @@ impl Trigger {
         }
     }
 
-    pub fn proposal_reason(self, event: &Event, world: &World) -> ProposalReason {
+    pub(crate) fn proposal_reason(self, event: &Event, world: &World) -> ProposalReason {
         let reason = event.branches().find_map(|branch| {
             Some(match branch {
                 Branch::Exit1 => ProposalReason::Exit,
@@ -122,7 +122,7 @@ impl Trigger {
     }
 
     /// Returns what the state of the cluster adds to a step.
-    pub fn remarks(self, kind: StepKind, event: &Event, world: &World) -> Vec<Remark> {
+    pub(crate) fn remarks(self, kind: StepKind, event: &Event, world: &World) -> Vec<Remark> {
         let monitor = world.monitor(event.mon.unwrap_or_default());
         let mut remarks = Vec::from_iter(self.silence_remark(event, world));
 

@@ -13,7 +13,7 @@ const MAX_STEPS: usize = 400_000;
 #[derive(Clone, Debug)]
 pub(super) struct RepairSearch {
     /// The first event of the episode to repair.
-    pub episode: u32,
+    pub(crate) episode: u32,
     search: FaultSearch,
     step_count: usize,
     actions: Vec<Action>,
@@ -21,7 +21,7 @@ pub(super) struct RepairSearch {
 
 impl RepairSearch {
     /// Starts a search for a repair that removes at least the `required` faults.
-    pub fn new(player: &Player, episode: u32, mut required: Vec<Fault>) -> Self {
+    pub(crate) fn new(player: &Player, episode: u32, mut required: Vec<Fault>) -> Self {
         let mut origin = Player::without_history(Scenario::of(0), player.world.clone(), player.timeline.clone());
         // Start where the user would apply the repair: after the events that are due now, and with no later actions.
         origin.timeline.entries = Vec::new();
@@ -46,7 +46,7 @@ impl RepairSearch {
     }
 
     /// Takes up to `budget` simulation steps. Returns whether the search has finished.
-    pub fn advance(&mut self, mut budget: usize) -> bool {
+    pub(crate) fn advance(&mut self, mut budget: usize) -> bool {
         while budget > 0 && self.search.trial.is_some() {
             budget -= 1;
             self.step_count += 1;
@@ -70,7 +70,7 @@ impl RepairSearch {
         }
     }
 
-    pub fn result(&self) -> &[Action] {
+    pub(crate) fn result(&self) -> &[Action] {
         &self.actions
     }
 }

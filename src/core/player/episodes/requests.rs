@@ -27,7 +27,7 @@ pub(super) struct RequestLog {
 
 impl RequestLog {
     /// Records an event. `index` is the latest action, if that is one of the episode's requests.
-    pub fn record(&mut self, event: &Event, index: Option<usize>, world: &World) {
+    pub(crate) fn record(&mut self, event: &Event, index: Option<usize>, world: &World) {
         let has_taken = |branch| event.branches().any(|taken| taken == branch);
         if event.kind.is_handled() && has_taken(Branch::CommitFinish1) {
             self.commit_count += 1;
@@ -54,7 +54,7 @@ impl RequestLog {
     }
 
     /// Returns whether fewer changes were committed than `actions` requested. Each change has its own commit.
-    pub fn has_uncommitted(&self, actions: &[Scripted]) -> bool {
+    pub(crate) fn has_uncommitted(&self, actions: &[Scripted]) -> bool {
         let mut updates = 0;
         let mut monmaps = 0;
         for entry in actions {
@@ -68,7 +68,7 @@ impl RequestLog {
     }
 
     /// Returns the failed requests that can be identified, given that at least one has failed.
-    pub fn failures(&self, world: &World) -> FailedRequests {
+    pub(crate) fn failures(&self, world: &World) -> FailedRequests {
         // A late refusal does not identify its request, so it is attributed only if there was no other.
         let is_only_request = self.received.len() + self.refused.len() == 1;
 

@@ -20,7 +20,7 @@ pub(super) enum Goal {
 #[derive(Clone, Debug)]
 pub(super) struct FaultSearch {
     /// The faults to remove. Empty if removing them all did not help.
-    pub faults: Vec<Fault>,
+    pub(crate) faults: Vec<Fault>,
     /// The faults that every trial removes.
     required: Vec<Fault>,
     origin: Player,
@@ -28,11 +28,11 @@ pub(super) struct FaultSearch {
     /// The index of the fault that the trial leaves in force. In the first trial, it is past the end.
     kept: usize,
     /// `None` once the search has finished.
-    pub trial: Option<Forecast>,
+    pub(crate) trial: Option<Forecast>,
 }
 
 impl FaultSearch {
-    pub fn new(origin: Player, goal: Goal, mut faults: Vec<Fault>, required: Vec<Fault>) -> Self {
+    pub(crate) fn new(origin: Player, goal: Goal, mut faults: Vec<Fault>, required: Vec<Fault>) -> Self {
         // Repair the network first, so that the first messages of a restarted monitor arrive. `World::faults` lists the
         // process faults first, so the rotation moves them to the end.
         let process_fault_count =
@@ -44,7 +44,7 @@ impl FaultSearch {
         search
     }
 
-    pub fn forecast_without(&self, faults: &[Fault]) -> Forecast {
+    pub(crate) fn forecast_without(&self, faults: &[Fault]) -> Forecast {
         let mut run = self.origin.clone();
         for fault in faults {
             match self.goal {
@@ -56,7 +56,7 @@ impl FaultSearch {
     }
 
     /// Takes one simulation step. Returns the trial's outcome if it has ended.
-    pub fn step(&mut self) -> Option<Outcome> {
+    pub(crate) fn step(&mut self) -> Option<Outcome> {
         let trial = self.trial.as_mut()?;
         let outcome = trial.step()?;
         let is_reliable = !trial.is_random || self.goal == Goal::Cause;

@@ -27,15 +27,15 @@ pub struct Step {
     /// The round that the step reports on. For a new proposal, it is the round that has just failed.
     pub round: Option<Round>,
     /// Whether the step says what became of the votes in `round`.
-    pub explains_votes: bool,
+    pub(crate) explains_votes: bool,
     pub remarks: Vec<Remark>,
     /// The index of the step that caused this one, among all observed steps.
     pub(super) cause: Option<usize>,
-    pub is_listed: bool,
+    pub(crate) is_listed: bool,
     /// Whether the caption changes to this step. Each phase has at most one such step.
-    pub has_caption: bool,
+    pub(crate) has_caption: bool,
     /// When continuous playback changes to this caption, if there is time to read it.
-    pub playback_start: Option<Time>,
+    pub(crate) playback_start: Option<Time>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -337,7 +337,7 @@ impl Step {
     }
 
     /// Returns whether the state that the step's caption describes still exists.
-    pub fn is_current(&self, world: &World) -> bool {
+    pub(crate) fn is_current(&self, world: &World) -> bool {
         let monitor = world.monitor(self.mon);
         let is_electing = monitor.state == State::Electing && monitor.elector.epoch() == self.epoch;
         match self.kind {

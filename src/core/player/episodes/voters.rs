@@ -21,7 +21,7 @@ pub(super) struct VoterTracker {
 }
 
 impl VoterTracker {
-    pub fn record(&mut self, event: &Event) {
+    pub(crate) fn record(&mut self, event: &Event) {
         if event.kind == EventKind::Victory {
             for ack in &mut self.acks {
                 // A victory raises the epoch of its round by one.
@@ -60,7 +60,7 @@ impl VoterTracker {
     }
 
     /// Returns what became of the candidate that `voter` last acked, if it won or gave up.
-    pub fn candidate_status(&self, voter: MonId, world: &World) -> Option<PeerStatus> {
+    pub(crate) fn candidate_status(&self, voter: MonId, world: &World) -> Option<PeerStatus> {
         let own = self.acks.iter().find(|ack| ack.voter == voter)?;
         if own.victory.is_some() {
             return own.victory;

@@ -15,12 +15,12 @@ pub struct Round {
     pub candidate: MonId,
     /// The event in which the candidate proposed. It identifies the round.
     pub proposal: EventId,
-    pub start: Time,
+    pub(crate) start: Time,
     pub epoch: u32,
-    pub monmap_size: usize,
+    pub(crate) monmap_size: usize,
     /// The number of votes that win at the timeout.
-    pub needed: usize,
-    pub uses_scores: bool,
+    pub(crate) needed: usize,
+    pub(crate) uses_scores: bool,
     /// One for each monitor in the candidate's monmap, in rank order.
     pub votes: Vec<Vote>,
 }
@@ -111,7 +111,7 @@ impl VoteResult {
 }
 
 impl Round {
-    pub fn mons_where(&self, matches: &dyn Fn(VoteResult) -> bool) -> MonSet {
+    pub(crate) fn mons_where(&self, matches: &dyn Fn(VoteResult) -> bool) -> MonSet {
         self.votes.iter().filter(|vote| matches(vote.result)).map(|vote| vote.mon).collect()
     }
 
@@ -133,7 +133,7 @@ pub(super) struct RoundTracker {
 
 impl RoundTracker {
     /// Records an event. `world` is the state after its simulation step.
-    pub fn record(&mut self, event: &Event, world: &World) {
+    pub(crate) fn record(&mut self, event: &Event, world: &World) {
         let Some(mon) = event.mon else { return };
         if current_proposal(world, mon) == Some(event.id) {
             self.start_round(mon, event, world);
@@ -186,7 +186,7 @@ impl RoundTracker {
 
     /// Returns the latest round of `candidate`. No event records that a message is being held, so the state of the
     /// link and the peer completes each result.
-    pub fn round(&self, candidate: MonId, world: &World) -> Option<Round> {
+    pub(crate) fn round(&self, candidate: MonId, world: &World) -> Option<Round> {
         let mut round = self.rounds.iter().find(|round| round.candidate == candidate)?.clone();
         let is_slow = |flight: &&Flight| {
             matches!(flight.message.body, Body::Election(_))

@@ -230,7 +230,7 @@ impl Target {
 }
 
 /// Returns whether the event gets a marker on the timeline.
-pub fn is_mark(event: &Event) -> bool {
+pub(crate) fn is_mark(event: &Event) -> bool {
     match event.kind {
         // Mark every action except the cluster's initial boot.
         EventKind::User => event.at > Time::ZERO || event.mon.is_some(),

@@ -9,17 +9,17 @@ use crate::player::episodes::MonSet;
 /// One step of the simulation: its time, and the id of its first event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Step {
-    pub first_event: u32,
-    pub at: Time,
+    pub(crate) first_event: u32,
+    pub(crate) at: Time,
 }
 
 impl Step {
-    pub const fn start_of(phase: &Phase) -> Self {
+    pub(crate) const fn start_of(phase: &Phase) -> Self {
         Self { first_event: phase.first_event, at: phase.start }
     }
 
     /// Creates a phase of `kind` that starts at this step.
-    pub const fn to_phase(self, kind: PhaseKind) -> Phase {
+    pub(crate) const fn to_phase(self, kind: PhaseKind) -> Phase {
         let Self { first_event, at: start } = self;
         Phase { kind, start, end: None, first_event, round: 0, candidate: None, epoch: 0, timeout: None }
     }
@@ -50,28 +50,28 @@ struct Candidacy {
 /// The election victory within a burst.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Victory {
-    pub step: Step,
-    pub winner: MonId,
-    pub epoch: u32,
+    pub(crate) step: Step,
+    pub(crate) winner: MonId,
+    pub(crate) epoch: u32,
     /// The step in which the last victory message arrived.
-    pub last_delivery_step: Option<Step>,
+    pub(crate) last_delivery_step: Option<Step>,
 }
 
 /// A period of continuous message traffic, with the step at which each stage of the election first occurred.
 #[derive(Clone, Debug)]
 pub(super) struct Burst {
-    pub start: Step,
+    pub(crate) start: Step,
     first_probe: Option<Step>,
     first_proposal: Option<Step>,
     first_update: Option<Step>,
     candidacies: Vec<Candidacy>,
-    pub victory: Option<Victory>,
+    pub(crate) victory: Option<Victory>,
     /// Whether the quorum has kept working throughout, with no monitor trying to join it.
-    pub is_quorum_undisturbed: bool,
+    pub(crate) is_quorum_undisturbed: bool,
 }
 
 impl Burst {
-    pub const fn new(start: Step) -> Self {
+    pub(crate) const fn new(start: Step) -> Self {
         Self {
             start,
             first_probe: None,
@@ -84,7 +84,7 @@ impl Burst {
     }
 
     /// Records that a message of this kind is in flight.
-    pub fn record_message(&mut self, kind: Kind, step: Step) {
+    pub(crate) fn record_message(&mut self, kind: Kind, step: Step) {
         let first_occurrence = match kind {
             Kind::Probe | Kind::ProbeReply | Kind::Sync => &mut self.first_probe,
             Kind::Propose | Kind::Nak => &mut self.first_proposal,
@@ -95,7 +95,14 @@ impl Burst {
     }
 
     /// Records that `candidate` proposed itself or, if `voter` is given, that `voter` acked it.
-    pub fn record_candidate(&mut self, candidate: MonId, rank: u8, epoch: u32, voter: Option<MonId>, step: Step) {
+    pub(crate) fn record_candidate(
+        &mut self,
+        candidate: MonId,
+        rank: u8,
+        epoch: u32,
+        voter: Option<MonId>,
+        step: Step,
+    ) {
         let is_same = |candidacy: &Candidacy| candidacy.candidate == candidate && candidacy.epoch == epoch;
         let index = match self.candidacies.iter().rposition(is_same) {
             Some(index) => index,
@@ -124,7 +131,7 @@ impl Burst {
 
     /// Returns the burst's phases in order. A burst that only delivered messages left over from an earlier one has no
     /// phases.
-    pub fn phases(&self) -> Vec<Phase> {
+    pub(crate) fn phases(&self) -> Vec<Phase> {
         // A repaired link releases old probes and proposals, which are not an election if the monitors ignore them.
         let mut phases = if self.is_quorum_undisturbed { Vec::new() } else { self.election_phases() };
 

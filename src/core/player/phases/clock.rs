@@ -209,7 +209,7 @@ impl Player {
 }
 
 /// A run with its phases.
-pub type PhasedRun<'a> = (&'a mut Player, &'a mut Phases);
+type PhasedRun<'a> = (&'a mut Player, &'a mut Phases);
 
 /// Plays a run phase by phase. Time is linear within a phase.
 #[derive(Clone, Debug, Default)]

@@ -85,30 +85,30 @@ pub struct Phase {
     pub first_event: u32,
     /// The number of the round (one election attempt) that contains this phase. Each Quorum, Blocked or Commit phase
     /// gets its own number.
-    pub round: u32,
+    pub(crate) round: u32,
     /// The leading candidate or, from the victory on, the winner.
-    pub candidate: Option<MonId>,
+    pub(crate) candidate: Option<MonId>,
     /// The epoch of the candidate's proposal or victory.
-    pub epoch: u32,
+    pub(crate) epoch: u32,
     /// For a Detect phase, the monitor and the timer whose expiry ends the phase.
-    pub timeout: Option<(MonId, Timer)>,
+    timeout: Option<(MonId, Timer)>,
 }
 
 /// The phase, candidate and findings that the cluster view highlights at one instant. The default highlights nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
     pub phase: Option<PhaseKind>,
-    pub candidate: Option<MonId>,
+    pub(crate) candidate: Option<MonId>,
     pub epoch: u32,
     /// The side of a partition that the phases describe. Empty if there is no partition.
     pub side: Vec<MonId>,
     /// The findings about a real cluster, most serious first. Empty for a simulation.
     pub findings: Vec<finding_mark::FindingMark>,
     /// The outcome of the current episode, once it has concluded.
-    pub outcome: Outcome,
-    pub faults: Vec<Fault>,
+    pub(crate) outcome: Outcome,
+    pub(crate) faults: Vec<Fault>,
     /// Whether periodic actions keep causing other faults than `faults`.
-    pub has_recurring_faults: bool,
+    pub(crate) has_recurring_faults: bool,
 }
 
 /// The phases of a run around the player's position, including those that are still to come.
@@ -310,7 +310,7 @@ impl Phases {
     }
 
     /// Returns the indices of all phases in the same round as the phase at `index`.
-    pub fn round_indices(&self, index: usize) -> Range<usize> {
+    pub(crate) fn round_indices(&self, index: usize) -> Range<usize> {
         let Some(&Phase { round, .. }) = self.phases.get(index) else { return index..index };
         let start = self.phases.partition_point(|phase| phase.round < round);
         let end = self.phases.partition_point(|phase| phase.round <= round);

@@ -92,14 +92,14 @@ pub(in crate::player) struct PhaseClassifier {
 }
 
 impl PhaseClassifier {
-    pub fn new(world: &World, followed_mon: Option<MonId>) -> Self {
+    pub(crate) fn new(world: &World, followed_mon: Option<MonId>) -> Self {
         let start = Step { first_event: world.last_event(), at: world.now() };
         let initial_phase = start.to_phase(PartitionSide::new(world, followed_mon).steady_phase_kind());
         Self { phases: vec![initial_phase], burst: None, last_action_step: None, followed_mon }
     }
 
     /// Discards everything after the phase at `index`, which must be steady.
-    pub fn rewind_to(&mut self, index: usize) {
+    pub(crate) fn rewind_to(&mut self, index: usize) {
         self.phases.truncate(index + 1);
         self.phases[index].end = None;
         self.burst = None;
@@ -107,7 +107,7 @@ impl PhaseClassifier {
     }
 
     /// Returns the phases so far, including provisional phases for the burst in progress.
-    pub fn phases(&self) -> Vec<Phase> {
+    pub(crate) fn phases(&self) -> Vec<Phase> {
         let mut phases = self.phases.clone();
         if let Some(burst) = &self.burst {
             append_burst(&mut phases, burst);
@@ -115,12 +115,12 @@ impl PhaseClassifier {
         phases
     }
 
-    pub const fn is_in_burst(&self) -> bool {
+    pub(crate) const fn is_in_burst(&self) -> bool {
         self.burst.is_some()
     }
 
     /// Returns the kind of the current phase, unless messages are in flight.
-    pub fn idle_kind(&self) -> Option<PhaseKind> {
+    pub(crate) fn idle_kind(&self) -> Option<PhaseKind> {
         if self.is_in_burst() {
             return None;
         }
@@ -128,13 +128,13 @@ impl PhaseClassifier {
     }
 
     /// Returns whether at least `count` phases start after the event `event_id`.
-    pub fn has_phases_after(&self, event_id: u32, count: usize) -> bool {
+    pub(crate) fn has_phases_after(&self, event_id: u32, count: usize) -> bool {
         self.phases.len().checked_sub(count).is_some_and(|index| self.phases[index].first_event > event_id)
     }
 
     /// Evicts the older half of the phases once there are `MAX_PHASES`. Returns the earliest event that the player can
     /// then seek to without the phases being rebuilt.
-    pub fn evict_old_phases(&mut self) -> Option<u32> {
+    pub(crate) fn evict_old_phases(&mut self) -> Option<u32> {
         if self.phases.len() < MAX_PHASES {
             return None;
         }
@@ -143,7 +143,7 @@ impl PhaseClassifier {
     }
 
     /// Updates the phases with the events of one simulation step. `world` is the state after that step.
-    pub fn process_step(&mut self, events: &[Event], world: &World) {
+    pub(crate) fn process_step(&mut self, events: &[Event], world: &World) {
         let Some(first_event) = events.first() else { return };
         let step = Step { first_event: first_event.id.get(), at: first_event.at };
         let side = PartitionSide::new(world, self.followed_mon);

@@ -6,24 +6,24 @@ use super::text::statement_keywords;
 use crate::scenario::syntax::Number;
 
 /// The supported format version, as given in the `monscope` field.
-pub const FORMAT_VERSION: u64 = 1;
+pub(crate) const FORMAT_VERSION: u64 = 1;
 
 /// The actions that can introduce a monitor that the `monitors` line does not list.
-pub const MON_INTRODUCING_ACTIONS: &[&str] = &["add", "boot"];
+pub(crate) const MON_INTRODUCING_ACTIONS: &[&str] = &["add", "boot"];
 
 /// The keywords that end a list of arguments in an action, as `how` does in `kill 0 1 how host`.
-pub const LIST_TERMINATORS: &[&str] = &["by", "how", "then", "after"];
+pub(crate) const LIST_TERMINATORS: &[&str] = &["by", "how", "then", "after"];
 
 /// The actions that require `edition modern`.
-pub const MODERN_ACTIONS: &[&str] =
+pub(crate) const MODERN_ACTIONS: &[&str] =
     &["set_strategy", "disallow", "allow", "set_new_tiebreaker", "set_location", "disable_stretch_mode"];
 
 /// The condition keywords that older documents may use as monitor names, because the first release did not reserve
 /// them.
-pub const NEWER_CONDITIONS: &[&str] =
+pub(crate) const NEWER_CONDITIONS: &[&str] =
     &["all_up", "clock_warning", "lease", "left_out", "messages", "serving", "unwritable"];
 
-pub const MON_FIELDS: &[&str] = &[
+pub(crate) const MON_FIELDS: &[&str] = &[
     "addr",
     "epoch",
     "capable",
@@ -46,13 +46,13 @@ pub const MON_FIELDS: &[&str] = &[
 
 /// The number of `MON_FIELDS`, from the start, that are reserved words and so end a `seed_map` or feature list. The
 /// rest are not reserved, because older documents may use them as monitor names.
-pub const RESERVED_MON_FIELD_COUNT: usize = 13;
+pub(crate) const RESERVED_MON_FIELD_COUNT: usize = 13;
 
 /// The keyword for an empty feature list.
-pub const NO_FEATURES: &str = "none";
+pub(crate) const NO_FEATURES: &str = "none";
 
 /// The commands whose output can be imported as a cluster, as [`crate::scenario::Origin`] names them.
-pub const IMPORT_COMMANDS: &[&str] = &[
+pub(crate) const IMPORT_COMMANDS: &[&str] = &[
     "ceph mon dump",
     "ceph quorum_status",
     "ceph tell mon.X mon_status",
@@ -65,10 +65,10 @@ pub const IMPORT_COMMANDS: &[&str] = &[
 ];
 
 /// The commands that print a stored monmap, regardless of which monitors are running.
-pub const STORED_MAP_COMMANDS: [&str; 2] = ["monmaptool --print", "rook-ceph-mon-endpoints"];
+pub(crate) const STORED_MAP_COMMANDS: [&str; 2] = ["monmaptool --print", "rook-ceph-mon-endpoints"];
 
 /// The label recorded as the origin when imported output comes from none of the named commands.
-pub const UNKNOWN_COMMAND_LABEL: &str = "Ceph's tools";
+pub(crate) const UNKNOWN_COMMAND_LABEL: &str = "Ceph's tools";
 
 /// Returns whether the output of `command` is assumed to have shown the quorum, for a document that omits
 /// `imported.quorum`.
@@ -83,7 +83,7 @@ pub(super) fn command_shows_quorum(command: &str, has_out_of_quorum_mons: bool) 
 }
 
 /// Returns the keywords of the text format.
-pub fn all_keywords() -> Vec<&'static str> {
+pub(crate) fn all_keywords() -> Vec<&'static str> {
     const CONNECTIVES: &[&str] = &["after", "all", "at", "by", "every", "from", "how", "never", "none", "then", "to"];
     let mut keywords = statement_keywords();
     keywords.extend(actions::names().into_iter().flat_map(|name| name.split('_')));
@@ -100,13 +100,13 @@ fn can_omit_mon_prefix(name: &str) -> bool {
 }
 
 /// Adds the `mon.` prefix to a name that would otherwise parse as a number or keyword.
-pub fn prefix_if_ambiguous(name: &str) -> String {
+pub(crate) fn prefix_if_ambiguous(name: &str) -> String {
     let prefix = if can_omit_mon_prefix(name) { "" } else { "mon." };
     [prefix, name].concat()
 }
 
 /// Doubles the prefix of a name that itself begins with `mon.`, because the reader strips one prefix.
-pub fn escape_mon_prefix(name: &str) -> String {
+pub(crate) fn escape_mon_prefix(name: &str) -> String {
     let prefix = if name.starts_with("mon.") { "mon." } else { "" };
     [prefix, name].concat()
 }
@@ -116,6 +116,6 @@ pub(super) fn spell_mon_name(name: &str) -> String {
     prefix_if_ambiguous(&escape_mon_prefix(name))
 }
 
-pub fn strip_mon_prefix(name: &str) -> &str {
+pub(crate) fn strip_mon_prefix(name: &str) -> &str {
     name.strip_prefix("mon.").unwrap_or(name)
 }

@@ -17,13 +17,13 @@ pub const FIRST: &str = "leader-dies";
 /// A built-in scenario and its metadata.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    pub group: Group,
+    pub(crate) group: Group,
     /// The scenario's name in URLs, which is also its file name.
     pub slug: &'static str,
     /// A one-line summary.
     pub line: &'static str,
     /// The time shown in the preview image.
-    pub moment: Time,
+    pub(crate) moment: Time,
     /// The slugs of two follow-up stories: the next one in the order of topics, and a related one.
     pub next: [&'static str; 2],
     /// The scenario's source text.

@@ -334,7 +334,7 @@ fn try_remap_condition(condition: &mut Condition, remapping: &MonitorRemapping, 
 #[doc(hidden)]
 impl Scenario {
     /// Removes the notes, questions and loops. Returns whether there were any notes or questions.
-    pub fn forget_story(&mut self) -> bool {
+    pub(crate) fn forget_story(&mut self) -> bool {
         let had_story = !self.notes.is_empty() || !self.asks.is_empty();
         self.loops.clear();
         self.notes.clear();

@@ -11,7 +11,7 @@ use crate::sim::{MonSpec, Starts, default_addr, default_name};
 pub(super) struct MonitorRemapping {
     pub(super) monitors: Vec<MonSpec>,
     /// The new id of each original monitor, or `None` if it was removed.
-    pub(super) new_ids: Vec<Option<MonId>>,
+    new_ids: Vec<Option<MonId>>,
 }
 
 impl MonitorRemapping {

@@ -290,7 +290,7 @@ impl Settings {
     }
 
     /// Returns the settings that are invalid.
-    pub fn all_wrong(&self) -> impl Iterator<Item = Setting> {
+    fn all_wrong(&self) -> impl Iterator<Item = Setting> {
         Setting::all().filter(|setting| self.wrong(*setting).is_some())
     }
 

@@ -10,7 +10,7 @@ use crate::text::{Arg, Lang, Phrase, Said};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
     pub line: u32,
-    pub column: u32,
+    pub(crate) column: u32,
 }
 
 impl Place {
@@ -53,13 +53,13 @@ impl DocError {
         }))
     }
 
-    pub fn expected(position: Place, found: impl Into<Said>, expected: impl Into<Said>) -> Self {
+    pub(crate) fn expected(position: Place, found: impl Into<Said>, expected: impl Into<Said>) -> Self {
         Self::new(position, Phrase::DocExpected.with("expected", expected.into()).with("found", found.into()))
     }
 
     /// Creates the error for a word that is not one of `valid_words`. `kind` describes what was expected, such as "an
     /// action".
-    pub fn unknown(position: Place, kind: impl Into<Said>, word: &str, valid_words: &[&str]) -> Self {
+    pub(crate) fn unknown(position: Place, kind: impl Into<Said>, word: &str, valid_words: &[&str]) -> Self {
         let message = match intended_word(word, valid_words) {
             Some(candidate) => Phrase::DocUnknownNear.with("near", candidate),
             // Omit the valid choices if there are too many to read in one message.
@@ -80,7 +80,7 @@ impl DocError {
         self
     }
 
-    pub fn without_path(self) -> Self {
+    pub(crate) fn without_path(self) -> Self {
         self.with_path(String::new())
     }
 

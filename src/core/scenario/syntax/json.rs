@@ -192,7 +192,7 @@ fn print_field(field: &Field) -> String {
 }
 
 /// Pretty-prints a document with one line per top-level field, and one line per item in lists of objects.
-pub fn print_document(value: &Value) -> String {
+pub(crate) fn print_document(value: &Value) -> String {
     let fields: Vec<String> = value.fields().iter().map(print_top_level_field).collect();
     ["{\n  ", &fields.join(",\n  "), "\n}\n"].concat()
 }

@@ -19,9 +19,9 @@ pub struct Number {
 const MILLION: u32 = 1_000_000;
 
 impl Number {
-    pub const MINUS_ONE: Self = Self { is_negative: true, integer_part: 1, millionths: 0 };
+    pub(crate) const MINUS_ONE: Self = Self { is_negative: true, integer_part: 1, millionths: 0 };
 
-    pub const fn whole(integer: u64) -> Self {
+    pub(crate) const fn whole(integer: u64) -> Self {
         Self::from_parts(integer, 0)
     }
 
@@ -82,7 +82,7 @@ impl Number {
     }
 
     /// Multiplies by `factor`, such as 1,000. Returns `None` unless the result is an integer that fits in a `u64`.
-    pub fn scaled(self, factor: u32) -> Option<u64> {
+    pub(crate) fn scaled(self, factor: u32) -> Option<u64> {
         self.times(factor.into())
     }
 
@@ -94,11 +94,11 @@ impl Number {
         self.integer_part.checked_mul(factor)?.checked_add(fraction / u64::from(MILLION))
     }
 
-    pub fn as_whole(self) -> Option<u64> {
+    pub(crate) fn as_whole(self) -> Option<u64> {
         self.scaled(1)
     }
 
-    pub fn is_zero(self) -> bool {
+    pub(crate) fn is_zero(self) -> bool {
         self.integer_part == 0 && self.millionths == 0
     }
 }

@@ -43,7 +43,7 @@ pub struct Field {
 }
 
 impl Value {
-    pub const fn new(at: Place, data: Data) -> Self {
+    pub(crate) const fn new(at: Place, data: Data) -> Self {
         Self { at, data, source_text: None }
     }
 
@@ -66,7 +66,7 @@ impl Value {
     }
 
     /// Describes the value for an error message. A scalar is quoted; a list or object is named by its type.
-    pub fn describe(&self) -> Said {
+    pub(crate) fn describe(&self) -> Said {
         if let Some(source_text) = &self.source_text {
             return quoted(source_text);
         }

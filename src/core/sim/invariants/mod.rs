@@ -85,10 +85,10 @@ fn parse_id(id: &str) -> Option<(u8, &str)> {
 
 /// A violation of a safety property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Broken {
-    pub property: Property,
+pub(crate) struct Broken {
+    pub(crate) property: Property,
     /// The earlier event that the current one contradicts, if any, such as the first of two victories.
-    pub against: Option<EventId>,
+    pub(crate) against: Option<EventId>,
 }
 
 /// An epoch, and the event at which it was observed.
@@ -127,7 +127,7 @@ impl PreviousState {
 
 /// Checks every [`Property`] as the simulation runs.
 #[derive(Clone, Debug, Default)]
-pub struct Checker {
+pub(crate) struct Checker {
     mons_by_addr: Vec<MonId>,
     previous_states: Vec<PreviousState>,
     leadership_checker: LeadershipChecker,
@@ -245,7 +245,7 @@ impl ViolationReporter<'_> {
 
 impl Checker {
     /// Creates a checker. `last_committed` is the highest Paxos version that a majority has.
-    pub fn new(mons_by_addr: &[MonId], last_committed: u64) -> Self {
+    pub(crate) fn new(mons_by_addr: &[MonId], last_committed: u64) -> Self {
         let monitor_count = mons_by_addr.len();
         Self {
             mons_by_addr: mons_by_addr.to_vec(),
@@ -257,7 +257,7 @@ impl Checker {
     }
 
     /// Forgets a monitor's in-memory state after its process ends. Its persistent state is kept.
-    pub fn process_ended(&mut self, mon: MonId) {
+    pub(crate) fn process_ended(&mut self, mon: MonId) {
         let previous = &mut self.previous_states[mon.index()];
         *previous = PreviousState {
             stored_epoch: previous.stored_epoch,
@@ -270,7 +270,7 @@ impl Checker {
         };
     }
 
-    pub fn disk_wiped(&mut self, mon: MonId) {
+    pub(crate) fn disk_wiped(&mut self, mon: MonId) {
         self.has_wiped_store = true;
         self.previous_states[mon.index()] = PreviousState::new(self.mons_by_addr.len());
         self.leadership_checker.forget_followed_leader(mon);
@@ -283,19 +283,25 @@ impl Checker {
     }
 
     /// Stops checking Ceph's assertions, because messages can now be lost, duplicated or reordered.
-    pub const fn distrust_sessions(&mut self) {
+    pub(crate) const fn distrust_sessions(&mut self) {
         self.has_unreliable_sessions = true;
     }
 
     /// Records an event that may have blocked an election message: an action, or a lost, rejected or late message. Two
     /// victories in a round that contains such an event are not a violation.
-    pub fn disturbed(&mut self, event: EventId) {
+    pub(crate) fn disturbed(&mut self, event: EventId) {
         self.leadership_checker.record_disturbance(event);
     }
 
     /// Checks a monitor that just handled an input, and appends any violations to `violations`. The caller must discard
     /// a [`Property::OneVictory`] violation if a fault is still in effect.
-    pub fn observe(&mut self, monitor: &Monitor, event: &Event, outcome: &Outcome, violations: &mut Vec<Broken>) {
+    pub(crate) fn observe(
+        &mut self,
+        monitor: &Monitor,
+        event: &Event,
+        outcome: &Outcome,
+        violations: &mut Vec<Broken>,
+    ) {
         let observation = Observation::new(monitor, event, outcome);
         let reporter = &mut ViolationReporter { violations };
         let mon_by_addr = |addr: Addr| self.mons_by_addr.get(addr.0 as usize).copied();

@@ -65,7 +65,7 @@ impl Wire {
     }
 
     /// Returns whether the connection attempt `token` is still pending, and is not blocked by a paused process.
-    pub fn is_called(&self, from: MonId, to: MonId, token: u32) -> bool {
+    pub(crate) fn is_called(&self, from: MonId, to: MonId, token: u32) -> bool {
         self.endpoint(from, to).connect_attempt.is_some_and(|attempt| attempt.token == token && !attempt.is_blocked)
     }
 
@@ -75,7 +75,7 @@ impl Wire {
     }
 
     /// Starts a scheduled connection attempt, or handles the reply to its handshake.
-    pub fn connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
+    pub(crate) fn connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         self.clear_finished_retries(now, from, to);
         let link_index = self.link_index(from, to);
         let Some(attempt) = &mut self.messenger.endpoints[link_index].connect_attempt else {

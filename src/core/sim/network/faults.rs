@@ -9,7 +9,7 @@ use crate::sim::{EventId, Queue};
 impl Wire {
     /// Cuts one direction of a link, and returns the messages that are lost, oldest first. Only the lossy model loses
     /// any; the other models hold them until the link is healed.
-    pub fn cut(
+    pub(crate) fn cut(
         &mut self,
         now: Time,
         (from, to): Ends,
@@ -67,13 +67,13 @@ impl Wire {
     }
 
     /// Drops all future messages of the given kinds in one direction.
-    pub fn filter(&mut self, from: MonId, to: MonId, kinds: &[Kind], cause: EventId) {
+    pub(crate) fn filter(&mut self, from: MonId, to: MonId, kinds: &[Kind], cause: EventId) {
         let kind_mask = kinds.iter().fold(0, |mask, kind| mask | kind_bit(*kind));
         self.link_mut(from, to).filter = Some((kind_mask, cause));
     }
 
     /// Heals one direction of a link: removes its filter, and releases held messages in order.
-    pub fn heal(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
+    pub(crate) fn heal(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         let link_index = self.link_index(from, to);
         self.links[link_index].filter = None;
         let Some(cause) = self.links[link_index].cut_by.take() else {
@@ -107,7 +107,7 @@ impl Wire {
             .map(|(_, link)| link)
     }
 
-    pub fn set_latency(&mut self, ends: Option<Ends>, range: (Span, Span)) {
+    pub(crate) fn set_latency(&mut self, ends: Option<Ends>, range: (Span, Span)) {
         let link_latency = if ends.is_some() {
             Some(range)
         } else {
@@ -121,7 +121,7 @@ impl Wire {
     }
 
     /// Sets the loss rate for messages that are sent from now on.
-    pub fn set_loss(&mut self, ends: Option<Ends>, loss_rate: Share, cause: EventId) {
+    pub(crate) fn set_loss(&mut self, ends: Option<Ends>, loss_rate: Share, cause: EventId) {
         for link in self.selected_links_mut(ends) {
             link.loss = loss_rate;
             link.loss_by = Some(cause);
@@ -133,7 +133,7 @@ impl Wire {
     /// All incoming messages are lost. Under [`Session::Lossy`], all outgoing messages are kept. Under the other
     /// models, a clean close keeps those that have departed, and any other end keeps only those that have arrived and
     /// are waiting for a paused receiver.
-    pub fn end_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) -> Vec<Flight> {
+    pub(crate) fn end_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) -> Vec<Flight> {
         if self.session == Session::Lossy {
             // Without sessions, only incoming messages are lost.
             return self.take_matching_messages(&|flight| flight.to == mon);

@@ -57,7 +57,7 @@ pub(super) struct ConnectAttempt {
 
 /// The network's view of a monitor process.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Host {
+pub(crate) struct Host {
     /// The number of times that the monitor has started.
     pub(super) incarnation: u32,
     pub(super) is_up: bool,
@@ -74,7 +74,7 @@ pub(super) struct MessengerModel {
     pub(super) endpoints: Vec<Endpoint>,
     pub(super) link_rngs: Vec<Chance>,
     /// The state of each session, by link index. Of a pair's two links, only the one from the lower `MonId` is used.
-    pub(super) session_states: Vec<SessionState>,
+    session_states: Vec<SessionState>,
 }
 
 /// Whether a link is delivering messages, retransmitting or disconnected.
@@ -134,7 +134,7 @@ impl Endpoint {
 
 impl Wire {
     /// Records that a monitor's process has started and accepts connections.
-    pub fn started(&mut self, mon: MonId) {
+    pub(crate) fn started(&mut self, mon: MonId) {
         if self.session == Session::Messenger {
             let host = &mut self.messenger.hosts[mon.index()];
             *host = Host { incarnation: host.incarnation + 1, is_up: true, ..Host::default() };
@@ -142,7 +142,7 @@ impl Wire {
     }
 
     /// Records that a process was paused or resumed. A paused process keeps its connections, but cannot open new ones.
-    pub fn paused(&mut self, now: Time, mon: MonId, is_paused: bool, queue: &mut Queue) {
+    pub(crate) fn paused(&mut self, now: Time, mon: MonId, is_paused: bool, queue: &mut Queue) {
         if self.session != Session::Messenger {
             return;
         }
@@ -371,7 +371,7 @@ impl Wire {
         &mut self.messenger.endpoints[link_index]
     }
 
-    pub(super) fn is_cut(&self, link_index: usize) -> bool {
+    fn is_cut(&self, link_index: usize) -> bool {
         self.cut_mode(link_index).is_some()
     }
 

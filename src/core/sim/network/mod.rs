@@ -36,10 +36,10 @@ use packet_loss::LostPacket;
 
 pub use messenger::LinkState;
 pub use settings::{How, Network, Session, Share};
-pub use tamper::Order;
+pub(crate) use tamper::Order;
 
 /// The full length of a link. [`Flight::progress`] counts thousandths of it, and reaches this value on arrival.
-pub const WAY: u16 = 1_000;
+const WAY: u16 = 1_000;
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,9 +53,9 @@ pub struct Flight {
     pub sent: Time,
     /// The departure time: when the message leaves the sender, or moves again after a cut link held it. Can be in the
     /// future while a retransmission is pending.
-    pub left: Time,
+    pub(crate) left: Time,
     /// The distance already traveled at departure, in thousandths of the link. Zero unless a cut held the message.
-    pub from_way: u16,
+    pub(crate) from_way: u16,
     /// The arrival time, or `None` while the message is waiting for a cut link or broken connection to recover.
     pub due: Option<Time>,
     /// The extra delay from `delay` actions, applied when the held message is released.
@@ -116,7 +116,7 @@ const MIN_HELD_PER_LINK: usize = 16;
 
 /// The way in which a monitor's sessions end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub(crate) enum End {
     /// The process dies. All messages in flight from or to it are lost.
     Broken,
     /// The host dies. Like `Broken`, but peers are not notified.
@@ -132,14 +132,14 @@ pub enum End {
 pub struct Link {
     /// The event that cut this link, or `None` if it is not cut.
     pub cut_by: Option<EventId>,
-    pub how: How,
+    pub(crate) how: How,
     /// The previous cut, and the time at which delivery resumed after it.
     pub last_cut: Option<(EventId, Time)>,
     /// The latency range, if it overrides the network's default.
-    pub latency: Option<(Span, Span)>,
+    pub(crate) latency: Option<(Span, Span)>,
     pub loss: Share,
     /// The action that set `loss`, or `None` for the scenario's initial setting.
-    pub loss_by: Option<EventId>,
+    pub(crate) loss_by: Option<EventId>,
     /// A bit mask of the message kinds to drop, and the action that set it.
     pub filter: Option<(u32, EventId)>,
     /// The messages waiting for the link to recover, oldest first, as indices into `Wire::flights`.
@@ -151,7 +151,7 @@ pub struct Link {
 
 impl Link {
     /// Returns whether the link's filter drops messages of this kind.
-    pub fn loses(&self, kind: Kind) -> bool {
+    pub(crate) fn loses(&self, kind: Kind) -> bool {
         self.filter.is_some_and(|(kind_mask, _)| kind_mask & kind_bit(kind) != 0)
     }
 }
@@ -177,7 +177,7 @@ pub struct Wire {
     flight_counts_by_kind: [u32; Kind::COUNT],
     next_token: u32,
     /// The default latency range.
-    pub latency: (Span, Span),
+    pub(crate) latency: (Span, Span),
     session: Session,
     /// The state of the lossy session model. Empty under other models.
     lossy: LossyModel,
@@ -187,19 +187,19 @@ pub struct Wire {
 }
 
 /// A link's sender and receiver.
-pub type Ends = (MonId, MonId);
+pub(crate) type Ends = (MonId, MonId);
 
 /// Returns the sender and receiver of every link, ordered by sender and then by receiver.
-pub fn all_links(monitor_count: usize) -> impl Iterator<Item = Ends> {
+pub(crate) fn all_links(monitor_count: usize) -> impl Iterator<Item = Ends> {
     let ids = move || (0..monitor_count).map(|i| MonId(i as u8));
     ids().flat_map(move |from| ids().map(move |to| (from, to)))
 }
 
 /// The reason why a message was lost on sending, and the event responsible. `None` if it was not lost.
-pub type LostAtOnce = Option<(Loss, Option<EventId>)>;
+type LostAtOnce = Option<(Loss, Option<EventId>)>;
 
 impl Wire {
-    pub fn new(monitor_count: usize, network: &Network, seed: u64) -> Self {
+    pub(crate) fn new(monitor_count: usize, network: &Network, seed: u64) -> Self {
         Self {
             monitor_count,
             links: vec![Link { loss: network.loss, ..Link::default() }; monitor_count * monitor_count],
@@ -243,7 +243,7 @@ impl Wire {
     }
 
     /// Returns the approximate memory use in bytes.
-    pub const fn weight(&self) -> usize {
+    pub(crate) const fn weight(&self) -> usize {
         let link_bytes = self.links.len() * size_of::<(Link, Chance)>();
         let flight_bytes = self.flights.len() * size_of::<Flight>();
         let endpoint_bytes = self.messenger.endpoints.len() * size_of::<(messenger::Endpoint, Chance)>();
@@ -261,7 +261,7 @@ impl Wire {
     }
 
     /// Returns the messages held on a link, oldest first.
-    pub fn held(&self, from: MonId, to: MonId) -> impl ExactSizeIterator<Item = Option<&Flight>> {
+    pub(crate) fn held(&self, from: MonId, to: MonId) -> impl ExactSizeIterator<Item = Option<&Flight>> {
         self.link(from, to).held_slots.iter().map(|slot| self.flights[*slot as usize].as_ref())
     }
 
@@ -277,7 +277,14 @@ impl Wire {
 
     /// Sends a message: schedules its arrival, or queues it until the link recovers. Returns the reason if the message
     /// is lost immediately.
-    pub fn send(&mut self, now: Time, sent_by: EventId, to: MonId, message: Message, queue: &mut Queue) -> LostAtOnce {
+    pub(crate) fn send(
+        &mut self,
+        now: Time,
+        sent_by: EventId,
+        to: MonId,
+        message: Message,
+        queue: &mut Queue,
+    ) -> LostAtOnce {
         let link_index = self.link_index(message.from, to);
         let kind = message.body.kind();
         let sent_count = &mut self.links[link_index].sent_counts_by_kind[kind as usize];
@@ -334,7 +341,7 @@ impl Wire {
     }
 
     /// Removes and returns a link's oldest held message if more than [`HELD_MAX`] messages are in flight.
-    pub fn crowded_out(&mut self, from: MonId, to: MonId) -> Option<Flight> {
+    pub(crate) fn crowded_out(&mut self, from: MonId, to: MonId) -> Option<Flight> {
         if self.in_flight() <= HELD_MAX {
             return None;
         }
@@ -409,14 +416,14 @@ impl Wire {
     }
 
     /// Returns the receiver of a queued arrival, or `None` if the message was since lost, held or rescheduled.
-    pub fn receiver(&self, slot: u32, token: u32) -> Option<MonId> {
+    pub(crate) fn receiver(&self, slot: u32, token: u32) -> Option<MonId> {
         let flight = self.in_slot(slot)?;
         let is_current = flight.due.is_some() && flight.arrival_token == token;
         is_current.then_some(flight.to)
     }
 
     /// Removes and returns the message in `slot`, and frees the slot.
-    pub fn take(&mut self, slot: u32) -> Option<Flight> {
+    pub(crate) fn take(&mut self, slot: u32) -> Option<Flight> {
         let flight = self.flights.get_mut(slot as usize)?.take();
         if let Some(flight) = &flight {
             self.free_slots.push(slot);

@@ -8,10 +8,10 @@ use crate::sim::{Address, Deed, EventId, Loss, Queue, Session};
 
 /// A request to tamper with a message, and the event that issued the request.
 #[derive(Clone, Copy, Debug)]
-pub struct Order {
-    pub message: Address,
-    pub deed: Deed,
-    pub by: EventId,
+pub(crate) struct Order {
+    pub(crate) message: Address,
+    pub(crate) deed: Deed,
+    pub(crate) by: EventId,
 }
 
 impl Wire {
@@ -19,7 +19,7 @@ impl Wire {
     ///
     /// A request for a message that has not been sent yet is saved until it is. A request for a message that is no
     /// longer in flight is ignored.
-    pub fn meddle(&mut self, now: Time, request: Order, queue: &mut Queue) -> Option<Flight> {
+    pub(crate) fn meddle(&mut self, now: Time, request: Order, queue: &mut Queue) -> Option<Flight> {
         if !self.was_sent(request.message) {
             self.pending_tamper_requests.push(request);
             return None;

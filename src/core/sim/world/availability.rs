@@ -20,9 +20,9 @@ const MAX_STARTUP_REELECTIONS: u8 = 3;
 /// ended. Any action after the first quorum ends the startup for good.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct StartupStats {
-    pub ended_at: Time,
-    pub victory_count: u32,
-    pub blocked_time: Span,
+    pub(crate) ended_at: Time,
+    pub(crate) victory_count: u32,
+    pub(crate) blocked_time: Span,
     quorum: RankSet,
     /// Whether `quorum` ended within `ELECTION_RACE_WINDOW` of forming, probably because of a late election message.
     was_quorum_brief: bool,

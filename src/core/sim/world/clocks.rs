@@ -22,9 +22,9 @@ pub struct Skew {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Jump {
     /// The action that set the clock.
-    pub by: EventId,
+    pub(crate) by: EventId,
     /// Whether the clock jumped forward, which makes timers fire early. A backward jump delays them.
-    pub is_forward: bool,
+    pub(crate) is_forward: bool,
 }
 
 /// A leader's next comparison of its peons' clocks with its own.
@@ -48,7 +48,7 @@ impl World {
     }
 
     /// The virtual time at which a monitor's lease expires, or expired, by its own clock.
-    pub fn lease_end(&self, mon: MonId) -> Option<Time> {
+    pub(crate) fn lease_end(&self, mon: MonId) -> Option<Time> {
         self.monitor(mon).lease_end()
     }
 

@@ -5,10 +5,10 @@ mod clocks;
 mod effects;
 mod query;
 mod record;
-pub(crate) mod start;
+mod start;
 
-pub use clocks::{Jump, Skew};
-pub use record::Stretch;
+pub(crate) use clocks::{Jump, Skew};
+pub(crate) use record::Stretch;
 
 use super::invariants::{Broken, Checker};
 use super::limits::EventRate;
@@ -34,21 +34,21 @@ pub struct Process {
     pub up: bool,
     pub paused_by: Option<EventId>,
     /// The time at which the process last started, ended, paused or resumed.
-    pub since: Time,
+    pub(crate) since: Time,
     /// The event that last ended the process. Remains set after a restart.
-    pub ended_by: Option<EventId>,
+    pub(crate) ended_by: Option<EventId>,
     /// The previous pause, and the time at which it ended.
-    pub last_pause: Option<(EventId, Time)>,
+    pub(crate) last_pause: Option<(EventId, Time)>,
     /// The `quorum exit` command that is keeping the monitor out of elections, if any.
     pub exited_by: Option<EventId>,
     /// The latest timeout that sent the monitor back to probing.
-    pub gave_up_by: Option<EventId>,
+    pub(crate) gave_up_by: Option<EventId>,
     /// The latest clock jump that moved this process's timers.
     pub jump: Option<Jump>,
-    pub starts: Starts,
+    pub(crate) starts: Starts,
     /// Whether the monitor starts as a monmap member, or has a stored monmap with its own epoch. A `boot` without
     /// arguments skips other monitors.
-    pub seat: bool,
+    pub(crate) seat: bool,
     /// Whether the monitor's session has the execute capability, which election messages require.
     pub capable: bool,
     pub(super) started_at: Time,
@@ -82,7 +82,7 @@ impl Process {
 pub(super) struct ArmedTimer {
     token: u32,
     pub(super) armed_by: EventId,
-    pub(super) armed_at: Time,
+    armed_at: Time,
 }
 
 /// The complete simulation state at one instant. A clone serves as a snapshot.
@@ -118,7 +118,7 @@ pub struct World {
     /// A reusable buffer for the checker's results.
     violation_buffer: Vec<Broken>,
     leader: Option<MonId>,
-    pub(crate) leaderless_outages: OutageStats,
+    leaderless_outages: OutageStats,
     /// The leader, if it can reach its whole quorum and so can update maps.
     serving_leader: Option<MonId>,
     map_update_outages: OutageStats,
@@ -144,7 +144,7 @@ pub struct Watched {
     pub after: Monitor,
     pub steps: Vec<Step>,
     /// The message body, if the input was a message.
-    pub said: Option<Body>,
+    pub(crate) said: Option<Body>,
 }
 
 impl World {
@@ -209,7 +209,7 @@ impl World {
     }
 
     /// Advances the time to `until` without handling any queue entries.
-    pub fn wait_until(&mut self, until: Time) {
+    pub(crate) fn wait_until(&mut self, until: Time) {
         self.now = self.now.max(until);
     }
 

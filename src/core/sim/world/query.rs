@@ -50,7 +50,7 @@ impl World {
     }
 
     /// Returns a monitor's starting rank, which never changes. Non-members are numbered after the members.
-    pub fn starting_rank(&self, mon: MonId) -> Rank {
+    pub(crate) fn starting_rank(&self, mon: MonId) -> Rank {
         self.starting_ranks[mon.index()]
     }
 
@@ -73,7 +73,7 @@ impl World {
     }
 
     /// Returns the approximate size of the monitors and the network, in bytes.
-    pub const fn weight(&self) -> usize {
+    const fn weight(&self) -> usize {
         self.wire.weight() + self.monitors.len() * (size_of::<Monitor>() + size_of::<Process>())
     }
 
@@ -141,7 +141,7 @@ impl World {
     }
 
     /// Returns the longest time without a leader as of `at`, which must be between the latest event and the next.
-    pub fn longest_outage_by(&self, at: Time) -> Span {
+    pub(crate) fn longest_outage_by(&self, at: Time) -> Span {
         self.leaderless_outages.longest(at)
     }
 
@@ -190,7 +190,7 @@ impl World {
     }
 
     /// Returns the script index of the last action other than a boot, and the time with map updates blocked since then.
-    pub fn last_deed(&self) -> Option<(u32, Span)> {
+    pub(crate) fn last_deed(&self) -> Option<(u32, Span)> {
         self.last_action.map(|(index, blocked_time_before)| (index, self.unwritable() - blocked_time_before))
     }
 
@@ -241,12 +241,12 @@ impl World {
     }
 
     /// Requests that the details of a future event be captured. Used on a clone that replays up to that event.
-    pub fn watch(&mut self, event: EventId) {
+    pub(crate) fn watch(&mut self, event: EventId) {
         self.watched_event = Some(event);
     }
 
     /// Returns the details requested with [`Self::watch`].
-    pub fn watched(self) -> Option<Watched> {
+    pub(crate) fn watched(self) -> Option<Watched> {
         self.captured_details.map(|watched| *watched)
     }
 

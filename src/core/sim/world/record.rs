@@ -15,27 +15,27 @@ const MAX_VIOLATIONS: usize = 1_000;
 ///
 /// The world counts matching events as they occur, because a long run's trace discards old ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stretch {
-    pub kind: EventKind,
-    pub message: Option<Kind>,
-    pub from: Time,
-    pub to: Time,
+pub(crate) struct Stretch {
+    pub(crate) kind: EventKind,
+    pub(crate) message: Option<Kind>,
+    pub(crate) from: Time,
+    pub(crate) to: Time,
 }
 
 impl Stretch {
-    pub fn has(&self, event: &Event) -> bool {
+    pub(crate) fn has(&self, event: &Event) -> bool {
         event.kind == self.kind && event.message == self.message && (self.from..=self.to).contains(&event.at)
     }
 }
 
 impl World {
     /// Starts counting the events that match `filter`.
-    pub fn count(&mut self, filter: Stretch) {
+    pub(crate) fn count(&mut self, filter: Stretch) {
         self.event_counts.push((filter, 0));
     }
 
     /// Returns the number of matching events so far, or `None` if `filter` was not passed to [`Self::count`].
-    pub fn counted(&self, filter: Stretch) -> Option<u32> {
+    pub(crate) fn counted(&self, filter: Stretch) -> Option<u32> {
         self.event_counts.iter().find(|(other, _)| *other == filter).map(|(_, count)| *count)
     }
 

@@ -85,7 +85,7 @@ pub const GUIDE_TITLES: [Phrase; 7] = [
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Guide {
     pub title: String,
-    pub blocks: Vec<Block>,
+    blocks: Vec<Block>,
 }
 
 /// A paragraph or list in a guide. Inline code is enclosed in backticks.

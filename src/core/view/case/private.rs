@@ -8,10 +8,10 @@ use crate::input::masked_copy::MaskedFiles;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct PrivateData {
     /// The input files with secret keys masked. Always `None` in the anonymized variant.
-    pub masked_files: Option<MaskedFiles>,
+    pub(crate) masked_files: Option<MaskedFiles>,
     /// The mapping from placeholders to real monitor names. Empty in the anonymized variant.
-    pub real_names: String,
-    pub namespace: Option<String>,
+    pub(crate) real_names: String,
+    pub(crate) namespace: Option<String>,
 }
 
 impl Case {

@@ -13,7 +13,7 @@ use crate::view::recording::Recording;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CaseReport {
     /// For logs without status output: the date, the number of elections and the main cause.
-    pub headline: Option<String>,
+    headline: Option<String>,
     /// The sentence that states whether there is a quorum.
     pub verdict: String,
     /// Further sentences that explain what the quorum's state means for the cluster.
@@ -67,10 +67,10 @@ impl Entry {
 
 /// The inputs that a report needs besides the diagnosis.
 pub(super) struct ReportContext<'a> {
-    pub log_run: &'a Run,
+    pub(crate) log_run: &'a Run,
     /// The recording built from the logs, or `None` if the case has no timeline.
-    pub recording: Option<&'a Recording>,
-    pub has_status: bool,
+    pub(crate) recording: Option<&'a Recording>,
+    pub(crate) has_status: bool,
 }
 
 impl CaseReport {

@@ -15,7 +15,7 @@ impl Symptom {
     pub const ALL: [Self; 3] = [Self::StatusHangs, Self::MonitorOut, Self::RepeatedElections];
 
     /// Returns the value of the `example` URL parameter that selects this symptom.
-    pub const fn id(self) -> &'static str {
+    pub(crate) const fn id(self) -> &'static str {
         match self {
             Self::StatusHangs => "no-quorum",
             Self::MonitorOut => "monitor-out",

@@ -11,8 +11,9 @@ use serde::Serialize;
 use crate::diagnosis::{Cause, Finding, QuorumState, Report};
 use crate::text::Phrase;
 pub use outside::{Outside, Reason};
+pub use runs::Loss;
 pub(super) use runs::SuggestedRuns;
-pub use runs::{Cure, Loss, Show};
+pub(crate) use runs::{Cure, Show};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Diagnosis {
@@ -23,30 +24,30 @@ pub struct Diagnosis {
     pub leader: Option<String>,
     pub monitors: usize,
     /// The number of monitors that are known to be running.
-    pub alive: usize,
+    alive: usize,
     /// The number of monitors that a quorum needs.
-    pub needed: usize,
+    needed: usize,
     /// Sentences that state whether there is a quorum, followed by the findings that `outside` does not already cover.
     pub says: Vec<String>,
     /// Simulated ways to restore the quorum.
-    pub cures: Vec<Cure>,
+    cures: Vec<Cure>,
     /// The monitors that are out of quorum, each with a reason. Omits a monitor whose finding concerns the whole
     /// cluster, such as a broken link, and one that has no explanation but is not known to be unresponsive.
     pub outside: Vec<Outside>,
     /// The simulated effect of losing each member. The leader is last.
     pub losses: Vec<Loss>,
-    pub notes: Vec<String>,
+    notes: Vec<String>,
     pub checks: Vec<Check>,
     /// The titles of the guides in docs/troubleshooting.md that apply.
-    pub clinic: Vec<&'static str>,
+    clinic: Vec<&'static str>,
     /// The findings as `monscope why` reports them, with confidence and evidence.
-    pub findings: Vec<Finding>,
+    findings: Vec<Finding>,
 }
 
 /// A suggested troubleshooting step, with newline-separated commands for each deployment method.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Check {
-    pub text: String,
+    text: String,
     pub packages: String,
     pub cephadm: String,
     pub rook: String,

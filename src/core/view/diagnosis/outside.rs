@@ -12,10 +12,10 @@ use crate::text::{Lang, Phrase};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Outside {
     pub mon: String,
-    pub addr: String,
+    addr: String,
     pub reason: Reason,
-    pub text: String,
-    pub show: Option<Show>,
+    text: String,
+    pub(crate) show: Option<Show>,
 }
 
 /// Why a monitor is out of quorum. The `cause` of a finding is more precise.
@@ -37,7 +37,7 @@ pub enum Reason {
 
 impl Reason {
     /// Returns whether starting the monitor could help, which is the case only if it may not be running.
-    pub const fn is_startable(self) -> bool {
+    pub(crate) const fn is_startable(self) -> bool {
         matches!(self, Self::NotRunning)
     }
 

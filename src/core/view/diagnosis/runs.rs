@@ -18,51 +18,51 @@ const REPLAY_LEAD_IN: Span = Span::from_secs(1);
 
 /// A suggested simulation that the page can replay.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Show {
+pub(crate) struct Show {
     /// The simulated action, such as "Start mon.c".
-    pub label: String,
-    pub scenario: String,
+    pub(crate) label: String,
+    pub(crate) scenario: String,
     /// The time at which the replay starts.
-    pub at_ms: u64,
+    pub(crate) at_ms: u64,
 }
 
 /// A simulated attempt to restore the quorum by starting monitors that are assumed to be down.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Cure {
-    pub start: Vec<String>,
-    pub text: String,
-    pub show: Show,
+pub(crate) struct Cure {
+    start: Vec<String>,
+    pub(crate) text: String,
+    pub(crate) show: Show,
     /// The shortest and longest time until maps can be updated, or `None` if the quorum is not restored.
-    pub takes_range_ms: Option<[u64; 2]>,
+    takes_range_ms: Option<[u64; 2]>,
 }
 
 /// The simulated effect of restarting or stopping one quorum member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Loss {
-    pub mon: String,
+    mon: String,
     /// Whether losing this monitor breaks the quorum.
-    pub fatal: bool,
-    pub text: String,
-    pub show: Show,
+    fatal: bool,
+    pub(crate) text: String,
+    pub(crate) show: Show,
     /// The shortest and longest time for which a restart blocks map updates, or `None` if they do not resume.
-    pub restart_range_ms: Option<[u64; 2]>,
+    restart_range_ms: Option<[u64; 2]>,
     /// The same range if the monitor stays down, or `None` if map updates stay blocked until it returns.
-    pub stop_range_ms: Option<[u64; 2]>,
+    stop_range_ms: Option<[u64; 2]>,
 }
 
 /// The simulations to offer for a diagnosed cluster, and the leader and monitor counts that they assume.
 pub(in crate::view) struct SuggestedRuns {
-    pub leader: Option<String>,
-    pub running_count: usize,
-    pub majority_size: usize,
-    pub fixes: Vec<Cure>,
-    pub out_of_quorum: Vec<Outside>,
-    pub member_losses: Vec<Loss>,
+    pub(crate) leader: Option<String>,
+    pub(crate) running_count: usize,
+    pub(crate) majority_size: usize,
+    pub(crate) fixes: Vec<Cure>,
+    pub(crate) out_of_quorum: Vec<Outside>,
+    pub(crate) member_losses: Vec<Loss>,
 }
 
 impl SuggestedRuns {
     /// Simulates the runs that `report` suggests. Returns `None` if the scenario was not imported from Ceph output.
-    pub fn new(scenario: &Scenario, report: &Report, lang: Lang) -> Option<Self> {
+    pub(crate) fn new(scenario: &Scenario, report: &Report, lang: Lang) -> Option<Self> {
         let Origin::Ceph { down: down_mons, .. } = &scenario.origin else { return None };
         let quorum = &report.quorum;
 

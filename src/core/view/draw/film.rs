@@ -14,7 +14,7 @@ pub struct Track(pub Vec<(u32, [f32; 2])>);
 
 impl Track {
     /// Creates a track, dropping the keyframes that interpolation reproduces to within `tolerance`.
-    pub fn new(mut keyframes: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
+    pub(crate) fn new(mut keyframes: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
         remove_hidden_keyframes(&mut keyframes);
         Self(simplify(&keyframes, tolerance))
     }
@@ -124,7 +124,7 @@ pub struct Film {
     pub size: Point,
     pub title: String,
     /// The duration in milliseconds.
-    pub length: u32,
+    pub(crate) length: u32,
     /// The elements in drawing order.
     pub acts: Vec<Act>,
     /// The static image for viewers that do not play the animation.
@@ -132,9 +132,9 @@ pub struct Film {
     /// Maps animation time to simulated time, both in milliseconds.
     pub clock: Track,
     /// The scenario's notes, each with its simulated time in milliseconds.
-    pub notes: Vec<(u64, String)>,
+    pub(crate) notes: Vec<(u64, String)>,
     /// The centers of the monitors at the start of the animation.
-    pub discs: Vec<Point>,
+    pub(crate) discs: Vec<Point>,
 }
 
 /// The source of an animation's colors.

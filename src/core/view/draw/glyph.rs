@@ -24,7 +24,7 @@ pub struct Glyph {
 }
 
 impl Glyph {
-    pub const fn pen(&self) -> Pen {
+    pub(crate) const fn pen(&self) -> Pen {
         match self.paint {
             Paint::Fill => Pen::fill(self.hue),
             Paint::Hollow => Pen::line(self.hue, 2.0).round(),
@@ -65,7 +65,7 @@ pub const fn of(kind: Kind) -> Glyph {
     }
 }
 
-pub const fn shows_epoch(kind: Kind) -> bool {
+pub(crate) const fn shows_epoch(kind: Kind) -> bool {
     matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak)
 }
 
@@ -82,4 +82,4 @@ pub const PAUSED: &str = "M-2-3.4V3.4M2-3.4V3.4";
 /// The badge of a monitor that left with `quorum exit`.
 pub const EXITED: &str = "M-3.8 0H2.6M-.2-2.9L2.8 0L-.2 2.9M4.6-3.6V3.6";
 /// A clock, which marks a fired timer in the log.
-pub const CLOCK: &str = "M7.5 0A7.5 7.5 0 1 1-7.5 0A7.5 7.5 0 1 1 7.5 0ZM0-4.5V0L3.5 2";
+pub(crate) const CLOCK: &str = "M7.5 0A7.5 7.5 0 1 1-7.5 0A7.5 7.5 0 1 1 7.5 0ZM0-4.5V0L3.5 2";

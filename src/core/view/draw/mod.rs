@@ -64,50 +64,50 @@ pub struct Palette {
 pub struct Pen {
     pub fill: &'static str,
     pub stroke: &'static str,
-    pub width: f32,
+    width: f32,
     /// The lengths of dash and gap; without a gap, the line is solid.
-    pub dash: (f32, f32),
+    pub(crate) dash: (f32, f32),
     /// Whether line caps and joins are round.
     pub round: bool,
     pub opacity: f32,
 }
 
 impl Pen {
-    pub const fn fill(fill: &'static str) -> Self {
+    pub(crate) const fn fill(fill: &'static str) -> Self {
         Self { fill, stroke: "", width: 0.0, dash: (0.0, 0.0), round: false, opacity: 1.0 }
     }
 
-    pub const fn line(stroke: &'static str, width: f32) -> Self {
+    pub(crate) const fn line(stroke: &'static str, width: f32) -> Self {
         Self::fill("").edged(stroke, width)
     }
 
     #[must_use]
-    pub const fn edged(mut self, stroke: &'static str, width: f32) -> Self {
+    pub(crate) const fn edged(mut self, stroke: &'static str, width: f32) -> Self {
         self.stroke = stroke;
         self.width = width;
         self
     }
 
     #[must_use]
-    pub const fn dashed(mut self, dash: f32, gap: f32) -> Self {
+    pub(crate) const fn dashed(mut self, dash: f32, gap: f32) -> Self {
         self.dash = (dash, gap);
         self
     }
 
     #[must_use]
-    pub const fn dotted(self, gap: f32) -> Self {
+    pub(crate) const fn dotted(self, gap: f32) -> Self {
         // A very short dash with round caps is a dot.
         self.dashed(0.1, gap).round()
     }
 
     #[must_use]
-    pub const fn round(mut self) -> Self {
+    pub(crate) const fn round(mut self) -> Self {
         self.round = true;
         self
     }
 
     #[must_use]
-    pub const fn opacity(mut self, opacity: f32) -> Self {
+    pub(crate) const fn opacity(mut self, opacity: f32) -> Self {
         self.opacity = opacity;
         self
     }
@@ -147,27 +147,27 @@ pub struct Shape {
 }
 
 impl Shape {
-    pub const fn new(form: Form, pen: Pen, instances: Vec<[f32; 4]>) -> Self {
+    pub(crate) const fn new(form: Form, pen: Pen, instances: Vec<[f32; 4]>) -> Self {
         Self { form, pen, at: instances }
     }
 
-    pub fn line(pen: Pen, a: Point, b: Point) -> Self {
+    pub(crate) fn line(pen: Pen, a: Point, b: Point) -> Self {
         Self::new(Form::Lines, pen, vec![[a.0, a.1, b.0, b.1]])
     }
 
-    pub fn circle(pen: Pen, (x, y): Point, radius: f32) -> Self {
+    pub(crate) fn circle(pen: Pen, (x, y): Point, radius: f32) -> Self {
         Self::new(Form::Circles, pen, vec![[x, y, radius, 1.0]])
     }
 
-    pub fn path(pen: Pen, path_data: impl Into<Cow<'static, str>>, instance: [f32; 4]) -> Self {
+    pub(crate) fn path(pen: Pen, path_data: impl Into<Cow<'static, str>>, instance: [f32; 4]) -> Self {
         Self::new(Form::Path(path_data.into()), pen, vec![instance])
     }
 
-    pub fn filled_box(fill: &'static str, instance: [f32; 4]) -> Self {
+    pub(crate) fn filled_box(fill: &'static str, instance: [f32; 4]) -> Self {
         Self::new(Form::Boxes(0.0), Pen::fill(fill), vec![instance])
     }
 
-    pub fn text(line: Line, (x, y): Point, font: Type) -> Self {
+    pub(crate) fn text(line: Line, (x, y): Point, font: Type) -> Self {
         let form = Form::Text(line, font.weight, font.anchor);
         Self::new(form, Pen::fill(font.hue), vec![[x, y, font.size, 0.0]])
     }
@@ -188,25 +188,25 @@ impl Shape {
 /// A text style: color, font size, weight and alignment.
 #[derive(Clone, Copy, Debug)]
 pub struct Type {
-    pub hue: &'static str,
+    pub(crate) hue: &'static str,
     pub size: f32,
     pub weight: u16,
-    pub anchor: Anchor,
+    pub(crate) anchor: Anchor,
 }
 
 impl Type {
-    pub const fn new(color_name: &'static str, size: f32) -> Self {
+    pub(crate) const fn new(color_name: &'static str, size: f32) -> Self {
         Self { hue: color_name, size, weight: 400, anchor: Anchor::Start }
     }
 
     #[must_use]
-    pub const fn weight(mut self, weight: u16) -> Self {
+    pub(crate) const fn weight(mut self, weight: u16) -> Self {
         self.weight = weight;
         self
     }
 
     #[must_use]
-    pub const fn anchor(mut self, anchor: Anchor) -> Self {
+    pub(crate) const fn anchor(mut self, anchor: Anchor) -> Self {
         self.anchor = anchor;
         self
     }

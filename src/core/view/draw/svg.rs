@@ -5,7 +5,7 @@ use crate::text::escape_xml;
 use crate::view::wording::Line;
 
 /// Prints a number with at most two decimals: `12`, `-0.5`, `1.25`.
-pub fn number(value: f32) -> String {
+pub(crate) fn number(value: f32) -> String {
     let hundredths = (value * 100.0).round() as i32;
     let sign = if hundredths < 0 { "-" } else { "" };
     let integer = hundredths.abs() / 100;
@@ -60,16 +60,16 @@ enum PenAttrs {
 }
 
 pub(super) struct SvgWriter<'a> {
-    pub out: String,
-    pub resolve_color: &'a dyn Fn(&str) -> String,
+    pub(crate) out: String,
+    pub(crate) resolve_color: &'a dyn Fn(&str) -> String,
 }
 
 impl SvgWriter<'_> {
-    pub fn write_escaped(&mut self, text: &str) {
+    pub(crate) fn write_escaped(&mut self, text: &str) {
         self.out.push_str(&escape_xml(text));
     }
 
-    pub fn write_attr(&mut self, name: &str, value: &str) {
+    pub(crate) fn write_attr(&mut self, name: &str, value: &str) {
         self.out.push(' ');
         self.out.push_str(name);
         self.out.push_str("=\"");
@@ -77,7 +77,7 @@ impl SvgWriter<'_> {
         self.out.push('"');
     }
 
-    pub fn write_number_attrs(&mut self, values: &[(&str, f32)]) {
+    pub(crate) fn write_number_attrs(&mut self, values: &[(&str, f32)]) {
         for (name, value) in values {
             self.write_attr(name, &tenths(*value));
         }
@@ -126,13 +126,13 @@ impl SvgWriter<'_> {
         }
     }
 
-    pub fn write_shapes(&mut self, shapes: &[Shape]) {
+    pub(crate) fn write_shapes(&mut self, shapes: &[Shape]) {
         for shape in shapes {
             self.write_shape(shape);
         }
     }
 
-    pub fn write_shape(&mut self, shape: &Shape) {
+    pub(crate) fn write_shape(&mut self, shape: &Shape) {
         if shape.form == Form::Lines {
             let format_segment = |[x1, y1, x2, y2]: &[f32; 4]| {
                 ["M", &tenths(*x1), " ", &tenths(*y1), "L", &tenths(*x2), " ", &tenths(*y2)].concat()

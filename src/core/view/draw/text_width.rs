@@ -11,7 +11,7 @@ pub fn text_width(text: &str, font_size: f32, is_bold: bool, scale: f32) -> f32 
 }
 
 /// Wraps a line at spaces to fit `max_width`. A word that is wider than that is not split.
-pub fn wrapped(line: &Line, max_width: f32, font_size: f32, scale: f32) -> Vec<Line> {
+pub(crate) fn wrapped(line: &Line, max_width: f32, font_size: f32, scale: f32) -> Vec<Line> {
     let mut lines = Vec::new();
     let mut line_width = 0.0;
     for text_run in &line.0 {

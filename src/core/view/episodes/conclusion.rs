@@ -22,7 +22,7 @@ pub struct ConclusionText {
     pub at: Time,
     pub outcome: Outcome,
     /// The outcome in a few words, if it is decided.
-    pub label: Option<String>,
+    pub(crate) label: Option<String>,
     /// One sentence that states the outcome.
     pub summary: String,
     pub explanation: String,

@@ -25,7 +25,7 @@ pub(super) struct Recap {
 
 impl Recap {
     /// Returns a lasting fact about a candidate, or a rule, unless it has already been stated.
-    pub fn state_once(&mut self, candidate: Option<MonId>, sentence: &str) -> Option<String> {
+    pub(crate) fn state_once(&mut self, candidate: Option<MonId>, sentence: &str) -> Option<String> {
         let fact = (candidate, sentence.to_owned());
         if self.facts.contains(&fact) {
             return None;

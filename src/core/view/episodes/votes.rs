@@ -13,7 +13,7 @@ use crate::view::inspect::names::{Names, name};
 /// The monitors whose votes had the same result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VoteRow {
-    pub mons: MonSet,
+    pub(crate) mons: MonSet,
     /// The monitors' names, without the `mon.` prefix.
     pub names: Vec<String>,
     pub result: VoteResult,

@@ -13,7 +13,7 @@ const OPEN_END: usize = usize::MAX;
 
 impl Layers {
     /// Shows `shapes`, in their order, from `step` until the next frame.
-    pub fn show(&mut self, step: usize, shapes: &[Shape]) {
+    pub(crate) fn show(&mut self, step: usize, shapes: &[Shape]) {
         self.close_ranges(step);
         let mut min_index = 0;
         for shape in shapes {
@@ -22,7 +22,7 @@ impl Layers {
     }
 
     /// Like [`Self::show`], but ignores the stacking order. This avoids storing a shape again when the order changes.
-    pub fn show_in_any_order(&mut self, step: usize, shapes: &[Shape]) {
+    pub(crate) fn show_in_any_order(&mut self, step: usize, shapes: &[Shape]) {
         self.close_ranges(step);
         for shape in shapes {
             self.show_shape(step, 0, shape);
@@ -58,7 +58,7 @@ impl Layers {
         index
     }
 
-    pub fn into_shapes(self) -> Vec<(Shape, Vec<Range<usize>>)> {
+    pub(crate) fn into_shapes(self) -> Vec<(Shape, Vec<Range<usize>>)> {
         self.0
     }
 }

@@ -35,7 +35,7 @@ pub(super) struct PlaybackTiming(Vec<Interval>);
 
 impl PlaybackTiming {
     /// Appends a step that covers `sim_duration` of simulated time from the player's current time.
-    pub fn add_step(&mut self, sim_duration: Span, player: &Player, phases: &Phases) {
+    pub(crate) fn add_step(&mut self, sim_duration: Span, player: &Player, phases: &Phases) {
         let phase = phases.all()[phases.current_index(player)];
         let bar = PhaseBar::new(player, phases);
         let is_storm = matches!(
@@ -56,12 +56,12 @@ impl PlaybackTiming {
         self.0.push(interval);
     }
 
-    pub fn add_pause(&mut self, duration_ms: u32) {
+    pub(crate) fn add_pause(&mut self, duration_ms: u32) {
         self.0.push(Interval { duration_us: u64::from(duration_ms) * 1_000, kind: IntervalKind::NotePause });
     }
 
     /// Returns the time at which each step is shown, in milliseconds from the start of the animation.
-    pub fn step_times_ms(&self, shorten_waits: bool) -> Vec<u32> {
+    pub(crate) fn step_times_ms(&self, shorten_waits: bool) -> Vec<u32> {
         let mut elapsed_us = 0;
         let mut times_ms = vec![0];
         for period in self.0.chunk_by(|a, b| a.kind == b.kind) {

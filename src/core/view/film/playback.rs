@@ -35,17 +35,17 @@ pub(super) fn consecutive_runs<T>(samples: &[(usize, T)]) -> impl Iterator<Item 
 pub(super) struct Playback<'a> {
     simulated_times: &'a [Time],
     step_times_ms: &'a [u32],
-    pub duration_ms: u32,
+    pub(crate) duration_ms: u32,
 }
 
 impl<'a> Playback<'a> {
-    pub fn new(simulated_times: &'a [Time], step_times_ms: &'a [u32]) -> Self {
+    pub(crate) fn new(simulated_times: &'a [Time], step_times_ms: &'a [u32]) -> Self {
         let last_step_ms = step_times_ms.last().copied().unwrap_or_default();
         Self { simulated_times, step_times_ms, duration_ms: last_step_ms + FINAL_PAUSE_MS }
     }
 
     /// Returns the playback time at which a step starts, or the end of the animation if there is no such step.
-    pub fn step_ms(self, step: usize) -> u32 {
+    pub(crate) fn step_ms(self, step: usize) -> u32 {
         self.step_times_ms.get(step).copied().unwrap_or(self.duration_ms)
     }
 
@@ -66,14 +66,14 @@ impl<'a> Playback<'a> {
     }
 
     /// Returns the playback times of the first and the last sample. There must be at least one.
-    pub fn time_range_of<T: Copy>(self, samples: &[(usize, T)]) -> Range<u32> {
+    pub(crate) fn time_range_of<T: Copy>(self, samples: &[(usize, T)]) -> Range<u32> {
         let (first_step, _) = samples[0];
         let (last_step, _) = samples[samples.len() - 1];
         self.step_ms(first_step)..self.step_ms(last_step)
     }
 
     /// Returns when a stationary shape is visible. Ranges that touch after rounding are merged.
-    pub fn rounded_ranges(self, step_ranges: StepRanges) -> Vec<Range<u32>> {
+    pub(crate) fn rounded_ranges(self, step_ranges: StepRanges) -> Vec<Range<u32>> {
         let mut ranges: Vec<Range<u32>> = Vec::new();
         for steps in step_ranges {
             let range = self.rounded_step_ms(steps.start)..self.rounded_step_ms(steps.end);
@@ -89,7 +89,7 @@ impl<'a> Playback<'a> {
     }
 
     /// Returns when a lease pulse is visible.
-    pub fn pulse_ranges(self, step_ranges: StepRanges) -> Vec<Range<u32>> {
+    pub(crate) fn pulse_ranges(self, step_ranges: StepRanges) -> Vec<Range<u32>> {
         let ranges = step_ranges.into_iter().map(|steps| {
             // A pulse usually ends between two steps.
             let end_ms = self.playback_ms(self.simulated_times[steps.start] + PULSE_DURATION);
@@ -100,7 +100,7 @@ impl<'a> Playback<'a> {
     }
 
     /// Returns the track of a timer's arc, given its remaining fractions. Returns `None` if the arc is never shown.
-    pub fn countdown_track(self, fractions: &[(usize, f32)]) -> Option<Track> {
+    pub(crate) fn countdown_track(self, fractions: &[(usize, f32)]) -> Option<Track> {
         const EMPTY_ARC: [f32; 2] = [0.0; 2];
         let mut keyframes = Vec::new();
         for armed_period in consecutive_runs(fractions) {
@@ -133,12 +133,12 @@ impl<'a> Playback<'a> {
     }
 
     /// Returns a track that stays at `position` during `steps`.
-    pub fn fixed_track(self, steps: Range<usize>, position: [f32; 2]) -> Track {
+    pub(crate) fn fixed_track(self, steps: Range<usize>, position: [f32; 2]) -> Track {
         Track(vec![(self.step_ms(steps.start), position), (self.step_ms(steps.end), position)])
     }
 
     /// Returns the track that maps playback time to simulated time, both in milliseconds.
-    pub fn clock_track(self) -> Track {
+    pub(crate) fn clock_track(self) -> Track {
         let keyframe = |(step, at): (usize, &Time)| (self.step_ms(step), [at.as_micros() as f32 / 1_000.0, 0.0]);
         Track::new(self.simulated_times.iter().enumerate().map(keyframe).collect(), CLOCK_TOLERANCE_MS)
     }

@@ -112,7 +112,7 @@ pub(super) struct Recorder<'a> {
 type HeldIconKey = (u32, u32, Kind, QueueSize);
 
 impl<'a> Recorder<'a> {
-    pub fn new(player: &Player, options: &'a Shot) -> Self {
+    pub(crate) fn new(player: &Player, options: &'a Shot) -> Self {
         let scenario = player.scenario();
         let timed_notes =
             scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, options.lang)));
@@ -149,7 +149,7 @@ impl<'a> Recorder<'a> {
     }
 
     /// Captures a frame at the player's current time.
-    pub fn record(&mut self, player: &Player) {
+    pub(crate) fn record(&mut self, player: &Player) {
         let step = self.step_times.len();
         let now = player.now();
         self.step_times.push(now);
@@ -301,12 +301,12 @@ impl<'a> Recorder<'a> {
     }
 
     /// The phases as of the last recorded step.
-    pub const fn phases(&self) -> &Phases {
+    pub(crate) const fn phases(&self) -> &Phases {
         &self.phases
     }
 
     /// Builds the animation. `step_times_ms` gives the playback time at which each step starts.
-    pub fn finish(self, step_times_ms: &[u32]) -> Film {
+    pub(crate) fn finish(self, step_times_ms: &[u32]) -> Film {
         let playback = Playback::new(&self.step_times, step_times_ms);
         let stationary_element =
             |(shape, steps): (Shape, StepRanges)| Act::Rests(shape, playback.rounded_ranges(steps));

@@ -9,20 +9,19 @@ use crate::view::wording::{Line, Role, hundredths, thousandths};
 
 /// Where a monitor keeps a piece of its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Home {
+pub(crate) enum Home {
     Disk,
     Memory,
-    Timer,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Field {
-    pub home: Home,
-    pub name: &'static str,
-    pub value: String,
+pub(crate) struct Field {
+    pub(crate) home: Home,
+    pub(crate) name: &'static str,
+    pub(crate) value: String,
     /// If the value is a rank, the name of the monitor that has it.
-    pub who: String,
-    pub note: String,
+    pub(crate) who: String,
+    pub(crate) note: String,
 }
 
 impl Field {
@@ -81,7 +80,7 @@ impl Value {
     }
 }
 
-pub fn fields(names: Names<'_>, monitor: &Monitor) -> Vec<Field> {
+pub(crate) fn fields(names: Names<'_>, monitor: &Monitor) -> Vec<Field> {
     tracked_fields(names, monitor).into_iter().map(|tracked| tracked.field).collect()
 }
 
@@ -95,7 +94,7 @@ pub(super) fn tracked_fields(names: Names<'_>, monitor: &Monitor) -> Vec<Tracked
 }
 
 /// Describes the fields and timers that differ between two states of a monitor. `at` is the time of the later state.
-pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) -> Vec<Story> {
+pub(crate) fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) -> Vec<Story> {
     let lang = names.lang;
     let old_fields = tracked_fields(names, before);
     let has_epoch_changed = before.elector.epoch() != after.elector.epoch();
@@ -151,7 +150,7 @@ fn describe_timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Mon
     })
 }
 
-pub const fn timer_name(timer: Timer) -> &'static str {
+pub(crate) const fn timer_name(timer: Timer) -> &'static str {
     match timer {
         Timer::Probe => "probe timer",
         Timer::Election => "election timer",
@@ -333,7 +332,7 @@ fn wrap_in_braces(inner: &str) -> String {
     ["{", inner, "}"].concat()
 }
 
-pub const fn phase(phase: Phase) -> &'static str {
+const fn phase(phase: Phase) -> &'static str {
     match phase {
         Phase::Recovering => "recovering",
         Phase::Active => "active",

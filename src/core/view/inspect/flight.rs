@@ -12,7 +12,7 @@ use crate::view::wording::Line;
 /// The details shown for a selected message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Told {
-    pub icon: Glyph,
+    pub(crate) icon: Glyph,
     /// The message's description: `propose 9 from mon.c to mon.d`.
     pub what: Line,
     /// When the message will arrive and what it will cause, or why it is delayed. The future is known because the
@@ -86,7 +86,7 @@ fn flight_row(player: &Player, flight: &Flight, lang: Lang) -> Coming {
 }
 
 /// Whether the message has arrived and is waiting for a paused receiver. Such a message can no longer be manipulated.
-pub fn has_arrived(player: &Player, flight: &Flight) -> bool {
+pub(crate) fn has_arrived(player: &Player, flight: &Flight) -> bool {
     flight.due.is_some_and(|arrives_at| arrives_at <= player.now())
 }
 

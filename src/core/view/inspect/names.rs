@@ -9,7 +9,7 @@ use crate::text::{Lang, Phrase};
 use crate::view::action_text::{Telling, action};
 
 /// Returns a monitor's name without the `mon.` prefix, or `?` if the scenario has no such monitor.
-pub fn name(player: &Player, mon: MonId) -> &str {
+pub(crate) fn name(player: &Player, mon: MonId) -> &str {
     let spec = player.scenario().monitors.get(mon.index());
     spec.map_or("?", |spec| spec.name.as_str())
 }
@@ -28,7 +28,7 @@ impl Names<'_> {
     }
 
     /// Returns the full name of the monitor that has `rank` in `map`.
-    pub fn rank(&self, map: &MonMap, rank: Rank) -> Option<String> {
+    pub(crate) fn rank(&self, map: &MonMap, rank: Rank) -> Option<String> {
         let mon = self.player.world().owner(map.addr(rank)?)?;
         Some(self.mon(mon))
     }
@@ -61,18 +61,18 @@ impl Names<'_> {
     }
 
     /// Returns the full name of the monitor with this index, such as `mon.a` for 0.
-    pub fn name(&self, name: i64) -> String {
+    pub(crate) fn name(&self, name: i64) -> String {
         u8::try_from(name).map_or_else(|_| String::new(), |mon_index| self.mon(MonId(mon_index)))
     }
 
     /// Describes the action behind an event as a clause: `you killed mon.a`.
-    pub fn deed(&self, event: &Event) -> String {
+    pub(crate) fn deed(&self, event: &Event) -> String {
         let script_entry = self.player.action(event);
         script_entry.map_or_else(String::new, |script_entry| self.did(script_entry))
     }
 
     /// Describes a script entry in the past tense: `you killed mon.a`.
-    pub fn did(&self, script_entry: &Scripted) -> String {
+    pub(crate) fn did(&self, script_entry: &Scripted) -> String {
         let actor = self.lang.say(match script_entry.by {
             By::User => Phrase::WhoYou,
             By::Author => Phrase::WhoScript,

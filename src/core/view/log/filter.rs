@@ -98,7 +98,7 @@ pub struct Filter {
 
 impl Filter {
     /// Whether an event matches the filter.
-    pub fn passes(&self, event: &Event) -> bool {
+    pub(crate) fn passes(&self, event: &Event) -> bool {
         // Actions are shown regardless of the selected monitor.
         let matches_mon = |mon: MonId| event.mon == Some(mon) || event.kind == EventKind::User;
         self.kinds.includes(event)
@@ -113,7 +113,7 @@ impl Filter {
 }
 
 /// Returns `false` for routine traffic (leases, pings and probes), and `true` for all other events.
-pub fn is_essential(event: &Event) -> bool {
+pub(crate) fn is_essential(event: &Event) -> bool {
     match event.kind {
         EventKind::Deliver | EventKind::Drop => {
             !matches!(event.message, Some(Kind::Lease | Kind::LeaseAck | Kind::Probe | Kind::Ping))

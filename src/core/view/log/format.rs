@@ -105,7 +105,7 @@ fn state_after(event: &Event) -> Option<State> {
 }
 
 /// Returns the label of an event's message, such as `propose 9` or `collect`. Empty if there is no message.
-pub fn message(lang: Lang, event: &Event) -> String {
+pub(crate) fn message(lang: Lang, event: &Event) -> String {
     let Some(kind) = event.message else {
         return String::new();
     };
@@ -114,7 +114,7 @@ pub fn message(lang: Lang, event: &Event) -> String {
     phrase.with("kind", lang.kind(kind)).with("epoch", u64::from(event.message_epoch)).text(lang)
 }
 
-pub fn icon(event: &Event) -> Option<Glyph> {
+pub(crate) fn icon(event: &Event) -> Option<Glyph> {
     let new_glyph = |path, paint, color| Glyph { path, paint, hue: color };
     match event.kind {
         EventKind::Deliver | EventKind::Send | EventKind::Drop => event.message.map(glyph::of),
@@ -129,7 +129,7 @@ pub fn icon(event: &Event) -> Option<Glyph> {
 
 /// Lists the IDs of the branches taken. A repeated prefix is omitted: `PROPOSE-4` and `PROPOSE-7a` become
 /// `PROPOSE-4 7a`.
-pub fn branches(event: &Event) -> String {
+pub(crate) fn branches(event: &Event) -> String {
     let mut branch_list = String::new();
     let mut previous_procedure = "";
     for branch in event.branches() {

@@ -3,12 +3,14 @@
 mod filter;
 mod format;
 
-pub use filter::{Filter, Kinds, is_essential};
+pub(crate) use filter::is_essential;
+pub use filter::{Filter, Kinds};
 
 use std::num::NonZeroU32;
 
 pub(super) use self::format::summary;
-pub use self::format::{LogLine, branches, icon, line, message, outcome, short_name, timecheck};
+pub use self::format::{LogLine, line, outcome, short_name, timecheck};
+pub(crate) use self::format::{branches, icon, message};
 use crate::mon::{Span, Time};
 use crate::sim::{Event, EventId, EventKind};
 

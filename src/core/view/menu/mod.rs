@@ -44,7 +44,7 @@ pub struct Menu {
     pub title: Line,
     /// In a message's menu, the description of the message's arrival.
     pub about: String,
-    pub branches: String,
+    branches: String,
     pub groups: Vec<Group>,
 }
 

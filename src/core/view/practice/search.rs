@@ -38,16 +38,16 @@ impl Case {
 
 /// The answer is part of a rule, because the last ack and an earlier one take the same branch.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Rule {
-    pub branches: Vec<Branch>,
-    pub answer: Choice,
-    pub case: Case,
+pub(crate) struct Rule {
+    pub(crate) branches: Vec<Branch>,
+    pub(crate) answer: Choice,
+    pub(crate) case: Case,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Decision {
-    pub event: Event,
-    pub rule: Rule,
+    pub(crate) event: Event,
+    pub(crate) rule: Rule,
 }
 
 fn is_election_input(event: &Event) -> bool {

@@ -146,17 +146,17 @@ const fn reason_phrase(reason: Reason) -> Phrase {
 
 /// The description of an event, with its evidence.
 pub(super) struct DescribedEvent {
-    pub at: Instant,
-    pub text: String,
+    pub(crate) at: Instant,
+    pub(crate) text: String,
     /// Whether the event was logged or inferred.
-    pub certainty: Known,
+    pub(crate) certainty: Known,
     /// The kind of incident, or `None` if the event is the start or result of an election.
-    pub incident: Option<Kind>,
+    pub(crate) incident: Option<Kind>,
     /// The monitors involved, as indices into [`Run::monitors`].
-    pub monitors: Vec<usize>,
+    pub(crate) monitors: Vec<usize>,
     /// The index of the event that caused this one.
-    pub cause: Option<usize>,
-    pub quoted_lines: Vec<Proof>,
+    pub(crate) cause: Option<usize>,
+    pub(crate) quoted_lines: Vec<Proof>,
 }
 
 pub(super) fn describe_events(log_run: &Run, lang: Lang) -> Vec<DescribedEvent> {
@@ -186,7 +186,7 @@ pub(super) fn describe_events(log_run: &Run, lang: Lang) -> Vec<DescribedEvent> 
 }
 
 /// Returns a log line with its file name and line number, for display as evidence.
-pub(crate) fn quote_line(log_run: &Run, line_index: u32) -> Proof {
+fn quote_line(log_run: &Run, line_index: u32) -> Proof {
     let Line { file, number, text } = log_run.line(line_index);
     let file = log_run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
     Proof { file, number, text }

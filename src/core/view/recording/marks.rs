@@ -18,7 +18,7 @@ const MAX_WARNING_INTERVAL_US: u64 = 10_000_000;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct TimedMark {
     mark: FindingMark,
-    pub spans: Vec<Range<u64>>,
+    pub(crate) spans: Vec<Range<u64>>,
 }
 
 impl TimedMark {

@@ -194,7 +194,7 @@ impl Recording {
     }
 
     /// Converts a log timestamp to a time in the recording, clamped to its start and end.
-    pub fn time_of(&self, at: Instant) -> Time {
+    pub(crate) fn time_of(&self, at: Instant) -> Time {
         Time(u64::try_from(at.since(Instant(self.start_us))).unwrap_or_default().min(self.end_us))
     }
 

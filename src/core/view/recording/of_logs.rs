@@ -26,7 +26,7 @@ impl Recording {
     }
 
     /// Builds a recording without the events, which depend on the language.
-    pub(crate) fn from_log_run_without_events(log_run: &Run) -> Self {
+    fn from_log_run_without_events(log_run: &Run) -> Self {
         let id_map = MonitorIdMap::from_log_run(log_run);
         let to_offset_us = |at| offset_us(log_run, at);
 

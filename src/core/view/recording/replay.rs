@@ -55,7 +55,7 @@ impl Replay {
 
 impl Recording {
     /// The time of the next or previous event.
-    pub(crate) fn adjacent_event_time(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
+    fn adjacent_event_time(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
         let events = self.events.iter().filter(|event| !only_elections || event.incident.is_none());
         // The chained times below stay sorted, because a recording has either log events or `monscope lab` events,
         // never both.

@@ -17,16 +17,16 @@ const MAX_LISTED_NAMES: usize = 5;
 /// Formats the text of one sequence diagram in one language.
 #[derive(Clone, Copy)]
 pub(super) struct Labels<'a> {
-    pub sequence: &'a Sequence,
-    pub lang: Lang,
+    pub(crate) sequence: &'a Sequence,
+    pub(crate) lang: Lang,
 }
 
 impl<'a> Labels<'a> {
-    pub fn short_name(self, monitor: MonId) -> &'a str {
+    pub(crate) fn short_name(self, monitor: MonId) -> &'a str {
         self.sequence.participants.get(monitor.index()).map_or("?", |participant| &participant.name)
     }
 
-    pub fn full_name(self, monitor: MonId) -> String {
+    pub(crate) fn full_name(self, monitor: MonId) -> String {
         Phrase::Mon.with("mon", self.short_name(monitor)).text(self.lang)
     }
 
@@ -37,24 +37,24 @@ impl<'a> Labels<'a> {
         self.lang.list(&monitors.iter().map(|monitor| self.full_name(*monitor)).collect::<Vec<_>>())
     }
 
-    pub fn count_text(self, phrase: Phrase, count: usize) -> String {
+    pub(crate) fn count_text(self, phrase: Phrase, count: usize) -> String {
         phrase.with("count", count as u64).text(self.lang)
     }
 
-    pub fn format_time(self, at: Time) -> String {
+    pub(crate) fn format_time(self, at: Time) -> String {
         Phrase::Seconds.with("n", thousandths(at.as_micros())).text(self.lang)
     }
 
-    pub fn action_text(self, action: &Action) -> String {
+    pub(crate) fn action_text(self, action: &Action) -> String {
         action_text::action(action, &|monitor| self.short_name(*monitor), Telling::Command, self.lang)
     }
 
-    pub fn exit_label(self, monitor: MonId) -> String {
+    pub(crate) fn exit_label(self, monitor: MonId) -> String {
         Phrase::SequenceExit.with("mon", self.full_name(monitor)).text(self.lang)
     }
 
     /// Returns a message's label, such as `propose 5`, or `29 × ack 5` for merged acks.
-    pub fn message_text(self, message: &Message) -> String {
+    pub(crate) fn message_text(self, message: &Message) -> String {
         let kind = self.lang.kind(message.kind);
         let has_epoch = glyph::shows_epoch(message.kind) && message.epoch > 0;
         let text = if has_epoch { format!("{kind} {}", message.epoch) } else { kind.to_owned() };
@@ -62,7 +62,7 @@ impl<'a> Labels<'a> {
     }
 
     /// Returns the label of an idle period: its duration and the event that ends it.
-    pub fn gap_label(self, span: Span, end: &GapEnd) -> Line {
+    pub(crate) fn gap_label(self, span: Span, end: &GapEnd) -> Line {
         let text = match end {
             GapEnd::Timer { monitor, timer, missing_voters } => {
                 let phrase =
@@ -83,7 +83,7 @@ impl<'a> Labels<'a> {
     }
 
     /// Returns a group's label, such as `16 probes (4 lost), 12 replies`.
-    pub fn group_label(self, family: MessageFamily, message_indices: &[usize]) -> String {
+    pub(crate) fn group_label(self, family: MessageFamily, message_indices: &[usize]) -> String {
         let mut outcomes_by_kind: Vec<(Kind, Vec<DeliveryOutcome>)> = Vec::new();
         for message in message_indices.iter().map(|index| &self.sequence.messages[*index]) {
             let transfer_outcomes = message.transfers.iter().map(|transfer| transfer.outcome);
@@ -123,13 +123,13 @@ impl<'a> Labels<'a> {
         text
     }
 
-    pub fn quorum_label(self, members: &MonitorSet) -> String {
+    pub(crate) fn quorum_label(self, members: &MonitorSet) -> String {
         let names: Vec<_> = members.iter().map(|member| self.short_name(*member)).collect();
         Phrase::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
     }
 
     /// Returns the footnotes that list what the diagram omits.
-    pub fn footnotes(self) -> Vec<String> {
+    pub(crate) fn footnotes(self) -> Vec<String> {
         let sequence = self.sequence;
         let mut notes = Vec::new();
         if let Some(notice) = rules_off_notice(sequence.rules_off) {
@@ -149,7 +149,7 @@ impl<'a> Labels<'a> {
         notes
     }
 
-    pub fn describe_row(self, row: &Row) -> String {
+    pub(crate) fn describe_row(self, row: &Row) -> String {
         let text = match &row.content {
             RowContent::Message(index) => return self.describe_message(&self.sequence.messages[*index]),
             RowContent::Action(action) => self.action_text(action),
@@ -161,7 +161,7 @@ impl<'a> Labels<'a> {
         self.with_timestamp(row.at, text)
     }
 
-    pub fn describe_message(self, message: &Message) -> String {
+    pub(crate) fn describe_message(self, message: &Message) -> String {
         let mut parts = vec![self.message_summary(message)];
 
         // Merged acks all have the same receiver, so their summary counts the losses instead.

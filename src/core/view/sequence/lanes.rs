@@ -22,13 +22,13 @@ pub(super) enum LaneRole {
 /// One lifeline and the monitors that it represents.
 #[derive(Debug)]
 pub(super) struct Lane {
-    pub role: LaneRole,
-    pub members: Vec<MonId>,
-    pub x: f32,
+    pub(crate) role: LaneRole,
+    pub(crate) members: Vec<MonId>,
+    pub(crate) x: f32,
 }
 
 impl Lane {
-    pub fn sole_member(&self) -> Option<MonId> {
+    pub(crate) fn sole_member(&self) -> Option<MonId> {
         match self.members[..] {
             [member] => Some(member),
             _ => None,
@@ -36,7 +36,7 @@ impl Lane {
     }
 
     /// Returns the state that all members share, or `None` if their states differ. `states` is indexed by monitor ID.
-    pub fn common_state(&self, states: &[State]) -> Option<State> {
+    pub(crate) fn common_state(&self, states: &[State]) -> Option<State> {
         let mut member_states = self.members.iter().map(|member| states.get(member.index()).copied());
         let first_state = member_states.next()?;
         if member_states.all(|state| state == first_state) { first_state } else { None }
@@ -45,13 +45,13 @@ impl Lane {
 
 #[derive(Debug)]
 pub(super) struct Lanes {
-    pub all: Vec<Lane>,
-    pub spacing: f32,
+    pub(crate) all: Vec<Lane>,
+    pub(crate) spacing: f32,
 }
 
 impl Lanes {
     /// Spreads the lifelines between `left` and `right`, in order of rank.
-    pub fn new(sequence: &Sequence, left: f32, right: f32) -> Self {
+    pub(crate) fn new(sequence: &Sequence, left: f32, right: f32) -> Self {
         let max_lanes = ((right - left) / MIN_LANE_SPACING) as usize + 1;
         let mut lanes = assign_lanes(sequence, max_lanes);
 
@@ -70,16 +70,16 @@ impl Lanes {
         self.all.iter().find(|lane| lane.members.contains(&monitor))
     }
 
-    pub fn x_of(&self, monitor: MonId) -> f32 {
+    pub(crate) fn x_of(&self, monitor: MonId) -> f32 {
         self.lane_of(monitor).map_or(0.0, |lane| lane.x)
     }
 
-    pub fn is_shared(&self, monitor: MonId) -> bool {
+    pub(crate) fn is_shared(&self, monitor: MonId) -> bool {
         self.lane_of(monitor).is_some_and(|lane| lane.members.len() > 1)
     }
 
     /// Returns the x coordinates of the leftmost and rightmost lifelines of `monitors`.
-    pub fn x_range(&self, monitors: impl IntoIterator<Item = MonId>) -> (f32, f32) {
+    pub(crate) fn x_range(&self, monitors: impl IntoIterator<Item = MonId>) -> (f32, f32) {
         let positions = monitors.into_iter().map(|monitor| self.x_of(monitor));
         positions.fold((f32::MAX, f32::MIN), |(left, right), x| (left.min(x), right.max(x)))
     }

@@ -81,11 +81,17 @@ pub(super) struct ArrowPainter<'a> {
     pending_connectors: BTreeSet<(usize, i32)>,
     /// The x coordinates of the proposal-to-ack connectors that cross the current row. Labels must avoid them.
     active_connector_xs: Vec<f32>,
-    pub shapes: Vec<Shape>,
+    pub(crate) shapes: Vec<Shape>,
 }
 
 impl<'a> ArrowPainter<'a> {
-    pub fn new(labels: Labels<'a>, lanes: &'a Lanes, x_bounds: (f32, f32), text_scale: f32, is_wide: bool) -> Self {
+    pub(crate) fn new(
+        labels: Labels<'a>,
+        lanes: &'a Lanes,
+        x_bounds: (f32, f32),
+        text_scale: f32,
+        is_wide: bool,
+    ) -> Self {
         let emphasized_messages = labels.sequence.messages.iter().filter(|message| message.is_emphasized);
         let pending_connectors =
             emphasized_messages.filter_map(|ack| Some((ack.in_reply_to?, lanes.x_of(ack.sender) as i32))).collect();
@@ -102,7 +108,7 @@ impl<'a> ArrowPainter<'a> {
         }
     }
 
-    pub fn draw(&mut self, message_index: usize, y: f32) {
+    pub(crate) fn draw(&mut self, message_index: usize, y: f32) {
         let message = &self.labels.sequence.messages[message_index];
         let sender_x = self.lanes.x_of(message.sender);
         self.draw_connector(message, y);

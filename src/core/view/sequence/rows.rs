@@ -29,24 +29,24 @@ pub struct Sequence {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Participant {
-    pub name: String,
+    pub(crate) name: String,
     /// The monitor's rank in the last winner's monmap or, without a victory, before the first row.
-    pub rank: Option<u8>,
+    pub(crate) rank: Option<u8>,
     /// The monitor's state before the first row.
-    pub state: State,
+    pub(crate) state: State,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Row {
     /// The first event of the simulation step that the row belongs to.
-    pub event: EventId,
-    pub at: Time,
-    pub phase: Option<PhaseKind>,
+    pub(crate) event: EventId,
+    pub(crate) at: Time,
+    pub(crate) phase: Option<PhaseKind>,
     /// The highest epoch so far.
-    pub epoch: u32,
+    pub(crate) epoch: u32,
     /// Each monitor's state after this row, which sets the style of its lifeline down to the next row.
-    pub states: Vec<State>,
-    pub content: RowContent,
+    pub(crate) states: Vec<State>,
+    pub(crate) content: RowContent,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -94,27 +94,27 @@ pub(super) enum MessageFamily {
 /// one candidate.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Message {
-    pub event: EventId,
-    pub at: Time,
-    pub kind: Kind,
-    pub epoch: u32,
-    pub sender: MonId,
-    pub transfers: Vec<Transfer>,
+    pub(crate) event: EventId,
+    pub(crate) at: Time,
+    pub(crate) kind: Kind,
+    pub(crate) epoch: u32,
+    pub(crate) sender: MonId,
+    pub(crate) transfers: Vec<Transfer>,
     /// Whether the message is highlighted. True for victories, naks, the leading candidate's proposals and the acks to
     /// that candidate.
-    pub is_emphasized: bool,
+    pub(crate) is_emphasized: bool,
     /// The candidate's votes up to and including this row, if the candidate accepted the ack as a vote.
-    pub votes: Option<Votes>,
+    pub(crate) votes: Option<Votes>,
     /// The index of the proposal that this ack answers.
-    pub in_reply_to: Option<usize>,
+    pub(crate) in_reply_to: Option<usize>,
 }
 
 /// The transmission of a message from one sender to one receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Transfer {
-    pub from: MonId,
-    pub to: MonId,
-    pub outcome: DeliveryOutcome,
+    pub(crate) from: MonId,
+    pub(crate) to: MonId,
+    pub(crate) outcome: DeliveryOutcome,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -128,7 +128,7 @@ pub(super) enum DeliveryOutcome {
 }
 
 impl DeliveryOutcome {
-    pub const fn has_arrived(self) -> bool {
+    pub(crate) const fn has_arrived(self) -> bool {
         matches!(self, Self::Received | Self::Unanswered)
     }
 }
@@ -136,11 +136,11 @@ impl DeliveryOutcome {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Votes {
     /// The monitors that voted for the candidate, including the candidate itself.
-    pub voters: MonitorSet,
+    pub(crate) voters: MonitorSet,
     /// The members of the candidate's monmap.
-    pub eligible_voters: MonitorSet,
+    pub(crate) eligible_voters: MonitorSet,
     /// The number of votes that win at the timeout.
-    pub needed: usize,
+    pub(crate) needed: usize,
 }
 
 /// The position in the run to seek to when a diagram row is selected.
@@ -153,11 +153,11 @@ pub struct SequenceTarget {
 }
 
 impl Row {
-    pub const fn is_gap(&self) -> bool {
+    pub(crate) const fn is_gap(&self) -> bool {
         matches!(self.content, RowContent::Gap { .. })
     }
 
-    pub fn seek_target(&self) -> SequenceTarget {
+    pub(crate) fn seek_target(&self) -> SequenceTarget {
         let at = if let RowContent::Gap { span, .. } = self.content { self.at + span / 2 } else { self.at };
         SequenceTarget { at, event: self.event.get(), is_gap: self.is_gap() }
     }
@@ -195,7 +195,7 @@ impl Sequence {
 
 impl Message {
     /// Whether this message combines the acks of several monitors.
-    pub fn is_merged(&self) -> bool {
+    pub(crate) fn is_merged(&self) -> bool {
         self.transfers.iter().any(|transfer| transfer.from != self.sender)
     }
 }

@@ -21,7 +21,7 @@ pub struct Annotations {
     /// Every leader that can update maps. Without the majority rule, there can be several.
     pub(in crate::view) working_leaders: Vec<MonId>,
     /// The latest version that has been committed with two values.
-    pub(in crate::view) conflicting_version: Option<u64>,
+    conflicting_version: Option<u64>,
     pub(in crate::view) rules_off: RulesOff,
     /// The limit that has stopped the run, and the time at which it did.
     pub(in crate::view) stop: Option<(Limit, Time)>,

@@ -127,11 +127,11 @@ struct HeldQueue {
 
 /// An arc around a monitor that shrinks as its timer runs down.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(in crate::view) struct TimerArc {
-    pub center: Point,
+pub(crate) struct TimerArc {
+    pub(crate) center: Point,
     /// The fraction of the timer that remains, from 0 to 1.
-    pub remaining_fraction: f32,
-    pub color: &'static str,
+    pub(crate) remaining_fraction: f32,
+    pub(crate) color: &'static str,
 }
 
 /// The positions of all messages and timer arcs in one frame.

@@ -39,7 +39,7 @@ pub enum Detail {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LabelLine {
     /// The distance from the top of the label to the baseline, in pixels.
-    pub baseline: u16,
+    pub(crate) baseline: u16,
     /// Whether the line is a heading: the monitor's name if it is the first line, and the epoch badge otherwise.
     pub name: bool,
     pub line: Line,
@@ -69,42 +69,42 @@ const MAJORITY_MARK_WIDTH: u16 = 4;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ballot {
     /// The distance from the top of the label to the vote boxes, in pixels.
-    pub top: u16,
+    pub(crate) top: u16,
     /// The width of one box, in pixels.
-    pub cell: u8,
-    pub votes: Vec<Rank>,
+    pub(crate) cell: u8,
+    pub(crate) votes: Vec<Rank>,
     /// The number of monitors in the monmap.
-    pub all: u8,
+    pub(crate) all: u8,
     /// The number of votes needed for a majority.
-    pub need: u8,
+    pub(crate) need: u8,
 }
 
 impl Ballot {
-    pub const fn gap(&self) -> u16 {
+    const fn gap(&self) -> u16 {
         if self.cell > 6 { 2 } else { 1 }
     }
 
-    pub const fn height(&self) -> u16 {
+    pub(crate) const fn height(&self) -> u16 {
         if self.cell > 6 { self.cell as u16 } else { 10 }
     }
 
     /// Whether the cells are large enough to identify the voters.
-    pub const fn numbered(&self) -> bool {
+    pub(crate) const fn numbered(&self) -> bool {
         self.cell >= 14
     }
 
     /// Returns the left edge of the box with index `cell`, relative to the first box.
-    pub const fn left(&self, cell: u16) -> u16 {
+    pub(crate) const fn left(&self, cell: u16) -> u16 {
         let mark_width = if cell >= self.need as u16 { MAJORITY_MARK_WIDTH } else { 0 };
         cell * (self.cell as u16 + self.gap()) + mark_width
     }
 
     /// Returns the x offset of the line that marks the majority threshold.
-    pub const fn mark(&self) -> u16 {
+    pub(crate) const fn mark(&self) -> u16 {
         self.need as u16 * (self.cell as u16 + self.gap()) - self.gap() + 3
     }
 
-    pub const fn width(&self) -> u16 {
+    pub(crate) const fn width(&self) -> u16 {
         self.all as u16 * (self.cell as u16 + self.gap()) - self.gap() + MAJORITY_MARK_WIDTH
     }
 }
@@ -180,12 +180,12 @@ impl<'a> Around<'a> {
     }
 
     /// Returns the number of votes that win at the timeout.
-    pub fn need(&self) -> usize {
+    pub(crate) fn need(&self) -> usize {
         self.scene.votes_needed()
     }
 
     /// Returns the number of monitors in the monmap, or 1 if there are none.
-    pub fn all(&self) -> usize {
+    pub(crate) fn all(&self) -> usize {
         self.scene.monitors.iter().filter(|mon| mon.rank.is_some()).count().max(1)
     }
 
@@ -371,7 +371,7 @@ fn state_only_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
     phrase.with("state", state_word(mon, lang)).toned_line(state_tone(mon), lang)
 }
 
-pub fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
+pub(crate) fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
     match mon.state {
         None => lang.say(Phrase::StateUnknown),
         Some(State::Electing) if !mon.participating => lang.say(Phrase::StateExited),
@@ -461,11 +461,11 @@ pub fn extent(id: MonId, detail: Detail, context: Around<'_>, text_scale: f32) -
 /// The space to reserve for a monitor's label, in pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Extent {
-    pub width: f32,
+    pub(crate) width: f32,
     /// The typical height, which is that of a peon's label.
-    pub usual: f32,
+    pub(crate) usual: f32,
     /// The maximum height in any state.
-    pub highest: f32,
+    pub(crate) highest: f32,
 }
 
 /// Returns a copy of a monitor in each state, with the values that make its label largest.

@@ -140,12 +140,12 @@ pub struct Spot {
     pub x: f32,
     pub y: f32,
     /// The position on the ring as a fraction of a turn, clockwise from the top.
-    pub turn: f32,
+    pub(crate) turn: f32,
     /// The unit vector that points away from the ring's center.
-    pub away: Point,
-    pub label: Place,
+    pub(crate) away: Point,
+    pub(crate) label: Place,
     /// The position of the label while the outlines of sites or of a partition are drawn.
-    pub label_parted: Place,
+    pub(crate) label_parted: Place,
 }
 
 impl Spot {
@@ -166,8 +166,8 @@ pub struct Layout {
     pub width: f32,
     pub height: f32,
     /// The center of the ring.
-    pub middle: Point,
-    pub radius: f32,
+    pub(crate) middle: Point,
+    pub(crate) radius: f32,
     /// The radius of each monitor's circle.
     pub disc: f32,
     pub detail: Detail,
@@ -316,7 +316,7 @@ impl Layout {
     }
 
     /// Whether the monitors are small enough to need thinner strokes and tighter timer arcs.
-    pub fn small(&self) -> bool {
+    pub(crate) fn small(&self) -> bool {
         self.disc < SMALL_NODE_RADIUS
     }
 
@@ -327,7 +327,7 @@ impl Layout {
 
     /// Returns the sideways offset of messages from a link's center line, in pixels, which keeps the two directions
     /// apart.
-    pub fn lane(&self) -> f32 {
+    pub(crate) fn lane(&self) -> f32 {
         if self.spots.len() >= 16 {
             return 0.0;
         }
@@ -336,7 +336,7 @@ impl Layout {
 
     /// Returns the ends of the path between two monitors, `padding` pixels outside their circles and `side_offset`
     /// pixels to the right of the center line.
-    pub fn way(&self, from: MonId, to: MonId, side_offset: f32, padding: f32) -> Option<(Point, Point)> {
+    pub(crate) fn way(&self, from: MonId, to: MonId, side_offset: f32, padding: f32) -> Option<(Point, Point)> {
         let (a, b) = (self.spot(from)?, self.spot(to)?);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
         let length = vector_length(dx, dy);

@@ -5,13 +5,13 @@ use crate::mon::Kind;
 use crate::text::{Lang, Phrase};
 
 /// A representative message kind for each row of the legend.
-pub const ROWS: [Kind; 7] =
+pub(crate) const ROWS: [Kind; 7] =
     [Kind::Propose, Kind::Ack, Kind::Victory, Kind::Nak, Kind::Probe, Kind::Sync, Kind::Collect];
 
-pub type Counts = [u32; ROWS.len()];
+type Counts = [u32; ROWS.len()];
 
 /// Counts the messages in flight for each row of the legend.
-pub fn counts(scene: &Scene) -> Counts {
+pub(crate) fn counts(scene: &Scene) -> Counts {
     let mut counts = Counts::default();
     for flight in &scene.flights {
         counts[row_index(flight.kind)] += 1;
@@ -46,7 +46,7 @@ const fn row_index(kind: Kind) -> usize {
 }
 
 /// Returns the label of a legend row.
-pub fn word(row: Kind, lang: Lang) -> &'static str {
+pub(crate) fn word(row: Kind, lang: Lang) -> &'static str {
     match row {
         Kind::Collect => lang.say(Phrase::KindPaxos),
         row => lang.kind(row),

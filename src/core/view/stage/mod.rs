@@ -13,7 +13,7 @@ mod label_drawing;
 mod label_status;
 pub mod layout;
 pub(super) mod lease_pulse;
-pub mod legend;
+pub(crate) mod legend;
 mod links;
 pub mod overlay;
 mod overlay_drawing;

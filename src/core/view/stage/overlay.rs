@@ -9,42 +9,42 @@ use crate::view::inspect::to_ten_thousandths;
 /// The overlays that do not belong to one monitor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClusterOverlay {
-    pub monmap: Option<MonmapSummary>,
+    pub(crate) monmap: Option<MonmapSummary>,
     /// Each link's connection score in ten-thousandths: the lower of the scores that its ends give each other, or 0 if
     /// the link is dead.
-    pub link_scores: Vec<(MonId, MonId, u32)>,
+    pub(crate) link_scores: Vec<(MonId, MonId, u32)>,
     /// The monitors listed in the `MON_CLOCK_SKEW` health warning, or `None` if the script never sets a clock.
-    pub clock_warning: Option<Vec<MonId>>,
+    pub(crate) clock_warning: Option<Vec<MonId>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MonmapSummary {
-    pub epoch: u32,
-    pub size: usize,
-    pub majority: usize,
+pub(crate) struct MonmapSummary {
+    pub(crate) epoch: u32,
+    pub(crate) size: usize,
+    pub(crate) majority: usize,
 }
 
 /// One monitor's overlay data. An enabled overlay's field stays `Some` while the monitor is down, so that the layout
 /// does not shift.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MonitorOverlay {
-    pub paxos: Option<PaxosVersions>,
-    pub lease: Option<LeaseStatus>,
+    pub(crate) paxos: Option<PaxosVersions>,
+    pub(crate) lease: Option<LeaseStatus>,
     /// The monitor's own view of its total connection score, in ten-thousandths.
     pub score: Option<u32>,
     /// The clock offset, if the script sets this monitor's clock at any time.
-    pub clock: Option<ClockOffset>,
+    pub(crate) clock: Option<ClockOffset>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PaxosVersions {
-    pub committed: u64,
+pub(crate) struct PaxosVersions {
+    pub(crate) committed: u64,
     /// A version that is stored, but not known to be committed.
-    pub accepted: Option<u64>,
+    pub(crate) accepted: Option<u64>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LeaseStatus {
+pub(crate) enum LeaseStatus {
     None,
     /// The lease is valid until this time. The time is `None` in a single-monitor cluster, and in images that show no
     /// countdown.
@@ -122,7 +122,7 @@ impl ClusterOverlay {
 
 /// Returns a monitor's own view of its total connection score, in ten-thousandths. Returns `None` for Luminous, which
 /// has no scores.
-pub(in crate::view) fn total_score(monitor: &Monitor) -> Option<u32> {
+fn total_score(monitor: &Monitor) -> Option<u32> {
     let (score, _) = monitor.elector.modern()?.logic.peer_tracker.total(monitor.rank);
     Some(to_ten_thousandths(score.billionths()))
 }

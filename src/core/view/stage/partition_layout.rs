@@ -19,12 +19,12 @@ const RADIUS_FACTORS: [f32; 7] = [2.0, 1.8, 1.6, 1.45, 1.3, 1.2, 1.1];
 /// The position of one side of a partition, which is drawn as its own ring.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct PartitionSide {
-    pub members: Vec<MonId>,
-    pub center: Point,
-    pub radius: f32,
+    pub(crate) members: Vec<MonId>,
+    pub(crate) center: Point,
+    pub(crate) radius: f32,
     /// The column that the side occupies, from the top of its caption down. Walls run between the columns.
-    pub column: Rect,
-    pub caption_bounds: Rect,
+    column: Rect,
+    pub(crate) caption_bounds: Rect,
 }
 
 impl Scene {

@@ -58,10 +58,10 @@ const CROWDED_RING_SIZE: usize = 10;
 pub(in crate::view) const OUTLINE_PADDING: f32 = 11.5;
 
 /// The space that a monitor needs, in pixels from its center.
-pub(super) struct Clearance {
+pub(crate) struct Clearance {
     /// The space to the left, to the right and below.
-    pub side: f32,
-    pub top: f32,
+    pub(crate) side: f32,
+    pub(crate) top: f32,
 }
 
 pub(super) fn node_clearance(node_radius: f32) -> Clearance {
@@ -72,16 +72,16 @@ pub(super) fn node_clearance(node_radius: f32) -> Clearance {
 
 /// The inputs for laying out one ring of monitors.
 pub(super) struct Ring<'a> {
-    pub viewport: &'a Room,
+    pub(crate) viewport: &'a Room,
     /// The monitors in clockwise order.
-    pub clockwise_mons: &'a [MonId],
-    pub detail: Detail,
+    pub(crate) clockwise_mons: &'a [MonId],
+    pub(crate) detail: Detail,
     /// The size of each monitor's label, in the same order as the monitors.
-    pub label_extents: &'a [Extent],
+    pub(crate) label_extents: &'a [Extent],
     /// The ratio of the ring's width to its height.
-    pub aspect_ratio: f32,
+    pub(crate) aspect_ratio: f32,
     /// Whether sites or the groups of a partition are outlined, which moves the labels outward.
-    pub has_outlines: bool,
+    pub(crate) has_outlines: bool,
 }
 
 impl Ring<'_> {

@@ -22,8 +22,8 @@ const MAX_NAME_CHARS: usize = 13;
 /// The shapes of all sites. They belong to the layout, so that names are not placed again for each event.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct SiteShapes {
-    pub regions: Vec<Shape>,
-    pub names: Vec<Shape>,
+    pub(crate) regions: Vec<Shape>,
+    pub(crate) names: Vec<Shape>,
 }
 
 impl SiteShapes {

@@ -21,18 +21,18 @@ const MIN_ELECTION_SPACING: f32 = 4.0;
 /// The extra timeline data for a run that was reconstructed from logs.
 #[derive(Clone, Debug)]
 pub(in crate::view) struct Annotations {
-    pub clock: WallClock,
-    pub election_times: Vec<Time>,
-    pub lanes: Vec<LaneAnnotations>,
+    pub(crate) clock: WallClock,
+    pub(crate) election_times: Vec<Time>,
+    pub(crate) lanes: Vec<LaneAnnotations>,
 }
 
 /// The starts, stops and unobserved periods of one monitor.
 #[derive(Clone, Debug)]
 pub(in crate::view) struct LaneAnnotations {
     /// The start, end and inferred state of each period that was not observed. The state is `None` if it is unknown.
-    pub uncertain_periods: Vec<(Time, Time, Option<State>)>,
-    pub start_times: Vec<Time>,
-    pub stop_times: Vec<Time>,
+    pub(crate) uncertain_periods: Vec<(Time, Time, Option<State>)>,
+    pub(crate) start_times: Vec<Time>,
+    pub(crate) stop_times: Vec<Time>,
 }
 
 impl Strip<'_> {

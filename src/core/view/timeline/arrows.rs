@@ -36,7 +36,7 @@ const MAX_FLYING_PROGRESS: f32 = 0.95;
 /// The arrow for one message. A cross marks where the message was blocked or lost. A message that was blocked and later
 /// delivered has a second line for its arrival.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Arrow {
+pub(crate) struct Arrow {
     departure_line: Option<(Point, Point)>,
     arrival_line: Option<(Point, Point)>,
     cross_center: Option<Point>,

@@ -79,7 +79,7 @@ pub struct Landmark {
 #[derive(Clone, Debug, Default)]
 pub struct Facts {
     /// The names of the monitors, without `mon.`.
-    pub names: Vec<String>,
+    pub(crate) names: Vec<String>,
     /// The playback position.
     pub now: Time,
     /// The latest time that has been simulated or recorded.
@@ -244,7 +244,7 @@ impl Facts {
     }
 
     /// Returns the messages sent in `from..to`.
-    pub fn sent_in(&self, from: Time, to: Time) -> &[Flight] {
+    pub(crate) fn sent_in(&self, from: Time, to: Time) -> &[Flight] {
         let count_before = |at| self.flights.partition_point(|flight| flight.sent < at);
         let start = count_before(from);
         let end = count_before(to).max(start);
@@ -368,7 +368,7 @@ impl Facts {
     }
 
     /// Records that the event `last` delivered or dropped a message.
-    pub fn land(&mut self, send_id: EventId, fate: Fate, end: Time, last: EventId) {
+    pub(crate) fn land(&mut self, send_id: EventId, fate: Fate, end: Time, last: EventId) {
         let Some(index) = self.flight_index(send_id) else {
             return;
         };
@@ -391,7 +391,7 @@ impl Facts {
     }
 
     /// Marks the period from `from` to `to` as active, so that the timeline does not compress it as idle time.
-    pub fn open(&mut self, from: Time, to: Time) {
+    pub(crate) fn open(&mut self, from: Time, to: Time) {
         if self.folding.mark_active(from, to) {
             self.layout_revision += 1;
         }
@@ -405,6 +405,6 @@ impl Facts {
 
 /// Whether the timeline widens the periods in which messages of this kind are in flight. Leases and pings are excluded,
 /// because an idle cluster sends them too.
-pub(crate) const fn expands_scale(kind: Kind) -> bool {
+const fn expands_scale(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }

@@ -68,9 +68,9 @@ pub struct Heights {
     /// The vertical distance between adjacent lanes.
     pub pitch: f32,
     /// The height of a full bar, such as the leader's.
-    pub bar: f32,
+    bar: f32,
     /// The height of a peon's bar.
-    pub thin: f32,
+    thin: f32,
     /// The bottom of the last lane.
     pub bottom: f32,
     /// The space below the last lane.
@@ -104,7 +104,7 @@ const MARGINS_WITH_PHASE_BAR: (f32, f32) = (6.0, 2.0);
 const RECORDING_MARGINS: (f32, f32) = (18.0, AXIS_HEIGHT + 2.0);
 
 /// Returns the space below the lanes in a timeline of the given height.
-pub const fn foot(height: f32) -> f32 {
+const fn foot(height: f32) -> f32 {
     if height < MIN_HEIGHT_FOR_WAIT_ROW { FOOTER_HEIGHT } else { FOOTER_HEIGHT + WAIT_ROW_HEIGHT }
 }
 
@@ -157,7 +157,7 @@ impl Heights {
     }
 
     /// Returns the y coordinate of the time axis.
-    pub fn axis(&self) -> f32 {
+    fn axis(&self) -> f32 {
         self.bottom + self.footer_height - AXIS_HEIGHT
     }
 }
@@ -175,7 +175,7 @@ pub struct Strip<'a> {
     scale: Scale<'a>,
     /// The scroll position of the left edge, in 256ths of a pixel from time zero.
     scroll_offset: i64,
-    pub(crate) viewport: Room,
+    viewport: Room,
     heights: Heights,
     lang: Lang,
     style: Style,

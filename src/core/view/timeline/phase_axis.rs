@@ -72,7 +72,7 @@ impl<'a> PhaseAxis<'a> {
         })
     }
 
-    pub fn time_to_x(self, at: Time) -> i64 {
+    pub(crate) fn time_to_x(self, at: Time) -> i64 {
         let Some((segment, left, width)) = self.segments().take_while(|(segment, ..)| segment.start <= at).last()
         else {
             return -OFF_SCREEN_OFFSET * SUB;
@@ -86,7 +86,7 @@ impl<'a> PhaseAxis<'a> {
         left + (elapsed_us * i128::from(width) / duration_us) as i64
     }
 
-    pub fn x_to_time(self, x: i64) -> Time {
+    pub(crate) fn x_to_time(self, x: i64) -> Time {
         let Some((segment, left, width)) = self.segments().take_while(|(_, left, _)| *left <= x).last() else {
             return Time::ZERO;
         };
@@ -98,7 +98,7 @@ impl<'a> PhaseAxis<'a> {
 
     /// Whether a message is drawn. This view shows only victories, proposals from the leading candidate, and acks to
     /// that candidate, and none of a folded round.
-    pub fn shows_message(self, flight: &Flight) -> bool {
+    pub(crate) fn shows_message(self, flight: &Flight) -> bool {
         let segment = self.bar.segments.iter().rfind(|segment| segment.start <= flight.sent);
         let Some(&PhaseSegment { kind: SegmentKind::Phase(_), candidate, .. }) = segment else { return false };
 

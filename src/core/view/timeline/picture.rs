@@ -87,7 +87,7 @@ const LAYER_PENS: [Pen; 30] = [
 const FADED_OPACITY: f32 = 0.16;
 
 impl Layer {
-    pub const fn of_state(state: Option<State>) -> Self {
+    pub(crate) const fn of_state(state: Option<State>) -> Self {
         match state {
             None => Self::Unknown,
             Some(State::Down) => Self::Down,
@@ -105,7 +105,7 @@ impl Layer {
         (gap > 0.0).then_some(dash + gap)
     }
 
-    pub const fn of_kind(kind: Kind) -> Self {
+    pub(crate) const fn of_kind(kind: Kind) -> Self {
         match kind {
             Kind::Probe => Self::Probe,
             Kind::ProbeReply => Self::ProbeReply,
@@ -127,7 +127,7 @@ impl Layer {
     }
 
     /// Returns the layer for the bars that replace dense arrows of this kind.
-    pub const fn of_many(kind: Kind) -> Self {
+    pub(crate) const fn of_many(kind: Kind) -> Self {
         match Self::of_kind(kind) {
             Self::Quiet | Self::Paxos => Self::ManyPaxos,
             Self::Probe | Self::ProbeReply | Self::Copy => Self::ManyProbes,
@@ -280,7 +280,7 @@ impl Strip<'_> {
     }
 
     /// Adds the column of monitor names to the left of `shapes`, and masks anything that overflows the lanes.
-    pub(crate) fn add_name_column(&self, mut shapes: Vec<Shape>, background: &'static str) -> Vec<Shape> {
+    fn add_name_column(&self, mut shapes: Vec<Shape>, background: &'static str) -> Vec<Shape> {
         let (viewport, heights) = (self.viewport, self.heights);
         for left in [-GUTTER, viewport.width] {
             shapes.push(Shape::filled_box(background, [left, 0.0, GUTTER, viewport.height]));

@@ -36,8 +36,8 @@ const MAX_TYPICAL_LATENCY: Span = Span::from_secs(2);
 /// A period of activity, which the timeline widens so that its messages are readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
-    pub from: Time,
-    pub to: Time,
+    pub(crate) from: Time,
+    pub(crate) to: Time,
     /// The total duration of all earlier active periods.
     active_time_before: Span,
     /// The total width of all earlier idle periods at zoom 1, in 256ths of a pixel.
@@ -68,7 +68,7 @@ impl Folding {
     }
 
     /// Returns the typical message latency.
-    pub const fn usual(&self) -> Span {
+    pub(crate) const fn usual(&self) -> Span {
         self.typical_latency
     }
 
@@ -77,7 +77,7 @@ impl Folding {
         Span(self.max_latency.as_micros() * 3 + 20_000)
     }
 
-    pub fn stretches(&self) -> &[Stretch] {
+    pub(crate) fn stretches(&self) -> &[Stretch] {
         &self.stretches
     }
 
@@ -226,18 +226,18 @@ pub const ZOOM_MAX: u64 = 64 * ZOOM_ONE;
 
 /// A period of the timeline within which the scale is linear.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Part {
-    pub from: Time,
-    pub to: Time,
+pub(crate) struct Part {
+    pub(crate) from: Time,
+    pub(crate) to: Time,
     /// Whether the period is compressed idle time.
-    pub folded: bool,
+    folded: bool,
     /// Whether the period is idle time during an outage, which is drawn wide enough for ticks.
-    pub waits: bool,
+    pub(crate) waits: bool,
 }
 
 impl Part {
     /// Whether the axis shows only this part's duration, without ticks.
-    pub const fn is_skipped(&self) -> bool {
+    pub(crate) const fn is_skipped(&self) -> bool {
         self.folded && !self.waits
     }
 }
@@ -306,7 +306,7 @@ impl<'a> Scale<'a> {
     }
 
     /// Whether this is the compressed scale, rather than the real-time scale.
-    pub const fn is_squeezed(&self) -> bool {
+    pub(crate) const fn is_squeezed(&self) -> bool {
         self.is_compressed
     }
 
@@ -413,7 +413,7 @@ impl<'a> Scale<'a> {
     }
 
     /// Returns the active and idle periods between two times in order, each with its start and end positions.
-    pub fn parts(&self, from: Time, to: Time) -> impl Iterator<Item = (Part, i64, i64)> + use<'a> {
+    pub(crate) fn parts(&self, from: Time, to: Time) -> impl Iterator<Item = (Part, i64, i64)> + use<'a> {
         let scale = *self;
         let mut next_time = Some(from);
         std::iter::from_fn(move || {
@@ -426,7 +426,7 @@ impl<'a> Scale<'a> {
     }
 
     /// Returns the duration that one pixel represents where time is not compressed.
-    pub fn per_pixel(&self) -> Span {
+    pub(crate) fn per_pixel(&self) -> Span {
         Span(256 * self.unit_us / self.unit_width)
     }
 }

@@ -21,12 +21,12 @@ const MAX_CAUSE_DEPTH: usize = 200;
 /// A period of an outage that was spent waiting for a timer to fire.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
-    pub from: Time,
+    from: Time,
     /// The time at which the timer fires, which may be in the future.
     pub to: Time,
-    pub timer: Timer,
+    timer: Timer,
     /// The peers that have not replied.
-    pub missing: Vec<MonId>,
+    missing: Vec<MonId>,
 }
 
 /// A monitor's timer, with the times at which it was armed and at which it fires.

@@ -20,7 +20,7 @@ pub(in crate::view) struct WallClock {
 }
 
 impl WallClock {
-    pub const fn new(start_us: i64, end: Time) -> Self {
+    pub(crate) const fn new(start_us: i64, end: Time) -> Self {
         Self { start_us, shows_day: end.as_micros() > DAY_US }
     }
 
@@ -30,19 +30,19 @@ impl WallClock {
     }
 
     /// Formats a time as `09:14:23`, or as `12-25 09:14:23` if the recording is longer than a day.
-    pub fn format_time(self, at: Time) -> String {
+    pub(crate) fn format_time(self, at: Time) -> String {
         let date_time = self.date_time(at);
         let time = format!("{:02}:{:02}:{:02}", date_time.hour(), date_time.minute(), date_time.second());
         if self.shows_day { format!("{:02}-{:02} {time}", date_time.month(), date_time.day()) } else { time }
     }
 
     /// Formats a time with tenths of a second, as in `09:14:23.4`.
-    pub fn format_with_tenths(self, at: Time) -> String {
+    pub(crate) fn format_with_tenths(self, at: Time) -> String {
         format!("{}.{}", self.format_time(at), self.date_time(at).millisecond() / 100)
     }
 
     /// Formats the date as `2026-12-25`.
-    pub fn format_date(self, at: Time) -> String {
+    pub(crate) fn format_date(self, at: Time) -> String {
         let date_time = self.date_time(at);
         format!("{}-{:02}-{:02}", date_time.year(), date_time.month(), date_time.day())
     }

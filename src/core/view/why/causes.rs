@@ -191,7 +191,7 @@ fn is_repeated_timer(a: &Event, b: &Event) -> bool {
         && a.branch() == b.branch()
 }
 
-pub(super) fn cause_entry(names: Names<'_>, event: &Event, prevented_message: bool) -> Cause {
+fn cause_entry(names: Names<'_>, event: &Event, prevented_message: bool) -> Cause {
     let lang = names.lang;
     Cause {
         event: event.id,

@@ -182,7 +182,7 @@ impl<'a> ParsedBranchId<'a> {
 }
 
 /// Returns the step number of a branch, such as `7b1`. Empty if its ID has none.
-pub fn label(branch: Branch) -> String {
+pub(crate) fn label(branch: Branch) -> String {
     let parsed_id = ParsedBranchId::parse(branch.id());
     if parsed_id.number == 0 && parsed_id.suffix.is_empty() {
         return String::new();

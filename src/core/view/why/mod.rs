@@ -15,7 +15,7 @@ mod reasons;
 pub(in crate::view) mod values;
 
 pub use causes::{Cause, effects};
-pub use decision_list::{Answer, List, Reached, Row, ids_of, label};
+pub use decision_list::{Answer, List, Reached, Row, ids_of};
 pub(super) use decision_list::{build_list_of, build_lists};
 
 use super::draw::glyph;

@@ -20,7 +20,7 @@ pub struct Entry {
     /// A template that replaces `sentence` in the description of a specific event.
     pub story: &'static str,
     /// The condition that encloses a group of branches. Set only on the group's first branch.
-    pub heading: &'static str,
+    pub(crate) heading: &'static str,
 }
 
 impl Lang {

@@ -3,13 +3,14 @@
 //! Phrases are declared in [`crate::text`]. This module maps values of the simulation to phrases, and renders phrases
 //! with their style marks (see [`template`]).
 
-pub mod branches;
+pub(crate) mod branches;
 mod ids;
 mod settings;
 mod template;
 
 pub use ids::english_catalogs;
-pub use template::{Line, Role, Run, Tone, fill_by, hundredths, push_fixed, tenths, thousandths};
+pub use template::{Line, Role, Run, Tone, tenths, thousandths};
+pub(crate) use template::{fill_by, hundredths, push_fixed};
 
 use crate::text::{Lang, Phrase};
 
@@ -50,7 +51,7 @@ impl Lang {
         self.translate(&ids::outcome_text_id(branch), branch.outcome())
     }
 
-    pub const fn timer(self, timer: Timer) -> Phrase {
+    pub(crate) const fn timer(self, timer: Timer) -> Phrase {
         match timer {
             Timer::Probe => Phrase::TimerProbe,
             Timer::Election => Phrase::TimerElection,
@@ -86,7 +87,7 @@ impl Lang {
     }
 
     /// Spells out a number from 1 to 9 for the start of a sentence: `Three`. Other numbers use digits.
-    pub fn number(self, n: usize) -> String {
+    pub(crate) fn number(self, n: usize) -> String {
         const NUMBER_WORDS: [Phrase; 9] = [
             Phrase::NumberOne,
             Phrase::NumberTwo,
@@ -137,7 +138,7 @@ impl Lang {
     }
 
     /// Formats a clock's offset in words: `8 s ahead`, `200 ms behind`, `correct`.
-    pub fn clock_offset(self, offset: ClockOffset) -> String {
+    pub(crate) fn clock_offset(self, offset: ClockOffset) -> String {
         let phrase = match offset.as_ms() {
             0 => Phrase::ClockCorrect,
             1.. => Phrase::ClockAhead,

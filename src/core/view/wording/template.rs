@@ -23,7 +23,7 @@ named! {
 }
 
 impl Tone {
-    pub const fn of(state: State) -> Self {
+    pub(crate) const fn of(state: State) -> Self {
         match state {
             State::Down => Self::Down,
             State::Probing => Self::Probing,
@@ -73,7 +73,7 @@ impl Line {
         self.0.is_empty()
     }
 
-    pub fn push(&mut self, role: Role, text: &str) {
+    pub(crate) fn push(&mut self, role: Role, text: &str) {
         if text.is_empty() {
             return;
         }
@@ -84,7 +84,7 @@ impl Line {
     }
 
     /// Appends another line, keeping its styles.
-    pub fn append(&mut self, other: &Self) {
+    pub(crate) fn append(&mut self, other: &Self) {
         for run in &other.0 {
             self.push(run.role, &run.text);
         }
@@ -97,7 +97,7 @@ pub fn tenths(us: u64) -> String {
 }
 
 /// Formats microseconds as seconds with two decimals, rounded.
-pub fn hundredths(us: u64) -> String {
+pub(crate) fn hundredths(us: u64) -> String {
     format_fixed_point(us.saturating_add(5_000) / 10_000, 2)
 }
 
@@ -113,7 +113,7 @@ fn format_fixed_point(scaled_value: u64, decimal_places: u32) -> String {
 }
 
 /// Appends `n` as a fixed-point number with `digits` decimals.
-pub fn push_fixed(out: &mut String, n: u64, digits: u32) {
+pub(crate) fn push_fixed(out: &mut String, n: u64, digits: u32) {
     let scale = 10_u64.pow(digits);
     push_decimal(out, n / scale);
     out.push('.');
@@ -132,13 +132,13 @@ impl Said {
     }
 
     /// Renders styled text in which `{=tone}` has the color `tone`.
-    pub fn toned_line(&self, tone: Tone, lang: Lang) -> Line {
+    pub(crate) fn toned_line(&self, tone: Tone, lang: Lang) -> Line {
         collect_styled_line(Some(tone), |emit| self.render(lang, emit))
     }
 }
 
 /// Builds a line from the pieces that `render` emits, switching style at each marker such as `{=strong}`.
-pub(crate) fn collect_styled_line(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(TemplatePiece<'_>))) -> Line {
+fn collect_styled_line(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(TemplatePiece<'_>))) -> Line {
     let mut line = Line::default();
     let mut role = Role::Plain;
     render(&mut |piece| match piece {
@@ -153,7 +153,7 @@ pub(crate) fn collect_styled_line(tone: Option<Tone>, render: impl FnOnce(&mut d
 ///
 /// A missing value is omitted along with the space before it. Within brackets, the whole section is omitted:
 /// `enough are alive[, {alive} ≥ {needed}]`.
-pub fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<String>) -> Line {
+pub(crate) fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<String>) -> Line {
     let mut line = Line::default();
     let mut rest = template;
     while let Some((head, tail)) = rest.split_once('[') {

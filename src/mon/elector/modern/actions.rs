@@ -17,10 +17,10 @@ use crate::{Branch, Features, Rank, RankSet, Release, Strategy};
 
 /// The features and release of a monitor that acked this one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Peer {
-    pub rank: Rank,
-    pub features: Features,
-    pub release: Release,
+pub(crate) struct Peer {
+    pub(crate) rank: Rank,
+    features: Features,
+    release: Release,
 }
 
 /// Ceph's modern `Elector`, which owns the [`ElectionLogic`] and acts on its decisions.
@@ -33,11 +33,11 @@ pub struct Owner {
     /// The monitors that may not lead. Updated on bootstrap and when the monmap changes.
     pub disallowed: RankSet,
     /// Whether the election timer is running.
-    pub timer_armed: bool,
-    pub pings: Pings,
+    timer_armed: bool,
+    pub(crate) pings: Pings,
     /// The monitors that acked this one, including itself, in order of arrival. Only those that are also in
     /// `logic.acked_me` count as votes.
-    pub peer_info: Vec<Peer>,
+    pub(crate) peer_info: Vec<Peer>,
     /// A reusable buffer for the effects of `ElectionLogic`.
     effect_buffer: Vec<LogicEffect>,
 }
@@ -46,7 +46,7 @@ pub struct Owner {
 type LogicCall<'a> = &'a mut dyn FnMut(&mut ElectionLogic, &LogicView, &mut LogicOut<'_>);
 
 impl Owner {
-    pub fn new(logic: ElectionLogic, release: Release) -> Self {
+    pub(crate) fn new(logic: ElectionLogic, release: Release) -> Self {
         Self {
             logic,
             release,
@@ -62,19 +62,19 @@ impl Owner {
     // -- Entry points
 
     /// Starts an election. (`Elector::call_election`)
-    pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    pub(crate) fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.run_election_logic(view, &mut ElectionLogic::start, out);
     }
 
     /// Handles the election timeout. Wins with a majority, and otherwise starts over.
-    pub fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    pub(crate) fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
         self.run_election_logic(view, &mut ElectionLogic::end_election_period, out);
     }
 
     /// Makes the only monitor in the monmap the leader. (`Elector::declare_standalone_victory`)
-    pub fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    pub(crate) fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.run_election_logic(view, &mut ElectionLogic::declare_standalone_victory, out);
         if !matches!(out.effects.last(), Some(ElectorEffect::Abort(_))) {
             self.quorum_release = Some(self.release);
@@ -86,13 +86,13 @@ impl Owner {
         }
     }
 
-    pub fn shutdown(&mut self, out: &mut Out<'_>) {
+    pub(crate) fn shutdown(&mut self, out: &mut Out<'_>) {
         cancel_timer(&mut self.timer_armed, out);
     }
 
     /// Validates an election message, merges its connectivity scores, and passes it to its handler.
     /// (`Elector::dispatch`)
-    pub fn dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
+    pub(crate) fn dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
         let _result = self.try_dispatch(view, message, out);
     }
 

@@ -10,7 +10,7 @@
 //! interface's getters are the fields of [`LogicView`], and its callbacks are [`LogicEffect`]s. The owner translates
 //! each one, such as "propose to the peers", into the [`super::ElectorEffect`]s that send messages and set timers.
 
-pub(crate) mod actions;
+mod actions;
 mod classic;
 mod connectivity;
 mod disallow;
@@ -21,7 +21,8 @@ mod unreachable_test;
 
 pub use actions::Owner;
 pub use logic::{ElectionLogic, Store};
-pub use ping::{PingCall, Pings, Watch};
+pub use ping::Watch;
+pub(crate) use ping::{PingCall, Pings};
 
 use super::{Aborted, ElectorResult};
 use crate::decision::Path;

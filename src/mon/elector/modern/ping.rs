@@ -17,10 +17,10 @@ const MIN_PING_INTERVAL: Span = Span::from_ms(10);
 /// The current time, monitor state and options that the ping handlers need.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Watch {
-    pub now: Time,
+    now: Time,
     /// The number of monitors in the monmap.
-    pub monitors: usize,
-    pub in_quorum: bool,
+    monitors: usize,
+    in_quorum: bool,
     /// How long a peer may go without replying before it is considered dead.
     timeout: Span,
     /// The time between checks of a live peer.
@@ -29,7 +29,7 @@ pub struct Watch {
 
 impl Watch {
     /// Creates the ping handlers' context from the monitor's state at `now`.
-    pub fn new(now: Time, monmap: &MonMap, in_quorum: bool, options: &Options) -> Self {
+    pub(crate) fn new(now: Time, monmap: &MonMap, in_quorum: bool, options: &Options) -> Self {
         let timeout = options.mon_elector_ping_timeout;
         let interval = timeout / options.mon_elector_ping_divisor.max(1);
         Self { now, monitors: monmap.len(), in_quorum, timeout, interval: interval.max(MIN_PING_INTERVAL) }
@@ -38,7 +38,7 @@ impl Watch {
 
 /// An event that the monitor passes to the elector's ping handlers.
 #[derive(Clone, Copy, Debug)]
-pub enum PingCall<'a> {
+pub(crate) enum PingCall<'a> {
     /// The elector should start pinging this peer.
     Begin(Rank),
     /// The ping timer fired.
@@ -80,13 +80,13 @@ struct ScheduledCheck {
 
 /// The state of a monitor's pings to its peers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Pings {
+pub(crate) struct Pings {
     /// The peers that are being pinged. (`live_pinging`)
-    pub live: RankSet,
+    live: RankSet,
     /// The peers that have stopped replying. (`dead_pinging`)
-    pub dead: RankSet,
+    dead: RankSet,
     /// The peers to start pinging once this monitor joins a quorum. (`pending_pings`)
-    pub pending: RankSet,
+    pending: RankSet,
     times_by_rank: Vec<PingTimes>,
     /// The pending checks, in the order in which they were scheduled. Each models one of Ceph's per-peer timers.
     checks: Vec<ScheduledCheck>,
@@ -110,7 +110,7 @@ impl Pings {
 
 impl Owner {
     /// Handles one ping event, and then reschedules the ping timer.
-    pub fn ping(&mut self, context: &Watch, call: &PingCall<'_>, out: &mut Out<'_>) {
+    pub(crate) fn ping(&mut self, context: &Watch, call: &PingCall<'_>, out: &mut Out<'_>) {
         match *call {
             PingCall::Begin(peer) => self.begin_peer_ping(context, peer, out),
             PingCall::Timer => self.run_due_checks(context, out),

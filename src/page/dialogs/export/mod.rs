@@ -24,9 +24,9 @@ use crate::page::stage::canvas::{measure_text_scale, rasterize, read_palette};
 use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
 use animation::Format;
-pub use print::PrintSheet;
+pub(crate) use print::PrintSheet;
 use trace::ExportOutcome;
-pub use web_page::save_web_page;
+pub(crate) use web_page::save_web_page;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ExportAction {
@@ -57,7 +57,7 @@ const EXPORTS: [(ExportAction, Phrase); 9] = [
 type ExportResult = Result<Option<Phrase>, Phrase>;
 
 /// Renders the buttons of the Export dialog.
-pub fn buttons(run: &RunHandle, ui: &UiHandle) -> Html {
+pub(crate) fn buttons(run: &RunHandle, ui: &UiHandle) -> Html {
     // A recording can be exported only as SVG or PNG. The other formats need a scenario to replay.
     let is_available = |action| !run.is_recorded() || matches!(action, ExportAction::Svg | ExportAction::Png);
     let web_page_button = web_page::button(&PageHandle::new(run, ui));

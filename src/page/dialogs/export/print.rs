@@ -19,14 +19,14 @@ const LAYOUTS: [(&str, f32, f32); 3] =
     [("upright", 720.0, 440.0), ("sideways", 1_000.0, 330.0), ("for-narrow", 440.0, 360.0)];
 
 #[derive(PartialEq, Properties)]
-pub struct PrintSheetProps {
+pub(crate) struct PrintSheetProps {
     /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
 }
 
 /// The printed page, which is empty until the browser is about to print.
 #[component]
-pub fn PrintSheet(props: &PrintSheetProps) -> Html {
+pub(crate) fn PrintSheet(props: &PrintSheetProps) -> Html {
     let page = use_page();
     let standalone = props.standalone;
     let sheet_ref = use_node_ref();

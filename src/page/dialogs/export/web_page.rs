@@ -44,7 +44,7 @@ struct Content {
 }
 
 /// Closes the menu and dialog, and downloads the current view as a web page.
-pub fn save_web_page(page: &PageHandle) {
+pub(crate) fn save_web_page(page: &PageHandle) {
     page.finish_typing();
     let content = current_content(page);
 

@@ -148,7 +148,7 @@ fn render_instructions(host: Host, is_figure: bool, is_local: bool, lang: Lang) 
 
 /// Shows the embed snippet for the moment at which the dialog was opened.
 #[component]
-pub fn EmbedDialog(props: &ShareProps) -> Html {
+pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     // Anonymizing loads another run.

@@ -20,7 +20,7 @@ use crate::page::panels;
 use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
 
 /// Returns the URL with which the page reloads itself in another language.
-pub fn reload_url(page: &PageHandle) -> PageUrl {
+pub(crate) fn reload_url(page: &PageHandle) -> PageUrl {
     let mut url = practice_url(page).unwrap_or_else(|| link_options(page, &shared(page, Opening::Now)).into());
     if url.text.is_some() && !page.is_editing() {
         // Unlike a recipient, the user keeps the story. The lesson's bookmark restores their answers.
@@ -32,7 +32,7 @@ pub fn reload_url(page: &PageHandle) -> PageUrl {
 }
 
 /// During Practice, returns the URL of its first question.
-pub fn practice_url(page: &PageHandle) -> Option<PageUrl> {
+pub(crate) fn practice_url(page: &PageHandle) -> Option<PageUrl> {
     let options = page.run.practice(|practice, player| match practice.exercise_seed {
         Some(seed) => PageUrl { seed: Some(seed), theme: page.theme, ..PageUrl::default() },
         None => PageUrl {
@@ -47,13 +47,13 @@ pub fn practice_url(page: &PageHandle) -> Option<PageUrl> {
 }
 
 /// Returns a link that opens `url` on the standalone page, or `None` if that page is not deployed.
-pub fn page_url(standalone: bool, url: &PageUrl) -> Option<String> {
+pub(crate) fn page_url(standalone: bool, url: &PageUrl) -> Option<String> {
     let is_deployed = standalone || site::app_url().is_some();
     is_deployed.then(|| base_url(standalone) + &url.to_fragment(None))
 }
 
 /// Returns the options that open `shared` with the sender's panels and selection.
-pub fn link_options(page: &PageHandle, shared: &Shared) -> PageUrl {
+pub(crate) fn link_options(page: &PageHandle, shared: &Shared) -> PageUrl {
     page.run.with_player(|player| {
         // The selection belongs to the sender's moment.
         let opens_at_first_step = shared.moment.is_none() && shared.scenario.has_steps();
@@ -91,7 +91,7 @@ fn name_in_link(player: &Player, mon: MonId) -> Named {
 }
 
 /// Opens the panel and selects the monitor and event that a link names. Shows an error for an unknown monitor.
-pub fn apply_selection(options: &PageUrl, run: &RunHandle, ui: &mut UiState) {
+pub(crate) fn apply_selection(options: &PageUrl, run: &RunHandle, ui: &mut UiState) {
     let panel = PANELS.iter().find(|(_, panel)| Some(*panel) == options.panel);
     ui.tab = panel.map_or("", |(id, _)| id);
 
@@ -117,12 +117,12 @@ pub(super) fn base_url(standalone: bool) -> String {
 }
 
 /// Whether an absolute URL works only on this computer.
-pub fn is_local_url(url: &str) -> bool {
+pub(crate) fn is_local_url(url: &str) -> bool {
     Url::new(url).is_ok_and(|url| is_local_hostname(&url.hostname()))
 }
 
 /// Returns a minimal link to the current moment, for printing, if a suitable one exists.
-pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
+pub(crate) fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
     let shared = shared(page, Opening::Now);
     let PageUrl { text, scenario, seed, at, .. } = shared.options();
     let mut url = PageUrl { text, scenario, seed, at, ..PageUrl::default() };

@@ -15,7 +15,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-pub use self::link::{apply_selection, is_local_url, link_options, page_url, practice_url, reload_url, short_link};
+pub(crate) use self::link::{
+    apply_selection, is_local_url, link_options, page_url, practice_url, reload_url, short_link,
+};
 use self::link::{base_url, use_link};
 use super::export;
 use crate::page::browser::{address, icon, site, use_element};
@@ -24,10 +26,10 @@ use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
 use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
 use crate::page::{navigation, story, troubleshoot};
 
-pub use embed::EmbedDialog;
+pub(crate) use embed::EmbedDialog;
 
 /// Returns what the recipient of a link, an embed or an exported file gets.
-pub fn shared(page: &PageHandle, opening: Opening) -> Shared {
+pub(crate) fn shared(page: &PageHandle, opening: Opening) -> Shared {
     let is_course_lesson = story::built_in_src(page).is_some();
     page.run.story().with_lesson(|lesson, player| {
         let share = |draft: Option<&Draft>| Shared::new(&Sender { player, lesson, draft, is_course_lesson }, opening);
@@ -53,7 +55,7 @@ fn omissions(page: &PageHandle, shared: &Shared, lead_in: Option<Phrase>) -> Htm
 }
 
 /// The Share menu: Link, Embed and Export. On disk, Web page replaces the first two.
-pub fn menu(page: &PageHandle) -> Html {
+pub(crate) fn menu(page: &PageHandle) -> Html {
     let lang = page.lang;
     let render_item = |label: Phrase, change: Change| menu_item(lang.say(label), page.on_click(change));
     let is_troubleshooting = page.view == View::Troubleshoot;
@@ -94,12 +96,12 @@ fn shows_real_cluster(page: &PageHandle) -> bool {
 }
 
 /// Whether a link or a web page can reproduce the view. A bundle has neither the standalone page nor its packed script.
-pub fn can_share(page: &PageHandle) -> bool {
+pub(crate) fn can_share(page: &PageHandle) -> bool {
     site::app_url().is_some() && (has_scenario(page) || !shows_real_cluster(page))
 }
 
 /// Returns the URL of a view that needs no scenario, such as the Learn list.
-pub fn mode_url(page: &PageHandle) -> Option<PageUrl> {
+pub(crate) fn mode_url(page: &PageHandle) -> Option<PageUrl> {
     if page.view == View::Run || shows_real_cluster(page) {
         return None;
     }
@@ -108,7 +110,7 @@ pub fn mode_url(page: &PageHandle) -> Option<PageUrl> {
 
 /// Saves a web page as soon as it is rendered. The editor, which cannot depend on the dialogs, requests that too.
 #[component]
-pub fn SaveWebPage() -> Html {
+pub(crate) fn SaveWebPage() -> Html {
     let page = use_page();
     use_effect_with((), move |()| {
         if is_imported_from_ceph(&page) && page.view == View::Run {
@@ -121,7 +123,7 @@ pub fn SaveWebPage() -> Html {
     Html::default()
 }
 
-pub fn export_dialog(page: &PageHandle) -> Html {
+pub(crate) fn export_dialog(page: &PageHandle) -> Html {
     html! {
         <Modal title={page.lang.say(Phrase::ExportTitle)} is_sticky=false>
             <div class="paste">
@@ -136,7 +138,7 @@ pub fn export_dialog(page: &PageHandle) -> Html {
 }
 
 /// Renders a link that opens the current moment on the standalone page. Shown only if the top bar is hidden.
-pub fn standalone_link(page: &PageHandle) -> Html {
+pub(crate) fn standalone_link(page: &PageHandle) -> Html {
     if page.parts.has_top_bar() {
         return Html::default();
     }
@@ -198,7 +200,7 @@ fn select_on_focus(event: FocusEvent) {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct ShareProps {
+pub(crate) struct ShareProps {
     /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
 }
@@ -244,7 +246,7 @@ fn shared_url(page: &PageHandle, shared: &Shared) -> PageUrl {
 }
 
 #[component]
-pub fn ShareDialog(props: &ShareProps) -> Html {
+pub(crate) fn ShareDialog(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let load_count = page.run.revision().loads;

@@ -11,7 +11,7 @@ use crate::page::experiments::subject::Subject;
 
 /// The aspect of the scenario that differs between the two compared runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum ChangeKind {
+pub(super) enum ChangeKind {
     Strategy,
     Edition,
     Monitors,
@@ -21,9 +21,10 @@ pub enum ChangeKind {
 }
 
 impl ChangeKind {
-    pub const ALL: [Self; 6] = [Self::Strategy, Self::Edition, Self::Monitors, Self::Option, Self::Rule, Self::Action];
+    pub(super) const ALL: [Self; 6] =
+        [Self::Strategy, Self::Edition, Self::Monitors, Self::Option, Self::Rule, Self::Action];
 
-    pub const fn title(self) -> Phrase {
+    pub(super) const fn title(self) -> Phrase {
         match self {
             Self::Strategy => Phrase::CompareStrategy,
             Self::Edition => Phrase::CompareEdition,
@@ -55,7 +56,7 @@ impl ChangeKind {
     }
 
     /// Returns the values for the drop-down menu, or an empty slice if the user enters the value as text.
-    pub const fn choices(self) -> &'static [&'static str] {
+    pub(super) const fn choices(self) -> &'static [&'static str] {
         match self {
             Self::Strategy => &Strategy::NAMES,
             Self::Edition => &Edition::NAMES,
@@ -65,7 +66,7 @@ impl ChangeKind {
     }
 
     /// Returns the label of each of the [`choices`](Self::choices).
-    pub fn choice_labels(self, scenario: &Scenario) -> Vec<String> {
+    pub(super) fn choice_labels(self, scenario: &Scenario) -> Vec<String> {
         match self {
             Self::Edition => Edition::ALL.map(|edition| scenario.release_name_in(edition)).to_vec(),
             _ => self.choices().iter().map(|choice| (*choice).to_owned()).collect(),
@@ -75,7 +76,7 @@ impl ChangeKind {
 
 /// The values entered in the Compare form.
 #[derive(Clone, PartialEq)]
-pub struct Draft {
+pub(super) struct Draft {
     pub kind: ChangeKind,
     /// The kind of fault to add if the scenario has none. Derived from `kind` until the user chooses one.
     pub fault_kind: Option<FaultQuestionKind>,
@@ -91,17 +92,17 @@ pub struct Draft {
 }
 
 impl Draft {
-    pub fn new(subject: &Subject) -> Self {
+    pub(super) fn new(subject: &Subject) -> Self {
         let kind = ChangeKind::suggest(subject);
         Self::suggest(kind, Some(kind.default_fault()), subject)
     }
 
-    pub fn with_kind(&self, kind: ChangeKind, subject: &Subject) -> Self {
+    pub(super) fn with_kind(&self, kind: ChangeKind, subject: &Subject) -> Self {
         let fault_kind = if self.is_fault_chosen { self.fault_kind } else { Some(kind.default_fault()) };
         Self { is_fault_chosen: self.is_fault_chosen, ..Self::suggest(kind, fault_kind, subject) }
     }
 
-    pub fn with_fault_kind(&self, fault_kind: Option<FaultQuestionKind>, subject: &Subject) -> Self {
+    pub(super) fn with_fault_kind(&self, fault_kind: Option<FaultQuestionKind>, subject: &Subject) -> Self {
         // The action to replace may be the added fault, so it has to be suggested again.
         let draft =
             if self.kind == ChangeKind::Action { Self::suggest(self.kind, fault_kind, subject) } else { self.clone() };
@@ -141,7 +142,7 @@ impl Draft {
 
     /// Selects the action to replace. Suggests a quorum exit instead of a kill and the reverse, and a kill of the
     /// lowest rank as an added action.
-    pub fn with_replaced_action(&self, replaced_action: Option<Scripted>, scenario: &Scenario) -> Self {
+    pub(super) fn with_replaced_action(&self, replaced_action: Option<Scripted>, scenario: &Scenario) -> Self {
         let suggestion = match replaced_action.as_ref().map(|scripted| &scripted.action) {
             Some(Action::Kill(mons)) if mons.len() == 1 => Some(("quorum exit", mons[0])),
             Some(Action::QuorumExit(mon)) => Some(("kill", *mon)),
@@ -152,19 +153,19 @@ impl Draft {
         Self { replaced_action, value: value.unwrap_or_default(), ..self.clone() }
     }
 
-    pub fn with_option(&self, option_index: usize, scenario: &Scenario) -> Self {
+    pub(super) fn with_option(&self, option_index: usize, scenario: &Scenario) -> Self {
         let draft = Self { option_index, ..self.clone() };
         Self { value: draft.first_run_value(scenario).unwrap_or_default(), ..draft }
     }
 
     /// Selects a rule, with the state that the first run does not have.
-    pub fn with_rule(&self, rule: ElectionRule, scenario: &Scenario) -> Self {
+    pub(super) fn with_rule(&self, rule: ElectionRule, scenario: &Scenario) -> Self {
         let value = if scenario.rules_off.contains(rule) { "on" } else { "off" };
         Self { rule, value: value.to_owned(), ..self.clone() }
     }
 
     /// Returns the first run's value of the compared setting, or `None` if the comparison changes an action.
-    pub fn first_run_value(&self, scenario: &Scenario) -> Option<String> {
+    pub(super) fn first_run_value(&self, scenario: &Scenario) -> Option<String> {
         let current_setting = match self.kind {
             ChangeKind::Strategy => Change::Strategy(scenario.strategy),
             ChangeKind::Edition => return Some(scenario.release_name()),
@@ -180,7 +181,7 @@ impl Draft {
 
     /// Returns `scenario` with the second run's changes attached. `scenario` must come from [`Scenario::plain`]. Fails
     /// if the input is invalid or the two runs would be identical.
-    pub fn build_comparison(&self, scenario: &Scenario) -> Result<Scenario, Said> {
+    pub(super) fn build_comparison(&self, scenario: &Scenario) -> Result<Scenario, Said> {
         let compare = self.parse_changes(scenario)?;
         let base_scenario = scenario.prepared_for(&compare)?;
         let first_run = Scenario { compare, ..base_scenario };
@@ -220,7 +221,7 @@ fn is_unchanged(change: &Change, scenario: &Scenario) -> bool {
 }
 
 /// The actions that the form offers to replace.
-pub fn replaceable_actions(scenario: &Scenario) -> Vec<Scripted> {
+pub(super) fn replaceable_actions(scenario: &Scenario) -> Vec<Scripted> {
     /// The maximum number of actions in the drop-down menu, beyond which it would be unusable.
     const MAX_ACTIONS: usize = 200;
 

@@ -22,12 +22,12 @@ use draft::{ChangeKind, Draft, replaceable_actions};
 const OPEN_DELAY_AFTER_FAULT: Span = Span::from_secs(30);
 
 #[derive(PartialEq, Properties)]
-pub struct CompareProps {
+pub(super) struct CompareProps {
     pub subject: Rc<Subject>,
 }
 
 #[component]
-pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
+pub(super) fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     let page = &use_page();
     let draft = use_state(|| Draft::new(subject));
     let error = use_state(|| None::<Said>);

@@ -16,7 +16,7 @@ const MIN_BAR_PERCENT: u64 = 7;
 
 /// The per-run quantity that a histogram shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Metric {
+pub(super) enum Metric {
     BlockedTime,
     ElectionCount,
 }
@@ -63,7 +63,7 @@ impl Metric {
 }
 
 /// Renders the histograms. Clicking a bar calls `open_run` with the indices of its variant and of one of its runs.
-pub fn view(metric: Metric, series: &[(String, &Tally)], open_run: &Callback<(usize, u32)>, lang: Lang) -> Html {
+pub(super) fn view(metric: Metric, series: &[(String, &Tally)], open_run: &Callback<(usize, u32)>, lang: Lang) -> Html {
     let distributions = series.iter().map(|(_, tally)| metric.distribution(tally));
     let axis = HistogramAxis::fitting(distributions, MAX_BINS);
     let histograms = series.iter().enumerate().map(|(variant_index, (label, tally))| {

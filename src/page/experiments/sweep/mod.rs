@@ -33,7 +33,7 @@ struct Axis {
     values: String,
 }
 
-pub struct SweepForm {
+pub(super) struct SweepForm {
     fault_kind: Option<FaultQuestionKind>,
     axes: [Axis; 2],
     run_count: String,
@@ -115,7 +115,7 @@ fn start_preset(handle: &SweepHandle) {
     let _always_ok = start_sweep(handle);
 }
 
-pub fn view(handle: &SweepHandle, subject: &Subject) -> Html {
+pub(super) fn view(handle: &SweepHandle, subject: &Subject) -> Html {
     let lang = handle.page.lang;
     let state = handle.state();
     let form = &state.form;

@@ -19,7 +19,7 @@ use crate::page::widgets::with_code;
 /// would otherwise exceed the length limit for titles.
 const MAX_TITLE_PART_CHARS: usize = 80;
 
-pub struct SweepResults {
+pub(crate) struct SweepResults {
     sweep: Sweep,
     /// The accumulated statistics for each variant (combination of settings), in the order of `sweep.variants()`.
     tallies: Vec<Tally>,
@@ -27,7 +27,7 @@ pub struct SweepResults {
 }
 
 impl SweepResults {
-    pub fn new(sweep: Sweep, original: &Scenario, is_preset: bool) -> Self {
+    pub(crate) fn new(sweep: Sweep, original: &Scenario, is_preset: bool) -> Self {
         let notes = setup_notes(&sweep, original, is_preset);
         Self { tallies: vec![Tally::default(); sweep.variants().len()], sweep, notes }
     }
@@ -125,7 +125,7 @@ fn variant_label(variant: &Variant, separator: &str, lang: Lang) -> String {
     }
 }
 
-pub fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Option<Html> {
+pub(super) fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Option<Html> {
     let results = &job.results;
     let (finished_runs, _) = results.progress();
     if finished_runs == 0 {

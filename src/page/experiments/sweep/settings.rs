@@ -6,14 +6,14 @@ use monscope_core::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use monscope_core::scenario::syntax::Number;
 use monscope_core::scenario::{Change, Scenario};
 
-pub fn names() -> impl Iterator<Item = &'static str> {
+pub(super) fn names() -> impl Iterator<Item = &'static str> {
     let is_numeric = |unit| matches!(unit, Unit::Seconds | Unit::Factor | Unit::Count | Unit::Margin);
     let options = OPTIONS.iter().filter(move |option| !option.idle && is_numeric(option.unit));
     let settings = ["monitors", "strategy", "edition", "latency", "loss"];
     settings.into_iter().chain(ElectionRule::NAMES).chain(options.map(|option| option.name))
 }
 
-pub fn example_values(name: &str, scenario: &Scenario) -> String {
+pub(super) fn example_values(name: &str, scenario: &Scenario) -> String {
     match name {
         "monitors" => example_monitor_counts(scenario).join(","),
         "strategy" => "classic,connectivity".to_owned(),

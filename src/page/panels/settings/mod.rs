@@ -65,7 +65,7 @@ impl SettingsDraft {
 }
 
 #[component]
-pub fn SettingsView() -> Html {
+pub(crate) fn SettingsView() -> Html {
     let page = &use_page();
     let (load_count, user_action_count) =
         use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.by_hand())));

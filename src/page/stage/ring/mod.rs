@@ -41,7 +41,7 @@ const EPOCH_PULSE_MS: u32 = 600;
 const EPOCH_PULSE_RADIUS_PX: f32 = 10.0;
 
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct Highlights {
+pub(crate) struct Highlights {
     pub selected_mon: Option<MonId>,
     /// The monitor that the current note or hovered link refers to.
     pub mentioned_mon: Option<MonId>,
@@ -51,7 +51,7 @@ pub struct Highlights {
 
 /// A shared handle to the drawing of a cluster, whose monitors are arranged in a ring.
 #[derive(Clone)]
-pub struct Ring(Rc<RingInner>);
+pub(crate) struct Ring(Rc<RingInner>);
 
 impl PartialEq for Ring {
     fn eq(&self, other: &Self) -> bool {
@@ -115,7 +115,7 @@ struct LayoutKey {
 
 impl Ring {
     /// Creates a ring in `parent` and subscribes it to `run`. Returns `None` if the browser cannot draw it.
-    pub fn new(parent: &Element, run: &RunHandle, lang: Lang) -> Option<Self> {
+    pub(crate) fn new(parent: &Element, run: &RunHandle, lang: Lang) -> Option<Self> {
         let document = parent.owner_document()?;
         let element: HtmlElement = document.create_element("div").ok()?.unchecked_into();
         element.set_class_name("board");
@@ -159,7 +159,7 @@ impl Ring {
     }
 
     /// Like [`Self::new`], but the monitors and links are not interactive.
-    pub fn for_figure(parent: &Element, run: &RunHandle, lang: Lang) -> Option<Self> {
+    pub(crate) fn for_figure(parent: &Element, run: &RunHandle, lang: Lang) -> Option<Self> {
         let ring = Self::new(parent, run, lang)?;
         ring.0.is_figure.set(true);
         Some(ring)
@@ -180,12 +180,12 @@ impl Ring {
         *self.0.observers.borrow_mut() = Some((subscription, size_observer));
     }
 
-    pub fn element(&self) -> &HtmlElement {
+    pub(crate) fn element(&self) -> &HtmlElement {
         &self.0.element
     }
 
     /// Sets the highlighted monitors and the language, and repaints if either has changed.
-    pub fn set_highlights(&self, highlights: Highlights, lang: Lang) {
+    pub(crate) fn set_highlights(&self, highlights: Highlights, lang: Lang) {
         {
             let mut state = self.0.state.borrow_mut();
             if state.highlights == highlights && state.lang == lang {
@@ -201,33 +201,33 @@ impl Ring {
 
     /// Registers a callback for the positions of the partition buttons. It is called immediately and after every
     /// change.
-    pub fn on_partition_change(&self, callback: Callback<Option<PartitionControls>>) {
+    pub(crate) fn on_partition_change(&self, callback: Callback<Option<PartitionControls>>) {
         let mut state = self.0.state.borrow_mut();
         callback.emit(state.partition_controls.clone());
         state.on_partition_change = callback;
     }
 
-    pub fn reload_palette(&self) {
+    pub(crate) fn reload_palette(&self) {
         self.0.reload_palette();
     }
 
-    pub fn update_size(&self) {
+    pub(crate) fn update_size(&self) {
         self.0.update_size();
     }
 
     /// Returns the message nearest to a point, if it is within `radius` pixels.
-    pub fn message_at(&self, x: f32, y: f32, radius: f32) -> Option<FlyingMessage> {
+    pub(crate) fn message_at(&self, x: f32, y: f32, radius: f32) -> Option<FlyingMessage> {
         let state = self.0.state.borrow();
         state.frame.hit(x, y, radius).copied()
     }
 
-    pub fn message(&self, id: u32) -> Option<FlyingMessage> {
+    pub(crate) fn message(&self, id: u32) -> Option<FlyingMessage> {
         let state = self.0.state.borrow();
         state.frame.find(&self.0.run.scene(), id).copied()
     }
 
     /// Returns a monitor's circle as `(x, y, radius)`.
-    pub fn monitor_circle(&self, mon: MonId) -> Option<(f32, f32, f32)> {
+    pub(crate) fn monitor_circle(&self, mon: MonId) -> Option<(f32, f32, f32)> {
         let state = self.0.state.borrow();
         let (_, layout) = state.cached_layout.as_ref()?;
         let position = layout.spot(mon)?;

@@ -22,7 +22,7 @@ use crate::page::browser::{now_ms, site};
 use drafts::{BrowserStorage, fingerprint};
 
 /// The id of the editor's panel.
-pub const EDITOR_TAB: &str = "editor";
+pub(crate) const EDITOR_TAB: &str = "editor";
 
 /// Maximum duration of an update that runs on every keystroke. Slower updates wait for a pause in typing.
 const MAX_IMMEDIATE_UPDATE_MS: f64 = 60.0;
@@ -33,7 +33,7 @@ const MAX_IMMEDIATE_EVENTS: u32 = 20_000;
 const TYPING_PAUSE_MS: u32 = 400;
 
 #[derive(Clone, Default)]
-pub struct EditorHandle(Rc<EditorState>);
+pub(crate) struct EditorHandle(Rc<EditorState>);
 
 impl PartialEq for EditorHandle {
     fn eq(&self, other: &Self) -> bool {
@@ -69,18 +69,18 @@ struct EditSession {
 }
 
 impl EditorHandle {
-    pub fn new(uses_storage: bool, source_text: Option<String>) -> Self {
+    pub(crate) fn new(uses_storage: bool, source_text: Option<String>) -> Self {
         let drafts = DraftStore::load(BrowserStorage { is_enabled: uses_storage });
         Self(Rc::new(EditorState { drafts: drafts.into(), source_text: source_text.into(), ..EditorState::default() }))
     }
 
     /// Provides the text that the run was loaded from, so that the editor can show its comments.
-    pub fn set_source(&self, text: Option<String>) {
+    pub(crate) fn set_source(&self, text: Option<String>) {
         self.0.source_text.replace(text);
     }
 
     /// Calls `read` with each draft that the user can switch to, and whether the browser has refused to store it.
-    pub fn map_other_drafts<T>(&self, read: impl Fn(&SavedDraft, bool) -> T) -> Vec<T> {
+    pub(crate) fn map_other_drafts<T>(&self, read: impl Fn(&SavedDraft, bool) -> T) -> Vec<T> {
         let store = self.0.drafts.borrow();
         // The open draft, if it is saved, comes first in the store.
         let others = store.drafts().skip(usize::from(self.has_draft()));
@@ -90,34 +90,34 @@ impl EditorHandle {
             .collect()
     }
 
-    pub fn find_draft(&self, predicate: impl Fn(&SavedDraft) -> bool) -> Option<SavedDraft> {
+    pub(crate) fn find_draft(&self, predicate: impl Fn(&SavedDraft) -> bool) -> Option<SavedDraft> {
         self.0.drafts.borrow().drafts().find(|draft| predicate(draft)).cloned()
     }
 
     /// Whether the open text is one of the drafts, even if only in memory.
-    pub fn has_draft(&self) -> bool {
+    pub(crate) fn has_draft(&self) -> bool {
         self.0.session.borrow().as_ref().is_some_and(|session| session.is_saved)
     }
 
     /// Reads what other tabs have stored. Returns whether the drafts have changed.
-    pub fn refresh_drafts(&self) -> bool {
+    pub(crate) fn refresh_drafts(&self) -> bool {
         let mut store = self.0.drafts.borrow_mut();
         let old_drafts: Vec<SavedDraft> = store.drafts().cloned().collect();
         store.refresh();
         store.drafts().ne(&old_drafts)
     }
 
-    pub fn pending_text(&self) -> Option<Rc<str>> {
+    pub(crate) fn pending_text(&self) -> Option<Rc<str>> {
         self.0.pending_edit.borrow().as_ref().map(|(text, _)| text.clone())
     }
 
     /// Returns an id that changes whenever another draft is opened.
-    pub fn draft_id(&self) -> u32 {
+    pub(crate) fn draft_id(&self) -> u32 {
         self.0.draft_id.get()
     }
 
     /// Returns a warning if the open draft will not outlive the tab.
-    pub fn storage_warning(&self) -> Option<Phrase> {
+    pub(crate) fn storage_warning(&self) -> Option<Phrase> {
         let store = self.0.drafts.borrow();
         let session = self.0.session.borrow();
         let session = session.as_ref()?;
@@ -136,12 +136,12 @@ impl EditorHandle {
     }
 
     /// Whether the open draft contains data from a real cluster, and so may be saved only in session storage.
-    pub fn is_private(&self) -> bool {
+    pub(crate) fn is_private(&self) -> bool {
         self.0.session.borrow().as_ref().is_some_and(|session| session.is_private)
     }
 
     /// Takes a step in the open draft's undo history, and returns the edit to make.
-    pub fn step_history(&self, step: fn(&mut TextHistory) -> Option<TextEdit>) -> Option<TextEdit> {
+    pub(crate) fn step_history(&self, step: fn(&mut TextHistory) -> Option<TextEdit>) -> Option<TextEdit> {
         self.with_session(|EditSession { draft, history, .. }| {
             history.record(draft.text(), false);
             step(history)
@@ -172,23 +172,23 @@ impl EditorHandle {
 
 impl PageHandle {
     /// Calls `read` with the open draft. Returns `None` unless the current run was loaded from that draft.
-    pub fn with_draft<T>(&self, read: impl FnOnce(&Draft) -> T) -> Option<T> {
+    pub(crate) fn with_draft<T>(&self, read: impl FnOnce(&Draft) -> T) -> Option<T> {
         let session = self.editor.0.session.borrow();
         let load_count = self.run.first().revision().loads;
         session.as_ref().filter(|session| session.load_count == load_count).map(|session| read(&session.draft))
     }
 
-    pub fn is_editing(&self) -> bool {
+    pub(crate) fn is_editing(&self) -> bool {
         self.with_draft(|_| ()).is_some()
     }
 
     /// Whether the open draft is a story or a lesson.
-    pub fn draft_has_steps(&self) -> bool {
+    pub(crate) fn draft_has_steps(&self) -> bool {
         self.with_draft(|draft| draft.analysis().scenario.iter().any(Scenario::has_steps)) == Some(true)
     }
 
     /// Handles an edit. The update is deferred until a pause in typing if it would be slow.
-    pub fn on_text_input(&self, text: &str, extends_undo_step: bool) {
+    pub(crate) fn on_text_input(&self, text: &str, extends_undo_step: bool) {
         self.editor.with_session(|session| session.history.record(text, extends_undo_step));
 
         let page = self.clone();
@@ -207,14 +207,14 @@ impl PageHandle {
     }
 
     /// Brings the draft and the run up to date with what was typed.
-    pub fn finish_typing(&self) {
+    pub(crate) fn finish_typing(&self) {
         let Some((text, _)) = self.editor.0.pending_edit.take() else { return };
         self.editor.with_session(|session| session.draft.set_text(text.to_string()));
         self.commit_draft(None);
     }
 
     /// Seeks to a rounded time and returns it, so that a newly inserted line gets a short timestamp.
-    pub fn seek_to_rounded_time(&self) -> Time {
+    pub(crate) fn seek_to_rounded_time(&self) -> Time {
         self.finish_typing();
         let run = self.run.first();
         run.go_to(run.with_player(rounded_now));
@@ -222,7 +222,7 @@ impl PageHandle {
     }
 
     /// Writes the settings of `scenario` into the text.
-    pub fn write_settings(&self, scenario: &Scenario) {
+    pub(crate) fn write_settings(&self, scenario: &Scenario) {
         self.finish_typing();
         if self.check_runnable() {
             self.editor.with_session(|session| session.draft.set_settings(scenario));

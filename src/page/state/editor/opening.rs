@@ -30,7 +30,7 @@ impl EditSession {
 
 impl PageHandle {
     /// Keeps the editor in step with the run. It is called after each render of the page.
-    pub fn sync_editor(&self) {
+    pub(crate) fn sync_editor(&self) {
         if self.view != View::Run || !self.parts.has_all() {
             return;
         }
@@ -60,7 +60,7 @@ impl PageHandle {
     }
 
     /// Opens the run in the editor. If the run has no draft, `prefers_draft` opens the latest draft instead.
-    pub fn edit_run(&self, prefers_draft: bool) {
+    pub(crate) fn edit_run(&self, prefers_draft: bool) {
         let run = self.run.first();
         let (at, _) = run.target_moment();
         let prefers_draft = prefers_draft || self.is_default_sandbox();
@@ -103,7 +103,7 @@ impl PageHandle {
     }
 
     /// Opens a saved draft, or else an empty one.
-    pub fn open_draft(&self, saved_draft: Option<&SavedDraft>) {
+    pub(crate) fn open_draft(&self, saved_draft: Option<&SavedDraft>) {
         self.finish_typing();
         let text = saved_draft.map_or("", |saved_draft| &saved_draft.content.text);
         self.editor.start_session(EditSession::new(Draft::new(text, &sandbox_scenario())), saved_draft);
@@ -112,7 +112,7 @@ impl PageHandle {
     }
 
     /// Deletes the open draft, and opens an empty one.
-    pub fn delete_draft(&self) {
+    pub(crate) fn delete_draft(&self) {
         self.finish_typing();
         if self.editor.has_draft() {
             self.editor.0.drafts.borrow_mut().delete_current();
@@ -121,14 +121,14 @@ impl PageHandle {
     }
 
     /// Returns to the open draft, if there is one.
-    pub fn resume_editor(&self) -> bool {
+    pub(crate) fn resume_editor(&self) -> bool {
         let Some(at) = self.editor.with_session(|session| session.resume_at) else { return false };
         self.show_draft(at);
         true
     }
 
     /// Opens the story or lesson in the editor.
-    pub fn edit_story(&self) {
+    pub(crate) fn edit_story(&self) {
         // The draft would otherwise combine the user's actions with those that they had suspended.
         if self.run.with_player(Player::takeover_time).is_some() {
             self.run.story().return_to_story();
@@ -149,7 +149,7 @@ impl PageHandle {
     }
 
     /// Shows the draft as a learner would see it.
-    pub fn preview_draft(&self) {
+    pub(crate) fn preview_draft(&self) {
         self.finish_typing();
         if let Some(scenario) = self.with_draft(|draft| draft.analysis().scenario.clone()).flatten() {
             self.open_story(scenario, None);
@@ -157,12 +157,12 @@ impl PageHandle {
     }
 
     /// Calls `read` with the open draft, if that is the story that is shown.
-    pub fn with_previewed_draft<T>(&self, read: impl FnOnce(&Draft) -> T) -> Option<T> {
+    pub(crate) fn with_previewed_draft<T>(&self, read: impl FnOnce(&Draft) -> T) -> Option<T> {
         let session = self.editor.0.session.borrow();
         session.as_ref().filter(|session| self.is_preview_of(session)).map(|session| read(&session.draft))
     }
 
-    pub fn is_previewing_draft(&self) -> bool {
+    pub(crate) fn is_previewing_draft(&self) -> bool {
         self.with_previewed_draft(|_| ()).is_some()
     }
 

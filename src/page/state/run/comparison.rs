@@ -69,23 +69,23 @@ impl SecondRun {
 
 impl RunHandle {
     /// Returns the first run of the comparison, or this run if it is not a second run.
-    pub fn first(&self) -> Self {
+    pub(crate) fn first(&self) -> Self {
         self.0.first_if_second().map_or_else(|| self.clone(), Self)
     }
 
     /// Returns the second run, if one is currently shown beside this run.
-    pub fn second(&self) -> Option<Self> {
+    pub(crate) fn second(&self) -> Option<Self> {
         let second = self.0.second()?;
         let is_shown = self.comparison(|_| ()).is_some();
         is_shown.then_some(second)
     }
 
-    pub fn is_second(&self) -> bool {
+    pub(crate) fn is_second(&self) -> bool {
         matches!(self.0.role, ComparisonRole::Second(_))
     }
 
     /// Reads the comparison that this run is part of, if it is shown now.
-    pub fn comparison<T>(&self, read: impl FnOnce(&Comparison) -> T) -> Option<T> {
+    pub(crate) fn comparison<T>(&self, read: impl FnOnce(&Comparison) -> T) -> Option<T> {
         let first_run = self.first();
         let ComparisonRole::First(second) = &first_run.0.role else { return None };
         let second = second.borrow();

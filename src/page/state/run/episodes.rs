@@ -13,7 +13,7 @@ use crate::page::browser::prefers_reduced_motion;
 
 impl RunHandle {
     /// Returns all episodes that have begun, however long their analysis takes.
-    pub fn episode_views(&self, lang: Lang) -> Vec<EpisodeView> {
+    pub(crate) fn episode_views(&self, lang: Lang) -> Vec<EpisodeView> {
         self.finish_seek();
         self.0.with_phases_mut(|player, phases| {
             phases.episodes.complete(player, usize::MAX);
@@ -22,18 +22,18 @@ impl RunHandle {
     }
 
     /// Returns the current episode's conclusion, or else its latest step.
-    pub fn latest_statement(&self, lang: Lang) -> String {
+    pub(crate) fn latest_statement(&self, lang: Lang) -> String {
         let text = self.phases(|phases, player| Some(phases.episodes.current(player)?.text(player, lang)));
         text.map(|text| text.latest(lang)).unwrap_or_default()
     }
 
-    pub fn pause_at(&self, at: Time) {
+    pub(crate) fn pause_at(&self, at: Time) {
         self.pause_for_step();
         self.go_to(at);
     }
 
     /// Plays to the next step and pauses, or jumps to the previous one.
-    pub fn skip_step(&self, direction: Direction) {
+    pub(crate) fn skip_step(&self, direction: Direction) {
         if self.is_recorded() {
             // A recording has no episodes.
             self.skip(Stride::Election, direction);
@@ -66,7 +66,7 @@ impl RunHandle {
     }
 
     /// Plays the rest of the current episode, and pauses.
-    pub fn play_to_conclusion(&self) {
+    pub(crate) fn play_to_conclusion(&self) {
         let end = self.0.with_phases_mut(|player, phases| {
             phases.episodes.complete(player, 0);
             phases.episodes.conclusion_time(player)
@@ -77,7 +77,7 @@ impl RunHandle {
     }
 
     /// Whether the run is paused, or is playing only to the next step.
-    pub fn is_stepping(&self) -> bool {
+    pub(crate) fn is_stepping(&self) -> bool {
         !self.is_playing() || self.0.playback.step_stop_time.get().is_some()
     }
 

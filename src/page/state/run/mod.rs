@@ -39,11 +39,11 @@ use comparison::ComparisonRole;
 use features::{AppFeatures, Features, FigureFeatures};
 use playback::{Playback, reschedule_frames};
 use refresh_rate::Redraw;
-pub use subscription::{Subscription, UpdateRate, use_run, use_run_at};
+pub(crate) use subscription::{Subscription, UpdateRate, use_run, use_run_at};
 
 /// A shared handle to the run that a page shows.
 #[derive(Clone)]
-pub struct RunHandle(Rc<RunState>);
+pub(crate) struct RunHandle(Rc<RunState>);
 
 impl PartialEq for RunHandle {
     fn eq(&self, other: &Self) -> bool {
@@ -53,7 +53,7 @@ impl PartialEq for RunHandle {
 
 /// Change counters, for use as cache keys and with [`use_run`].
 #[derive(Clone, Copy, Default, PartialEq)]
-pub struct Revision {
+pub(crate) struct Revision {
     /// Incremented by every action, overlay change and seek, any of which can invalidate cached results.
     pub history: u32,
     /// Incremented by every jump in time, including undo and loads, so that listeners can ignore the skipped events.
@@ -115,7 +115,7 @@ struct RunState {
 }
 
 /// Suspends playback until it is dropped, without changing [`RunHandle::is_playing`].
-pub struct PauseGuard(Weak<RunState>);
+pub(crate) struct PauseGuard(Weak<RunState>);
 
 impl Drop for PauseGuard {
     fn drop(&mut self) {
@@ -127,19 +127,19 @@ impl Drop for PauseGuard {
 
 impl RunHandle {
     /// Creates a run that is paused at the start of the scenario.
-    pub fn new(scenario: Scenario) -> Self {
+    pub(crate) fn new(scenario: Scenario) -> Self {
         let run = Self::with_features(new_player(scenario), &AppFeatures { compares: true });
         run.0.update_comparison();
         run
     }
 
     /// Like [`Self::new`], but never creates a second run.
-    pub fn without_comparison(scenario: Scenario) -> Self {
+    pub(crate) fn without_comparison(scenario: Scenario) -> Self {
         Self::with_features(new_player(scenario), &AppFeatures { compares: false })
     }
 
     /// Creates a run without stories, loops and comparisons.
-    pub fn for_figure(player: Player) -> Self {
+    pub(crate) fn for_figure(player: Player) -> Self {
         Self::with_features(player, &FigureFeatures)
     }
 
@@ -182,12 +182,12 @@ impl RunHandle {
         }))
     }
 
-    pub fn with_player<T>(&self, read: impl FnOnce(&Player) -> T) -> T {
+    pub(crate) fn with_player<T>(&self, read: impl FnOnce(&Player) -> T) -> T {
         read(&self.0.player.borrow())
     }
 
     /// The current scene. It is cached between events, so its time may lag.
-    pub fn scene(&self) -> Rc<Scene> {
+    pub(crate) fn scene(&self) -> Rc<Scene> {
         self.with_source(|source| {
             let mut cache = self.0.cached_scene.borrow_mut();
             if let Some((version, scene)) = &*cache
@@ -207,7 +207,7 @@ impl RunHandle {
     }
 
     /// Returns the change counters. The second run of a comparison takes most of them from the first.
-    pub fn revision(&self) -> Revision {
+    pub(crate) fn revision(&self) -> Revision {
         let own_revision = self.0.revision.get();
         let Some(first_revision) = self.0.first_if_second().map(|first_run| first_run.revision.get()) else {
             return own_revision;
@@ -220,45 +220,45 @@ impl RunHandle {
         }
     }
 
-    pub fn is_playing(&self) -> bool {
+    pub(crate) fn is_playing(&self) -> bool {
         self.0.playback.is_playing.get()
     }
 
     /// Whether the page was asked not to play automatically.
-    pub fn is_autoplay_disabled(&self) -> bool {
+    pub(crate) fn is_autoplay_disabled(&self) -> bool {
         self.0.is_autoplay_disabled.get()
     }
 
     /// The progress of the running export in percent, if there is one.
-    pub fn export_progress(&self) -> Option<u8> {
+    pub(crate) fn export_progress(&self) -> Option<u8> {
         self.0.export_progress.get()
     }
 
-    pub fn set_export_progress(&self, percent: Option<u8>) {
+    pub(crate) fn set_export_progress(&self, percent: Option<u8>) {
         if self.0.export_progress.replace(percent) != percent {
             self.0.notify(UpdateRate::Text);
         }
     }
 
     /// Whether a [`PauseGuard`] is suspending playback, for example while a menu is open.
-    pub fn is_suspended(&self) -> bool {
+    pub(crate) fn is_suspended(&self) -> bool {
         self.0.playback.pause_guard_count.get() > 0
     }
 
-    pub fn clock(&self) -> Ref<'_, Clock> {
+    pub(crate) fn clock(&self) -> Ref<'_, Clock> {
         self.0.playback.clock.borrow()
     }
 
-    pub fn set_clock(&self, change: impl FnOnce(&mut Clock)) {
+    pub(crate) fn set_clock(&self, change: impl FnOnce(&mut Clock)) {
         change(&mut self.0.playback.clock.borrow_mut());
         self.0.after_command();
     }
 
-    pub fn loop_range(&self) -> Option<(Time, Time)> {
+    pub(crate) fn loop_range(&self) -> Option<(Time, Time)> {
         self.first().0.current_loop_range().get()
     }
 
-    pub fn set_playing(&self, is_playing: bool) {
+    pub(crate) fn set_playing(&self, is_playing: bool) {
         if let Some(first_run) = self.0.first_if_second() {
             Self(first_run).set_playing(is_playing);
             return;
@@ -277,47 +277,47 @@ impl RunHandle {
         reschedule_frames(&self.0);
     }
 
-    pub fn set_autoplay_disabled(&self, is_disabled: bool) {
+    pub(crate) fn set_autoplay_disabled(&self, is_disabled: bool) {
         self.0.is_autoplay_disabled.set(is_disabled);
     }
 
-    pub fn suspend(&self) -> PauseGuard {
+    pub(crate) fn suspend(&self) -> PauseGuard {
         let Self(first_run) = self.first();
         RunState::set_pause_guard_count(&first_run, first_run.playback.pause_guard_count.get() + 1);
         PauseGuard(Rc::downgrade(&first_run))
     }
 
     /// Records whether the page is on screen. Playback is suspended while it is not.
-    pub fn set_visible(&self, is_visible: bool) {
+    pub(crate) fn set_visible(&self, is_visible: bool) {
         self.0.playback.is_off_screen.set(!is_visible);
         self.0.notify(UpdateRate::Text);
         reschedule_frames(&self.0);
     }
 
-    pub fn is_visible(&self) -> bool {
+    pub(crate) fn is_visible(&self) -> bool {
         !self.0.playback.is_off_screen.get()
     }
 
     /// Adds a breakpoint that pauses when `condition` becomes true. Accepts `expect` syntax, or a form like
     /// `outage >= 10s`.
-    pub fn add_breakpoint(&self, condition: &str) -> Result<(), DocError> {
+    pub(crate) fn add_breakpoint(&self, condition: &str) -> Result<(), DocError> {
         let result = self.0.player.borrow_mut().stop_when(condition);
         self.0.after_command();
         result
     }
 
-    pub fn remove_breakpoint(&self, index: usize) {
+    pub(crate) fn remove_breakpoint(&self, index: usize) {
         self.0.player.borrow_mut().remove_stop(index);
         self.0.after_command();
     }
 
-    pub fn toggle_overlay(&self, overlay: Overlay) {
+    pub(crate) fn toggle_overlay(&self, overlay: Overlay) {
         self.0.player.borrow_mut().toggle_overlay(overlay);
         // The scenario has changed, so the saved run must be updated.
         self.0.after_edit();
     }
 
-    pub fn apply(&self, action: Action) -> Result<(), BadAction> {
+    pub(crate) fn apply(&self, action: Action) -> Result<(), BadAction> {
         self.apply_with(Player::apply, action)
     }
 
@@ -335,7 +335,7 @@ impl RunHandle {
     }
 
     /// Executes a call of the JavaScript API.
-    pub fn handle_call(&self, call: Call) -> Result<Answer, DocError> {
+    pub(crate) fn handle_call(&self, call: Call) -> Result<Answer, DocError> {
         self.finish_seek();
         if call.looks() {
             return self.0.answer(&mut self.0.player.borrow_mut(), call);
@@ -356,29 +356,29 @@ impl RunHandle {
     }
 
     /// Undoes the user's last action in this run.
-    pub fn undo(&self) {
+    pub(crate) fn undo(&self) {
         self.player_mut().undo();
         self.0.after_seek();
     }
 
     /// The URL that the scenario was fetched from, if any.
-    pub fn src(&self) -> Option<Rc<str>> {
+    pub(crate) fn src(&self) -> Option<Rc<str>> {
         self.0.src.borrow().clone()
     }
 
     /// Sets the scenario's URL. Call this after [`Self::load`], which clears it.
-    pub fn set_src(&self, src: Option<Rc<str>>) {
+    pub(crate) fn set_src(&self, src: Option<Rc<str>>) {
         *self.0.src.borrow_mut() = src;
     }
 
     /// Loads a scenario at its start.
-    pub fn load(&self, scenario: Scenario) {
+    pub(crate) fn load(&self, scenario: Scenario) {
         self.set_scenario(scenario);
         self.0.after_load();
     }
 
     /// Loads a scenario at a later time, without drawing its start.
-    pub fn reload(&self, scenario: Scenario, at: Time) {
+    pub(crate) fn reload(&self, scenario: Scenario, at: Time) {
         self.set_scenario(scenario);
         let has_arrived = seek::seek_blocking(&mut self.player_mut(), at);
         if !has_arrived {
@@ -389,7 +389,7 @@ impl RunHandle {
     }
 
     /// Renders everything that depends on the run again.
-    pub fn refresh(&self) {
+    pub(crate) fn refresh(&self) {
         self.0.after_command();
     }
 

@@ -10,25 +10,25 @@ use super::{RunHandle, RunState};
 
 impl RunHandle {
     /// Makes playback pause at `at`.
-    pub fn stop_at(&self, at: Time) {
+    pub(crate) fn stop_at(&self, at: Time) {
         self.0.playback.stop_time.set(Some(at));
     }
 
-    pub fn set_time_lapse(&self, time_lapse: TimeLapse) {
+    pub(crate) fn set_time_lapse(&self, time_lapse: TimeLapse) {
         self.0.playback.phase_clock.borrow_mut().time_lapse = time_lapse;
     }
 
     /// Whether the time-lapse is playing the phases too quickly for their captions.
-    pub fn is_hurried(&self) -> bool {
+    pub(crate) fn is_hurried(&self) -> bool {
         self.is_playing() && self.0.playback.phase_clock.borrow().time_lapse.is_hurried(self.now())
     }
 
-    pub fn is_in_time_lapse(&self) -> bool {
+    pub(crate) fn is_in_time_lapse(&self) -> bool {
         self.0.playback.phase_clock.borrow().time_lapse.contains(self.now())
     }
 
     /// Reads the phases of the simulation, brought up to date with the player.
-    pub fn phases<T>(&self, read: impl FnOnce(&Phases, &Player) -> T) -> T {
+    pub(crate) fn phases<T>(&self, read: impl FnOnce(&Phases, &Player) -> T) -> T {
         let player = self.0.player.borrow();
         // The borrow fails in a nested call, where the outer call has already updated the phases.
         if let Ok(mut phases) = self.0.phases.try_borrow_mut() {
@@ -44,13 +44,13 @@ impl RunHandle {
     }
 
     /// During a network partition, shows the phases of the side that contains `monitor`.
-    pub fn follow_side(&self, monitor: MonId) {
+    pub(crate) fn follow_side(&self, monitor: MonId) {
         self.0.with_phases_mut(|_, phases| phases.follow_side_of(Some(monitor)));
         self.0.after_command();
     }
 
     /// Pauses at the start of a segment of the phase bar.
-    pub fn go_to_phase(&self, segment: PhaseSegment) {
+    pub(crate) fn go_to_phase(&self, segment: PhaseSegment) {
         self.seek_phase(|player, _| player.seek_phase(segment.first_event, segment.start));
     }
 
@@ -61,11 +61,11 @@ impl RunHandle {
     }
 
     /// The `speed` option, in thousandths of real time. `None` if playback follows the phases.
-    pub fn real_time_speed(&self) -> Option<u32> {
+    pub(crate) fn real_time_speed(&self) -> Option<u32> {
         self.0.playback.is_real_time.get().then(|| self.clock().speed_milli())
     }
 
-    pub fn set_real_time_speed(&self, speed_milli: Option<u32>) {
+    pub(crate) fn set_real_time_speed(&self, speed_milli: Option<u32>) {
         self.0.playback.is_real_time.set(speed_milli.is_some());
         self.set_clock(|clock| {
             *clock = Clock::default();

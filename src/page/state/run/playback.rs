@@ -23,7 +23,7 @@ pub(super) struct Frame {
 }
 
 impl Frame {
-    pub fn elapsed_us(self) -> u64 {
+    pub(super) fn elapsed_us(self) -> u64 {
         ((self.elapsed_ms * 1000.0) as u64).min(MAX_FRAME_US)
     }
 }

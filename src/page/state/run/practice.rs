@@ -7,21 +7,21 @@ use monscope_core::view::practice::{Practice, PracticeCommand};
 use super::{RunHandle, RunState};
 
 impl RunHandle {
-    pub fn practice<T>(&self, read: impl FnOnce(&Practice, &Player) -> T) -> Option<T> {
+    pub(crate) fn practice<T>(&self, read: impl FnOnce(&Practice, &Player) -> T) -> Option<T> {
         self.0.practice.borrow().as_ref().map(|practice| read(practice, &self.0.player.borrow()))
     }
 
-    pub fn is_practicing(&self) -> bool {
+    pub(crate) fn is_practicing(&self) -> bool {
         self.0.practice.borrow().is_some()
     }
 
     /// Returns the seed of "Be a monitor", if that exercise is open.
-    pub fn exercise_seed(&self) -> Option<u64> {
+    pub(crate) fn exercise_seed(&self) -> Option<u64> {
         self.practice(|practice, _| practice.exercise_seed)?
     }
 
     /// Starts the practice that `create` returns. Returns whether there is one.
-    pub fn start_practice(&self, create: impl FnOnce(&mut Player) -> Option<Practice>) -> bool {
+    pub(crate) fn start_practice(&self, create: impl FnOnce(&mut Player) -> Option<Practice>) -> bool {
         self.finish_seek();
         self.stop_practice();
 
@@ -32,25 +32,25 @@ impl RunHandle {
         self.is_practicing()
     }
 
-    pub fn resume_practice(&self, bookmark: &str) -> bool {
+    pub(crate) fn resume_practice(&self, bookmark: &str) -> bool {
         !bookmark.is_empty() && self.start_practice(|player| Practice::resume(player, bookmark))
     }
 
-    pub fn send_to_practice(&self, command: PracticeCommand) -> Option<AnswerReport> {
+    pub(crate) fn send_to_practice(&self, command: PracticeCommand) -> Option<AnswerReport> {
         let report = self.0.practice.borrow_mut().as_mut()?.handle(command, &mut self.0.player.borrow_mut());
         self.0.after_seek();
         report
     }
 
     /// Ends the practice, and returns to the story that it interrupted, if any.
-    pub fn close_practice(&self) {
+    pub(crate) fn close_practice(&self) {
         self.stop_practice();
         if let Some(at) = self.0.practice_return_time.take() {
             self.go_to(at);
         }
     }
 
-    pub fn stop_practice(&self) {
+    pub(crate) fn stop_practice(&self) {
         if let Some(practice) = self.0.practice.take() {
             practice.release(&mut self.0.player.borrow_mut());
             self.0.after_seek();

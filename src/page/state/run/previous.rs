@@ -27,13 +27,13 @@ pub(super) struct PreviousRun {
 
 impl RunHandle {
     /// Loads a scenario at its start, and remembers the current run.
-    pub fn replace(&self, scenario: Scenario) {
+    pub(crate) fn replace(&self, scenario: Scenario) {
         self.0.push_previous_run(self.snapshot());
         self.load(scenario);
     }
 
     /// Adds a run to the history, so that the user can return to it.
-    pub fn push_previous(
+    pub(crate) fn push_previous(
         &self,
         scenario: Scenario,
         held_story: Option<Scenario>,
@@ -54,13 +54,13 @@ impl RunHandle {
     }
 
     /// Reads the scenario that [`Self::restore_previous`] would restore, if there is one.
-    pub fn with_previous<T>(&self, read: impl FnOnce(&Scenario) -> T) -> Option<T> {
+    pub(crate) fn with_previous<T>(&self, read: impl FnOnce(&Scenario) -> T) -> Option<T> {
         let previous_runs = self.0.previous_runs.borrow();
         previous_runs.last().map(|previous_run| read(&previous_run.scenario))
     }
 
     /// Restores the most recently replaced run. Returns whether there was one.
-    pub fn restore_previous(&self) -> bool {
+    pub(crate) fn restore_previous(&self) -> bool {
         let previous_run = self.0.previous_runs.borrow_mut().pop();
         let Some(previous_run) = previous_run else { return false };
         self.restore_run(previous_run);
@@ -68,7 +68,7 @@ impl RunHandle {
     }
 
     /// Swaps the current run for the latest replaced one that matches. Returns whether there was one.
-    pub fn restore_latest(&self, predicate: impl Fn(&Scenario) -> bool) -> bool {
+    pub(crate) fn restore_latest(&self, predicate: impl Fn(&Scenario) -> bool) -> bool {
         let is_match = |run: &PreviousRun| run.held_story.is_none() && predicate(&run.scenario);
         let index = self.0.previous_runs.borrow().iter().rposition(is_match);
         let Some(index) = index else { return false };

@@ -31,7 +31,7 @@ pub(super) struct BackgroundSeek {
 
 impl RunHandle {
     /// Seeks the recording if one is shown, or else the simulation.
-    pub fn go_to(&self, at: Time) {
+    pub(crate) fn go_to(&self, at: Time) {
         if !self.first().is_recorded() {
             self.first().go_to_moment(at, None);
             return;
@@ -41,7 +41,7 @@ impl RunHandle {
     }
 
     /// Seeks to a [`Player::moment`].
-    pub fn go_to_moment(&self, to: Time, event_count: Option<u32>) {
+    pub(crate) fn go_to_moment(&self, to: Time, event_count: Option<u32>) {
         self.0.end_background_seek();
         if self.0.seek_within_budget(to, MAX_BLOCKING_MS) {
             self.0.player.borrow_mut().go_to_moment(to, event_count);
@@ -52,7 +52,7 @@ impl RunHandle {
     }
 
     /// The target of the background seek and its progress in percent, if there is one.
-    pub fn seek_progress(&self) -> Option<(Time, u8)> {
+    pub(crate) fn seek_progress(&self) -> Option<(Time, u8)> {
         let seek = self.0.background_seek.borrow();
         let to = seek.as_ref()?.target_time;
         let percent = self.with_player(Player::now).as_micros() * 100 / to.as_micros().max(1);
@@ -60,7 +60,7 @@ impl RunHandle {
     }
 
     /// The target of the background seek, or else the current [`Player::moment`].
-    pub fn target_moment(&self) -> (Time, Option<u32>) {
+    pub(crate) fn target_moment(&self) -> (Time, Option<u32>) {
         match &*self.0.background_seek.borrow() {
             Some(seek) => (seek.target_time, seek.event_count),
             None => self.with_player(Player::moment),
@@ -68,7 +68,7 @@ impl RunHandle {
     }
 
     /// Cancels the background seek and pauses where it got to. Returns whether there was one.
-    pub fn cancel_seek(&self) -> bool {
+    pub(crate) fn cancel_seek(&self) -> bool {
         let was_seeking = self.0.abort_seek();
         if was_seeking {
             self.0.playback.is_playing.set(false);

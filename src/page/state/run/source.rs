@@ -11,7 +11,7 @@ use super::{RunHandle, RunState};
 
 impl RunHandle {
     /// Pauses and shows the end of `recording`. Passing `None` returns to the simulation, which is left unchanged.
-    pub fn show_recording(&self, recording: Option<Rc<Recording>>) {
+    pub(crate) fn show_recording(&self, recording: Option<Rc<Recording>>) {
         if self.recording().as_ref().map(Rc::as_ptr) == recording.as_ref().map(Rc::as_ptr) {
             return;
         }
@@ -27,29 +27,29 @@ impl RunHandle {
         super::reschedule_frames(state);
     }
 
-    pub fn recording(&self) -> Option<Rc<Recording>> {
+    pub(crate) fn recording(&self) -> Option<Rc<Recording>> {
         self.0.recording.borrow().clone()
     }
 
-    pub fn is_recorded(&self) -> bool {
+    pub(crate) fn is_recorded(&self) -> bool {
         self.0.is_recorded()
     }
 
     /// Calls `read` with the recording if one is shown, or else with the simulation.
-    pub fn with_source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
+    pub(crate) fn with_source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
         self.0.with_source(read)
     }
 
-    pub fn now(&self) -> Time {
+    pub(crate) fn now(&self) -> Time {
         self.with_source(|source| source.now())
     }
 
     /// The range that the timeline shows, and the width of an image that matches it.
-    pub fn timeline_view(&self) -> Option<(Window, f32)> {
+    pub(crate) fn timeline_view(&self) -> Option<(Window, f32)> {
         self.0.timeline_view.get()
     }
 
-    pub fn set_timeline_view(&self, view: Option<(Window, f32)>) {
+    pub(crate) fn set_timeline_view(&self, view: Option<(Window, f32)>) {
         self.0.timeline_view.set(view);
     }
 }

@@ -8,20 +8,20 @@ use super::{RunHandle, reschedule_frames};
 
 impl RunHandle {
     /// Pauses right after a known event.
-    pub fn go_to_event(&self, id: EventId) {
+    pub(crate) fn go_to_event(&self, id: EventId) {
         self.pause_for_step();
         self.player_mut().go_to_event(id);
         self.0.after_seek();
     }
 
     /// Pauses right after a decision, which may not have been played yet.
-    pub fn go_to_decision(&self, decision: &Event) {
+    pub(crate) fn go_to_decision(&self, decision: &Event) {
         self.pause_for_step();
         self.player_mut().go_to_moment(decision.at, Some(decision.id.get()));
         self.0.after_seek();
     }
 
-    pub fn restart(&self) {
+    pub(crate) fn restart(&self) {
         if self.is_recorded() {
             self.go_to(Time::ZERO);
             return;
@@ -32,7 +32,7 @@ impl RunHandle {
     }
 
     /// Pauses and moves to the next or previous event, election event or mark.
-    pub fn skip(&self, stride: Stride, direction: Direction) {
+    pub(crate) fn skip(&self, stride: Stride, direction: Direction) {
         self.pause_for_step();
         self.0.with_source_mut(|source| source.skip(stride, direction));
         match direction {
@@ -49,7 +49,7 @@ impl RunHandle {
     }
 
     /// Restores the run that was discarded when the user rewound and applied a new action.
-    pub fn return_to_abandoned_run(&self) {
+    pub(crate) fn return_to_abandoned_run(&self) {
         self.0.playback.is_playing.set(false);
         let abandoned_end = self.player_mut().turn_to_left();
         if let Some(abandoned_end) = abandoned_end {
@@ -58,7 +58,7 @@ impl RunHandle {
     }
 
     /// Sets or clears the time range to loop. An empty range clears it.
-    pub fn set_loop_range(&self, range: Option<(Time, Time)>) {
+    pub(crate) fn set_loop_range(&self, range: Option<(Time, Time)>) {
         let Self(first_run) = self.first();
         first_run.current_loop_range().set(range.filter(|(from, to)| from < to));
         first_run.after_command();

@@ -35,47 +35,47 @@ pub(super) struct StoryState {
 
 /// The story or lesson of a run.
 #[derive(Clone, Copy)]
-pub struct StoryHandle<'a> {
+pub(crate) struct StoryHandle<'a> {
     run: &'a RunHandle,
 }
 
 impl StoryHandle<'_> {
-    pub fn with_lesson<T>(&self, read: impl FnOnce(&Lesson, &Player) -> T) -> T {
+    pub(crate) fn with_lesson<T>(&self, read: impl FnOnce(&Lesson, &Player) -> T) -> T {
         self.run.first().0.with_lesson(read)
     }
 
     /// Whether a question is open, or Practice is running. The page then hides everything that could reveal an answer.
-    pub fn is_question_open(&self) -> bool {
+    pub(crate) fn is_question_open(&self) -> bool {
         !self.run.first().is_recorded() && self.run.first().0.is_question_open()
     }
 
     /// Whether any question is still unanswered.
-    pub fn has_unanswered_questions(&self) -> bool {
+    pub(crate) fn has_unanswered_questions(&self) -> bool {
         self.with_lesson(|lesson, _| lesson.has_unanswered())
     }
 
     /// Whether the learner is working on a task.
-    pub fn is_task_open(&self) -> bool {
+    pub(crate) fn is_task_open(&self) -> bool {
         matches!(self.with_lesson(Lesson::phase), Phase::Task(..))
     }
 
     /// Whether the scenario has questions. Playback then stops at each question and each note.
-    pub fn has_questions(&self) -> bool {
+    pub(crate) fn has_questions(&self) -> bool {
         self.run.0.has_questions()
     }
 
     /// Whether the page shows a story or lesson, even if the user has departed from it by applying an action.
-    pub fn is_shown(&self) -> bool {
+    pub(crate) fn is_shown(&self) -> bool {
         self.run.first().0.has_story()
     }
 
     /// Whether the run still follows the story. False once the user has acted, because the notes may no longer be true.
-    pub fn is_followed(&self) -> bool {
+    pub(crate) fn is_followed(&self) -> bool {
         self.run.first().0.is_story_followed()
     }
 
     /// The instant of the current step of a story or lesson, or the start of its task.
-    pub fn step_time(&self) -> Option<Time> {
+    pub(crate) fn step_time(&self) -> Option<Time> {
         if !self.run.0.has_story() {
             return None;
         }
@@ -87,36 +87,36 @@ impl StoryHandle<'_> {
     }
 
     /// Makes playback pause at each note later than `after`. `None` disables these pauses.
-    pub fn set_pauses_at_notes(&self, after: Option<Time>) {
+    pub(crate) fn set_pauses_at_notes(&self, after: Option<Time>) {
         self.run.0.story.pause_at_notes_after.set(after);
     }
 
     /// Speeds up playback toward the next step, including its elections.
-    pub fn set_hurrying(&self, is_hurrying: bool) {
+    pub(crate) fn set_hurrying(&self, is_hurrying: bool) {
         self.run.0.story.is_hurrying.set(is_hurrying);
     }
 
     /// Whether playback is repeating a period, chosen by the story or by the user.
-    pub fn is_looping(&self) -> bool {
+    pub(crate) fn is_looping(&self) -> bool {
         self.is_shown() && self.run.first().0.active_loop().is_some()
     }
 
-    pub fn pauses_at_notes(&self) -> bool {
+    pub(crate) fn pauses_at_notes(&self) -> bool {
         self.run.0.pause_at_notes_after().is_some()
     }
 
     /// Skips the questions before `from`. Call this before seeking to a time that a URL names.
-    pub fn skip_questions_before(&self, from: Time) {
+    pub(crate) fn skip_questions_before(&self, from: Time) {
         self.run.0.features.skip_questions_before(self.run, from);
     }
 
     /// Restores the answers and the task of a [`Lesson::bookmark`]. Call this right after loading the scenario.
-    pub fn restore_bookmark(&self, bookmark: &str) {
+    pub(crate) fn restore_bookmark(&self, bookmark: &str) {
         self.run.0.with_lesson_mut(|lesson, player| lesson.resume(bookmark, player));
     }
 
     /// Loads a saved run at its start, with the story that it had put on hold, if any.
-    pub fn load_saved(&self, scenario: &Scenario, held_story: Option<&Scenario>, bookmark: &str) {
+    pub(crate) fn load_saved(&self, scenario: &Scenario, held_story: Option<&Scenario>, bookmark: &str) {
         self.run.load(held_story.unwrap_or(scenario).clone());
         if held_story.is_none() {
             self.restore_bookmark(bookmark);
@@ -127,7 +127,7 @@ impl StoryHandle<'_> {
     }
 
     /// Applies an action from the page's controls. Outside a task, it puts the story on hold.
-    pub fn apply_from_controls(&self, action: Action) -> Result<(), BadAction> {
+    pub(crate) fn apply_from_controls(&self, action: Action) -> Result<(), BadAction> {
         let takes_over = self.is_shown() && !self.is_task_open();
         self.run.apply_with(if takes_over { Player::take_over } else { Player::apply }, action)
     }
@@ -135,7 +135,7 @@ impl StoryHandle<'_> {
     /// Skips the cluster's startup in a built-in story. Returns `Some(true)` after seeking to the lead-in (the short
     /// stretch played before the first note), or `Some(false)` after seeking to the first step. Returns `None`, and
     /// changes nothing, if the scenario has no lead-in.
-    pub fn skip_startup(&self, may_play: bool) -> Option<bool> {
+    pub(crate) fn skip_startup(&self, may_play: bool) -> Option<bool> {
         let lead_in = self.lead_in()?;
         // In slow motion, the lead-in would keep the reader waiting for the first note.
         let should_play = may_play && self.run.clock().speed_milli() >= NORMAL_SPEED_MILLI;
@@ -145,7 +145,7 @@ impl StoryHandle<'_> {
     }
 
     /// Moves a story's first step past the cluster's startup, if the story is reopened at a time `at` after that.
-    pub fn skip_startup_before(&self, at: Time) {
+    pub(crate) fn skip_startup_before(&self, at: Time) {
         if let Some(lead_in) = self.lead_in().filter(|lead_in| lead_in.start <= at) {
             self.run.0.with_lesson_mut(|lesson, _| lesson.postpone_first_step(lead_in));
         }
@@ -155,16 +155,16 @@ impl StoryHandle<'_> {
         self.run.with_player(|player| player.built_in().and_then(|_| LeadIn::for_scenario(player.scenario())))
     }
 
-    pub fn go_to_first_step(&self) {
+    pub(crate) fn go_to_first_step(&self) {
         self.send(Command::GoTo(0));
     }
 
     /// Returns to the story where the user left it. Undo brings their run back.
-    pub fn return_to_story(&self) {
+    pub(crate) fn return_to_story(&self) {
         self.run.0.features.return_to_story(self.run);
     }
 
-    pub fn send(&self, command: Command) {
+    pub(crate) fn send(&self, command: Command) {
         if self.run.is_practicing() {
             return;
         }
@@ -196,13 +196,13 @@ impl StoryHandle<'_> {
         self.run.set_src(src);
     }
 
-    pub fn take_answer_reports(&self) -> Vec<AnswerReport> {
+    pub(crate) fn take_answer_reports(&self) -> Vec<AnswerReport> {
         self.run.0.with_lesson_mut(|lesson, _| lesson.take_reports())
     }
 }
 
 impl RunHandle {
-    pub fn story(&self) -> StoryHandle<'_> {
+    pub(crate) fn story(&self) -> StoryHandle<'_> {
         StoryHandle { run: self }
     }
 

@@ -9,7 +9,7 @@ use super::{RunHandle, RunState};
 
 /// How often a subscriber is called during playback. Every subscriber is also called after each command.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum UpdateRate {
+pub(crate) enum UpdateRate {
     /// Every frame. The callback should not change the DOM, which would make the frame expensive.
     Frame,
     /// Whenever the cluster is redrawn, after an event or for its countdowns. For text that must match the picture.
@@ -21,12 +21,12 @@ pub enum UpdateRate {
 }
 
 /// A registered callback. Dropping it ends the subscription.
-pub type Subscription = Rc<dyn Fn()>;
+pub(crate) type Subscription = Rc<dyn Fn()>;
 
 pub(super) type Subscribers = RefCell<Vec<(UpdateRate, Weak<dyn Fn()>)>>;
 
 impl RunHandle {
-    pub fn subscribe(&self, rate: UpdateRate, callback: impl Fn() + 'static) -> Subscription {
+    pub(crate) fn subscribe(&self, rate: UpdateRate, callback: impl Fn() + 'static) -> Subscription {
         self.0.add_subscriber(rate, Rc::new(callback))
     }
 }

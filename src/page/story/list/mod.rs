@@ -21,7 +21,7 @@ use crate::page::widgets::focus;
 use item::{ItemContext, Level};
 
 #[derive(PartialEq, Properties)]
-pub struct CourseProps {
+pub(crate) struct CourseProps {
     /// Returns a link to the standalone page.
     pub page_url: Callback<PageUrl, Option<String>>,
     /// Opens the content of an exported web page.
@@ -30,7 +30,7 @@ pub struct CourseProps {
 
 /// The Learn list.
 #[component]
-pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
+pub(crate) fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let heading = use_node_ref();

@@ -31,12 +31,12 @@ pub(super) const MAX_TIE_US: i64 = 10;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Clock {
     /// The monitor's index in the list of monitors found in the logs.
-    pub monitor: usize,
+    pub(crate) monitor: usize,
     /// How far the clock is ahead, in microseconds, if known.
     pub ahead: Option<i64>,
     /// Whether the offset comes from messages, and is accurate to milliseconds. An offset from election calls or from
     /// Ceph's own check is accurate to about a second.
-    pub is_exact: bool,
+    pub(crate) is_exact: bool,
 }
 
 impl Clock {

@@ -24,23 +24,23 @@ pub struct Episode {
     pub monitors: Vec<usize>,
     /// The period from the first occurrence to the last.
     pub when: When,
-    pub certainty: Sure,
+    pub(crate) certainty: Sure,
     /// The log lines that show the incidents, limited to [`MAX_EVIDENCE_LINES`]. `line_count` is the full number.
     pub lines: Vec<u32>,
-    pub line_count: usize,
+    pub(crate) line_count: usize,
     pub occurrences: u32,
     /// The time between occurrences, if it is regular.
-    pub interval_us: Option<i64>,
+    pub(crate) interval_us: Option<i64>,
     /// The time of the last incident. `count` and `detail` describe only that incident.
-    pub last_occurrence: When,
+    pub(crate) last_occurrence: When,
     /// The number of starts, rounds, elections or commands, depending on the kind.
-    pub count: u32,
-    pub detail: Option<EpisodeDetail>,
+    pub(crate) count: u32,
+    pub(crate) detail: Option<EpisodeDetail>,
 }
 
 /// The specifics of a monmap change or of clock skew.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EpisodeDetail {
+pub(crate) enum EpisodeDetail {
     Added,
     Removed,
     StartedAfterRemoval,

@@ -36,7 +36,7 @@ pub(in crate::input) struct MergedEvent {
     /// An epoch, count or other value from the line, depending on `kind`.
     pub(in crate::input) number: u32,
     /// The index in [`MergedLog::mon_lists`] of the monitors that the line lists.
-    pub(in crate::input) list_index: usize,
+    list_index: usize,
     pub(in crate::input) line: u32,
 }
 
@@ -51,9 +51,9 @@ pub struct Mon {
     pub(in crate::input) first_rank: Option<u8>,
     /// When a line first shows the monitor with a rank, which proves that it is in the monmap.
     pub(in crate::input) first_ranked_at: Option<Instant>,
-    pub address: Option<String>,
+    pub(crate) address: Option<String>,
     /// The period that the monitor's own log covers, if that log was read.
-    pub log: Option<(Instant, Instant)>,
+    pub(crate) log: Option<(Instant, Instant)>,
 }
 
 impl Mon {
@@ -69,7 +69,7 @@ pub(in crate::input) struct MergedLog {
     pub(in crate::input) mons: Vec<Mon>,
     pub(in crate::input) events: Vec<MergedEvent>,
     /// The distinct lists of monitors, such as quorums and monmaps, that the events refer to.
-    pub(in crate::input) mon_lists: Vec<Vec<usize>>,
+    mon_lists: Vec<Vec<usize>>,
     /// The sorted times of process starts, exits and `quorum exit` commands whose monitor is unknown.
     unattributed_event_times: Vec<Instant>,
 }

@@ -18,11 +18,11 @@ const MAX_FIRST_CHECK_DELAY_US: i64 = 15 * SECOND;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::input) struct Skew {
     /// The clock offset: positive if the clock is ahead or the direction is unknown.
-    pub offset_us: i64,
+    pub(crate) offset_us: i64,
     /// Whether the sign of `offset_us` is known.
-    pub has_direction: bool,
+    pub(crate) has_direction: bool,
     /// The monitor that the offset is relative to, or `None` if the clock differs from all other monitors' clocks.
-    pub reference: Option<usize>,
+    pub(crate) reference: Option<usize>,
 }
 
 /// Returns one incident for each monitor in each period of clock skew warnings.

@@ -17,13 +17,13 @@ pub(in crate::input) const MIN_STALL_US: i64 = 10 * SECOND;
 /// A period after a timeout in which a monitor only probes, because it cannot reach a majority.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Stall {
-    pub monitor: usize,
-    pub from: Instant,
+    pub(crate) monitor: usize,
+    pub(crate) from: Instant,
     /// When an election or a quorum was next logged, or `None` if the stall lasts to the end of the logs.
-    pub until: Option<Instant>,
-    pub line: u32,
+    pub(crate) until: Option<Instant>,
+    pub(crate) line: u32,
     /// Whether the other monitors are known to have had no quorum either.
-    pub is_cluster_wide: bool,
+    pub(crate) is_cluster_wide: bool,
 }
 
 impl Stall {

@@ -20,18 +20,18 @@ type AnchorTimes = BTreeMap<(EventKind, u32), Instant>;
 /// The year and time zone corrections to apply to parsed timestamps.
 #[derive(Debug, Default)]
 pub(in crate::input) struct TimeCorrections {
-    pub timebase: Timebase,
+    pub(crate) timebase: Timebase,
     /// The monitor that wrote each file; `None` if several did.
     writer_by_file: BTreeMap<usize, Option<MonitorRef>>,
     /// How far the local times of a monitor's host are ahead of the other logs.
-    pub zone_offsets: BTreeMap<MonitorRef, i64>,
+    pub(crate) zone_offsets: BTreeMap<MonitorRef, i64>,
     /// Whether any election call has a timestamp with only whole seconds.
-    pub has_coarse_timestamps: bool,
+    pub(crate) has_coarse_timestamps: bool,
 }
 
 impl TimeCorrections {
     /// Corrects the times of the events, and returns the period that each monitor's own log covers.
-    pub fn apply(store: &mut EventStore) -> (Self, Vec<(MonitorRef, Instant, Instant)>) {
+    pub(crate) fn apply(store: &mut EventStore) -> (Self, Vec<(MonitorRef, Instant, Instant)>) {
         let mut corrections = Self { timebase: std::mem::take(&mut store.timebase), ..Self::default() };
         for &(segment_index, mon_ref) in store.coverage.keys() {
             if matches!(mon_ref, MonitorRef::Name(_)) {
@@ -65,13 +65,13 @@ impl TimeCorrections {
         }
     }
 
-    pub fn line_time(&self, file: usize, line: u64, at: Instant) -> Instant {
+    pub(crate) fn line_time(&self, file: usize, line: u64, at: Instant) -> Instant {
         let Some(segment_index) = self.timebase.segment_index_of(file, line) else { return at };
         self.corrected(LineTime { at, segment_index }, MonitorRef::Unknown)
     }
 
     /// The earliest and the latest time in a file.
-    pub fn file_period(&self, file: usize) -> Option<(Instant, Instant)> {
+    pub(crate) fn file_period(&self, file: usize) -> Option<(Instant, Instant)> {
         let segments = &self.timebase.segments;
         let start = segments.partition_point(|segment| segment.file < file);
         let end = segments.partition_point(|segment| segment.file <= file);

@@ -29,7 +29,7 @@ pub(in crate::input) struct Victory {
     pub(in crate::input) quorum: Vec<usize>,
     pub(in crate::input) epoch: Option<u32>,
     /// Whether the winner announced the victory, in its own log or in the cluster log.
-    pub(in crate::input) is_announced: bool,
+    is_announced: bool,
     pub(in crate::input) line: Option<u32>,
 }
 

@@ -6,10 +6,10 @@ use crate::input::logs::parse::instant::Instant;
 
 /// One monitor's vote for another. `from` and `to` are indexes into [`crate::input::logs::Run::monitors`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Vote {
-    pub at: Instant,
-    pub from: usize,
-    pub to: usize,
+pub(crate) struct Vote {
+    pub(crate) at: Instant,
+    pub(crate) from: usize,
+    pub(crate) to: usize,
 }
 
 /// Returns all votes in chronological order. A vote appears twice if both sender and receiver logged it.

@@ -60,7 +60,7 @@ pub(super) struct BlockTracker {
     /// Observations from finished blocks that named no monitor, or several.
     unattributed: ObservationSet,
     /// Observations whose attribution to a monitor is final.
-    pub attributed: ObservationSet,
+    pub(crate) attributed: ObservationSet,
 }
 
 impl Block {
@@ -76,50 +76,50 @@ impl Block {
 }
 
 impl BlockTracker {
-    pub const fn source(&self) -> Source {
+    pub(crate) const fn source(&self) -> Source {
         self.current_block.source
     }
 
-    pub const fn set_source(&mut self, source: Source) {
+    pub(crate) const fn set_source(&mut self, source: Source) {
         self.current_block.source = source;
     }
 
-    pub const fn is_client_command(&self) -> bool {
+    pub(crate) const fn is_client_command(&self) -> bool {
         self.current_block.is_client_command
     }
 
-    pub const fn has_heading_monitor(&self) -> bool {
+    pub(crate) const fn has_heading_monitor(&self) -> bool {
         self.current_block.heading_monitor.is_some()
     }
 
-    pub fn container_tag(&self) -> &str {
+    pub(crate) fn container_tag(&self) -> &str {
         &self.container_tag
     }
 
     /// Returns the monitor most recently named as a line's writer, unless a process has started since.
-    pub fn last_named_writer(&self) -> Option<&str> {
+    pub(crate) fn last_named_writer(&self) -> Option<&str> {
         self.current_block.writer.as_deref()
     }
 
     /// Returns the monitor that probably wrote the current line, judging by the lines before it.
-    pub fn likely_writer(&self) -> Option<&str> {
+    pub(crate) fn likely_writer(&self) -> Option<&str> {
         if self.is_interleaved() {
             return None;
         }
         self.last_named_writer().or(self.current_block.heading_monitor.as_deref())
     }
 
-    pub fn has_named_writer(&self) -> bool {
+    pub(crate) fn has_named_writer(&self) -> bool {
         !self.writers.is_empty()
     }
 
     /// Whether several monitors' logs were merged by time, so that the lines around a line do not show who wrote it.
-    pub const fn is_interleaved(&self) -> bool {
+    pub(crate) const fn is_interleaved(&self) -> bool {
         self.interleave_count > 2 * self.rewind_count
     }
 
     /// Ends the current block, attributes its remaining observations, and starts a new block.
-    pub fn begin_block(&mut self, origin: Origin<'_>) {
+    pub(crate) fn begin_block(&mut self, origin: Origin<'_>) {
         self.end_process();
         let mut block = mem::replace(&mut self.current_block, Block::new(origin));
         self.is_on_monitor_host |= block.is_client_command && block.heading_monitor.is_some();
@@ -155,7 +155,7 @@ impl BlockTracker {
     }
 
     /// Suspends the current block, and resumes that of the container `tag`. An empty tag selects the untagged lines.
-    pub fn switch_container(&mut self, tag: &str) {
+    pub(crate) fn switch_container(&mut self, tag: &str) {
         let resumed_block = self.suspended_blocks.remove(tag).unwrap_or_else(|| Block::new(origin::from_label(tag)));
         if self.suspended_blocks.len() < MAX_SUSPENDED_BLOCKS {
             self.suspended_blocks.insert(self.container_tag.clone(), mem::take(&mut self.current_block));
@@ -170,7 +170,7 @@ impl BlockTracker {
     }
 
     /// Records the start of a process, whose lines are anonymous until it logs its name.
-    pub fn start_process(&mut self) {
+    pub(crate) fn start_process(&mut self) {
         self.end_process();
         self.current_block.is_process_starting = true;
     }
@@ -182,7 +182,7 @@ impl BlockTracker {
 
     /// Records the monitor that wrote a line. `is_rewind` is whether time went backward, or `None` if the line has no
     /// timestamp.
-    pub fn set_writer(&mut self, name: &str, is_in_quorum: bool, is_rewind: Option<bool>) {
+    pub(crate) fn set_writer(&mut self, name: &str, is_in_quorum: bool, is_rewind: Option<bool>) {
         if let Some(is_rewind) = is_rewind
             && self.last_writer != name
         {
@@ -222,7 +222,7 @@ impl BlockTracker {
 
     /// Records that the writer has not changed since the last line that named it.
     #[inline]
-    pub fn confirm_writer(&mut self) {
+    pub(crate) fn confirm_writer(&mut self) {
         let is_same_writer = true;
         self.resolve_pending(is_same_writer);
     }
@@ -248,7 +248,7 @@ impl BlockTracker {
     ///
     /// Pending crash observations are dropped if another daemon crashed, and become client errors if a client crashed.
     /// They are kept if they come from a known monitor, or if the block has also shown a monitor's crash.
-    pub fn identify_crash(&mut self, source: Source) {
+    pub(crate) fn identify_crash(&mut self, source: Source) {
         self.current_block.has_monitor_crash |= source == Source::Monitor;
         if !matches!(source, Source::OtherDaemon | Source::Client) || self.current_block.has_monitor_crash {
             return;
@@ -269,7 +269,7 @@ impl BlockTracker {
 
     /// Queues an observation until its monitor is known, unless it is the reply to a command that names a monitor. Its
     /// first monitor must be [`UNNAMED_MONITOR`] or [`ANY_DAEMON`].
-    pub fn add_unattributed(&mut self, observation: Observation) {
+    pub(crate) fn add_unattributed(&mut self, observation: Observation) {
         match &self.current_block.heading_monitor {
             Some(subject) if is_command_reply(&observation) => self.attributed.add(with_writer(observation, subject)),
             _ => self.current_block.pending.add(observation),
@@ -278,7 +278,7 @@ impl BlockTracker {
 
     /// Attributes the remaining observations, and returns the monitor that wrote the file, if there is exactly one.
     /// Falls back to `name_from_path` if no line names a monitor.
-    pub fn finish(&mut self, name_from_path: Option<&str>) -> Option<String> {
+    pub(crate) fn finish(&mut self, name_from_path: Option<&str>) -> Option<String> {
         self.begin_block(Origin::default());
         while let Some((tag, block)) = self.suspended_blocks.pop_first() {
             self.container_tag = tag;

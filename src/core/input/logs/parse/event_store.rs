@@ -17,22 +17,22 @@ const MAX_ZONE_CORRECTION_US: i64 = 27 * HOUR;
 #[derive(Default)]
 pub(in crate::input) struct EventStore {
     /// The events in the order read, before their years and time zones are corrected.
-    pub events: Vec<Event>,
-    pub names: NameInterner,
-    pub lines: LineStore,
-    pub timebase: Timebase,
+    pub(crate) events: Vec<Event>,
+    pub(crate) names: NameInterner,
+    pub(crate) lines: LineStore,
+    pub(crate) timebase: Timebase,
     /// The first and last timestamp of each monitor's own log, keyed by `timebase` segment index and monitor.
-    pub coverage: BTreeMap<(u32, MonitorRef), (Instant, Instant)>,
+    pub(crate) coverage: BTreeMap<(u32, MonitorRef), (Instant, Instant)>,
     /// The time and Ceph version of the most recent monitor start.
-    pub latest_version: Option<(Instant, String)>,
-    pub window: Window,
+    pub(crate) latest_version: Option<(Instant, String)>,
+    pub(crate) window: Window,
     /// Events up to this time were dropped to make room.
-    pub dropped_until: Option<Instant>,
+    pub(crate) dropped_until: Option<Instant>,
 }
 
 impl EventStore {
     /// Extends the period that a monitor's own log covers to include the given time.
-    pub fn extend_coverage(&mut self, mon: MonitorRef, LineTime { at, segment_index }: LineTime) {
+    pub(crate) fn extend_coverage(&mut self, mon: MonitorRef, LineTime { at, segment_index }: LineTime) {
         if mon != MonitorRef::Unknown {
             let (from, to) = self.coverage.entry((segment_index, mon)).or_insert((at, at));
             *from = at.min(*from);
@@ -42,7 +42,7 @@ impl EventStore {
 
     /// Stores an event and its line, unless it is too old or outside the window. Rank assignments are always stored.
     /// Returns whether the event was stored.
-    pub fn push(&mut self, event: Event, file_index: usize, line_number: u64, text: &[u8]) -> bool {
+    pub(crate) fn push(&mut self, event: Event, file_index: usize, line_number: u64, text: &[u8]) -> bool {
         let is_too_old = self.dropped_until.is_some_and(|until| event.at <= until);
         if event.kind != EventKind::RankAssigned && (is_too_old || self.is_outside_window(&event)) {
             return false;
@@ -65,12 +65,12 @@ impl EventStore {
             || self.window.until.is_some_and(|until| event.at.plus(-margin_us) > until)
     }
 
-    pub fn is_full(&self) -> bool {
+    pub(crate) fn is_full(&self) -> bool {
         self.events.len() >= MAX_EVENTS || self.lines.text_bytes() >= MAX_TEXT_BYTES
     }
 
     /// Drops the oldest fifth of the events, and updates `event_indices` to match the shortened `events`.
-    pub fn drop_oldest(&mut self, event_indices: [&mut usize; 2]) {
+    pub(crate) fn drop_oldest(&mut self, event_indices: [&mut usize; 2]) {
         let mut times: Vec<Instant> =
             self.events.iter().filter(|event| event.kind != EventKind::RankAssigned).map(|event| event.at).collect();
         // Keep all rank assignments unless they make up half of the events, which happens only with damaged input.

@@ -11,23 +11,23 @@ use super::timestamp::{self, LogTimestamp};
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Entry<'a> {
     /// The text before the first timestamp, such as the file name that `grep` prints.
-    pub preamble: &'a [u8],
-    pub timestamp: LogTimestamp,
+    pub(crate) preamble: &'a [u8],
+    pub(crate) timestamp: LogTimestamp,
     /// The timestamp of the tool that relayed the line: `Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09…`
-    pub relay_timestamp: Option<LogTimestamp>,
+    pub(crate) relay_timestamp: Option<LogTimestamp>,
     /// Whether the line has a thread ID, which shows that a Ceph program formatted it.
-    pub has_thread_id: bool,
-    pub level: Option<i8>,
+    pub(crate) has_thread_id: bool,
+    pub(crate) level: Option<i8>,
     /// The text after the timestamps, the thread and the level.
-    pub message: &'a [u8],
+    pub(crate) message: &'a [u8],
     /// The message split into prefix and text, or `None` if no event pattern can match it.
-    pub body: Option<MessageBody<'a>>,
+    pub(crate) body: Option<MessageBody<'a>>,
 }
 
 impl Entry<'_> {
     /// Whether the line is debug output, which never reports a fault. This covers levels above 1 (above 3 for RocksDB),
     /// and the messenger's trace at level 1.
-    pub fn is_debug(&self) -> bool {
+    pub(crate) fn is_debug(&self) -> bool {
         match self.level {
             None | Some(..=0) => false,
             Some(1) => self.message.starts_with(b"--"),
@@ -37,32 +37,32 @@ impl Entry<'_> {
     }
 
     /// Whether the line is in the format of a Ceph log, and not that of another tool.
-    pub const fn is_ceph_format(&self) -> bool {
+    pub(crate) const fn is_ceph_format(&self) -> bool {
         self.has_thread_id || self.body.is_some()
     }
 
     /// Whether the timestamp starts the line, unlike in `Active: failed since Tue 2026-03-01 10:00:00 UTC`.
-    pub fn starts_with_timestamp(&self) -> bool {
+    pub(crate) fn starts_with_timestamp(&self) -> bool {
         self.preamble == b"debug " || !self.preamble.iter().any(u8::is_ascii_alphabetic)
     }
 
     /// Whether the daemon wrote the line, to its log file or to the journal.
-    pub fn is_from_daemon(&self) -> bool {
+    pub(crate) fn is_from_daemon(&self) -> bool {
         self.has_thread_id || parse_journal_prefix(self.message).is_some_and(|journal| journal.program == "ceph-mon")
     }
 
     /// Whether the line has a `grep` file name prefix, which means that the surrounding log lines are missing.
-    pub fn is_grep_output(&self) -> bool {
+    pub(crate) fn is_grep_output(&self) -> bool {
         self.preamble.ends_with(b":") && !self.preamble.contains(&b' ')
     }
 
     /// Whether the line has a prefix such as `-9> `, with which a crash report repeats the most recent lines.
-    pub fn is_crash_report_copy(&self) -> bool {
+    pub(crate) fn is_crash_report_copy(&self) -> bool {
         self.preamble.ends_with(b"> ")
     }
 
     /// Returns the word before the level in this entry's `line`, or `None` if there is no level.
-    pub fn thread_id<'a>(&self, line: &'a [u8]) -> Option<&'a [u8]> {
+    pub(crate) fn thread_id<'a>(&self, line: &'a [u8]) -> Option<&'a [u8]> {
         let header = &line[..line.len() - self.message.len()];
         let mut words_from_end = header.rsplit(|byte| *byte == b' ').filter(|word| !word.is_empty());
         if self.level.is_some() { words_from_end.nth(1) } else { None }
@@ -89,29 +89,29 @@ pub(super) enum Component {
 }
 
 impl Component {
-    pub const COUNT: usize = Self::Host as usize + 1;
+    pub(crate) const COUNT: usize = Self::Host as usize + 1;
 }
 
 /// A log message, split into its text and the fields of its prefix, such as `mon.a@0(leader)`. Missing fields are
 /// empty.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct MessageBody<'a> {
-    pub component: Component,
-    pub text: &'a [u8],
-    pub provenance: Provenance,
+    pub(crate) component: Component,
+    pub(crate) text: &'a [u8],
+    pub(crate) provenance: Provenance,
     /// The whole monitor prefix, such as `mon.a@0(leader)`.
-    pub prefix: &'a [u8],
-    pub name: &'a [u8],
-    pub rank: &'a [u8],
-    pub state: &'a [u8],
+    pub(crate) prefix: &'a [u8],
+    pub(crate) name: &'a [u8],
+    pub(crate) rank: &'a [u8],
+    pub(crate) state: &'a [u8],
     /// The election epoch in the elector's prefix.
-    pub epoch: &'a [u8],
+    pub(crate) epoch: &'a [u8],
     /// Whether Paxos is in the middle of a write.
-    pub is_writing: bool,
+    pub(crate) is_writing: bool,
 }
 
 impl<'a> MessageBody<'a> {
-    pub const fn new(component: Component, text: &'a [u8]) -> Self {
+    pub(crate) const fn new(component: Component, text: &'a [u8]) -> Self {
         Self {
             component,
             text: text.trim_ascii_start(),
@@ -125,16 +125,16 @@ impl<'a> MessageBody<'a> {
         }
     }
 
-    pub const fn is_in_quorum(&self) -> bool {
+    pub(crate) const fn is_in_quorum(&self) -> bool {
         matches!(self.state, b"peon" | b"leader")
     }
 }
 
 /// The parts of a journal line such as `hut3 ceph-mon[1844]: …`. `snap logs` omits the host.
 pub(super) struct JournalPrefix<'a> {
-    pub host: Option<&'a str>,
-    pub program: &'a str,
-    pub rest: &'a [u8],
+    pub(crate) host: Option<&'a str>,
+    pub(crate) program: &'a str,
+    pub(crate) rest: &'a [u8],
 }
 
 /// Maximum offset of a line's timestamp or prefix. Later matches are treated as message text.

@@ -29,11 +29,11 @@ static KEYWORD_SEARCHER: LazyLock<KeywordSearcher> = LazyLock::new(|| {
 });
 
 pub(super) struct MessageMatch {
-    pub fact: Fact,
-    pub attribution: Attribution,
-    pub offset: usize,
+    pub(crate) fact: Fact,
+    pub(crate) attribution: Attribution,
+    pub(crate) offset: usize,
     /// The keywords of the matching table row, or empty for a generic error.
-    pub keywords: &'static str,
+    pub(crate) keywords: &'static str,
 }
 
 /// Returns the messages recognized in a line. `is_log_entry` is whether the line has a timestamp, and `is_error` is

@@ -7,11 +7,11 @@ use crate::shell::is_uuid;
 const MAX_NAME_BYTES: usize = 64;
 
 /// A parsed prefix such as `mon.a@0(leader)`, which begins most lines of a monitor's log.
-pub(super) struct MonitorPrefix<'a> {
-    pub name: &'a str,
-    pub rank: Option<u8>,
+pub(crate) struct MonitorPrefix<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) rank: Option<u8>,
     /// The monitor's state, or `None` while it is starting or shutting down.
-    pub state: Option<State>,
+    pub(crate) state: Option<State>,
 }
 
 pub(super) fn parse_prefix(text: &[u8]) -> Option<MonitorPrefix<'_>> {

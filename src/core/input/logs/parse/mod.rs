@@ -30,6 +30,6 @@ mod states;
 mod table;
 mod tally;
 pub(in crate::input) mod timebase;
-pub(in crate::input) mod timestamp;
+mod timestamp;
 mod values;
 mod wrapping;

@@ -30,7 +30,7 @@ impl MonmapDump {
     /// monmap in the one-line format.
     ///
     /// A truncated dump is discarded, so that it is not mistaken for a smaller monmap.
-    pub fn push(&mut self, line_number: u64, body: &MessageBody<'_>) -> Option<(u64, String)> {
+    pub(crate) fn push(&mut self, line_number: u64, body: &MessageBody<'_>) -> Option<(u64, String)> {
         if let Some(epoch) = body.text.strip_prefix(b"monmap epoch ") {
             self.start = Some(DumpStart { line_number, provenance: body.provenance, epoch: parse_number(epoch) });
             self.members.clear();

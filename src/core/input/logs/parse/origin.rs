@@ -22,9 +22,9 @@ pub(super) enum Source {
 /// The program that produced a line, and the monitor involved, if known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Origin<'a> {
-    pub source: Source,
+    pub(crate) source: Source,
     /// The monitor that wrote the text, or whose admin socket a client used.
-    pub monitor: Option<&'a str>,
+    pub(crate) monitor: Option<&'a str>,
 }
 
 impl From<Source> for Origin<'_> {
@@ -34,7 +34,7 @@ impl From<Source> for Origin<'_> {
 }
 
 impl Origin<'_> {
-    pub fn or_else(self, fallback: impl FnOnce() -> Self) -> Self {
+    pub(crate) fn or_else(self, fallback: impl FnOnce() -> Self) -> Self {
         if self.source == Source::Unknown { fallback() } else { self }
     }
 }

@@ -11,22 +11,22 @@ use super::table::{EventSpec, ROWS};
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Captures<'a> {
     /// The monitor's name, from `{mon}`.
-    pub mon: &'a [u8],
+    pub(crate) mon: &'a [u8],
     /// The peer's name, from `{peer}`.
-    pub peer: &'a [u8],
+    pub(crate) peer: &'a [u8],
     /// The monitor's rank, from `{rank}`.
-    pub rank: &'a [u8],
+    pub(crate) rank: &'a [u8],
     /// The peer's rank, from `{from}`.
-    pub peer_rank: &'a [u8],
+    pub(crate) peer_rank: &'a [u8],
     /// An epoch or other number, from `{n}`.
-    pub number: &'a [u8],
+    pub(crate) number: &'a [u8],
     /// A list of names, from `{mons}`.
-    pub mons: &'a [u8],
+    pub(crate) mons: &'a [u8],
     /// A list of ranks, from `{ranks}`.
-    pub ranks: &'a [u8],
+    pub(crate) ranks: &'a [u8],
     /// A list of names with addresses, from `{map}`.
-    pub monmap: &'a [u8],
-    pub text: &'a [u8],
+    pub(crate) monmap: &'a [u8],
+    pub(crate) text: &'a [u8],
 }
 
 impl<'a> Captures<'a> {
@@ -46,8 +46,8 @@ impl<'a> Captures<'a> {
 }
 
 pub(super) struct EventMatch<'a> {
-    pub spec: &'static EventSpec,
-    pub captures: Captures<'a>,
+    pub(crate) spec: &'static EventSpec,
+    pub(crate) captures: Captures<'a>,
 }
 
 struct Pattern {

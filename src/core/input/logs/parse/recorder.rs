@@ -21,9 +21,9 @@ pub(super) struct EventRecorder {
     file_index: usize,
     line_number: u64,
     /// Whether the file merges several monitors' logs by time.
-    pub is_interleaved: bool,
+    pub(crate) is_interleaved: bool,
     /// Whether the file lists its newest lines first.
-    pub is_reversed: bool,
+    pub(crate) is_reversed: bool,
     /// The monitor that wrote the current section, or `Unknown` until a line names it.
     section_writer: MonitorRef,
     /// The writer to assume if no line names one: that of the previous section, or the monitor in the file name.
@@ -50,13 +50,13 @@ pub(super) struct EventRecorder {
     /// The index of the latest `WriteBurst` event, and the time of its last command.
     write_burst: Option<(usize, Instant)>,
     /// The highest debug level of any event in this file.
-    pub max_debug_level: i8,
+    pub(crate) max_debug_level: i8,
     /// The oldest release that can have logged all events.
-    pub min_release: &'static str,
+    pub(crate) min_release: &'static str,
 }
 
 impl EventRecorder {
-    pub fn new(file_index: usize, name_from_path: Option<&str>, store: &mut EventStore) -> Self {
+    pub(crate) fn new(file_index: usize, name_from_path: Option<&str>, store: &mut EventStore) -> Self {
         let first_event_index = store.events.len();
         let fallback_writer = store.names.intern_name(name_from_path.unwrap_or_default().as_bytes());
         Self {
@@ -70,7 +70,7 @@ impl EventRecorder {
     }
 
     /// Adds a record's events to `store`. `writer` is the monitor that the line names as its writer, or empty.
-    pub fn add_record(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
+    pub(crate) fn add_record(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
         let Some((entry, time)) = record.header else { return };
         self.line_number = record.line_number;
         if store.is_full() {
@@ -218,7 +218,7 @@ impl EventRecorder {
 
     /// Ends the section and attributes its pending events. `writer` is used if no record in the section named a
     /// monitor.
-    pub fn end_section(&mut self, writer: Option<&str>, store: &mut EventStore) {
+    pub(crate) fn end_section(&mut self, writer: Option<&str>, store: &mut EventStore) {
         let writer = store.names.intern_name(writer.unwrap_or_default().as_bytes());
         let candidates = [self.section_writer, writer, self.fallback_writer];
         let section_writer = candidates.into_iter().find(|mon| *mon != MonitorRef::Unknown).unwrap_or_default();
@@ -378,7 +378,7 @@ impl EventRecorder {
 
     /// Discards the writers and log coverage inferred from neighboring lines, which are unreliable in logs merged from
     /// several monitors.
-    pub fn forget_inferred_writers(&self, store: &mut EventStore) {
+    pub(crate) fn forget_inferred_writers(&self, store: &mut EventStore) {
         for event in store.events[self.first_event_index..].iter_mut().filter(|event| is_from_own_log(event)) {
             // Keep the inferred writer if the line shows only a rank that has no known name. Otherwise that rank could
             // appear as an extra monitor.

@@ -49,12 +49,12 @@ pub(super) struct StateTracker {
 }
 
 impl StateTracker {
-    pub fn new(file_index: usize) -> Self {
+    pub(crate) fn new(file_index: usize) -> Self {
         Self { file_index, ..Self::default() }
     }
 
     #[inline]
-    pub fn add_record(&mut self, record: &Record<'_>, blocks: &BlockTracker, is_reversed: bool) {
+    pub(crate) fn add_record(&mut self, record: &Record<'_>, blocks: &BlockTracker, is_reversed: bool) {
         if let Some((entry, time)) = record.header
             && entry.is_from_daemon()
         {
@@ -264,7 +264,11 @@ impl StateTracker {
 
     /// Appends each monitor's states and the period that its log covers to `observations`, and returns the last known
     /// ranks. `file_writer` is the monitor that wrote the file, if there is exactly one.
-    pub fn finish(mut self, file_writer: Option<String>, observations: &mut Vec<Observation>) -> BTreeMap<String, u8> {
+    pub(crate) fn finish(
+        mut self,
+        file_writer: Option<String>,
+        observations: &mut Vec<Observation>,
+    ) -> BTreeMap<String, u8> {
         self.flush_repeated_prefix();
         for observation in self.current_states.into_values() {
             self.past_states.add(observation);

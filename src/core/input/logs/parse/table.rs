@@ -16,19 +16,19 @@ use crate::input::observation::Message::{self, *};
 use Subject::{Client, Daemon, Parsed, Writer};
 
 /// A recognized log line, and the event or diagnostic message that it produces.
-pub(super) struct Row {
-    pub text: &'static str,
-    pub event: Option<EventSpec>,
-    pub message: Option<(Message, Subject)>,
+pub(crate) struct Row {
+    pub(crate) text: &'static str,
+    pub(crate) event: Option<EventSpec>,
+    pub(crate) message: Option<(Message, Subject)>,
 }
 
 pub(super) struct EventSpec {
-    pub component: Component,
+    pub(crate) component: Component,
     /// The debug level at which the line is logged. The default for `debug_mon` and `debug_paxos` is 1.
-    pub level: i8,
+    pub(crate) level: i8,
     /// The releases that log the line: `12.2.3..`, `..12.2.2`, or `..` for all.
-    pub releases: &'static str,
-    pub kind: E,
+    pub(crate) releases: &'static str,
+    pub(crate) kind: E,
 }
 
 /// Which monitor a message is about.
@@ -60,18 +60,18 @@ impl Row {
         Self { message: Some((message, subject)), ..self }
     }
 
-    pub fn keywords(&self) -> &'static str {
+    pub(crate) fn keywords(&self) -> &'static str {
         self.text.split('`').nth(1).unwrap_or(self.text)
     }
 }
 
 impl EventSpec {
-    pub fn has_ranks_by_address(&self) -> bool {
+    pub(crate) fn has_ranks_by_address(&self) -> bool {
         self.releases == "..12.2.2"
     }
 
     /// Returns the first release that logs the line, or an empty string if there is no lower bound.
-    pub fn first_release(&self) -> &'static str {
+    pub(crate) fn first_release(&self) -> &'static str {
         self.releases.split("..").next().unwrap_or_default()
     }
 }

@@ -48,7 +48,7 @@ pub(super) struct ObservationSet {
 }
 
 impl ObservationSet {
-    pub fn add(&mut self, mut new: Observation) {
+    pub(crate) fn add(&mut self, mut new: Observation) {
         let key = ObservationKey::new(&new);
         let Some(old) = self.by_key.get_mut(&key) else {
             if self.by_key.len() < MAX_OBSERVATIONS {
@@ -70,11 +70,11 @@ impl ObservationSet {
         }
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.by_key.is_empty()
     }
 
-    pub fn drain(&mut self) -> impl Iterator<Item = Observation> + use<> {
+    pub(crate) fn drain(&mut self) -> impl Iterator<Item = Observation> + use<> {
         std::mem::take(&mut self.by_key).into_values()
     }
 }

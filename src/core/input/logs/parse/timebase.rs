@@ -19,19 +19,19 @@ const MIN_CLOCK_CHANGE_US: i64 = 5 * MINUTE;
 /// A log line's time before its year and zone are corrected, and the index of the segment that holds the correction.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct LineTime {
-    pub at: Instant,
-    pub segment_index: u32,
+    pub(crate) at: Instant,
+    pub(crate) segment_index: u32,
 }
 
 /// Consecutive lines of one file whose times all need the same correction.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::input) struct Segment {
-    pub file: usize,
+pub(crate) struct Segment {
+    pub(crate) file: usize,
     first_line_number: u64,
     /// The earliest and latest time of the segment's lines, before correction.
-    pub range: (Instant, Instant),
-    pub lacks_year: bool,
-    pub lacks_zone: bool,
+    pub(crate) range: (Instant, Instant),
+    pub(crate) lacks_year: bool,
+    pub(crate) lacks_zone: bool,
     /// `Some(true)` if daylight saving time ends right after this segment, `Some(false)` if it ended right before, and
     /// `None` if the file shows no clock change at either end.
     is_dst: Option<bool>,
@@ -44,7 +44,7 @@ pub(in crate::input) struct Segment {
 /// The year and time zone corrections for the timestamps of all files.
 #[derive(Debug, Default)]
 pub(in crate::input) struct Timebase {
-    pub segments: Vec<Segment>,
+    pub(crate) segments: Vec<Segment>,
     /// The start of the hour that occurs twice when daylight saving time ends.
     repeated_hour_start: Option<Instant>,
     /// The time ranges of the segments before and after the end of daylight saving time, in that order.
@@ -60,7 +60,7 @@ pub(in crate::input) struct FileClock {
     zone_minutes: Option<i64>,
     has_year: bool,
     /// The year in which the file ends, if a journal header gives it.
-    pub end_year: Option<i64>,
+    pub(crate) end_year: Option<i64>,
     previous_time: Option<Instant>,
     /// The number of lines whose time is later than that of the previous line.
     forward_steps: u64,
@@ -69,7 +69,7 @@ pub(in crate::input) struct FileClock {
 }
 
 impl FileClock {
-    pub fn new(file: usize, time_defaults: Assumed, timebase: &Timebase) -> Self {
+    pub(crate) fn new(file: usize, time_defaults: Assumed, timebase: &Timebase) -> Self {
         Self {
             file,
             first_segment_index: timebase.segments.len(),
@@ -85,13 +85,13 @@ impl FileClock {
 
     /// Whether the newest line comes first, as from `journalctl -r`. The margin allows for lines that are merely out of
     /// order.
-    pub const fn is_reversed(&self) -> bool {
+    pub(crate) const fn is_reversed(&self) -> bool {
         self.backward_steps > 2 * self.forward_steps + 1
     }
 
     /// Returns a line's time, using the best year and zone known so far. If the line has two timestamps, `outer` is the
     /// one that a tool such as journald prepended.
-    pub fn provisional_time(
+    pub(crate) fn provisional_time(
         &mut self,
         timestamp: &LogTimestamp,
         outer: Option<&LogTimestamp>,
@@ -186,7 +186,7 @@ impl FileClock {
     }
 
     /// Applies `end_year`, if known, to this file's segments that still have no year.
-    pub fn finish(&self, timebase: &mut Timebase) {
+    pub(crate) fn finish(&self, timebase: &mut Timebase) {
         let Some(end_year) = self.end_year else { return };
         let segments = self.own_segments(timebase);
         let Some((_, end)) = enclosing_range(segments.iter().map(|segment| segment.range)) else { return };
@@ -231,7 +231,7 @@ impl FileClock {
 
 impl Timebase {
     /// Assigns a year to every segment that still lacks one. Call once, after the last file.
-    pub fn finish(&mut self, assumed: Assumed) {
+    pub(crate) fn finish(&mut self, assumed: Assumed) {
         let dated_segments = self.segments.iter().filter(|segment| segment.correction_years.is_some());
         let undated_segments = self.segments.iter().filter(|segment| segment.correction_years.is_none());
         if let Some((_, undated_end)) = enclosing_range(undated_segments.map(|segment| segment.range)) {
@@ -249,12 +249,12 @@ impl Timebase {
     }
 
     /// Returns the start of the repeated hour, if local times showed the end of daylight saving time.
-    pub const fn dst_end(&self) -> Option<Instant> {
+    pub(crate) const fn dst_end(&self) -> Option<Instant> {
         self.repeated_hour_start
     }
 
     /// Returns a line's time with the year, zone and daylight saving corrections applied.
-    pub fn corrected_time(&self, LineTime { at, segment_index }: LineTime) -> Instant {
+    pub(crate) fn corrected_time(&self, LineTime { at, segment_index }: LineTime) -> Instant {
         let Some(segment) = self.segments.get(segment_index as usize) else { return at };
         // Subtract an hour from lines logged before daylight saving time ended, because the assumed zone is the one in
         // effect at the end of the logs.
@@ -263,7 +263,7 @@ impl Timebase {
     }
 
     /// The index of the segment that contains a line.
-    pub fn segment_index_of(&self, file: usize, line_number: u64) -> Option<u32> {
+    pub(crate) fn segment_index_of(&self, file: usize, line_number: u64) -> Option<u32> {
         let starts_by_line = |segment: &Segment| (segment.file, segment.first_line_number) <= (file, line_number);
         let index = self.segments.partition_point(starts_by_line).checked_sub(1)?;
         (self.segments[index].file == file).then_some(index as u32)

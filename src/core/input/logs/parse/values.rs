@@ -9,19 +9,19 @@ use crate::input::status;
 /// A line that matches a row of the message table, split around the row's keywords.
 pub(super) struct KeywordMatch<'a> {
     /// The line without its timestamps.
-    pub line: &'a str,
+    pub(crate) line: &'a str,
     /// The text before the keywords.
-    pub before: &'a str,
+    pub(crate) before: &'a str,
     /// The text after the keywords.
-    pub after: &'a str,
+    pub(crate) after: &'a str,
     /// Whether the line is a log entry, as opposed to the output of a command.
-    pub is_log_entry: bool,
+    pub(crate) is_log_entry: bool,
 }
 
 /// The fact that a line reports, and the monitors to which it applies.
 pub(super) struct ParsedMessage {
-    pub fact: Fact,
-    pub attribution: Attribution,
+    pub(crate) fact: Fact,
+    pub(crate) attribution: Attribution,
 }
 
 /// The rule that determines which monitors a message is about.

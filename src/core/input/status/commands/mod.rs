@@ -122,12 +122,12 @@ impl<'a> LineCursor<'a> {
     }
 
     /// Returns up to `count` lines, starting with the current one.
-    pub(super) fn lines_ahead(&self, count: usize) -> &'a [&'a str] {
+    fn lines_ahead(&self, count: usize) -> &'a [&'a str] {
         &self.lines[self.index..self.lines.len().min(self.index + count)]
     }
 
     /// Returns up to `count` lines before the current one, nearest first.
-    pub(super) fn lines_above(&self, count: usize) -> impl Iterator<Item = &'a str> {
+    fn lines_above(&self, count: usize) -> impl Iterator<Item = &'a str> {
         self.lines[self.index.saturating_sub(count)..self.index].iter().rev().copied()
     }
 
@@ -138,7 +138,7 @@ impl<'a> LineCursor<'a> {
 
     /// Parses consecutive table rows. Returns `None` unless the current line is the first row, so that each table is
     /// parsed only once.
-    pub(super) fn parse_rows(&self, parse_row: impl Fn(&str) -> Option<ListedMon>) -> Option<Vec<ListedMon>> {
+    fn parse_rows(&self, parse_row: impl Fn(&str) -> Option<ListedMon>) -> Option<Vec<ListedMon>> {
         const MAX_ROWS: usize = 64;
         if self.lines_above(1).any(|line| parse_row(line).is_some()) {
             return None;
@@ -153,7 +153,7 @@ impl<'a> LineCursor<'a> {
         if mons.is_empty() { None } else { Some(mons) }
     }
 
-    pub(super) fn position(&self) -> Place {
+    fn position(&self) -> Place {
         Place { line: self.index as u32 + 1, column: 1 }
     }
 }

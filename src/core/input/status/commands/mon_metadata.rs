@@ -50,7 +50,7 @@ fn read_release(mon: &Node<'_>) -> Option<Release> {
 }
 
 /// Extracts the release name from `ceph version 16.2.10 (45fa1a0…) pacific (stable)`.
-pub(super) fn parse_release(version: &str) -> Option<String> {
+fn parse_release(version: &str) -> Option<String> {
     let (_, rest) = version.split_once(") ")?;
     rest.split_whitespace().next().map(str::to_owned)
 }

@@ -21,41 +21,41 @@ use crate::text::{Phrase, Said};
 #[derive(Clone, Default)]
 pub(crate) struct Listing {
     /// The command that printed the output; one of `IMPORT_COMMANDS`.
-    pub command: &'static str,
-    pub monmap_epoch: Option<u64>,
-    pub fsid: Option<String>,
-    pub edition: Edition,
-    pub strategy: Strategy,
-    pub disallowed_leaders: String,
-    pub tiebreaker: String,
-    pub is_stretch_mode: bool,
+    pub(crate) command: &'static str,
+    pub(crate) monmap_epoch: Option<u64>,
+    pub(crate) fsid: Option<String>,
+    pub(crate) edition: Edition,
+    pub(crate) strategy: Strategy,
+    pub(crate) disallowed_leaders: String,
+    pub(crate) tiebreaker: String,
+    pub(crate) is_stretch_mode: bool,
     /// The names of the monitors that stretch mode has marked down.
-    pub marked_down_mons: String,
+    pub(crate) marked_down_mons: String,
     /// The `min_mon_release` number, or 0 if it is not printed.
-    pub min_release: u64,
-    pub election_epoch: Option<u64>,
+    pub(crate) min_release: u64,
+    pub(crate) election_epoch: Option<u64>,
     /// The ranks of the quorum or, without a quorum, of the monitors that appear to be running.
-    pub quorum: Option<RankSet>,
-    pub leader: String,
+    pub(crate) quorum: Option<RankSet>,
+    pub(crate) leader: String,
     /// Whether the output shows that there is no quorum.
-    pub has_no_quorum: bool,
+    pub(crate) has_no_quorum: bool,
     /// The `as_now` field that a user can add to the JSON. If it is false, the simulation also starts the monitors that
     /// are out of quorum.
-    pub as_now: Option<bool>,
-    pub quorum_age_secs: Option<u64>,
+    pub(crate) as_now: Option<bool>,
+    pub(crate) quorum_age_secs: Option<u64>,
     /// Whether the output omits the election strategy and the ranks of monitors that are out of quorum.
-    pub is_summary: bool,
+    pub(crate) is_summary: bool,
     /// The name of the command, if its output omits any monitor's address.
-    pub command_without_addrs: Option<&'static str>,
+    pub(crate) command_without_addrs: Option<&'static str>,
     /// The reason that the output cannot be simulated, even though it is valid.
-    pub import_error: Option<Said>,
-    pub mons: Vec<Member>,
-    pub remarks: Vec<Said>,
+    pub(crate) import_error: Option<Said>,
+    pub(crate) mons: Vec<Member>,
+    pub(crate) remarks: Vec<Said>,
 }
 
 impl Listing {
     /// Returns the names of the monitors that a simulation should start, judging only by this output.
-    pub fn running_names(&self) -> Vec<&str> {
+    pub(crate) fn running_names(&self) -> Vec<&str> {
         let quorum = self.quorum.unwrap_or_default();
         let starts_all = quorum.is_empty() || self.as_now == Some(false);
         let running_mons = (0..).zip(&self.mons).filter(|(rank, _)| starts_all || quorum.contains(Rank(*rank)));
@@ -82,7 +82,7 @@ impl Listing {
         Ok(())
     }
 
-    pub fn warn_unparsed(&mut self, name: &str) {
+    pub(crate) fn warn_unparsed(&mut self, name: &str) {
         self.remarks.push(Phrase::PrintedUnread.with("name", name));
     }
 
@@ -96,7 +96,7 @@ impl Listing {
 
     /// Selects the modern election logic if the output is from Nautilus or later. Nautilus and Octopus predate election
     /// strategies, but behave like the modern `classic` strategy.
-    pub fn guess_edition(&mut self) {
+    pub(crate) fn guess_edition(&mut self) {
         let requires_nautilus = self.min_release >= u64::from(Release::NAUTILUS.0);
         if requires_nautilus || self.mons.iter().any(|member| member.has_versioned_addr) {
             self.edition = Edition::Modern;
@@ -111,9 +111,9 @@ pub(crate) struct Member {
     pub(crate) addr: String,
     /// Whether the address has a `v1:` or `v2:` prefix, which Nautilus introduced.
     has_versioned_addr: bool,
-    pub location: CrushLocation,
-    pub priority: u64,
-    pub weight: u64,
+    pub(crate) location: CrushLocation,
+    pub(crate) priority: u64,
+    pub(crate) weight: u64,
 }
 
 impl Member {

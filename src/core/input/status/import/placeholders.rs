@@ -10,7 +10,7 @@ const UNASSIGNED_ADDRS: [&str; 2] = ["0.0.0.0:0", "[::]:0"];
 
 impl Listing {
     /// Gives every monitor a valid and distinct address, and adds a remark if that changes any.
-    pub fn assign_placeholders(&mut self) {
+    pub(crate) fn assign_placeholders(&mut self) {
         self.fill_missing_addrs();
         self.replace_unusable_addrs();
     }

@@ -177,24 +177,24 @@ actions! {
         phrases [Phrase::DidDeliver, Phrase::UndoDeliver, Phrase::MenuDeliver];
 }
 
-pub fn names() -> Vec<&'static str> {
+pub(crate) fn names() -> Vec<&'static str> {
     let mut names: Vec<&str> = ROWS.iter().map(|row| row.name).collect();
     names.dedup();
     names
 }
 
 /// Returns the name and argument template of each action.
-pub fn templates() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub(crate) fn templates() -> impl Iterator<Item = (&'static str, &'static str)> {
     ROWS.iter().map(|row| (row.name, row.syntax.form))
 }
 
 /// Returns an action's spelling in the text format, such as `quorum exit` for `quorum_exit`.
-pub fn text_name(name: &str) -> String {
+pub(crate) fn text_name(name: &str) -> String {
     name.replace("quorum_", "quorum ")
 }
 
 /// Parses an action in the text format into its JSON fields.
-pub fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
+pub(crate) fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let name_token = line.next_word(Phrase::DocActionSuch)?;
     let name = match name_token.keyword().as_str() {
         "quorum" => parse_quorum_command(line)?,
@@ -229,7 +229,7 @@ fn parse_quorum_command(line: &mut Line<'_>) -> Result<String, DocError> {
 
 /// Reads an action from its JSON form. `outer_fields` are the additional fields that its context allows, such as
 /// `at_ms`.
-pub fn read(node: &Node<'_>, mons: &MonResolver<'_>, outer_fields: &[&str]) -> Result<Action, DocError> {
+pub(crate) fn read(node: &Node<'_>, mons: &MonResolver<'_>, outer_fields: &[&str]) -> Result<Action, DocError> {
     let name_node = node.require_field("do")?;
     let action_name = name_node.text()?;
     let unknown_action_error = || name_node.unknown_word_error(Phrase::DocAction, action_name, &names());
@@ -252,7 +252,7 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>, outer_fields: &[&str]) -> R
     Err(unknown_action_error())
 }
 
-pub fn to_fields(action: &Action, names: &Names<'_>) -> Vec<Field> {
+pub(crate) fn to_fields(action: &Action, names: &Names<'_>) -> Vec<Field> {
     let (row, values) = values(action, names);
     let mut fields = vec![Field::new("do", row.name)];
     fields.extend(row.values_to_fields(values));
@@ -272,7 +272,7 @@ pub(in crate::scenario::format) fn to_timed_fields(
 }
 
 /// Formats an action's JSON fields in the text format.
-pub fn format(fields: &[Field]) -> Option<String> {
+pub(crate) fn format(fields: &[Field]) -> Option<String> {
     let Data::Text(name) = &find_field(fields, "do")?.data else {
         return None;
     };

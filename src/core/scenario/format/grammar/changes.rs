@@ -33,11 +33,11 @@ const SYNTAX_BY_KEYWORD: &[(&str, Syntax)] = &[
     ("real", Syntax { form: "{real}", terms: &[("real", Form::Quoted(Phrase::RealQuoted))] }),
 ];
 
-pub fn names() -> Vec<&'static str> {
+pub(crate) fn names() -> Vec<&'static str> {
     SYNTAX_BY_KEYWORD.iter().map(|(name, _)| *name).collect()
 }
 
-pub fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
+pub(crate) fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let keyword = line.next_word(Phrase::DocChangeSuch)?;
     match SYNTAX_BY_KEYWORD.iter().find(|(name, _)| *name == keyword.keyword()) {
         Some((_, syntax)) => syntax.parse(line),
@@ -45,13 +45,13 @@ pub fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     }
 }
 
-pub fn format(fields: &[Field]) -> Option<String> {
+pub(crate) fn format(fields: &[Field]) -> Option<String> {
     let first_field_name = &fields.first()?.name;
     let (name, syntax) = SYNTAX_BY_KEYWORD.iter().find(|(_, syntax)| syntax.first_term_name() == first_field_name)?;
     Some(syntax.format(name, fields))
 }
 
-pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError> {
+pub(crate) fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError> {
     // Check for `without_ms` first, because both kinds of script change have a `do` field.
     if node.get("without_ms").is_some() {
         let at = read::read_time(node, "without_ms")?;
@@ -104,7 +104,7 @@ fn read_option_change(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change,
 }
 
 /// Checks that `change` is valid for `scenario`. `scenario.compare` must hold only the changes that precede it.
-pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<(), DocError> {
+pub(crate) fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<(), DocError> {
     // A strategy requires `edition modern`, but a rule can be off only in Luminous. Report the rule, so that the error
     // does not advise an edition that would be refused next.
     let stays_off = |rule: &ElectionRule| !scenario.compare.contains(&Change::RuleOff(*rule, false));
@@ -143,7 +143,7 @@ fn combines_recording_with_changes(earlier_changes: &[Change], new_change: &Chan
     changes().count() > 1 && changes().any(|change| matches!(change, Change::Real(_)))
 }
 
-pub fn to_fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
+pub(crate) fn to_fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
     let field = match change {
         Change::Edition(edition) => Field::new("edition", edition.name()),
         Change::Strategy(strategy) => Field::new("strategy", strategy.name()),

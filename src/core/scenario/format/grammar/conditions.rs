@@ -20,7 +20,7 @@ use crate::text::Phrase;
 macro_rules! conditions {
     ($($shape:ident $name:ident $form:literal => $variant:ident { $($member:tt: $field:ident = $term:expr),* };)*) => {
         /// The condition keywords of the text format, in table order.
-        pub const CONDITIONS: &[&str] = &[$(keyword(stringify!($name))),*];
+        pub(crate) const CONDITIONS: &[&str] = &[$(keyword(stringify!($name))),*];
 
         static ROWS: &[&Row<Condition>] = &[$(&rows::$variant),*];
 
@@ -114,16 +114,16 @@ impl Row<Condition> {
 }
 
 /// Returns the keyword and argument template of each condition.
-pub fn templates() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub(crate) fn templates() -> impl Iterator<Item = (&'static str, &'static str)> {
     ROWS.iter().map(|row| (keyword(row.name), row.syntax.form))
 }
 
-pub fn field_names() -> impl Iterator<Item = &'static str> {
+pub(crate) fn field_names() -> impl Iterator<Item = &'static str> {
     ROWS.iter().map(|row| row.field_name())
 }
 
 /// Reads the conditions from a JSON object. Returns them in table order, because objects are unordered.
-pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condition>, DocError> {
+pub(crate) fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condition>, DocError> {
     let mut conditions = Vec::new();
     for row in ROWS {
         let Some(value) = node.get_including_null(row.field_name()) else { continue };
@@ -152,7 +152,7 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condition>, D
     Ok(conditions)
 }
 
-pub fn parse_expect(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
+pub(crate) fn parse_expect(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let time_field = if line.eat("at") {
         "at_ms"
     } else if line.eat("by") {
@@ -215,7 +215,7 @@ fn find_row(name: &str, line: &Line<'_>) -> Option<&'static Row<Condition>> {
 }
 
 /// Appends `value` to the list field called `name`, creating the field if necessary.
-pub fn push_to_list(fields: &mut Vec<Field>, name: &str, value: Value) {
+pub(crate) fn push_to_list(fields: &mut Vec<Field>, name: &str, value: Value) {
     let position = value.at;
     let list_field = fields.iter_mut().find(|field| field.name == name);
     match list_field.map(|field| &mut field.value.data) {
@@ -224,7 +224,7 @@ pub fn push_to_list(fields: &mut Vec<Field>, name: &str, value: Value) {
     }
 }
 
-pub fn format_expect(fields: &[Field]) -> Option<String> {
+pub(crate) fn format_expect(fields: &[Field]) -> Option<String> {
     let mut parts = Vec::new();
     for field in fields {
         let text = match field.name.as_str() {
@@ -255,7 +255,7 @@ fn format_condition(row: &Row<Condition>, value: &Value) -> String {
     parts.collect::<Vec<_>>().join(" ")
 }
 
-pub fn to_field(condition: &Condition, names: &Names<'_>) -> Field {
+pub(crate) fn to_field(condition: &Condition, names: &Names<'_>) -> Field {
     let (row, values) = values(condition, names);
     let mut fields = row.values_to_fields(values);
     let value = match (row.shape, fields.len()) {

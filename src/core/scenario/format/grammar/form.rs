@@ -7,7 +7,7 @@ use crate::text::Phrase;
 
 /// The text syntax of one argument. A `Phrase` describes the expected input in error messages.
 #[derive(Clone, Copy)]
-pub enum Form {
+pub(crate) enum Form {
     Word(Phrase),
     /// A string whose quotes are optional when parsing, but are always printed.
     Text(Phrase),
@@ -43,11 +43,11 @@ pub enum Form {
 }
 
 impl Form {
-    pub const fn is_nullable(self) -> bool {
+    pub(crate) const fn is_nullable(self) -> bool {
         matches!(self, Self::MonOrNone | Self::Invariant)
     }
 
-    pub fn parse(self, line: &mut Line<'_>) -> Result<Value, DocError> {
+    pub(crate) fn parse(self, line: &mut Line<'_>) -> Result<Value, DocError> {
         let position = line.position();
         let positioned = |data| Value::new(position, data);
         match self {
@@ -91,14 +91,14 @@ impl Form {
     }
 
     /// Formats the argument called `name` from `fields`. Returns `None` if it is absent.
-    pub fn format_field(self, name: &str, fields: &[Field]) -> Option<String> {
+    pub(crate) fn format_field(self, name: &str, fields: &[Field]) -> Option<String> {
         match self {
             Self::Fields { format, .. } => format(fields),
             _ => find_field(fields, name).map(|value| self.format(value)),
         }
     }
 
-    pub fn format(self, value: &Value) -> String {
+    pub(crate) fn format(self, value: &Value) -> String {
         match (self, &value.data) {
             (Self::MonOrNone, Data::Null) => "none".to_owned(),
             (Self::Time(_) | Self::Latency, Data::Number(millis)) => format_millis(*millis),
@@ -165,7 +165,7 @@ fn format_clock_offset(millis: Number) -> String {
     [sign, &format_millis(magnitude)].concat()
 }
 
-pub fn find_field<'a>(fields: &'a [Field], name: &str) -> Option<&'a Value> {
+pub(crate) fn find_field<'a>(fields: &'a [Field], name: &str) -> Option<&'a Value> {
     let field = fields.iter().find(|field| field.name == name);
     field.map(|field| &field.value)
 }

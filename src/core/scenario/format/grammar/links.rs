@@ -12,7 +12,7 @@ use crate::sim::{Address, HealLink};
 use crate::text::Phrase;
 
 /// A link: `0 -> 1` for one direction, or `0 - 1` for both.
-pub const LINK: Term<HealLink> = Term::new(
+pub(crate) const LINK: Term<HealLink> = Term::new(
     link_form(parse_link),
     |node, mons| read_link(node, mons)?.ok_or_else(|| node.error(Phrase::DocNoLink)),
     |link, names| {
@@ -26,14 +26,14 @@ pub const LINK: Term<HealLink> = Term::new(
 );
 
 /// An optional link. `None` means the whole network.
-pub const OPTIONAL_LINK: Term<Option<HealLink>> = Term::new(
+pub(crate) const OPTIONAL_LINK: Term<Option<HealLink>> = Term::new(
     link_form(|line| if line.at_end() || line.is_at(LIST_TERMINATORS) { Ok(Vec::new()) } else { parse_link(line) }),
     read_link,
     |link, names| link.map_or(Data::Null.into(), |link| (LINK.to_value)(&link, names)),
 );
 
 /// An optional link that must be bidirectional. `None` means the whole network.
-pub const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
+pub(crate) const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
     link_form(|line| if line.is_at_link()? { parse_link(line) } else { Ok(Vec::new()) }),
     read_two_way_link,
     |link, names| (OPTIONAL_LINK.to_value)(&link.map(|(from, to)| HealLink { from, to, both: true }), names),
@@ -89,7 +89,7 @@ fn read_two_way_link(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Option<(
 }
 
 /// A reference to one message. For example, `propose 2 -> 4 #3` is the third proposal from monitor 2 to monitor 4.
-pub const MESSAGE: Term<Address> = Term::new(
+pub(crate) const MESSAGE: Term<Address> = Term::new(
     Form::Fields { names: &["message", "from", "to", "ordinal"], parse: parse_message, format: format_message },
     read_message,
     |message, names| {

@@ -15,7 +15,7 @@ use super::text::Line;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 
 /// The syntax of the arguments of a statement, action or condition.
-pub struct Syntax {
+pub(crate) struct Syntax {
     /// A template for the arguments, such as `{mon} >= {version}`. Braces name a JSON field. Brackets mark an optional
     /// argument, as in `[mon {mon}]`.
     pub(super) form: &'static str,

@@ -17,16 +17,16 @@ use crate::text::Phrase;
 type ReadFn<T> = fn(&Node<'_>, &MonResolver<'_>) -> Result<T, DocError>;
 
 /// An argument of type `T`: its text syntax, and its conversions from and to JSON.
-pub struct Term<T> {
-    pub form: Form,
+pub(crate) struct Term<T> {
+    pub(crate) form: Form,
     read: ReadFn<T>,
-    pub to_value: fn(&T, &Names<'_>) -> Value,
+    pub(crate) to_value: fn(&T, &Names<'_>) -> Value,
     /// A function that supplies the value of an omitted argument, or `None` if the argument is required.
     default_value: Option<fn() -> T>,
 }
 
 impl<T> Term<T> {
-    pub const fn new(form: Form, read: ReadFn<T>, to_value: fn(&T, &Names<'_>) -> Value) -> Self {
+    pub(crate) const fn new(form: Form, read: ReadFn<T>, to_value: fn(&T, &Names<'_>) -> Value) -> Self {
         Self { form, read, to_value, default_value: None }
     }
 
@@ -35,7 +35,7 @@ impl<T> Term<T> {
     }
 
     /// Reads the argument called `name` from an action or condition.
-    pub fn field(&self, parent: &Node<'_>, name: &str, mons: &MonResolver<'_>) -> Result<T, DocError> {
+    pub(crate) fn field(&self, parent: &Node<'_>, name: &str, mons: &MonResolver<'_>) -> Result<T, DocError> {
         // Such an argument spans several fields of `parent`.
         if matches!(self.form, Form::Fields { .. }) {
             return (self.read)(parent, mons);
@@ -69,47 +69,49 @@ macro_rules! integer_term {
 
 /// The largest number of victories, elections or messages that a condition can specify.
 const MAX_COUNT: u64 = 1_000_000;
-pub const EPOCH: Term<u32> = integer_term!(DocEpoch, DocEpoch, 0, limits::EPOCH_MAX);
-pub const VICTORIES: Term<u32> = integer_term!(DocNumber, DocVictories, 0, MAX_COUNT);
-pub const LEADERS: Term<u32> = integer_term!(DocNumber, DocLeaders, 0, limits::MONS_MAX);
-pub const ELECTIONS: Term<u32> = integer_term!(DocElections, DocElections, 0, MAX_COUNT);
-pub const MESSAGES: Term<u32> = integer_term!(DocMessages, DocMessages, 0, MAX_COUNT);
-pub const MONMAP_EPOCH: Term<u32> = integer_term!(DocMonmapEpoch, DocMonmapEpoch, 0, limits::EPOCH_MAX);
-pub const COMMITS: Term<u32> = integer_term!(DocCommits, DocCommits, 1, limits::COMMITS_MAX);
-pub const VERSION: Term<u64> = integer_term!(DocPaxosVersion, DocPaxosVersion, 0, limits::VERSION_MAX);
+pub(crate) const EPOCH: Term<u32> = integer_term!(DocEpoch, DocEpoch, 0, limits::EPOCH_MAX);
+pub(crate) const VICTORIES: Term<u32> = integer_term!(DocNumber, DocVictories, 0, MAX_COUNT);
+pub(crate) const LEADERS: Term<u32> = integer_term!(DocNumber, DocLeaders, 0, limits::MONS_MAX);
+pub(crate) const ELECTIONS: Term<u32> = integer_term!(DocElections, DocElections, 0, MAX_COUNT);
+pub(crate) const MESSAGES: Term<u32> = integer_term!(DocMessages, DocMessages, 0, MAX_COUNT);
+pub(crate) const MONMAP_EPOCH: Term<u32> = integer_term!(DocMonmapEpoch, DocMonmapEpoch, 0, limits::EPOCH_MAX);
+pub(crate) const COMMITS: Term<u32> = integer_term!(DocCommits, DocCommits, 1, limits::COMMITS_MAX);
+pub(crate) const VERSION: Term<u64> = integer_term!(DocPaxosVersion, DocPaxosVersion, 0, limits::VERSION_MAX);
 
-pub const MON: Term<MonId> = Term::new(Form::Mon, |node, mons| mons.resolve(node), |id, names| names.mon_value(*id));
+pub(crate) const MON: Term<MonId> =
+    Term::new(Form::Mon, |node, mons| mons.resolve(node), |id, names| names.mon_value(*id));
 
-pub const OPTIONAL_MON: Term<Option<MonId>> = Term::new(
+pub(crate) const OPTIONAL_MON: Term<Option<MonId>> = Term::new(
     Form::Mon,
     |node, mons| mons.resolve(node).map(Some),
     |id, names| id.map_or(Data::Null.into(), |id| names.mon_value(id)),
 )
 .with_default(|| None);
 
-pub const MON_OR_NONE: Term<Option<MonId>> = Term::new(
+pub(crate) const MON_OR_NONE: Term<Option<MonId>> = Term::new(
     Form::MonOrNone,
     |node, mons| if is_null_or_none(node) { Ok(None) } else { mons.resolve(node).map(Some) },
     OPTIONAL_MON.to_value,
 );
 
-pub const LEADER: Term<Option<MonId>> = MON_OR_NONE.with_default(|| None);
+pub(crate) const LEADER: Term<Option<MonId>> = MON_OR_NONE.with_default(|| None);
 
-pub const MONS: Term<Vec<MonId>> = Term::new(
+pub(crate) const MONS: Term<Vec<MonId>> = Term::new(
     Form::Mons(LIST_TERMINATORS),
     |node, mons| mons.resolve_list(node),
     |ids, names| collapse_list(ids.iter().map(|id| names.mon_value(*id))),
 );
 
-pub const MONS_OR_ALL: Term<Vec<MonId>> = Term::new(Form::MonsOrAll, MONS.read, MONS.to_value).with_default(Vec::new);
+pub(crate) const MONS_OR_ALL: Term<Vec<MonId>> =
+    Term::new(Form::MonsOrAll, MONS.read, MONS.to_value).with_default(Vec::new);
 
-pub const RANKS: Term<RankSet> = Term::new(
+pub(crate) const RANKS: Term<RankSet> = Term::new(
     Form::Mons(CONDITIONS),
     |node, mons| Ok(mons.resolve_list(node)?.into_iter().map(|id| mons.rank(id)).collect()),
     |ranks, names| ranks.iter().map(|rank| names.mon_with_rank(rank)).map(|id| names.mon_value(id)).collect(),
 );
 
-pub const GROUPS: Term<Vec<Vec<MonId>>> = Term::new(Form::MonGroups, read_groups, |groups, names| {
+pub(crate) const GROUPS: Term<Vec<Vec<MonId>>> = Term::new(Form::MonGroups, read_groups, |groups, names| {
     groups.iter().map(|group| names.mon_values(group)).collect()
 });
 
@@ -134,19 +136,19 @@ fn read_groups(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Vec<MonId>
     Ok(groups)
 }
 
-pub const STATE: Term<State> = Term::new(
+pub(crate) const STATE: Term<State> = Term::new(
     Form::Word(Phrase::DocStateSuch),
     |node, _| Ok(State::ALL[node.choice_index(Phrase::DocState, &State::NAMES)?]),
     |state, _| state.name().into(),
 );
 
-pub const KIND: Term<Kind> = Term::new(
+pub(crate) const KIND: Term<Kind> = Term::new(
     Form::Word(Phrase::DocKindSuch),
     |node, _| Ok(Kind::ALL[node.choice_index(Phrase::DocKind, &Kind::NAMES)?]),
     |kind, _| kind.name().into(),
 );
 
-pub const KINDS: Term<Vec<Kind>> = Term::new(
+pub(crate) const KINDS: Term<Vec<Kind>> = Term::new(
     Form::MessageKinds,
     |node, mons| {
         let kinds: Vec<Kind> = node.items_or_self().map(|kind| (KIND.read)(&kind, mons)).collect::<Result<_, _>>()?;
@@ -158,10 +160,10 @@ pub const KINDS: Term<Vec<Kind>> = Term::new(
     |kinds, _| collapse_list(kinds.iter().map(|kind| kind.name().into())),
 );
 
-pub const STRATEGY: Term<Strategy> =
+pub(crate) const STRATEGY: Term<Strategy> =
     Term::new(Form::Word(Phrase::DocStrategy), |node, _| read_strategy(node), |strategy, _| strategy.name().into());
 
-pub const LOCATION: Term<String> = Term::new(
+pub(crate) const LOCATION: Term<String> = Term::new(
     Form::Word(Phrase::DocLocation),
     |node, _| {
         let location = node.text()?;
@@ -171,25 +173,25 @@ pub const LOCATION: Term<String> = Term::new(
     |location, _| location.as_str().into(),
 );
 
-pub const INSTANT: Term<Time> = Term::new(
+pub(crate) const INSTANT: Term<Time> = Term::new(
     Form::Time(Phrase::DocTime),
     |node, _| Ok(Time(node.read_micros(Phrase::DocTime, limits::TIME_MAX)?)),
     |at, _| (*at).into(),
 );
 
-pub const DURATION: Term<Span> = Term::new(
+pub(crate) const DURATION: Term<Span> = Term::new(
     Form::Time(Phrase::DocLength),
     |node, _| Ok(Span(node.read_micros(Phrase::DocOutage, limits::TIME_MAX)?)),
     |span, _| (*span).into(),
 );
 
-pub const DELAY: Term<Span> = Term::new(
+pub(crate) const DELAY: Term<Span> = Term::new(
     Form::Time(Phrase::DocHowMuchLater),
     |node, _| Ok(Span(node.read_micros(Phrase::DocDelay, limits::LATENCY_MAX)?)),
     |span, _| (*span).into(),
 );
 
-pub const OFFSET: Term<ClockOffset> =
+pub(crate) const OFFSET: Term<ClockOffset> =
     Term::new(Form::ClockOffset, |node, _| read_clock_offset(node), |offset, _| encode_clock_offset(*offset));
 
 fn read_clock_offset(node: &Node<'_>) -> Result<ClockOffset, DocError> {
@@ -209,26 +211,26 @@ fn encode_clock_offset(offset: ClockOffset) -> Value {
     millis.into()
 }
 
-pub const LEASE: Term<LeaseState> = Term::new(
+pub(crate) const LEASE: Term<LeaseState> = Term::new(
     Form::Word(Phrase::DocLeaseStateSuch),
     |node, _| Ok(LeaseState::ALL[node.choice_index(Phrase::DocLeaseState, &LeaseState::NAMES)?]),
     |state, _| state.name().into(),
 );
 
-pub const LATENCY: Term<(Span, Span)> = Term::new(
+pub(crate) const LATENCY: Term<(Span, Span)> = Term::new(
     Form::Latency,
     |node, _| read_latency_range(node),
     |(min_latency, max_latency), _| [*min_latency, *max_latency].into_iter().collect(),
 );
 
-pub const LOSS: Term<Share> = Term::new(
+pub(crate) const LOSS: Term<Share> = Term::new(
     Form::Scalar(Phrase::DocHowMuchLost),
     |node, _| read_probability(node),
     |loss_rate, _| Number::millionths(loss_rate.0.into()).into(),
 );
 
 /// The `how` argument of `kill`: true to kill the whole host, and false to kill only the process.
-pub const WITH_HOST: Term<bool> = Term::new(
+pub(crate) const WITH_HOST: Term<bool> = Term::new(
     Form::Word(Phrase::DocHow),
     |node, _| Ok(node.choice_index(Phrase::DocWay, &["process", "host"])? == 1),
     |with_host, _| {
@@ -237,14 +239,14 @@ pub const WITH_HOST: Term<bool> = Term::new(
 )
 .with_default(|| false);
 
-pub const CUT_MODE: Term<How> = Term::new(
+pub(crate) const CUT_MODE: Term<How> = Term::new(
     Form::Word(Phrase::DocHow),
     |node, _| Ok(How::ALL[node.choice_index(Phrase::DocWay, &How::NAMES)?]),
     |how, _| if *how == How::Drop { Data::Null.into() } else { how.name().into() },
 )
 .with_default(How::default);
 
-pub const BRANCH: Term<Branch> =
+pub(crate) const BRANCH: Term<Branch> =
     Term::new(Form::Word(Phrase::DocBranchSuch), |node, _| read_branch(node), |branch, _| branch.id().into());
 
 fn read_branch(node: &Node<'_>) -> Result<Branch, DocError> {
@@ -260,7 +262,7 @@ fn read_branch(node: &Node<'_>) -> Result<Branch, DocError> {
     }
 }
 
-pub const INVARIANT: Term<Option<String>> =
+pub(crate) const INVARIANT: Term<Option<String>> =
     Term::new(Form::Invariant, |node, _| read_invariant(node), |id, _| id.as_deref().unwrap_or("none").into());
 
 /// Reads an invariant's id: `SAFE-1` to `SAFE-11`, with an optional letter. Returns `None` for `none`.

@@ -49,7 +49,7 @@ impl Scenario {
 
     /// Formats an action as a line of the text format, such as `at 12s kill 0`.
     #[doc(hidden)]
-    pub fn action_line(&self, at: Time, action: &Action) -> String {
+    pub(crate) fn action_line(&self, at: Time, action: &Action) -> String {
         format!("at {} {}", format_duration(at.as_micros()), self.action_words(action))
     }
 
@@ -65,7 +65,7 @@ impl Scenario {
     }
 
     #[doc(hidden)]
-    pub fn to_value(&self) -> Value {
+    pub(crate) fn to_value(&self) -> Value {
         value::encode_scenario(&Names::new(self))
     }
 
@@ -77,7 +77,7 @@ impl Scenario {
 
 /// Decides how a printed scenario refers to monitors. Uses initial ranks if all monmap members have default names, and
 /// otherwise names. A monitor outside the initial monmap has no rank, so it always gets its name.
-pub struct Names<'a> {
+pub(crate) struct Names<'a> {
     scenario: &'a Scenario,
     mons_by_rank: Vec<MonId>,
     prefers_ranks: bool,
@@ -109,11 +109,11 @@ impl<'a> Names<'a> {
         mon.map_or("", |mon| mon.name.as_str())
     }
 
-    pub fn mon_with_rank(&self, rank: Rank) -> MonId {
+    pub(crate) fn mon_with_rank(&self, rank: Rank) -> MonId {
         self.mons_by_rank.get(rank.index()).copied().unwrap_or(MonId(rank.0))
     }
 
-    pub fn mon_value(&self, id: MonId) -> Value {
+    pub(crate) fn mon_value(&self, id: MonId) -> Value {
         if self.is_printed_as_rank(id) {
             let rank = self.mons_by_rank.iter().position(|other| *other == id).unwrap_or(id.index());
             return Number::whole(rank as u64).into();
@@ -125,7 +125,7 @@ impl<'a> Names<'a> {
         }
     }
 
-    pub fn mon_values(&self, ids: &[MonId]) -> Value {
+    pub(crate) fn mon_values(&self, ids: &[MonId]) -> Value {
         ids.iter().map(|id| self.mon_value(*id)).collect()
     }
 
@@ -200,7 +200,7 @@ impl<'a> Names<'a> {
         changed_options.map(|(option, raw_value)| self.option_field(option, raw_value)).collect()
     }
 
-    pub fn option_field(&self, option: &OptionInfo, raw_value: u64) -> Field {
+    pub(crate) fn option_field(&self, option: &OptionInfo, raw_value: u64) -> Field {
         let value: Value = match option.unit {
             Unit::Seconds | Unit::Margin => Number::millionths(raw_value).into(),
             Unit::Factor => Number::thousandths(raw_value).into(),

@@ -44,7 +44,7 @@ impl From<ObjectBuilder> for Value {
     }
 }
 
-pub fn encode_scenario(names: &Names<'_>) -> Value {
+pub(crate) fn encode_scenario(names: &Names<'_>) -> Value {
     let scenario = names.scenario;
     let mut doc = ObjectBuilder::default();
     doc.push("monscope", FORMAT_VERSION);
@@ -156,7 +156,7 @@ fn encode_note(note: &Note) -> ObjectBuilder {
     object
 }
 
-pub fn timing_field(timing: When) -> Field {
+pub(crate) fn timing_field(timing: When) -> Field {
     match timing {
         When::At(at) => Field::new("at_ms", at),
         When::By(at) => Field::new("by_ms", at),

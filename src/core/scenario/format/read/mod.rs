@@ -3,7 +3,7 @@
 mod lesson;
 mod mons;
 
-pub use mons::{MonResolver, check_location, check_name, extend_monitors};
+pub(crate) use mons::{MonResolver, check_location, check_name, extend_monitors};
 
 use super::grammar::{actions, changes, conditions as grammar};
 use super::keywords;
@@ -17,9 +17,9 @@ use crate::scenario::{
 use crate::sim::{Action, Network, Session, Share, Starts};
 use crate::text::Phrase;
 
-pub type Reader = fn(&Value) -> Result<Scenario, DocError>;
+pub(crate) type Reader = fn(&Value) -> Result<Scenario, DocError>;
 
-pub fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
+pub(crate) fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
     let mut scenario = read_single_run(value)?;
 
     let doc = Node::root(value);
@@ -34,7 +34,7 @@ pub fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
 }
 
 /// Reads everything except the questions and the comparison, whose code a figure does not download.
-pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
+pub(crate) fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
     let doc = Node::root(value);
     doc.check_fields(Phrase::DocScenarioField, &super::text::top_level_field_names())?;
     if let Some(node) = doc.get("monscope")
@@ -206,7 +206,7 @@ fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocEr
 }
 
 /// Reads the change in the `compare` line of a parsed text, without checking that it suits `scenario`.
-pub fn read_change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
+pub(crate) fn read_change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
     let doc = Node::root(value);
     let list = doc.require_field("compare")?;
     let node = list.items_or_self().next().ok_or_else(|| list.error(Phrase::DocOneChange))?;
@@ -224,7 +224,7 @@ pub fn read_action(value: &Value, scenario: &Scenario) -> Result<Action, DocErro
 
 /// Reads the first `expect` line of a parsed document. Returns whether the line is negated with `never`, and its
 /// conditions.
-pub fn read_first_expectation(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
+pub(crate) fn read_first_expectation(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
     let doc = Node::root(value);
     let no_condition_error = || doc.error(Phrase::DocNoCondition);
     let list = doc.get("expect").ok_or_else(no_condition_error)?;
@@ -233,12 +233,12 @@ pub fn read_first_expectation(value: &Value, scenario: &Scenario) -> Result<(boo
     Ok((expect.never, expect.what))
 }
 
-pub fn read_strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
+pub(crate) fn read_strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
     Ok(Strategy::ALL[node.choice_index(Phrase::DocStrategy, &Strategy::NAMES)?])
 }
 
 /// Reads an election rule, and whether it is off. A name alone means that it is. Errors mention `statement_keyword`.
-pub fn read_rule(node: &Node<'_>, statement_keyword: &str) -> Result<(ElectionRule, bool), DocError> {
+pub(crate) fn read_rule(node: &Node<'_>, statement_keyword: &str) -> Result<(ElectionRule, bool), DocError> {
     let read_name = |name: &Node<'_>| Ok(ElectionRule::ALL[name.choice_index(Phrase::DocRule, &ElectionRule::NAMES)?]);
     let is_object = node.fields().is_ok();
     if !is_object {
@@ -269,7 +269,7 @@ fn read_overlay(node: &Node<'_>) -> Result<Overlay, DocError> {
     Ok(Overlay::ALL[node.choice_index(Phrase::DocOverlay, &Overlay::NAMES)?])
 }
 
-pub fn require_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError> {
+pub(crate) fn require_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError> {
     if edition == Edition::Modern { Ok(()) } else { Err(node.error(Phrase::DocNeedsModern)) }
 }
 
@@ -391,7 +391,7 @@ fn read_network(node: &Node<'_>) -> Result<Network, DocError> {
     Ok(network)
 }
 
-pub fn read_probability(node: &Node<'_>) -> Result<Share, DocError> {
+pub(crate) fn read_probability(node: &Node<'_>) -> Result<Share, DocError> {
     match node.as_number().and_then(|number| number.scaled(1_000_000)) {
         Some(millionths) if millionths <= u64::from(Share::ALL.0) => Ok(Share(millionths as u32)),
         _ => Err(node.mismatch_error(Phrase::DocShare)),
@@ -399,7 +399,7 @@ pub fn read_probability(node: &Node<'_>) -> Result<Share, DocError> {
 }
 
 /// Reads a latency in milliseconds: either one number, or a minimum and a maximum.
-pub fn read_latency_range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
+pub(crate) fn read_latency_range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
     let mut bounds = Vec::new();
     for bound in node.items_or_self() {
         bounds.push(Span(bound.read_micros(Phrase::DocLatency, limits::LATENCY_MAX)?));
@@ -543,11 +543,11 @@ fn read_list<T>(
     Ok(items)
 }
 
-pub fn read_time(node: &Node<'_>, name: &str) -> Result<Time, DocError> {
+pub(crate) fn read_time(node: &Node<'_>, name: &str) -> Result<Time, DocError> {
     Ok(Time(node.require_field(name)?.read_micros(Phrase::DocTime, limits::TIME_MAX)?))
 }
 
-pub fn check_time_order(node: &Node<'_>, from: Time, to: Time) -> Result<(), DocError> {
+pub(crate) fn check_time_order(node: &Node<'_>, from: Time, to: Time) -> Result<(), DocError> {
     if from <= to {
         Ok(())
     } else {
@@ -563,7 +563,7 @@ fn read_text(node: &Node<'_>, label: Phrase, max_chars: usize) -> Result<String,
     Ok(text.to_owned())
 }
 
-pub fn read_expectation(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Expect, DocError> {
+pub(crate) fn read_expectation(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Expect, DocError> {
     let mut allowed_names = vec!["at_ms", "by_ms", "never"];
     allowed_names.extend(grammar::field_names());
     node.check_fields_of("expect", &allowed_names)?;
@@ -581,6 +581,6 @@ pub fn read_expectation(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Expec
     Ok(Expect { when, never: is_negated, what: conditions })
 }
 
-pub fn is_null_or_none(node: &Node<'_>) -> bool {
+pub(crate) fn is_null_or_none(node: &Node<'_>) -> bool {
     node.value.data == Data::Null || node.as_text() == Some("none")
 }

@@ -10,13 +10,13 @@ use crate::sim::{MonSpec, Starts};
 use crate::text::{Phrase, Said};
 
 /// Resolves monitor names and initial ranks to ids.
-pub struct MonResolver<'a> {
+pub(crate) struct MonResolver<'a> {
     specs: &'a [MonSpec],
     mons_by_rank: &'a [MonId],
 }
 
 impl<'a> MonResolver<'a> {
-    pub const fn new(specs: &'a [MonSpec], mons_by_rank: &'a [MonId]) -> Self {
+    pub(crate) const fn new(specs: &'a [MonSpec], mons_by_rank: &'a [MonId]) -> Self {
         Self { specs, mons_by_rank }
     }
 
@@ -29,7 +29,7 @@ impl<'a> MonResolver<'a> {
     }
 
     /// Resolves a number as an initial rank, or a string as a name.
-    pub fn resolve(&self, node: &Node<'_>) -> Result<MonId, DocError> {
+    pub(crate) fn resolve(&self, node: &Node<'_>) -> Result<MonId, DocError> {
         if let Some(number) = node.as_number() {
             return self.resolve_rank(node, number);
         }
@@ -57,12 +57,12 @@ impl<'a> MonResolver<'a> {
         self.specs.iter().position(|mon| mon.name == name).map(|index| MonId(index as u8))
     }
 
-    pub fn rank(&self, id: MonId) -> Rank {
+    pub(crate) fn rank(&self, id: MonId) -> Rank {
         Rank(self.mons_by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u8)
     }
 
     /// Resolves a list of monitors and locations to sorted ids. A location selects all of its monitors.
-    pub fn resolve_mons_or_locations(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
+    pub(crate) fn resolve_mons_or_locations(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
         let mut selected = Vec::new();
         for item in node.items_or_self() {
             selected.extend(self.resolve_mon_or_location(&item)?);
@@ -90,7 +90,7 @@ impl<'a> MonResolver<'a> {
     }
 
     /// Resolves a list of monitors, or names separated by commas or spaces, to a bit mask indexed by `MonId`.
-    pub fn resolve_mask(&self, node: &Node<'_>) -> Result<u64, DocError> {
+    pub(crate) fn resolve_mask(&self, node: &Node<'_>) -> Result<u64, DocError> {
         let mut mask = 0;
         for item in node.items_or_self() {
             let Some(text) = item.as_text() else {
@@ -104,7 +104,7 @@ impl<'a> MonResolver<'a> {
         Ok(mask)
     }
 
-    pub fn resolve_list(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
+    pub(crate) fn resolve_list(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
         let ids: Vec<MonId> = node.items_or_self().map(|mon| self.resolve(&mon)).collect::<Result<_, _>>()?;
         if ids.is_empty() {
             return Err(node.mismatch_error(Phrase::DocSomeMon));
@@ -114,7 +114,7 @@ impl<'a> MonResolver<'a> {
 }
 
 /// Validates a monitor's name, given without the `mon.` prefix.
-pub fn check_name(name: &str) -> Result<(), Said> {
+pub(crate) fn check_name(name: &str) -> Result<(), Said> {
     check_identifier(name, Phrase::DocMonName)
 }
 
@@ -131,14 +131,14 @@ fn check_identifier(name: &str, label: Phrase) -> Result<(), Said> {
 }
 
 /// Validates a location. Rejects a number or a `mon.` prefix, which would parse as a reference to a monitor.
-pub fn check_location(location: &str) -> Result<(), Said> {
+pub(crate) fn check_location(location: &str) -> Result<(), Said> {
     if Number::parse(location).is_some() || strip_mon_prefix(location) != location {
         return Err(Phrase::DocMonAsLocation.with("name", shorten(location)));
     }
     check_identifier(location, Phrase::DocLocation)
 }
 
-pub fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
+pub(crate) fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
     if let Some(word) = node.as_text() {
         let release = Release::find(&word.to_ascii_lowercase());
         return release.ok_or_else(|| node.unknown_word_error(Phrase::DocRelease, word, RELEASES));
@@ -149,7 +149,7 @@ pub fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
 }
 
 /// Fails if any monitor has a `release` field, which only the modern edition supports.
-pub fn reject_release_fields(doc: &Node<'_>) -> Result<(), DocError> {
+pub(crate) fn reject_release_fields(doc: &Node<'_>) -> Result<(), DocError> {
     for list in ["monitors", "mon"].into_iter().filter_map(|list| doc.get(list)) {
         for item in list.items_or_self() {
             if let Some(release) = item.get("release") {
@@ -161,7 +161,7 @@ pub fn reject_release_fields(doc: &Node<'_>) -> Result<(), DocError> {
 }
 
 /// Reads the `monitors` field, adds the monitors that are introduced elsewhere, and applies the overrides in `mon`.
-pub fn read_monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocError> {
+pub(crate) fn read_monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocError> {
     let node = doc.require_field("monitors")?;
     let mut specs = read_members(&node)?;
     add_non_members(doc, &mut specs)?;
@@ -198,7 +198,7 @@ fn read_members(node: &Node<'_>) -> Result<Vec<MonSpec>, DocError> {
 }
 
 /// Returns `specs` followed by the monitors that the statements in `value` introduce.
-pub fn extend_monitors(value: &Value, specs: &[MonSpec]) -> Result<Vec<MonSpec>, DocError> {
+pub(crate) fn extend_monitors(value: &Value, specs: &[MonSpec]) -> Result<Vec<MonSpec>, DocError> {
     let doc = Node::root(value);
     let mut specs = specs.to_vec();
     add_non_members(&doc, &mut specs)?;

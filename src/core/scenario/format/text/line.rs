@@ -20,12 +20,12 @@ pub(super) enum ExpectedToken {
 /// What the parser did in a line, for the editor's highlighting and completion.
 #[derive(Default)]
 pub(super) struct Recording<'a> {
-    pub tokens: Vec<Token<'a>>,
+    pub(crate) tokens: Vec<Token<'a>>,
     /// What the parser tried at each token index.
-    pub expected: Vec<(usize, ExpectedToken)>,
+    pub(crate) expected: Vec<(usize, ExpectedToken)>,
 }
 
-pub struct Line<'a> {
+pub(crate) struct Line<'a> {
     /// At the next token, a comment or the end of the line.
     pub(super) cursor: Cursor<'a>,
     next: Option<Token<'a>>,
@@ -89,7 +89,7 @@ impl<'a> Line<'a> {
     }
 
     /// Moves to the next token. A period that is not part of a word also counts as a separator.
-    pub(super) fn skip_separators(&mut self) {
+    fn skip_separators(&mut self) {
         self.cursor.take_while(is_separator);
         self.next = self.read_token();
 
@@ -133,20 +133,20 @@ impl<'a> Line<'a> {
     }
 
     /// Returns the position of the next token or, if there is none, of the end of the line, after any comment.
-    pub fn position(&self) -> Place {
+    pub(crate) fn position(&self) -> Place {
         let comment_len = if self.at_end() { self.cursor.rest.chars().count() as u32 } else { 0 };
         Place { column: self.cursor.position.column + comment_len, ..self.cursor.position }
     }
 
-    pub const fn peek(&self) -> Option<&Token<'a>> {
+    pub(crate) const fn peek(&self) -> Option<&Token<'a>> {
         self.next.as_ref()
     }
 
-    pub const fn at_end(&self) -> bool {
+    pub(crate) const fn at_end(&self) -> bool {
         self.next.is_none()
     }
 
-    pub fn next_word(&mut self, expected: Phrase) -> Result<Token<'a>, DocError> {
+    pub(crate) fn next_word(&mut self, expected: Phrase) -> Result<Token<'a>, DocError> {
         self.record(ExpectedToken::Word(expected));
         self.advance().ok_or_else(|| self.expected_error(expected))
     }
@@ -165,7 +165,7 @@ impl<'a> Line<'a> {
     }
 
     /// Consumes a word and an optional `:` or `=`, as in `seed: 42`.
-    pub fn next_label(&mut self, expected: Phrase) -> Result<Token<'a>, DocError> {
+    pub(crate) fn next_label(&mut self, expected: Phrase) -> Result<Token<'a>, DocError> {
         let token = self.next_word_before(":=", expected)?;
         if self.cursor.eat_plain(":") || self.cursor.eat_plain("=") {
             self.skip_separators();
@@ -174,36 +174,36 @@ impl<'a> Line<'a> {
     }
 
     /// Whether the next token is one of `keywords`, and not a monitor whose name differs from it only in letter case.
-    pub fn is_at(&self, keywords: &[&str]) -> bool {
+    pub(crate) fn is_at(&self, keywords: &[&str]) -> bool {
         let word = self.peek().filter(|token| token.kind != TokenKind::Quoted).map_or("", |token| &token.text);
         keywords.iter().any(|keyword| *keyword == word || (keyword.eq_ignore_ascii_case(word) && !self.is_name(word)))
     }
 
     /// Consumes the next token if it is `literal`.
-    pub fn eat(&mut self, literal: &'static str) -> bool {
+    pub(crate) fn eat(&mut self, literal: &'static str) -> bool {
         self.record(ExpectedToken::Literal(literal));
         self.eat_unrecorded(literal)
     }
 
     /// Like [`Self::eat`], but does not record `literal` as a candidate for editor completion.
-    pub fn eat_unrecorded(&mut self, literal: &str) -> bool {
+    pub(crate) fn eat_unrecorded(&mut self, literal: &str) -> bool {
         if !self.is_at(&[literal]) {
             return false;
         }
         self.advance().is_some()
     }
 
-    pub fn require(&mut self, literal: &'static str) -> Result<(), DocError> {
+    pub(crate) fn require(&mut self, literal: &'static str) -> Result<(), DocError> {
         if self.eat(literal) { Ok(()) } else { Err(self.expected_error(quoted(literal))) }
     }
 
-    pub fn require_end(&self) -> Result<(), DocError> {
+    pub(crate) fn require_end(&self) -> Result<(), DocError> {
         let is_end = self.cursor.peek().is_none_or(|c| to_plain(c) == '#');
         if is_end { Ok(()) } else { Err(self.expected_error(Phrase::DocLineEnd)) }
     }
 
     /// Returns an error saying that `label` was expected at the current position.
-    pub fn expected_error(&self, label: impl Into<Said>) -> DocError {
+    pub(crate) fn expected_error(&self, label: impl Into<Said>) -> DocError {
         // If an invalid quoted text is still ahead, report that instead.
         if let Some(error) = &self.quote_error
             && error.column >= self.cursor.position.column
@@ -217,7 +217,7 @@ impl<'a> Line<'a> {
     }
 
     /// Parses zero or more items, up to an operator or one of `stop_words`.
-    pub fn parse_list(
+    pub(crate) fn parse_list(
         &mut self,
         stop_words: &[&str],
         parse_item: fn(&mut Self) -> Result<Value, DocError>,

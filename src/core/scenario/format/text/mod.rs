@@ -12,12 +12,12 @@ mod suggest;
 mod token;
 mod values;
 
-pub use line::Line;
+pub(crate) use line::Line;
 pub(super) use parts::{OPTION, RULE};
-pub use print::{format_statement, print};
+pub(crate) use print::{format_statement, print};
 pub(crate) use recognize::{LineClassifier, LineKind};
 pub(crate) use suggest::{begins_with_action, intended_keyword};
-pub use token::{TokenKind, quote, quote_if_punctuated};
+pub(crate) use token::{TokenKind, quote, quote_if_punctuated};
 
 use std::collections::BTreeSet;
 
@@ -134,12 +134,12 @@ const STATEMENTS: &[Statement] = &[
     line("monscope", Target::Document, "{monscope}", &[("monscope", VALUE)]),
 ];
 
-pub fn statement_keywords() -> Vec<&'static str> {
+pub(crate) fn statement_keywords() -> Vec<&'static str> {
     STATEMENTS.iter().map(|statement| statement.keyword).collect()
 }
 
 /// Returns the top-level field names of the JSON form.
-pub fn top_level_field_names() -> Vec<&'static str> {
+pub(crate) fn top_level_field_names() -> Vec<&'static str> {
     let fields = STATEMENTS.iter().map(|statement| match statement.target {
         Target::Document => statement.syntax.first_term_name(),
         Target::Object(name) | Target::List(name) => name,
@@ -153,13 +153,13 @@ pub fn top_level_field_names() -> Vec<&'static str> {
 }
 
 /// Returns whether `keyword` begins a line that extends an earlier statement, as a translation does.
-pub fn is_continuation(keyword: &str) -> bool {
+pub(crate) fn is_continuation(keyword: &str) -> bool {
     STATEMENTS.iter().any(|statement| statement.keyword == keyword && matches!(statement.target, Target::Above))
 }
 
 /// Returns whether `keyword` begins a statement that configures the cluster, the network or the display. `title` and
 /// `engine` describe the document itself, so they are not settings.
-pub fn is_setting(keyword: &str) -> bool {
+pub(crate) fn is_setting(keyword: &str) -> bool {
     let is_setting_target =
         |target| matches!(target, Target::Document | Target::Object(_) | Target::List("mon" | "rules_off"));
     !["title", "engine"].contains(&keyword)
@@ -167,7 +167,7 @@ pub fn is_setting(keyword: &str) -> bool {
 }
 
 /// Returns a line's keyword, or `""` if it begins with anything else. `None` for a blank line or a comment.
-pub fn statement_keyword(text: &str) -> Option<&'static str> {
+pub(crate) fn statement_keyword(text: &str) -> Option<&'static str> {
     let mut line = Line::detached(text);
     if line.require_end().is_ok() {
         return None;
@@ -182,7 +182,7 @@ pub fn statement_keyword(text: &str) -> Option<&'static str> {
 }
 
 /// Returns the time of an action, a note, a question or an expectation, even if the rest of the line is invalid.
-pub fn statement_time(text: &str) -> Option<Time> {
+pub(crate) fn statement_time(text: &str) -> Option<Time> {
     let mut line = Line::detached(text);
     match take_keyword(&mut line)?.keyword {
         "at" | "note" | "ask" => {}
@@ -199,7 +199,7 @@ pub fn statement_time(text: &str) -> Option<Time> {
 }
 
 /// Returns the name of the option that an `option` line sets.
-pub fn option_name(text: &str) -> Option<String> {
+pub(crate) fn option_name(text: &str) -> Option<String> {
     let mut line = Line::detached(text);
     take_keyword(&mut line)?;
     Some(line.next_label(Phrase::DocOptionSuch).ok()?.keyword())
@@ -211,7 +211,7 @@ pub(crate) fn has_valid_syntax(text: &str) -> bool {
 }
 
 /// Parses a document, and stops at the first error.
-pub fn parse(text: &str) -> Result<Value, DocError> {
+pub(crate) fn parse(text: &str) -> Result<Value, DocError> {
     let mut parser = Parser { names: declared_names(text), ..Parser::default() };
     for (line_number, line) in (1..).zip(split_lines(text)) {
         parser.add_line(line_number, line)?;
@@ -220,7 +220,7 @@ pub fn parse(text: &str) -> Result<Value, DocError> {
 }
 
 /// Parses one statement that refers to the monitors of `scenario`.
-pub fn parse_for(statement: &str, scenario: &Scenario) -> Result<Value, DocError> {
+pub(crate) fn parse_for(statement: &str, scenario: &Scenario) -> Result<Value, DocError> {
     // With the prefix, a keyword such as `serving` ends a list even if a monitor has that name: see `Line::parse_list`.
     let names = scenario.monitors.iter().map(|mon| ["mon.", &mon.name].concat()).collect();
     let mut parser = Parser { names, ..Parser::default() };
@@ -230,7 +230,7 @@ pub fn parse_for(statement: &str, scenario: &Scenario) -> Result<Value, DocError
 
 /// Parses a document, continuing after errors and ignoring the line numbers in `skipped_lines`. Each invalid line is
 /// added to that set along with its continuation lines, which would otherwise attach to the wrong statement.
-pub fn parse_skipping_errors(
+pub(crate) fn parse_skipping_errors(
     text: &str,
     skipped_lines: &mut BTreeSet<u32>,
     max_errors: usize,
@@ -369,7 +369,7 @@ fn extend_object(document: &mut Vec<Field>, name: &str, position: Place, fields:
     }
 }
 
-pub fn push_field(fields: &mut Vec<Field>, name: &str, position: Place, value: Value) {
+pub(crate) fn push_field(fields: &mut Vec<Field>, name: &str, position: Place, value: Value) {
     fields.push(Field { name: name.to_owned(), at: position, value });
 }
 
@@ -383,6 +383,6 @@ fn fields_of<'a>(fields: &'a [Field], name: &str) -> &'a [Field] {
     find_field(fields, name).map(Value::fields).unwrap_or_default()
 }
 
-pub const fn object(position: Place, fields: Vec<Field>) -> Value {
+pub(crate) const fn object(position: Place, fields: Vec<Field>) -> Value {
     Value::new(position, Data::Object(fields))
 }

@@ -10,7 +10,7 @@ use crate::sim::default_name;
 use crate::text::Phrase;
 
 /// A title, printed without quotes if possible.
-pub const TITLE: Form = Form::Fields {
+pub(crate) const TITLE: Form = Form::Fields {
     names: &["title"],
     parse: |line| {
         let title = line.next_word(Phrase::DocTitle)?.text_value();
@@ -27,14 +27,14 @@ pub const TITLE: Form = Form::Fields {
 
 /// The obsolete `modern` flag of an `imported` line, which takes no value. It is accepted for older documents, but
 /// never printed.
-pub const MODERN_FLAG: Form = Form::Fields {
+pub(crate) const MODERN_FLAG: Form = Form::Fields {
     names: &["modern"],
     parse: |line| Ok(vec![Field::new("modern", Value::new(line.position(), Data::Bool(true)))]),
     format: |_| None,
 };
 
 /// A monitor count or a list of names: `5` or `a b c`.
-pub const MONITORS: Form = Form::Fields { names: &["monitors"], parse: parse_monitors, format: format_monitors };
+pub(crate) const MONITORS: Form = Form::Fields { names: &["monitors"], parse: parse_monitors, format: format_monitors };
 
 fn parse_monitors(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let first = line.parse_mon_expecting(Phrase::DocMonsOrNames)?;
@@ -76,7 +76,7 @@ fn format_monitors(fields: &[Field]) -> Option<String> {
 }
 
 /// The fields of a `mon` line, such as `addr 10.0.0.3:6789 epoch 6`.
-pub const MON_FIELDS: Form =
+pub(crate) const MON_FIELDS: Form =
     Form::Fields { names: keywords::MON_FIELDS, parse: parse_mon_fields, format: format_mon_fields };
 
 fn parse_mon_fields(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
@@ -110,7 +110,7 @@ fn format_mon_fields(fields: &[Field]) -> Option<String> {
 }
 
 /// An option and its value, such as `mon_lease 5s`.
-pub const OPTION: Form = Form::Fields { names: &[], parse: parse_option, format: format_option };
+pub(crate) const OPTION: Form = Form::Fields { names: &[], parse: parse_option, format: format_option };
 
 fn parse_option(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let name_token = line.next_label(Phrase::DocOptionSuch)?;
@@ -152,7 +152,7 @@ fn format_option(fields: &[Field]) -> Option<String> {
 }
 
 /// An election rule and its state, such as `majority off`.
-pub const RULE: Syntax =
+pub(crate) const RULE: Syntax =
     Syntax { form: "{rule} {state}", terms: &[("rule", Form::Word(Phrase::DocRule)), ("state", RULE_STATE)] };
 
 const RULE_STATE: Form = Form::Fields {
@@ -172,7 +172,8 @@ const RULE_STATE: Form = Form::Fields {
 };
 
 /// The follow-up actions of an `every` line, such as `then restart 2 after 5s`.
-pub const FOLLOW_UPS: Form = Form::Fields { names: &["then"], parse: parse_follow_ups, format: format_follow_ups };
+pub(crate) const FOLLOW_UPS: Form =
+    Form::Fields { names: &["then"], parse: parse_follow_ups, format: format_follow_ups };
 
 fn parse_follow_ups(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let position = line.position();
@@ -202,7 +203,7 @@ fn format_follow_ups(fields: &[Field]) -> Option<String> {
 }
 
 /// The answer that a `because`, `on` or `label` line refers to.
-pub const ANSWER: Form = Form::Fields {
+pub(crate) const ANSWER: Form = Form::Fields {
     names: &["text"],
     parse: |line| {
         let ends_at_comma = false;
@@ -212,7 +213,7 @@ pub const ANSWER: Form = Form::Fields {
 };
 
 /// The answers to a question. An asterisk marks the correct ones: `0 1* "no leader"`.
-pub const ANSWERS: Form = Form::Fields { names: &["answers"], parse: parse_answers, format: format_answers };
+pub(crate) const ANSWERS: Form = Form::Fields { names: &["answers"], parse: parse_answers, format: format_answers };
 
 fn parse_answers(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let position = line.position();
@@ -261,20 +262,20 @@ fn would_parse_as_unit(previous: &str, answer: &str) -> bool {
 }
 
 /// The actions that a task forbids, such as `kill quorum_exit`.
-pub const FORBID: Form = Form::Fields {
+pub(crate) const FORBID: Form = Form::Fields {
     names: &["forbid"],
     parse: |line| parse_word_list(line, "forbid", Phrase::DocAction),
     format: |fields| Form::Words.format_field("forbid", fields),
 };
 
 /// The only actions that a task allows.
-pub const ONLY: Form = Form::Fields {
+pub(crate) const ONLY: Form = Form::Fields {
     names: &["only"],
     parse: |line| parse_word_list(line, "only", Phrase::DocAction),
     format: |fields| Form::Words.format_field("only", fields),
 };
 
-pub const OVERLAYS: Form = Form::Fields {
+pub(crate) const OVERLAYS: Form = Form::Fields {
     names: &["overlays"],
     parse: |line| parse_word_list(line, "overlays", Phrase::DocOverlay),
     format: |fields| Form::Words.format_field("overlays", fields),
@@ -292,7 +293,7 @@ fn parse_word_list(line: &mut Line<'_>, field_name: &str, expected: Phrase) -> R
 }
 
 /// The time range of a `loop` line, such as `12s..30s`.
-pub const TIME_RANGE: Form = Form::Fields {
+pub(crate) const TIME_RANGE: Form = Form::Fields {
     names: &["from_ms", "to_ms"],
     parse: |line| {
         let (from, to) = line.parse_time_range(Phrase::DocStretch)?;

@@ -7,7 +7,7 @@ use crate::scenario::format::grammar::find_field;
 use crate::scenario::syntax::{Data, Field};
 
 /// Prints a document, omitting the statements for which `scenario` has the default value.
-pub fn print(document: &[Field], scenario: &Scenario) -> String {
+pub(crate) fn print(document: &[Field], scenario: &Scenario) -> String {
     let mut lines: Vec<(u64, String)> = Vec::new();
     for statement in STATEMENTS {
         for_each_occurrence(statement, document, scenario, |fields| {
@@ -92,7 +92,7 @@ fn sort_key(statement: &Statement, fields: &[Field]) -> u64 {
     }
 }
 
-pub fn format_statement(keyword: &str, fields: &[Field]) -> String {
+pub(crate) fn format_statement(keyword: &str, fields: &[Field]) -> String {
     let statement = STATEMENTS.iter().find(|statement| statement.keyword == keyword);
     statement.map_or_else(String::new, |statement| statement.syntax.format(keyword, fields))
 }

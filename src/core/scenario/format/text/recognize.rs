@@ -181,7 +181,7 @@ fn all_grammar_words() -> Vec<&'static str> {
 
 impl LineClassifier {
     /// Creates a classifier for a text. `lines` holds the text's lines that begin with a keyword.
-    pub fn new(lines: &[&str]) -> Self {
+    pub(crate) fn new(lines: &[&str]) -> Self {
         let mut keywords = statement_keywords();
         let mut grammar_words = all_grammar_words();
         // `rule` is a common word, so `classify` accepts only its exact statement.
@@ -225,7 +225,7 @@ impl LineClassifier {
         line.looks_like_code() || line.has_label_colon || line.words.iter().any(is_used_name)
     }
 
-    pub fn classify(&self, raw: &str) -> LineKind {
+    pub(crate) fn classify(&self, raw: &str) -> LineKind {
         let Some(line) = self.extract_features(raw) else { return LineKind::Prose };
         let starts_with_keyword = self.keywords.contains(&line.first_word()) || starts_with_action_name(&line.words);
         if self.is_statement(&line, raw, starts_with_keyword) {

@@ -14,7 +14,7 @@ const QUOTES: [(&str, &str); 6] =
     [("\"", "\""), ("“”„＂", "”“＂\""), ("«»", "«»"), ("‹", "›"), ("'‘‚", "'’‘"), ("「", "」")];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TokenKind {
+pub(crate) enum TokenKind {
     Unquoted,
     Quoted,
     /// One of [`OPERATORS`], or `-`.
@@ -22,13 +22,13 @@ pub enum TokenKind {
 }
 
 #[derive(Clone, Debug)]
-pub struct Token<'a> {
-    pub position: Place,
-    pub kind: TokenKind,
+pub(crate) struct Token<'a> {
+    pub(crate) position: Place,
+    pub(crate) kind: TokenKind,
     /// A word in plain characters, or the content of a quoted text.
-    pub text: String,
+    pub(crate) text: String,
     /// The token as it was typed.
-    pub source: &'a str,
+    pub(crate) source: &'a str,
 }
 
 impl<'a> Token<'a> {
@@ -65,33 +65,33 @@ impl<'a> Token<'a> {
     }
 
     /// The text to compare with keywords, which can have any letter case.
-    pub fn keyword(&self) -> String {
+    pub(crate) fn keyword(&self) -> String {
         self.text.to_ascii_lowercase()
     }
 
     /// The text for an error message to quote.
-    pub fn typed(&self) -> &str {
+    pub(crate) fn typed(&self) -> &str {
         if self.kind == TokenKind::Quoted { &self.text } else { self.source }
     }
 
-    pub fn expected_error(&self, label: impl Into<Said>) -> DocError {
+    pub(crate) fn expected_error(&self, label: impl Into<Said>) -> DocError {
         DocError::expected(self.position, quoted(self.typed()), label)
     }
 
-    pub fn unknown_error(&self, kind: Phrase, valid_words: &[&str]) -> DocError {
+    pub(crate) fn unknown_error(&self, kind: Phrase, valid_words: &[&str]) -> DocError {
         DocError::unknown(self.position, kind, self.typed(), valid_words)
     }
 
-    pub fn positioned_value(&self, data: Data) -> Value {
+    pub(crate) fn positioned_value(&self, data: Data) -> Value {
         Value::new(self.position, data).with_source_text(self.typed())
     }
 
-    pub fn text_value(&self) -> Value {
+    pub(crate) fn text_value(&self) -> Value {
         self.positioned_value(Data::Text(self.text.clone()))
     }
 
     /// Converts the token to a number, or else to a string.
-    pub fn to_number_or_text(&self) -> Value {
+    pub(crate) fn to_number_or_text(&self) -> Value {
         if self.kind == TokenKind::Unquoted
             && let Some(number) = Number::parse_typed(&self.text)
         {
@@ -192,12 +192,12 @@ fn take_escape(cursor: &mut Cursor<'_>, closings: &str) -> Option<char> {
     Some(escaped)
 }
 
-pub fn quote(text: &str) -> String {
+pub(crate) fn quote(text: &str) -> String {
     let text = text.replace('\\', "\\\\").replace('"', "\\\"");
     ["\"", &text.replace('\n', "\\n").replace('\t', "\\t"), "\""].concat()
 }
 
 /// Quotes a name that ends with a period, which would otherwise be read as punctuation.
-pub fn quote_if_punctuated(name: &str) -> String {
+pub(crate) fn quote_if_punctuated(name: &str) -> String {
     if name.ends_with('.') { quote(name) } else { name.to_owned() }
 }

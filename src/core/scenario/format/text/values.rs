@@ -10,12 +10,12 @@ use crate::text::{Phrase, Said};
 
 impl<'a> Line<'a> {
     /// Parses a time into a value in milliseconds.
-    pub fn parse_time(&mut self, label: Phrase) -> Result<Value, DocError> {
+    pub(crate) fn parse_time(&mut self, label: Phrase) -> Result<Value, DocError> {
         self.take_time_at(self.cursor.clone()).ok_or_else(|| self.time_error(Phrase::DocTimeSuch.with("what", label)))
     }
 
     /// Parses a time with an optional sign (`+8s`, `-200ms`) into a value in milliseconds.
-    pub fn parse_offset(&mut self) -> Result<Value, DocError> {
+    pub(crate) fn parse_offset(&mut self) -> Result<Value, DocError> {
         let start = self.cursor.clone();
         let mut cursor = start.clone();
         let is_negative = cursor.eat_plain("-");
@@ -34,7 +34,7 @@ impl<'a> Line<'a> {
     }
 
     /// Parses a time range (`20ms..60ms`) or a single time into values in milliseconds.
-    pub fn parse_time_range(&mut self, label: Phrase) -> Result<(Value, Option<Value>), DocError> {
+    pub(crate) fn parse_time_range(&mut self, label: Phrase) -> Result<(Value, Option<Value>), DocError> {
         let expected = || Phrase::DocRangeSuch.with("what", label);
         let start = self.cursor.clone();
         let mut cursor = start.clone();
@@ -84,7 +84,7 @@ impl<'a> Line<'a> {
     }
 
     /// Parses a number, a boolean or a string.
-    pub fn parse_scalar(&mut self, expected: Phrase) -> Result<Value, DocError> {
+    pub(crate) fn parse_scalar(&mut self, expected: Phrase) -> Result<Value, DocError> {
         self.check_comma()?;
         let token = self.next_word(expected)?;
         if token.kind == TokenKind::Unquoted
@@ -96,7 +96,7 @@ impl<'a> Line<'a> {
     }
 
     /// Parses the number of a message, such as `#3`. Anywhere else, `#` begins a comment.
-    pub fn parse_ordinal(&mut self) -> Result<Value, DocError> {
+    pub(crate) fn parse_ordinal(&mut self) -> Result<Value, DocError> {
         let token = Token::unquoted(&self.cursor);
         let digits = token.text.strip_prefix('#').filter(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
         let Some(digits) = digits else {
@@ -111,12 +111,12 @@ impl<'a> Line<'a> {
     }
 
     /// Parses a monitor reference. An unquoted number is an initial rank, and anything else is a name.
-    pub fn parse_mon(&mut self) -> Result<Value, DocError> {
+    pub(crate) fn parse_mon(&mut self) -> Result<Value, DocError> {
         self.parse_mon_expecting(Phrase::DocMonSuch)
     }
 
     /// Like [`Self::parse_mon`], but error messages use `expected` to describe the valid input.
-    pub fn parse_mon_expecting(&mut self, expected: Phrase) -> Result<Value, DocError> {
+    pub(crate) fn parse_mon_expecting(&mut self, expected: Phrase) -> Result<Value, DocError> {
         let token = self.next_word_before(",", expected)?;
         if token.kind == TokenKind::Operator {
             Err(token.expected_error(expected))
@@ -126,7 +126,7 @@ impl<'a> Line<'a> {
     }
 
     /// Parses one or more monitors.
-    pub fn parse_non_empty_mons(&mut self, stop_words: &[&str]) -> Result<Vec<Value>, DocError> {
+    pub(crate) fn parse_non_empty_mons(&mut self, stop_words: &[&str]) -> Result<Vec<Value>, DocError> {
         let mons = self.parse_list(stop_words, Self::parse_mon)?;
         if mons.is_empty() {
             return Err(self.expected_error(Phrase::DocMonSuch));
@@ -135,7 +135,7 @@ impl<'a> Line<'a> {
     }
 
     /// Whether a link comes next, and not a value such as `20-60ms` or `1e-3`.
-    pub fn is_at_link(&self) -> Result<bool, DocError> {
+    pub(crate) fn is_at_link(&self) -> Result<bool, DocError> {
         let Some(token) = self.peek() else { return Ok(false) };
         if begins_with_ambiguous_link(self.cursor.rest) {
             let message = Phrase::DocAmbiguousLink.with("word", shorten(self.cursor.rest));
@@ -147,7 +147,7 @@ impl<'a> Line<'a> {
     }
 
     /// Parses a link's first monitor and its operator. Also returns whether the link has both directions.
-    pub fn parse_link_start(&mut self) -> Result<(Value, Value), DocError> {
+    pub(crate) fn parse_link_start(&mut self) -> Result<(Value, Value), DocError> {
         // Split a link that is one word, such as `a-b`. Before an operator, as in `a-b -> c`, the whole word is a name.
         if let Some((offset, hyphen)) = self.link_hyphen()
             && !self.is_before_operator()
@@ -203,7 +203,7 @@ impl<'a> Line<'a> {
     }
 
     /// Parses an answer to a question. An unquoted answer is text too, so it keeps its characters.
-    pub fn parse_answer(&mut self, ends_at_comma: bool) -> Result<Value, DocError> {
+    pub(crate) fn parse_answer(&mut self, ends_at_comma: bool) -> Result<Value, DocError> {
         let Some(first) = self.peek().filter(|token| token.kind != TokenKind::Quoted) else {
             return Ok(self.next_word(Phrase::DocAnswer)?.text_value());
         };

@@ -33,17 +33,17 @@ const WRAP_CHECK_LINES: u64 = 20;
 /// The results of parsing a file, apart from its timeline events.
 #[derive(Default)]
 pub(in crate::input) struct ParsedFile {
-    pub observations: Vec<Observation>,
+    pub(crate) observations: Vec<Observation>,
     /// The rank that each monitor logged last.
-    pub ranks: BTreeMap<String, u8>,
+    pub(crate) ranks: BTreeMap<String, u8>,
     /// The host name, if the journal lines about monitors all come from one host. Monitors are often named after their
     /// hosts.
-    pub host: Option<String>,
+    pub(crate) host: Option<String>,
     /// The monitor name taken from the file name. Set only if no line names its writer.
-    pub guessed_writer: Option<String>,
+    pub(crate) guessed_writer: Option<String>,
     /// Whether the file lists its newest lines first.
-    pub is_reversed: bool,
-    pub watches: Vec<Watch>,
+    pub(crate) is_reversed: bool,
+    pub(crate) watches: Vec<Watch>,
 }
 
 pub(in crate::input::logs) struct FileParser {
@@ -74,7 +74,7 @@ pub(in crate::input::logs) struct FileParser {
 }
 
 impl FileParser {
-    pub fn new(file_index: usize, name: &str, assumptions: Assumed, store: &mut EventStore) -> Self {
+    pub(crate) fn new(file_index: usize, name: &str, assumptions: Assumed, store: &mut EventStore) -> Self {
         let file_name = file_names::parse(name).filter(|file_name| file_name.is_explicit_monitor);
         let log_owner = file_name.as_ref().filter(|file_name| file_name.is_log).map(|file_name| file_name.monitor);
         Self {
@@ -101,7 +101,7 @@ impl FileParser {
 
     /// Parses one line, and returns its time and message if it has a timestamp. If the line holds several records, the
     /// result has the time of the first, and the rest of the line as its message.
-    pub fn parse_line<'a>(&mut self, line: &'a [u8], store: &mut EventStore) -> Option<LogLine<'a>> {
+    pub(crate) fn parse_line<'a>(&mut self, line: &'a [u8], store: &mut EventStore) -> Option<LogLine<'a>> {
         self.line_count += 1;
         let (tag, line) = origin::split_container_tag(line).unwrap_or(("", line));
         if !tag.is_empty() {
@@ -375,7 +375,7 @@ impl FileParser {
         }
     }
 
-    pub fn finish(mut self, file: &mut File, store: &mut EventStore) -> ParsedFile {
+    pub(crate) fn finish(mut self, file: &mut File, store: &mut EventStore) -> ParsedFile {
         self.flush(store);
         self.recorder.end_section(self.blocks.likely_writer(), store);
         self.clock.finish(&mut store.timebase);
