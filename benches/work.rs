@@ -25,7 +25,7 @@ pub(crate) fn by_scores(monitors: usize) -> Scenario {
     let mut scenario = Scenario::of(monitors);
     scenario.edition = Edition::Modern;
     scenario.strategy = Strategy::Connectivity;
-    scenario.rank_order = scenario.usual_rank_order();
+    scenario.rank_order = scenario.default_rank_order();
     scenario
 }
 

@@ -2,7 +2,7 @@
 //! full application uses.
 
 use js_sys::Function;
-use monscope_page::{Kit, MountedFigure, Run};
+use monscope_page::{LoaderServices, MountedFigure, Run};
 use wasm_bindgen::prelude::*;
 use web_sys::HtmlElement;
 
@@ -16,12 +16,12 @@ impl Figure {
         host: HtmlElement,
         container: &HtmlElement,
         text: &str,
-        kit: Kit,
+        services: LoaderServices,
         find_links: Function,
         page_url: Option<String>,
         listings: Option<String>,
     ) -> Result<Self, JsValue> {
-        MountedFigure::new(host, container, text, kit, find_links, page_url, listings).map(Self)
+        MountedFigure::new(host, container, text, services, find_links, page_url, listings).map(Self)
     }
 
     pub fn run(&self) -> Run {

@@ -7,7 +7,7 @@
 mod page;
 
 #[cfg(feature = "web")]
-pub use page::{Kit, Mounted, MountedFigure, Run, mount, script_params};
+pub use page::{LoaderServices, Mounted, MountedFigure, Run, mount, script_params};
 
 /// The style sheet that defines the themes. The CLI reads it to color exported images.
 pub const THEME_CSS: &str = include_str!("../www/styles/monscope.css");

@@ -3,7 +3,7 @@
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
-use monscope_core::input::logs::{Assumed, Instant, Window};
+use monscope_core::input::logs::{Instant, TimeDefaults, Window};
 use monscope_core::input::{Reader, Reading};
 
 use crate::error::Error;
@@ -28,7 +28,7 @@ pub(crate) fn load(inputs: &[PathBuf], utc_offset: i64, window: Window) -> Loade
     }
 
     let progress = prompt_or_show_progress(&paths);
-    let mut reader = Reader::new(Assumed { year: assumed_year(&paths), zone: utc_offset }, window);
+    let mut reader = Reader::new(TimeDefaults { year: assumed_year(&paths), zone: utc_offset }, window);
     let base_folder = common_folder(&paths);
     let mut files_read = 0;
     for path in &paths {

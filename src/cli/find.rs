@@ -11,7 +11,7 @@ use clap::ArgGroup;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use monscope_core::experiment::{FaultKind, Found, Scan, Search, SearchSpec};
 use monscope_core::mon::Time;
-use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::text::{Lang, LocalizedText, Phrase};
 use monscope_core::view::release_caveat::clock_jump_caveat;
 use rayon::prelude::*;
 
@@ -105,7 +105,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         output::note(Phrase::CliFindIgnored.with("n", search.ignored_actions() as u64).text(lang));
     }
     if !scenario.compare.is_empty() {
-        output::note(lang.say(Phrase::FindFirstRunOnly));
+        output::note(lang.text(Phrase::FindFirstRunOnly));
     }
     output::note(scenario.release_note().text(lang));
 
@@ -126,7 +126,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     output::print_raw(output::escape_lines(&found.scenario.to_text()).as_bytes())?;
     output::note(summarize(&found, scan).text(lang));
     if let Some(caveat) = clock_jump_caveat(&found.scenario, found.at) {
-        output::note(lang.say(caveat));
+        output::note(lang.text(caveat));
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -178,7 +178,7 @@ fn scan_batch(search: &Search, run_indices: Range<u32>) -> Scan {
     remaining_runs.map(scan_run).reduce(Scan::default, Scan::then)
 }
 
-fn summarize(found: &Found, scan: Scan) -> Said {
+fn summarize(found: &Found, scan: Scan) -> LocalizedText {
     let time_text = values::format_seconds(found.at);
     match found.faults.len() as u64 {
         0 => Phrase::CliFindNoFaults.with("at", time_text),

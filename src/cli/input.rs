@@ -101,7 +101,7 @@ pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
             return Ok(bytes);
         }
     }
-    Err(Error::new(format!("{}: {}", label(path), lang.say(Phrase::GivenLong)))
+    Err(Error::new(format!("{}: {}", label(path), lang.text(Phrase::GivenLong)))
         .help("if it is a log, use `monscope why`, which has no size limit"))
 }
 

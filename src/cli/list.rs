@@ -10,7 +10,7 @@ pub(crate) fn execute(lang: Lang) -> Result<()> {
     let width = GALLERY.iter().map(|entry| entry.slug.len()).max().unwrap_or_default();
     let mut report = Report::default();
     for entry in GALLERY {
-        report.span(LITERAL, format!("{:width$}  ", entry.slug)).line(PLAIN, lang.told(entry.headline()));
+        report.span(LITERAL, format!("{:width$}  ", entry.slug)).line(PLAIN, lang.translate_built_in(entry.headline()));
     }
     report.print()
 }

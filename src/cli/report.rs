@@ -49,8 +49,8 @@ pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
 pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
     let columns = wrap_width(terminal_size_of(io::stderr()));
     let wrap_phrase = |phrase| match columns {
-        Some(columns) => textwrap::fill(lang.say(phrase), wrap_options(columns)),
-        None => lang.say(phrase).to_owned(),
+        Some(columns) => textwrap::fill(lang.text(phrase), wrap_options(columns)),
+        None => lang.text(phrase).to_owned(),
     };
 
     let intro = if install.method == Method::Rook { Phrase::CliScriptOnce } else { Phrase::CliScriptOnHosts };

@@ -8,7 +8,7 @@ use crate::page_url::PageUrl;
 use crate::player::Player;
 use crate::scenario::gallery::Entry;
 use crate::scenario::{ENGINE, Scenario};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// What the sender has on screen.
 pub struct Sender<'a> {
@@ -41,14 +41,14 @@ pub struct Shared {
     /// The position at which to open, as from [`Player::moment`]. `None` is the start, or a story's first step.
     pub moment: Option<(Time, Option<u32>)>,
     /// Sentences that tell the sender what was left out.
-    pub omissions: Vec<Said>,
+    pub omissions: Vec<LocalizedText>,
     built_in: Option<&'static Entry>,
 }
 
 impl Shared {
     pub fn new(sender: &Sender<'_>, opening: Opening) -> Self {
         let Sender { player, lesson, draft, is_course_lesson } = *sender;
-        let has_actions = player.by_hand() > 0;
+        let has_actions = player.user_action_count() > 0;
         let mut shared = match draft {
             Some(draft) => Self::from_draft(player, draft),
             None if has_actions => {
@@ -77,7 +77,7 @@ impl Shared {
     /// or the comparisons, which a figure's wasm must not contain.
     pub fn from_figure(spec: &FigureSpec, player: &Player) -> Self {
         let scenario = player.single_run_document();
-        if player.by_hand() > 0 {
+        if player.user_action_count() > 0 {
             Self::from_changed_run(player, scenario, spec.is_built_in())
         } else {
             Self { built_in: spec.unchanged_built_in(), ..Self::from_run(player, scenario) }
@@ -98,7 +98,7 @@ impl Shared {
     }
 
     fn from_unchanged_run(player: &Player) -> Self {
-        let scenario = Scenario { engine: Some(ENGINE), ..player.begun_anew(false) };
+        let scenario = Scenario { engine: Some(ENGINE), ..player.rerun_scenario(false) };
         // A link that names a built-in scenario can change its seed, but not its overlays.
         let built_in = player.built_in().filter(|entry| entry.scenario().overlays == scenario.overlays);
         Self { built_in, ..Self::from_run(player, scenario) }
@@ -107,14 +107,14 @@ impl Shared {
     /// Shares a run that has the user's actions. Even an earlier note can be false now, because notes also say what
     /// will happen. So can the title of a built-in story or lesson.
     fn from_changed_run(player: &Player, mut scenario: Scenario, is_built_in: bool) -> Self {
-        scenario.forget_story();
+        scenario.remove_story();
         if is_built_in {
             scenario.use_sandbox_title();
         }
 
         let mut shared = Self::from_run(player, scenario);
         let original = player.scenario();
-        if !original.notes.is_empty() || !original.asks.is_empty() {
+        if !original.notes.is_empty() || !original.questions.is_empty() {
             shared.omissions.push(Phrase::ShareOmitsStory.into());
         }
         shared
@@ -127,7 +127,7 @@ impl Shared {
         shared.omissions.extend(draft.omission());
 
         // Actions in a draft's preview are a trial, so the draft has no moment that matches the sender's.
-        if player.by_hand() > 0 {
+        if player.user_action_count() > 0 {
             shared.moment = None;
             shared.omissions.push(Phrase::ShareOmitsTrial.into());
         }
@@ -163,12 +163,12 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
     let mut run = player.single_run_document();
 
     // Go backward, because removing a question shifts the indexes of the later ones.
-    for (index, ask) in original.asks.iter().enumerate().rev() {
+    for (index, question) in original.questions.iter().enumerate().rev() {
         let actions = original.answer_script(index, lesson.chosen(index));
-        if is_skipped(ask.at) && actions != original.answer_script(index, None) {
-            run.asks.remove(index);
+        if is_skipped(question.at) && actions != original.answer_script(index, None) {
+            run.questions.remove(index);
             // These describe the run with the correct answer.
-            run.expects.retain(|expect| expect.when.time() <= ask.at);
+            run.expects.retain(|expect| expect.when.time() <= question.at);
             continue;
         }
 
@@ -182,6 +182,6 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
     }
     run.drop_invalid_comparison();
 
-    let has_removed_question = run.asks.len() < original.asks.len();
+    let has_removed_question = run.questions.len() < original.questions.len();
     has_removed_question.then_some(run)
 }

@@ -9,7 +9,7 @@ use crate::input::{Document, Reader, read};
 use crate::scenario::Scenario;
 use crate::scenario::format::round_trip_test::scenario;
 use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
-use crate::scenario::links::share_link::read_in_part;
+use crate::scenario::links::share_link::read_valid_lines;
 use crate::scenario::syntax::{DocError, Number, parse_time};
 
 struct Speller(TestRng);
@@ -143,7 +143,7 @@ proptest! {
             ("CLI", open(&text)),
             ("message", open(&fenced)),
             ("opened file", reader.into_reading().cluster.ok().map(|document| document.scenario)),
-            ("link", read_in_part(&text).0),
+            ("link", read_valid_lines(&text).0),
             ("editor", Draft::new(&text, &scenario).analysis().scenario.clone()),
         ] {
             let printed = found.as_ref().map(Scenario::to_text);

@@ -29,7 +29,7 @@ pub enum Effect {
         by: AddrSet,
     },
     /// Sets the rank that outgoing messages give as their sender.
-    SpeakAs(Option<Rank>),
+    SetSenderRank(Option<Rank>),
     /// Closes all sessions with other monitors, which would otherwise still know this monitor by its old rank.
     DropSessions,
     /// Reports that this monitor won an election.
@@ -40,7 +40,7 @@ pub enum Effect {
     /// Exits the process with status 0.
     Exit,
     /// Respawns the process, because its address in the monmap has changed.
-    StartAgain,
+    Respawn,
     /// Aborts the process, because a Ceph assertion failed.
     Abort(Branch),
 }

@@ -110,7 +110,7 @@ pub struct Rules {
 
 impl Rules {
     /// Returns the disallowed leaders and the tiebreaker, which Ceph keeps in the same list.
-    pub const fn barred(&self) -> NameSet {
+    pub const fn disallowed_and_tiebreaker(&self) -> NameSet {
         let mut names = self.disallowed;
         if let Some(tiebreaker) = self.tiebreaker {
             names.insert(tiebreaker);
@@ -160,7 +160,7 @@ impl MonMap {
 
     /// Returns the ranks that may not lead, including stretch mode's tiebreaker and marked-down monitors.
     pub fn disallowed_leaders(&self) -> RankSet {
-        let mut names = self.rules.barred();
+        let mut names = self.rules.disallowed_and_tiebreaker();
         if self.rules.tiebreaker.is_some() {
             names = names.union(self.rules.marked_down);
         }

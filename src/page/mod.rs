@@ -26,6 +26,6 @@ mod timeline;
 mod troubleshoot;
 mod widgets;
 
-pub use browser::scripts::Kit;
+pub use browser::scripts::LoaderServices;
 pub use element::exports::{Mounted, Run, mount, script_params};
 pub use element::figure::MountedFigure;

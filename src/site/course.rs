@@ -50,9 +50,9 @@ pub fn localize_lesson(script: &str, lang_tag: &str) -> Result<String> {
                 replace_text(previous_line, text)?;
             }
             ["label", answer, "in", language, text] if language == lang_tag => {
-                let ask_index =
+                let question_index =
                     lines.iter().rposition(|line| line[0] == "ask").context("a `label` line has no question")?;
-                labels.push(Label { ask_index, answer, text });
+                labels.push(Label { question_index, answer, text });
             }
             ["in" | "label", ..] => {}
             _ => lines.push(line),
@@ -65,7 +65,7 @@ pub fn localize_lesson(script: &str, lang_tag: &str) -> Result<String> {
 /// The translation of an answer.
 struct Label<'a> {
     /// The index of the `ask` line that offers the answer.
-    ask_index: usize,
+    question_index: usize,
     answer: &'a str,
     text: &'a str,
 }
@@ -98,7 +98,7 @@ fn join_lines(lines: &[Vec<&str>], labels: &[Label<'_>]) -> String {
     let mut question_labels = Vec::new();
     for (index, line) in lines.iter().enumerate() {
         if line[0] == "ask" {
-            question_labels = labels.iter().filter(|label| label.ask_index == index).collect();
+            question_labels = labels.iter().filter(|label| label.question_index == index).collect();
         }
 
         let mut words: Vec<String> = line.iter().map(|word| (*word).to_owned()).collect();

@@ -4,7 +4,7 @@ use monscope_core::experiment::{Found, Scan, Search, SearchSpec, Sweep, SweepSpe
 use monscope_core::mon::MonId;
 use monscope_core::scenario::{self, Scripted};
 use monscope_core::text::Lang;
-use monscope_core::view::action_text::{Telling, action};
+use monscope_core::view::action_text::{ActionForm, describe_action};
 use monscope_core::view::job::{FoundRun, Response, SearchReport};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -103,6 +103,7 @@ pub(crate) async fn find(scenario_text: &str, spec: &SearchSpec, host: &Host, la
 
 fn describe_found_run(Found { scenario, faults, at }: &Found, lang: Lang) -> FoundRun {
     let monitor_name = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("?", |mon| mon.name.as_str());
-    let describe_fault = |fault: &Scripted| (fault.at, action(&fault.action, &monitor_name, Telling::Command, lang));
+    let describe_fault =
+        |fault: &Scripted| (fault.at, describe_action(&fault.action, &monitor_name, ActionForm::Command, lang));
     FoundRun { scenario: scenario.to_text(), faults: faults.iter().map(describe_fault).collect(), at: *at }
 }

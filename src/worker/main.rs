@@ -31,7 +31,7 @@ extern "C" {
 
     /// Paints a display list, and resolves to the bytes of a PNG.
     #[wasm_bindgen(method)]
-    fn paint(this: &Host, numbers: Float32Array, words: &str, colours: Vec<String>, font: &str) -> Promise;
+    fn paint(this: &Host, numbers: Float32Array, words: &str, colors: Vec<String>, font: &str) -> Promise;
 }
 
 impl Host {
@@ -53,8 +53,8 @@ pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u
         Job::Diagnose { known_files } => Response::Diagnosed(diagnose::files(&files, known_files, &host, lang).await),
         Job::Example(symptom) => Response::Diagnosed(diagnose::example(symptom, lang)),
         Job::Animation { run, light, dark } => file_response(pictures::render_animation(&run, light, dark, lang)),
-        Job::Slides { run, colours, name } => {
-            file_response(pictures::render_slide_archive(&run, &colours, &name, &host, lang).await)
+        Job::Slides { run, colors, name } => {
+            file_response(pictures::render_slide_archive(&run, &colors, &name, &host, lang).await)
         }
         Job::Sweep { scenario, spec } => {
             experiments::sweep(&scenario, &spec, &host, lang).await.unwrap_or_else(Response::Failed)

@@ -6,11 +6,11 @@ use js_sys::{Float32Array, Uint8Array};
 use monscope_core::mon::Time;
 use monscope_core::scenario::{self, Scenario};
 use monscope_core::text::Lang;
+use monscope_core::view::animation::slides::SlideDeck;
+use monscope_core::view::animation::{AnimationOptions, busiest, record_animation, whole_story};
 use monscope_core::view::draw::Palette;
+use monscope_core::view::draw::animation::{ColorSource, svg};
 use monscope_core::view::draw::canvas::Commands;
-use monscope_core::view::draw::film::{Colours, svg};
-use monscope_core::view::film::slides::SlideDeck;
-use monscope_core::view::film::{Shot, busiest, film, whole_story};
 use monscope_core::view::job::{Drawing, Response};
 use wasm_bindgen_futures::JsFuture;
 use zip::write::SimpleFileOptions;
@@ -29,18 +29,18 @@ fn prepare_export(
     drawing: &Drawing,
     period: fn(&Scenario) -> (Time, Time),
     lang: Lang,
-) -> Result<(Scenario, Shot), String> {
+) -> Result<(Scenario, AnimationOptions), String> {
     let scenario = scenario::parse(&drawing.scenario).map_err(|error| error.text(lang))?;
     let (from, to) = period(&scenario);
-    let export_options = Shot {
+    let export_options = AnimationOptions {
         from,
         to,
         notes: !scenario.notes.is_empty(),
-        as_on_page: false,
+        uses_page_speed: false,
         width: ANIMATION_WIDTH_PX,
         height: None,
-        text: drawing.text_scale,
-        still: busiest(&scenario).clamp(from, to),
+        text_scale: drawing.text_scale,
+        static_time: busiest(&scenario).clamp(from, to),
         lang,
     };
     Ok((scenario, export_options))
@@ -54,10 +54,10 @@ pub(crate) fn render_animation(
     lang: Lang,
 ) -> Result<Vec<u8>, String> {
     let (scenario, export_options) = prepare_export(drawing, whole_story, lang)?;
-    let light_palette = Palette { colours: light_colors, font: drawing.font.clone() };
-    let dark_palette = Palette { colours: dark_colors, font: drawing.font.clone() };
-    let animation = film(&scenario, &export_options);
-    Ok(svg(&animation, Colours::Own(&light_palette, Some(&dark_palette))).into_bytes())
+    let light_palette = Palette { colors: light_colors, font: drawing.font.clone() };
+    let dark_palette = Palette { colors: dark_colors, font: drawing.font.clone() };
+    let animation = record_animation(&scenario, &export_options);
+    Ok(svg(&animation, ColorSource::Embedded(&light_palette, Some(&dark_palette))).into_bytes())
 }
 
 /// Renders a ZIP file with one PNG for each step of the run.

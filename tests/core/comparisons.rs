@@ -4,7 +4,7 @@ use monscope_core::experiment::real_run::RealRun;
 use monscope_core::experiment::{Comparison, Outcome, first_difference};
 use monscope_core::input::read;
 use monscope_core::mon::{MonId, Rank, Span, State, Time};
-use monscope_core::player::{Met, Player};
+use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::sim::Action;
@@ -53,7 +53,7 @@ fn assert_run(run: &Scenario, claims: &[&str]) {
     let last = scenario.expects.iter().map(|expect| expect.when.time()).max().expect("a claim");
     let mut player = Player::new(scenario);
     player.advance_to(last + Span::from_secs(1));
-    let unmet = player.score().rows().iter().filter(|(_, met)| *met != Met::Yes);
+    let unmet = player.expectations().rows().iter().filter(|(_, met)| *met != ExpectationStatus::Passed);
     let unmet: Vec<String> = unmet.map(|(expect, _)| player.scenario().expect_line(expect)).collect();
     assert_eq!(unmet, [""; 0], "{} with seed {}", run.title, run.seed);
 }

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use monscope_core::input::read;
 use monscope_core::lesson::{Command, Lesson, Phase, Progress, TaskStatus, Verdict, answer_labels};
 use monscope_core::mon::{Span, Time};
-use monscope_core::player::{Breakpoint, Met, Player};
-use monscope_core::scenario::{Ask, Scenario, When};
+use monscope_core::player::{Breakpoint, ExpectationStatus, Player};
+use monscope_core::scenario::{Question, Scenario, When};
 use monscope_core::text::Lang;
 use monscope_core::view::narration::lane_count;
 use monscope_site::localize_lesson;
@@ -42,17 +42,17 @@ fn unmet_expectations(scenario: &Scenario) -> Vec<String> {
 fn play_and_list_unmet(mut player: Player) -> Vec<String> {
     let last = player.scenario().expects.iter().map(|expect| expect.when.time()).max();
     player.advance_to(last.expect("the lesson has an expectation") + Span(1));
-    let unmet = player.score().rows().iter().filter(|(_, met)| *met != Met::Yes);
+    let unmet = player.expectations().rows().iter().filter(|(_, met)| *met != ExpectationStatus::Passed);
     unmet.map(|(expect, _)| player.scenario().expect_line(expect)).collect()
 }
 
 /// A run in which the learner gives this answer to every question, or the last answer if there are fewer.
 fn player_with_answer(scenario: &Scenario, answer: usize) -> Player {
-    let choice = |(index, ask): (usize, &Ask)| match scenario.is_task(index) {
+    let choice = |(index, question): (usize, &Question)| match scenario.is_task(index) {
         true => String::new(),
-        false => answer.min(ask.answers.len() - 1).to_string(),
+        false => answer.min(question.answers.len() - 1).to_string(),
     };
-    let bookmark: Vec<String> = scenario.asks.iter().enumerate().map(choice).collect();
+    let bookmark: Vec<String> = scenario.questions.iter().enumerate().map(choice).collect();
     let mut player = Player::new(scenario.clone());
     Lesson::new(scenario).resume(&bookmark.join(","), &mut player);
     player
@@ -76,7 +76,13 @@ fn every_claim_holds_for_every_seed_and_answer() {
     for (name, scenarios) in lessons() {
         let mut scenario = scenarios[0].clone();
         let has_branches = script(&name).contains("\non ");
-        let answers = scenario.asks.iter().map(|ask| ask.answers.len()).max().filter(|_| has_branches).unwrap_or(1);
+        let answers = scenario
+            .questions
+            .iter()
+            .map(|question| question.answers.len())
+            .max()
+            .filter(|_| has_branches)
+            .unwrap_or(1);
         for seed in 0..scaled(100).into() {
             scenario.seed = seed;
             for answer in 0..answers {
@@ -125,27 +131,30 @@ fn questions_and_wrong_answers_are_explained_and_tasks_start_unsolved() {
         for scenario in scenarios {
             assert_eq!(scenario.remarks(), [], "{name}");
             let of_kind = |task: bool| {
-                let asks = scenario.asks.iter().enumerate();
-                asks.filter(|(index, _)| scenario.is_task(*index) == task).map(|(_, ask)| ask).collect::<Vec<&Ask>>()
+                let numbered = scenario.questions.iter().enumerate();
+                numbered
+                    .filter(|(index, _)| scenario.is_task(*index) == task)
+                    .map(|(_, question)| question)
+                    .collect::<Vec<&Question>>()
             };
             let (tasks, questions) = (of_kind(true), of_kind(false));
             assert!((3..=6).contains(&questions.len()), "{name}: {} questions", questions.len());
             assert_eq!(tasks.len(), 2, "{name}: expected two tasks");
-            for ask in &questions {
-                let is_answered = scenario.notes.iter().any(|note| note.at > ask.at);
-                assert!(is_answered, "{name}: no note answers “{}”", ask.question);
-                assert!(ask.answers.iter().any(|answer| answer.right), "{name}: {}", ask.question);
-                for answer in ask.answers.iter().filter(|answer| !answer.right) {
-                    assert!(answer.because.is_some(), "{name}: {}: {}", ask.question, answer.text);
+            for question in &questions {
+                let is_answered = scenario.notes.iter().any(|note| note.at > question.at);
+                assert!(is_answered, "{name}: no note answers “{}”", question.prompt);
+                assert!(question.answers.iter().any(|answer| answer.is_correct), "{name}: {}", question.prompt);
+                for answer in question.answers.iter().filter(|answer| !answer.is_correct) {
+                    assert!(answer.explanation.is_some(), "{name}: {}: {}", question.prompt, answer.text);
                 }
             }
-            for ask in tasks {
-                assert_eq!(Some(ask.at), scenario.notes.last().map(|note| note.at), "{name}: {}", ask.question);
-                let goal = &ask.answers[0].text;
+            for question in tasks {
+                assert_eq!(Some(question.at), scenario.notes.last().map(|note| note.at), "{name}: {}", question.prompt);
+                let goal = &question.answers[0].text;
                 assert!(Breakpoint::read(goal, &scenario).is_ok(), "{name}: {goal}");
                 let goal_unmet = match goal.strip_prefix("never ") {
-                    Some(rest) => format!("{}expect at {}s {rest}", scenario.to_text(), ask.at),
-                    None => format!("{}expect at {}s never {goal}", scenario.to_text(), ask.at),
+                    Some(rest) => format!("{}expect at {}s {rest}", scenario.to_text(), question.at),
+                    None => format!("{}expect at {}s never {goal}", scenario.to_text(), question.at),
                 };
                 let goal_unmet = read(&goal_unmet).unwrap_or_else(|error| panic!("{name}: {goal}: {error}"));
                 assert_eq!(unmet_expectations(&goal_unmet), [""; 0], "{name}: the task should start unsolved");
@@ -158,10 +167,11 @@ fn questions_and_wrong_answers_are_explained_and_tasks_start_unsolved() {
 fn texts(scenario: &Scenario, lang: Lang) -> Vec<String> {
     let mut texts = vec![scenario.title_in(lang).to_owned()];
     texts.extend((0..scenario.notes.len()).map(|note| scenario.note_in(note, lang).to_owned()));
-    for (index, ask) in scenario.asks.iter().enumerate() {
+    for (index, question) in scenario.questions.iter().enumerate() {
         texts.push(scenario.question_in(index, lang).to_owned());
-        texts
-            .extend((0..ask.answers.len()).filter_map(|answer| Some(scenario.because_in(index, answer, lang)?.into())));
+        texts.extend(
+            (0..question.answers.len()).filter_map(|answer| Some(scenario.explanation_in(index, answer, lang)?.into())),
+        );
     }
     texts
 }
@@ -176,9 +186,13 @@ fn each_localized_lesson_matches_its_source_script() {
                 (&built.script, &built.expects, built.overlays),
                 (&script.script, &script.expects, script.overlays)
             );
-            for ask in 0..script.asks.len() {
-                assert_eq!(answer_labels(built, ask, lang), answer_labels(&script, ask, lang), "{name}");
-                assert_eq!(Verdict::new(built, ask, None, lang), Verdict::new(&script, ask, None, lang), "{name}");
+            for question in 0..script.questions.len() {
+                assert_eq!(answer_labels(built, question, lang), answer_labels(&script, question, lang), "{name}");
+                assert_eq!(
+                    Verdict::new(built, question, None, lang),
+                    Verdict::new(&script, question, None, lang),
+                    "{name}"
+                );
             }
             for answer in 0..5 {
                 assert_eq!(
@@ -195,8 +209,8 @@ fn each_localized_lesson_matches_its_source_script() {
 fn every_text_is_translated() {
     for (name, scenarios) in lessons() {
         let chinese = &scenarios[1];
-        let choices = (0..chinese.asks.len()).filter(|ask| !chinese.is_task(*ask));
-        let labels = choices.flat_map(|ask| answer_labels(chinese, ask, Lang::Zh)).map(|label| label.text);
+        let choices = (0..chinese.questions.len()).filter(|question| !chinese.is_task(*question));
+        let labels = choices.flat_map(|question| answer_labels(chinese, question, Lang::Zh)).map(|label| label.text);
         // Names and numbers need no translation.
         let labels = labels.filter(|text| text.contains(' ') && !text.starts_with('`'));
         for text in texts(chinese, Lang::Zh).into_iter().chain(labels) {
@@ -208,7 +222,10 @@ fn every_text_is_translated() {
 #[test]
 fn every_question_has_an_id() {
     for (name, scenarios) in lessons() {
-        assert!((0..scenarios[0].asks.len()).all(|ask| scenarios[0].question_id(ask).is_some()), "{name}");
+        assert!(
+            (0..scenarios[0].questions.len()).all(|question| scenarios[0].question_id(question).is_some()),
+            "{name}"
+        );
     }
 }
 
@@ -225,7 +242,7 @@ fn guesses_that_f725a9c_stored_still_count_in_both_languages() {
                 let progress = Progress::parse(&format!("{{{text}: true}}"));
                 for (scenario, lang) in scenarios.iter().zip(LANGUAGES) {
                     let mut reworded = scenario.clone();
-                    reworded.asks.iter_mut().for_each(|ask| ask.question.clear());
+                    reworded.questions.iter_mut().for_each(|question| question.prompt.clear());
                     let src = format!("course/{name}/lesson.{lang}.txt");
                     assert_eq!(progress.score(&reworded, Some(&src)), (1, 1), "{src}: {text}");
                 }
@@ -236,11 +253,12 @@ fn guesses_that_f725a9c_stored_still_count_in_both_languages() {
 
 /// Carries out `steps` in a task until its goal is reached, and returns whether that counts as solved.
 fn solves(scenario: &Scenario, id: &str, steps: &str) -> bool {
-    let ask = (0..scenario.asks.len()).find(|ask| scenario.question_id(*ask) == Some(id)).expect("a task");
+    let question =
+        (0..scenario.questions.len()).find(|question| scenario.question_id(*question) == Some(id)).expect("a task");
     let (mut lesson, mut player) = (Lesson::new(scenario), Player::new(scenario.clone()));
-    let start = scenario.asks[ask].at;
+    let start = scenario.questions[question].at;
     lesson.skip_to(&mut player, start);
-    lesson.handle(Command::StartTask(ask), &mut player, false).expect("all questions are closed");
+    lesson.handle(Command::StartTask(question), &mut player, false).expect("all questions are closed");
     lesson.attach(&mut player);
     player.seek(start);
     for step in steps.split("; ") {
@@ -249,20 +267,20 @@ fn solves(scenario: &Scenario, id: &str, steps: &str) -> bool {
         let parsed = read(&format!("{}at 9000s {action}", scenario.to_text())).expect("an action");
         player.apply(parsed.script.last().expect("the action").action.clone()).expect("a valid action");
     }
-    while player.stopped().is_none() && player.now() < start + Span::from_secs(90) {
-        player.go_on();
+    while player.triggered_breakpoint().is_none() && player.now() < start + Span::from_secs(90) {
+        player.process_next();
     }
-    assert!(player.stopped().is_some(), "{id}: `{steps}` must reach the goal");
+    assert!(player.triggered_breakpoint().is_some(), "{id}: `{steps}` must reach the goal");
     lesson.sync(&mut player);
-    lesson.phase(&player) == Phase::Task(ask, TaskStatus::Solved)
+    lesson.phase(&player) == Phase::Task(question, TaskStatus::Solved)
 }
 
 #[test]
 fn every_task_can_be_solved_and_enforces_its_constraints() {
     for (name, scenarios) in lessons() {
         let scenario = &scenarios[0];
-        for (ask, lines) in script(&name).split("\nask ").skip(1).enumerate() {
-            let Some(id) = scenario.question_id(ask).filter(|_| scenario.is_task(ask)) else { continue };
+        for (question, lines) in script(&name).split("\nask ").skip(1).enumerate() {
+            let Some(id) = scenario.question_id(question).filter(|_| scenario.is_task(question)) else { continue };
             let prefix = format!("{name} {id} ");
             let known = include_str!("task_solutions.txt").lines().filter_map(|line| line.strip_prefix(&prefix));
             let (forbidden, allowed): (Vec<&str>, Vec<&str>) = known.partition(|steps| steps.starts_with('!'));

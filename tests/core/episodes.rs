@@ -245,7 +245,7 @@ fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
                 2 => _ = player.apply(Action::QuorumExit(mon)).expect("a valid action"),
                 3 => _ = player.undo(),
                 4 => {
-                    if let Some(known_until) = player.turn_to_left() {
+                    if let Some(known_until) = player.switch_to_abandoned_run() {
                         player.seek(known_until);
                     }
                 }
@@ -289,7 +289,7 @@ fn an_open_question_hides_the_conclusion_and_the_schedule() {
         (phases.episodes.current(player).expect("an episode").outcome(), is_scheduled, has_outcome)
     };
     assert_eq!(visible(&player), (Outcome::Quorum, true, true));
-    player.ask_from(Time::ZERO);
+    player.hold_at_question_from(Time::ZERO);
     assert_eq!(visible(&player), (Outcome::Undecided, false, false));
 }
 

@@ -4,7 +4,7 @@ use monscope_core::input;
 use monscope_core::lesson::LessonPath;
 use monscope_core::lesson::outline::{LearnEntry, ListedLesson};
 use monscope_core::mon::{ElectionRule, MonId, Rank, RankSet, Span, Time};
-use monscope_core::player::{Met, Player};
+use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::gallery::{FIRST, GALLERY, Group, find, first};
 use monscope_core::scenario::{Scenario, When};
 use monscope_core::sim::Action;
@@ -23,8 +23,8 @@ fn unmet_expectations(scenario: &Scenario) -> Vec<String> {
     let last = scenario.expects.iter().map(|expect| expect.when.time()).max();
     let mut player = Player::new(scenario.clone());
     player.advance_to(last.unwrap_or(Time::ZERO) + Span::from_secs(1));
-    let rows = player.score().rows().iter();
-    let unmet = rows.filter(|(_, met)| *met != Met::Yes);
+    let rows = player.expectations().rows().iter();
+    let unmet = rows.filter(|(_, met)| *met != ExpectationStatus::Passed);
     unmet.map(|(expect, _)| scenario.expect_line(expect)).collect()
 }
 
@@ -97,11 +97,11 @@ fn every_story_is_listed_in_its_group_with_a_short_description() {
     let listed = Group::ALL.into_iter().flat_map(Group::entries);
     assert!(listed.eq(GALLERY), "the groups are in the order of the list");
     for group in Group::ALL {
-        let title = Lang::En.say(group.title());
+        let title = Lang::En.text(group.title());
         assert!(group.entries().count() > 1, "{title}");
     }
     for entry in GALLERY {
-        let line = entry.line;
+        let line = entry.summary;
         // The description must fit in a column of the list.
         assert!(line.ends_with('.') && line.len() <= 60, "{line}");
         assert!(!line.contains('`') && line != entry.headline(), "{line}");
@@ -128,7 +128,7 @@ fn each_rule_has_a_short_story_in_its_own_topic_and_under_a_lesson() {
 #[test]
 fn search_matches_notes_but_not_settings() {
     let found = |words: &str| -> Vec<&str> {
-        let found = GALLERY.iter().filter(|entry| entry.speaks_of(words, Lang::default()));
+        let found = GALLERY.iter().filter(|entry| entry.matches_query(words, Lang::default()));
         found.map(|entry| entry.slug).collect()
     };
     assert_eq!(found("").len(), GALLERY.len());
@@ -229,7 +229,7 @@ fn the_outage_verdict_is_consistent_at_every_second() {
             assert!(!texts.concat().contains(" 0.0 s"), "{context}");
             let names_a_leader = texts[0].contains("leads in") || texts[0].ends_with("working leaders");
             assert_eq!(names_a_leader, scene.unwritable_since.is_none(), "{context}");
-            if let (Some(cause), Some(since)) = (&scene.because, scene.unwritable_since) {
+            if let (Some(cause), Some(since)) = (&scene.outage_cause, scene.unwritable_since) {
                 assert!(cause.at <= since, "the cause should not be later than the outage: {context}");
                 assert!(at.since(since) <= cause.unwritable, "{context}");
                 assert!(cause.unwritable <= at.since(cause.at), "{context}");
@@ -290,8 +290,8 @@ fn no_expectation_about_a_fault_is_met_before_it() {
         let Some(fault) = actions.first_fault() else { continue };
         let mut player = Player::new(scenario.clone());
         player.advance_to(Time(fault.at.0 - 1));
-        for (expect, met) in player.score().rows().iter().filter(|(expect, _)| expect.when.time() > fault.at) {
-            assert_eq!(*met, Met::Open, "{}: {}", entry.slug, scenario.expect_line(expect));
+        for (expect, met) in player.expectations().rows().iter().filter(|(expect, _)| expect.when.time() > fault.at) {
+            assert_eq!(*met, ExpectationStatus::Pending, "{}: {}", entry.slug, scenario.expect_line(expect));
         }
     }
 }

@@ -33,7 +33,7 @@ fn cluster((edition, strategy): Variant, n: usize, seed: u64) -> Scenario {
     let mut scenario = cluster::scenario(n, seed);
     scenario.edition = edition;
     scenario.strategy = strategy;
-    scenario.rank_order = scenario.usual_rank_order();
+    scenario.rank_order = scenario.default_rank_order();
     scenario
 }
 

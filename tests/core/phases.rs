@@ -189,18 +189,18 @@ fn playback_stops_at_each_note_of_each_story_within_40_seconds() {
 #[test]
 fn the_bar_hides_the_phases_after_a_question() {
     let mut player = player("monitors 3\nat 12s kill 0\nask 12s \"Who leads next?\" 0 1*");
-    player.ask_from(Time::ZERO);
+    player.hold_at_question_from(Time::ZERO);
     player.seek(Time::from_ms(12_000));
     let last = |player: &Player| PhaseBar::new(player, &Phases::analyzed(player)).segments.last().map(|it| it.kind);
     assert_eq!(last(&player), Some(SegmentKind::Phase(PhaseKind::Blocked)), "Detect should be hidden");
-    player.ask_from(Time::from_ms(13_000));
+    player.hold_at_question_from(Time::from_ms(13_000));
     assert_eq!(last(&player), Some(SegmentKind::Rest(Outcome::Quorum)));
 }
 
 #[test]
 fn next_stops_at_a_question_before_the_next_phase() {
     let mut player = player("monitors 3\nask 11s \"Who leads next?\" 0 1*\nat 12s kill 0");
-    player.ask_from(Time::ZERO);
+    player.hold_at_question_from(Time::ZERO);
     player.seek(Time::from_ms(5_000));
     Phases::new(&player).seek_next(&mut player);
     assert_eq!(player.now(), Time::from_ms(11_000));
@@ -224,7 +224,7 @@ fn every_story_that_is_not_about_starting_up_opens_on_a_settled_cluster() {
         );
         assert!(first_note_at.since(start) <= Span::from_secs(3), "{}", entry.slug);
         player.seek(first_note_at);
-        assert_eq!(player.step_told(), Some(0), "{}", entry.slug);
+        assert_eq!(player.current_step(), Some(0), "{}", entry.slug);
     }
     startups.sort_unstable();
     assert_eq!(

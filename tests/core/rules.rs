@@ -7,7 +7,7 @@ use monscope_core::input::Document;
 use monscope_core::mon::{ElectionRule, MonId, RulesOff, Span, State, Time};
 use monscope_core::player::episodes::Episodes;
 use monscope_core::player::phases::Phases;
-use monscope_core::player::{Met, Player};
+use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario;
 use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::scenario::{Change, Scenario};
@@ -16,13 +16,13 @@ use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::code::{DecisionCode, Listings};
 use monscope_core::view::comparison::{self, ComparisonSummary};
 use monscope_core::view::draw::{Form, Shape};
+use monscope_core::view::image::{self, ImageOptions, Window};
 use monscope_core::view::practice::Practice;
 use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions};
 use monscope_core::view::stage::headline::stage_verdict;
-use monscope_core::view::stage::label::{Around, Detail, label};
+use monscope_core::view::stage::label::{Detail, LabelContext, label};
 use monscope_core::view::stage::scene::Scene;
 use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::still::{self, Still, Window};
 use monscope_core::view::why;
 use monscope_test_support::cases::scaled;
 
@@ -78,8 +78,15 @@ fn count_violations(player: &Player, property: Property) -> usize {
     player.world().violations().iter().filter(|(_, it)| *it == property).count()
 }
 
-fn image_options() -> Still {
-    Still { width: 1280.0, height: 532.0, text: 0.9, window: Window::default(), calm: false, lang: Lang::En }
+fn image_options() -> ImageOptions {
+    ImageOptions {
+        width: 1280.0,
+        height: 532.0,
+        text_scale: 0.9,
+        window: Window::default(),
+        reduced_motion: false,
+        lang: Lang::En,
+    }
 }
 
 fn text_of(shapes: &[Shape]) -> String {
@@ -105,7 +112,7 @@ fn without_a_majority_two_leaders_commit_conflicting_updates() {
     assert!(conclusion.starts_with("mon.a and mon.b are each leading a working quorum."), "{conclusion}");
     assert!(conclusion.ends_with("With “majority” on, the same run has no second working leader."), "{conclusion}");
 
-    let picture = text_of(&still::picture(&changed, &image_options()).shapes);
+    let picture = text_of(&image::picture(&changed, &image_options()).shapes);
     assert!(!picture.contains("no majority") && !picture.contains("hasn't noticed"), "{picture}");
     let comparison = ComparisonSummary::new(&changed, &ceph, Lang::En);
     assert!(comparison.sentence.starts_with("There is a conflicting commit"), "{comparison:?}");
@@ -117,11 +124,15 @@ fn without_a_majority_two_leaders_commit_conflicting_updates() {
 #[test]
 fn every_accepted_spelling_of_an_invariant_finds_its_violation() {
     let split = "monitors 4; rule majority off; at 10s partition a b | c d";
-    for (id, expected) in
-        [("SAFE-6", Met::Yes), ("SAFE-6b", Met::Yes), ("SAFE-06", Met::Yes), ("SAFE-6a", Met::No), ("SAFE-1", Met::No)]
-    {
+    for (id, expected) in [
+        ("SAFE-6", ExpectationStatus::Passed),
+        ("SAFE-6b", ExpectationStatus::Passed),
+        ("SAFE-06", ExpectationStatus::Passed),
+        ("SAFE-6a", ExpectationStatus::Failed),
+        ("SAFE-1", ExpectationStatus::Failed),
+    ] {
         let player = play(&format!("{split}; expect at 199s violation {id}"), 200);
-        let results: Vec<Met> = player.score().rows().iter().map(|(_, met)| *met).collect();
+        let results: Vec<ExpectationStatus> = player.expectations().rows().iter().map(|(_, met)| *met).collect();
         assert_eq!(results, [expected], "{id}");
     }
 }
@@ -255,7 +266,7 @@ fn experiments_keep_the_rules_or_refuse_a_later_release() {
     assert_eq!(found.scenario.rules_off, compared.rules_off);
     let mut what_if = WhatIf::at(&Player::new(read("monitors 3; rule majority off")));
     while what_if.work(100_000) {}
-    assert!(what_if.spare() == 2 && what_if.cases().iter().all(|case| case.survives() == Some(true)));
+    assert!(what_if.tolerated_failures() == 2 && what_if.cases().iter().all(|case| case.survives() == Some(true)));
 }
 
 #[test]
@@ -281,7 +292,7 @@ fn turning_a_rule_off_in_the_settings_hides_the_notes() {
     for (is_on, keeps_notes) in [("true", true), ("false", false)] {
         let mut settings = Settings::of(player.scenario());
         settings.set(Setting::Rule(ElectionRule::Majority), is_on);
-        let (restarted, removed) = player.again(&settings, false).expect("valid settings");
+        let (restarted, removed) = player.rerun_with(&settings, false).expect("valid settings");
         assert_eq!((!restarted.notes.is_empty(), !removed.story), (keeps_notes, keeps_notes));
     }
 }
@@ -310,8 +321,8 @@ fn images_say_that_a_rule_is_off_and_practice_is_refused() {
         let options =
             SequenceOptions { width: 700.0, text_scale: 1.0, lang: Lang::En, is_touch: false, expanded_rows: None };
         let pictures = [
-            still::picture(&player, &image_options()).shapes,
-            still::ring(&gather(&player), &image_options()).shapes,
+            image::picture(&player, &image_options()).shapes,
+            image::ring(&gather(&player), &image_options()).shapes,
             SequenceLayout::new(&sequence, &options).body,
         ];
         for shapes in pictures {
@@ -332,7 +343,7 @@ fn no_combination_of_rules_and_faults_panics() {
         let (end, mut player) = (faults::end_time(&scenario), Player::new(scenario));
         while player.now() < end && player.world().last_event() < 20_000 {
             player.advance_to(player.now() + Span::from_secs(20));
-            still::picture(&player, &image_options());
+            image::picture(&player, &image_options());
         }
         Phases::analyzed(&player).caption(&player, Lang::Zh);
         let mut paths = BTreeSet::new();
@@ -424,13 +435,14 @@ fn the_conditions_of_one_line_describe_one_leader() {
         let text =
             format!("{SPLIT}; rule majority off; expect at 42s {conditions}; expect by 42s leaders >= 2 {conditions}");
         let mut player = Player::new(read(&text));
-        player.stop_when(&format!("leaders >= 2 {conditions}")).expect("a valid breakpoint");
+        player.add_breakpoint(&format!("leaders >= 2 {conditions}")).expect("a valid breakpoint");
         let mut has_stopped = false;
         while player.now() < Time::from_ms(45_000) {
             player.step();
-            has_stopped |= player.stopped().is_some();
+            has_stopped |= player.triggered_breakpoint().is_some();
         }
-        let results = Vec::from_iter(player.score().rows().iter().map(|(_, met)| *met == Met::Yes));
+        let results =
+            Vec::from_iter(player.expectations().rows().iter().map(|(_, met)| *met == ExpectationStatus::Passed));
         assert_eq!((results, has_stopped), (vec![is_true; 2], is_true), "{conditions}");
     }
 }
@@ -441,7 +453,7 @@ fn a_voter_shows_its_time_left_in_every_size_of_label() {
     let voter = &scene.monitors[2];
     let time_left = Lang::En.span_left(voter.timer.and_then(|timer| timer.at).expect("a timer").since(scene.now));
     for detail in [Detail::Full, Detail::Short, Detail::Tiny, Detail::Name] {
-        let context = Around { scene: &scene, usual_epoch: voter.epoch.expect("an epoch"), lang: Lang::En };
+        let context = LabelContext { scene: &scene, usual_epoch: voter.epoch.expect("an epoch"), lang: Lang::En };
         let lines = label(voter, detail, context).lines;
         assert!(lines.iter().any(|it| it.line.text().contains(&time_left)), "{detail:?}: {lines:?}");
     }
@@ -449,7 +461,7 @@ fn a_voter_shows_its_time_left_in_every_size_of_label() {
 
 #[test]
 fn a_narrow_image_counts_the_rules_that_are_off() {
-    let notice = |width| still::rules_notice(RulesOff::from_iter(ElectionRule::ALL), width, 1.0, Lang::En);
+    let notice = |width| image::rules_notice(RulesOff::from_iter(ElectionRule::ALL), width, 1.0, Lang::En);
     assert!(text_of(notice(900.0).as_slice()).contains("“admit_outsider” are off"));
     assert!(text_of(notice(320.0).as_slice()).contains("4 of the election rules are off"));
 }
@@ -534,7 +546,7 @@ fn conclusions_do_not_depend_on_the_order_of_analysis_or_on_an_undone_action() {
 #[test]
 fn the_captions_of_a_partition_stay_clear_of_a_long_notice() {
     let player = play(&format!("{SPLIT}; rule majority off; rule voter_grace off; rule admit_outsider off"), 45);
-    let picture = still::ring(&gather(&player), &Still { width: 864.0, ..image_options() });
+    let picture = image::ring(&gather(&player), &ImageOptions { width: 864.0, ..image_options() });
     let caption = picture.shapes.iter().find(|it| text_of(std::slice::from_ref(it)).starts_with("1 of 3"));
     let [_, baseline, size, _] = caption.expect("a caption").at[0];
     assert!(baseline - size >= 18.0, "the caption starts at {}", baseline - size);

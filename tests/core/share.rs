@@ -72,11 +72,11 @@ impl Session {
         loop {
             self.player.seek(until);
             let Phase::Question(index) = self.lesson.phase(&self.player) else { return self };
-            let ask = &self.player.scenario().asks[index];
-            if ask.at == until {
+            let question = &self.player.scenario().questions[index];
+            if question.at == until {
                 return self;
             }
-            let answer = Command::Answer(choose(ask.at) % ask.answers.len());
+            let answer = Command::Answer(choose(question.at) % question.answers.len());
             self.lesson.handle(answer, &mut self.player, false).expect("a valid answer");
         }
     }
@@ -86,7 +86,7 @@ impl Session {
     }
 
     fn act(&mut self, dice: &mut Dice) {
-        let member_count = self.player.scenario().seats();
+        let member_count = self.player.scenario().monmap_size();
         let mon = MonId(dice.below(member_count as u64) as u8);
         let action = match dice.below(4) {
             0 if member_count > 1 => cut_off(&self.player, &[mon]).unwrap_or(Action::Restart(vec![mon])),
@@ -119,7 +119,7 @@ fn end_of(story: &Scenario) -> Time {
 }
 
 fn answer_count(story: &Scenario) -> usize {
-    story.asks.iter().map(|ask| ask.answers.len()).max().unwrap_or(1)
+    story.questions.iter().map(|question| question.answers.len()).max().unwrap_or(1)
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn a_question_is_shared_with_all_its_actions_or_not_at_all() {
     let shared = sender.share(None, Opening::Now);
     assert_eq!(shared.omissions, [Phrase::ShareOmitsAnswered.into()]);
     let lesson = read(&shared.text).expect("a lesson");
-    assert_eq!((lesson.asks.len(), lesson.question_id(0), lesson.expects.len()), (1, Some("second"), 0));
+    assert_eq!((lesson.questions.len(), lesson.question_id(0), lesson.expects.len()), (1, Some("second"), 0));
     let whole = sender.share(None, Opening::FirstStep);
     assert_eq!((whole.text.matches("\non ").count(), whole.moment, whole.omissions.len()), (5, None, 0));
 }
@@ -188,8 +188,8 @@ fn a_run_with_the_users_actions_has_no_story_and_no_built_in_title() {
                 assert_eq!(recipient.player.script()[1..], *sender.player.script(), "{context}");
                 assert_eq!(outline(&recipient.player.events()[1..]), outline(sender.player.events()), "{context}");
             }
-            let Scenario { title, notes, asks, .. } = recipient.player.scenario();
-            assert!(notes.is_empty() && asks.is_empty(), "{context}");
+            let Scenario { title, notes, questions, .. } = recipient.player.scenario();
+            assert!(notes.is_empty() && questions.is_empty(), "{context}");
             assert_eq!(shared.omissions, [Phrase::ShareOmitsStory.into()]);
             assert_eq!(*title == story.title, GALLERY.iter().all(|entry| entry.scenario() != *story), "{context}");
         }
@@ -222,17 +222,17 @@ fn a_line_that_is_left_out_is_named() {
 
 #[test]
 fn a_lesson_is_still_whole_after_a_reload_during_its_task() {
-    for story in stories().into_iter().filter(|story| story.is_task(story.asks.len().wrapping_sub(1))) {
-        let (end, task) = (end_of(&story), story.asks.len() - 1);
+    for story in stories().into_iter().filter(|story| story.is_task(story.questions.len().wrapping_sub(1))) {
+        let (end, task) = (end_of(&story), story.questions.len() - 1);
         let mut sender = Session::new(&story).play(end, |_| 1);
         sender.lesson.handle(Command::StartTask(task), &mut sender.player, false).expect("a task");
         sender.player.apply(Action::Restart(vec![MonId(0)])).expect("a valid action");
         let mut reloaded = Session::new(&sender.player.held_story().expect("the lesson is saved"));
         let bookmark = sender.lesson.bookmark(&sender.player);
-        reloaded.lesson.resume_run(&bookmark, &sender.player.as_made(), &mut reloaded.player);
+        reloaded.lesson.resume_run(&bookmark, &sender.player.replay_scenario(), &mut reloaded.player);
         reloaded.player.seek(end);
         reloaded.assert_same_events(&sender, &story.title);
-        assert_eq!((reloaded.player.takeover_time(), reloaded.player.begun_anew(false)), (None, story));
+        assert_eq!((reloaded.player.takeover_time(), reloaded.player.rerun_scenario(false)), (None, story));
     }
 }
 
@@ -273,7 +273,7 @@ fn a_figure_links_to_the_same_run_as_the_share_dialog() {
             assert_eq!(options, sender.share(None, Opening::Now).options(), "{}", entry.slug);
         };
         assert_same_link(&sender);
-        let mon = MonId(Dice::new(seed).below(spec.scenario.seats() as u64) as u8);
+        let mon = MonId(Dice::new(seed).below(spec.scenario.monmap_size() as u64) as u8);
         sender.player.apply(Action::Kill(vec![mon])).expect("a valid action");
         assert_same_link(&sender);
     }

@@ -115,7 +115,7 @@ fn fast_traffic_and_long_timeouts_keep_the_queue_and_the_history_small() {
             let mut player = Player::new(scenario);
             let mut most_in_flight = 0;
             while player.next_at().is_some_and(|at| at <= until) {
-                player.go_on();
+                player.process_next();
                 most_in_flight = most_in_flight.max(player.world().wire().in_flight());
                 assert!(player.world().queue_len() <= 2 * most_in_flight + 1_000, "{text}");
                 assert!(player.history_weight() <= MAX_HISTORY_BYTES, "{text}");
@@ -195,7 +195,7 @@ fn kind_of(action: &Action) -> String {
         Action::Latency { link, .. } | Action::Loss { link, .. } => {
             format!("{name} one {}", link.is_some())
         }
-        Action::Message { deed, .. } => format!("{name} {}", deed.name()),
+        Action::Message { op, .. } => format!("{name} {}", op.name()),
         _ => name,
     }
 }

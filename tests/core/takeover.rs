@@ -39,10 +39,10 @@ fn the_story_is_on_hold_until_its_first_action_is_undone() {
     assert!(player.undo());
     assert_eq!((player.takeover_time(), player.script()), (None, &gallery::first().timeline()[..]));
     assert_eq!(leader_at_35s(player.clone()), Some(MonId(1)));
-    let known_until = player.turn_to_left().expect("an abandoned run");
+    let known_until = player.switch_to_abandoned_run().expect("an abandoned run");
     player.seek(known_until);
     assert_eq!(player.held_story(), Some(gallery::first()));
-    assert_eq!(leader_at_35s(Player::new(player.begun_anew(true))), Some(MonId(0)));
+    assert_eq!(leader_at_35s(Player::new(player.rerun_scenario(true))), Some(MonId(0)));
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn a_takeover_at_any_note_can_be_exported_and_restored() {
             let mut player = original.clone();
             player.take_over(Action::Restart(vec![MonId(0)])).expect("a valid action");
             // The page's partitions list every monitor, including those that the story has yet to add.
-            if let Some(partition) = cut_off(&player, &[MonId(0)]).filter(|_| story.seats() > 1) {
+            if let Some(partition) = cut_off(&player, &[MonId(0)]).filter(|_| story.monmap_size() > 1) {
                 player.take_over(partition).expect("a valid partition");
             }
             let run = round_trip(player.document());
@@ -113,8 +113,8 @@ fn a_takeover_at_any_note_can_be_exported_and_restored() {
 fn an_action_that_is_undone_after_a_reload_is_not_saved_again() {
     let mut player = Player::new(Scenario::of(3));
     player.apply(kill(0)).expect("a valid action");
-    let mut reloaded = Player::new(player.as_made());
+    let mut reloaded = Player::new(player.replay_scenario());
     reloaded.seek(Time::from_ms(1_000));
     assert!(reloaded.undo());
-    assert_eq!(reloaded.as_made().timeline(), Scenario::of(3).timeline());
+    assert_eq!(reloaded.replay_scenario().timeline(), Scenario::of(3).timeline());
 }

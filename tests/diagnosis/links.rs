@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use monscope_core::diagnosis::{Options, QuorumState, diagnose};
-use monscope_core::experiment::as_printed;
+use monscope_core::experiment::match_imported_status;
 use monscope_core::input::observation::Evidence;
 use monscope_core::input::{self, Document};
 use monscope_core::lesson::Lesson;
@@ -13,7 +13,7 @@ use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::text::Lang;
 use monscope_core::view::recording::{Recording, Replay};
-use monscope_core::view::{Known, Source};
+use monscope_core::view::{EvidenceLevel, Source};
 
 use super::{load, pasted, read};
 
@@ -33,7 +33,9 @@ fn collect_facts(evidence: &Evidence) -> Vec<String> {
         let name = &mon.name;
         facts.extend(mon.epoch.map(|epoch| format!("{name} epoch {epoch}")));
         facts.extend(mon.rank.filter(|_| provenance.is_rank_known).map(|rank| format!("{name} {rank:?}")));
-        facts.extend(mon.state.filter(|_| provenance.known == Known::InLog).map(|state| format!("{name} {state:?}")));
+        facts.extend(
+            mon.state.filter(|_| provenance.level == EvidenceLevel::Observed).map(|state| format!("{name} {state:?}")),
+        );
     }
     facts
 }
@@ -44,7 +46,7 @@ fn facts_of_link(text: &str) -> Vec<String> {
 
 /// The text that Share puts into a link.
 fn to_shared_text(mut scenario: Scenario) -> String {
-    as_printed(&mut scenario);
+    match_imported_status(&mut scenario);
     let lesson = Lesson::new(&scenario);
     let player = Player::new(scenario);
     let sender = Sender { player: &player, lesson: &lesson, draft: None, is_course_lesson: false };

@@ -32,7 +32,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use monscope_core::diagnosis::{Options, Report, Severity, diagnose};
-use monscope_core::input::logs::{Assumed, Window};
+use monscope_core::input::logs::{TimeDefaults, Window};
 use monscope_core::input::{Reader, Reading};
 use monscope_core::text::Lang;
 
@@ -63,7 +63,7 @@ fn load_text(relative: &str) -> String {
 }
 
 fn feed_reader(files: &[File], window: Window) -> Reader {
-    let mut reader = Reader::new(Assumed { year: 2026, zone: 0 }, window);
+    let mut reader = Reader::new(TimeDefaults { year: 2026, zone: 0 }, window);
     for (name, bytes) in files {
         reader.begin(name);
         bytes.chunks(4_099).for_each(|chunk| reader.feed(chunk));

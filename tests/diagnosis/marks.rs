@@ -6,11 +6,11 @@ use monscope_core::diagnosis::{Confidence, QuorumState, Severity};
 use monscope_core::mon::{State, Time};
 use monscope_core::shell::Method;
 use monscope_core::text::Lang;
-use monscope_core::view::Known;
+use monscope_core::view::EvidenceLevel;
 use monscope_core::view::case::Outcome;
 use monscope_core::view::recording::Recording;
 use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::layout::{Layout, Room};
+use monscope_core::view::stage::layout::{Layout, StageViewport};
 
 use super::page::{build_case, run_session};
 use super::{File, diagnose_files, fixture_path, load};
@@ -26,14 +26,18 @@ fn load_recording(fixture: &str, part: &str) -> Recording {
 
 fn draw(recording: &Recording, at: Time) -> StagePicture {
     let scene = recording.scene(at);
-    let layout = Layout::new(&Room { width: 760.0, height: 560.0, text: 0.9, clear: Vec::new() }, &scene, Lang::En);
+    let layout = Layout::new(
+        &StageViewport { width: 760.0, height: 560.0, text_scale: 0.9, reserved_areas: Vec::new() },
+        &scene,
+        Lang::En,
+    );
     StagePicture::with_provenance(&scene, &recording.provenance(at), &layout, Lang::En)
 }
 
 /// The accessible names of all monitors and links.
 fn accessible_names(recording: &Recording, at: Time) -> String {
-    let StagePicture { discs, links, .. } = draw(recording, at);
-    discs.into_iter().map(|it| it.name).chain(links.into_iter().map(|it| it.name)).collect::<Vec<_>>().join("\n")
+    let StagePicture { monitors, links, .. } = draw(recording, at);
+    monitors.into_iter().map(|it| it.name).chain(links.into_iter().map(|it| it.name)).collect::<Vec<_>>().join("\n")
 }
 
 fn find_disagreements(files: &[File]) -> Vec<String> {
@@ -48,7 +52,7 @@ fn find_disagreements(files: &[File]) -> Vec<String> {
             .iter()
             .find(|it| it.name == row.name.trim_start_matches("rank "))
             .expect("the monitor is drawn");
-        let drawn = &picture.discs.iter().find(|disc| disc.id == mon.id).expect("the monitor's shape").name;
+        let drawn = &picture.monitors.iter().find(|monitor| monitor.id == mon.id).expect("the monitor's shape").name;
         let allowed: &[&str] = match mon.state {
             _ if drawn.contains(", out of quorum") => &["out of quorum", "not in the monmap", "did not respond"],
             None if drawn.contains(", in quorum") => &["in quorum"],
@@ -107,10 +111,10 @@ fn a_fault_is_drawn_on_its_monitor_once_it_has_begun() {
     for (fixture, label) in [("faults/clock-peon-ahead", "clock skew"), ("faults/disk-full", "disk full")] {
         let case = build_case(&load_matching(fixture, ""));
         for recording in [case.named, case.anonymous].map(|variant| variant.recording.expect("a recording")) {
-            let discs = draw(&recording, recording.end()).discs;
-            let has_label = discs.iter().map(|disc| disc.label.lines.iter().any(|it| it.line.text() == label));
+            let monitors = draw(&recording, recording.end()).monitors;
+            let has_label = monitors.iter().map(|monitor| monitor.label.lines.iter().any(|it| it.line.text() == label));
             assert_eq!(has_label.collect::<Vec<_>>(), [false, false, true], "{fixture}");
-            assert!(discs[2].name.ends_with(label), "{}", discs[2].name);
+            assert!(monitors[2].name.ends_with(label), "{}", monitors[2].name);
             assert!(!accessible_names(&recording, Time::ZERO).contains(label), "{fixture}");
         }
     }
@@ -142,7 +146,7 @@ fn only_a_certain_finding_is_drawn_as_a_fact() {
 fn the_endpoints_of_a_broken_link_are_never_drawn_as_unknown() {
     let recording = load_recording("faults/link-cut", ".log");
     for at in (0..recording.end().0).step_by(2_000_000).map(Time) {
-        assert!(recording.provenance(at)[..2].iter().all(|it| it.known != Known::Unknown), "{at:?}");
+        assert!(recording.provenance(at)[..2].iter().all(|it| it.level != EvidenceLevel::Unknown), "{at:?}");
     }
 }
 

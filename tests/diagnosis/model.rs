@@ -36,7 +36,7 @@ fn mon_stat_gives_the_same_answer_at_every_width() {
     let analyze = |text: &str| {
         let text = format!("$ ceph mon stat\n{text}admin@host:~$ ");
         let quorum = diagnose_files(&pasted(&text)).quorum;
-        (quorum.state, quorum.text, input::read(&text).map_err(|error| error.said.clone()))
+        (quorum.state, quorum.text, input::read(&text).map_err(|error| error.message.clone()))
     };
     for line in [
         load_text("../pasted/mon_stat.leader_down.txt").trim(),

@@ -96,7 +96,7 @@ fn monmap_surgery_and_mon_add_are_never_suggested() {
         "around/28-two-monitors-two-answers.txt",
     ] {
         let found = format!("{:?}", diagnosis(&fixture(name)));
-        for advice in [Lang::En.say(Phrase::ClinicLost), "ceph mon add", "it is not running", "journalctl"] {
+        for advice in [Lang::En.text(Phrase::ClinicLost), "ceph mon add", "it is not running", "journalctl"] {
             assert!(!found.contains(advice), "{name}: {advice}");
         }
     }

@@ -5,7 +5,7 @@
 
 use std::fs;
 
-use monscope_core::experiment::as_printed;
+use monscope_core::experiment::match_imported_status;
 use monscope_core::input::Document;
 use monscope_core::mon::{Edition, MonId, Span, Time};
 use monscope_core::player::Player;
@@ -44,7 +44,7 @@ fn an_imported_stretch_cluster_degrades_when_it_loses_a_site() {
         let sites: Vec<&str> = sites.map(|site| site.expect("a site")).collect();
         assert_eq!(sites, ["dc1", "dc1", "dc2", "dc2", "dc3"]);
         assert_eq!(scenario.import_remarks, []);
-        let (at, _) = as_printed(&mut scenario).expect("the cluster forms a quorum");
+        let (at, _) = match_imported_status(&mut scenario).expect("the cluster forms a quorum");
         let mut player = Player::new(scenario);
         player.advance_to(at);
         let epoch = player.world().monitor(MonId(0)).monmap.epoch;
@@ -226,7 +226,7 @@ fn print_status(player: &Player, mon: &str, command: Command) -> String {
 /// Imports Ceph output, and runs the cluster until it reaches the reported state.
 fn import_and_settle(document: &str) -> Player {
     let mut scenario = read(document);
-    let settled = as_printed(&mut scenario).map(|(at, _)| at);
+    let settled = match_imported_status(&mut scenario).map(|(at, _)| at);
     let mut player = Player::new(scenario);
     player.advance_to(settled.unwrap_or(Time::from_ms(1_500)));
     player

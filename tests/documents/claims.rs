@@ -55,7 +55,7 @@ fn no_text_repeats_a_disproved_claim() {
     let files = ["README.md", "README.zh.md", "docs", "www/course", "www/languages", "src/core/text/locales/zh"]
         .map(|path| read_all(&root.join(path)));
     let phrases = english_catalogs().into_iter().flat_map(|(_, entries)| entries).map(|(_, text)| text);
-    let titles = GALLERY.iter().map(|entry| Lang::En.told(entry.title()));
+    let titles = GALLERY.iter().map(|entry| Lang::En.translate_built_in(entry.title()));
     let text = files.iter().map(String::as_str).chain(phrases).chain(titles).collect::<String>().to_lowercase();
     for (fact, claims) in FALSE_CLAIMS {
         for claim in *claims {

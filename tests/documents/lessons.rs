@@ -47,7 +47,7 @@ fn questions_without_ids_kinds_or_translations_print_unchanged() {
 fn ids_and_translations_follow_their_lines_when_those_are_sorted() {
     let lesson = read("monitors 3\nnote 9s \"B\"\nin zh \"乙\"\nnote 1s \"A\"\nask 9s id late \"?\" x\nask 1s \"?\" x");
     assert_eq!([0, 1].map(|note| lesson.note_in(note, Lang::Zh)), ["A", "乙"]);
-    assert_eq!((lesson.asks[1].at, lesson.question_id(1)), (Time::from_ms(9_000), Some("late")));
+    assert_eq!((lesson.questions[1].at, lesson.question_id(1)), (Time::from_ms(9_000), Some("late")));
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn mistakes_have_a_line_and_a_column() {
         ("note 1s \"x\"\nin zh \"甲\"\n", "in zh \"乙\"", 4, "`zh` is specified more than once"),
     ] {
         let error = read_error(&format!("monitors 3\n{above}{line}"));
-        assert!(error.said.text(Lang::En).contains(message), "{line}: {error}");
+        assert!(error.message.text(Lang::En).contains(message), "{line}: {error}");
         assert_eq!((error.line, error.column), (2 + above.lines().count() as u32, column), "{line}: {error}");
     }
 }

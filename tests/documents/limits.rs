@@ -10,7 +10,7 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::page_url::PageUrl;
 use monscope_core::player::Player;
 use monscope_core::scenario::limits::*;
-use monscope_core::scenario::links::share_link::read_in_part;
+use monscope_core::scenario::links::share_link::read_valid_lines;
 use monscope_core::scenario::syntax::DEPTH_MAX;
 use monscope_core::sim::Action;
 use monscope_core::sim::limits::{FLIGHTS_MAX, MAX_EVENTS_PER_SECOND};
@@ -175,7 +175,7 @@ fn assert_round_trips(label: &str, player: &Player) {
     let (opened, problems) = read_link(&options.to_fragment(Some(&compressed)));
     assert_eq!(problems, [], "{label}");
     assert_eq!(opened.at, options.at, "{label}");
-    let (scenario, problems) = read_in_part(opened.text.as_deref().unwrap_or_default());
+    let (scenario, problems) = read_valid_lines(opened.text.as_deref().unwrap_or_default());
     assert_eq!(problems, [], "{label}");
     assert!(scenario == Some(document), "{label}");
 }

@@ -9,8 +9,8 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::page_url::{AddressBar, PageUrl};
 use monscope_core::player::api::json_lines::line;
 use monscope_core::player::{Player, Target};
-use monscope_core::scenario::links::page_options::{Named, Panel, Theme};
-use monscope_core::scenario::links::share_link::read_in_part;
+use monscope_core::scenario::links::page_options::{MonRef, Panel, Theme};
+use monscope_core::scenario::links::share_link::read_valid_lines;
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::scenario::{ENGINE, gallery};
 use monscope_core::sim::Action;
@@ -46,7 +46,7 @@ pub(super) fn open_link(link: &str) -> (Player, Vec<String>) {
             entry.and_then(|entry| read(entry.text).ok())
         },
         |text| {
-            let (scenario, parse_problems) = read_in_part(text);
+            let (scenario, parse_problems) = read_valid_lines(text);
             problems.extend(parse_problems);
             scenario
         },
@@ -81,7 +81,7 @@ fn a_link_restores_the_same_state() {
             assert_eq!(problems, [""; 0], "{}", entry.slug);
             assert_eq!(line(&reopened.snapshot()), line(&player.snapshot()), "{}", entry.slug);
             assert_eq!(reopened.world().hash(), player.world().hash(), "{}", entry.slug);
-            player.next_of(Target::Election);
+            player.go_to_next(Target::Election);
         }
     }
 }
@@ -111,12 +111,12 @@ fn page_options_round_trip_through_the_url() {
         speed_milli: Some(50),
         show: Some(vec![Panel::Stage, Panel::Why]),
         panel: Some(Panel::Inspect),
-        mon: Some(Named::Rank(2)),
+        mon: Some(MonRef::Rank(2)),
         event: Some(417),
         theme: Theme::Dark,
         embed: true,
         waits_at_notes: Some(true),
-        presents: true,
+        is_presentation: true,
         ..PageUrl::default()
     };
     let fragment = options.to_fragment(None);
@@ -166,14 +166,14 @@ fn a_corrupted_link_is_reported() {
 #[test]
 fn a_link_from_a_newer_version_loads_the_supported_lines() {
     let text = "title Later\nmonscope 2\nmonitors 3\nweather rain\nat 5s kill 2\nat 9s teleport 1\n";
-    let (scenario, problems) = read_in_part(text);
+    let (scenario, problems) = read_valid_lines(text);
     let scenario = scenario.expect("a partial scenario");
     assert_eq!((scenario.monitors.len(), scenario.script.len()), (3, 1));
     let messages: Vec<String> = problems.iter().map(ToString::to_string).collect();
     assert_eq!(messages.len(), 4, "{messages:?}");
     assert!(messages[0].contains("version 1") && messages[1].contains("`weather`"), "{messages:?}");
     assert!(messages[3].contains("newer version"), "{messages:?}");
-    assert_eq!(read_in_part("gibberish\nand more").0, None);
+    assert_eq!(read_valid_lines("gibberish\nand more").0, None);
 }
 
 /// Links from every release are still in use, so never remove an entry from `tests/links`.
@@ -196,7 +196,7 @@ fn old_links_keep_opening() {
                 "=> {}, {} monitors, {} by hand, at {} us, engine {engine}: leader {:?} in epoch {}",
                 scenario.title,
                 scenario.monitors.len(),
-                player.by_hand(),
+                player.user_action_count(),
                 player.now().0,
                 snapshot.leader,
                 snapshot.epoch,

@@ -8,7 +8,7 @@ use monscope_core::input::read;
 use monscope_core::mon::release::options::{OPTIONS, Unit};
 use monscope_core::mon::{Options, Span, Time};
 use monscope_core::page_url::AddressBar;
-use monscope_core::player::{Breakpoint, Met, Player};
+use monscope_core::player::{Breakpoint, ExpectationStatus, Player};
 use monscope_core::scenario::{gallery, read_conditions};
 use monscope_core::text::{Lang, parse_catalog};
 
@@ -160,9 +160,9 @@ fn check_scenario(location: &str, text: &str) {
     let last = action_times.chain(expect_times).max().unwrap_or(Time::ZERO);
     let mut player = Player::new(scenario);
     player.advance_to(last + Span::from_secs(30));
-    for (expect, met) in player.score().rows() {
+    for (expect, met) in player.expectations().rows() {
         let line = player.scenario().expect_line(expect);
-        assert_eq!(*met, Met::Yes, "{location}: {line}");
+        assert_eq!(*met, ExpectationStatus::Passed, "{location}: {line}");
     }
 }
 

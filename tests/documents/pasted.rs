@@ -4,11 +4,11 @@ use monscope_core::diagnosis::{self, Options};
 use monscope_core::input::Document;
 use monscope_core::input::observation::Evidence;
 use monscope_core::mon::{Edition, MonId, Time};
-use monscope_core::scenario::{Led, Origin, RankOrder, Scenario};
+use monscope_core::scenario::{Origin, RankOrder, ReportedLeader, Scenario};
 use monscope_core::shell::Method;
 use monscope_core::sim::{MonSpec, Starts};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::Known;
+use monscope_core::view::EvidenceLevel;
 use monscope_core::view::recording::Recording;
 
 use super::advice::diagnose;
@@ -29,9 +29,9 @@ fn summarize_file(file: &str) -> String {
     assert_eq!(s.by_rank(), in_order, "{file}: listed in order of rank");
     let starts_down = |id: &MonId| s.monitors[id.index()].starts == Starts::Down;
     assert!(in_order.iter().all(|id| starts_down(id) == down.contains(id)), "{file}");
-    let members = s.monitors.iter().filter(|mon| mon.seat);
+    let members = s.monitors.iter().filter(|mon| mon.is_member);
     let mons: Vec<String> = members.map(|mon| format!("{}={}", mon.name, mon.addr)).collect();
-    let listed = if s.rank_order == s.usual_rank_order() { "" } else { " as listed" };
+    let listed = if s.rank_order == s.default_rank_order() { "" } else { " as listed" };
     let mut election_rules = match s.edition {
         Edition::Luminous => String::new(),
         Edition::Modern => format!(" modern {}", s.strategy.name()),
@@ -92,7 +92,7 @@ fn summarize_sample(sample: &str) -> String {
     let opened = match Document::open(sample.as_bytes()) {
         Ok(opened) => opened,
         Err(error) => {
-            let message = error.said.text(Lang::En);
+            let message = error.message.text(Lang::En);
             assert!(
                 message.contains("`ceph quorum_status") || message.contains("`ceph daemon"),
                 "the error should suggest a command: {message}"
@@ -105,7 +105,7 @@ fn summarize_sample(sample: &str) -> String {
     let mon = |id: &MonId| {
         let mon = &s.monitors[id.index()];
         let release = mon.release.map_or_else(String::new, |release| format!("/{release}"));
-        let marker = if !mon.seat {
+        let marker = if !mon.is_member {
             "+"
         } else if mon.starts == Starts::Down {
             "-"
@@ -117,8 +117,10 @@ fn summarize_sample(sample: &str) -> String {
     let mons: Vec<String> = s.by_rank().iter().map(mon).collect();
     let mut summary = format!("e{} {}", s.monmap_epoch, mons.join(" "));
     match s.origin {
-        Origin::Ceph { led: Led::Mon(id), .. } => summary += &format!(", {} leads", s.monitors[id.index()].name),
-        Origin::Ceph { led: Led::Nobody, .. } => summary += ", nobody leads",
+        Origin::Ceph { leader: ReportedLeader::Mon(id), .. } => {
+            summary += &format!(", {} leads", s.monitors[id.index()].name)
+        }
+        Origin::Ceph { leader: ReportedLeader::OutOfQuorum, .. } => summary += ", nobody leads",
         _ => {}
     }
     if let Some(epoch) = s.monitors[0].epoch {
@@ -139,7 +141,7 @@ fn observed_states(evidence: &Evidence) -> Vec<String> {
     let report = diagnosis::diagnose(evidence, &Options::new(evidence, Lang::En));
     let recording = Recording::of_report(&report, evidence).expect("the report names monitors");
     let monitors = recording.scene(Time::ZERO).monitors.into_iter().zip(recording.provenance(Time::ZERO));
-    let observed = monitors.filter(|(_, provenance)| provenance.known == Known::InLog);
+    let observed = monitors.filter(|(_, provenance)| provenance.level == EvidenceLevel::Observed);
     observed.filter_map(|(mon, _)| Some(format!("{} {}", mon.name, mon.state?.name()))).collect()
 }
 
@@ -306,7 +308,7 @@ fn an_invalid_monmap_gets_a_specific_error() {
     assert_eq!(not_now.monitors[1].starts, Starts::Up);
     let swapped = read(&MONMAP.replace("k\":0", "k\":2").replace("k\":1", "k\":0").replace("k\":2", "k\":1"));
     assert_eq!((swapped.monitors[0].name.as_str(), swapped.rank_order), ("a", RankOrder::ByAddress));
-    let advice = Lang::En.say(Phrase::GivenInstead);
+    let advice = Lang::En.text(Phrase::GivenInstead);
     for (from, to, expected) in [
         ("\"c\"", "\"a\"", "line 1, column 1: two monitors are named `a`"),
         ("\"rank\":1", "\"rank\":0", "mons[1] (line 2, column 9): two monitors have rank 0"),
@@ -323,7 +325,7 @@ fn an_invalid_monmap_gets_a_specific_error() {
     }
     // A gap in the ranks means that a member was cut out.
     let gap = read_error(&MONMAP.replace("\"rank\":1", "\"rank\":2")).to_string();
-    assert_eq!(gap, format!("mons (line 1, column 19): {}", Lang::En.say(Phrase::PrintedCutOff)));
+    assert_eq!(gap, format!("mons (line 1, column 19): {}", Lang::En.text(Phrase::PrintedCutOff)));
     // Redacted addresses are replaced.
     for (from, to) in [("10.0.0.9", "10.0.0.1"), ("10.0.0.9:6789/0", "-")] {
         assert_eq!(read(&MONMAP.replace(from, to)).import_remarks, [Phrase::GivenHidden.into()], "{to}");

@@ -27,7 +27,7 @@ fn every_topic_has_text_and_a_scenario() {
 fn every_guide_has_its_title_and_steps() {
     for &lang in Lang::ALL {
         let guides = Section::parse_chapter(&convert_manual(lang), "troubleshooting").expect("the chapter");
-        assert_eq!(Vec::from_iter(guides.iter().map(|it| it.title.as_str())), GUIDE_TITLES.map(|it| lang.say(it)));
+        assert_eq!(Vec::from_iter(guides.iter().map(|it| it.title.as_str())), GUIDE_TITLES.map(|it| lang.text(it)));
         for Section { title, blocks, .. } in guides {
             assert!(blocks.iter().any(|it| matches!(it, Block::List { items, .. } if items.len() > 1)), "{title}");
         }

@@ -7,7 +7,7 @@ use monscope_core::mon::release::options::{OPTIONS, Unit};
 use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, State, Time};
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::scenario::{By, Condition, Expect, Scenario, When};
-use monscope_core::sim::{Action, Address, Deed, HealLink, How, Network, Session, Share, Starts};
+use monscope_core::sim::{Action, HealLink, How, MessageOp, MessageRef, Network, Session, Share, Starts};
 use monscope_core::text::Lang;
 
 pub(super) fn read(document: &str) -> Scenario {
@@ -99,8 +99,8 @@ fn text_statements_are_parsed() {
     assert_eq!(action(99), Some(Action::QuorumExit(b)));
     assert_eq!(at(110).map(|line| (line.action.clone(), line.by)), Some((Action::QuorumEnter(b), By::User)));
     assert_eq!(s.notes[0].text, "mon.a's process is gone. Nobody \"knows\" yet.");
-    let answer = &s.asks[0].answers[1];
-    assert_eq!((answer.text.as_str(), answer.right), ("1", true));
+    let answer = &s.questions[0].answers[1];
+    assert_eq!((answer.text.as_str(), answer.is_correct), ("1", true));
     assert_eq!(s.loops[0].to, Time::from_ms(30_000));
 }
 
@@ -111,7 +111,7 @@ fn expectations_are_parsed() {
     let first = Expect {
         when: When::By(Time::from_ms(35_000)),
         never: false,
-        what: vec![Condition::Leader(Some(MonId(1))), Condition::Quorum(quorum)],
+        conditions: vec![Condition::Leader(Some(MonId(1))), Condition::Quorum(quorum)],
     };
     assert_eq!(s.expects[0], first);
     let second = [
@@ -123,7 +123,7 @@ fn expectations_are_parsed() {
     ];
     assert!(s.expects[1].never);
     assert_eq!(s.expects[1].when, When::At(Time::from_ms(120_000)));
-    assert_eq!(s.expects[1].what, second);
+    assert_eq!(s.expects[1].conditions, second);
     let third = [
         Condition::Epoch(8),
         Condition::Victories(3),
@@ -131,7 +131,7 @@ fn expectations_are_parsed() {
         Condition::Elections { count: 1, from: Time::ZERO, to: Time::from_ms(30_000) },
         Condition::Violation(None),
     ];
-    assert_eq!(s.expects[2].what, third);
+    assert_eq!(s.expects[2].conditions, third);
 }
 
 #[test]
@@ -147,7 +147,7 @@ fn membership_and_store_changes_are_parsed() {
     assert!(s.is_new());
     let names: Vec<&str> = s.monitors.iter().map(|mon| mon.name.as_str()).collect();
     assert_eq!(names, ["a", "b", "c", "f", "g", "h"]);
-    let in_monmap: Vec<bool> = s.monitors.iter().map(|mon| mon.seat).collect();
+    let in_monmap: Vec<bool> = s.monitors.iter().map(|mon| mon.is_member).collect();
     assert_eq!(in_monmap, [true, true, true, false, false, false]);
     let (a, b, c, f, g) = (MonId(0), MonId(1), MonId(2), MonId(3), MonId(4));
     assert_eq!(s.monitors[0].own_map, [a, b, f]);
@@ -169,7 +169,7 @@ fn membership_and_store_changes_are_parsed() {
     ];
     assert_eq!(actions, expected_actions);
     let expected = [Condition::MonmapEpoch(a, 2), Condition::MonmapEpoch(f, 0), Condition::LastCommitted(f, 90)];
-    assert_eq!(s.expects[0].what, expected);
+    assert_eq!(s.expects[0].conditions, expected);
     assert_eq!(read(&s.to_text()), s);
     assert_eq!(read(&s.to_json()), s);
     // Booting a monitor outside the monmap does not suppress the implicit boot of the members.
@@ -205,22 +205,21 @@ fn network_settings_and_message_actions_are_parsed() {
     };
     assert_eq!(s.network, expected);
     let (a, b, c, how) = (MonId(0), MonId(1), MonId(2), How::Reset);
-    let message =
-        |kind, from, to, ordinal, deed| Action::Message { message: Address { kind, from, to, ordinal }, deed };
+    let message = |kind, from, to, ordinal, op| Action::Message { message: MessageRef { kind, from, to, ordinal }, op };
     let actions: Vec<Action> = s.script.iter().map(|line| line.action.clone()).collect();
     let expected = [
         Action::Loss { link: None, share: Share::NONE },
         Action::Loss { link: Some((a, b)), share: Share::ALL },
         Action::Cut { from: a, to: c, both: false, how },
         Action::Partition { groups: vec![vec![a], vec![b, c]], how },
-        message(Kind::Propose, c, b, 3, Deed::Drop),
-        message(Kind::LeaseAck, c, a, 1, Deed::Delay(Span::from_ms(500))),
+        message(Kind::Propose, c, b, 3, MessageOp::Drop),
+        message(Kind::LeaseAck, c, a, 1, MessageOp::Delay(Span::from_ms(500))),
     ];
     assert_eq!(actions, expected);
     assert_eq!(s.script[5].by, By::User);
     let every = &s.every[0];
-    assert_eq!(every.action, message(Kind::Ack, c, b, 7, Deed::Duplicate));
-    let then = message(Kind::Probe, a, b, 2, Deed::Deliver);
+    assert_eq!(every.action, message(Kind::Ack, c, b, 7, MessageOp::Duplicate));
+    let then = message(Kind::Probe, a, b, 2, MessageOp::Deliver);
     assert_eq!(every.then[0].action, then);
     let json = read(
         r#"{ "monscope": 1, "monitors": [{ "name": "a" }, { "name": "b" }, { "name": "c" }],
@@ -420,7 +419,7 @@ fn unsupported_features_are_rejected_and_explicit_defaults_accepted() {
     check_cases("documents/later.txt", |line| {
         let error = read_error(&format!("monitors 3\n{line}\n"));
         assert_eq!(error.line, 2, "{line}");
-        error.said.text(Lang::En)
+        error.message.text(Lang::En)
     });
     for line in [
         "edition luminous",

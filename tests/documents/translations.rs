@@ -144,15 +144,19 @@ fn gallery_texts_are_translated_and_user_texts_are_not() {
     let chinese: BTreeMap<_, _> = parse_catalog(source).flatten().collect();
     let (_, english) = english_catalogs().into_iter().find(|(name, _)| *name == "gallery").expect("a catalog");
     for (id, text) in english {
-        assert_eq!(Lang::Zh.told(text), chinese[id.as_str()], "{id}: equal texts need equal translations");
+        assert_eq!(
+            Lang::Zh.translate_built_in(text),
+            chinese[id.as_str()],
+            "{id}: equal texts need equal translations"
+        );
     }
     for scenario in GALLERY.iter().map(|entry| entry.scenario()) {
         let notes = scenario.notes.iter().map(|note| &note.text);
-        for text in notes.chain(scenario.asks.iter().map(|ask| &ask.question)).chain([&scenario.title]) {
-            assert_ne!(Lang::Zh.told(text), Lang::En.told(text));
+        for text in notes.chain(scenario.questions.iter().map(|question| &question.prompt)).chain([&scenario.title]) {
+            assert_ne!(Lang::Zh.translate_built_in(text), Lang::En.translate_built_in(text));
         }
     }
-    assert_eq!(Lang::Zh.told("Stop"), "Stop");
+    assert_eq!(Lang::Zh.translate_built_in("Stop"), "Stop");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use monscope_core::view::case::GUIDE_TITLES;
 fn guide_headings_match_their_phrases() {
     for &lang in Lang::ALL {
         let titles: Vec<&str> = guides(lang).lines().filter_map(|line| line.strip_prefix("## ")).collect();
-        assert_eq!(titles, GUIDE_TITLES.map(|title| lang.say(title)));
+        assert_eq!(titles, GUIDE_TITLES.map(|title| lang.text(title)));
     }
 }
 
@@ -31,7 +31,7 @@ fn guides(lang: Lang) -> &'static str {
 
 /// Returns one guide without the introduction, as the page shows it.
 fn guide(lang: Lang, title: Phrase) -> &'static str {
-    guides(lang).split("\n## ").find(|section| section.starts_with(lang.say(title))).expect("a guide")
+    guides(lang).split("\n## ").find(|section| section.starts_with(lang.text(title))).expect("a guide")
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn guides_that_stop_or_ping_a_monitor_warn_about_rook() {
         assert!(guide(*lang, Phrase::ClinicRestart).contains("ceph.rook.io/do-not-reconcile=true"));
         for title in [Phrase::ClinicTooFew, Phrase::ClinicOutside, Phrase::ClinicAgain, Phrase::ClinicComesAndGoes] {
             let text = guide(*lang, title);
-            assert!(text.contains("operator") && text.contains(lang.say(Phrase::ClinicRestart)), "{text}");
+            assert!(text.contains("operator") && text.contains(lang.text(Phrase::ClinicRestart)), "{text}");
             assert_eq!(text.contains("`ping "), text.contains("Service"), "{text}");
         }
     }

@@ -6,7 +6,7 @@ use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use monscope_core::input::Reader;
-use monscope_core::input::logs::{Trouble, is_log, like_this};
+use monscope_core::input::logs::{ReadProblem, is_log, replay_scenario};
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 
@@ -63,7 +63,7 @@ fn randomly_corrupted_logs_give_well_formed_results() {
             assert!(states.windows(2).all(|pair| pair[0].to == pair[1].from), "{states:?}");
         }
         is_log(&log);
-        if let Some(scenario) = like_this(&run) {
+        if let Some(scenario) = replay_scenario(&run) {
             let reparsed = monscope_core::input::read(&scenario.to_text());
             assert!(reparsed.is_ok(), "{}\n{reparsed:?}", scenario.to_text());
         }
@@ -86,13 +86,13 @@ fn concatenated_gzip_is_read_and_truncation_or_corruption_is_reported() {
 
     let compressed = compress(&log);
     let run = read([("log", &compressed[..compressed.len() / 2])]);
-    assert_eq!(run.files[0].trouble, Some(Trouble::Cut));
+    assert_eq!(run.files[0].problem, Some(ReadProblem::Truncated));
     assert!(run.elections.len() < expected.len() && !run.elections.is_empty(), "{:?}", election_summaries(&run));
 
     // A gzip header followed by a deflate block of the reserved type.
     let damaged = [&compressed[..], b"\x1f\x8b\x08\0\0\0\0\0\0\xff", &[7; 100]].concat();
     let run = read([("log", &damaged[..])]);
-    assert_eq!(run.files[0].trouble, Some(Trouble::Damaged));
+    assert_eq!(run.files[0].problem, Some(ReadProblem::Damaged));
     assert!(run.remarks[0].text(Lang::En).contains("is corrupt"));
 }
 

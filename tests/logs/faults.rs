@@ -104,7 +104,7 @@ fn a_lone_survivor_has_no_quorum_after_its_timeout() {
     assert_eq!(outages, [("00:27:46".to_owned(), None)]);
     assert!(text.contains("record no quorum after 2026-12-25 00:27:46 UTC"), "{text}");
     assert_eq!(run.last_quorum(), None);
-    assert_eq!(run.states[0].last().map(|stretch| stretch.state), Some(State::Outside));
+    assert_eq!(run.states[0].last().map(|period| period.state), Some(State::Outside));
 }
 
 #[test]

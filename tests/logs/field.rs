@@ -5,7 +5,7 @@ use std::fs;
 use std::io::Read;
 
 use flate2::read::GzDecoder;
-use monscope_core::input::logs::{Run, Stretch};
+use monscope_core::input::logs::{Run, StatePeriod};
 use serde_json::Value;
 
 use super::truth::{DetectionCounts, Intervention, Victory, compare};
@@ -134,7 +134,7 @@ fn monitor_states_are_marked_as_logged_inferred_or_unknown() {
     let run = read(logs.iter().map(|(file, text)| (file.as_str(), text.as_bytes())));
     let states_of = |name: &str| {
         let mon = run.monitors.iter().position(|mon| mon.name == name).expect("a monitor");
-        let state = |stretch: &Stretch| format!("{} {:?}", stretch.state.name(), stretch.is);
+        let state = |period: &StatePeriod| format!("{} {:?}", period.state.name(), period.certainty);
         run.states[mon].iter().map(state).collect::<Vec<_>>().join(", ")
     };
     let after_restart = "unknown Unknown, electing InLog, leader InLog";

@@ -8,10 +8,10 @@ mod field;
 mod formats;
 mod fragments;
 mod kinds;
-mod like_this;
 mod long;
 mod posts;
 mod recorded;
+mod replay;
 mod rewritten;
 mod timeline;
 mod truth;
@@ -20,7 +20,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use monscope_core::diagnosis::{Options, full_reports};
-use monscope_core::input::logs::{Assumed, Election, Episode, Kind, Reason, Run, Window};
+use monscope_core::input::logs::{Election, Episode, Kind, Reason, Run, TimeDefaults, Window};
 use monscope_core::input::{Reader, Reading};
 use monscope_core::text::Lang;
 use serde_json::Value;
@@ -36,7 +36,7 @@ fn load(path: &str) -> Vec<u8> {
 
 /// Analyzes `(name, contents)` pairs. The chunk size is prime, so that chunks end at arbitrary points within lines.
 fn read_all<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Reading {
-    let mut reader = Reader::new(Assumed { year: 2026, zone: 0 }, Window::default());
+    let mut reader = Reader::new(TimeDefaults { year: 2026, zone: 0 }, Window::default());
     for (name, bytes) in files {
         reader.begin(name);
         bytes.chunks(9_973).for_each(|chunk| reader.feed(chunk));
@@ -100,7 +100,7 @@ fn summarize_election(run: &Run, election: &Election) -> String {
     let callers = join_names(run, &election.called_by);
     let winner = election.won_by.map_or("nobody", |winner| run.name(winner));
     let quorum = election.quorum.as_ref().map_or("?".to_owned(), |quorum| join_names(run, quorum));
-    let duration = election.took_ms().map(|duration| format!(" in {duration} ms")).unwrap_or_default();
+    let duration = election.duration_ms().map(|duration| format!(" in {duration} ms")).unwrap_or_default();
     format!("{callers}: {}; {winner} wins{epoch} with {quorum}{duration}", election.reason.name())
 }
 

@@ -8,12 +8,12 @@ use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
 use monscope_core::view::draw::svg;
+use monscope_core::view::image::{self, ImageOptions, picture_of};
 use monscope_core::view::recording::{Recording, Replay};
 use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::layout::{Layout, Room};
-use monscope_core::view::still::{self, Still, picture_of};
+use monscope_core::view::stage::layout::{Layout, StageViewport};
 use monscope_core::view::timeline::{SUB, Scale};
-use monscope_core::view::{Direction, Known, Source, Stride};
+use monscope_core::view::{Direction, EvidenceLevel, SkipUnit, Source};
 
 use super::load;
 
@@ -45,7 +45,8 @@ fn load_recording() -> Recording {
 
 fn draw_stage(recording: &Recording, at: Time, (width, height): (f32, f32)) -> StagePicture {
     let scene = recording.scene(at);
-    let layout = Layout::new(&Room { width, height, text: 1.0, clear: Vec::new() }, &scene, Lang::En);
+    let layout =
+        Layout::new(&StageViewport { width, height, text_scale: 1.0, reserved_areas: Vec::new() }, &scene, Lang::En);
     StagePicture::with_provenance(&scene, &recording.provenance(at), &layout, Lang::En)
 }
 
@@ -78,15 +79,15 @@ fn the_stage_shows_observed_and_inferred_states_at_a_given_time() {
     let outage_headline = headline(&recording, after_kill);
     assert!(outage_headline.starts_with("Map updates blocked for "), "{outage_headline}");
     let large = draw_stage(&recording, after_kill, (1_000.0, 800.0));
-    let label: String = large.discs[1].words.iter().map(svg::element).collect();
+    let label: String = large.monitors[1].label_shapes.iter().map(svg::element).collect();
     assert!(label.contains("mon.b") && !label.contains("killed"), "no log shows a kill: {label}");
     let stage = draw_stage(&recording, after_kill, (600.0, 400.0));
-    let names: Vec<&str> = stage.discs.iter().map(|mon| mon.name.as_str()).collect();
+    let names: Vec<&str> = stage.monitors.iter().map(|mon| mon.name.as_str()).collect();
     assert!(names[0].ends_with("(observed)") && names[3].ends_with("(inferred)"), "{names:?}");
 
     assert_eq!(headline(&recording, Time::ZERO), "mon.a leads (inferred)");
     let first = draw_stage(&recording, Time::ZERO, (600.0, 400.0));
-    assert!(first.discs.iter().all(|mon| mon.name.ends_with("(inferred)")), "no election has been logged yet");
+    assert!(first.monitors.iter().all(|mon| mon.name.ends_with("(inferred)")), "no election has been logged yet");
 }
 
 #[test]
@@ -108,13 +109,13 @@ fn the_event_log_lists_events_with_their_causes_and_evidence() {
     let last = &rows[past_row_count - 1];
     assert!(last.text.starts_with("mon.b stopped"), "{texts:#?}");
     assert!(last.text.contains("no shutdown or crash message"), "{texts:#?}");
-    assert_eq!(last.known, Known::Concluded);
+    assert_eq!(last.level, EvidenceLevel::Inferred);
     let victory = rows
         .iter()
         .find(|row| row.text.starts_with("mon.b won the election in epoch 14"))
         .expect("the second election");
-    assert_eq!(victory.because[0], "mon.b called an election: the monmap changed.");
-    assert!(victory.because[1].contains("mon add disallowed_leader"), "{:?}", victory.because);
+    assert_eq!(victory.causes[0], "mon.b called an election: the monmap changed.");
+    assert!(victory.causes[1].contains("mon add disallowed_leader"), "{:?}", victory.causes);
     assert!(victory.lines[0].text.contains("win_election epoch 14"), "{:?}", victory.lines);
 
     let (rows_of_d, _) = recording.log_rows(Time::ZERO, Some(MonId(3)), 100);
@@ -125,9 +126,9 @@ fn the_event_log_lists_events_with_their_causes_and_evidence() {
 fn stepping_back_from_the_first_event_goes_to_the_start() {
     let mut replay = Replay::new(Rc::new(load_recording()));
     replay.seek(Time::ZERO);
-    replay.skip(Stride::Event, Direction::Forward);
+    replay.skip(SkipUnit::Event, Direction::Forward);
     assert!(replay.now() > Time::ZERO);
-    replay.skip(Stride::Event, Direction::Back);
+    replay.skip(SkipUnit::Event, Direction::Back);
     assert_eq!(replay.now(), Time::ZERO);
 }
 
@@ -142,9 +143,9 @@ fn a_victory_without_its_own_log_line_is_inferred() {
     let recording = record(&[("ceph.log".to_owned(), log.into())]);
     let (rows, _) = recording.log_rows(recording.end(), None, 100);
 
-    let victories = rows.iter().filter(|row| row.text.contains("won the election") && !row.because.is_empty());
-    let evidence: Vec<_> = victories.map(|row| (row.known, row.lines.first().map(|line| line.number))).collect();
-    assert_eq!(evidence, [(Known::Concluded, None), (Known::InLog, Some(4))]);
+    let victories = rows.iter().filter(|row| row.text.contains("won the election") && !row.causes.is_empty());
+    let evidence: Vec<_> = victories.map(|row| (row.level, row.lines.first().map(|line| line.number))).collect();
+    assert_eq!(evidence, [(EvidenceLevel::Inferred, None), (EvidenceLevel::Observed, Some(4))]);
 }
 
 #[test]
@@ -165,8 +166,9 @@ fn the_timeline_fits_the_whole_run_and_names_monitors_and_elections() {
         assert!(zoomed.time(zoomed.x(middle)).0.abs_diff(middle.0) < 500_000);
     }
 
-    let window = still::Window::default();
-    let still = Still { width: 1280.0, height: 532.0, text: 1.0, window, calm: false, lang: Lang::En };
-    let image: String = picture_of(&replay, &still).shapes.iter().map(svg::element).collect();
+    let window = image::Window::default();
+    let options =
+        ImageOptions { width: 1280.0, height: 532.0, text_scale: 1.0, window, reduced_motion: false, lang: Lang::En };
+    let image: String = picture_of(&replay, &options).shapes.iter().map(svg::element).collect();
     assert!(image.contains("mon.e</text>") && image.contains(">5</text>"), "expected names and election numbers");
 }

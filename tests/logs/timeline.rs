@@ -1,6 +1,6 @@
 //! Tests with logs in which the order, time or cause of events is easy to misinterpret.
 
-use monscope_core::input::logs::{Assumed, Kind, Reason, Run, State, Window};
+use monscope_core::input::logs::{Kind, Reason, Run, State, TimeDefaults, Window};
 use monscope_core::input::{Reader, Reading};
 
 use super::recorded::event_log;
@@ -43,7 +43,7 @@ fn restarts_after_equal_delays_are_not_skew() {
 fn a_restarted_monitor_does_not_resume_its_role() {
     let stop = "mon.a@0(leader) e1 *** Got Signal Terminated ***";
     let run = read_mon_a_log(&[(0, CALL), (1, VICTORY), (20, stop), (22, START), (40, CALL), (41, VICTORY)]).run;
-    let states: Vec<State> = run.states[0].iter().map(|stretch| stretch.state).collect();
+    let states: Vec<State> = run.states[0].iter().map(|period| period.state).collect();
     assert_eq!(states[..5], [State::Electing, State::Leader, State::Down, State::Unknown, State::Electing]);
 }
 
@@ -168,7 +168,7 @@ fn a_survivor_has_no_quorum_until_the_next_victory() {
 
 #[test]
 fn repeated_incidents_are_one_finding_with_dates_in_the_assumed_zone() {
-    let mut reader = Reader::new(Assumed { year: 2026, zone: 120 }, Window::default());
+    let mut reader = Reader::new(TimeDefaults { year: 2026, zone: 120 }, Window::default());
     for monitor in ["a", "b", "c", "d", "e"] {
         let name = format!("ceph-mon.{monitor}.log.gz");
         reader.begin(&name);

@@ -5,7 +5,7 @@ use monscope_core::input::{read, read_object};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Call, Problem};
 use monscope_core::player::api::json_lines::line;
-use monscope_core::player::{Met, Player};
+use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::syntax::json::parse;
 use monscope_core::text::Lang;
 use proptest::collection::vec;
@@ -72,7 +72,7 @@ fn a_snapshot_identifies_the_leader_by_both_rank_and_id() {
     let scenario = "monitors 5\nat 20s remove 0\nexpect at 60s leader 1 quorum 1 2 3 4";
     let mut player = Player::new(read(scenario).expect("a scenario"));
     player.advance_to(Time::from_ms(60_000));
-    assert_eq!(player.score().rows()[0].1, Met::Yes);
+    assert_eq!(player.expectations().rows()[0].1, ExpectationStatus::Passed);
     let snapshot = player.snapshot();
     // Ranks shift after the removal, but monitor ids do not.
     assert_eq!((snapshot.leader, snapshot.quorum), (Some(0), vec![0, 1, 2, 3]));

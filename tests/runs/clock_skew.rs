@@ -3,7 +3,7 @@
 
 use monscope_core::input;
 use monscope_core::mon::{ClockOffset, LeaseState, MonId, Span, State, Time, Timer};
-use monscope_core::player::{Met, Player};
+use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::sim::{Action, Event, EventKind};
 use monscope_core::text::Lang;
 use monscope_core::view::inspect::{self, ceph_output};
@@ -28,8 +28,8 @@ fn play(lines: &str, seconds: u64) -> Player {
     let document = format!("monitors 3\n{lines}\n");
     let mut player = Player::new(input::read(&document).unwrap_or_else(|error| panic!("{document}{error}")));
     player.advance_to(at(seconds));
-    for (expect, met) in player.score().rows() {
-        assert_eq!(*met, Met::Yes, "{}\n{document}", player.scenario().expect_line(expect));
+    for (expect, met) in player.expectations().rows() {
+        assert_eq!(*met, ExpectationStatus::Passed, "{}\n{document}", player.scenario().expect_line(expect));
     }
     assert_eq!(player.world().violations(), [], "{document}");
     player
@@ -49,7 +49,7 @@ fn peons_with_skew(mon: u8) -> Vec<u8> {
 }
 
 fn explanation(player: &Player, event: &Event) -> String {
-    why::explain(player, event.id, Lang::En).expect("a known event").story.text()
+    why::explain(player, event.id, Lang::En).expect("a known event").description.text()
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn a_command_waits_at_a_peon_without_a_valid_lease() {
 fn the_log_and_why_explain_the_skew() {
     let player = play("at 0s clock 2 +8s", 10);
     let check = events(&player, EventKind::Timecheck).next().expect("a check");
-    assert_eq!(log::line(&player, check, Lang::En).words.text(), "MON_CLOCK_SKEW: clock skew detected on mon.c");
+    assert_eq!(log::line(&player, check, Lang::En).text.text(), "MON_CLOCK_SKEW: clock skew detected on mon.c");
     assert!(explanation(&player, check).contains("skew on mon.c exceeds 50 ms"));
     let is_lease = |event: &&Event| event.mon == Some(MonId(2)) && event.active;
     let lease = events(&player, EventKind::Deliver).find(is_lease).expect("a lease");
@@ -219,13 +219,13 @@ fn the_menu_sets_a_clock_and_undo_restores_it() {
         groups.into_iter().find(|group| group.title == "Clock").expect("a group").items
     };
     let items = choices(&player);
-    assert!(items.iter().map(|item| &item.words).eq(["−8 s", "correct", "+8 s"]));
-    let menu::Does::Act(action) = items[2].does.clone() else { panic!("expected an action") };
+    assert!(items.iter().map(|item| &item.label).eq(["−8 s", "correct", "+8 s"]));
+    let menu::ItemEffect::Act(action) = items[2].effect.clone() else { panic!("expected an action") };
     player.apply(action).expect("a valid action");
-    assert!(choices(&player)[2].in_force);
+    assert!(choices(&player)[2].is_checked);
     assert!(player.document().to_text().contains("clock 2 +8s"));
     player.undo();
-    assert!(choices(&player)[1].in_force);
+    assert!(choices(&player)[1].is_checked);
 }
 
 #[test]

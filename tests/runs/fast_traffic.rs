@@ -22,7 +22,7 @@ fn secs(seconds: u64) -> Time {
 fn play(text: &str, until: Time) -> Player {
     let mut player = Player::new(input::read(text).expect("a valid scenario"));
     while player.next_at().is_some_and(|at| at <= until) {
-        player.go_on();
+        player.process_next();
         assert!(player.world().queue_len() <= MAX_QUEUE_LEN, "{text}");
     }
     player.advance_to(until);

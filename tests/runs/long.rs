@@ -72,7 +72,7 @@ fn the_latest_election_event_is_found_after_eviction() {
     let player = run_to(&read("monitors 9\nedition modern\nstrategy connectivity\n"), secs(2_000));
     let events = player.events();
     assert!(events.iter().all(|event| event.kind != EventKind::State), "all state changes should have been evicted");
-    let latest = player.latest_of_interest().map(|event| event.kind);
+    let latest = player.latest_election_event().map(|event| event.kind);
     assert_eq!(latest, Some(EventKind::State));
 }
 
@@ -88,17 +88,17 @@ fn seeking_past_a_million_events_works_at_once_and_in_chunks() {
     at_once.seek(at);
     assert_eq!(capture_state(&at_once), capture_state(&direct));
     let (mut chunked, mut chunks) = (Player::new(scenario), 1);
-    while !chunked.seek_on(at, 10_000) {
+    while !chunked.seek_incrementally(at, 10_000) {
         assert!(chunked.now() <= at);
         chunks += 1;
     }
     assert!(chunks > 20, "{chunks}");
     assert_eq!(capture_state(&chunked), capture_state(&direct));
-    assert_eq!(chunked.reigns(), direct.reigns());
+    assert_eq!(chunked.leader_terms(), direct.leader_terms());
     assert_eq!(chunked.known(), direct.known());
     // Repeat within the range that has already been simulated.
-    while !chunked.seek_on(secs(9_000), 500) {}
-    while !chunked.seek_on(at, 500) {}
+    while !chunked.seek_incrementally(secs(9_000), 500) {}
+    while !chunked.seek_incrementally(at, 500) {}
     assert_eq!(capture_state(&chunked), capture_state(&direct));
 }
 
@@ -108,7 +108,7 @@ fn steps_marks_and_causes_reach_evicted_events() {
     let mut player = run_to(&scenario, secs(899));
     let oldest_buffered = player.known()[0].id;
     assert!(oldest_buffered.get() > 1, "the oldest events should have been evicted");
-    assert!(player.previous_of(Target::Mark));
+    assert!(player.go_to_previous(Target::Mark));
     let mark_time = player.now();
     assert!(mark_time > secs(130) && mark_time < secs(140), "expected a victory at 130 to 140 s: {mark_time}");
     assert_eq!(capture_state(&player), capture_state(&run_to(&scenario, mark_time)));
@@ -124,7 +124,7 @@ fn steps_marks_and_causes_reach_evicted_events() {
     let victory = newest_first.clone().find(|event| event.kind == EventKind::Victory);
     let explanation = victory.and_then(|event| explain(&player, event.id, Lang::En));
     let causes = explanation.map(|explanation| explanation.causes).unwrap_or_default();
-    assert!(causes.last().is_some_and(|cause| cause.by_hand), "{causes:?}");
+    assert!(causes.last().is_some_and(|cause| cause.is_action), "{causes:?}");
     // An evicted event can still be reached by its id.
     player.advance_to(secs(1_000));
     let early = EventId(std::num::NonZeroU32::MIN.saturating_add(5_000));
@@ -147,9 +147,9 @@ fn an_action_in_the_distant_past_matches_a_direct_run() {
     let mut direct = run_to(&scenario, secs(200));
     act(&mut direct);
     assert_eq!(capture_state(&rewound), capture_state(&direct));
-    assert_eq!(rewound.reigns(), direct.reigns());
+    assert_eq!(rewound.leader_terms(), direct.leader_terms());
     assert_eq!(rewound.known_marks(), direct.known_marks());
-    let known_until = rewound.turn_to_left().expect("an abandoned run");
+    let known_until = rewound.switch_to_abandoned_run().expect("an abandoned run");
     rewound.seek(known_until);
     assert_eq!(capture_state(&rewound), capture_state(&run_to(&scenario, secs(950))));
 }
@@ -213,7 +213,7 @@ fn buffers_stay_bounded_during_a_simulated_day() {
             facts.read(&player);
             log.read(player.known(), player.known_marks());
             flights = flights.max(facts.flights().len());
-            timeline_items = timeline_items.max(facts.stretches().len() + facts.marks().len());
+            timeline_items = timeline_items.max(facts.active_periods().len() + facts.marks().len());
             rows = rows.max(log.rows().len());
             assert!(player.world().wire().in_flight() <= HELD_MAX + 1_000);
             assert!(player.known().len() <= EVENTS_KEPT);

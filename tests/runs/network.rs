@@ -5,7 +5,7 @@
 use monscope_core::input::read;
 use monscope_core::mon::{Kind, MonId, Time};
 use monscope_core::player::Player;
-use monscope_core::sim::{Action, Address, Deed, Event, EventKind, LinkState, Loss};
+use monscope_core::sim::{Action, Event, EventKind, LinkState, Loss, MessageOp, MessageRef};
 use monscope_test_support::cases::scaled;
 
 /// Five modern monitors, which ping each other every second, on a fast network.
@@ -229,7 +229,7 @@ fn a_process_crash_breaks_the_connection_but_a_host_failure_is_silent() {
         wire.state_of(player.now(), MonId(0), MonId(2))
     };
     assert!(matches!(state("process"), LinkState::Broken { at: Some(_) }));
-    assert!(matches!(state("host"), LinkState::Retries { .. }));
+    assert!(matches!(state("host"), LinkState::Retransmitting { .. }));
 }
 
 #[test]
@@ -391,9 +391,9 @@ fn messages_held_by_a_cut_can_be_delivered_or_dropped() {
 fn a_message_action_can_be_undone() {
     let mut player = run("messenger", 5, "", 30.0);
     let before = player.world().hash();
-    let message = Address { kind: Kind::Lease, from: MonId(0), to: MonId(1), ordinal: 60 };
-    let deed = Deed::Drop;
-    player.apply(Action::Message { message, deed }).expect("a valid action");
+    let message = MessageRef { kind: Kind::Lease, from: MonId(0), to: MonId(1), ordinal: 60 };
+    let op = MessageOp::Drop;
+    player.apply(Action::Message { message, op }).expect("a valid action");
     player.advance_to(Time::from_ms(400_000));
     assert_eq!(count_losses(&player, Loss::ByHand), 1);
     assert!(player.undo());

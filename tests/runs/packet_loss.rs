@@ -3,7 +3,7 @@
 use monscope_core::input::read;
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::player::Player;
-use monscope_core::sim::{Chance, Event, EventKind, Purpose};
+use monscope_core::sim::{Event, EventKind, Purpose, RandomStream};
 use monscope_test_support::cases::scaled;
 
 fn run(script: &str, seed: u64, seconds: u64) -> Player {
@@ -44,7 +44,7 @@ fn a_cluster_recovers_from_loss_about_as_soon_as_from_a_silent_cut() {
     const ELECTION_SECS: u64 = 20;
     let (mut total_after_loss, mut total_after_cut, count) = (0, 0, u64::from(scaled(200)));
     for seed in 0..count {
-        let mut rng = Chance::of_link(seed, Purpose::Loss, MonId(0), MonId(0));
+        let mut rng = RandomStream::of_link(seed, Purpose::Loss, MonId(0), MonId(0));
         let length = 4 + rng.below(60);
         let mut pick = |choices: &[&'static str]| choices[rng.below(choices.len() as u64) as usize];
         let (edition, rate) = (pick(&["luminous", "luminous", "modern"]), pick(&["1", "1", "0.9", "0.5"]));

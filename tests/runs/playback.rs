@@ -43,7 +43,7 @@ fn seeking_in_either_direction_matches_a_direct_run() {
         let scenario = built_in(entry.slug);
         let end = end_time(&scenario);
         let mut player = run_to(&scenario, end);
-        let (known, reigns) = (player.known().to_vec(), player.reigns().to_vec());
+        let (known, leader_terms) = (player.known().to_vec(), player.leader_terms().to_vec());
         let early = [73_211, 12_000, 99_999, 500, 0, 31_337, 31_338, 60_000, 25_482, 100_000];
         let late = [1_000, 501, 999, 770, 880, 1_000].map(|part| end.0 / 1_000 * part);
         for us in early.map(|ms| ms * 1_000).into_iter().chain(late) {
@@ -54,7 +54,7 @@ fn seeking_in_either_direction_matches_a_direct_run() {
             // The log panel is built from these events.
             assert_eq!(player.events(), direct.events(), "{}", entry.slug);
             assert_eq!(player.known(), known, "{}: seeking should keep the known events", entry.slug);
-            assert_eq!(player.reigns(), reigns, "{}", entry.slug);
+            assert_eq!(player.leader_terms(), leader_terms, "{}", entry.slug);
         }
     }
 }
@@ -84,18 +84,18 @@ fn previous_of_visits_the_events_of_next_of_in_reverse() {
         let mut player = Player::new(built_in("leader-dies"));
         let mut visited = Vec::new();
         while visited.len() < 12 && player.now() < secs(60) {
-            let Some(id) = player.next_of(target) else {
+            let Some(id) = player.go_to_next(target) else {
                 break;
             };
             visited.push((id, player.world().hash()));
         }
         visited.pop();
         for (id, hash) in visited.iter().rev() {
-            assert!(player.previous_of(target));
+            assert!(player.go_to_previous(target));
             assert_eq!(player.world().hash(), *hash, "{id:?} {target:?}");
         }
         assert!(visited.len() > 2);
-        assert!(!player.previous_of(target) || target == Target::Election);
+        assert!(!player.go_to_previous(target) || target == Target::Election);
     }
 }
 
@@ -114,27 +114,27 @@ fn seeking_to_an_event_gives_the_same_state_from_either_direction() {
 #[test]
 fn an_abandoned_run_can_be_restored() {
     let mut player = run_to(&built_in("leader-dies"), secs(30));
-    assert!(!player.has_left());
+    assert!(!player.has_abandoned_run());
     assert!(player.apply(Action::Kill(vec![MonId(1)])).is_ok());
-    assert!(!player.has_left(), "an action at the latest time should not abandon a run");
+    assert!(!player.has_abandoned_run(), "an action at the latest time should not abandon a run");
     player.advance_to(secs(50));
     let old = capture_state(&player);
     player.seek(secs(14));
     assert!(player.apply(Action::Kill(vec![MonId(3)])).is_ok());
-    assert!(player.has_left());
+    assert!(player.has_abandoned_run());
     player.advance_to(secs(40));
     let new = capture_state(&player);
-    let known_until = player.turn_to_left().expect("an abandoned run");
+    let known_until = player.switch_to_abandoned_run().expect("an abandoned run");
     player.seek(known_until);
     assert_eq!(capture_state(&player), old);
     assert!(player.document().script.iter().any(|entry| entry.at == secs(30) && entry.by == By::User));
     // A second call swaps the runs back.
-    let known_until = player.turn_to_left().expect("an abandoned run");
+    let known_until = player.switch_to_abandoned_run().expect("an abandoned run");
     player.seek(known_until);
     assert_eq!(capture_state(&player), new);
     // An undone run can be restored too.
     assert!(player.undo());
-    let known_until = player.turn_to_left().expect("an abandoned run");
+    let known_until = player.switch_to_abandoned_run().expect("an abandoned run");
     player.seek(known_until);
     assert_eq!(capture_state(&player), new);
 }
@@ -144,12 +144,12 @@ fn an_abandoned_run_can_be_restored() {
 /// Plays frame by frame, as the page does. Returns the text of the breakpoint, if one is hit before `until`.
 fn play(player: &mut Player, until: Time) -> Option<String> {
     let mut clock = Clock::default();
-    clock.slow_down = false;
+    clock.uses_slow_motion = false;
     clock.set_speed_milli(10_000);
     while player.now() < until {
         clock.play(16_667, player);
-        if let Some(stop) = player.stopped() {
-            return Some(stop.words.clone());
+        if let Some(stop) = player.triggered_breakpoint() {
+            return Some(stop.text.clone());
         }
     }
     None
@@ -157,7 +157,7 @@ fn play(player: &mut Player, until: Time) -> Option<String> {
 
 fn run_to_breakpoint(slug: &str, text: &str, until_s: u64) -> (Player, Option<String>) {
     let mut player = Player::new(built_in(slug));
-    if let Err(error) = player.stop_when(text) {
+    if let Err(error) = player.add_breakpoint(text) {
         panic!("{text}: {error}");
     }
     let stopped = play(&mut player, secs(until_s));
@@ -187,7 +187,7 @@ fn a_branch_stops_the_run_each_time_it_is_taken() {
 #[test]
 fn a_breakpoint_fires_only_when_its_condition_becomes_true() {
     let mut player = run_to(&built_in("leader-dies"), secs(13));
-    assert!(player.stop_when("leader none").is_ok());
+    assert!(player.add_breakpoint("leader none").is_ok());
     // There is no leader at 13 s, so the breakpoint cannot fire until one has been elected and lost.
     assert_eq!(play(&mut player, secs(39)), None);
     let (player, stopped) = run_to_breakpoint("leader-dies", "state 1 leader", 60);
@@ -203,13 +203,13 @@ fn a_breakpoint_fires_only_when_its_condition_becomes_true() {
 fn a_breakpoint_over_the_limit_is_refused() {
     let mut player = Player::new(built_in("leader-dies"));
     for count in (1..=20).chain([1]) {
-        player.stop_when(&format!("victories >= {count}")).expect("within the limit, or already set");
+        player.add_breakpoint(&format!("victories >= {count}")).expect("within the limit, or already set");
     }
-    let error = player.stop_when("leader none").expect_err("over the limit").to_string();
+    let error = player.add_breakpoint("leader none").expect_err("over the limit").to_string();
     assert!(error.contains("at most 20 breakpoints"), "{error}");
-    player.remove_stop(0);
-    assert!(player.stop_when("leader none").is_ok());
-    assert_eq!(player.stops().len(), 20);
+    player.remove_breakpoint(0);
+    assert!(player.add_breakpoint("leader none").is_ok());
+    assert_eq!(player.breakpoints().len(), 20);
 }
 
 #[test]
@@ -223,12 +223,12 @@ fn an_invalid_breakpoint_is_rejected_with_a_reason() {
         ("leader 9", "9"),
         ("leeder 1", "leader"),
     ] {
-        let error = player.stop_when(text).err().map(|error| error.to_string());
+        let error = player.add_breakpoint(text).err().map(|error| error.to_string());
         let error = error.unwrap_or_default();
         assert!(error.contains(expected), "{text:?}: {error:?}");
         assert!(!error.contains("line "), "{error}");
     }
-    assert!(player.stops().is_empty());
+    assert!(player.breakpoints().is_empty());
 }
 
 #[test]
@@ -256,7 +256,7 @@ fn slow_motion_is_time_limited_in_every_built_in_scenario() {
         let mut slowed_us = 0;
         while player.now() < end_time(&scenario) {
             clock.play(FRAME_US, &mut player);
-            let is_slow = clock.stretch() > 1;
+            let is_slow = clock.slow_motion_factor() > 1;
             slowed_us = if is_slow { slowed_us + FRAME_US } else { 0 };
             let (slug, now) = (entry.slug, player.now());
             assert!(slowed_us < SLOW_MOTION_MAX_US, "{slug} is still slow at {now}");
@@ -305,7 +305,7 @@ fn stepped_playback_shows_one_election_event_or_idle_second_per_second() {
         if is_whole_second(at) && at != secs(12) {
             continue;
         }
-        stepper.next_of(Target::Election);
+        stepper.go_to_next(Target::Election);
         assert_eq!(at, stepper.now());
     }
     assert!(player.now() > secs(19), "playback should reach the next election");
@@ -322,10 +322,10 @@ fn stepped_playback_limits_the_redraw_rate_at_high_speed() {
 #[test]
 fn stepped_playback_stops_at_breakpoints() {
     let mut player = Player::new(built_in("leader-dies"));
-    player.stop_when("outage >= 10s").expect("a valid condition");
+    player.add_breakpoint("outage >= 10s").expect("a valid condition");
     let mut clock = Clock::default();
     clock.set_speed_milli(100_000);
-    while player.stopped().is_none() && player.now() < secs(60) {
+    while player.triggered_breakpoint().is_none() && player.now() < secs(60) {
         clock.play_in_steps(400_000, &mut player);
     }
     assert_eq!(player.now(), secs(22), "mon.a is killed at 12 s");

@@ -76,7 +76,7 @@ fn cluster_change(members: usize) -> impl Strategy<Value = Action> {
 fn with_newcomers(members: usize, seed: u64, faults: &[(u64, Action)]) -> (Scenario, Time) {
     let (mut scenario, end) = with_script(members, seed, faults);
     for index in members..members + NEWCOMER_COUNT {
-        scenario.monitors.push(MonSpec { seat: false, ..MonSpec::nth(index) });
+        scenario.monitors.push(MonSpec { is_member: false, ..MonSpec::nth(index) });
     }
     scenario.options.paxos_min = 4;
     scenario.options.paxos_trim_min = 3;
@@ -169,7 +169,7 @@ fn check_settles_on_the_newest_map(player: &mut Player, members: usize) -> Resul
         for i in 0..members + NEWCOMER_COUNT {
             let mon = MonId(i as u8);
             apply(player, Action::Resume(vec![mon]))?;
-            let is_member = player.world().seat_of(mon).is_some();
+            let is_member = player.world().monmap_rank(mon).is_some();
             let down = !player.world().process(mon).up;
             if down && (i < members || is_member) || is_electing_with_stale_monmap(player, mon) {
                 apply(player, Action::Restart(vec![mon]))?;
@@ -299,7 +299,7 @@ proptest! {
         for strategy in ElectionStrategy::ALL {
             let (mut scenario, end) = with_script(n, seed, &faults);
             scenario.edition = Edition::Modern;
-            scenario.rank_order = scenario.usual_rank_order();
+            scenario.rank_order = scenario.default_rank_order();
             scenario.strategy = strategy;
             scenario.disallowed = disallowed.into_iter().map(MonId).collect();
             let mut player = Player::new(scenario);

@@ -26,8 +26,8 @@ fn a_new_seed_keeps_the_notes_unless_they_describe_a_matter_of_chance() {
     for entry in GALLERY {
         let player = Player::new(built_in(entry.slug));
         let mut reseeded = settings(&player, &[]);
-        reseeded.another_seed();
-        let (scenario, removed) = player.again(&reseeded, true).expect("valid settings");
+        reseeded.increment_seed();
+        let (scenario, removed) = player.rerun_with(&reseeded, true).expect("valid settings");
         if entry.slug == "why-voter-grace" {
             assert!(removed.story && scenario.notes.is_empty(), "{removed:?}");
         } else {
@@ -43,7 +43,7 @@ fn notes_are_removed_when_the_expectations_no_longer_hold() {
     let player = Player::new(built_in("leader-dies"));
     // With a 20 s lease, the peons take up to 40 s to detect that mon.a is down.
     let lease = Setting::named("mon_lease").expect("a known option");
-    let (slow, removed) = player.again(&settings(&player, &[(lease, "20")]), true).expect("valid settings");
+    let (slow, removed) = player.rerun_with(&settings(&player, &[(lease, "20")]), true).expect("valid settings");
     assert!(removed.story && slow.notes.is_empty());
     assert_eq!(slow.title, "Test cluster");
     assert_eq!(slow.script, player.scenario().script);
@@ -58,19 +58,19 @@ fn user_actions_are_replayed_at_their_original_times() {
     player.advance_to(Time(30_000_000));
     player.apply(Action::Restart(vec![MonId(4)])).expect("a valid action");
     player.advance_to(Time(70_000_000));
-    assert_eq!(player.by_hand(), 2);
+    assert_eq!(player.user_action_count(), 2);
 
     let same = settings(&player, &[]);
-    let (scenario, _) = player.again(&same, true).expect("valid settings");
+    let (scenario, _) = player.rerun_with(&same, true).expect("valid settings");
     let mut rerun = Player::new(scenario);
     rerun.advance_to(player.now());
     assert_eq!(rerun.events(), player.events());
 
-    let (scenario, _) = player.again(&same, false).expect("valid settings");
+    let (scenario, _) = player.rerun_with(&same, false).expect("valid settings");
     assert_eq!(scenario, *player.scenario());
 
     let fewer = settings(&player, &[(Setting::Monitors, "4")]);
-    let (scenario, removed) = player.again(&fewer, true).expect("valid settings");
+    let (scenario, removed) = player.rerun_with(&fewer, true).expect("valid settings");
     assert_eq!((scenario.monitors.len(), removed.script.len()), (4, 2));
 }
 
@@ -79,7 +79,7 @@ fn a_manual_boot_does_not_suppress_the_implicit_boot() {
     let mut player = Player::new(input::read("monitors 3\nmon c starts down").expect("a scenario"));
     player.advance_to(Time(20_000_000));
     player.apply(Action::Boot(vec![MonId(2)])).expect("a valid action");
-    let (scenario, _) = player.again(&settings(&player, &[]), true).expect("valid settings");
+    let (scenario, _) = player.rerun_with(&settings(&player, &[]), true).expect("valid settings");
     let mut rerun = Player::new(scenario);
     rerun.advance_to(Time::ZERO + Span::from_secs(15));
     assert_eq!(rerun.world().leader(), Some(MonId(0)));
@@ -91,11 +91,11 @@ fn every_setting_is_listed_once_with_a_one_line_description() {
     for setting in Setting::all() {
         let index = shown.iter().position(|candidate| *candidate == setting);
         shown.remove(index.unwrap_or_else(|| panic!("{setting:?} is not shown")));
-        let (name, description) = (Lang::En.setting(setting), Lang::En.setting_does(setting));
+        let (name, description) = (Lang::En.setting(setting), Lang::En.setting_description(setting));
         assert!(!name.is_empty(), "{setting:?}");
         assert!(description.len() > 10 && description.ends_with('.'), "{name}: {description}");
         // The description must fit on one line of the panel, beside the default if there is one.
-        let shows_default = setting.kind() == Kind::Number && setting.usual().is_some();
+        let shows_default = setting.kind() == Kind::Number && setting.default_text().is_some();
         let max_chars = if shows_default { 50 } else { 62 };
         assert!(description.chars().count() <= max_chars, "{name}: {description}");
         if let Some(option) = setting.option() {

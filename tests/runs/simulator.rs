@@ -6,7 +6,7 @@ use monscope_test_support::golden;
 use cluster::scenario;
 use monscope_core::input::read;
 use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
-use monscope_core::player::{Clock, Met, Player, Target};
+use monscope_core::player::{Clock, ExpectationStatus, Player, Target};
 use monscope_core::sim::limits::FLIGHTS_MAX;
 use monscope_core::sim::{Action, Event, EventKind, HealLink, How};
 
@@ -41,8 +41,8 @@ fn state(player: &Player, mon: MonId) -> State {
     player.world().monitor(mon).state
 }
 
-fn expectation_results(player: &Player) -> Vec<Met> {
-    player.score().rows().iter().map(|(_, met)| *met).collect()
+fn expectation_results(player: &Player) -> Vec<ExpectationStatus> {
+    player.expectations().rows().iter().map(|(_, met)| *met).collect()
 }
 
 fn quorum(player: &Player, mon: MonId) -> RankSet {
@@ -256,14 +256,14 @@ fn an_action_in_the_past_discards_later_user_actions() {
 fn inspecting_an_event_gives_the_state_before_and_after() {
     let player = player_at(3, 8, 12_000);
     let acked = find_event(&player, |event| event.branch() == Some(Branch::Propose7a));
-    let inspected = player.look(acked.id).expect("a handled event");
+    let inspected = player.replay_event(acked.id).expect("a handled event");
     assert_eq!(inspected.before.elector.epoch(), acked.epoch_before);
     assert_eq!(inspected.after.elector.epoch(), acked.epoch);
     let step = inspected.steps.iter().find(|step| step.branch == Branch::Propose7a).expect("the branch was taken");
     let own_rank = inspected.after.rank.map(|rank| i64::from(rank.0));
     assert_eq!(Some(step.values[0]), own_rank, "the step should record the compared rank");
     let sent = find_event(&player, |event| event.kind == EventKind::Send);
-    assert!(player.look(sent.id).is_none(), "a send should have no state transition");
+    assert!(player.replay_event(sent.id).is_none(), "a send should have no state transition");
 }
 
 #[test]
@@ -280,14 +280,14 @@ fn playback_slows_down_while_election_messages_are_in_flight() {
     let mut player = Player::new(scenario(3, 1));
     let mut clock = Clock::default();
     clock.play(16_000, &mut player);
-    assert_eq!(clock.stretch(), 50, "a flight of 40 ms is shown for 2 s");
+    assert_eq!(clock.slow_motion_factor(), 50, "a flight of 40 ms is shown for 2 s");
     let slow = player.now();
     assert!(slow < Time::from_ms(1), "expected slow motion, but one frame advanced {slow} s");
     player.advance_to(Time::from_ms(2_000));
     for _ in 0..60 {
         clock.play(16_000, &mut player);
     }
-    assert_eq!(clock.stretch(), 1, "leases should not slow playback");
+    assert_eq!(clock.slow_motion_factor(), 1, "leases should not slow playback");
     let passed = player.now().since(Time::from_ms(2_000));
     assert!(
         (Span::from_ms(700)..=Span::from_ms(960)).contains(&passed),
@@ -299,7 +299,7 @@ fn playback_slows_down_while_election_messages_are_in_flight() {
 fn an_outage_expectation_does_not_depend_on_the_step_size() {
     let document = "monitors 3\nat 0s boot\nat 10s kill 0 1 2\nat 100s boot\n\
         expect at 20s outage <= 16s\nexpect at 60s outage <= 16s";
-    let expected = [Met::Yes, Met::No];
+    let expected = [ExpectationStatus::Passed, ExpectationStatus::Failed];
     for stride_ms in [100, 19_000, 99_000, 101_000] {
         let mut player = new_player(document);
         for ms in (0..=101_000).step_by(stride_ms) {
@@ -392,7 +392,7 @@ fn the_clock_does_not_drift() {
     for (speed, slow_down) in [(10, true), (333, true), (7_777, false), (100_000, true)] {
         let mut player = player_at(3, 1, 5_000);
         let mut clock = Clock::default();
-        clock.slow_down = slow_down;
+        clock.uses_slow_motion = slow_down;
         clock.set_speed_milli(speed);
         let mut real_us = 0;
         for frame in 0..3_000 {
@@ -430,7 +430,10 @@ fn a_user_action_voids_the_remaining_expectations() {
     player.advance_to(Time::from_ms(12_000));
     apply(&mut player, Action::Kill(vec![A]));
     player.advance_to(Time::from_ms(60_000));
-    assert_eq!(expectation_results(&player), [Met::Yes, Met::Void, Met::Void]);
+    assert_eq!(
+        expectation_results(&player),
+        [ExpectationStatus::Passed, ExpectationStatus::Void, ExpectationStatus::Void]
+    );
     let mut replay = Player::new(player.document());
     replay.advance_to(Time::from_ms(60_000));
     assert_eq!(
@@ -443,7 +446,7 @@ fn a_user_action_voids_the_remaining_expectations() {
 #[test]
 fn an_idle_cluster_has_no_next_election_event_to_advance_to() {
     let mut player = player_at(3, 1, 12_000);
-    assert_eq!(player.next_of(Target::Election), None);
+    assert_eq!(player.go_to_next(Target::Election), None);
     assert_eq!(player.now(), Time::from_ms(12_000));
 }
 

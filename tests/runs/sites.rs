@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use monscope_core::mon::monmap::{Addr, Member, MonMap, Name, Site};
-use monscope_core::mon::tracker::{ConnectionReport, ConnectionTracker, Held, Real};
+use monscope_core::mon::tracker::{ConnectionReport, ConnectionTracker, Real, TrackerState};
 use monscope_core::mon::{Rank, RankSet};
 
 fn rank_set(ranks: &[u8]) -> RankSet {
@@ -36,7 +36,7 @@ fn parse_scores_dump(text: &str) -> ConnectionTracker {
         let digits = text.split(|c: char| !c.is_ascii_digit()).next();
         digits.and_then(|n| n.parse().ok()).expect("a rank")
     };
-    let mut held = Held::clone(&ConnectionTracker::new(None, Real::of(43_200.0), 10));
+    let mut held = TrackerState::clone(&ConnectionTracker::new(None, Real::of(43_200.0), 10));
     for report in text.split("\"report\":{\"rank\":").skip(1) {
         let rank = Rank(number(report));
         let mut links = ConnectionReport::of_rank(Some(rank));

@@ -7,7 +7,7 @@ use monscope_core::experiment::Comparison;
 use monscope_core::input::exported_page::exported_scenario;
 use monscope_core::lesson::LessonPath;
 use monscope_core::page_url::{AddressBar, PageUrl};
-use monscope_core::player::Met;
+use monscope_core::player::ExpectationStatus;
 use monscope_core::{Player, Scenario, Span, Time, input};
 use monscope_site::localize_lesson;
 use serde_json::{Value, json};
@@ -38,12 +38,12 @@ fn expectation_results(player: &mut Player) -> String {
     // The player decides an expectation once its time has passed.
     player.advance_to(end + Span(1));
 
-    let due_rows = player.score().rows().iter().filter(|(expect, _)| expect.when.time() <= end);
-    let character = |result: &Met| match result {
-        Met::Yes => '+',
-        Met::No => '-',
-        Met::Void => '0',
-        Met::Open => '?',
+    let due_rows = player.expectations().rows().iter().filter(|(expect, _)| expect.when.time() <= end);
+    let character = |result: &ExpectationStatus| match result {
+        ExpectationStatus::Passed => '+',
+        ExpectationStatus::Failed => '-',
+        ExpectationStatus::Void => '0',
+        ExpectationStatus::Pending => '?',
     };
     due_rows.map(|(_, result)| character(result)).collect()
 }

@@ -43,7 +43,7 @@ pub fn run_modern() -> Player {
     let mut scenario = scenario(5, 2_026);
     scenario.edition = Edition::Modern;
     scenario.strategy = Strategy::Connectivity;
-    scenario.rank_order = scenario.usual_rank_order();
+    scenario.rank_order = scenario.default_rank_order();
     // A short half-life, so that the scores change enough to affect elections.
     scenario.options.mon_con_tracker_score_halflife = Span::from_secs(60);
     let mut player = Player::new(scenario);

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 
 use monscope_core::input;
 use monscope_core::mon::{Branch, Edition, Kind, MonId, Monitor, State};
-use monscope_core::player::{Met, Player};
+use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::Scenario;
 use monscope_core::sim::{Event, EventId, EventKind};
 
@@ -133,16 +133,16 @@ impl Story {
         let mut player = Player::new(scenario);
         while player.next_at().is_some_and(|at| at <= until) {
             let before = player.world().last_event();
-            player.go_on();
+            player.process_next();
             let events = player.known_between(before, player.world().last_event());
             let abort = events.iter().find(|event| event.kind == EventKind::Abort);
             assert_eq!(abort, None, "{}", self.name);
             on_step(&player, events);
         }
         player.advance_to(until);
-        for (expect, met) in player.score().rows() {
+        for (expect, met) in player.expectations().rows() {
             let line = player.scenario().expect_line(expect);
-            assert_eq!(*met, Met::Yes, "{}: {line}", self.name);
+            assert_eq!(*met, ExpectationStatus::Passed, "{}: {line}", self.name);
         }
         // The invariants hold only with every rule on.
         if player.scenario().rules_off.is_empty() {
@@ -267,7 +267,7 @@ fn describe_final_state(player: &Player) -> String {
         add(&format!("{}: ", state.name()), out_of_quorum);
     }
     add("never joined: ", names(&|m| !m.store.joined));
-    add("with unanswered commands: ", names(&|m| !m.routed.is_empty() || !m.under_way.is_empty()));
+    add("with unanswered commands: ", names(&|m| !m.routed.is_empty() || !m.pending_requests.is_empty()));
     add("monmap ", summarize(&|m| u64::from(m.monmap.epoch)));
     let first = summarize(&|m| m.store.paxos.first_committed);
     let last = summarize(&|m| m.store.paxos.last_committed);

@@ -33,7 +33,7 @@ impl Listener {
             let next_poll = Time::from_ms(self.player.now().0 / 100_000 * 100 + 100);
             match self.player.next_at().filter(|at| *at < next_poll) {
                 Some(_) => {
-                    self.player.go_on();
+                    self.player.process_next();
                 }
                 None => self.player.advance_to(next_poll),
             }
@@ -128,7 +128,7 @@ fn stepping_announces_the_time_and_the_event() {
     );
     let mut announced = Vec::new();
     while announced.last().is_none_or(|last: &String| !last.starts_with("24.489")) {
-        listener.player.next_of(Target::Election);
+        listener.player.go_to_next(Target::Election);
         announced.push(listener.announce_position());
     }
     let transcript = announced.join("\n");

@@ -66,7 +66,7 @@ fn evaluate_displayed(line: &CodeLine) -> bool {
 
 /// Checks one decision against the simulator, and returns the marked branches.
 fn check_decision(player: &Player, event: &Event) -> Vec<Branch> {
-    let (decision, transition) = (explain(player, event), player.look(event.id).expect("a handled event"));
+    let (decision, transition) = (explain(player, event), player.replay_event(event.id).expect("a handled event"));
     let context = || format!("{event:?}\n{}", player.scenario().to_text());
     let functions: Vec<_> = decision.functions.iter().filter(|function| function.is_pseudocode).collect();
     let lines: Vec<_> = functions.iter().copied().flat_map(all_lines).collect();
@@ -332,7 +332,7 @@ fn deferral_shows_its_path_values_and_variables() {
         ]
     );
     assert_eq!(decision.ranks, "rank = 2 (mon.c), from = 1 (mon.b)");
-    let variables: Vec<_> = decision.variables.iter().map(|it| format!("{} {}", it.name, it.words.text())).collect();
+    let variables: Vec<_> = decision.variables.iter().map(|it| format!("{} {}", it.name, it.text.text())).collect();
     assert_eq!(
         variables[..4],
         ["epoch 5", "electing_me true → false", "acked_me {2} → {}", "leader_acked none → 1 (mon.b)"]

@@ -1,7 +1,7 @@
 //! Both themes meet the WCAG 2.2 AA contrast ratios: 4.5 for text, 3 for shapes. Accessibility scanners cannot check
 //! SVG or canvas content, so this test checks the color tokens.
 
-use super::still::theme;
+use super::image::theme;
 
 /// Each text color token with its backgrounds. `*` expands to each of `HUES`.
 const TEXT_COLORS: &[(&str, &[&str])] = &[
@@ -23,7 +23,7 @@ const SHAPE_COLORS: &[(&str, &[&str])] = &[("*", &["bg", "panel"]), ("edge", &["
 const HUES: &[&str] = &["leader", "peon", "electing", "probing", "sync", "fault", "down"];
 
 fn rgb(token: &str, dark: bool) -> [u8; 3] {
-    let color = theme::colour(token, dark).trim_start_matches('#');
+    let color = theme::color(token, dark).trim_start_matches('#');
     [0, 2, 4].map(|at| u8::from_str_radix(&color[at..at + 2], 16).expect("a colour in hex"))
 }
 

@@ -9,7 +9,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
 use monscope_core::view::inspect::ceph_output::{Command, print};
-use monscope_core::view::inspect::{Before, Inspect, Known, inspect, latest};
+use monscope_core::view::inspect::{FieldRow, FieldSnapshot, Inspect, inspect, latest};
 use serde_json::Value;
 
 fn player_at(slug: &str, until_ms: u64) -> Player {
@@ -25,19 +25,19 @@ fn player_at(slug: &str, until_ms: u64) -> Player {
 
 fn inspect_monitor(player: &Player, mon: u8) -> Inspect {
     let latest = latest(player, MonId(mon));
-    let before = latest.and_then(|latest| Before::of(player, latest, Lang::En));
+    let before = latest.and_then(|latest| FieldSnapshot::of(player, latest, Lang::En));
     inspect(player, MonId(mon), before.as_ref(), Lang::En)
 }
 
-fn field<'i>(fields: &'i [Known], name: &str) -> &'i Known {
+fn field<'i>(fields: &'i [FieldRow], name: &str) -> &'i FieldRow {
     let found = fields.iter().find(|field| field.name == name);
     found.unwrap_or_else(|| panic!("no field {name}"))
 }
 
 fn belief<'i>(view: &'i Inspect, what: &str) -> (&'i str, String) {
-    let found = view.beliefs.iter().find(|belief| belief.what == what);
+    let found = view.beliefs.iter().find(|belief| belief.label == what);
     let belief = found.unwrap_or_else(|| panic!("no belief about {what}"));
-    (&belief.believes, belief.truth.text())
+    (&belief.believed, belief.actual.text())
 }
 
 #[test]
@@ -49,8 +49,8 @@ fn a_peon_still_reports_a_dead_leader_before_its_lease_timeout() {
     assert_eq!(belief(&view, "quorum"), ("a b c d e", "none".into()));
     let lease = view.timers.iter().find(|timer| timer.name == "lease timer");
     let lease = lease.expect("a lease timer");
-    assert!(lease.left.is_some_and(|left| left < 700));
-    assert!(lease.words.ends_with("of 10 s"));
+    assert!(lease.remaining.is_some_and(|left| left < 700));
+    assert!(lease.text.ends_with("of 10 s"));
 }
 
 #[test]
@@ -67,10 +67,10 @@ fn a_candidate_shows_its_received_and_incoming_votes() {
         "{}",
         acked.note
     );
-    let incoming = &view.wire[0];
-    assert_eq!(incoming.words, "ack 5 from mon.d");
+    let incoming = &view.messages[0];
+    assert_eq!(incoming.text, "ack 5 from mon.d");
     assert_eq!(incoming.branch, Some(Branch::Hack6));
-    assert_eq!(view.wire_count, "mon.b: 1 incoming, 0 outgoing");
+    assert_eq!(view.message_count, "mon.b: 1 incoming, 0 outgoing");
 }
 
 #[test]

@@ -3,34 +3,34 @@
 pub(crate) use monscope_cli::scenes;
 use monscope_core::text::Lang;
 use monscope_core::view::draw::Anchor;
-use monscope_core::view::stage::display::{Disc, StagePicture};
+use monscope_core::view::image;
+use monscope_core::view::stage::display::{DrawnMonitor, StagePicture};
 use monscope_core::view::stage::label::Detail;
-use monscope_core::view::stage::layout::{Layout, Rect, Room};
+use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::still;
 
 const SIZES: [(f32, f32); 6] =
     [(864.0, 620.0), (1056.0, 860.0), (504.0, 384.0), (360.0, 300.0), (416.0, 196.0), (320.0, 280.0)];
 const SCENES: [&str; 6] = ["settled", "election", "partition", "cut", "states", "unknown"];
 
 fn lay_out(scene: &Scene, (width, height): (f32, f32)) -> Layout {
-    let room = Room { width, height, text: 0.9, clear: Vec::new() };
-    Layout::new(&room, scene, Lang::En)
+    let viewport = StageViewport { width, height, text_scale: 0.9, reserved_areas: Vec::new() };
+    Layout::new(&viewport, scene, Lang::En)
 }
 
 /// The bounding box of a monitor's label, or `None` if the label is empty or rotated.
-pub(crate) fn label_bounds(disc: &Disc, detail: Detail) -> Option<Rect> {
-    let place = disc.place;
-    if disc.label.lines.is_empty() || place.turn != 0.0 {
+pub(crate) fn label_bounds(monitor: &DrawnMonitor, detail: Detail) -> Option<Rect> {
+    let place = monitor.label_position;
+    if monitor.label.lines.is_empty() || place.turn != 0.0 {
         return None;
     }
-    let width = disc.label.width(detail, 0.9);
+    let width = monitor.label.width(detail, 0.9);
     let left = match place.side {
         Anchor::End => place.x - width,
         Anchor::Middle => place.x - width / 2.0,
         Anchor::Start => place.x,
     };
-    Some(Rect { left, right: left + width, top: place.y + 2.0, bottom: place.y + f32::from(disc.label.height) })
+    Some(Rect { left, right: left + width, top: place.y + 2.0, bottom: place.y + f32::from(monitor.label.height) })
 }
 
 fn check_layout(kind: &str, n: u8, size: (f32, f32)) {
@@ -41,26 +41,31 @@ pub(crate) fn check_scene(name: &str, scene: &Scene, size: (f32, f32)) {
     let layout = lay_out(scene, size);
     let picture = StagePicture::new(scene, &layout, Lang::En);
     let case = format!("{name} in {size:?}, {:?}", layout.detail);
-    let boxes: Vec<_> = picture.discs.iter().map(|d| (d, label_bounds(d, layout.detail))).collect();
-    for (i, (disc, bounds)) in boxes.iter().enumerate() {
-        let ((x, y), r) = (disc.at, layout.arc());
-        assert!(x >= r && y >= r && x + r <= size.0 && y + r <= size.1, "{case}: {} is cut off", disc.name);
+    let boxes: Vec<_> = picture.monitors.iter().map(|d| (d, label_bounds(d, layout.detail))).collect();
+    for (i, (monitor, bounds)) in boxes.iter().enumerate() {
+        let ((x, y), r) = (monitor.at, layout.arc());
+        assert!(x >= r && y >= r && x + r <= size.0 && y + r <= size.1, "{case}: {} is cut off", monitor.name);
         let Some(bounds) = bounds else { continue };
         assert!(
             bounds.left >= 0.0 && bounds.right <= size.0 && bounds.top >= 0.0 && bounds.bottom <= size.1,
             "{case}: the label of {} is clipped: {bounds:?}",
-            disc.name
+            monitor.name
         );
         for (other, other_bounds) in &boxes[..i] {
-            let overlaps = other_bounds.is_some_and(|other_bounds| other_bounds.meets(*bounds));
-            assert!(!overlaps, "{case}: the labels of {} and {} overlap", disc.name, other.name);
+            let overlaps = other_bounds.is_some_and(|other_bounds| other_bounds.intersects(*bounds));
+            assert!(!overlaps, "{case}: the labels of {} and {} overlap", monitor.name, other.name);
         }
-        for other in &picture.discs {
-            assert!(!bounds.meets_disc(other.at, r), "{case}: the label of {} overlaps {}", disc.name, other.name);
+        for other in &picture.monitors {
+            assert!(
+                !bounds.intersects_circle(other.at, r),
+                "{case}: the label of {} overlaps {}",
+                monitor.name,
+                other.name
+            );
         }
         for link in &picture.links {
-            let crosses = bounds.meets_line(link.from, link.to);
-            assert!(!crosses, "{case}: {} crosses the label of {}", link.name, disc.name);
+            let crosses = bounds.intersects_line(link.from, link.to);
+            assert!(!crosses, "{case}: {} crosses the label of {}", link.name, monitor.name);
         }
     }
 }
@@ -83,7 +88,7 @@ fn nothing_is_clipped_and_nothing_overlaps_a_label() {
 fn a_monitor_is_filled_with_the_color_of_its_state() {
     let scene = scenes::scene("states", 7);
     let picture = StagePicture::new(&scene, &lay_out(&scene, SIZES[0]), Lang::En);
-    let fills: Vec<_> = picture.discs.iter().map(|disc| disc.shapes[0].pen.fill).collect();
+    let fills: Vec<_> = picture.monitors.iter().map(|monitor| monitor.shapes[0].pen.fill).collect();
     let states = ["leader", "peon", "electing", "electing", "probing", "sync", "down"];
     assert_eq!(fills, states.map(|state| [state, "-soft"].concat()));
 }
@@ -114,10 +119,14 @@ fn ranks_go_clockwise_from_the_top() {
 fn labels_avoid_reserved_areas() {
     let verdict = Rect { left: 0.0, top: 0.0, right: 390.0, bottom: 100.0 };
     let scene = scenes::scene("election", 5);
-    let room = Room { width: 864.0, height: 564.0, text: 0.9, clear: vec![verdict] };
-    let layout = Layout::new(&room, &scene, Lang::En);
-    for disc in StagePicture::new(&scene, &layout, Lang::En).discs {
-        assert!(!label_bounds(&disc, layout.detail).is_some_and(|bounds| bounds.meets(verdict)), "{}", disc.name);
+    let viewport = StageViewport { width: 864.0, height: 564.0, text_scale: 0.9, reserved_areas: vec![verdict] };
+    let layout = Layout::new(&viewport, &scene, Lang::En);
+    for monitor in StagePicture::new(&scene, &layout, Lang::En).monitors {
+        assert!(
+            !label_bounds(&monitor, layout.detail).is_some_and(|bounds| bounds.intersects(verdict)),
+            "{}",
+            monitor.name
+        );
     }
 }
 
@@ -126,7 +135,7 @@ fn every_monitor_is_drawn_even_in_a_tiny_area() {
     for size in [(0.0, 0.0), (40.0, 10.0), (5.0, 900.0)] {
         let scene = scenes::scene("election", 31);
         let picture = StagePicture::new(&scene, &lay_out(&scene, size), Lang::En);
-        assert_eq!(picture.discs.len(), 31);
+        assert_eq!(picture.monitors.len(), 31);
     }
 }
 
@@ -159,20 +168,28 @@ fn a_phone_shows_each_state_and_epoch() {
     player.advance_to(monscope_core::Time::from_ms(26_000));
     let scene = monscope_core::view::stage::scene_of_player::gather(&player);
     let picture = StagePicture::new(&scene, &lay_out(&scene, (360.0, 250.0)), Lang::En);
-    let label = |id: usize| picture.discs[id].label.lines.iter().map(|line| line.line.text()).collect::<Vec<_>>();
+    let label = |id: usize| picture.monitors[id].label.lines.iter().map(|line| line.line.text()).collect::<Vec<_>>();
     assert_eq!([label(1), label(2)], [["mon.b", "leader", "epoch 6"], ["mon.c", "peon", "epoch 6"]]);
 }
 
 #[test]
 fn five_monitors_fill_the_stage_of_a_laptop() {
-    let (scene, headline) = (scenes::scene("election", 5), still::overlays(950.0, false)[0]);
+    let (scene, headline) = (scenes::scene("election", 5), image::overlays(950.0, false)[0]);
     check_layout("election", 5, (950.0, 400.0));
     for &lang in Lang::ALL {
-        let layout = Layout::new(&Room { width: 950.0, height: 400.0, text: 0.9, clear: vec![headline] }, &scene, lang);
-        let height = layout.spots[2].y - layout.spots[0].y + 2.0 * layout.disc;
+        let layout = Layout::new(
+            &StageViewport { width: 950.0, height: 400.0, text_scale: 0.9, reserved_areas: vec![headline] },
+            &scene,
+            lang,
+        );
+        let height = layout.spots[2].y - layout.spots[0].y + 2.0 * layout.monitor_radius;
         assert!(height >= 320.0 && layout.detail == Detail::Full, "{height} px, {:?}", layout.detail);
-        for disc in StagePicture::new(&scene, &layout, lang).discs {
-            assert!(label_bounds(&disc, layout.detail).is_some_and(|bounds| !bounds.meets(headline)), "{}", disc.name);
+        for monitor in StagePicture::new(&scene, &layout, lang).monitors {
+            assert!(
+                label_bounds(&monitor, layout.detail).is_some_and(|bounds| !bounds.intersects(headline)),
+                "{}",
+                monitor.name
+            );
         }
     }
 }
@@ -182,12 +199,12 @@ fn a_label_in_a_crowded_ring_is_nearest_to_its_own_monitor() {
     for (count, height) in (10..=15).flat_map(|count| [336.0, 400.0, 620.0].map(|height| (count, height))) {
         let scene = scenes::scene("states", count);
         let layout = lay_out(&scene, (950.0, height));
-        let discs = StagePicture::new(&scene, &layout, Lang::En).discs;
-        for disc in &discs {
-            let Rect { left, top, right, bottom } = label_bounds(disc, layout.detail).expect("a horizontal label");
+        let monitors = StagePicture::new(&scene, &layout, Lang::En).monitors;
+        for monitor in &monitors {
+            let Rect { left, top, right, bottom } = label_bounds(monitor, layout.detail).expect("a horizontal label");
             let distance = |(x, y): (f32, f32)| f32::hypot(x - x.clamp(left, right), y - y.clamp(top, bottom));
-            let is_nearest = discs.iter().all(|other| distance(other.at) >= distance(disc.at));
-            assert!(is_nearest, "{count} monitors in {height} px: {}", disc.name);
+            let is_nearest = monitors.iter().all(|other| distance(other.at) >= distance(monitor.at));
+            assert!(is_nearest, "{count} monitors in {height} px: {}", monitor.name);
         }
     }
 }

@@ -27,7 +27,7 @@ fn log_lines(player: &Player, essential: bool) -> Vec<String> {
         log::LogRow::Event(i) => {
             let line = log::line(player, &player.events()[*i as usize], Lang::En);
             let mon = line.mon.map(|(name, _)| name).unwrap_or_default();
-            format!("{} {mon} {} {}", line.at, line.words.text(), line.branches)
+            format!("{} {mon} {} {}", line.at, line.text.text(), line.branches)
         }
     };
     log.rows().iter().map(format_row).collect()
@@ -46,7 +46,7 @@ fn the_log_shows_outcomes_under_every_modern_strategy() {
     for strategy in Strategy::ALL {
         let mut scenario = five_monitors();
         (scenario.edition, scenario.strategy) = (Edition::Modern, strategy);
-        scenario.rank_order = scenario.usual_rank_order();
+        scenario.rank_order = scenario.default_rank_order();
         let lines = log_lines(&play_failover(scenario), true);
         for outcome in [" acked ", " 2 votes (3 needed) ", " now a peon "] {
             let has_outcome = |line: &String| line.contains(outcome);

@@ -1,12 +1,13 @@
 //! Tests of `monscope_core::view`: the pictures, text and screen reader announcements of a run.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod animation;
 mod announcements;
 mod answers;
 mod articles;
 mod code;
 mod contrast;
-mod film;
+mod image;
 mod inspect;
 mod layout;
 mod legend;
@@ -21,7 +22,6 @@ mod sentences;
 mod sites;
 mod source;
 mod stage;
-mod still;
 mod timeline;
 mod timeline_scale;
 mod unknown;

@@ -7,11 +7,11 @@ use monscope_core::mon::{Kind, MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::sim::{Action, Deed, EventKind, Session};
+use monscope_core::sim::{Action, EventKind, MessageOp, Session};
 use monscope_core::text::Lang;
-use monscope_core::view::action_text::{Telling, action as describe_action};
+use monscope_core::view::action_text::{ActionForm, describe_action};
 use monscope_core::view::inspect::flight;
-use monscope_core::view::menu::{Does, Item, Menu};
+use monscope_core::view::menu::{Item, ItemEffect, Menu};
 use monscope_core::view::{log, menu};
 
 fn read_built_in(slug: &str) -> Scenario {
@@ -33,7 +33,7 @@ fn menus(player: &Player) -> Vec<Menu> {
         all.push(menu::link(player, b, a, Lang::En));
         all.push(menu::several(player, &[a, b], Lang::En));
     }
-    for pending in &flight::coming(player, 4, Lang::En).0 {
+    for pending in &flight::in_flight_rows(player, 4, Lang::En).0 {
         all.push(menu::message(player, pending.id, Lang::En).expect("a message in flight"));
     }
     all
@@ -44,7 +44,7 @@ fn items(menu: &Menu) -> impl Iterator<Item = &Item> {
 }
 
 fn item<'m>(menu: &'m Menu, label: &str) -> &'m Item {
-    let found = items(menu).find(|item| item.words == label);
+    let found = items(menu).find(|item| item.label == label);
     found.unwrap_or_else(|| panic!("{}: no {label}", menu.title.text()))
 }
 
@@ -53,9 +53,9 @@ fn refusal(item: &Item) -> String {
 }
 
 fn action(item: &Item) -> Action {
-    match &item.does {
-        Does::Act(action) => action.clone(),
-        Does::Link(..) | Does::WhatIf(..) => panic!("{} is not an action", item.words),
+    match &item.effect {
+        ItemEffect::Act(action) => action.clone(),
+        ItemEffect::Link(..) | ItemEffect::WhatIf(..) => panic!("{} is not an action", item.label),
     }
 }
 
@@ -63,8 +63,8 @@ fn action(item: &Item) -> Action {
 fn menus_offer_what_if_for_running_monitors_and_pairs() {
     let loss_counts = |player: &Player| {
         let all = menus(player);
-        let found = all.iter().flat_map(items).filter_map(|item| match &item.does {
-            Does::WhatIf(lost) => Some(lost.len()),
+        let found = all.iter().flat_map(items).filter_map(|item| match &item.effect {
+            ItemEffect::WhatIf(lost) => Some(lost.len()),
             _ => None,
         });
         found.collect::<Vec<_>>()
@@ -89,15 +89,15 @@ fn every_enabled_action_has_a_name_and_can_be_applied_and_undone() {
             for menu in menus(&player) {
                 assert!(!menu.title.is_empty() && !menu.name.is_empty());
                 for item in items(&menu).filter(|item| item.refused.is_none()) {
-                    let Does::Act(action) = &item.does else {
+                    let ItemEffect::Act(action) = &item.effect else {
                         continue;
                     };
                     let mut player = player.clone();
                     let result = player.apply(action.clone());
-                    assert!(result.is_ok(), "{}: {} {result:?}", entry.slug, item.words);
-                    action_names.insert(describe_action(action, &|_| "x", Telling::Command, Lang::En));
+                    assert!(result.is_ok(), "{}: {} {result:?}", entry.slug, item.label);
+                    action_names.insert(describe_action(action, &|_| "x", ActionForm::Command, Lang::En));
                     assert!(player.undo());
-                    assert_eq!(player.world().hash(), before, "{}: {}", entry.slug, item.words);
+                    assert_eq!(player.world().hash(), before, "{}: {}", entry.slug, item.label);
                 }
             }
         }
@@ -116,26 +116,26 @@ fn the_predicted_outcome_of_a_message_matches_its_delivery() {
     for entry in GALLERY {
         for ms in [40, 130, 19_420, 19_480, 24_440] {
             let player = player_at(read_built_in(entry.slug), ms);
-            for pending in flight::coming(&player, 1_000, Lang::En).0 {
+            for pending in flight::in_flight_rows(&player, 1_000, Lang::En).0 {
                 let message = flight::find(&player, pending.id).expect("a message in flight");
                 let Some(due) = message.due.filter(|due| *due > player.now()) else {
                     continue;
                 };
-                let prediction = flight::told(&player, pending.id, Lang::En).expect("a description of the message");
+                let prediction = flight::details(&player, pending.id, Lang::En).expect("a description of the message");
                 let mut later = player.clone();
                 later.advance_to(due);
                 let is_delivery = |event: &&monscope_core::sim::Event| {
                     event.cause == Some(message.sent_by) && event.kind == EventKind::Deliver
                 };
                 let Some(event) = later.events().iter().find(is_delivery) else {
-                    assert!(!prediction.lands.starts_with("Arrives"), "{}: {prediction:?}", entry.slug);
+                    assert!(!prediction.arrival.starts_with("Arrives"), "{}: {prediction:?}", entry.slug);
                     continue;
                 };
                 let line = log::line(&later, event, Lang::En);
                 assert_eq!(prediction.branches, line.branches, "{}", entry.slug);
-                if let Some((_, outcome)) = prediction.lands.split_once(": ") {
+                if let Some((_, outcome)) = prediction.arrival.split_once(": ") {
                     let outcome = outcome.trim_end_matches('.');
-                    let logged = line.words.text();
+                    let logged = line.text.text();
                     assert!(logged.contains(outcome), "{}: {outcome}, {logged}", entry.slug);
                 }
                 compared_count += 1;
@@ -150,8 +150,8 @@ fn messages_are_listed_in_order_of_arrival() {
     let mut scenario = read_built_in("leader-dies");
     scenario.seed = 21;
     let player = player_at(scenario, 19_450);
-    let all = flight::coming(&player, 1_000, Lang::En).0;
-    let due = |pending: &flight::Coming| flight::find(&player, pending.id).and_then(|f| f.due);
+    let all = flight::in_flight_rows(&player, 1_000, Lang::En).0;
+    let due = |pending: &flight::InFlightRow| flight::find(&player, pending.id).and_then(|f| f.due);
     assert!(all.len() > 3 && all.is_sorted_by_key(due), "{all:#?}");
     assert!(all[0].due.ends_with(" ms"));
 }
@@ -168,7 +168,7 @@ fn a_disabled_item_gives_its_reason() {
     assert!(refusal(item(&dead, "Disallow as leader")).starts_with("Luminous"));
     let link = menu::link(&player, MonId(1), MonId(2), Lang::En);
     assert!(refusal(item(&link, "10 %")).contains("cannot be dropped in a lossless session"));
-    assert!(item(&link, "0 %").in_force && item(&link, "20–60 ms").in_force);
+    assert!(item(&link, "0 %").is_checked && item(&link, "20–60 ms").is_checked);
 
     let mut scenario = read_built_in("leader-dies");
     scenario.network.session = Session::Lossy;
@@ -195,8 +195,8 @@ fn a_message_is_dropped_delayed_and_delivered_from_its_menu() {
     let mut scenario = read_built_in("leader-dies");
     scenario.seed = 21;
     let player = player_at(scenario, 19_450);
-    let is_proposal = |pending: &&flight::Coming| pending.words.text().starts_with("propose");
-    let all = flight::coming(&player, 1_000, Lang::En).0;
+    let is_proposal = |pending: &&flight::InFlightRow| pending.text.text().starts_with("propose");
+    let all = flight::in_flight_rows(&player, 1_000, Lang::En).0;
     let id = all.iter().find(is_proposal).expect("a proposal in flight").id;
     let menu = menu::message(&player, id, Lang::En).expect("a message in flight");
     let due = |player: &Player| flight::find(player, id).and_then(|flight| flight.due);
@@ -213,8 +213,8 @@ fn a_message_is_dropped_delayed_and_delivered_from_its_menu() {
     let duplicated = after("Duplicate");
     let copies = duplicated.world().wire().flights().filter(|f| f.sent_by.get() == id);
     assert_eq!(copies.count(), 2);
-    let Action::Message { message, deed } = action(item(&menu, "Drop")) else { panic!("expected a message action") };
-    assert_eq!((message.kind, deed), (Kind::Propose, Deed::Drop));
+    let Action::Message { message, op } = action(item(&menu, "Drop")) else { panic!("expected a message action") };
+    assert_eq!((message.kind, op), (Kind::Propose, MessageOp::Drop));
 }
 
 #[test]
@@ -241,9 +241,11 @@ fn a_monitors_menu_heals_its_cut_links() {
         let mut player = player_at(input::read(&format!("monitors 3\nat 5s {fault}")).expect("a scenario"), 6_000);
         let heal_item = |player: &Player| {
             let groups = menu::monitor(player, MonId(0), Lang::En)?.groups;
-            groups.into_iter().flat_map(|group| group.items).find(|item| item.words.starts_with("Heal"))
+            groups.into_iter().flat_map(|group| group.items).find(|item| item.label.starts_with("Heal"))
         };
-        let Some(Item { words, does: Does::Act(action), .. }) = heal_item(&player) else { panic!("{fault}: no item") };
+        let Some(Item { label: words, effect: ItemEffect::Act(action), .. }) = heal_item(&player) else {
+            panic!("{fault}: no item")
+        };
         assert_eq!(words, label);
         player.apply(action).expect("a valid action");
         assert_eq!(heal_item(&player), None, "{fault}");

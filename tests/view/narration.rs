@@ -14,7 +14,7 @@ use monscope_core::text::Lang;
 use monscope_core::view::log;
 use monscope_core::view::narration::{highlighted_monitor, icon_state};
 use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::layout::{Layout, Room};
+use monscope_core::view::stage::layout::{Layout, StageViewport};
 use monscope_core::view::stage::scene::Scene;
 use monscope_core::view::stage::scene_of_player::gather;
 use monscope_core::view::verdict::verdict;
@@ -70,7 +70,7 @@ fn a_victory_lists_its_acks() {
     let why = |lang| explain(&player, last_victory(&player).id, lang).expect("a known event");
     assert_eq!(why(Lang::En).head.before, "mon.b won the election in epoch 6");
     assert_eq!(why(Lang::Zh).head.before, "mon.b 在 epoch 6 当选");
-    let causes: Vec<String> = why(Lang::En).causes.into_iter().map(|cause| cause.words).collect();
+    let causes: Vec<String> = why(Lang::En).causes.into_iter().map(|cause| cause.text).collect();
     assert_eq!(causes[..3], ["e", "d", "c"].map(|mon| format!("mon.b received ack 5 from mon.{mon}")));
     assert_eq!(causes.last().map(String::as_str), Some("the scenario killed mon.a"));
 }
@@ -118,7 +118,7 @@ fn the_log_names_each_quorum_even_after_ranks_have_changed() {
         }
         for (id, quorum) in quorums {
             for lang in LANGS {
-                let words = log::line(&player, player.known_event(id).expect("a mark"), lang).words.text();
+                let words = log::line(&player, player.known_event(id).expect("a mark"), lang).text.text();
                 assert!(words.ends_with(&quorum), "{}: {words}, not {quorum}", entry.slug);
             }
         }
@@ -129,10 +129,14 @@ fn the_log_names_each_quorum_even_after_ranks_have_changed() {
 fn at_question(scenario: Scenario, ms: u64, lang: Lang) -> (Scene, String) {
     let mut scene = gather(&play(scenario, ms));
     scene.conceal_answer();
-    let layout = Layout::new(&Room { width: 900.0, height: 560.0, text: 1.0, clear: Vec::new() }, &scene, lang);
+    let layout = Layout::new(
+        &StageViewport { width: 900.0, height: 560.0, text_scale: 1.0, reserved_areas: Vec::new() },
+        &scene,
+        lang,
+    );
     let mut picture = StagePicture::new(&scene, &layout, lang);
     picture.conceal_for_question(&scene, &layout, lang);
-    let lines = picture.discs.iter().flat_map(|disc| &disc.label.lines);
+    let lines = picture.monitors.iter().flat_map(|monitor| &monitor.label.lines);
     (scene, lines.map(|line| line.line.text()).collect::<Vec<_>>().join("|"))
 }
 

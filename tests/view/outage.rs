@@ -5,7 +5,7 @@ use monscope_test_support::cluster;
 use cluster::scenario;
 use monscope_core::input::read;
 use monscope_core::mon::{MonId, Span, Time};
-use monscope_core::player::{Clock, Met, Player};
+use monscope_core::player::{Clock, ExpectationStatus, Player};
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::sim::{Action, How};
 
@@ -78,9 +78,9 @@ fn serving_and_unwritable_expectations_are_evaluated() {
          expect at 14s never unwritable <= 2.9s\nexpect at 14s outage <= 1s\nexpect at 12s serving",
     );
     player.advance_to(Time::from_ms(15_000));
-    let met: Vec<Met> = player.score().rows().iter().map(|(_, met)| *met).collect();
+    let met: Vec<ExpectationStatus> = player.expectations().rows().iter().map(|(_, met)| *met).collect();
     // Rows are sorted by time. Only `expect at 12s serving` fails.
-    let expected = |index| if index == 3 { Met::No } else { Met::Yes };
+    let expected = |index| if index == 3 { ExpectationStatus::Failed } else { ExpectationStatus::Passed };
     assert_eq!(met, (0..8).map(expected).collect::<Vec<_>>());
 }
 
@@ -90,7 +90,7 @@ fn seeking_back_reports_the_same_outages_as_playing() {
         let scenario = read(entry.text).expect("a valid scenario");
         let outage_state = |player: &Player| {
             let world = player.world();
-            let cause = player.unwritable_because();
+            let cause = player.outage_cause();
             let cause = cause.map(|(action, span)| (action.clone(), span));
             let longest = world.longest_unwritable_by(world.now());
             (world.unwritable_since(), world.unwritable(), longest, cause)
@@ -121,7 +121,7 @@ fn an_invalid_outage_condition_suggests_a_correction() {
     let json = r#"{"monscope": 1, "monitors": 3, "expect": [{"at_ms": 5, "serving": false}]}"#;
     assert!(parse_error(json).contains("use `never` instead of `false`"), "{}", parse_error(json));
     let mut player = player_at(3, 1, 0);
-    let result = player.stop_when("unwritable <= 3s").map_err(|error| error.to_string());
+    let result = player.add_breakpoint("unwritable <= 3s").map_err(|error| error.to_string());
     assert_eq!(result.map_err(|message| message.contains("`unwritable >= 10s`")), Err(true));
 }
 
@@ -130,15 +130,15 @@ fn outage_conditions_stop_the_run_as_soon_as_they_hold() {
     let mut player = new_player("monitors 3\nseed 1\nat 0s boot\nat 12s pause 2");
     player.advance_to(Time::from_ms(11_000));
     for stop in ["never serving", "unwritable >= 2.5s"] {
-        assert!(player.stop_when(stop).is_ok(), "{stop}");
+        assert!(player.add_breakpoint(stop).is_ok(), "{stop}");
     }
     let mut clock = Clock::default();
-    clock.slow_down = false;
+    clock.uses_slow_motion = false;
     let mut stopped = Vec::new();
     while stopped.len() < 2 && player.now() < Time::from_ms(20_000) {
         clock.play(16_667, &mut player);
-        let hit = player.stopped();
-        let hit = hit.map(|stop| (stop.words.clone(), player.now().0 / 1_000));
+        let hit = player.triggered_breakpoint();
+        let hit = hit.map(|stop| (stop.text.clone(), player.now().0 / 1_000));
         stopped.extend(hit.filter(|hit| stopped.last().is_none_or(|last: &(String, u64)| last.0 != hit.0)));
     }
     let expected = [("never serving", 12_000), ("unwritable >= 2.5s", 14_500)];

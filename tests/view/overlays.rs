@@ -8,7 +8,7 @@ use monscope_core::text::Lang;
 use monscope_core::view::draw::Form;
 use monscope_core::view::stage::display::StagePicture;
 use monscope_core::view::stage::in_motion::Moving;
-use monscope_core::view::stage::layout::{Layout, Room};
+use monscope_core::view::stage::layout::{Layout, StageViewport};
 use monscope_core::view::stage::scene_of_player::gather;
 
 const LAPTOP: (f32, f32) = (860.0, 480.0);
@@ -22,7 +22,8 @@ fn player(text: &str, at_ms: u64) -> Player {
 
 fn picture(player: &Player, (width, height): (f32, f32)) -> StagePicture {
     let scene = gather(player);
-    let layout = Layout::new(&Room { width, height, text: 0.9, clear: Vec::new() }, &scene, Lang::En);
+    let layout =
+        Layout::new(&StageViewport { width, height, text_scale: 0.9, reserved_areas: Vec::new() }, &scene, Lang::En);
     StagePicture::new(&scene, &layout, Lang::En)
 }
 
@@ -38,7 +39,7 @@ fn shows(player: &Player, text: &str) -> bool {
 
 /// The accessible name of a monitor, which ends with its overlays.
 fn name(text: &str, at_ms: u64, mon: usize) -> String {
-    picture(&player(text, at_ms), LAPTOP).discs[mon].name.clone()
+    picture(&player(text, at_ms), LAPTOP).monitors[mon].name.clone()
 }
 
 #[test]
@@ -75,7 +76,7 @@ fn a_monitor_is_drawn_only_once_it_is_in_the_monmap_or_has_run() {
         (60_000, 4, "monmap e3: a b c d · majority 3 of 4"),
     ] {
         let player = player(text, at_ms);
-        assert_eq!(picture(&player, LAPTOP).discs.len(), drawn);
+        assert_eq!(picture(&player, LAPTOP).monitors.len(), drawn);
         assert!(shows(&player, monmap), "{:?}", texts(&player, LAPTOP));
     }
 }
@@ -86,7 +87,7 @@ fn a_dead_link_scores_zero_and_lowers_the_totals_of_its_ends() {
     let picture = picture(&player(text, 30_000), LAPTOP);
     let last_word = |name: &str| name.rsplit(' ').next().map(str::to_owned).unwrap_or_default();
     assert_eq!(picture.links.iter().map(|link| last_word(&link.name)).collect::<Vec<_>>(), ["0", "1", "1"]);
-    assert_eq!(picture.discs.iter().map(|disc| last_word(&disc.name)).collect::<Vec<_>>(), ["1", "1", "2"]);
+    assert_eq!(picture.monitors.iter().map(|monitor| last_word(&monitor.name)).collect::<Vec<_>>(), ["1", "1", "2"]);
 }
 
 #[test]
@@ -109,7 +110,7 @@ fn each_overlay_is_visible_on_a_phone() {
 #[test]
 fn leases_and_versions_are_drawn_as_bars_and_blocks() {
     let widths = |text: &str, at_ms, fill: &str| -> Vec<f32> {
-        let shapes = picture(&player(text, at_ms), LAPTOP).discs.remove(1).words.into_iter();
+        let shapes = picture(&player(text, at_ms), LAPTOP).monitors.remove(1).label_shapes.into_iter();
         shapes.filter(|it| matches!(it.form, Form::Boxes(_)) && it.pen.fill == fill).map(|it| it.at[0][2]).collect()
     };
     let bar = |at_ms| widths("monitors 3\noverlays leases\nat 10s kill 0", at_ms, "peon");

@@ -22,7 +22,7 @@ const NAK_THEN_ACK: &str = "monitors 3\nmon 0 features server-jewel server-krake
 /// Whether a choice's text describes the event, judging by the monitor's calls and state instead of its messages.
 fn describes(text: &str, player: &Player, event: &Event) -> bool {
     use Branch::*;
-    let transition = player.look(event.id).expect("a decision");
+    let transition = player.replay_event(event.id).expect("a decision");
     let took = |branches: &[Branch]| transition.steps.iter().any(|step| branches.contains(&step.branch));
     let (text, after) = (text.to_lowercase(), &transition.after);
     let facts = [
@@ -117,7 +117,7 @@ fn exactly_one_choice_is_right_and_the_question_determines_it() {
                     assert_eq!(*answers.entry(words).or_insert(answer.clone()), answer);
                 }
                 let mut margins = question.variables.iter().filter(|row| row.name == "ignore_propose_margin");
-                assert!(margins.all(|row| row.words.text() == "0.000500"));
+                assert!(margins.all(|row| row.text.text() == "0.000500"));
                 let has_scores = question.variables.iter().any(|row| row.name.ends_with("tracker"));
                 assert_eq!(question.remarks.iter().any(|remark| remark.contains("counts as -1")), has_scores);
                 assert!(question.needs_variables || !(has_scores || has_other_monmap));
@@ -185,7 +185,7 @@ fn without_a_decision_ahead_the_latest_election_is_replayed() {
 #[test]
 fn practice_does_not_pass_a_lessons_question() {
     let mut player = play(&format!("{FAILOVER}\nask 12s \"Who?\" 1* 2"), 0);
-    player.ask_from(Time::ZERO);
+    player.hold_at_question_from(Time::ZERO);
     let mut practice = Practice::new(&mut player, MON_C, Time::ZERO).expect("the first election");
     complete(&mut practice, &mut player, true);
     practice.release(&mut player);

@@ -5,7 +5,7 @@ use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
 use monscope_core::view::draw::Form;
 use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::layout::{Layout, Rect, Room};
+use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_core::view::stage::scene_of_player::gather;
 use monscope_core::{Player, Time, parse_scenario};
 
@@ -20,7 +20,8 @@ fn check_regions(sites: &str, script: &str, expected: &str) {
     let scene = gather(&player);
     for (width, height, is_figure) in [(950.0, 400.0, false), (360.0, 240.0, false), (680.0, 280.0, true)] {
         let lay_out = if is_figure { figure_layout } else { Layout::new };
-        let layout = lay_out(&Room { width, height, text: 0.9, clear: Vec::new() }, &scene, Lang::En);
+        let layout =
+            lay_out(&StageViewport { width, height, text_scale: 0.9, reserved_areas: Vec::new() }, &scene, Lang::En);
         let picture = StagePicture::new(&scene, &layout, Lang::En);
         let case = format!("{sites} in {width} px, {script}");
         let mut names = Vec::new();
@@ -30,9 +31,13 @@ fn check_regions(sites: &str, script: &str, expected: &str) {
             let [left, top, box_width, box_height] = pair[0].at[0];
             let bounds = Rect { left, top, right: left + box_width, bottom: top + box_height };
             assert!(left >= 0.0 && top >= 0.0 && bounds.right <= width && bounds.bottom <= height, "{case}: clipped");
-            for disc in &picture.discs {
-                let covers_label = label_bounds(disc, layout.detail).is_some_and(|label| label.meets(bounds));
-                assert!(!covers_label && !bounds.meets_disc(disc.at, disc.r), "{case}: dc{name} covers {}", disc.name);
+            for monitor in &picture.monitors {
+                let covers_label = label_bounds(monitor, layout.detail).is_some_and(|label| label.intersects(bounds));
+                assert!(
+                    !covers_label && !bounds.intersects_circle(monitor.at, monitor.r),
+                    "{case}: dc{name} covers {}",
+                    monitor.name
+                );
             }
             names.push(name);
         }

@@ -12,10 +12,10 @@ use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
 use monscope_core::view::draw::svg;
+use monscope_core::view::image::{self, ImageOptions, picture_of};
 use monscope_core::view::recording::{Recording, Replay};
-use monscope_core::view::still::{self, Still, picture_of};
 use monscope_core::view::timeline::{SUB, Scale};
-use monscope_core::view::{Direction, Known, Source, Stride};
+use monscope_core::view::{Direction, EvidenceLevel, SkipUnit, Source};
 
 const FRAME_US: u64 = 16_667;
 
@@ -62,9 +62,10 @@ fn sources() -> [Box<dyn Source>; 2] {
 }
 
 fn image(source: &dyn Source) -> String {
-    let window = still::Window::default();
-    let still = Still { width: 1280.0, height: 532.0, text: 0.9, window, calm: false, lang: Lang::En };
-    picture_of(source, &still).shapes.iter().map(svg::element).collect()
+    let window = image::Window::default();
+    let options =
+        ImageOptions { width: 1280.0, height: 532.0, text_scale: 0.9, window, reduced_motion: false, lang: Lang::En };
+    picture_of(source, &options).shapes.iter().map(svg::element).collect()
 }
 
 fn headline(source: &dyn Source) -> String {
@@ -77,7 +78,7 @@ fn at_each_change(recording: Recording, mut check: impl FnMut(&Replay)) {
     replay.seek(Time::ZERO);
     while !replay.is_stopped() {
         check(&replay);
-        replay.skip(Stride::Event, Direction::Forward);
+        replay.skip(SkipUnit::Event, Direction::Forward);
     }
 }
 
@@ -90,10 +91,10 @@ fn both_sources_seek_step_and_play() {
         assert_eq!(source.scene().monitors.len(), 5);
 
         let version = source.version();
-        source.skip(Stride::Election, Direction::Back);
+        source.skip(SkipUnit::Election, Direction::Back);
         assert!(source.now() < middle);
         source.seek(middle);
-        source.skip(Stride::Mark, Direction::Forward);
+        source.skip(SkipUnit::Mark, Direction::Forward);
         assert!(source.now() > middle && source.version() != version);
 
         source.seek(Time::ZERO);
@@ -154,8 +155,8 @@ fn status_output_shows_only_what_it_proves() {
     let quorum = replay_status_file("quorum_status.leader_down.json");
     let (scene, provenance) = (quorum.scene(), quorum.provenance());
     assert_eq!(scene.monitors[0].state, None, "out of quorum does not mean down");
-    assert!(provenance[0].is_only_out && provenance[0].known == Known::Unknown);
-    assert_eq!((scene.leader, provenance[1].known), (Some(MonId(1)), Known::InLog));
+    assert!(provenance[0].is_only_out && provenance[0].level == EvidenceLevel::Unknown);
+    assert_eq!((scene.leader, provenance[1].level), (Some(MonId(1)), EvidenceLevel::Observed));
     assert!(scene.flights.is_empty() && scene.unwritable_since.is_none());
     assert!(image(&quorum).contains(">out of quorum<"));
 
@@ -164,10 +165,10 @@ fn status_output_shows_only_what_it_proves() {
     (answer["state"], answer["outside_quorum"]) = ("probing".into(), ["d", "e"].into());
     let probing = replay_output(answer.to_string().into_bytes());
     let scene = probing.scene();
-    let known: Vec<Known> = probing.provenance().iter().map(|it| it.known).collect();
-    assert_eq!(known[..3], [Known::Unknown; 3]);
+    let known: Vec<EvidenceLevel> = probing.provenance().iter().map(|it| it.level).collect();
+    assert_eq!(known[..3], [EvidenceLevel::Unknown; 3]);
     assert!(
-        known[3..].contains(&Known::InLog) && known[3..].contains(&Known::Concluded),
+        known[3..].contains(&EvidenceLevel::Observed) && known[3..].contains(&EvidenceLevel::Inferred),
         "expected one observed and one inferred state"
     );
     assert!(scene.monitors.iter().all(|mon| mon.state != Some(State::Down)));
@@ -279,7 +280,7 @@ fn nothing_is_known_before_a_first_election_without_a_cause() {
     let mut replay = Replay::new(Rc::new(recording_from_logs([("ceph.log", log.into())])));
     replay.seek(Time::ZERO);
     assert_eq!(headline(&replay), "Leader unknown at this time");
-    assert!(replay.provenance().iter().all(|it| it.known == Known::Unknown));
+    assert!(replay.provenance().iter().all(|it| it.level == EvidenceLevel::Unknown));
 }
 
 #[test]

@@ -6,12 +6,12 @@ use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::{Form, Shape, glyph};
 use monscope_core::view::stage::display::StagePicture;
 use monscope_core::view::stage::in_motion::Moving;
-use monscope_core::view::stage::label::{Around, Detail, extent};
-use monscope_core::view::stage::layout::{Layout, Rect, Room};
+use monscope_core::view::stage::label::{Detail, LabelContext, extent};
+use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_core::view::stage::partition::PartitionControls;
 use monscope_core::view::stage::scene::Scene;
 use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::{Source, log, still};
+use monscope_core::view::{Source, image, log};
 use monscope_core::{Player, Time, parse_scenario};
 
 const LAPTOP: (f32, f32) = (950.0, 516.0);
@@ -24,7 +24,7 @@ fn player(text: &str, at_ms: u64) -> Player {
 }
 
 fn layout(scene: &Scene, (width, height): (f32, f32)) -> Layout {
-    Layout::new(&Room { width, height, text: 0.9, clear: Vec::new() }, scene, Lang::En)
+    Layout::new(&StageViewport { width, height, text_scale: 0.9, reserved_areas: Vec::new() }, scene, Lang::En)
 }
 
 fn shapes(scene: &Scene) -> Vec<Shape> {
@@ -116,7 +116,8 @@ fn the_sides_of_a_partition_say_whether_they_have_a_quorum() {
     }
     assert!(!shows(&gather(&player(&text.replace("kill", "pause"), 51_000)), "3 of 5: no quorum"));
     let scene = gather(&player(text, 45_000));
-    let queued = scene.flights.iter().filter(|it| it.due.is_none()).count() + scene.more.iter().sum::<u32>() as usize;
+    let queued =
+        scene.flights.iter().filter(|it| it.due.is_none()).count() + scene.omitted_flights.iter().sum::<u32>() as usize;
     assert!(shows(&scene, &format!("{queued} messages queued")), "{:?}", texts(&scene));
     assert!(!texts(&scene).iter().any(|text| text.starts_with('×')));
     assert!(!shapes(&scene).iter().any(|shape| shape.form == Form::Path(glyph::of(Kind::Lease).path.into())));
@@ -161,8 +162,8 @@ fn the_headline_names_the_election_and_its_epoch() {
 fn a_large_cluster_shows_the_votes_of_the_leading_candidate() {
     let scene = Scene::with_focus(&failover(9, Kind::Ack));
     assert!(scene.monitors.iter().filter(|mon| mon.electing_me).count() > 1);
-    let discs = StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).discs;
-    assert_eq!(discs.iter().filter(|disc| disc.label.ballot.is_some()).count(), 1);
+    let monitors = StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).monitors;
+    assert_eq!(monitors.iter().filter(|monitor| monitor.label.ballot.is_some()).count(), 1);
 
     let scene = Scene::with_focus(&player("monitors 31\nat 12s kill 0", 22_000));
     assert!(shows(&scene, "mon.b: 30 of 31 votes"), "{:?}", texts(&scene));
@@ -182,9 +183,16 @@ fn a_question_hides_which_side_has_a_majority() {
 
 #[test]
 fn an_image_has_the_phase_bar_as_its_axis() {
-    let window = still::Window::default();
-    let frame = still::Still { width: 1_280.0, height: 500.0, text: 0.9, window, calm: false, lang: Lang::En };
-    let shown = format!("{:?}", still::picture(&failover(5, Kind::Ack), &frame).shapes);
+    let window = image::Window::default();
+    let frame = image::ImageOptions {
+        width: 1_280.0,
+        height: 500.0,
+        text_scale: 0.9,
+        window,
+        reduced_motion: false,
+        lang: Lang::En,
+    };
+    let shown = format!("{:?}", image::picture(&failover(5, Kind::Ack), &frame).shapes);
     for label in ["\"Detect 7.", "\"Vote\"", "\"Recover\""] {
         assert!(shown.contains(label), "{label}");
     }
@@ -217,8 +225,8 @@ fn an_exited_monitor_that_is_acked_says_that_it_ignores_votes() {
 fn a_monitor_without_room_for_a_label_shows_its_name() {
     for (monitors, name) in [("5", "\"c\""), ("node1 node2 node3 node4 node5", "\"…3\"")] {
         let scene = gather(&player(&format!("monitors {monitors}\nat 5s partition 0 1 | 2 3 4"), 40_000));
-        let disc = &StagePicture::new(&scene, &layout(&scene, (360.0, 200.0)), Lang::En).discs[2];
-        assert!(disc.label.lines.is_empty() && format!("{:?}", disc.shapes).contains(name), "{disc:?}");
+        let monitor = &StagePicture::new(&scene, &layout(&scene, (360.0, 200.0)), Lang::En).monitors[2];
+        assert!(monitor.label.lines.is_empty() && format!("{:?}", monitor.shapes).contains(name), "{monitor:?}");
     }
 }
 
@@ -252,7 +260,7 @@ fn queued_messages_do_not_cover_the_icon_of_a_cut() {
                 let is_covered_by = |shape: &Shape| {
                     let [left, bottom, ..] = shape.at[0];
                     matches!(&shape.form, Form::Text(line, ..) if line.text().starts_with('×'))
-                        && Rect { left, top: bottom - 9.0, right: left + 30.0, bottom }.meets_disc((x, y), 8.0)
+                        && Rect { left, top: bottom - 9.0, right: left + 30.0, bottom }.intersects_circle((x, y), 8.0)
                 };
                 assert!(moving.hit(x, y, 15.0).is_none() && !shapes.iter().any(is_covered_by), "{links:?} in {size:?}");
             }
@@ -299,9 +307,9 @@ fn a_pulse_depends_only_on_simulated_time() {
 #[test]
 fn a_replaced_leader_is_hollow_and_labeled_except_during_a_question() {
     let mut scene = gather(&player("monitors 5\nat 10s pause a", 40_000));
-    let discs = StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).discs;
-    assert_eq!([0, 1].map(|id| discs[id].shapes[0].pen.fill), ["bg", "leader-soft"]);
-    assert_eq!([0, 1].map(|id| discs[id].name.contains("outdated")), [true, false]);
+    let monitors = StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).monitors;
+    assert_eq!([0, 1].map(|id| monitors[id].shapes[0].pen.fill), ["bg", "leader-soft"]);
+    assert_eq!([0, 1].map(|id| monitors[id].name.contains("outdated")), [true, false]);
     assert!(shows(&scene, "outdated leader") && shows(&scene, "leader"));
     scene.conceal_answer();
     assert!(!shows(&scene, "outdated leader"));
@@ -324,9 +332,9 @@ fn in_a_storm_only_the_working_leader_is_solid() {
     while player.step().is_some() && player.now() < Time::from_ms(90_000) {
         let scene = gather(&player);
         let Some(leader) = scene.leader else { continue };
-        for disc in StagePicture::new(&scene, &layout, Lang::En).discs {
-            assert_eq!(disc.shapes[0].pen.fill == "leader-soft", disc.id == leader, "{:?}", scene.now);
-            rival_count += usize::from(disc.name.contains("rival"));
+        for monitor in StagePicture::new(&scene, &layout, Lang::En).monitors {
+            assert_eq!(monitor.shapes[0].pen.fill == "leader-soft", monitor.id == leader, "{:?}", scene.now);
+            rival_count += usize::from(monitor.name.contains("rival"));
         }
     }
     assert!(rival_count > 0);
@@ -341,7 +349,7 @@ fn labels_show_sites_the_tiebreaker_and_disallowed_leaders() {
         "{:?}",
         texts(&scene)
     );
-    let tiebreaker = &StagePicture::new(&scene, &layout(&scene, PHONE), Lang::En).discs[4];
+    let tiebreaker = &StagePicture::new(&scene, &layout(&scene, PHONE), Lang::En).monitors[4];
     let lines: Vec<_> = tiebreaker.label.lines.iter().map(|line| line.line.text()).collect();
     assert!(["mon.e", "peon", "tiebreaker"].iter().all(|text| lines.iter().any(|line| line == text)), "{lines:?}");
     assert!(tiebreaker.name.ends_with("site dc3, tiebreaker"));
@@ -356,10 +364,15 @@ fn labels_with_a_site_or_role_stay_beside_their_monitors_in_a_narrow_figure() {
         let scene = gather(&player(text, 9_000));
         for size in (320..=360).step_by(8).flat_map(|width| [260.0, 300.0].map(|height| (width as f32, height))) {
             let layout = layout(&scene, size);
-            for disc in StagePicture::new(&scene, &layout, Lang::En).discs {
-                let (top, bottom) = (disc.place.y, disc.place.y + f32::from(disc.label.height));
-                let distance = f32::max(top - disc.at.1, disc.at.1 - bottom);
-                assert!(top < bottom && distance <= layout.arc() + 8.0, "{size:?}: {} is {distance} away", disc.name);
+            for monitor in StagePicture::new(&scene, &layout, Lang::En).monitors {
+                let (top, bottom) =
+                    (monitor.label_position.y, monitor.label_position.y + f32::from(monitor.label.height));
+                let distance = f32::max(top - monitor.at.1, monitor.at.1 - bottom);
+                assert!(
+                    top < bottom && distance <= layout.arc() + 8.0,
+                    "{size:?}: {} is {distance} away",
+                    monitor.name
+                );
             }
         }
     }
@@ -369,7 +382,7 @@ fn labels_with_a_site_or_role_stay_beside_their_monitors_in_a_narrow_figure() {
 fn a_monitor_that_has_not_joined_does_not_shrink_the_room_for_a_label() {
     let [usual, with_newcomer] = ["monitors 3", "monitors 3\nat 60s boot d"].map(|text| {
         let scene = gather(&player(text, 10_000));
-        extent(MonId(0), Detail::Full, Around { scene: &scene, usual_epoch: 4, lang: Lang::Zh }, 0.9)
+        extent(MonId(0), Detail::Full, LabelContext { scene: &scene, usual_epoch: 4, lang: Lang::Zh }, 0.9)
     });
     assert_eq!(usual, with_newcomer);
 }
@@ -378,7 +391,7 @@ fn a_monitor_that_has_not_joined_does_not_shrink_the_room_for_a_label() {
 fn a_restarted_monitor_has_no_epoch_in_its_name_until_it_has_read_one() {
     let name_at = |at_ms| {
         let scene = gather(&player("monitors 3\nlatency 50ms\nat 10s restart b", at_ms));
-        StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).discs[1].name.clone()
+        StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).monitors[1].name.clone()
     };
     assert_eq!(name_at(10_010), "mon.b, rank 1, probing");
     assert!(name_at(20_000).starts_with("mon.b, rank 1, peon, epoch "));
@@ -387,6 +400,6 @@ fn a_restarted_monitor_has_no_epoch_in_its_name_until_it_has_read_one() {
 #[test]
 fn the_heal_buttons_and_the_recover_phase_have_different_labels() {
     for (lang, heal) in Lang::ALL.iter().flat_map(|lang| [(lang, Phrase::HealPartition), (lang, Phrase::MenuHeal)]) {
-        assert_ne!(lang.say(heal), lang.say(Phrase::PhaseRecover));
+        assert_ne!(lang.text(heal), lang.text(Phrase::PhaseRecover));
     }
 }

@@ -13,11 +13,12 @@ use monscope_core::view::draw::{Anchor, svg};
 use monscope_core::view::phase_bar::PhaseBar;
 use monscope_core::view::stage::scene_of_player::gather;
 use monscope_core::view::timeline::{
-    Facts, Family, Fate, Flight, Layer, MarkKind, Picture, Room, SUB, Scale, Strip, TextLook, ZOOM_ONE, facts_of,
+    Delivery, Facts, Flight, LabelStyle, Layer, MarkKind, Picture, RelatedEvents, SUB, Scale, TimelineView,
+    TimelineViewport, ZOOM_ONE, facts_of,
 };
 
 /// Wide enough for a whole run, because labels are drawn only within the visible area.
-const WIDE_ROOM: Room = Room { width: 1.0e6, height: 192.0, text: 0.9, bare: false };
+const WIDE_ROOM: TimelineViewport = TimelineViewport { width: 1.0e6, height: 192.0, text_scale: 0.9, bare: false };
 
 pub(super) fn read_built_in(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
@@ -33,21 +34,21 @@ pub(super) fn play(scenario: Scenario, until_s: u64) -> (Player, Facts) {
 }
 
 /// Returns the timeline at the given scale, with its left edge at 0 s.
-fn strip<'a>(player: &'a Player, facts: &'a Facts, squeezed: bool, zoom: u64) -> Strip<'a> {
+fn timeline<'a>(player: &'a Player, facts: &'a Facts, squeezed: bool, zoom: u64) -> TimelineView<'a> {
     let scale = Scale::new(facts.folding(), squeezed, zoom, player.known_until());
-    Strip::new(player, facts, scale, 0, WIDE_ROOM, Lang::En)
+    TimelineView::new(player, facts, scale, 0, WIDE_ROOM, Lang::En)
 }
 
 /// The timeline's typical width on the page, in pixels.
 const PAGE_WIDTH: f32 = 1180.0;
 
-fn draw_all(strip: &Strip<'_>, player: &Player) -> Picture {
-    strip.picture(0.0, strip.x(player.known_until()))
+fn draw_all(timeline: &TimelineView<'_>, player: &Player) -> Picture {
+    timeline.picture(0.0, timeline.x(player.known_until()))
 }
 
-fn texts_with_look(picture: &Picture, look: TextLook) -> Vec<&str> {
-    let texts = picture.texts.iter().filter(|text| text.look == look);
-    texts.map(|text| text.words.as_str()).collect()
+fn texts_with_style(picture: &Picture, style: LabelStyle) -> Vec<&str> {
+    let texts = picture.texts.iter().filter(|text| text.style == style);
+    texts.map(|text| text.text.as_str()).collect()
 }
 
 #[test]
@@ -63,11 +64,11 @@ fn incremental_reads_give_the_same_facts_as_a_single_read() {
         incremental.read(&player);
         let mut facts = facts_of(&player);
         facts.read(&player);
-        assert_eq!(incremental.stretches(), facts.stretches(), "{slug}");
+        assert_eq!(incremental.active_periods(), facts.active_periods(), "{slug}");
         // Ignore the scheduled arrival time of a message that is still held or in flight.
         let summarize = |flight: &Flight| {
-            let end = (flight.fate != Fate::Flying).then_some(flight.end);
-            (flight.send, flight.last, flight.fate, end)
+            let end = (flight.delivery != Delivery::InFlight).then_some(flight.end);
+            (flight.send, flight.last, flight.delivery, end)
         };
         let summaries = |facts: &Facts| facts.flights().iter().map(summarize).collect::<Vec<_>>();
         assert_eq!(summaries(&incremental), summaries(&facts), "{slug}");
@@ -90,9 +91,9 @@ fn a_range_query_finds_every_message_in_the_range() {
             let found = facts.flights_in(from, to).filter(is_original);
             let found: Vec<_> = found.map(|flight| flight.send).collect();
             let expected = facts.flights().iter().filter(|flight| {
-                let end = match flight.fate {
-                    Fate::Flying if facts.is_held(flight) => flight.sent + facts.folding().held(),
-                    Fate::Flying => Time(u64::MAX),
+                let end = match flight.delivery {
+                    Delivery::InFlight if facts.is_held(flight) => flight.sent + facts.folding().blocked_threshold(),
+                    Delivery::InFlight => Time(u64::MAX),
                     _ => flight.end,
                 };
                 flight.sent <= to && end >= from
@@ -127,11 +128,11 @@ fn lanes_match_the_state_and_epoch_of_each_monitor() {
 fn periods_without_a_leader_add_up_to_the_total_outage() {
     for entry in GALLERY {
         let (player, _) = play(read_built_in(entry.slug), 100);
-        let reigns = player.reigns();
+        let leader_terms = player.leader_terms();
         let mut outage_us = 0;
-        for (index, reign) in reigns.iter().enumerate() {
-            let until = reigns.get(index + 1).map_or(player.now(), |next| next.at);
-            outage_us += if reign.leader.is_none() { until.since(reign.at).0 } else { 0 };
+        for (index, term) in leader_terms.iter().enumerate() {
+            let until = leader_terms.get(index + 1).map_or(player.now(), |next| next.at);
+            outage_us += if term.leader.is_none() { until.since(term.at).0 } else { 0 };
         }
         assert_eq!(outage_us, player.world().unwritable().0, "{}", entry.slug);
     }
@@ -140,17 +141,17 @@ fn periods_without_a_leader_add_up_to_the_total_outage() {
 #[test]
 fn a_failover_shows_its_notes_outage_and_lost_messages() {
     let (player, facts) = play(read_built_in("leader-dies"), 31);
-    let picture = draw_all(&strip(&player, &facts, true, ZOOM_ONE), &player);
-    let notes = texts_with_look(&picture, TextLook::Note);
+    let picture = draw_all(&timeline(&player, &facts, true, ZOOM_ONE), &player);
+    let notes = texts_with_style(&picture, LabelStyle::Note);
     assert!(notes.contains(&"mon.a leads, quorum a b c d e"), "{notes:?}");
     assert!(notes.contains(&"the scenario killed mon.a"), "{notes:?}");
-    let outages = texts_with_look(&picture, TextLook::Outage);
+    let outages = texts_with_style(&picture, LabelStyle::Outage);
     assert!(outages.contains(&"map updates blocked for 12.4 s"), "{outages:?}");
-    assert!(texts_with_look(&picture, TextLook::EpochLeader).contains(&"4"));
+    assert!(texts_with_style(&picture, LabelStyle::EpochLeader).contains(&"4"));
     // Probes to the dead monitor are drawn as lost, with a cross.
     assert!(picture.strokes[Layer::Cross as usize].len() >= 8);
     assert!(!picture.crowns.is_empty());
-    let folds = texts_with_look(&picture, TextLook::Fold);
+    let folds = texts_with_style(&picture, LabelStyle::Fold);
     assert!(folds.iter().any(|label| label.ends_with(" s")), "{folds:?}");
 }
 
@@ -162,9 +163,9 @@ fn long_waits_are_labeled_with_their_reason() {
     ] {
         let (player, facts) = play(read_built_in(slug), until_s);
         for squeezed in [true, false] {
-            let picture = draw_all(&strip(&player, &facts, squeezed, ZOOM_ONE), &player);
-            assert_eq!(texts_with_look(&picture, TextLook::Wait), expected, "{slug}");
-            assert!(picture.strokes[Layer::WaitToCome as usize].is_empty());
+            let picture = draw_all(&timeline(&player, &facts, squeezed, ZOOM_ONE), &player);
+            assert_eq!(texts_with_style(&picture, LabelStyle::Wait), expected, "{slug}");
+            assert!(picture.strokes[Layer::RemainingWait as usize].is_empty());
         }
     }
 }
@@ -172,11 +173,11 @@ fn long_waits_are_labeled_with_their_reason() {
 #[test]
 fn the_remainder_of_an_ongoing_wait_is_dashed() {
     let (player, facts) = play(read_built_in("leader-dies"), 22);
-    let view = strip(&player, &facts, true, ZOOM_ONE);
+    let view = timeline(&player, &facts, true, ZOOM_ONE);
     let picture = draw_all(&view, &player);
     let last = "5 s: waiting for mon.a's vote";
-    assert_eq!(texts_with_look(&picture, TextLook::Wait).last(), Some(&last));
-    let [rest] = picture.strokes[Layer::WaitToCome as usize][..] else { panic!("expected one ongoing wait") };
+    assert_eq!(texts_with_style(&picture, LabelStyle::Wait).last(), Some(&last));
+    let [rest] = picture.strokes[Layer::RemainingWait as usize][..] else { panic!("expected one ongoing wait") };
     assert!((rest[0] - view.x(player.now())).abs() < 1.0);
     assert!(rest[2] > rest[0] + 50.0, "the dashed line should cover the remaining 2 s");
 }
@@ -196,8 +197,8 @@ fn messages_held_by_a_partition_show_a_cross_and_arrive_after_it_heals() {
     facts.read(&player);
     let held: Vec<_> = facts.flights().iter().filter(|flight| facts.is_held(flight)).collect();
     assert!(!held.is_empty());
-    assert!(held.iter().all(|flight| flight.fate == Fate::Landed && flight.end >= Time(25_000_000)));
-    let view = strip(&player, &facts, true, ZOOM_ONE);
+    assert!(held.iter().all(|flight| flight.delivery == Delivery::Delivered && flight.end >= Time(25_000_000)));
+    let view = timeline(&player, &facts, true, ZOOM_ONE);
     let picture = view.picture(view.x(Time(19_500_000)), view.x(Time(26_000_000)));
     assert!(picture.strokes[Layer::Cross as usize].len() >= held.len());
 }
@@ -207,7 +208,7 @@ fn a_message_on_a_cut_link_shows_a_cross_as_soon_as_it_is_sent() {
     let cross_strokes = |fault: &str| {
         let text = format!("monitors 3\nlatency 40ms\n{fault}\nat 10.95s quorum enter a");
         let (player, facts) = play(input::read(&text).expect("a valid scenario"), 11);
-        draw_all(&strip(&player, &facts, true, ZOOM_ONE), &player).strokes[Layer::Cross as usize].len()
+        draw_all(&timeline(&player, &facts, true, ZOOM_ONE), &player).strokes[Layer::Cross as usize].len()
     };
     assert_eq!(cross_strokes(""), 0);
     assert_eq!(cross_strokes("at 10.9s cut a -> b"), 2);
@@ -216,19 +217,19 @@ fn a_message_on_a_cut_link_shows_a_cross_as_soon_as_it_is_sent() {
 #[test]
 fn hit_testing_finds_messages_marks_and_states() {
     let (player, facts) = play(read_built_in("leader-dies"), 31);
-    let view = strip(&player, &facts, true, 4 * ZOOM_ONE);
+    let view = timeline(&player, &facts, true, 4 * ZOOM_ONE);
     let heights = view.heights();
     let event = |id: monscope_core::sim::EventId| &player.known()[id.get() as usize - 1];
     let propose = facts
         .flights()
         .iter()
-        .find(|f| f.kind == Kind::Propose && f.fate == Fate::Landed && f.from.0.abs_diff(f.to.0) == 1);
+        .find(|f| f.kind == Kind::Propose && f.delivery == Delivery::Delivered && f.from.0.abs_diff(f.to.0) == 1);
     let Some(propose) = propose else { panic!("expected a proposal between adjacent lanes") };
     let x = (view.x(propose.sent) + view.x(propose.end)) / 2.0;
     let y = (heights.lane(propose.from) + heights.lane(propose.to)) / 2.0;
     let Some(found) = view.hit(x, y) else { panic!("the hit test should find the proposal") };
     assert!(found.message);
-    let killed = facts.marks().iter().find(|mark| mark.kind == MarkKind::Deed);
+    let killed = facts.marks().iter().find(|mark| mark.kind == MarkKind::Action);
     let Some(killed) = killed else { panic!("expected a mark for the kill") };
     let mark_hit = view.hit(view.x(killed.at) + 2.0, heights.lane(MonId(0)));
     assert_eq!(mark_hit.map(|found| event(found.event).kind), Some(EventKind::User));
@@ -242,8 +243,15 @@ fn only_a_drawn_mark_or_message_can_be_clicked() {
     for (until_s, has_messages) in [(5, false), (26, true)] {
         let (player, facts) = play(read_built_in("leader-dies"), until_s);
         let bar = PhaseBar::new(&player, &Phases::analyzed(&player));
-        let room = Room { width: PAGE_WIDTH, height: 92.0, ..WIDE_ROOM };
-        let view = Strip::new(&player, &facts, bar.scale(facts.folding(), room.width, player.now()), 0, room, Lang::En);
+        let viewport = TimelineViewport { width: PAGE_WIDTH, height: 92.0, ..WIDE_ROOM };
+        let view = TimelineView::new(
+            &player,
+            &facts,
+            bar.scale(facts.folding(), viewport.width, player.now()),
+            0,
+            viewport,
+            Lang::En,
+        );
         let points = (0..PAGE_WIDTH as u16).flat_map(|x| (0..92_u8).map(move |y| (f32::from(x), f32::from(y))));
         let hits: Vec<_> = points.step_by(3).filter_map(|(x, y)| view.hit_mark(x, y)).collect();
         assert_eq!(hits.iter().any(|hit| hit.message), has_messages);
@@ -259,16 +267,16 @@ fn the_family_of_an_event_includes_all_its_causes() {
     let known = player.known();
     let mut victory = known.iter().filter(|e| e.kind == EventKind::Deliver && e.message == Some(Kind::Victory));
     let Some(victory) = victory.next_back() else { panic!("expected a victory") };
-    let family = Family::of(&player, victory.id);
+    let family = RelatedEvents::of(&player, victory.id);
     let event_by_id = |id: monscope_core::sim::EventId| &known[id.get() as usize - 1];
-    assert!(family.has(victory.id));
+    assert!(family.contains(victory.id));
     let first = family.members.first().map(|id| event_by_id(*id));
     assert!(first.is_some_and(|event| event.cause.is_none()), "the family should start at a root cause");
-    let includes_cause = |event: &Event| event.cause.is_none_or(|cause| family.has(cause));
+    let includes_cause = |event: &Event| event.cause.is_none_or(|cause| family.contains(cause));
     assert!(family.members.iter().all(|id| includes_cause(event_by_id(*id))));
     assert!(family.members.windows(2).all(|pair| pair[0] < pair[1]));
     assert!(family.members.len() < known.len() / 4, "the family should exclude unrelated events");
-    let view = strip(&player, &facts, true, ZOOM_ONE);
+    let view = timeline(&player, &facts, true, ZOOM_ONE);
     let lines = view.family(&family, 0.0, view.x(player.known_until()));
     assert!(!lines.strokes[Layer::Victory as usize].is_empty());
 }
@@ -278,11 +286,11 @@ fn the_family_of_an_event_includes_all_its_causes() {
 #[test]
 fn a_partial_picture_has_the_same_labels_as_the_full_picture() {
     let (player, facts) = play(read_built_in("broken-link"), 70);
-    let view = strip(&player, &facts, true, ZOOM_ONE);
+    let view = timeline(&player, &facts, true, ZOOM_ONE);
     let (whole, width) = (draw_all(&view, &player), view.x(player.known_until()));
     let labels_between = |picture: &Picture, from: f32, to: f32| -> Vec<(String, i64)> {
         let texts = picture.texts.iter().filter(|text| text.at.0 > from && text.at.0 < to);
-        let mut found: Vec<_> = texts.map(|text| (text.words.clone(), (text.at.0 * 4.0) as i64)).collect();
+        let mut found: Vec<_> = texts.map(|text| (text.text.clone(), (text.at.0 * 4.0) as i64)).collect();
         found.sort();
         found
     };
@@ -303,7 +311,7 @@ fn a_partial_picture_continues_the_dashes_of_the_full_picture() {
     // mon.a is probing, and the others are down.
     let scenario = input::read("monitors 3\nat 0s boot\nat 1s kill b\nat 1s kill c").expect("a valid scenario");
     let (player, facts) = play(scenario, 200);
-    let view = strip(&player, &facts, false, ZOOM_ONE);
+    let view = timeline(&player, &facts, false, ZOOM_ONE);
     let whole = draw_all(&view, &player);
     let width = view.x(player.known_until());
 
@@ -325,7 +333,7 @@ fn an_arrow_between_the_bars_of_dense_messages_can_be_clicked() {
     for (until_s, has_arrows) in [(1_000, true), (20_000, false)] {
         let (player, facts) = play(scenario.clone(), until_s);
         let zoom = Scale::fitting(facts.folding(), false, PAGE_WIDTH, player.known_until());
-        let view = strip(&player, &facts, false, zoom);
+        let view = timeline(&player, &facts, false, zoom);
         assert!(!view.picture(100.0, 900.0).strokes[Layer::ManyPaxos as usize].is_empty());
 
         let mut points = (100..900_u16).flat_map(|x| (0..192_u8).step_by(8).map(move |y| (x.into(), y.into())));
@@ -341,12 +349,12 @@ fn axis_labels_do_not_overlap() {
             [(true, ZOOM_ONE), (true, 300_000), (true, 5_000_000), (false, ZOOM_ONE), (false, 8_000_000)]
         {
             let (player, facts) = play(read_built_in(entry.slug), 60);
-            let picture = draw_all(&strip(&player, &facts, squeezed, zoom), &player);
-            let labels = picture.texts.iter().filter(|t| matches!(t.look, TextLook::Tick | TextLook::Fold));
+            let picture = draw_all(&timeline(&player, &facts, squeezed, zoom), &player);
+            let labels = picture.texts.iter().filter(|t| matches!(t.style, LabelStyle::Tick | LabelStyle::Fold));
             let mut boxes: Vec<(f32, f32, &str)> = labels
                 .map(|text| {
-                    let half = text.words.len() as f32 * 5.6 / 2.0;
-                    (text.at.0 - half, text.at.0 + half, text.words.as_str())
+                    let half = text.text.len() as f32 * 5.6 / 2.0;
+                    (text.at.0 - half, text.at.0 + half, text.text.as_str())
                 })
                 .collect();
             boxes.sort_by(|a, b| a.0.total_cmp(&b.0));
@@ -362,10 +370,10 @@ fn a_note_is_drawn_in_a_lane_only_if_the_monitor_is_down() {
     let mut notes_in_lanes = 0;
     for entry in GALLERY {
         let (player, facts) = play(read_built_in(entry.slug), 60);
-        let view = strip(&player, &facts, true, ZOOM_ONE);
+        let view = timeline(&player, &facts, true, ZOOM_ONE);
         let heights = view.heights();
         let picture = draw_all(&view, &player);
-        let notes = picture.texts.iter().filter(|text| text.look == TextLook::Note);
+        let notes = picture.texts.iter().filter(|text| text.style == LabelStyle::Note);
         for note in notes.filter(|note| note.at.1 > heights.top) {
             let lane = (note.at.1 - heights.top) / heights.pitch;
             let steps = facts.lane(MonId(lane as u8));
@@ -391,7 +399,7 @@ fn dense_messages_are_drawn_as_bars_instead_of_arrows() {
     assert!(facts.flights().len() > 50_000, "{}", facts.flights().len());
     for squeezed in [true, false] {
         let zoom = Scale::fitting(facts.folding(), squeezed, PAGE_WIDTH, player.known_until());
-        let view = strip(&player, &facts, squeezed, zoom);
+        let view = timeline(&player, &facts, squeezed, zoom);
         assert!(view.x(player.known_until()) <= PAGE_WIDTH * 1.02);
         let picture = view.picture(0.0, PAGE_WIDTH);
         let strokes: usize = picture.strokes.iter().map(Vec::len).sum();
@@ -403,7 +411,7 @@ fn dense_messages_are_drawn_as_bars_instead_of_arrows() {
 #[test]
 fn the_timeline_renders_as_svg() {
     let (player, facts) = play(read_built_in("leader-dies"), 31);
-    let shapes = strip(&player, &facts, true, ZOOM_ONE).shapes("bg");
+    let shapes = timeline(&player, &facts, true, ZOOM_ONE).shapes("bg");
     let svg: String = shapes.iter().map(svg::element).collect();
     for label in ["mon.e", "mon.a leads, quorum a b c d e", "map updates blocked for 12.4 s", "var(--leader)"] {
         assert!(svg.contains(label), "{label}");
@@ -418,7 +426,7 @@ fn the_timeline_renders_as_svg() {
 /// A clipped label could mislead: "12.4 s" would read as "2.4 s".
 #[test]
 fn no_label_is_clipped_at_an_edge() {
-    let room = Room { width: 640.0, ..WIDE_ROOM };
+    let viewport = TimelineViewport { width: 640.0, ..WIDE_ROOM };
     let mut checked_count = 0;
     for entry in GALLERY {
         let (player, facts) = play(read_built_in(entry.slug), 90);
@@ -426,16 +434,16 @@ fn no_label_is_clipped_at_an_edge() {
             let scale = Scale::new(facts.folding(), squeezed, zoom, player.known_until());
             let end = scale.x(player.known_until()) / SUB;
             for left in (0..end).step_by(37) {
-                let strip = Strip::new(&player, &facts, scale, left * SUB, room, Lang::En);
-                for text in strip.picture(0.0, room.width).texts {
-                    let style = text.look.of();
+                let timeline = TimelineView::new(&player, &facts, scale, left * SUB, viewport, Lang::En);
+                for text in timeline.picture(0.0, viewport.width).texts {
+                    let style = text.style.of();
                     let is_bold = style.weight > 400;
-                    let width = text_width(&text.words, style.size, is_bold, room.text);
+                    let width = text_width(&text.text, style.size, is_bold, viewport.text_scale);
                     let start = match text.anchor {
                         Anchor::Middle => text.at.0 - width / 2.0,
                         _ => text.at.0,
                     };
-                    assert!(start >= 0.0 && start + width <= room.width, "{} from {left}: {text:?}", entry.slug);
+                    assert!(start >= 0.0 && start + width <= viewport.width, "{} from {left}: {text:?}", entry.slug);
                     checked_count += 1;
                 }
             }
@@ -449,8 +457,8 @@ fn no_label_is_clipped_at_an_edge() {
 fn an_outage_label_has_no_duration_until_the_outage_ends() {
     for (until_s, expected) in [(20, "map updates blocked"), (31, "map updates blocked for 12.4 s")] {
         let (player, facts) = play(read_built_in("leader-dies"), until_s);
-        let picture = draw_all(&strip(&player, &facts, false, ZOOM_ONE), &player);
-        let outages = texts_with_look(&picture, TextLook::Outage);
+        let picture = draw_all(&timeline(&player, &facts, false, ZOOM_ONE), &player);
+        let outages = texts_with_style(&picture, LabelStyle::Outage);
         assert_eq!(outages.last().copied(), Some(expected), "{outages:?}");
         let matching = outages.iter().filter(|label| **label == expected);
         assert_eq!(matching.count(), 1, "{outages:?}");
@@ -462,22 +470,22 @@ fn an_outage_label_has_no_duration_until_the_outage_ends() {
 fn the_overview_has_a_bar_for_every_leader_period_wide_enough_to_see() {
     for (slug, until_s) in [("leader-dies", 60), ("leader-dies", 250), ("peon-dies", 900), ("broken-link", 3_000)] {
         let (player, facts) = play(read_built_in(slug), until_s);
-        let room = Room { width: PAGE_WIDTH, height: 20.0, text: 0.9, bare: true };
+        let viewport = TimelineViewport { width: PAGE_WIDTH, height: 20.0, text_scale: 0.9, bare: true };
         let end = player.known_until();
         let zoom = Scale::fitting(facts.folding(), false, PAGE_WIDTH, end);
         let scale = Scale::new(facts.folding(), false, zoom, end);
-        let strip = Strip::new(&player, &facts, scale, 0, room, Lang::En);
-        let leader_bars = &strip.picture(0.0, PAGE_WIDTH).strokes[Layer::Leader as usize];
+        let timeline = TimelineView::new(&player, &facts, scale, 0, viewport, Lang::En);
+        let leader_bars = &timeline.picture(0.0, PAGE_WIDTH).strokes[Layer::Leader as usize];
         for mon in 0..5 {
             let steps = facts.lane(MonId(mon));
             for (index, step) in steps.iter().enumerate() {
                 let until = steps.get(index + 1).map_or(end, |next| next.at);
-                let (x, end) = (strip.x(step.at), strip.x(until));
+                let (x, end) = (timeline.x(step.at), timeline.x(until));
                 if step.state != Some(State::Leader) || end - x < 2.5 {
                     continue;
                 }
                 let middle = (x + end) / 2.0;
-                let lane = strip.heights().lane(MonId(mon));
+                let lane = timeline.heights().lane(MonId(mon));
                 let covers = |[left, top, width, height]: &[f32; 4]| {
                     (*left..=left + width).contains(&middle) && (*top..=top + height).contains(&lane)
                 };
@@ -490,7 +498,7 @@ fn the_overview_has_a_bar_for_every_leader_period_wide_enough_to_see() {
 #[test]
 fn hit_testing_finds_nothing_after_the_end_of_the_run() {
     let (player, facts) = play(read_built_in("leader-dies"), 31);
-    let view = strip(&player, &facts, true, ZOOM_ONE);
+    let view = timeline(&player, &facts, true, ZOOM_ONE);
     let end = view.x(player.known_until());
     for mon in 0..5 {
         let lane = view.heights().lane(MonId(mon));
@@ -511,13 +519,16 @@ fn the_work_per_frame_stays_bounded_in_a_long_run() {
         let now = player.now();
         let (squeezed, end) = (true, player.known_until());
         let scale = Scale::new(facts.folding(), squeezed, ZOOM_ONE, end);
-        let room = Room { width: PAGE_WIDTH, ..WIDE_ROOM };
+        let viewport = TimelineViewport { width: PAGE_WIDTH, ..WIDE_ROOM };
         let left = scale.x(end) - (PAGE_WIDTH * 0.8) as i64 * SUB;
-        let strip = Strip::new(&player, &facts, scale, left, room, Lang::En);
-        let strokes = strip.picture(0.0, PAGE_WIDTH).strokes.iter().map(Vec::len).sum::<usize>();
+        let timeline = TimelineView::new(&player, &facts, scale, left, viewport, Lang::En);
+        let strokes = timeline.picture(0.0, PAGE_WIDTH).strokes.iter().map(Vec::len).sum::<usize>();
         let recent_flights = facts.flights_in(Time(now.0 - 1_000_000), now).count();
         println!("{until_s} s: {} {strokes} {recent_flights}", scene.flights.len());
-        assert_eq!(scene.flights.len() + scene.more.iter().sum::<u32>() as usize, player.world().wire().in_flight());
+        assert_eq!(
+            scene.flights.len() + scene.omitted_flights.iter().sum::<u32>() as usize,
+            player.world().wire().in_flight()
+        );
         assert!(scene.flights.len() < 100, "{}", scene.flights.len());
         assert!(recent_flights < 100, "{recent_flights}");
         strokes

@@ -6,21 +6,21 @@ use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::sim::EventId;
 use monscope_core::text::Lang;
 use monscope_core::view::draw::svg;
+use monscope_core::view::image::{ImageOptions, Window, ring};
 use monscope_core::view::stage::display::StagePicture;
 use monscope_core::view::stage::layout::Layout;
-use monscope_core::view::still::{Still, Window, ring};
 use monscope_core::view::timeline::{
-    Facts, Fate, Flight, Folding, Landmark, MarkKind, Notes, Room, Scale, Step, Strip, ZOOM_ONE,
+    Delivery, Facts, Flight, Folding, Landmark, MarkKind, Notes, Scale, Step, TimelineView, TimelineViewport, ZOOM_ONE,
 };
 
 use super::layout::scenes;
 
-const STILL: Still = Still {
+const STILL: ImageOptions = ImageOptions {
     width: 864.0,
     height: 564.0,
-    text: 0.9,
+    text_scale: 0.9,
     window: Window { real_time: true, zoom: ZOOM_ONE, left: None },
-    calm: false,
+    reduced_motion: false,
     lang: Lang::En,
 };
 
@@ -37,17 +37,27 @@ fn a_monitor_in_an_unknown_state_shows_a_question_mark() {
 fn an_unknown_epoch_is_not_announced_as_zero() {
     let mut scene = scenes::scene("unknown", 5);
     (scene.monitors[4].rank, scene.monitors[4].epoch) = (None, None);
-    let room = monscope_core::view::stage::layout::Room { width: 864.0, height: 564.0, text: 0.9, clear: Vec::new() };
-    let picture = StagePicture::new(&scene, &Layout::new(&room, &scene, Lang::En), Lang::En);
-    let name = picture.discs.iter().map(|disc| &disc.name).find(|name| name.contains("not in the monmap"));
+    let viewport = monscope_core::view::stage::layout::StageViewport {
+        width: 864.0,
+        height: 564.0,
+        text_scale: 0.9,
+        reserved_areas: Vec::new(),
+    };
+    let picture = StagePicture::new(&scene, &Layout::new(&viewport, &scene, Lang::En), Lang::En);
+    let name = picture.monitors.iter().map(|monitor| &monitor.name).find(|name| name.contains("not in the monmap"));
     assert!(name.is_some_and(|name| !name.contains("epoch")), "{name:?}");
 }
 
 #[test]
 fn a_filtered_link_names_the_messages_that_it_drops() {
     let scene = scenes::scene("unknown", 5);
-    let room = monscope_core::view::stage::layout::Room { width: 864.0, height: 564.0, text: 0.9, clear: Vec::new() };
-    let picture = StagePicture::new(&scene, &Layout::new(&room, &scene, Lang::En), Lang::En);
+    let viewport = monscope_core::view::stage::layout::StageViewport {
+        width: 864.0,
+        height: 564.0,
+        text_scale: 0.9,
+        reserved_areas: Vec::new(),
+    };
+    let picture = StagePicture::new(&scene, &Layout::new(&viewport, &scene, Lang::En), Lang::En);
     let name_and_shape_count = |a: u8, b: u8| {
         let link = picture.links.iter().find(|link| (link.a.0, link.b.0) == (a, b));
         link.map(|link| (link.name.as_str(), link.shapes.len()))
@@ -93,16 +103,16 @@ fn a_timeline_shows_known_and_unknown_states() {
         kind: Kind::Propose,
         from: MonId(0),
         to: MonId(1),
-        fate: Fate::Unknown,
+        delivery: Delivery::Unknown,
     });
     facts.mark(Landmark { at: second(5), event: line(3), kind: MarkKind::Victory, mon: Some(MonId(0)) });
-    let room = Room { width: 1_180.0, height: 192.0, text: 0.9, bare: false };
+    let viewport = TimelineViewport { width: 1_180.0, height: 192.0, text_scale: 0.9, bare: false };
     let scale = Scale::new(facts.folding(), false, ZOOM_ONE, facts.until);
-    let strip = Strip::new(&FixedNotes, &facts, scale, 0, room, Lang::En);
-    let svg: String = strip.shapes("bg").iter().map(svg::element).collect();
+    let timeline = TimelineView::new(&FixedNotes, &facts, scale, 0, viewport, Lang::En);
+    let svg: String = timeline.shapes("bg").iter().map(svg::element).collect();
     for expected in [">?</text>", ">4</text>", "mon.a wins", "mon.b", "var(--outage)"] {
         assert!(svg.contains(expected), "{expected}: {svg}");
     }
-    let found = strip.hit(strip.x(second(7)), strip.heights().lane(MonId(1)));
+    let found = timeline.hit(timeline.x(second(7)), timeline.heights().lane(MonId(1)));
     assert_eq!(found.map(|found| found.event), Some(line(1)));
 }

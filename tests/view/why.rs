@@ -53,7 +53,7 @@ fn to_text(why: &Why) -> String {
     let message = why.head.message.as_ref().map_or("", |(_, words)| words);
     push_line(format!("{}{message}{}", why.head.before, why.head.after));
     push_line(format!("{}  {}", why.when, ceph_function(why)));
-    push_line(why.story.text());
+    push_line(why.description.text());
     for list in &why.lists {
         push_line(format!("-- {}", list.procedure.name()));
         for row in &list.rows {
@@ -78,13 +78,13 @@ fn to_text(why: &Why) -> String {
     let (monitor, changes) = why.changes.clone().unwrap_or_default();
     push_line(format!("-- changed in {monitor}"));
     for change in &changes {
-        push_line(format!("{}: {}", change.name, change.words.text()));
+        push_line(format!("{}: {}", change.name, change.text.text()));
     }
     push_line(String::from("-- because"));
     for cause in &why.causes {
         let branch = cause.branch.map_or("", Branch::id);
         let missing = if cause.missing { "(missing) " } else { "" };
-        push_line(format!("{} {missing}{} x{} {branch}", cause.at, cause.words, cause.times));
+        push_line(format!("{} {missing}{} x{} {branch}", cause.at, cause.text, cause.times));
     }
     for step in &why.steps {
         push_line(format!("   {} {} {}", step.branch.id(), step.sentence, step.values));
@@ -112,7 +112,7 @@ fn a_changed_vote_is_explained_with_its_values() {
     assert_eq!([&*why.head.before, &message, &why.head.after].concat(), "mon.e received propose 5 from mon.b");
     assert_eq!(ceph_function(&why), "Elector::handle_propose");
     assert_eq!(
-        why.story.text(),
+        why.description.text(),
         "mon.e had deferred to mon.c (rank 2). mon.b has rank 1, and the lowest rank wins, so mon.e sends mon.b an ack."
     );
     let row_summary = |label: &str| {
@@ -137,7 +137,7 @@ fn a_changed_vote_is_explained_with_its_values() {
     assert_eq!(row(&why, "7a").effect.text(), "send an ack to mon.b in epoch 5; restart the election timer");
     assert!(row(&why, "7a").end);
     let (monitor, changes) = why.changes.clone().expect("a handled event");
-    let changes: Vec<_> = changes.iter().map(|c| format!("{} {}", c.name, c.words.text())).collect();
+    let changes: Vec<_> = changes.iter().map(|c| format!("{} {}", c.name, c.text.text())).collect();
     assert_eq!(monitor, "mon.e");
     assert_eq!(changes, ["leader_acked 2 (mon.c) → 1 (mon.b)", "election timer 5.99 s left → 6.00 s"]);
 }
@@ -153,7 +153,7 @@ fn a_newer_epoch_skips_the_test_for_an_older_one() {
     assert_eq!(row(&why, "5").text.text(), "message epoch < my epoch");
     let (_, changes) = why.changes.expect("a handled event");
     let epoch = changes.iter().find(|change| change.name == "epoch");
-    assert!(epoch.is_some_and(|epoch| epoch.words.text().ends_with("also on disk")));
+    assert!(epoch.is_some_and(|epoch| epoch.text.text().ends_with("also on disk")));
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn an_unset_rank_is_shown_as_none() {
     let victory = last_event(&player, |event| event.message == Some(Kind::Victory) && event.kind == EventKind::Deliver);
     let (_, changes) = explain(&player, &victory).changes.expect("a handled event");
     let leader = changes.iter().find(|change| change.name == "leader");
-    let text = leader.map(|change| change.words.text());
+    let text = leader.map(|change| change.text.text());
     assert_eq!(text.as_deref(), Some("none → 0 (mon.a)"));
 }
 
@@ -172,8 +172,8 @@ fn causes_lead_back_to_the_action_and_collapse_repeats() {
     let vote = last_event(&player, |event| event.message == Some(Kind::Ack) && event.kind == EventKind::Deliver);
     let why = explain(&player, &vote);
     let last = why.causes.last().expect("at least one cause");
-    assert!(last.by_hand);
-    assert_eq!(last.words, "the scenario killed mon.a");
+    assert!(last.is_action);
+    assert_eq!(last.text, "the scenario killed mon.a");
     assert!(last.missing, "the kill should be linked through the missing lease");
     assert!(why.causes.iter().any(|cause| cause.branch == Some(Branch::LeaseTimeout)));
     // Lease renewals are collapsed into one cause with a count.
@@ -191,7 +191,7 @@ fn actions_lost_messages_and_victories_are_explained() {
     let lost = last_event(&player, |event| event.kind == EventKind::Drop);
     let why = explain(&player, &lost);
     assert!(why.head.after.ends_with("was lost"));
-    assert!(!why.story.is_empty());
+    assert!(!why.description.is_empty());
     // A victory is explained by the timer or vote that triggered it.
     let victory = last_event(&player, |event| event.kind == EventKind::Victory);
     let why = explain(&player, &victory);
@@ -259,7 +259,7 @@ fn check_values(why: &Why, event: &Event, name: &str) {
         choices.iter().map(|it| Lang::En.branch(*it).story).collect()
     };
     // A sentence about clocks may follow those of the branches.
-    let (template, story) = (stories.join(" "), why.story.text());
+    let (template, story) = (stories.join(" "), why.description.text());
     let has_clock_sentence =
         story.contains("clock") && matches_template(format!("{template} {{clocks}}").trim_start(), &story);
     if !has_clock_sentence {

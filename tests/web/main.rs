@@ -3,7 +3,7 @@
 #![cfg(target_arch = "wasm32")]
 
 use js_sys::Promise;
-use monscope_page::{Kit, Mounted, mount};
+use monscope_page::{LoaderServices, Mounted, mount};
 use monscope_test_support::golden;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -25,7 +25,7 @@ fn experiments_give_the_same_results_in_wasm_as_natively() {
 
 #[wasm_bindgen(module = "/tests/web/kit.js")]
 extern "C" {
-    fn kit() -> Kit;
+    fn services() -> LoaderServices;
 }
 
 const MONITOR_SELECTOR: &str = "[role='button'][aria-label^='mon.']";
@@ -51,7 +51,7 @@ impl Host {
     }
 
     fn mount(&self) -> Result<Mounted, JsValue> {
-        mount(self.element.clone(), &self.shadow, "", kit(), None)
+        mount(self.element.clone(), &self.shadow, "", services(), None)
     }
 
     fn monitor_count(&self) -> Result<u32, JsValue> {

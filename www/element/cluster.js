@@ -62,7 +62,7 @@ export class Cluster {
 
   #ask(call, argument = {}) {
     if (!this.#run) throw new MonscopeError("this cluster no longer exists: it was freed, or its element was removed");
-    return attempt(() => this.#run.ask(call, argument));
+    return attempt(() => this.#run.call(call, argument));
   }
 
   /** Collects events in batches, up to a limit that protects the page. `ask` gets the last event so far. */

@@ -212,7 +212,7 @@ class MonScope extends Base {
       const text = src !== null && src === this.#source.src ? this.#source.text : await textOf(this);
       if (session.isOver || update !== this.#updates) return;
       this.#source = { src, text };
-      session.app.wish(text);
+      session.app.update(text);
     } catch (error) {
       tell(this, "error", { message: error.message, path: "src", line: null, column: null });
     }

@@ -21,11 +21,11 @@ pub(super) fn check(scenario: Result<String, DocError>, file: &PageFile, lang: L
             let findings = check_application(&text, &|_| None);
             findings.into_iter().map(|finding| to_problem(finding, lang)).collect()
         }
-        Err(error) if file.is_whole_site && error.said == Phrase::ExportedEmpty.into() => {
+        Err(error) if file.is_whole_site && error.message == Phrase::ExportedEmpty.into() => {
             output::note(format!("skipping `{}`: it is an exported web page without a scenario", file.label));
             return PageResult::default();
         }
-        Err(error) => vec![Problem::new(ProblemKind::Invalid, error.said.text(lang))],
+        Err(error) => vec![Problem::new(ProblemKind::Invalid, error.message.text(lang))],
     };
 
     // An exported page that merely lies in a site's folder must not fail the site's build.

@@ -115,7 +115,7 @@ pub(super) fn to_problem(Finding { link, kind, error }: Finding, lang: Lang) -> 
         link,
         path: (!error.path.is_empty()).then(|| error.path.clone()),
         scenario_line: (error.line > 0).then_some(error.line),
-        ..Problem::new(kind, error.said.text(lang))
+        ..Problem::new(kind, error.message.text(lang))
     }
 }
 

@@ -89,7 +89,7 @@ impl<'a> Cluster<'a> {
 
     fn create_monmap(&mut self) -> Result<()> {
         let mut args = ["monmap", "--create", "--fsid", &self.fsid].map(str::to_owned).to_vec();
-        for endpoint in &self.relay.endpoints[..self.plan.scenario.seats()] {
+        for endpoint in &self.relay.endpoints[..self.plan.scenario.monmap_size()] {
             let name = self.plan.name(endpoint.mon).to_owned();
             args.extend(["--addv".to_owned(), name, format!("[v2:{}]", endpoint.public_addr)]);
         }
@@ -277,7 +277,7 @@ impl<'a> Cluster<'a> {
                 let all_mons = self.plan.scenario.by_rank();
                 self.heal_links(&all_mons, &all_mons);
             }
-            _ => return Err(Error::new(format!("cannot apply `{}`", self.plan.scenario.action_words(action)))),
+            _ => return Err(Error::new(format!("cannot apply `{}`", self.plan.scenario.action_text(action)))),
         }
         Ok(())
     }

@@ -35,11 +35,11 @@ pub(super) struct CheckResult {
 pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> CheckResult {
     let evaluator = ConditionEvaluator { plan, trial };
     let scheduled_at = evaluator.real_time(expect.when.time());
-    if !expect.what.iter().all(|condition| evaluator.can_decide(condition)) {
+    if !expect.conditions.iter().all(|condition| evaluator.can_decide(condition)) {
         return CheckResult { status: Status::Undecidable, scheduled_at, held_period: None };
     }
 
-    let held_periods = evaluator.held_periods(&expect.what, scheduled_at);
+    let held_periods = evaluator.held_periods(&expect.conditions, scheduled_at);
     let (held_period, held_in_time) = match expect.when {
         When::By(_) => {
             let last_before_due = held_periods.iter().rfind(|(from, _)| *from <= scheduled_at);
@@ -48,7 +48,7 @@ pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> CheckResult 
         When::At(_) => {
             let distance = |(from, to): &(Time, Time)| from.since(scheduled_at).max(scheduled_at.since(*to));
             let nearest_period = held_periods.iter().copied().min_by_key(distance);
-            (nearest_period, evaluator.all_hold_at(&expect.what, scheduled_at))
+            (nearest_period, evaluator.all_hold_at(&expect.conditions, scheduled_at))
         }
     };
 

@@ -8,7 +8,7 @@ use monscope_core::experiment::real_run::{RealEvent, RealRun};
 use monscope_core::experiment::simulation::Simulation;
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::scenario::{By, Scripted};
-use monscope_core::sim::{Action, Chance, Cluster, HealLink, How, Purpose, Session, World};
+use monscope_core::sim::{Action, Cluster, HealLink, How, Purpose, RandomStream, Session, World};
 
 use super::plan::{LOOPBACK_LATENCY, Plan, full_quorum};
 use super::runner::{SETTLE_TIME, Trial, quorum_timeout};
@@ -104,7 +104,7 @@ pub(super) fn real_victories(real_run: &RealRun) -> Vec<Victory> {
 
 /// Converts the actions applied to the real monitors to a script for the simulator. Each boot is placed just before the
 /// monitor's first logged state, because a real process takes time to load.
-fn script_from_real_run(real_run: &RealRun, rng: &mut Chance) -> Vec<Scripted> {
+fn script_from_real_run(real_run: &RealRun, rng: &mut RandomStream) -> Vec<Scripted> {
     let mut start_time_by_mon = BTreeMap::new();
     let mut script = Vec::new();
     for &(mut at, mon, ref event) in &real_run.events {
@@ -141,7 +141,7 @@ fn script_from_real_run(real_run: &RealRun, rng: &mut Chance) -> Vec<Scripted> {
 pub(super) fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (History, Span) {
     // Seed the generator with a link ID that no cluster has, so that its numbers are independent of those that the
     // simulation draws.
-    let mut rng = Chance::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));
+    let mut rng = RandomStream::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));
     let cluster = randomized_cluster(plan, seed, &mut rng);
     let script = script_from_real_run(&trial.real_run, &mut rng);
 
@@ -186,7 +186,7 @@ fn wait_for_first_quorum(plan: &Plan, simulation: &mut Simulation, history: &mut
     now
 }
 
-fn randomized_cluster(plan: &Plan, seed: u64, rng: &mut Chance) -> Cluster {
+fn randomized_cluster(plan: &Plan, seed: u64, rng: &mut RandomStream) -> Cluster {
     let mut cluster = plan.scenario.cluster();
     cluster.seed = seed;
 
@@ -200,7 +200,7 @@ fn randomized_cluster(plan: &Plan, seed: u64, rng: &mut Chance) -> Cluster {
     cluster
 }
 
-fn add_random_commits(script: &mut Vec<Scripted>, start: Time, end: Time, rng: &mut Chance) {
+fn add_random_commits(script: &mut Vec<Scripted>, start: Time, end: Time, rng: &mut RandomStream) {
     let mut at = start;
     while at < end {
         at += rng.span(Span::ZERO, MAX_COMMIT_INTERVAL);

@@ -77,7 +77,7 @@ impl Plan {
 
     /// The monitors of the initial monmap, in order of rank.
     pub(crate) fn members(&self) -> Vec<MonId> {
-        self.scenario.by_rank()[..self.scenario.seats()].to_vec()
+        self.scenario.by_rank()[..self.scenario.monmap_size()].to_vec()
     }
 }
 
@@ -142,7 +142,7 @@ fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String
             Action::Cut { both: false, .. } | Action::Heal(_) => "one-way action",
             _ => "action",
         };
-        let feature = format!("the {kind} `{}`", scenario.action_words(&action));
+        let feature = format!("the {kind} `{}`", scenario.action_text(&action));
         let is_its_field =
             |object: &Value, field: &Field| field.name == "do" && defines_action(object, &action, scenario);
         return Some((feature, tree.and_then(|tree| find_line_number(tree, &is_its_field))));
@@ -204,7 +204,7 @@ fn reduce_scenario(original: &Scenario, end: Time) -> Scenario {
     script.retain(|scripted| scripted.at <= end);
 
     let boots_by_default =
-        |mon: &MonId| matches!(original.monitors[mon.index()], MonSpec { seat: true, starts: Starts::Up, .. });
+        |mon: &MonId| matches!(original.monitors[mon.index()], MonSpec { is_member: true, starts: Starts::Up, .. });
     for scripted in &mut script {
         if let Action::Boot(mons) = &mut scripted.action
             && mons.is_empty()

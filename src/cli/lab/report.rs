@@ -99,7 +99,7 @@ impl LabReport {
         let [goal] = &self.plan.expectations[..] else { return None };
         let CheckResult { status, held_period, .. } = expect::check(goal, &self.plan, &self.trial);
 
-        let wants_two_leaders = !goal.never && goal.what == [Condition::TwoLeaders];
+        let wants_two_leaders = !goal.never && goal.conditions == [Condition::TwoLeaders];
         if wants_two_leaders && let Some((from, _)) = held_period {
             let state = self.trial.real_run.state_at(from);
             let [first, second] = expect::leaders_of_one_epoch(&state)?;

@@ -5,12 +5,12 @@ use monscope_core::player::Player;
 use monscope_core::player::lead_in::LeadIn;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Lang;
-use monscope_core::view::draw::film::Colours;
-use monscope_core::view::film::slides::SlideDeck;
-use monscope_core::view::film::{self, Shot};
+use monscope_core::view::animation::slides::SlideDeck;
+use monscope_core::view::animation::{self, AnimationOptions};
+use monscope_core::view::draw::animation::ColorSource;
+use monscope_core::view::image::{self, ImageOptions, Picture, Window};
 use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions};
 use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::still::{self, Picture, Still, Window};
 use monscope_core::view::{caption, draw, timeline};
 
 use super::args::{Args, PictureKind, Theme};
@@ -75,17 +75,23 @@ impl<'a> Renderer<'a> {
 
     fn render_image(&mut self) -> Picture {
         let (width, height) = self.image_size();
-        let options =
-            Still { width, height, text: FONT_SCALE, window: Window::default(), calm: false, lang: self.lang };
+        let options = ImageOptions {
+            width,
+            height,
+            text_scale: FONT_SCALE,
+            window: Window::default(),
+            reduced_motion: false,
+            lang: self.lang,
+        };
         if let Some(name) = self.args.sample_name() {
             let scene = scenes::scene(name, self.args.monitors.unwrap_or(DEFAULT_SAMPLE_MONITORS));
-            return still::ring(&scene, &options);
+            return image::ring(&scene, &options);
         }
 
         let at = self.image_time();
         let player = self.play_to(at);
         match self.args.kind() {
-            PictureKind::Full => still::picture(&player, &options),
+            PictureKind::Full => image::picture(&player, &options),
             PictureKind::Timeline => draw_timeline(&player, &options),
             _ => self.draw_cluster(&player, at, &options),
         }
@@ -102,30 +108,34 @@ impl<'a> Renderer<'a> {
     }
 
     fn image_time(&self) -> Time {
-        self.args.at.unwrap_or_else(|| film::busiest(self.scenario))
+        self.args.at.unwrap_or_else(|| animation::busiest(self.scenario))
     }
 
     fn play_to(&mut self, at: Time) -> Player {
         let mut player = Player::new(self.scenario.clone());
         while player.next_at().is_some_and(|next_time| next_time <= at) {
-            player.go_on();
+            player.process_next();
         }
         self.warnings.extend(limit_warning(&player, self.lang));
         player.advance_to(at);
         player
     }
 
-    fn draw_cluster(&mut self, player: &Player, at: Time, options: &Still) -> Picture {
+    fn draw_cluster(&mut self, player: &Player, at: Time, options: &ImageOptions) -> Picture {
         if self.args.notes {
             if player.note().is_some() {
                 // Animations can draw notes, so use the fallback frame of one that has no duration.
-                let clip = Shot { width: options.width, height: Some(options.height), ..self.clip_options(at, at, at) };
+                let clip = AnimationOptions {
+                    width: options.width,
+                    height: Some(options.height),
+                    ..self.clip_options(at, at, at)
+                };
                 let animation = self.record_animation(&clip);
-                return Picture::new(animation.size, animation.title, animation.still);
+                return Picture::new(animation.size, animation.title, animation.static_shapes);
             }
             self.warnings.push(format!("`--notes` has no effect: the scenario shows no note at {at} s"));
         }
-        still::ring(&Scene::with_focus(player), options)
+        image::ring(&Scene::with_focus(player), options)
     }
 
     fn render_sequence(&mut self) -> Result<String> {
@@ -163,8 +173,8 @@ impl<'a> Renderer<'a> {
         if let Some(lead_in) = lead_in {
             clip.from = clip.from.min(lead_in.start);
         }
-        if self.args.at.is_some_and(|at| at != clip.still) {
-            self.warnings.push(format!("`--at` is outside the animation; using {} s", clip.still));
+        if self.args.at.is_some_and(|at| at != clip.static_time) {
+            self.warnings.push(format!("`--at` is outside the animation; using {} s", clip.static_time));
         }
         self.check_keyframe_limit(&clip)?;
 
@@ -178,22 +188,22 @@ impl<'a> Renderer<'a> {
         Ok(svg.replacen('>', &format!(" data-lead-in=\"{start_ms}\">"), 1))
     }
 
-    fn animation_to_svg(&self, animation: &draw::film::Film) -> String {
+    fn animation_to_svg(&self, animation: &draw::animation::Animation) -> String {
         let [light_palette, dark_palette] = [false, true].map(theme::palette);
         let colors = if self.args.for_page {
-            Colours::OfPage
+            ColorSource::HostPage
         } else if self.args.is_dark() {
-            Colours::Own(&dark_palette, None)
+            ColorSource::Embedded(&dark_palette, None)
         } else if self.args.theme == Some(Theme::Light) {
-            Colours::Own(&light_palette, None)
+            ColorSource::Embedded(&light_palette, None)
         } else {
-            Colours::Own(&light_palette, Some(&dark_palette))
+            ColorSource::Embedded(&light_palette, Some(&dark_palette))
         };
-        draw::film::svg(animation, colors)
+        draw::animation::svg(animation, colors)
     }
 
-    fn record_animation(&mut self, clip: &Shot) -> draw::film::Film {
-        let animation = film::film(self.scenario, clip);
+    fn record_animation(&mut self, clip: &AnimationOptions) -> draw::animation::Animation {
+        let animation = animation::record_animation(self.scenario, clip);
         let (_, actual_height) = animation.size;
         if self.args.size.is_some() && clip.height.is_some_and(|height| actual_height > height) {
             self.warnings.push(format!("`--size` is too small; using a height of {actual_height} pixels"));
@@ -203,7 +213,7 @@ impl<'a> Renderer<'a> {
 
     /// Rejects an animation that would exceed `MAX_KEYFRAMES`. Counts the keyframes by simulating without drawing,
     /// which is much faster than building the animation.
-    fn check_keyframe_limit(&mut self, clip: &Shot) -> Result<()> {
+    fn check_keyframe_limit(&mut self, clip: &AnimationOptions) -> Result<()> {
         let mut player = Player::new(self.scenario.clone());
         let mut keyframe_count = 0;
         while let Some(next_time) = player.next_at()
@@ -223,10 +233,10 @@ impl<'a> Renderer<'a> {
     }
 
     /// Returns the time range and drawing options for an animation or slides, as set on the command line.
-    fn requested_clip(&self) -> Result<Shot> {
+    fn requested_clip(&self) -> Result<AnimationOptions> {
         let (start, end) = match self.args.kind() {
             PictureKind::Slides => SlideDeck::default_period(self.scenario),
-            _ => film::whole_story(self.scenario),
+            _ => animation::whole_story(self.scenario),
         };
         let from = self.args.from.unwrap_or(start);
         let to = self.args.to.unwrap_or(end);
@@ -235,7 +245,7 @@ impl<'a> Renderer<'a> {
         Ok(self.clip_options(from, to, self.image_time().clamp(from, to)))
     }
 
-    fn clip_options(&self, from: Time, to: Time, fallback_frame_time: Time) -> Shot {
+    fn clip_options(&self, from: Time, to: Time, fallback_frame_time: Time) -> AnimationOptions {
         let Args { notes, for_page, .. } = *self.args;
         let default_size = if for_page { Some(PREVIEW_SIZE) } else { None };
         let (width, height) = match (self.args.width, self.args.size.or(default_size)) {
@@ -244,15 +254,15 @@ impl<'a> Renderer<'a> {
             (None, None) => (DEFAULT_ANIMATION_WIDTH, None),
         };
 
-        Shot {
+        AnimationOptions {
             from,
             to,
-            still: fallback_frame_time,
+            static_time: fallback_frame_time,
             notes,
-            as_on_page: for_page,
+            uses_page_speed: for_page,
             width: width.into(),
             height,
-            text: FONT_SCALE,
+            text_scale: FONT_SCALE,
             lang: self.lang,
         }
     }
@@ -274,24 +284,25 @@ fn check_time_range(from: Time, to: Time) -> Result<()> {
 }
 
 /// Draws the timeline up to one second after the player's current time.
-fn draw_timeline(player: &Player, options: &Still) -> Picture {
+fn draw_timeline(player: &Player, options: &ImageOptions) -> Picture {
     const NOTICE_HEIGHT: f32 = 20.0;
     const RIGHT_MARGIN: f32 = 8.0;
 
     let mut history = timeline::facts_of(player);
     history.read(player);
 
-    let notice = still::rules_notice(player.scenario().rules_off, options.width, options.text, options.lang);
+    let notice = image::rules_notice(player.scenario().rules_off, options.width, options.text_scale, options.lang);
     let top = if notice.is_some() { NOTICE_HEIGHT } else { 0.0 };
     let width = options.width - timeline::GUTTER;
-    let bounds = timeline::Room { width, height: options.height - top, text: options.text, bare: false };
+    let bounds =
+        timeline::TimelineViewport { width, height: options.height - top, text_scale: options.text_scale, bare: false };
 
     let is_compressed = true;
     let end = player.now() + Span::SECOND;
     let zoom = timeline::Scale::fitting(history.folding(), is_compressed, width - RIGHT_MARGIN, end);
     let scale = timeline::Scale::new(history.folding(), is_compressed, zoom, player.now());
 
-    let mut shapes = timeline::Strip::new(player, &history, scale, 0, bounds, options.lang).shapes("bg");
+    let mut shapes = timeline::TimelineView::new(player, &history, scale, 0, bounds, options.lang).shapes("bg");
     for shape in &mut shapes {
         shape.move_by(0.0, top);
     }

@@ -3,7 +3,7 @@
 use monscope_core::mon::{Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
 use monscope_core::scenario::By;
 use monscope_core::sim::Action;
-use monscope_core::view::stage::scene::{DeedScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
+use monscope_core::view::stage::scene::{ActionScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
 
 const NOW: Time = Time(25_482_000);
 /// How long each message is in flight.
@@ -168,7 +168,7 @@ fn build_mixed_states(scene: &mut Scene) {
 fn build_election(scene: &mut Scene, monitor_count: u8) {
     kill(&mut scene.monitors[0]);
     scene.unwritable_since = Some(NOW - Span::from_ms(40));
-    scene.because = Some(DeedScene {
+    scene.outage_cause = Some(ActionScene {
         at: Time::from_ms(12_000),
         action: Action::Kill(vec![MonId(0)]),
         by: By::User,

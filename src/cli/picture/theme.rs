@@ -12,11 +12,11 @@ fn default_value(name: &str) -> &'static str {
 }
 
 /// Returns the default value of a color property in the light or dark theme.
-pub fn colour(name: &str, is_dark: bool) -> &'static str {
+pub fn color(name: &str, is_dark: bool) -> &'static str {
     let value = default_value(name);
     let Some(light_dark_args) = value.strip_prefix("light-dark(") else {
         let referenced_property = value.trim_start_matches("var(--").trim_end_matches(')');
-        return colour(referenced_property, is_dark);
+        return color(referenced_property, is_dark);
     };
     let (light_value, dark_value) = light_dark_args.split_once(',').expect("a colour for each theme");
     if is_dark { dark_value.trim_end_matches(')').trim() } else { light_value }
@@ -25,7 +25,7 @@ pub fn colour(name: &str, is_dark: bool) -> &'static str {
 /// Returns the colors and font of the light or dark theme.
 pub fn palette(is_dark: bool) -> Palette {
     Palette {
-        colours: HUES.map(|color_name| colour(color_name, is_dark).to_owned()).to_vec(),
+        colors: HUES.map(|color_name| color(color_name, is_dark).to_owned()).to_vec(),
         font: default_value("font").split_whitespace().collect::<Vec<_>>().join(" "),
     }
 }

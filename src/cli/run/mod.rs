@@ -70,7 +70,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 
     let (scenario, evidence) = input::load_with_evidence(path, lang)?;
     if let Some(warning) = diagnose(&evidence, &Options::default()).import_warning() {
-        output::warn(lang.say(warning));
+        output::warn(lang.text(warning));
     }
 
     let mut player = Player::new(scenario);

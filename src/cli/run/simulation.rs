@@ -4,7 +4,7 @@ use std::convert::Infallible;
 
 use monscope_core::mon::Time;
 use monscope_core::player::conditions::all_conditions_hold;
-use monscope_core::player::{Met, Player};
+use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::scenario::{Expect, Scenario};
 use monscope_core::sim::limits::Limit;
 use monscope_core::sim::{Event, Trace};
@@ -45,7 +45,7 @@ pub(super) fn play<E>(
 ) -> Result<Outcome, E> {
     while player.next_at().is_some_and(|at| at <= until) {
         let previous_event_id = player.world().last_event();
-        player.go_on();
+        player.process_next();
         on_events(player, player.known_between(previous_event_id, player.world().last_event()))?;
         progress.advance_to(player.now().as_micros());
     }
@@ -68,20 +68,20 @@ pub(super) fn replay(scenario: Scenario, until: Time, lang: Lang) -> (Player, Vi
     (player, violations)
 }
 
-fn expectation_status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {
+fn expectation_status(player: &Player, expect: &Expect, met: ExpectationStatus, until: Time) -> Status {
     if expect.when.time() > until {
         return Status::NotDue;
     }
 
     match met {
-        Met::Yes => Status::Met,
-        Met::No => Status::Failed,
-        Met::Void => Status::Void,
-        Met::Open if player.is_full() => Status::NotReached,
+        ExpectationStatus::Passed => Status::Met,
+        ExpectationStatus::Failed => Status::Failed,
+        ExpectationStatus::Void => Status::Void,
+        ExpectationStatus::Pending if player.is_full() => Status::NotReached,
         // Evaluate the expectation here. The player does so only when its clock advances, which does not happen if the
         // last event is exactly at `until`.
-        Met::Open => {
-            let conditions_hold = all_conditions_hold(&expect.what, until, player.world(), &Trace::off());
+        ExpectationStatus::Pending => {
+            let conditions_hold = all_conditions_hold(&expect.conditions, until, player.world(), &Trace::off());
             let should_hold = !expect.never;
             if conditions_hold == should_hold { Status::Met } else { Status::Failed }
         }
@@ -103,7 +103,7 @@ impl Outcome {
     fn new(player: &Player, until: Time, lang: Lang) -> Self {
         let mut expectations = Vec::new();
         let mut warnings = Vec::new();
-        for (index, (expect, met)) in player.score().rows().iter().enumerate() {
+        for (index, (expect, met)) in player.expectations().rows().iter().enumerate() {
             let status = expectation_status(player, expect, *met, until);
             expectations.push((player.scenario().expect_line(expect), status));
             if let Some(warning) = player.expectation_warning(index) {

@@ -170,7 +170,7 @@ fn write_heading(report: &mut Report, player: &Player, lang: Lang) {
         report.line(WARNING, notice.text(lang));
     }
     if scenario.origin != Origin::Written {
-        report.line(PLAIN, lang.say(Phrase::CliSimulated));
+        report.line(PLAIN, lang.text(Phrase::CliSimulated));
     }
 }
 
@@ -182,7 +182,7 @@ fn write_end_state(report: &mut Report, player: &Player, phases: &mut Phases, la
     // Run the search for a repair to its end.
     while !phases.episodes.search_repair_slice(player) {}
     if let Some(repair) = phases.episodes.repair_label(player, lang) {
-        report.line(PLAIN, format!("{} {repair}", lang.say(Phrase::EpisodeRepair)));
+        report.line(PLAIN, format!("{} {repair}", lang.text(Phrase::EpisodeRepair)));
     }
 
     let world = player.world();

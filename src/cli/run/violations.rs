@@ -29,7 +29,7 @@ impl Violations {
                 .with("n", count)
                 .with("mon", first.mon.map(|mon| Names { player, lang }.mon(mon)).unwrap_or_default())
                 .with("at", format!("{:.3}", first.at.as_micros() as f64 / 1e6))
-                .with("why", lang.broken(*property))
+                .with("why", lang.violation(*property))
                 .text(lang)
         })
     }

@@ -14,7 +14,7 @@ use monscope_core::experiment::{Sweep, SweepSpec, Tally, Variant};
 use monscope_core::mon::{Edition, Time};
 use monscope_core::scenario::Scenario;
 use monscope_core::sim::Session;
-use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::text::{Lang, LocalizedText, Phrase};
 use rayon::prelude::*;
 
 use crate::error::{Error, Result};
@@ -62,7 +62,7 @@ enum Format {
 }
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    let to_error = |error: Said| Error::new(error.text(lang));
+    let to_error = |error: LocalizedText| Error::new(error.text(lang));
     let scenario = input::load_scenario(&args.input, lang)?;
     let spec = SweepSpec { vary: args.vary.clone(), runs: args.runs, until: args.until };
     let sweep = Arc::new(Sweep::new(&scenario, &spec).map_err(to_error)?);
@@ -74,7 +74,8 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     print_caveats(&sweep, args.format, lang);
 
     let tallies = run_sweep(&sweep, &workers).map_err(to_error)?;
-    let title = if scenario.title.is_empty() { &input::label(&args.input) } else { lang.told(&scenario.title) };
+    let title =
+        if scenario.title.is_empty() { &input::label(&args.input) } else { lang.translate_built_in(&scenario.title) };
     let results = SweepResults { title, sweep: &sweep, tallies };
     if results.is_partial() {
         output::warn(results.fill_run_counts(Phrase::CliSweepInterrupted).text(lang));
@@ -102,20 +103,20 @@ fn print_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
     let Some(variant) = sweep.variants().first() else { return };
     let is_varied = |setting: &str| variant.values.iter().any(|(name, _)| name == setting);
     if is_varied("strategy") && scenario.edition != Edition::Modern {
-        output::note(lang.say(Phrase::CliSweepModern));
+        output::note(lang.text(Phrase::CliSweepModern));
     }
     if variant.scenario.network.session == Session::Messenger && scenario.network.session != Session::Messenger {
-        output::note(lang.say(Phrase::CliSweepMessenger));
+        output::note(lang.text(Phrase::CliSweepMessenger));
     }
 }
 
 fn print_caveats(sweep: &Sweep, format: Format, lang: Lang) {
     if sweep.ends_early() {
-        output::note(lang.say(Phrase::CliSweepEndsEarly));
+        output::note(lang.text(Phrase::CliSweepEndsEarly));
     }
     // Tell the user that the scenario's `compare` lines are ignored, unless the table's subtitle will say so.
     if sweep.omits_compared_changes() && !matches!(format, Format::Table) {
-        output::note(lang.say(Phrase::SweepFirstRunOnly));
+        output::note(lang.text(Phrase::SweepFirstRunOnly));
     }
     for warning in sweep.warnings() {
         output::warn(warning.text(lang));
@@ -136,7 +137,7 @@ fn print_results(results: &SweepResults<'_>, format: Format, lang: Lang) -> Resu
 
 /// Runs the sweep and returns the statistics of each variant. The variants advance together, so their run counts are
 /// equal even after Ctrl-C.
-fn run_sweep(sweep: &Arc<Sweep>, workers: &WorkerPool) -> std::result::Result<Vec<Tally>, Said> {
+fn run_sweep(sweep: &Arc<Sweep>, workers: &WorkerPool) -> std::result::Result<Vec<Tally>, LocalizedText> {
     let run_count = sweep.runs();
     let progress = Progress::start("Simulating", Some(run_count.into()));
     let sweep = Arc::clone(sweep);
@@ -151,12 +152,16 @@ fn run_sweep(sweep: &Arc<Sweep>, workers: &WorkerPool) -> std::result::Result<Ve
     Ok(tallies)
 }
 
-fn measure_batch(sweep: &Sweep, run_indices: &Range<u32>) -> std::result::Result<Vec<Tally>, Said> {
+fn measure_batch(sweep: &Sweep, run_indices: &Range<u32>) -> std::result::Result<Vec<Tally>, LocalizedText> {
     let variant_indices = 0..sweep.variants().len();
     variant_indices.into_par_iter().map(|index| measure_variant(sweep, index, run_indices.clone())).collect()
 }
 
-fn measure_variant(sweep: &Sweep, variant_index: usize, run_indices: Range<u32>) -> std::result::Result<Tally, Said> {
+fn measure_variant(
+    sweep: &Sweep,
+    variant_index: usize,
+    run_indices: Range<u32>,
+) -> std::result::Result<Tally, LocalizedText> {
     let tallies = run_indices.into_par_iter().map(|run_index| sweep.measure(variant_index, run_index..run_index + 1));
     tallies.try_reduce(Tally::default, |mut tally, partial_tally| {
         tally.merge(&partial_tally);
@@ -204,12 +209,12 @@ impl SweepResults<'_> {
 
         let mut lines = vec![run_count_line, self.sweep.release_note().text(lang)];
         if self.sweep.omits_compared_changes() {
-            lines.push(lang.say(Phrase::SweepFirstRunOnly).to_owned());
+            lines.push(lang.text(Phrase::SweepFirstRunOnly).to_owned());
         }
         lines
     }
 
-    fn fill_run_counts(&self, phrase: Phrase) -> Said {
+    fn fill_run_counts(&self, phrase: Phrase) -> LocalizedText {
         phrase.with("done", u64::from(self.finished_runs())).with("runs", u64::from(self.sweep.runs()))
     }
 }

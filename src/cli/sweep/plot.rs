@@ -67,7 +67,7 @@ const COLUMNS: [Column; 2] = [
 pub(super) fn render_svg(results: &SweepResults<'_>, lang: Lang) -> String {
     let mut subtitles: Vec<_> = results.subtitles(lang).iter().map(|line| line.replace('`', "")).collect();
     if results.has_lower_bounds() {
-        subtitles.push([Phrase::SweepLowerBound, Phrase::SweepHollowBars].map(|phrase| lang.say(phrase)).join(" "));
+        subtitles.push([Phrase::SweepLowerBound, Phrase::SweepHollowBars].map(|phrase| lang.text(phrase)).join(" "));
     }
 
     let baseline_of = |line_index: usize| TITLE_BASELINE + LINE_HEIGHT * line_index as f32;
@@ -138,7 +138,7 @@ fn shorten_title(title: &str) -> String {
 fn style_sheet() -> String {
     let fill_rules = |is_dark| {
         COLOR_NAMES
-            .map(|color_name| format!(".monscope-plot .{color_name}{{fill:{}}}", theme::colour(color_name, is_dark)))
+            .map(|color_name| format!(".monscope-plot .{color_name}{{fill:{}}}", theme::color(color_name, is_dark)))
             .concat()
     };
     format!(
@@ -154,7 +154,7 @@ fn style_sheet() -> String {
 impl Column {
     fn describe(&self, tally: &Tally, lang: Lang) -> String {
         let quantiles = self.format_quantiles((self.distribution_of)(tally), lang);
-        format!("{}: {quantiles}", lang.say(self.axis_label))
+        format!("{}: {quantiles}", lang.text(self.axis_label))
     }
 
     fn format_quantiles(&self, distribution: &Distribution, lang: Lang) -> String {
@@ -238,7 +238,7 @@ impl Plot {
 
         let label_right = axes.column.left - 6.0;
         self.write_text("ink-2 end", (label_right, top + 8.0), &axes.max_count.to_string());
-        self.write_text("ink end", (label_right, bottom - 28.0), self.lang.say(Phrase::CliSweepRunsAxis));
+        self.write_text("ink end", (label_right, bottom - 28.0), self.lang.text(Phrase::CliSweepRunsAxis));
         self.write_text("ink-2 end", (label_right, bottom), "0");
     }
 
@@ -255,7 +255,7 @@ impl Plot {
         }
 
         let center = column.left + column.width / 2.0;
-        self.write_text("ink middle", (center, y + 34.0), self.lang.say(column.axis_label));
+        self.write_text("ink middle", (center, y + 34.0), self.lang.text(column.axis_label));
     }
 
     fn draw_rect(&mut self, class: &str, bounds: [f32; 4]) {

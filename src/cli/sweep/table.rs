@@ -32,9 +32,9 @@ pub(super) fn render(results: &SweepResults<'_>, lang: Lang) -> Report {
         report.line(style, cells.join("    ").trim_end());
     }
 
-    report.newline().line(PLAIN, lang.say(Phrase::CliSweepLegend));
+    report.newline().line(PLAIN, lang.text(Phrase::CliSweepLegend));
     if results.has_lower_bounds() {
-        report.line(PLAIN, lang.say(Phrase::SweepLowerBound));
+        report.line(PLAIN, lang.text(Phrase::SweepLowerBound));
     }
     report
 }
@@ -56,9 +56,9 @@ fn column_groups(results: &SweepResults<'_>, lang: Lang) -> Vec<ColumnGroup> {
     groups.push(quantile_columns(Phrase::CliSweepElections, elections, |count| count.to_string(), lang));
 
     let unrecovered_counts = results.tallies.iter().map(|tally| [tally.unrecovered().to_string()]);
-    groups.push(numeric_columns("", [lang.say(Phrase::CliSweepUnrecovered)], unrecovered_counts));
+    groups.push(numeric_columns("", [lang.text(Phrase::CliSweepUnrecovered)], unrecovered_counts));
 
-    groups.push(text_column(lang.say(Phrase::CliSweepLeaders), results.rows().map(format_final_leaders)));
+    groups.push(text_column(lang.text(Phrase::CliSweepLeaders), results.rows().map(format_final_leaders)));
     groups
 }
 
@@ -69,7 +69,7 @@ fn quantile_columns<'a>(
     lang: Lang,
 ) -> ColumnGroup {
     let rows = distributions.filter_map(|distribution| distribution.format_quantiles(format_value));
-    numeric_columns(lang.say(heading), QUANTILE_LABELS.map(|name| lang.say(name)), rows)
+    numeric_columns(lang.text(heading), QUANTILE_LABELS.map(|name| lang.text(name)), rows)
 }
 
 fn text_column(name: &str, rows: impl Iterator<Item = String>) -> ColumnGroup {

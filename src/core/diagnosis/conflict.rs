@@ -8,7 +8,7 @@ use super::monitor::{Monitor, is_check_cleared};
 use super::wording::name;
 use crate::input::cluster::QuorumClaim;
 use crate::input::observation::{Answer, Fact, Message, Observation, parse_rank_placeholder};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Two observations that cannot both be current.
 pub(super) struct Conflict<'a> {
@@ -59,7 +59,7 @@ impl<'a> Conflict<'a> {
         Self::new(Phrase::ConflictStorm, "", [stable_quorum, election])
     }
 
-    pub(crate) fn describe(&self, files: &[String]) -> Said {
+    pub(crate) fn describe(&self, files: &[String]) -> LocalizedText {
         let [first, second] = self.sides.map(|side| files.get(side.source.file).cloned().unwrap_or_default());
         self.phrase.with("mon", name(self.monitor_name)).with("first", first).with("second", second)
     }

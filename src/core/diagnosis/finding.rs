@@ -11,10 +11,10 @@ use super::report::Options;
 use super::rules::{Confidence, Detection, FindingRole, Rule, RuleMatch, Severity, Step, StepCondition, StepScope};
 use super::wording::{format_duration, names};
 use crate::input::detail::Detail;
-use crate::input::logs::{Kind, When};
+use crate::input::logs::{Kind, TimeBounds};
 use crate::input::observation::{Evidence, Fact, Message, Observation, Period, StepResult};
 use crate::shell::{Command, CommandTarget};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 
 /// One conclusion of the diagnosis, with its evidence and next steps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -45,7 +45,7 @@ pub struct Finding {
 
 impl Finding {
     /// The title as a sentence.
-    pub(crate) fn title_sentence(&self) -> Said {
+    pub(crate) fn title_sentence(&self) -> LocalizedText {
         let mut title = self.title.clone();
         if !title.starts_with("mon.")
             && let Some(first_letter) = title.get_mut(..1)
@@ -92,7 +92,7 @@ pub struct Occurrence {
     pub period_ms: Option<u64>,
     pub text: String,
     #[serde(skip)]
-    pub(crate) span: When,
+    pub(crate) span: TimeBounds,
 }
 
 /// A line of input that is quoted as evidence.
@@ -199,8 +199,8 @@ impl FindingWriter<'_> {
     pub(crate) fn quote(&self, observation: &Observation) -> Quote {
         let source = &observation.source;
         let text = match (&observation.fact, self.evidence.quoted_text(source)) {
-            (Fact::NoAnswer, "") => self.options.lang.say(Phrase::ReportEmptyFile),
-            (Fact::Message(Message::Unrecognized, _), "") => self.options.lang.say(Phrase::ReportWithheld),
+            (Fact::NoAnswer, "") => self.options.lang.text(Phrase::ReportEmptyFile),
+            (Fact::Message(Message::Unrecognized, _), "") => self.options.lang.text(Phrase::ReportWithheld),
             (_, text) => text,
         };
         Quote {
@@ -233,7 +233,7 @@ impl FindingWriter<'_> {
         let from = period.first.in_zone(self.options.zone);
         let to = period.last.in_zone(self.options.zone);
         let interval_us = mean_interval_us(period, count);
-        let text: Said = if from == to {
+        let text: LocalizedText = if from == to {
             Phrase::verbatim("{from}").into()
         } else if let Some(interval_us) = interval_us {
             let span = format_duration(interval_us as f64 / 1e6);
@@ -248,7 +248,7 @@ impl FindingWriter<'_> {
             count,
             period_ms: interval_us.map(|interval_us| interval_us.unsigned_abs() / 1_000),
             text: text.with("from", from).with("to", to).text(self.options.lang),
-            span: When { from: period.first, to: period.last },
+            span: TimeBounds { from: period.first, to: period.last },
         }
     }
 
@@ -397,7 +397,7 @@ pub(super) fn render_step<'a>(
     }
 
     let is_for_unnamed_subject = monitors == [""] && step.scope != StepScope::Peers;
-    let host: Said = match targets {
+    let host: LocalizedText = match targets {
         [""] if is_for_unnamed_subject => Phrase::StepOwnHost.into(),
         [""] | [_, _, ..] => Phrase::ReportEachHost.into(),
         _ => Phrase::ReportHost.with("mon", names(targets)),

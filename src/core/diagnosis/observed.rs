@@ -8,7 +8,7 @@ use super::{Cause, Confidence, MonitorStatus};
 use crate::input::cluster::QuorumClaim;
 use crate::input::observation::{Evidence, Fact, Observation};
 use crate::mon::State;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// If a monitor's log ends more than this long before the other logs, its last logged state is considered outdated.
 const MAX_LOG_LAG_US: i64 = 10_000_000;
@@ -192,7 +192,7 @@ fn describe_state<'a>(
     observed: &ObservedMonitor,
     monitor: &Monitor<'a>,
     writer: &FindingWriter<'a>,
-) -> (Said, Option<&'a Observation>) {
+) -> (LocalizedText, Option<&'a Observation>) {
     if is_disputed(monitor, writer.cluster) {
         return (Phrase::StatusConflict.into(), None);
     }

@@ -11,7 +11,7 @@ use crate::experiment::{Baseline, Recovery};
 use crate::mon::{MonId, Span};
 use crate::scenario::{Origin, Scenario};
 use crate::sim::Action;
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 
 /// How long a restarted daemon is down. Keep in sync with the phrases `PredictedRestart` and `DiagnosisRestart`.
 const RESTART_DOWNTIME: Span = Span::from_secs(5);
@@ -36,7 +36,7 @@ pub(crate) struct Outage {
 }
 
 impl Outage {
-    pub(crate) fn describe_range(&self) -> Said {
+    pub(crate) fn describe_range(&self) -> LocalizedText {
         let [from_ms, to_ms] = self.range_ms;
         Phrase::ReportRange.with("from", from_ms / 1_000).with("to", to_ms / 1_000)
     }
@@ -97,14 +97,14 @@ impl<'a> Simulator<'a> {
     fn simulate_phase(&self, actions: &[(Span, Action)], phase: Span) -> Option<(MonId, u64)> {
         let delayed_actions: TimedActions =
             actions.iter().map(|(offset, action)| (*offset + phase, action.clone())).collect();
-        let Recovery { leads, outage, .. } = self.baseline.simulate(&delayed_actions);
+        let Recovery { leader, outage, .. } = self.baseline.simulate(&delayed_actions);
 
         // If the cluster starts without a quorum, the measured outage includes the added delay, so subtract it.
         let outage = if self.baseline.leader().is_some() { outage } else { outage - phase };
-        Some((leads?, outage.as_micros() / 1_000))
+        Some((leader?, outage.as_micros() / 1_000))
     }
 
-    pub(crate) fn describe_start(&self, monitors: &[MonId], outage: Option<&Outage>) -> Said {
+    pub(crate) fn describe_start(&self, monitors: &[MonId], outage: Option<&Outage>) -> LocalizedText {
         let started_names = names(&monitors.iter().map(|monitor| self.name(*monitor)).collect::<Vec<_>>());
         match outage {
             Some(outage) => Phrase::DiagnosisCure
@@ -149,8 +149,8 @@ fn predict_recovery(report: &Report, scenario: &Scenario, down: &[MonId], lang: 
     }
 
     let simulator = Simulator::new(scenario);
-    let majority = scenario.seats() / 2 + 1;
-    let running_count = scenario.seats().saturating_sub(down.len());
+    let majority = scenario.monmap_size() / 2 + 1;
+    let running_count = scenario.monmap_size().saturating_sub(down.len());
     let mons_to_start: Vec<MonId> = stopped_names
         .into_iter()
         .filter_map(|name| simulator.find_mon(name))
@@ -167,7 +167,7 @@ fn predict_recovery(report: &Report, scenario: &Scenario, down: &[MonId], lang: 
 }
 
 /// Returns a warning for each host or site that has several of the `members`, and whose failure would end the quorum.
-pub(crate) fn shared_location_warnings(scenario: &Scenario, members: &[String]) -> Vec<Said> {
+pub(crate) fn shared_location_warnings(scenario: &Scenario, members: &[String]) -> Vec<LocalizedText> {
     let mut hosts = Vec::new();
     let mut sites = Vec::new();
     for monitor in scenario.monitors.iter().filter(|monitor| members.contains(&monitor.name)) {
@@ -179,7 +179,7 @@ pub(crate) fn shared_location_warnings(scenario: &Scenario, members: &[String]) 
         }
     }
 
-    let tolerated_failures = members.len().saturating_sub(scenario.seats() / 2 + 1);
+    let tolerated_failures = members.len().saturating_sub(scenario.monmap_size() / 2 + 1);
     let mut warnings = Vec::new();
     for (phrase, locations) in [(Phrase::DiagnosisOneHost, hosts), (Phrase::DiagnosisOneSite, sites)] {
         for Location { place, monitors } in locations {

@@ -20,7 +20,7 @@ use crate::input::logs::Run;
 use crate::input::observation::{Evidence, Fact, Observation};
 use crate::scenario::{Scenario, is_placeholder_name};
 use crate::shell::{Install, Method};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 
 #[derive(Clone, Debug, Default)]
 pub struct Options {
@@ -244,13 +244,13 @@ fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
     let mut unchecked = Vec::new();
     for (topic, is_checked) in topics {
         if is_checked {
-            checked.push(lang.say(topic));
+            checked.push(lang.text(topic));
         } else {
-            unchecked.push(lang.say(topic));
+            unchecked.push(lang.text(topic));
         }
     }
 
-    let comma = lang.say(Phrase::ListComma);
+    let comma = lang.text(Phrase::ListComma);
     Phrase::ReportChecked.with("checked", checked.join(comma)).with("unchecked", unchecked.join(comma)).text(lang)
 }
 
@@ -335,7 +335,12 @@ fn is_health_in_doubt(cluster: &Cluster<'_>, quorum: &QuorumClaim<'_>) -> bool {
     has_error || has_vague_check || has_new_check
 }
 
-fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, options: &Options) -> Vec<Said> {
+fn collect_notes(
+    cluster: &Cluster<'_>,
+    evidence: &Evidence,
+    is_inconclusive: bool,
+    options: &Options,
+) -> Vec<LocalizedText> {
     let verdict = &cluster.verdict;
     let mut notes = Vec::new();
 
@@ -372,7 +377,7 @@ fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bo
     notes
 }
 
-fn other_cluster_note(cluster: &Cluster<'_>) -> Option<Said> {
+fn other_cluster_note(cluster: &Cluster<'_>) -> Option<LocalizedText> {
     let expected_fsid = cluster.fsid();
     let is_foreign_quorum = |observation: &&Observation| {
         let fsid = observation.monmap().and_then(|monmap| monmap.fsid.as_deref());
@@ -389,7 +394,7 @@ fn other_cluster_note(cluster: &Cluster<'_>) -> Option<Said> {
 }
 
 /// Says when the logs end, and how any status output relates to them.
-fn logs_end_note(cluster: &Cluster<'_>, zone: i64) -> Option<Said> {
+fn logs_end_note(cluster: &Cluster<'_>, zone: i64) -> Option<LocalizedText> {
     let logs_end = cluster.logs_end?;
     if !cluster.verdict.conflicts.is_empty() {
         return None;

@@ -7,7 +7,7 @@ use super::wording::{join_names, name, names};
 use crate::diagnosis::Cause;
 use crate::input::cluster::QuorumClaim;
 use crate::input::observation::Fact;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// How many monitor failures the current quorum can survive.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,7 +96,7 @@ impl Tolerance {
         matches!(self, Self::Critical { .. } | Self::UncertainWithBrokenLink | Self::UnknownElectionRules)
     }
 
-    pub(super) fn describe(&self) -> Said {
+    pub(super) fn describe(&self) -> LocalizedText {
         match self {
             Self::AnyMembers(0) => Phrase::DiagnosisNoSpare.into(),
             Self::NoSpareInQuorum => Phrase::ToleranceNoSpareInQuorum.into(),

@@ -10,7 +10,7 @@ use super::wording::{format_duration, join_names, name, names};
 use crate::input::cluster::QuorumClaim;
 use crate::input::observation::Observation;
 use crate::mon::State;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct QuorumSummary {
@@ -73,7 +73,11 @@ fn is_summary_below_status(output: &Observation, cluster: &Cluster<'_>) -> bool 
     })
 }
 
-fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<&Tolerance>, zone: i64) -> (Said, Option<Said>) {
+fn headline_and_detail(
+    cluster: &Cluster<'_>,
+    tolerance: Option<&Tolerance>,
+    zone: i64,
+) -> (LocalizedText, Option<LocalizedText>) {
     match cluster.verdict.state {
         QuorumState::Shown => describe_shown(cluster, tolerance, zone),
         QuorumState::Unstable => describe_unstable(cluster),
@@ -82,7 +86,11 @@ fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<&Tolerance>, zon
     }
 }
 
-fn describe_shown(cluster: &Cluster<'_>, tolerance: Option<&Tolerance>, zone: i64) -> (Said, Option<Said>) {
+fn describe_shown(
+    cluster: &Cluster<'_>,
+    tolerance: Option<&Tolerance>,
+    zone: i64,
+) -> (LocalizedText, Option<LocalizedText>) {
     let Some(claim) = &cluster.verdict.last_quorum else {
         return (Phrase::SummaryLoggedUnlisted.into(), describe_logged_role(cluster, zone));
     };
@@ -98,7 +106,7 @@ fn describe_shown(cluster: &Cluster<'_>, tolerance: Option<&Tolerance>, zone: i6
     (headline, tolerance.map(Tolerance::describe))
 }
 
-fn describe_unstable(cluster: &Cluster<'_>) -> (Said, Option<Said>) {
+fn describe_unstable(cluster: &Cluster<'_>) -> (LocalizedText, Option<LocalizedText>) {
     let storm_elections = &cluster.verdict.storm_elections;
     let detail = last_listed_quorum(cluster).map(|claim| Phrase::SummaryLast.with("quorum", describe_quorum(claim)));
 
@@ -116,7 +124,7 @@ fn describe_unstable(cluster: &Cluster<'_>) -> (Said, Option<Said>) {
     (headline, detail)
 }
 
-fn describe_lost(cluster: &Cluster<'_>, zone: i64) -> (Said, Option<Said>) {
+fn describe_lost(cluster: &Cluster<'_>, zone: i64) -> (LocalizedText, Option<LocalizedText>) {
     let (headline, detail) = match cluster.quorum() {
         Some(minority) => (
             Phrase::SummaryMinority.with("count", minority.members.len() as u64),
@@ -128,7 +136,7 @@ fn describe_lost(cluster: &Cluster<'_>, zone: i64) -> (Said, Option<Said>) {
     (headline.with("size", size).with("needed", size / 2 + 1), detail)
 }
 
-fn describe_lost_monitors(cluster: &Cluster<'_>, zone: i64) -> Option<Said> {
+fn describe_lost_monitors(cluster: &Cluster<'_>, zone: i64) -> Option<LocalizedText> {
     let lost_monitors = &cluster.verdict.lost_monitors;
     let outage_sentence = describe_outage(cluster, zone);
     if let Some((outage_monitors, _)) = &cluster.verdict.outage
@@ -144,7 +152,7 @@ fn describe_lost_monitors(cluster: &Cluster<'_>, zone: i64) -> Option<Said> {
     Some(join_sentences(counts_sentence, outage_sentence))
 }
 
-fn describe_unknown(cluster: &Cluster<'_>, zone: i64) -> (Said, Option<Said>) {
+fn describe_unknown(cluster: &Cluster<'_>, zone: i64) -> (LocalizedText, Option<LocalizedText>) {
     if let Some(claim) = cluster.quorum()
         && claim.is_from_log()
     {
@@ -168,19 +176,19 @@ fn last_listed_quorum<'a, 'b>(cluster: &'b Cluster<'a>) -> Option<&'b QuorumClai
     cluster.verdict.last_quorum.as_ref().filter(|claim| !claim.members.is_empty())
 }
 
-fn describe_outage(cluster: &Cluster<'_>, zone: i64) -> Option<Said> {
+fn describe_outage(cluster: &Cluster<'_>, zone: i64) -> Option<LocalizedText> {
     let (monitors, start) = cluster.verdict.outage.as_ref()?;
     let duration = format_duration(cluster.logs_end?.since(*start) as f64 / 1e6);
     Some(Phrase::SummaryOutage.with("mons", names(monitors)).with("span", duration).with("time", start.in_zone(zone)))
 }
 
-fn describe_logged_role(cluster: &Cluster<'_>, zone: i64) -> Option<Said> {
+fn describe_logged_role(cluster: &Cluster<'_>, zone: i64) -> Option<LocalizedText> {
     let (observation, state) = cluster.verdict.in_quorum_evidence?;
     let phrase = if state == State::Leader { Phrase::SummaryWasLeader } else { Phrase::SummaryWasPeon };
     Some(phrase.with("mon", names(&observation.monitors)).with("time", format_time(observation, zone)))
 }
 
-fn describe_logged_quorum(phrase: Phrase, claim: &QuorumClaim<'_>, zone: i64) -> Said {
+fn describe_logged_quorum(phrase: Phrase, claim: &QuorumClaim<'_>, zone: i64) -> LocalizedText {
     phrase.with("quorum", describe_quorum(claim)).with("time", format_time(claim.observation, zone))
 }
 
@@ -188,7 +196,7 @@ fn format_time(observation: &Observation, zone: i64) -> String {
     observation.at().map(|at| at.in_zone(zone)).unwrap_or_default()
 }
 
-fn join_sentences(first: Said, second: Option<Said>) -> Said {
+fn join_sentences(first: LocalizedText, second: Option<LocalizedText>) -> LocalizedText {
     match second {
         Some(second) => Phrase::ReportSentences.with("first", first).with("second", second),
         None => first,
@@ -196,7 +204,7 @@ fn join_sentences(first: Said, second: Option<Said>) -> Said {
 }
 
 /// Describes a quorum: `2 of 3 (mon.a leads, with mon.b)`.
-fn describe_quorum(claim: &QuorumClaim<'_>) -> Said {
+fn describe_quorum(claim: &QuorumClaim<'_>) -> LocalizedText {
     let peons: Vec<&String> = claim.members.iter().filter(|member| Some(member.as_str()) != claim.leader).collect();
     let members = match claim.leader {
         Some(leader) if peons.is_empty() => Phrase::SummaryLeadsAlone.with("leader", name(leader)),
@@ -214,7 +222,7 @@ fn describe_quorum(claim: &QuorumClaim<'_>) -> Said {
 }
 
 /// Suggests how many of the missing monitors to start, unless a majority needs all of them.
-fn suggest_monitors_to_start(cluster: &Cluster<'_>, minority: &QuorumClaim<'_>) -> Option<Said> {
+fn suggest_monitors_to_start(cluster: &Cluster<'_>, minority: &QuorumClaim<'_>) -> Option<LocalizedText> {
     let members = cluster.monmap?.members.iter().map(|member| member.name.as_str());
     let missing_monitors: Vec<&str> = members.filter(|name| !minority.contains(name)).collect();
 

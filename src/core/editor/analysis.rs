@@ -10,7 +10,7 @@ use crate::scenario::mistakes::all_warnings;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{Origin, Scenario};
-use crate::text::Said;
+use crate::text::LocalizedText;
 
 /// The result of parsing the editor's text: the runnable scenario, and any errors and warnings.
 #[derive(Default)]
@@ -19,7 +19,7 @@ pub struct Analysis {
     pub scenario: Option<Scenario>,
     pub problems: Vec<EditorProblem>,
     /// Remarks on a scenario that is valid, but may not do what its author intends.
-    pub warnings: Vec<Said>,
+    pub warnings: Vec<LocalizedText>,
     /// The indexes of the lines that were left out of the scenario because of errors.
     pub skipped_lines: BTreeSet<usize>,
     /// Whether the text contains a secret key, or was imported from a real cluster.

@@ -2,8 +2,8 @@
 
 use super::Draft;
 use crate::mon::Time;
-use crate::player::{Met, Player};
-use crate::text::Said;
+use crate::player::{ExpectationStatus, Player};
+use crate::text::LocalizedText;
 
 /// Maximum number of simulation steps before the check gives up.
 const MAX_STEPS: usize = 2_000_000;
@@ -33,23 +33,23 @@ impl ExpectationCheck {
                 self.player.advance_to(self.end.just_after());
                 return true;
             }
-            self.player.go_on();
+            self.player.process_next();
         }
 
         self.steps_taken += steps;
-        self.steps_taken >= MAX_STEPS || self.player.score().is_final()
+        self.steps_taken >= MAX_STEPS || self.player.expectations().is_final()
     }
 
     /// Returns the warnings about expectations that hold, but probably not as intended.
-    pub fn warnings(&self) -> impl Iterator<Item = Said> {
-        (0..self.player.score().rows().len()).filter_map(|index| self.player.expectation_warning(index))
+    pub fn warnings(&self) -> impl Iterator<Item = LocalizedText> {
+        (0..self.player.expectations().rows().len()).filter_map(|index| self.player.expectation_warning(index))
     }
 
     /// Returns the line index and result of each expectation. `draft` must still describe the scenario that was
     /// checked, but its lines may have moved.
-    pub fn results(&self, draft: &Draft) -> Vec<(usize, Met)> {
+    pub fn results(&self, draft: &Draft) -> Vec<(usize, ExpectationStatus)> {
         let line_indices = draft.analysis.expectation_lines.iter().copied();
-        let results = self.player.score().rows().iter().map(|(_, result)| *result);
+        let results = self.player.expectations().rows().iter().map(|(_, result)| *result);
         line_indices.zip(results).collect()
     }
 }

@@ -19,7 +19,7 @@ use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::format_duration;
 use crate::scenario::{By, Scenario, Scripted};
 use crate::sim::Action;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 use analysis::Analysis;
 use assist::TextEdit;
 
@@ -64,7 +64,7 @@ impl Draft {
     pub fn from_run(player: &Player, source: Option<&str>) -> Self {
         // Start from the scenario without the user's actions, which `record_changes` adds below.
         let keep_user_actions = false;
-        let scenario = player.begun_anew(keep_user_actions);
+        let scenario = player.rerun_scenario(keep_user_actions);
         let text = if let Some(source) = source
             && describes_scenario(source, &scenario)
         {
@@ -120,7 +120,7 @@ impl Draft {
     }
 
     /// Says what [`Self::valid_text`] leaves out because of errors.
-    pub fn omission(&self) -> Option<Said> {
+    pub fn omission(&self) -> Option<LocalizedText> {
         if self.analysis.scenario.is_none() {
             return Some(Phrase::EditorCannotShare.into());
         }
@@ -133,7 +133,7 @@ impl Draft {
             count => return Some(Phrase::EditorSkipsMany.with("count", count as u64)),
         };
         let line_numbers = skipped_lines.iter().map(|index| Phrase::verbatim("{n}").with("n", *index as u64 + 1));
-        Some(phrase.with("lines", Said::list(line_numbers, Phrase::ListAnd)))
+        Some(phrase.with("lines", LocalizedText::list(line_numbers, Phrase::ListAnd)))
     }
 
     /// Writes the user's actions and overlay changes into the text. `player` must be playing [`Self::run`].

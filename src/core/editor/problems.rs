@@ -8,7 +8,7 @@ use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use crate::scenario::format::text::{has_valid_syntax, quote, statement_keyword};
 use crate::scenario::recovery::{PartialParse, parse_with_recovery};
 use crate::scenario::syntax::DocError;
-use crate::text::{Arg, Phrase, Said};
+use crate::text::{Arg, LocalizedText, Phrase};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EditorProblem {
@@ -16,7 +16,7 @@ pub struct EditorProblem {
     pub line: Option<usize>,
     /// The bytes of the text to underline.
     pub range: Range<usize>,
-    pub message: Said,
+    pub message: LocalizedText,
     pub fix: Option<TextEdit>,
 }
 
@@ -47,12 +47,12 @@ pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: O
     problems
 }
 
-const fn document_problem(message: Said, fix: Option<TextEdit>) -> EditorProblem {
+const fn document_problem(message: LocalizedText, fix: Option<TextEdit>) -> EditorProblem {
     EditorProblem { line: None, range: 0..0, message, fix }
 }
 
 fn problem_from_error(error: &DocError, text: &str, lines: &[(usize, &str)]) -> EditorProblem {
-    let message = error.said.clone();
+    let message = error.message.clone();
     let line_number = error.line as usize;
     if !(1..=lines.len()).contains(&line_number) {
         return problem_without_line(message, text);
@@ -71,7 +71,7 @@ fn problem_from_error(error: &DocError, text: &str, lines: &[(usize, &str)]) -> 
     EditorProblem { line: Some(line_index), range: to_absolute(word_range), message, fix }
 }
 
-fn problem_without_line(message: Said, text: &str) -> EditorProblem {
+fn problem_without_line(message: LocalizedText, text: &str) -> EditorProblem {
     let lacks_monitors = message == Phrase::DocEmpty.into() || message == Phrase::DocMissing.with("name", "monitors");
     if lacks_monitors {
         document_problem(Phrase::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")))
@@ -91,7 +91,11 @@ fn word_at(line: &str, column: u32) -> Range<usize> {
 }
 
 /// Returns the parser's suggested replacement, or else a common correction that makes the line parse.
-fn suggest_replacement(message: &Said, line: &str, word_range: Range<usize>) -> Option<(Range<usize>, String)> {
+fn suggest_replacement(
+    message: &LocalizedText,
+    line: &str,
+    word_range: Range<usize>,
+) -> Option<(Range<usize>, String)> {
     let text_argument = |name| match message.value(name) {
         Some(Arg::Text(text)) => Some(text.clone()),
         _ => None,

@@ -8,7 +8,7 @@ use super::assist::{Completion, highlight};
 use super::expectations::ExpectationCheck;
 use super::*;
 use crate::mon::MonId;
-use crate::player::Met;
+use crate::player::ExpectationStatus;
 use crate::scenario::format::round_trip_test;
 use crate::scenario::format::text::outline::TokenRole;
 use crate::scenario::format::usage::action_usages;
@@ -168,7 +168,7 @@ fn current_line_and_expectation_results_have_the_right_indexes() {
     assert_eq!([9_999, 10_000, 30_000].map(current_line_at), [None, Some(2), Some(3)]);
     let mut check = ExpectationCheck::new(&draft);
     while !check.advance(10) {}
-    assert_eq!(check.results(&draft), [(4, Met::Yes), (1, Met::No)]);
+    assert_eq!(check.results(&draft), [(4, ExpectationStatus::Passed), (1, ExpectationStatus::Failed)]);
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn every_story_opens_as_written_and_its_expectations_hold() {
         assert_eq!((draft.text(), underlined_words(&draft)), (entry.text, vec![]));
         let mut check = ExpectationCheck::new(&draft);
         while !check.advance(1_000) {}
-        assert!(check.results(&draft).iter().all(|(_, result)| *result == Met::Yes), "{}", entry.slug);
+        assert!(check.results(&draft).iter().all(|(_, result)| *result == ExpectationStatus::Passed), "{}", entry.slug);
     }
 }
 

@@ -3,7 +3,7 @@
 use super::settle::{RecoveryRun, SettlingRun, without_script};
 use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
-use crate::scenario::{By, Led, Origin, Scenario, Scripted};
+use crate::scenario::{By, Origin, ReportedLeader, Scenario, Scripted};
 use crate::sim::Action;
 
 /// The time at which actions start if the cluster cannot elect a leader. It allows for several rounds of probes.
@@ -21,11 +21,11 @@ pub struct Baseline {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recovery {
     /// The final leader. `None` if there is no quorum, or if elections keep repeating.
-    pub leads: Option<MonId>,
+    pub leader: Option<MonId>,
     /// How long map updates were blocked, from the first action on.
     pub outage: Span,
     /// The time from the last action to the final quorum.
-    pub settles: Span,
+    pub settle_time: Span,
 }
 
 impl Baseline {
@@ -48,7 +48,7 @@ impl Baseline {
     }
 
     /// Returns the time that action delays are relative to.
-    pub(crate) const fn at(&self) -> Time {
+    pub(crate) const fn start_time(&self) -> Time {
         self.simulation.now()
     }
 
@@ -56,7 +56,7 @@ impl Baseline {
     pub fn simulate(&self, actions: &[(Span, Action)]) -> Recovery {
         let mut simulation = self.simulation.clone();
         for (delay, action) in actions {
-            simulation.advance_to(self.at() + *delay);
+            simulation.advance_to(self.start_time() + *delay);
             if simulation.apply(action).is_err() {
                 break;
             }
@@ -67,16 +67,16 @@ impl Baseline {
         while run.step() {}
 
         Recovery {
-            leads: run.quorum.map(|quorum| quorum.leader),
+            leader: run.quorum.map(|quorum| quorum.leader),
             outage: run.world().unwritable() - self.simulation.world.unwritable(),
-            settles: run.quorum_changed_at.since(last_action_at),
+            settle_time: run.quorum_changed_at.since(last_action_at),
         }
     }
 
     /// Returns a scenario that reproduces the run of [`Self::simulate`] with these actions.
     pub(crate) fn document(&self, actions: &[(Span, Action)]) -> Scenario {
         let to_script_entry = |(delay, action): &(Span, Action)| Scripted {
-            at: self.at() + *delay,
+            at: self.start_time() + *delay,
             action: action.clone(),
             by: By::Author,
         };
@@ -89,8 +89,10 @@ impl Baseline {
 /// reported epoch.
 ///
 /// Returns `None` if the cluster has no quorum, was not imported, or is from a saved run, which is already adjusted.
-pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
-    if scenario.engine.is_some() || matches!(scenario.origin, Origin::Written | Origin::Ceph { led: Led::Nobody, .. }) {
+pub fn match_imported_status(scenario: &mut Scenario) -> Option<(Time, MonId)> {
+    if scenario.engine.is_some()
+        || matches!(scenario.origin, Origin::Written | Origin::Ceph { leader: ReportedLeader::OutOfQuorum, .. })
+    {
         return None;
     }
 

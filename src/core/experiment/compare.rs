@@ -7,7 +7,7 @@ use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::scenario::{By, Change, Scenario, Scripted};
 use crate::sim::Action;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Minimum time for which two runs must differ before that is reported. Random latencies alone make two elections end
 /// at slightly different times.
@@ -31,7 +31,7 @@ pub struct Comparison {
     cutoff: Option<Time>,
     end: Time,
     first_difference: Option<Time>,
-    warnings: Vec<Said>,
+    warnings: Vec<LocalizedText>,
 }
 
 impl Comparison {
@@ -113,7 +113,7 @@ impl Comparison {
     ///
     /// # Errors
     /// Fails if only one of the runs can perform the action.
-    pub fn for_both(&self, at: Time, action: Action, uses_second_ids: bool) -> Result<Action, Said> {
+    pub fn for_both(&self, at: Time, action: Action, uses_second_ids: bool) -> Result<Action, LocalizedText> {
         let source_scenario = if uses_second_ids { &self.second } else { &self.first };
         let name_of = |mon: MonId| source_scenario.monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
         let id_in = |scenario: &Scenario, mon: MonId| find_monitor(scenario, name_of(mon));
@@ -148,7 +148,7 @@ impl Comparison {
     }
 
     /// Warnings about the compared settings, for example that one of them has no effect.
-    pub fn warnings(&self) -> &[Said] {
+    pub fn warnings(&self) -> &[LocalizedText] {
         &self.warnings
     }
 
@@ -163,7 +163,7 @@ fn find_monitor(scenario: &Scenario, name: &str) -> Option<MonId> {
 }
 
 /// Reads the scenario's `compare real` line, if it has one.
-fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, Said>> {
+fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, LocalizedText>> {
     scenario.compare.iter().find_map(|change| match change {
         Change::Real(text) => Some(RealRun::parse(text, scenario.monitors.len())),
         _ => None,

@@ -1,7 +1,7 @@
 //! Limits on the size of an experiment.
 
 use crate::mon::Time;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Maximum number of runs in one experiment, summed over its variants.
 pub(crate) const MAX_RUNS: u32 = 10_000_000;
@@ -13,7 +13,7 @@ const MAX_SIMULATED_SECONDS: u64 = 1_000_000_000;
 pub(super) const MAX_EVENTS_PER_RUN: u32 = 20_000_000;
 
 /// Checks that `run_count` runs, each simulated up to `until`, are within the limits.
-pub(super) fn check(run_count: u64, until: Time) -> Result<(), Said> {
+pub(super) fn check(run_count: u64, until: Time) -> Result<(), LocalizedText> {
     if run_count == 0 || run_count > MAX_RUNS.into() {
         return Err(Phrase::ExperimentRuns.with("runs", run_count).with("most", u64::from(MAX_RUNS)));
     }

@@ -23,11 +23,11 @@ mod sweep;
 mod warnings;
 mod what_if;
 
-pub use baseline::{Baseline, NO_LEADER_AT, Recovery, as_printed};
+pub use baseline::{Baseline, NO_LEADER_AT, Recovery, match_imported_status};
 pub use compare::{Comparison, first_difference};
 pub(crate) use limits::{MAX_UNTIL, MAX_VARIANTS};
 pub use outcome::Outcome;
 pub use presets::{GoalPreset, shorter_lease};
 pub use search::{FaultKind, Found, Scan, Search, SearchSpec};
 pub use sweep::{Bin, Distribution, Quantiles, Sweep, SweepSpec, Tally, Variant};
-pub use what_if::{Answer, Case, RUNS, Run, WhatIf};
+pub use what_if::{Case, OutageSummary, RUNS, Run, WhatIf};

@@ -22,7 +22,7 @@ pub fn sandbox_scenario() -> Scenario {
 /// Returns the time at which playback starts: after the initial election, unless the scenario is a lesson or a story
 /// about starting up.
 pub fn opening_time(scenario: &Scenario) -> Time {
-    if !scenario.asks.is_empty() {
+    if !scenario.questions.is_empty() {
         return Time::ZERO;
     }
     if !scenario.notes.is_empty() {

@@ -17,7 +17,7 @@ at 30s kill 0
 /// stalls.
 pub fn shorter_lease(lang: Lang) -> (Scenario, SweepSpec) {
     let Ok(scenario) = parse(STALL_THEN_CRASH) else { unreachable!("the preset is valid") };
-    let scenario = Scenario { title: lang.say(Phrase::SweepPresetTitle).to_owned(), ..scenario };
+    let scenario = Scenario { title: lang.text(Phrase::SweepPresetTitle).to_owned(), ..scenario };
     let until = Some(Time::from_ms(90_000));
     (scenario, SweepSpec { vary: vec!["mon_lease=2s,5s,10s".to_owned()], runs: 1_000, until })
 }

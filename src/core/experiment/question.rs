@@ -6,7 +6,7 @@ use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{By, Scenario, Scripted};
 use crate::sim::{Action, How};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// An added fault occurs at a multiple of this interval.
 const FAULT_TIME_GRANULARITY: Span = Span::from_secs(10);
@@ -23,7 +23,7 @@ pub enum FaultQuestionKind {
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultQuestion {
     pub topic: FaultQuestionKind,
-    pub text: Said,
+    pub text: LocalizedText,
     pub fault: Scripted,
 }
 

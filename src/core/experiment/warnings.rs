@@ -5,11 +5,11 @@ use crate::mon::Strategy;
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::{Change, Scenario, connectivity_caveat};
 use crate::sim::Action;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Returns warnings about the `variants` produced by applying `changes` to `base`. A warning about one setting names it
 /// in the `option` argument.
-pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Scenario]) -> Vec<Said> {
+pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Scenario]) -> Vec<LocalizedText> {
     // Omit warnings that also arise with the changed options at their defaults: the user saw those when loading the
     // scenario.
     let mut baseline = base.clone();
@@ -24,7 +24,8 @@ pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
     let remarks = variants.iter().flat_map(|variant| variant.remarks()).filter(|remark| !base_remarks.contains(remark));
     let overrides = variants.iter().flat_map(|variant| override_warnings(variant, changes));
     let scored_variants = variants.iter().filter(|variant| variant.strategy == Strategy::Connectivity);
-    let caveats = scored_variants.filter_map(|variant| connectivity_caveat(variant.oldest_release()).map(Said::from));
+    let caveats =
+        scored_variants.filter_map(|variant| connectivity_caveat(variant.oldest_release()).map(LocalizedText::from));
 
     let mut warnings = Vec::new();
     for warning in remarks.chain(overrides).chain(caveats) {
@@ -36,7 +37,7 @@ pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
 }
 
 /// Returns a warning for each changed setting that a scripted action later overrides for the whole cluster.
-fn override_warnings(scenario: &Scenario, changes: &[Change]) -> Vec<Said> {
+fn override_warnings(scenario: &Scenario, changes: &[Change]) -> Vec<LocalizedText> {
     let timeline = scenario.timeline();
     let mut warnings = Vec::new();
     for change in changes {

@@ -23,7 +23,7 @@ pub struct Run {
     /// When the monitors were lost.
     pub at: Time,
     /// The final leader and its quorum. `None` if there is no quorum, or if elections keep repeating.
-    pub leads: Option<(MonId, RankSet)>,
+    pub final_quorum: Option<(MonId, RankSet)>,
     /// How long map updates were blocked after the loss.
     pub outage: Span,
 }
@@ -33,7 +33,7 @@ pub struct Run {
 pub struct Case {
     pub lost: Vec<MonId>,
     /// How many members of the quorum remain.
-    pub left: usize,
+    pub survivor_count: usize,
     /// The finished runs. Empty if too few monitors remain for a majority, because such a case is not simulated.
     pub runs: Vec<Run>,
     pub done: bool,
@@ -41,30 +41,34 @@ pub struct Case {
 
 /// A summary of the outages in the runs of one case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct OutageSummary {
     /// The run with the median outage.
     pub run: Run,
     /// The shortest outage.
-    pub least: Span,
+    pub shortest: Span,
     /// The longest outage.
-    pub most: Span,
+    pub longest: Span,
 }
 
 impl Case {
     /// Summarizes the case's runs. Returns `None` until the case is done, and for a case without runs.
-    pub fn answer(&self) -> Option<Answer> {
+    pub fn summary(&self) -> Option<OutageSummary> {
         if !self.done {
             return None;
         }
 
         let mut runs = self.runs.clone();
         runs.sort_by_cached_key(|run| run.outage.as_micros());
-        Some(Answer { run: *runs.get(runs.len() / 2)?, least: runs.first()?.outage, most: runs.last()?.outage })
+        Some(OutageSummary {
+            run: *runs.get(runs.len() / 2)?,
+            shortest: runs.first()?.outage,
+            longest: runs.last()?.outage,
+        })
     }
 
     /// Whether every run ends with a leader. Returns `None` until the case is done.
     pub fn survives(&self) -> Option<bool> {
-        self.done.then(|| !self.runs.is_empty() && self.runs.iter().all(|run| run.leads.is_some()))
+        self.done.then(|| !self.runs.is_empty() && self.runs.iter().all(|run| run.final_quorum.is_some()))
     }
 }
 
@@ -136,12 +140,12 @@ impl WhatIf {
     }
 
     /// Whether the cluster fails to reach a stable quorum even when no monitor is killed.
-    pub const fn is_hopeless(&self) -> bool {
+    pub const fn never_settles(&self) -> bool {
         self.failed_to_settle
     }
 
     /// Returns the number of monitors in the settled quorum, which excludes running monitors that are out of quorum.
-    pub fn alive(&self) -> usize {
+    pub fn quorum_size(&self) -> usize {
         self.quorum_members.len()
     }
 
@@ -157,27 +161,27 @@ impl WhatIf {
 
     pub fn monmap_size(&self) -> usize {
         let monmap = self.baselines.first().and_then(|baseline| baseline.world.newest_map());
-        monmap.map_or(self.scenario.seats(), |monmap| monmap.len())
+        monmap.map_or(self.scenario.monmap_size(), |monmap| monmap.len())
     }
 
     /// Returns how many more monitor failures the cluster tolerates. With broken links, quorum can be lost even though
     /// a majority is still running.
-    pub fn spare(&self) -> usize {
-        let above_majority = self.alive().saturating_sub(self.needed());
+    pub fn tolerated_failures(&self) -> usize {
+        let above_majority = self.quorum_size().saturating_sub(self.needed());
         let quorum_loss_cases = self.cases.iter().filter(|case| case.survives() == Some(false));
         quorum_loss_cases.map(|case| case.lost.len() - 1).fold(above_majority, usize::min)
     }
 
     /// Returns the number of cases that are done.
-    pub fn answered(&self) -> usize {
+    pub fn finished_count(&self) -> usize {
         self.cases.iter().filter(|case| case.done).count()
     }
 
     /// Returns a placeholder run for a case that leaves no majority and is therefore not simulated. Returns `None`
     /// until the cluster has settled.
-    pub fn bare_run(&self) -> Option<Run> {
+    pub fn placeholder_run(&self) -> Option<Run> {
         let baseline = self.baselines.first()?;
-        Some(Run { at: baseline.now(), leads: None, outage: Span::ZERO })
+        Some(Run { at: baseline.now(), final_quorum: None, outage: Span::ZERO })
     }
 
     /// The scenario that replays a run.
@@ -237,7 +241,8 @@ impl WhatIf {
 
         let mut simulation = finished_run.simulation;
         simulation.advance_to(simulation.now());
-        let is_member = |mon: &MonId| simulation.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
+        let is_member =
+            |mon: &MonId| simulation.world.monmap_rank(*mon).is_some_and(|rank| quorum.members.contains(rank));
         self.quorum_members = running_monitors(&simulation.world).filter(is_member).collect();
 
         // The runs are identical up to here, so the cluster is checked and settled only once.
@@ -254,7 +259,7 @@ impl WhatIf {
         let baseline = &self.baselines[case.runs.len()];
         case.runs.push(Run {
             at: baseline.now(),
-            leads: finished_run.quorum.map(|quorum| (quorum.leader, quorum.members)),
+            final_quorum: finished_run.quorum.map(|quorum| (quorum.leader, quorum.members)),
             outage: finished_run.world().unwritable() - baseline.world.unwritable(),
         });
         case.done = case.runs.len() == RUNS;
@@ -267,7 +272,7 @@ impl WhatIf {
         let running_count = running_monitors(&self.baselines[0].world).count();
         let new_case = |lost: Vec<MonId>| {
             let lacks_majority = running_count - lost.len() < majority;
-            Case { left: members.len() - lost.len(), lost, runs: Vec::new(), done: lacks_majority }
+            Case { survivor_count: members.len() - lost.len(), lost, runs: Vec::new(), done: lacks_majority }
         };
 
         let singles = members.iter().map(|mon| vec![*mon]);

@@ -6,9 +6,9 @@ use crate::scenario::format::{read, text};
 use crate::scenario::syntax::DocError;
 use crate::scenario::{Scenario, read_change};
 use crate::sim::{Action, MonSpec};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::action_text;
-use crate::view::action_text::Telling;
+use crate::view::action_text::ActionForm;
 use crate::view::episodes::capitalize;
 
 /// How many words of an invalid action are searched for the start of a second action.
@@ -63,19 +63,19 @@ pub(super) fn parse_actions(
 }
 
 /// Returns the most helpful message for an action that the parser has rejected with `error`.
-fn explain_error(error: &DocError, action: &str, scenario: &Scenario) -> Said {
+fn explain_error(error: &DocError, action: &str, scenario: &Scenario) -> LocalizedText {
     if lacks_separator(action) {
         return Phrase::FigureNoSeparator.into();
     }
     // A monitor may be unknown because it could not be added.
     if let Err(cause) = monitors_after(action, scenario) {
-        return cause.said.clone();
+        return cause.message.clone();
     }
-    error.said.clone()
+    error.message.clone()
 }
 
 /// The text of an action's button, such as "Kill mon.a".
 pub fn action_label(action: &Action, scenario: &Scenario, lang: Lang) -> String {
     let name_of = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
-    capitalize(action_text::action(action, &name_of, Telling::Command, lang), lang)
+    capitalize(action_text::describe_action(action, &name_of, ActionForm::Command, lang), lang)
 }

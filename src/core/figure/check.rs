@@ -11,12 +11,12 @@ use super::subject::{Subject, link_ends};
 use crate::input::source_errors::{source_errors, syntax_tree};
 use crate::mon::Time;
 use crate::player::phases::Phases;
-use crate::player::{Met, Player};
+use crate::player::{ExpectationStatus, Player};
 use crate::scenario::format::read::{MonResolver, read_expectation};
 use crate::scenario::mistakes::{ambiguous_numbers, has_joined_lines, probable_mistakes};
-use crate::scenario::syntax::{DocError, Node, Place, Value};
+use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::scenario::{Expect, Scenario, When};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::code::Listings;
 
 /// The number of simulation steps after which the remaining `expect` lines are reported as unchecked.
@@ -45,11 +45,11 @@ impl Finding {
         Self { link: None, kind, error }
     }
 
-    fn warning(place: Place, message: Said) -> Self {
+    fn warning(place: Position, message: LocalizedText) -> Self {
         Self::about_figure(FindingKind::Warning, DocError::new(place, message))
     }
 
-    fn mistake(place: Place, message: impl Into<Said>) -> Self {
+    fn mistake(place: Position, message: impl Into<LocalizedText>) -> Self {
         Self::about_figure(FindingKind::ProbableMistake, DocError::new(place, message))
     }
 }
@@ -96,7 +96,7 @@ pub fn check_figure(
         let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
         match check_link(&spec, &links[index], &links[..index], &mut player, lang, &mut add_finding) {
             Ok(caption) => report.captions[index] = caption,
-            Err(error) if follows_buttons && error.said.contains(Phrase::FigureNoPhase) => {
+            Err(error) if follows_buttons && error.message.contains(Phrase::FigureNoPhase) => {
                 add_finding(FindingKind::ProbableMistake, error);
             }
             Err(error) => add_finding(FindingKind::Invalid, error),
@@ -176,7 +176,7 @@ fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], start: &Player) -> O
 
     let first_hidden_at = hidden_times.first()?;
     let phrase = if spec.has_steps { Phrase::FigureNoteSkipped } else { Phrase::FigureNoteNeedsSteps };
-    Some(Finding::warning(Place::NOWHERE, phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)))))
+    Some(Finding::warning(Position::NOWHERE, phrase.with("time", seconds(first_hidden_at.since(Time::ZERO)))))
 }
 
 /// Follows a link, and returns its final caption.
@@ -229,13 +229,13 @@ pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
     let mut findings = Vec::from_iter(check_line_breaks(text));
     if let Some(tree) = &tree {
         for message in probable_mistakes(scenario, tree) {
-            findings.push(Finding::mistake(Place::NOWHERE, message));
+            findings.push(Finding::mistake(Position::NOWHERE, message));
         }
         for (place, message) in ambiguous_numbers(tree) {
             findings.push(Finding::warning(place, message));
         }
         if let Some(message) = check_script(scenario) {
-            findings.push(Finding::warning(Place::NOWHERE, message));
+            findings.push(Finding::warning(Position::NOWHERE, message));
         }
     }
     findings.extend(check_expectations(scenario, tree.as_ref()));
@@ -247,29 +247,30 @@ fn check_expectations(scenario: &Scenario, tree: Option<&Value>) -> Vec<Finding>
     let mut player = Player::new(scenario.clone());
     // An expectation gets its result only after its time has passed.
     let end = scenario.expects.last().map_or(Time::ZERO, |expect| expect.when.time().just_after());
-    player.seek_on(end, MAX_STEPS);
+    player.seek_incrementally(end, MAX_STEPS);
 
     // Read all results first, because explaining a failure rewinds the player.
     let limit_reached_at = player.limit_reached_at();
-    let rows = player.score().rows().to_vec();
-    let warnings: Vec<Option<Said>> = (0..rows.len()).map(|index| player.expectation_warning(index)).collect();
+    let rows = player.expectations().rows().to_vec();
+    let warnings: Vec<Option<LocalizedText>> = (0..rows.len()).map(|index| player.expectation_warning(index)).collect();
 
     let mut findings = Vec::new();
     for (index, (expect, status)) in rows.into_iter().enumerate() {
-        let place = || tree.and_then(|tree| locate(&expect, tree, scenario)).unwrap_or(Place::NOWHERE);
+        let place = || tree.and_then(|tree| locate(&expect, tree, scenario)).unwrap_or(Position::NOWHERE);
         if let Some(message) = &warnings[index] {
             findings.push(Finding::warning(place(), message.clone()));
         }
 
-        let is_unchecked = status == Met::Open || limit_reached_at.is_some_and(|at| at < expect.when.time());
+        let is_unchecked =
+            status == ExpectationStatus::Pending || limit_reached_at.is_some_and(|at| at < expect.when.time());
         if is_unchecked {
             findings.push(Finding::mistake(place(), Phrase::ClaimUnchecked));
-        } else if status == Met::No {
+        } else if status == ExpectationStatus::Failed {
             seek_failure(&mut player, index, &expect);
             let claim = Claim {
                 text: scenario.named_expect_line(&expect),
                 is_negated: expect.never,
-                conditions: expect.what.clone(),
+                conditions: expect.conditions.clone(),
             };
             // Another seed can contradict a built-in scenario, but those claims are not the author's.
             let kind = if tree.is_some() { FindingKind::FalseClaim } else { FindingKind::ProbableMistake };
@@ -280,7 +281,7 @@ fn check_expectations(scenario: &Scenario, tree: Option<&Value>) -> Vec<Finding>
 }
 
 fn check_line_breaks(text: &str) -> Option<Finding> {
-    has_joined_lines(text).then(|| Finding::mistake(Place::NOWHERE, Phrase::FigureJoinedLines))
+    has_joined_lines(text).then(|| Finding::mistake(Position::NOWHERE, Phrase::FigureJoinedLines))
 }
 
 /// Moves to the moment at which the expectation at `index` fails. Only `by … never` fails before its time.
@@ -290,9 +291,9 @@ fn seek_failure(player: &mut Player, index: usize, expect: &Expect) {
     {
         player.restart();
         while player.next_at().is_some_and(|at| at <= deadline) {
-            player.go_on();
-            let (_, status) = player.score().rows()[index];
-            if status == Met::No {
+            player.process_next();
+            let (_, status) = player.expectations().rows()[index];
+            if status == ExpectationStatus::Failed {
                 return;
             }
         }
@@ -300,7 +301,7 @@ fn seek_failure(player: &mut Player, index: usize, expect: &Expect) {
     player.seek(expect.when.time());
 }
 
-fn locate(expect: &Expect, tree: &Value, scenario: &Scenario) -> Option<Place> {
+fn locate(expect: &Expect, tree: &Value, scenario: &Scenario) -> Option<Position> {
     let root = Node::root(tree);
     let list = root.get("expect")?;
 

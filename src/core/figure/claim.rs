@@ -4,7 +4,7 @@ use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::scenario::syntax::DocError;
 use crate::scenario::{Condition, Scenario, read_conditions};
-use crate::text::{Arg, Phrase, Said};
+use crate::text::{Arg, LocalizedText, Phrase};
 
 /// The conditions of `data-expect`, or of an `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,14 +21,14 @@ impl Claim {
     }
 
     /// Evaluates the claim at the position of `player`.
-    pub(crate) fn check(&self, player: &Player) -> Result<(), Said> {
+    pub(crate) fn check(&self, player: &Player) -> Result<(), LocalizedText> {
         let all_hold = player.satisfies_all(&self.conditions);
         let is_true = if self.is_negated { !all_hold } else { all_hold };
         if is_true { Ok(()) } else { Err(self.refutation(player)) }
     }
 
     /// Says what the cluster is doing instead.
-    pub(crate) fn refutation(&self, player: &Player) -> Said {
+    pub(crate) fn refutation(&self, player: &Player) -> LocalizedText {
         // Describe the first condition that fails or, in a negated claim, the first that holds.
         let culprit = self.conditions.iter().find(|condition| player.satisfies(condition) == self.is_negated);
         let description = culprit.and_then(|condition| describe(condition, player));
@@ -41,7 +41,7 @@ impl Claim {
 }
 
 /// Describes the part of the state that a condition tests, unless that is the quorum.
-fn describe(condition: &Condition, player: &Player) -> Option<Said> {
+fn describe(condition: &Condition, player: &Player) -> Option<LocalizedText> {
     let world = player.world();
     let now = player.now();
     let number = |value: u32| Arg::from(u64::from(value));
@@ -86,7 +86,7 @@ fn describe(condition: &Condition, player: &Player) -> Option<Said> {
     Some(Phrase::ClaimValue.with("subject", subject).with("value", value))
 }
 
-fn describe_quorum(player: &Player) -> Said {
+fn describe_quorum(player: &Player) -> LocalizedText {
     let world = player.world();
     let Some(leader_id) = world.leader() else { return Phrase::ClaimNoLeader.into() };
 

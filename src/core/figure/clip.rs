@@ -246,7 +246,7 @@ impl Clip {
         // A figure has no Why panel, which would explain that the reader's command has had no effect.
         let conclusion = phases.episodes.current(player).and_then(|episode| episode.conclusion);
         if conclusion.is_some_and(|conclusion| conclusion.has_uncommitted_request) {
-            caption.append(&Line::plain([" ", lang.say(Phrase::EndUncommitted)].concat()));
+            caption.append(&Line::plain([" ", lang.text(Phrase::EndUncommitted)].concat()));
         }
         caption
     }
@@ -261,7 +261,7 @@ impl Clip {
 
     /// Returns the times of the notes that describe this run. After the reader's own action, they may be false.
     pub fn note_times(&self, player: &Player) -> Vec<Time> {
-        if player.by_hand() == self.step_action_count { player.steps().collect() } else { Vec::new() }
+        if player.user_action_count() == self.step_action_count { player.steps().collect() } else { Vec::new() }
     }
 
     /// Returns how long playback pauses for the current note.
@@ -287,7 +287,7 @@ impl Clip {
 
     /// Returns the author's note to show now. A note is hidden once its phase ends, or a link or button acts.
     pub(crate) fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
-        let note_index = player.step_told()?;
+        let note_index = player.current_step()?;
         let note_time = *self.note_times(player).get(note_index)?;
         let now = player.now();
         if player.script().iter().any(|entry| entry.by == By::User && (note_time..=now).contains(&entry.at)) {

@@ -36,7 +36,7 @@ impl Cue {
             return play(spec, &link, &mut current.clone());
         };
 
-        let run = if player.by_hand() == 0 { spec.scenario.clone() } else { player.single_run_document() };
+        let run = if player.user_action_count() == 0 { spec.scenario.clone() } else { player.single_run_document() };
         let restore = Some((run, player.now()));
         let cue = play(spec, &link, &mut player)?;
         Ok(Self { restore, ..cue })

@@ -63,7 +63,7 @@ impl Ending {
 
         // Under random loss, the quorum can fail again at any time.
         player.seek(at);
-        if let Some(change) = player.reigns().iter().find(|period| period.at > concluded_at) {
+        if let Some(change) = player.leader_terms().iter().find(|period| period.at > concluded_at) {
             at = at.min(change.at.just_before());
         }
         Self { at, search_limit: at, steady_phase: Some((PhaseKind::Quorum, concluded_at)) }
@@ -93,7 +93,7 @@ fn working_moment(player: &mut Player, limit: Time) -> Option<Time> {
     let search_start = player.now();
     while player.now() + TAIL_DURATION <= limit {
         player.seek(player.now() + TAIL_DURATION);
-        let period = player.reigns().iter().rfind(|period| period.at <= player.now())?;
+        let period = player.leader_terms().iter().rfind(|period| period.at <= player.now())?;
         // A quorum counts as working once it has lasted for `TAIL_DURATION` of the search.
         let moment = period.at.max(search_start) + TAIL_DURATION;
         if period.leader.is_some() && moment <= player.now() {

@@ -10,7 +10,7 @@ use crate::scenario::links::page_options::{parse_choice, parse_flag, parse_monit
 use crate::scenario::syntax::DocError;
 use crate::sim::Action;
 use crate::text::Phrase;
-use crate::view::stage::display::Look;
+use crate::view::stage::display::MonitorStyle;
 use crate::view::stage::scene::MonScene;
 
 const PHASES_BY_NAME: [(&str, PhaseKind); 8] = [
@@ -119,5 +119,5 @@ fn parse_target(value: &str) -> Result<PlayTarget, DocError> {
 
 /// Returns the border, text and fill colors of the monitor badge in a `data-mon` link.
 pub fn badge_colors(monitor: &MonScene) -> [&'static str; 3] {
-    Look::from_monitor(monitor).hues()
+    MonitorStyle::from_monitor(monitor).hues()
 }

@@ -9,7 +9,7 @@ use crate::scenario::Scenario;
 use crate::scenario::format::text;
 use crate::scenario::mistakes::{ambiguous_numbers, check_references};
 use crate::sim::Action;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Adds the warnings about links and buttons to `findings`, each only once. `buttons` is the `actions` attribute.
 pub(super) fn check_controls(spec: &FigureSpec, buttons: &str, links: &[LinkAttributes], findings: &mut Vec<Finding>) {
@@ -20,7 +20,7 @@ pub(super) fn check_controls(spec: &FigureSpec, buttons: &str, links: &[LinkAttr
     let offers_strategy = has_strategy_change(&parsed) || spec.actions.iter().any(leaves_classic);
     if offers_strategy {
         // The reader can give the scenario's own lines their effect.
-        findings.retain(|finding| !finding.error.said.contains(Phrase::MistakeClassic));
+        findings.retain(|finding| !finding.error.message.contains(Phrase::MistakeClassic));
     }
 
     for (index, link) in parsed.iter().enumerate() {
@@ -47,19 +47,19 @@ pub(super) fn check_controls(spec: &FigureSpec, buttons: &str, links: &[LinkAttr
 }
 
 /// Adds a warning for each message that is not among the findings yet.
-fn add_new_warnings(findings: &mut Vec<Finding>, link: Option<usize>, attribute: &str, messages: Vec<Said>) {
+fn add_new_warnings(findings: &mut Vec<Finding>, link: Option<usize>, attribute: &str, messages: Vec<LocalizedText>) {
     for message in messages {
         let error = attribute_error(attribute, message);
-        if findings.iter().all(|finding| finding.error.said != error.said) {
+        if findings.iter().all(|finding| finding.error.message != error.message) {
             findings.push(Finding { link, kind: FindingKind::Warning, error });
         }
     }
 }
 
 /// Warns if the scenario itself disallows a leader under the classic strategy.
-pub(super) fn check_script(scenario: &Scenario) -> Option<Said> {
+pub(super) fn check_script(scenario: &Scenario) -> Option<LocalizedText> {
     // An answer or the second run of a comparison can change the strategy.
-    if scenario.strategy != Strategy::Classic || !scenario.asks.is_empty() || !scenario.compare.is_empty() {
+    if scenario.strategy != Strategy::Classic || !scenario.questions.is_empty() || !scenario.compare.is_empty() {
         return None;
     }
 
@@ -75,7 +75,7 @@ pub(super) fn check_script(scenario: &Scenario) -> Option<Said> {
 }
 
 /// Warns about monitor names and numbers in a list of actions that were probably meant otherwise.
-fn check_names_and_numbers(list: &str, scenario: &Scenario) -> Vec<Said> {
+fn check_names_and_numbers(list: &str, scenario: &Scenario) -> Vec<LocalizedText> {
     let mut messages = Vec::new();
     for tree in split_list(list).filter_map(|action| text::parse_for(&statement(&action), scenario).ok()) {
         messages.extend(check_references(scenario, &tree));
@@ -86,7 +86,7 @@ fn check_names_and_numbers(list: &str, scenario: &Scenario) -> Vec<Said> {
 
 /// Warns about the first `disallow` that precedes any change of strategy. `actions` must start under the classic
 /// strategy, which never commits that command.
-fn check_disallow(actions: &[Action], scenario: &Scenario) -> Option<Said> {
+fn check_disallow(actions: &[Action], scenario: &Scenario) -> Option<LocalizedText> {
     actions.iter().take_while(|action| !leaves_classic(action)).find_map(|action| {
         let Action::Disallow(mon) = action else { return None };
         Some(Phrase::MistakeClassic.with("name", &scenario.monitors[mon.index()].name))

@@ -13,10 +13,10 @@ use crate::scenario::format::read::read_single_run;
 use crate::scenario::format::text::statement_keyword;
 use crate::scenario::gallery::{self, Entry};
 use crate::scenario::links::page_options::{find_built_in_slug, parse_choice, parse_flag, parse_seed, parse_theme};
-use crate::scenario::syntax::{self, DocError, Node, Place, Value, quoted};
+use crate::scenario::syntax::{self, DocError, Node, Position, Value, quoted};
 use crate::scenario::{By, Scenario, limits, parse_with};
 use crate::sim::Action;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Maximum simulation steps in one seek. The limit is needed because seeking blocks the web page that embeds the
 /// figure.
@@ -252,7 +252,7 @@ fn read_figure_scenario(value: &Value) -> Result<Scenario, DocError> {
 
 fn load_scenario(text: &str, built_in: Option<&Entry>, options: &RunOptions) -> Result<Scenario, DocError> {
     let mut scenario = match built_in {
-        Some(entry) => parse_with(entry.text, read_figure_scenario).map_err(|error| error.at(Place::NOWHERE))?,
+        Some(entry) => parse_with(entry.text, read_figure_scenario).map_err(|error| error.at(Position::NOWHERE))?,
         None if text.trim().is_empty() => return Err(attribute_error("", Phrase::FigureNoScenario)),
         None => parse_scenario_only(text, read_figure_scenario).map_err(|error| {
             if is_ceph_output(text) { attribute_error("", Phrase::FigureCephOutput) } else { error }
@@ -324,15 +324,15 @@ pub(super) fn parse_time(attribute: &str, value: &str) -> Result<Time, DocError>
     }
 
     let expected = Phrase::DocTimeSuch.with("what", Phrase::DocTime);
-    Err(DocError::expected(Place::NOWHERE, quoted(value), expected).with_path(attribute.to_owned()))
+    Err(DocError::expected(Position::NOWHERE, quoted(value), expected).with_path(attribute.to_owned()))
 }
 
 /// Moves `player` to `at`. Fails if that takes too many simulation steps.
 pub(super) fn check_reachable(attribute: &str, at: Time, player: &mut Player) -> Result<(), DocError> {
-    let is_reached = player.seek_on(at, MAX_SEEK_STEPS);
+    let is_reached = player.seek_incrementally(at, MAX_SEEK_STEPS);
     if is_reached { Ok(()) } else { Err(attribute_error(attribute, Phrase::FigureTooLate)) }
 }
 
-pub(super) fn attribute_error(attribute: &str, message: impl Into<Said>) -> DocError {
-    DocError::new(Place::NOWHERE, message).with_path(attribute.to_owned())
+pub(super) fn attribute_error(attribute: &str, message: impl Into<LocalizedText>) -> DocError {
+    DocError::new(Position::NOWHERE, message).with_path(attribute.to_owned())
 }

@@ -93,8 +93,8 @@ impl Subject {
     }
 
     fn shows_note_after(&self, start: &Player) -> bool {
-        let Some(note_index) = self.player.step_told() else { return false };
-        let is_new = start.step_told().is_none_or(|start_index| note_index > start_index);
+        let Some(note_index) = self.player.current_step() else { return false };
+        let is_new = start.current_step().is_none_or(|start_index| note_index > start_index);
         is_new && self.clip.note(&self.player, Lang::En).is_some()
     }
 

@@ -141,12 +141,12 @@ fn a_link_first_replays_the_actions_of_skipped_links() -> Result<(), DocError> {
     let links = read_links(&[&[("data-play", "30s")], &[("data-do", "kill a")], &[("data-play", "vote")]]);
     let mut player = spec.new_player();
     assert!(click(&spec, &links, 2, &mut player)?.restore.is_some(), "the skipped kill should be replayed");
-    assert_eq!(player.by_hand(), 1);
+    assert_eq!(player.user_action_count(), 1);
     assert_eq!(click(&spec, &links, 2, &mut player)?.restore, None);
     assert_eq!(click(&spec, &links, 1, &mut player)?.restore, Some((spec.scenario.clone(), spec.from)));
     assert_eq!(player.snapshot().leader, Some(1));
     click(&spec, &links, 0, &mut player)?;
-    assert_eq!(player.by_hand(), 0);
+    assert_eq!(player.user_action_count(), 0);
     assert_eq!(click(&spec, &links, 1, &mut player)?.start, Time::from_ms(30_000));
     Ok(())
 }

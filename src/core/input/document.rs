@@ -9,7 +9,7 @@ use super::prose;
 use super::status::import::{self, hint};
 use super::status::{self, Outputs, refusal, surroundings};
 use crate::scenario::format::read::{Reader, read_scenario};
-use crate::scenario::syntax::{Cursor, DocError, Place, Value, json};
+use crate::scenario::syntax::{Cursor, DocError, Position, Value, json};
 use crate::scenario::{self, Scenario, format, limits};
 use crate::text::Phrase;
 
@@ -55,7 +55,7 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
     match parse_document(document) {
         Ok(parsed) => Ok(parsed.scenario),
         // The text was not recognized as Ceph's output either, and the scenario's error is the more specific one.
-        Err(error) if error.said == refusal::with_next_step(Phrase::GivenNothing) => Err(scenario_error),
+        Err(error) if error.message == refusal::with_next_step(Phrase::GivenNothing) => Err(scenario_error),
         Err(error) => Err(error),
     }
 }
@@ -145,7 +145,7 @@ pub(crate) fn read_value(value: &Value) -> Result<Scenario, DocError> {
 /// # Errors
 /// Fails like [`read_value`], but without a line or column, because there is no source text.
 pub fn read_object(object: &Value) -> Result<Scenario, DocError> {
-    read_value(object).map_err(|error| error.at(Place::NOWHERE))
+    read_value(object).map_err(|error| error.at(Position::NOWHERE))
 }
 
 /// Like [`read`], but also accepts prose and markup anywhere around the statements.
@@ -215,7 +215,7 @@ fn find_scenario(
     scenario_error: DocError,
 ) -> Result<Scenario, DocError> {
     if text.trim().is_empty() {
-        return Err(DocError::new(Place::NOWHERE, refusal::with_next_step(Phrase::GivenEmpty)));
+        return Err(DocError::new(Position::NOWHERE, refusal::with_next_step(Phrase::GivenEmpty)));
     }
 
     let is_too_large = text.len() > limits::DOCUMENT_MAX;

@@ -1,7 +1,7 @@
 //! Reads the scenario in a web page that monscope exported. Nothing else in the file is interpreted.
 
 use crate::scenario::links::page_options::percent_decode;
-use crate::scenario::syntax::{DocError, Place};
+use crate::scenario::syntax::{DocError, Position};
 use crate::text::Phrase;
 
 /// The id of the `<script>` element that has the scenario.
@@ -120,7 +120,7 @@ impl Scanner {
     fn into_scenario(self) -> Option<Result<String, DocError>> {
         let Self::Content { version, encoded, is_complete } = self else { return None };
         let scenario = decode_content(&version, &encoded, is_complete);
-        Some(scenario.map_err(|problem| DocError::new(Place::NOWHERE, problem)))
+        Some(scenario.map_err(|problem| DocError::new(Position::NOWHERE, problem)))
     }
 }
 
@@ -210,7 +210,7 @@ mod tests {
     use crate::input::document::Document;
     use crate::input::{Reader, read};
     use crate::scenario::Scenario;
-    use crate::scenario::syntax::{DocError, Place};
+    use crate::scenario::syntax::{DocError, Position};
     use crate::text::Phrase;
 
     fn page(version: &str, content: &str) -> String {
@@ -290,7 +290,7 @@ mod tests {
             (page("", "monitors%203"), Phrase::ExportedDamaged),
             (whole[..whole.find("</script").expect("an end tag")].to_owned(), Phrase::ExportedDamaged),
         ] {
-            assert_eq!(read_in_every_way(&html), Err(DocError::new(Place::NOWHERE, phrase)), "{html}");
+            assert_eq!(read_in_every_way(&html), Err(DocError::new(Position::NOWHERE, phrase)), "{html}");
         }
     }
 

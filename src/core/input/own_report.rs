@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use crate::text::{Lang, PHRASE_TABLES, Phrase, Said, TemplatePiece};
+use crate::text::{Lang, LocalizedText, PHRASE_TABLES, Phrase, TemplatePiece};
 
 const MAX_SCANNED_LINE_BYTES: usize = 1_000;
 /// Minimum number of bytes of a template's literal text that a wrapped line or a finding's title must match.
@@ -34,14 +34,15 @@ static FIRST_LINE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let composed_phrases =
         [quorum_line, outage_line, evidence_line, heading_for(Phrase::ReportError), heading_for(Phrase::ReportWarning)];
 
-    let headlines: Vec<Said> = plain_phrases.into_iter().map(Said::from).chain(composed_phrases).collect();
+    let headlines: Vec<LocalizedText> =
+        plain_phrases.into_iter().map(LocalizedText::from).chain(composed_phrases).collect();
     Lang::ALL.iter().flat_map(|lang| headlines.iter().map(|headline| literal_parts(headline, *lang))).collect()
 });
 
 /// The severity prefixes, such as `error: `, in each language.
 static SEVERITY_LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let labels = [Phrase::ReportError, Phrase::ReportWarning, Phrase::ReportNote];
-    Lang::ALL.iter().flat_map(|lang| labels.map(|label| format!("{}: ", lang.say(label)))).collect()
+    Lang::ALL.iter().flat_map(|lang| labels.map(|label| format!("{}: ", lang.text(label)))).collect()
 });
 
 /// Patterns for the titles of findings. A severity label alone does not identify a report, because other tools also
@@ -63,7 +64,7 @@ static TITLE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
 });
 
 /// Returns the literal text between the placeholders of `template`.
-fn literal_parts(template: &Said, lang: Lang) -> Vec<String> {
+fn literal_parts(template: &LocalizedText, lang: Lang) -> Vec<String> {
     let mut parts = vec![String::new()];
     template.render(lang, &mut |piece| match (piece, parts.last_mut()) {
         (TemplatePiece::Text(text), Some(part)) => part.push_str(text),

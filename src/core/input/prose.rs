@@ -7,9 +7,9 @@ use crate::scenario::format::text::{
     LineClassifier, LineKind, begins_with_action, has_valid_syntax, statement_keyword,
 };
 use crate::scenario::syntax::characters::{is_blank, is_line_break, split_lines};
-use crate::scenario::syntax::{DocError, Place};
+use crate::scenario::syntax::{DocError, Position};
 use crate::scenario::{self, Scenario};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Maximum number of line ranges in the remark about skipped prose.
 const MAX_LISTED_RANGES: usize = 20;
@@ -139,7 +139,7 @@ pub(super) fn check_text_around_json(scenario: Scenario, text: &str) -> Result<S
         match text.classify(line) {
             // Allow a `monscope` command line, which is often pasted together with the scenario.
             Some(LineKind::Statement | LineKind::Attempt) if line.keyword != Some("monscope") => {
-                return Err(DocError::new(Place { line: line_number as u32, column: 1 }, Phrase::DocBesideJson));
+                return Err(DocError::new(Position { line: line_number as u32, column: 1 }, Phrase::DocBesideJson));
             }
             Some(_) => skipped_lines.push(line_number),
             None => {}
@@ -153,7 +153,7 @@ fn with_skipped_lines_remark(mut scenario: Scenario, skipped_lines: &[usize]) ->
     scenario
 }
 
-fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<Said> {
+fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<LocalizedText> {
     if skipped_lines.is_empty() {
         return None;
     }

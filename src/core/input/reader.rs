@@ -3,7 +3,7 @@
 use super::collector::Collector;
 use super::decode::Decoder;
 use super::document::Document;
-use super::logs::{Assumed, Run, Window};
+use super::logs::{Run, TimeDefaults, Window};
 use super::masked_copy::{MaskedCopy, MaskedFiles};
 use super::observation::Evidence;
 use crate::scenario::syntax::DocError;
@@ -51,7 +51,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    pub fn new(time_defaults: Assumed, window: Window) -> Self {
+    pub fn new(time_defaults: TimeDefaults, window: Window) -> Self {
         Self { decoder: None, collector: Collector::new(time_defaults, window) }
     }
 

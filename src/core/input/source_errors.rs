@@ -7,7 +7,7 @@ use crate::scenario;
 use crate::scenario::mistakes::all_warnings;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{DocError, Value, json};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 pub struct SourceError {
     pub error: DocError,
@@ -41,7 +41,7 @@ pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
 }
 
 /// Lists the warnings for the author of the file that `document` was read from.
-pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<Said> {
+pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<LocalizedText> {
     let mut warnings = document.scenario.remarks();
     if document.is_status() {
         return warnings;

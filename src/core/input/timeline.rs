@@ -69,7 +69,7 @@ fn election_observations(log_run: &Run) -> impl Iterator<Item = Observation> {
         });
         let members = monitor_names(log_run, election.quorum.as_deref().unwrap_or_default());
         let source = line_source(log_run, election.lines.last(), "monitor election");
-        let period = Period { first: election.at, last: election.won_at.unwrap_or(election.tried_at) };
+        let period = Period { first: election.at, last: election.won_at.unwrap_or(election.last_called_at) };
         Observation { period: Some(period), ..Observation::new(fact, members, source) }
     })
 }

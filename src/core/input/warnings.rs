@@ -2,7 +2,7 @@
 
 use super::reader::Reading;
 use crate::scenario::syntax::DocError;
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 
 const MAX_WARNINGS: usize = 10;
 const MAX_FILES_PER_WARNING: usize = 3;
@@ -33,7 +33,7 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
 impl Reading {
     /// Returns the warnings from parsing the logs. Per-file warnings beyond `MAX_WARNINGS` are replaced by a count.
     pub fn log_warnings(&self, lang: Lang) -> Vec<String> {
-        let (file_remarks, general_remarks): (Vec<&Said>, Vec<&Said>) =
+        let (file_remarks, general_remarks): (Vec<&LocalizedText>, Vec<&LocalizedText>) =
             self.run.remarks.iter().partition(|remark| remark.value("file").is_some());
 
         let mut warnings: Vec<String> =

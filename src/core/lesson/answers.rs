@@ -31,8 +31,8 @@ fn format_seconds(span: Span) -> String {
     }
 }
 
-pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<AnswerLabel> {
-    let Some(question) = scenario.asks.get(ask_index) else { return Vec::new() };
+pub fn answer_labels(scenario: &Scenario, question_index: usize, lang: Lang) -> Vec<AnswerLabel> {
+    let Some(question) = scenario.questions.get(question_index) else { return Vec::new() };
 
     let mut labels = Vec::new();
     for answer in &question.answers {
@@ -45,7 +45,7 @@ pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<A
         } else if let Some(mon) = monitor {
             format!("mon.{}", scenario.monitors[mon.index()].name)
         } else if answer.text == "none" {
-            lang.say(Phrase::AnswerNoLeader).to_owned()
+            lang.text(Phrase::AnswerNoLeader).to_owned()
         } else {
             answer.text.clone()
         };
@@ -84,7 +84,7 @@ fn parse_range(text: &str, asked_at: Time) -> Option<(Span, Span)> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// Whether the chosen answer is correct.
-    pub right: bool,
+    pub is_correct: bool,
     pub summary: String,
     /// The explanation of the chosen answer. If none was chosen, each distinct explanation, prefixed with the answers
     /// that share it.
@@ -92,26 +92,26 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    pub fn new(scenario: &Scenario, ask_index: usize, chosen_answer: Option<usize>, lang: Lang) -> Self {
-        LabeledQuestion::new(scenario, ask_index, lang).verdict(chosen_answer)
+    pub fn new(scenario: &Scenario, question_index: usize, chosen_answer: Option<usize>, lang: Lang) -> Self {
+        LabeledQuestion::new(scenario, question_index, lang).verdict(chosen_answer)
     }
 
     /// Returns a verdict with a single explanation: that of the chosen answer, or else of the correct one. The second
     /// value lists the explanations of the other answers.
     pub fn with_others(
         scenario: &Scenario,
-        ask_index: usize,
+        question_index: usize,
         chosen: Option<usize>,
         has_letters: bool,
         lang: Lang,
     ) -> (Self, Vec<String>) {
-        let mut question = LabeledQuestion::new(scenario, ask_index, lang);
+        let mut question = LabeledQuestion::new(scenario, question_index, lang);
         if has_letters {
             question.add_letters();
         }
 
         let explained_answer =
-            chosen.or_else(|| scenario.asks[ask_index].answers.iter().position(|answer| answer.right));
+            chosen.or_else(|| scenario.questions[question_index].answers.iter().position(|answer| answer.is_correct));
         let explanation = explained_answer.and_then(|answer| question.explanation_of(answer));
 
         let explanations = Vec::from_iter(explanation.map(str::to_owned));
@@ -123,14 +123,14 @@ impl Verdict {
 /// A question, with the labels by which a [`Verdict`] refers to its answers.
 struct LabeledQuestion<'a> {
     scenario: &'a Scenario,
-    ask_index: usize,
+    question_index: usize,
     labels: Vec<AnswerLabel>,
     lang: Lang,
 }
 
 impl<'a> LabeledQuestion<'a> {
-    fn new(scenario: &'a Scenario, ask_index: usize, lang: Lang) -> Self {
-        Self { scenario, ask_index, labels: answer_labels(scenario, ask_index, lang), lang }
+    fn new(scenario: &'a Scenario, question_index: usize, lang: Lang) -> Self {
+        Self { scenario, question_index, labels: answer_labels(scenario, question_index, lang), lang }
     }
 
     fn add_letters(&mut self) {
@@ -146,7 +146,7 @@ impl<'a> LabeledQuestion<'a> {
             None => self.distinct_explanations(None),
         };
         Verdict {
-            right: chosen_answer.is_some_and(|answer| self.is_correct(answer)),
+            is_correct: chosen_answer.is_some_and(|answer| self.is_correct(answer)),
             summary: self.summary(chosen_answer),
             explanations,
         }
@@ -168,7 +168,7 @@ impl<'a> LabeledQuestion<'a> {
     /// Returns each distinct explanation other than `omitted`, prefixed with the answers that share it.
     fn distinct_explanations(&self, omitted: Option<&str>) -> Vec<String> {
         let is_graded = !self.correct_labels().is_empty();
-        let answers = &self.scenario.asks[self.ask_index].answers;
+        let answers = &self.scenario.questions[self.question_index].answers;
         let mut explanations = Vec::new();
         for answer in 0..self.labels.len() {
             let Some(text) = self.explanation_of(answer) else { continue };
@@ -202,15 +202,15 @@ impl<'a> LabeledQuestion<'a> {
 
     fn join_labels(&self, answers: &[usize], separator: Phrase) -> String {
         let labels: Vec<&str> = answers.iter().map(|answer| self.labels[*answer].text.as_str()).collect();
-        labels.join(self.lang.say(separator))
+        labels.join(self.lang.text(separator))
     }
 
     fn is_correct(&self, answer: usize) -> bool {
-        self.scenario.asks[self.ask_index].answers[answer].right
+        self.scenario.questions[self.question_index].answers[answer].is_correct
     }
 
     fn explanation_of(&self, answer: usize) -> Option<&'a str> {
-        self.scenario.because_in(self.ask_index, answer, self.lang)
+        self.scenario.explanation_in(self.question_index, answer, self.lang)
     }
 }
 
@@ -225,14 +225,14 @@ pub struct AnswerReport {
 }
 
 impl AnswerReport {
-    pub(super) fn new(scenario: &Scenario, ask_index: usize, answer_index: Option<usize>) -> Self {
-        let question = &scenario.asks[ask_index];
+    pub(super) fn new(scenario: &Scenario, question_index: usize, answer_index: Option<usize>) -> Self {
+        let question = &scenario.questions[question_index];
         let answer = answer_index.and_then(|answer| question.answers.get(answer));
         Self {
             at_ms: question.at.as_micros() as f64 / 1_000.0,
-            question: question.question.clone(),
+            question: question.prompt.clone(),
             answer: answer.map(|answer| answer.text.clone()),
-            right: answer.is_some_and(|answer| answer.right),
+            right: answer.is_some_and(|answer| answer.is_correct),
         }
     }
 }

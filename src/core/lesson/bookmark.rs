@@ -13,19 +13,19 @@ impl Lesson {
     /// Returns one comma-separated field per question or task: the chosen answer's index, the attempt's state, or an
     /// empty string.
     pub fn bookmark(&self, player: &Player) -> String {
-        let ask_count = player.scenario().asks.len();
-        let fields: Vec<String> = (0..ask_count).map(|ask_index| self.encode_field(ask_index)).collect();
+        let question_count = player.scenario().questions.len();
+        let fields: Vec<String> = (0..question_count).map(|question_index| self.encode_field(question_index)).collect();
         fields.join(SEPARATOR).trim_end_matches(SEPARATOR).to_owned()
     }
 
-    fn encode_field(&self, ask_index: usize) -> String {
+    fn encode_field(&self, question_index: usize) -> String {
         if let Some(attempt) = &self.task_attempt
-            && attempt.ask_index == ask_index
+            && attempt.question_index == question_index
         {
             let field = if attempt.is_solved { SOLVED_TASK_FIELD } else { OPEN_TASK_FIELD };
             return field.to_owned();
         }
-        self.chosen(ask_index).map(|answer| answer.to_string()).unwrap_or_default()
+        self.chosen(question_index).map(|answer| answer.to_string()).unwrap_or_default()
     }
 
     /// Restores the state saved by [`Self::bookmark`]. Call this on a new lesson, before the player plays or seeks,
@@ -33,7 +33,7 @@ impl Lesson {
     ///
     /// Fields that do not match the scenario are ignored, because its author may have edited it.
     pub fn resume(&mut self, bookmark: &str, player: &mut Player) {
-        let has_actions = player.by_hand() > 0;
+        let has_actions = player.user_action_count() > 0;
         self.restore_fields(bookmark, has_actions, player);
     }
 
@@ -53,15 +53,15 @@ impl Lesson {
 
     fn restore_fields(&mut self, bookmark: &str, has_actions: bool, player: &mut Player) {
         let scenario = player.scenario();
-        for (ask_index, field) in (0..scenario.asks.len()).zip(bookmark.split(SEPARATOR)) {
-            if !scenario.is_task(ask_index) {
+        for (question_index, field) in (0..scenario.questions.len()).zip(bookmark.split(SEPARATOR)) {
+            if !scenario.is_task(question_index) {
                 if let Ok(answer) = field.parse::<usize>()
-                    && answer < scenario.asks[ask_index].answers.len()
+                    && answer < scenario.questions[question_index].answers.len()
                 {
-                    self.answers.insert(ask_index, Some(answer));
+                    self.answers.insert(question_index, Some(answer));
                 }
             } else if field == OPEN_TASK_FIELD || field == SOLVED_TASK_FIELD {
-                let mut attempt = TaskAttempt::new(ask_index);
+                let mut attempt = TaskAttempt::new(question_index);
                 // Keep the task solved only if the learner's actions were restored too.
                 attempt.is_solved = field == SOLVED_TASK_FIELD && has_actions;
                 self.task_attempt = Some(attempt);
@@ -70,8 +70,8 @@ impl Lesson {
 
         // When restoring a task, mark unanswered questions as skipped, because they would otherwise block it.
         if self.task_attempt.is_some() {
-            for ask_index in self.steps.iter().filter_map(|step| step.question) {
-                self.answers.entry(ask_index).or_insert(None);
+            for question_index in self.steps.iter().filter_map(|step| step.question) {
+                self.answers.entry(question_index).or_insert(None);
             }
         }
 

@@ -34,7 +34,7 @@ use task::{Solution, TaskAttempt};
 /// The simulated time that ordinary fast-forwarding covers in about a second.
 const IDLE_SPAN: Span = Span::from_secs(5);
 
-/// The state of a lesson as the learner sees it. Each `usize` is an index into [`Scenario::asks`].
+/// The state of a lesson as the learner sees it. Each `usize` is an index into [`Scenario::questions`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Phase {
     /// The learner is following the script, and the current step has no question.
@@ -45,7 +45,7 @@ pub enum Phase {
     Answered(usize),
     Task(usize, TaskStatus),
     /// The learner has left the script by applying an action, so the notes may no longer match the run.
-    Left,
+    OffScript,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ pub enum Command {
     Loop,
     /// Starts a task, or starts it again.
     StartTask(usize),
-    /// Drops the learner's actions, and returns from a task or from [`Phase::Left`].
+    /// Drops the learner's actions, and returns from a task or from [`Phase::OffScript`].
     Return,
 }
 
@@ -144,7 +144,9 @@ impl Lesson {
     }
 
     fn first_unanswered_step(&self) -> Option<usize> {
-        self.steps.iter().position(|step| step.question.is_some_and(|ask_index| !self.answers.contains_key(&ask_index)))
+        self.steps
+            .iter()
+            .position(|step| step.question.is_some_and(|question_index| !self.answers.contains_key(&question_index)))
     }
 
     fn current_step(&self, player: &Player) -> Option<&Step> {
@@ -153,21 +155,21 @@ impl Lesson {
 
     pub fn phase(&self, player: &Player) -> Phase {
         if let Some(attempt) = &self.task_attempt {
-            return Phase::Task(attempt.ask_index, attempt.status(player));
+            return Phase::Task(attempt.question_index, attempt.status(player));
         }
-        if player.by_hand() > 0 {
-            return Phase::Left;
+        if player.user_action_count() > 0 {
+            return Phase::OffScript;
         }
 
         match self.current_step(player).and_then(|step| step.question) {
-            Some(ask_index) if self.answers.contains_key(&ask_index) => Phase::Answered(ask_index),
-            Some(ask_index) => Phase::Question(ask_index),
+            Some(question_index) if self.answers.contains_key(&question_index) => Phase::Answered(question_index),
+            Some(question_index) => Phase::Question(question_index),
             None => Phase::Note,
         }
     }
 
     fn follows_script(&self, player: &Player) -> bool {
-        self.task_attempt.is_none() && player.by_hand() == 0
+        self.task_attempt.is_none() && player.user_action_count() == 0
     }
 
     pub(crate) fn solution(&self) -> Option<&Solution> {
@@ -175,8 +177,8 @@ impl Lesson {
     }
 
     /// The answer that the learner chose, if any.
-    pub fn chosen(&self, ask_index: usize) -> Option<usize> {
-        self.answers.get(&ask_index).copied().flatten()
+    pub fn chosen(&self, question_index: usize) -> Option<usize> {
+        self.answers.get(&question_index).copied().flatten()
     }
 
     /// The questions whose verdict is shown at the current step. A note shows the verdicts of those that were asked
@@ -237,8 +239,8 @@ impl Lesson {
 
     /// Marks the unanswered questions before `at` as skipped, so that a link or an API call can seek past them.
     pub fn skip_to(&mut self, player: &mut Player, at: Time) {
-        for ask_index in self.steps.iter().filter(|step| step.at < at).filter_map(|step| step.question) {
-            self.answers.entry(ask_index).or_insert(None);
+        for question_index in self.steps.iter().filter(|step| step.at < at).filter_map(|step| step.question) {
+            self.answers.entry(question_index).or_insert(None);
         }
         self.pause_at_unanswered_question(player);
     }
@@ -261,7 +263,7 @@ impl Lesson {
             let is_newly_solved = attempt.update_solved(player);
             if is_newly_solved {
                 // The goal is the task's only answer.
-                self.pending_reports.push(AnswerReport::new(player.scenario(), attempt.ask_index, Some(0)));
+                self.pending_reports.push(AnswerReport::new(player.scenario(), attempt.question_index, Some(0)));
             }
         }
 
@@ -279,14 +281,14 @@ impl Lesson {
             Some(index) if self.follows_script(player) => self.steps[index].at,
             _ => Time::MAX,
         };
-        player.ask_from(question_time);
+        player.hold_at_question_from(question_time);
     }
 
     /// Applies the existing answers and the task's goal to a new player of the same scenario. See [`Plan::restart`].
     pub fn attach(&mut self, player: &mut Player) {
-        for (ask_index, answer) in &self.answers {
+        for (question_index, answer) in &self.answers {
             if let Some(answer) = answer {
-                player.schedule_answer_actions(*ask_index, *answer);
+                player.schedule_answer_actions(*question_index, *answer);
             }
         }
         if let Some(attempt) = &mut self.task_attempt {
@@ -298,16 +300,16 @@ impl Lesson {
     /// Handles a command. Returns `None`, and changes nothing, if it does not apply in the current phase.
     pub fn handle(&mut self, command: Command, player: &mut Player, is_playing: bool) -> Option<Plan> {
         let plan = match (command, self.phase(player)) {
-            (Command::StartTask(ask_index), _) => self.start_task(ask_index, player)?,
+            (Command::StartTask(question_index), _) => self.start_task(question_index, player)?,
             (Command::Return, _) => self.return_to_script(player),
             (Command::Next, Phase::Task(_, TaskStatus::Open)) => {
                 let has_stopped = task::skip_ahead(player);
                 if has_stopped { Plan::PAUSE } else { Plan::PLAY }
             }
-            (_, Phase::Task(..) | Phase::Left) => return None,
-            (Command::Next, Phase::Question(ask_index)) => self.submit_answer(ask_index, None, player)?,
-            (Command::Answer(answer), Phase::Question(ask_index)) => {
-                self.submit_answer(ask_index, Some(answer), player)?
+            (_, Phase::Task(..) | Phase::OffScript) => return None,
+            (Command::Next, Phase::Question(question_index)) => self.submit_answer(question_index, None, player)?,
+            (Command::Answer(answer), Phase::Question(question_index)) => {
+                self.submit_answer(question_index, Some(answer), player)?
             }
             (Command::Next, _) => self.plan_next_step(player, is_playing)?,
             (Command::Back, _) => self.plan_previous_step(player)?,
@@ -316,8 +318,8 @@ impl Lesson {
                 Plan::pause_at(self.steps[reachable_index].at)
             }
             (Command::Replay, Phase::Note) => {
-                let ask_index = *self.due_questions(player).last()?;
-                self.plan_replay(ask_index, player)?
+                let question_index = *self.due_questions(player).last()?;
+                self.plan_replay(question_index, player)?
             }
             (Command::Loop, _) => return self.start_loop(player),
             (Command::GoTo(_) | Command::Answer(_) | Command::Replay, _) => return None,
@@ -328,12 +330,12 @@ impl Lesson {
         Some(plan)
     }
 
-    fn plan_replay(&self, ask_index: usize, player: &Player) -> Option<Plan> {
+    fn plan_replay(&self, question_index: usize, player: &Player) -> Option<Plan> {
         let note_at = self.current_step(player)?.at;
-        let ask = &player.scenario().asks[ask_index];
-        let start = match ask.replay {
+        let question = &player.scenario().questions[question_index];
+        let start = match question.replay {
             Some(replay_start) if replay_start < note_at => replay_start,
-            _ => ask.at,
+            _ => question.at,
         };
         Some(Plan::play_from(start))
     }
@@ -364,15 +366,15 @@ impl Lesson {
         Some(Plan::play_from(from))
     }
 
-    fn submit_answer(&mut self, ask_index: usize, answer: Option<usize>, player: &mut Player) -> Option<Plan> {
+    fn submit_answer(&mut self, question_index: usize, answer: Option<usize>, player: &mut Player) -> Option<Plan> {
         if let Some(answer) = answer {
-            if answer >= player.scenario().asks[ask_index].answers.len() {
+            if answer >= player.scenario().questions[question_index].answers.len() {
                 return None;
             }
-            player.schedule_answer_actions(ask_index, answer);
+            player.schedule_answer_actions(question_index, answer);
         }
-        self.answers.insert(ask_index, answer);
-        self.pending_reports.push(AnswerReport::new(player.scenario(), ask_index, answer));
+        self.answers.insert(question_index, answer);
+        self.pending_reports.push(AnswerReport::new(player.scenario(), question_index, answer));
 
         // Stay paused if another question is due at the same instant.
         match self.phase(player) {
@@ -381,14 +383,14 @@ impl Lesson {
         }
     }
 
-    fn start_task(&mut self, ask_index: usize, player: &Player) -> Option<Plan> {
+    fn start_task(&mut self, question_index: usize, player: &Player) -> Option<Plan> {
         let scenario = player.scenario();
-        let task = scenario.asks.get(ask_index)?;
-        if !scenario.is_task(ask_index) || self.has_unanswered() {
+        let task = scenario.questions.get(question_index)?;
+        if !scenario.is_task(question_index) || self.has_unanswered() {
             return None;
         }
 
-        self.task_attempt = Some(TaskAttempt::new(ask_index));
+        self.task_attempt = Some(TaskAttempt::new(question_index));
         Some(Plan { restart: true, ..Plan::play_from(task.at) })
     }
 

@@ -6,7 +6,7 @@ use super::{LessonPath, Progress};
 use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::gallery::{Entry, GALLERY, Group, find, matches_query};
-use crate::text::{Lang, Phrase, Said, parse_catalog};
+use crate::text::{Lang, LocalizedText, Phrase, parse_catalog};
 
 /// The latest simulated time of a lesson's thumbnail, which limits the cost of rendering it.
 const MAX_THUMBNAIL_TIME: Time = Time::from_ms(60_000);
@@ -134,19 +134,19 @@ impl LearnEntry {
     pub fn summary(&self, lang: Lang) -> &str {
         match self {
             Self::Lesson(lesson) => &lesson.summary,
-            Self::Story(story) => lang.told(story.line),
-            Self::Exercise => lang.say(Phrase::PracticeSummary),
+            Self::Story(story) => lang.translate_built_in(story.summary),
+            Self::Exercise => lang.text(Phrase::PracticeSummary),
             Self::Exported { .. } => "",
         }
     }
 
     /// Returns the entry's label, such as "Lesson 3" or "Story".
-    pub fn kind_label(&self) -> Said {
+    pub fn kind_label(&self) -> LocalizedText {
         match self {
             Self::Lesson(lesson) => Phrase::LearnLesson.with("n", lesson.number),
             Self::Story(_) => Phrase::StoryTitle.into(),
             Self::Exercise => Phrase::PracticeTitle.into(),
-            Self::Exported { scenario, .. } if !scenario.asks.is_empty() => Phrase::LearnOwnLesson.into(),
+            Self::Exported { scenario, .. } if !scenario.questions.is_empty() => Phrase::LearnOwnLesson.into(),
             Self::Exported { scenario, .. } if scenario.has_steps() => Phrase::StoryTitle.into(),
             Self::Exported { .. } => Phrase::LearnOwnRun.into(),
         }
@@ -158,7 +158,7 @@ impl LearnEntry {
         match self {
             Self::Lesson(_) | Self::Exported { .. } => {
                 let Some(scenario) = self.loaded_scenario() else { return MAX_THUMBNAIL_TIME };
-                scenario.asks.iter().map(|ask| ask.at).fold(MAX_THUMBNAIL_TIME, Time::min)
+                scenario.questions.iter().map(|question| question.at).fold(MAX_THUMBNAIL_TIME, Time::min)
             }
             Self::Exercise => Time::from_ms(100),
             Self::Story(story) => {
@@ -182,7 +182,7 @@ impl LearnEntry {
     }
 
     /// Returns labels that count the correct first guesses and the solved tasks. Empty until the lesson is started.
-    pub fn scores(&self, progress: &Progress) -> Vec<Said> {
+    pub fn scores(&self, progress: &Progress) -> Vec<LocalizedText> {
         match self {
             Self::Lesson(ListedLesson { scenario: Some(scenario), path, .. }) => {
                 progress.scores(scenario, Some(&path.url()), self.is_finished(progress))
@@ -198,10 +198,10 @@ impl LearnEntry {
         }
 
         match self {
-            Self::Story(story) => story.speaks_of(query, lang),
+            Self::Story(story) => story.matches_query(query, lang),
             Self::Exercise => {
                 let phrases = [Phrase::PracticeExercise, Phrase::PracticeTitle, Phrase::PracticeSummary];
-                matches_query(&phrases.map(|phrase| lang.say(phrase)).join(" "), query)
+                matches_query(&phrases.map(|phrase| lang.text(phrase)).join(" "), query)
             }
             Self::Lesson(_) | Self::Exported { .. } => {
                 let kind = self.kind_label().text(lang);
@@ -209,7 +209,9 @@ impl LearnEntry {
                 if let Some(scenario) = self.loaded_scenario() {
                     texts.push(scenario.title_in(lang));
                     texts.extend((0..scenario.notes.len()).map(|note_index| scenario.note_in(note_index, lang)));
-                    texts.extend((0..scenario.asks.len()).map(|ask_index| scenario.question_in(ask_index, lang)));
+                    texts.extend(
+                        (0..scenario.questions.len()).map(|question_index| scenario.question_in(question_index, lang)),
+                    );
                 }
                 matches_query(&texts.join(" "), query)
             }

@@ -83,8 +83,8 @@ impl Lesson {
             }
             Command::Answer(_) if precedes_question => None,
             Command::Replay if precedes_question => {
-                let ask_index = *self.screen(player)?.answers.last()?;
-                self.plan_replay(ask_index, player)
+                let question_index = *self.screen(player)?.answers.last()?;
+                self.plan_replay(question_index, player)
             }
             Command::Next | Command::Answer(_) => {
                 let step = self.step_index(player);

@@ -11,7 +11,7 @@ pub struct Step {
     pub at: Time,
     /// An index in [`Scenario::notes`].
     pub(crate) note: Option<usize>,
-    /// The question's index in [`Scenario::asks`]. Tasks are not steps: they are offered after the last step.
+    /// The question's index in [`Scenario::questions`]. Tasks are not steps: they are offered after the last step.
     pub(crate) question: Option<usize>,
     /// The time range that plays in a loop while this step is shown. Never extends past the next step.
     pub(crate) section: Option<(Time, Time)>,
@@ -25,18 +25,18 @@ pub(super) fn build_steps(scenario: &Scenario) -> Vec<Step> {
         steps.push(Step { at: note.at, note: Some(index), ..Step::default() });
     }
 
-    for (index, ask) in scenario.asks.iter().enumerate().filter(|(index, _)| !scenario.is_task(*index)) {
+    for (index, question) in scenario.questions.iter().enumerate().filter(|(index, _)| !scenario.is_task(*index)) {
         // If a note has the same time as the question, put both in one step, so that the note introduces the question.
-        match steps.iter_mut().find(|step| step.at == ask.at && step.question.is_none()) {
+        match steps.iter_mut().find(|step| step.at == question.at && step.question.is_none()) {
             Some(step) => step.question = Some(index),
-            None => steps.push(Step { at: ask.at, question: Some(index), ..Step::default() }),
+            None => steps.push(Step { at: question.at, question: Some(index), ..Step::default() }),
         }
     }
     steps.sort_by_cached_key(|step| step.at.as_micros());
 
     // Open on the title if there are only tasks, or if the first step is a question after 0 s without a note.
     let lacks_intro = steps.first().is_none_or(|first| first.at > Time::ZERO && first.note.is_none());
-    if lacks_intro && !scenario.asks.is_empty() {
+    if lacks_intro && !scenario.questions.is_empty() {
         steps.insert(0, Step::default());
     }
 

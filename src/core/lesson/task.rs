@@ -4,7 +4,7 @@ use crate::mon::Span;
 use crate::player::Player;
 use crate::scenario::{By, Scripted};
 use crate::sim::Action;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Maximum simulated time that `skip_ahead` advances. Long enough for a leader failover.
 const MAX_SKIP_DURATION: Span = Span::from_secs(30);
@@ -16,7 +16,7 @@ pub enum TaskStatus {
     Open,
     Solved,
     /// This attempt cannot solve the task, for the given reason. Undoing the offending action reopens it.
-    Failed(Said),
+    Failed(LocalizedText),
 }
 
 /// The last action before the goal was reached, and the time from that action to the goal.
@@ -30,30 +30,30 @@ pub(crate) struct Solution {
 
 #[derive(Clone, Debug)]
 pub(super) struct TaskAttempt {
-    pub(super) ask_index: usize,
+    pub(super) question_index: usize,
     pub(super) is_solved: bool,
     /// How the task was solved. `None` while it is unsolved, and after a page reload.
     pub(super) solution: Option<Solution>,
     /// The error message, if the goal is not a valid condition.
-    goal_error: Option<Said>,
+    goal_error: Option<LocalizedText>,
 }
 
 impl TaskAttempt {
-    pub(super) const fn new(ask_index: usize) -> Self {
-        Self { ask_index, is_solved: false, solution: None, goal_error: None }
+    pub(super) const fn new(question_index: usize) -> Self {
+        Self { question_index, is_solved: false, solution: None, goal_error: None }
     }
 
     fn goal<'a>(&self, player: &'a Player) -> &'a str {
-        let answer = player.scenario().asks.get(self.ask_index).and_then(|ask| ask.answers.first());
+        let answer = player.scenario().questions.get(self.question_index).and_then(|question| question.answers.first());
         answer.map_or("", |answer| answer.text.trim())
     }
 
     /// Makes the player stop when the goal is reached.
     pub(super) fn watch_goal(&mut self, player: &mut Player) {
         let goal = self.goal(player).to_owned();
-        self.goal_error = match player.stop_when(&goal) {
+        self.goal_error = match player.add_breakpoint(&goal) {
             Ok(()) => None,
-            Err(error) => Some(Phrase::TaskBadGoal.with("error", error.said.clone())),
+            Err(error) => Some(Phrase::TaskBadGoal.with("error", error.message.clone())),
         };
     }
 
@@ -64,7 +64,7 @@ impl TaskAttempt {
         }
 
         self.is_solved = true;
-        if let Some((action, blocked_duration)) = player.last_deed() {
+        if let Some((action, blocked_duration)) = player.last_action() {
             let elapsed = player.now().since(action.at);
             self.solution = Some(Solution { action: action.clone(), elapsed, blocked_duration });
         }
@@ -72,7 +72,7 @@ impl TaskAttempt {
     }
 
     fn is_at_goal(&self, player: &Player) -> bool {
-        player.stopped().is_some_and(|stop| stop.words == self.goal(player))
+        player.triggered_breakpoint().is_some_and(|stop| stop.text == self.goal(player))
     }
 
     pub(super) fn status(&self, player: &Player) -> TaskStatus {
@@ -85,16 +85,16 @@ impl TaskAttempt {
         self.find_rule_violation(player).map_or(TaskStatus::Open, TaskStatus::Failed)
     }
 
-    fn find_rule_violation(&self, player: &Player) -> Option<Said> {
+    fn find_rule_violation(&self, player: &Player) -> Option<LocalizedText> {
         let scenario = player.scenario();
-        let rules = &scenario.asks.get(self.ask_index)?.rules;
+        let rules = &scenario.questions.get(self.question_index)?.rules;
         let user_entries =
             player.script().iter().filter(|scripted| scripted.by == By::User && scripted.at <= player.now());
         let user_actions: Vec<&Action> = user_entries.map(|scripted| &scripted.action).collect();
 
         let is_allowed = |name| !rules.forbid.contains(&name) && (rules.only.is_empty() || rules.only.contains(&name));
         if let Some(action) = user_actions.iter().find(|action| !is_allowed(action.name())) {
-            let [.., menu_label] = action.told();
+            let [.., menu_label] = action.phrases();
             // The menu label of a one-way cut needs monitor names, so use the generic label instead.
             let label = if menu_label == Phrase::MenuCutTo { Phrase::ToolCut } else { menu_label };
             return Some(Phrase::TaskForbidden.with("action", label));
@@ -109,7 +109,7 @@ impl TaskAttempt {
         if let Some(missing_action) = rules.require.iter().find(|action| !user_actions.contains(action))
             && self.is_at_goal(player)
         {
-            return Some(Phrase::TaskRequired.with("action", scenario.action_words(missing_action)));
+            return Some(Phrase::TaskRequired.with("action", scenario.action_text(missing_action)));
         }
         None
     }
@@ -132,8 +132,8 @@ pub(super) fn skip_ahead(player: &mut Player) -> bool {
             return false;
         }
 
-        player.go_on();
-        if player.stopped().is_some() {
+        player.process_next();
+        if player.triggered_breakpoint().is_some() {
             return true;
         }
     }

@@ -60,7 +60,7 @@ impl Session {
     fn send(&mut self, command: Command) -> bool {
         let Some(plan) = self.lesson.handle(command, &mut self.player, self.is_playing) else { return false };
         if plan.restart {
-            self.player = Player::new(self.player.begun_anew(false));
+            self.player = Player::new(self.player.rerun_scenario(false));
             self.lesson.attach(&mut self.player);
         }
         plan.seek.iter().for_each(|at| self.player.seek(*at));
@@ -72,11 +72,12 @@ impl Session {
     /// Plays for a minute, or until the run stops by itself. Returns how often it looped.
     fn play(&mut self) -> u32 {
         let (mut clock, mut loop_count) = (Clock::default(), 0);
-        clock.slow_down = false;
+        clock.uses_slow_motion = false;
         for _ in 0..600 {
             let pause_time = self.lesson.arm_next_stop(&mut self.player, Time::ZERO);
             clock.play(100_000, &mut self.player);
-            self.is_playing = pause_time.is_none_or(|at| self.player.now() < at) && self.player.stopped().is_none();
+            self.is_playing =
+                pause_time.is_none_or(|at| self.player.now() < at) && self.player.triggered_breakpoint().is_none();
             if let Some((from, _)) = self.lesson.active_loop().filter(|(_, to)| self.player.now() >= *to) {
                 self.player.seek(from);
                 loop_count += 1;
@@ -222,7 +223,7 @@ fn the_chosen_actions_survive_a_restart_and_are_saved_once() {
 #[test]
 fn a_reload_keeps_the_answers_and_their_actions() {
     let session = session_at_last_step(QUIZ_LESSON, 1);
-    let mut reloaded = session.reloaded(session.player.as_made());
+    let mut reloaded = session.reloaded(session.player.replay_scenario());
     assert_eq!((reloaded.lesson.chosen(0), reloaded.lesson.chosen(1)), (Some(1), Some(1)));
     assert_eq!((reloaded.time_and_phase(), reloaded.player.world().leader()), ((50_000, Phase::Note), None));
     assert_eq!(reloaded.lesson.take_reports(), [], "no answer is reported twice");
@@ -233,12 +234,12 @@ fn a_reload_keeps_the_task() {
     let mut session = Session::new(QUIZ_LESSON);
     session.run_commands(&[Command::Next, Command::Next, Command::Next, Command::Next]).send(Command::StartTask(2));
     session.apply_action(Action::Pause(vec![MonId(1), MonId(2)]));
-    let mut session = session.reloaded(session.player.as_made());
+    let mut session = session.reloaded(session.player.replay_scenario());
     assert_eq!(session.task_status(), "Open");
     session.play();
     assert_eq!(session.task_status(), "Solved");
-    assert_eq!(session.reloaded(session.player.as_made()).task_status(), "Solved");
-    let without_actions = session.player.begun_anew(false);
+    assert_eq!(session.reloaded(session.player.replay_scenario()).task_status(), "Solved");
+    let without_actions = session.player.rerun_scenario(false);
     assert_eq!(session.reloaded(without_actions).task_status(), "Open");
 }
 
@@ -256,10 +257,10 @@ fn acting_leaves_the_lesson_and_returning_reopens_the_question() {
     let mut session = Session::new(QUIZ_LESSON);
     session.run_commands(&[Command::Next]).apply_action(Action::Restart(vec![MonId(0)]));
     session.play();
-    assert_eq!(session.time_and_phase(), (72_000, Phase::Left));
+    assert_eq!(session.time_and_phase(), (72_000, Phase::OffScript));
     assert!(!session.send(Command::Next));
     assert_eq!(session.run_commands(&[Command::Return]).time_and_phase(), (12_000, Phase::Question(0)));
-    assert_eq!(session.player.by_hand(), 0);
+    assert_eq!(session.player.user_action_count(), 0);
 }
 
 #[test]
@@ -285,7 +286,7 @@ fn a_task_is_solved_only_by_allowed_actions() {
     assert_eq!((session.task_status().as_str(), session.is_playing), ("Solved", false));
     assert_eq!(session.lesson.take_reports().len(), 1);
     assert_eq!(session.run_commands(&[Command::Return]).time_and_phase(), (50_000, Phase::Note));
-    assert_eq!(session.player.stops(), []);
+    assert_eq!(session.player.breakpoints(), []);
 }
 
 #[test]
@@ -320,7 +321,7 @@ fn a_task_can_allow_or_require_actions() {
 
 #[test]
 fn question_kind_is_inferred_unless_explicit() {
-    let is_task = |ask: &str| parse(&format!("monitors 3\nask 5s {ask}")).expect("a scenario").is_task(0);
+    let is_task = |question: &str| parse(&format!("monitors 3\nask 5s {question}")).expect("a scenario").is_task(0);
     assert!(
         is_task("\"Go.\" \"leader 1\"*") && is_task("\"Go.\" two_leaders*") && is_task("kind task \"Go.\" serving*")
     );

@@ -14,7 +14,7 @@ pub fn snippet(host: Host, assets_url: &str, page_url: &str, options: &PageUrl) 
     }
 
     let has_previews = true;
-    Snippet { element: &MON_SCOPE, attributes: options.told(), options }.render(host, assets_url, has_previews)
+    Snippet { element: &MON_SCOPE, attributes: options.to_pairs(), options }.render(host, assets_url, has_previews)
 }
 
 #[cfg(test)]

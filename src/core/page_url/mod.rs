@@ -17,7 +17,7 @@ pub use mode::Mode;
 pub use opening::StoryStart;
 
 use crate::mon::Time;
-use crate::scenario::links::page_options::{Named, Panel, Theme};
+use crate::scenario::links::page_options::{MonRef, Panel, Theme};
 use crate::text::Lang;
 use crate::view::case::Symptom;
 
@@ -36,14 +36,14 @@ pub struct PageUrl {
     pub speed_milli: Option<u32>,
     pub show: Option<Vec<Panel>>,
     pub panel: Option<Panel>,
-    pub mon: Option<Named>,
+    pub mon: Option<MonRef>,
     pub event: Option<u32>,
     pub theme: Theme,
     pub embed: bool,
     /// Whether playback pauses at each note.
     pub waits_at_notes: Option<bool>,
     /// Whether to use presentation mode, which shows only the cluster and the note, enlarged.
-    pub presents: bool,
+    pub is_presentation: bool,
     /// The URL of a scenario file.
     pub src: Option<String>,
     pub mode: Option<Mode>,
@@ -82,9 +82,9 @@ impl PageUrl {
 
     /// Returns the parameters that are kept when the user opens another run or mode.
     pub fn presentation_only(self) -> Self {
-        let Self { theme, show, embed, presents, speed_milli, autoplay, lang, .. } = self;
+        let Self { theme, show, embed, is_presentation, speed_milli, autoplay, lang, .. } = self;
         // `autoplay=0` also applies to the runs that are opened later, but `autoplay=1` only to the first.
         let autoplay = if autoplay == Some(false) { autoplay } else { None };
-        Self { theme, show, embed, presents, speed_milli, autoplay, lang, ..Self::default() }
+        Self { theme, show, embed, is_presentation, speed_milli, autoplay, lang, ..Self::default() }
     }
 }

@@ -85,8 +85,8 @@ impl PageUrl {
 
     /// Whether an imported cluster should open in the simulator rather than as a diagnosis report.
     pub fn prefers_run_view(&self) -> bool {
-        let Self { at, panel, autoplay, presents, .. } = *self;
-        at.is_some() || panel.is_some() || autoplay == Some(true) || presents
+        let Self { at, panel, autoplay, is_presentation, .. } = *self;
+        at.is_some() || panel.is_some() || autoplay == Some(true) || is_presentation
     }
 
     /// Whether the URL asks for the sandbox with its default cluster.

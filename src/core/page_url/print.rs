@@ -1,7 +1,7 @@
 //! Prints a [`PageUrl`] as the fragment of a URL, or as attributes.
 
 use super::PageUrl;
-use crate::scenario::links::page_options::{Named, PANELS, Panel, Theme};
+use crate::scenario::links::page_options::{MonRef, PANELS, Panel, Theme};
 use crate::scenario::links::share_link::{encode_document, percent_encode};
 use crate::scenario::syntax::Number;
 
@@ -31,7 +31,7 @@ impl PageUrl {
         if let Some(src) = &self.src {
             pairs.push(("src", encode(src)));
         }
-        pairs.extend(self.told());
+        pairs.extend(self.to_pairs());
         if let Some(lang) = self.lang {
             pairs.push(("lang", lang.code().to_owned()));
         }
@@ -45,7 +45,7 @@ impl PageUrl {
 
     /// Returns the options that select and present the run, as name-value pairs for a URL or for attributes. Omits the
     /// document, `src` and the language. An enabled flag has an empty value.
-    pub fn told(&self) -> Vec<(&'static str, String)> {
+    pub fn to_pairs(&self) -> Vec<(&'static str, String)> {
         let format_number = |number: Option<u32>| number.map(|number| number.to_string());
         let format_notes_mode = |waits_at_notes: bool| String::from(if waits_at_notes { "wait" } else { "run" });
         let format_flag = |is_on: bool| String::from(if is_on { "" } else { "0" });
@@ -64,7 +64,7 @@ impl PageUrl {
             ("theme", (self.theme != Theme::Auto).then(|| self.theme.name().to_owned())),
             ("embed", self.embed.then(String::new)),
             ("notes", self.waits_at_notes.map(format_notes_mode)),
-            ("present", self.presents.then(String::new)),
+            ("present", self.is_presentation.then(String::new)),
         ];
         pairs.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
     }
@@ -94,10 +94,10 @@ fn format_panels(panels: &[Panel]) -> String {
 }
 
 /// Formats a monitor reference. A name that looks like a number gets the `mon.` prefix.
-fn format_monitor(mon: &Named) -> String {
+fn format_monitor(mon: &MonRef) -> String {
     match mon {
-        Named::Rank(rank) => rank.to_string(),
-        Named::Name(name) if Number::parse(name).is_some() => ["mon.", name].concat(),
-        Named::Name(name) => name.clone(),
+        MonRef::Rank(rank) => rank.to_string(),
+        MonRef::Name(name) if Number::parse(name).is_some() => ["mon.", name].concat(),
+        MonRef::Name(name) => name.clone(),
     }
 }

@@ -127,7 +127,7 @@ impl PageUrl {
             }
             "autoplay" => self.autoplay = Some(parse_flag(name, value)?),
             "embed" => self.embed = parse_flag(name, value)?,
-            "present" => self.presents = parse_flag(name, value)?,
+            "present" => self.is_presentation = parse_flag(name, value)?,
             "notes" => {
                 parse_choice(name, Phrase::LinkNotes, value, &["wait", "run"])?;
                 self.waits_at_notes = Some(value == "wait");
@@ -210,7 +210,7 @@ mod tests {
     use super::*;
     use crate::mon::MonId;
     use crate::page_url::AddressBar;
-    use crate::scenario::links::page_options::{Named, Theme};
+    use crate::scenario::links::page_options::{MonRef, Theme};
 
     fn read(query: &str, fragment: &str) -> (PageUrl, Vec<DocError>) {
         AddressBar { query, fragment, exported_page: None }.read()
@@ -240,12 +240,12 @@ mod tests {
                 speed_milli: Some(50),
                 show: Some(vec![Panel::Stage, Panel::Why, Panel::Log]),
                 panel: Some(Panel::Log),
-                mon: Some(Named::Rank(2)),
+                mon: Some(MonRef::Rank(2)),
                 event: Some(417),
                 theme: Theme::Dark,
                 embed: true,
                 waits_at_notes: Some(true),
-                presents: true,
+                is_presentation: true,
                 lang: Some(Lang::En),
                 ..PageUrl::default()
             }

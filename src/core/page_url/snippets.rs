@@ -35,7 +35,7 @@ const MON_FIGURE: ElementSpec = ElementSpec {
 impl PageUrl {
     /// Returns the options that a figure supports, as attributes, followed by `steps`. A flag has an empty value.
     pub fn figure_attributes(&self) -> Vec<(&'static str, String)> {
-        let mut attributes = self.told();
+        let mut attributes = self.to_pairs();
         attributes.retain(|(name, _)| ["scenario", "seed", "autoplay", "theme"].contains(name));
         if let Some(at) = self.at {
             attributes.push(("from", format!("{}s", Number::millionths(at.as_micros()))));

@@ -5,7 +5,7 @@ use proptest::test_runner::RngSeed;
 use super::{AddressBar, ExportedPage, Mode, PageUrl};
 use crate::mon::Time;
 use crate::scenario::gallery::GALLERY;
-use crate::scenario::links::page_options::{Named, PANELS, Theme};
+use crate::scenario::links::page_options::{MonRef, PANELS, Theme};
 use crate::test_cases::scaled;
 use crate::text::Lang;
 use crate::view::case::Symptom;
@@ -37,14 +37,14 @@ prop_compose! {
         speed_milli in proptest::option::of(10..100_000_u32),
         show in proptest::option::of(proptest::sample::subsequence(&PANELS[..PANELS.len() - 1], 1..4)),
         panel in maybe(&PANELS[3..]),
-        mon in maybe(&[Named::Rank(2), Named::Name("oak".to_owned()), Named::Name("7".to_owned())]),
+        mon in maybe(&[MonRef::Rank(2), MonRef::Name("oak".to_owned()), MonRef::Name("7".to_owned())]),
         theme in proptest::sample::select(Theme::ALL.to_vec()),
     ) -> PageUrl {
         PageUrl {
             at: at.map(|micros| Time(micros.into())),
             show: show.map(|parts| parts.iter().map(|(_, part)| *part).collect()),
             panel: panel.map(|(_, panel)| panel),
-            seed, events, event, autoplay, waits_at_notes, embed, presents, speed_milli, mon, theme,
+            seed, events, event, autoplay, waits_at_notes, embed, is_presentation: presents, speed_milli, mon, theme,
             ..PageUrl::default()
         }
     }

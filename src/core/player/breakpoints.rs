@@ -4,18 +4,18 @@ use super::Player;
 use super::conditions::{hold_for_one_leader, holds};
 use super::history::seek::Target;
 use crate::mon::{Branch, MonId, Time};
-use crate::scenario::syntax::{DocError, Place};
+use crate::scenario::syntax::{DocError, Position};
 use crate::scenario::{Condition, Scenario, read_conditions};
 use crate::sim::{Event, EventKind, Property, Trace, World};
 use crate::text::Phrase;
 
 /// The maximum number of breakpoints.
-const STOPS_MAX: usize = 20;
+const BREAKPOINTS_MAX: usize = 20;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Breakpoint {
     /// The source text, such as `branch PROPOSE-5a mon 2`.
-    pub words: String,
+    pub text: String,
     /// Whether this is `branch any`, which matches every election decision.
     matches_any_branch: bool,
     is_negated: bool,
@@ -56,11 +56,11 @@ impl Breakpoint {
         // A duration that was not flipped was written as an upper bound, which would hold from the start.
         let is_flipped = |keyword: &str| upper_bound_text.as_ref().is_some_and(|text| text.starts_with(keyword));
         if let Some(keyword) = conditions.iter().filter_map(duration_keyword).find(|keyword| !is_flipped(keyword)) {
-            return Err(DocError::new(Place::NOWHERE, Phrase::StopLonger.with("name", keyword)));
+            return Err(DocError::new(Position::NOWHERE, Phrase::StopLonger.with("name", keyword)));
         }
 
         Ok(Self {
-            words: text.to_owned(),
+            text: text.to_owned(),
             matches_any_branch: any_branch_text.is_some(),
             is_negated,
             conditions,
@@ -175,15 +175,15 @@ impl Player {
     /// Adds a breakpoint.
     ///
     /// # Errors
-    /// Fails if the text is invalid (see [`Breakpoint::read`]), or if there are already [`STOPS_MAX`] others.
-    pub fn stop_when(&mut self, text: &str) -> Result<(), DocError> {
+    /// Fails if the text is invalid (see [`Breakpoint::read`]), or if there are already [`BREAKPOINTS_MAX`] others.
+    pub fn add_breakpoint(&mut self, text: &str) -> Result<(), DocError> {
         let breakpoint = Breakpoint::read(text, &self.scenario)?;
         let stops = &mut self.stop_conditions;
-        if stops.breakpoints.iter().any(|existing| existing.words == breakpoint.words) {
+        if stops.breakpoints.iter().any(|existing| existing.text == breakpoint.text) {
             return Ok(());
         }
-        if stops.breakpoints.len() >= STOPS_MAX {
-            return Err(DocError::new(Place::NOWHERE, Phrase::StopTooMany.with("most", STOPS_MAX as u64)));
+        if stops.breakpoints.len() >= BREAKPOINTS_MAX {
+            return Err(DocError::new(Position::NOWHERE, Phrase::StopTooMany.with("most", BREAKPOINTS_MAX as u64)));
         }
 
         stops.breakpoints.push(breakpoint);
@@ -191,19 +191,19 @@ impl Player {
         Ok(())
     }
 
-    pub fn remove_stop(&mut self, index: usize) {
+    pub fn remove_breakpoint(&mut self, index: usize) {
         if index < self.stop_conditions.breakpoints.len() {
             self.stop_conditions.breakpoints.remove(index);
             self.stop_conditions.hit_index = None;
         }
     }
 
-    pub fn stops(&self) -> &[Breakpoint] {
+    pub fn breakpoints(&self) -> &[Breakpoint] {
         &self.stop_conditions.breakpoints
     }
 
     /// Returns the breakpoint that the latest step triggered, if any. The caller should then stop playback.
-    pub fn stopped(&self) -> Option<&Breakpoint> {
+    pub fn triggered_breakpoint(&self) -> Option<&Breakpoint> {
         self.stop_conditions.breakpoints.get(self.stop_conditions.hit_index?)
     }
 

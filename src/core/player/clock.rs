@@ -47,9 +47,9 @@ pub struct Clock {
     /// Virtual time per real time, in thousandths: 1000 is real time.
     speed_milli: u32,
     /// Whether to use slow motion while election messages are in flight.
-    pub slow_down: bool,
+    pub uses_slow_motion: bool,
     /// Whether to fast-forward idle periods, such as the wait for a story's next note.
-    pub hurries: bool,
+    pub skips_idle_time: bool,
     /// The factor by which slow motion currently divides the speed, or 1 at full speed.
     slowdown: u64,
     /// The slowdown from which the transition back to full speed starts.
@@ -71,8 +71,8 @@ impl Default for Clock {
     fn default() -> Self {
         Self {
             speed_milli: 1_000,
-            slow_down: true,
-            hurries: false,
+            uses_slow_motion: true,
+            skips_idle_time: false,
             slowdown: 1,
             peak_slowdown: 1,
             ease_elapsed_us: EASE_DURATION_US,
@@ -95,17 +95,17 @@ impl Clock {
     }
 
     /// Returns the current slow motion factor, or 1 at full speed.
-    pub const fn stretch(&self) -> u64 {
+    pub const fn slow_motion_factor(&self) -> u64 {
         self.slowdown
     }
 
     /// Returns the current fast-forward factor, or 1 if the clock is not fast-forwarding.
-    pub const fn haste(&self) -> u64 {
-        if self.hurries && self.slowdown == 1 { FAST_FORWARD_FACTOR } else { 1 }
+    pub const fn fast_forward_factor(&self) -> u64 {
+        if self.skips_idle_time && self.slowdown == 1 { FAST_FORWARD_FACTOR } else { 1 }
     }
 
     fn effective_speed_milli(&self) -> u64 {
-        u64::from(self.speed_milli) * self.haste()
+        u64::from(self.speed_milli) * self.fast_forward_factor()
     }
 
     /// Advances the player by `real_us` microseconds of real time.
@@ -148,8 +148,8 @@ impl Clock {
             self.advance_easing(used_real_us);
 
             if first_run_next_at == Some(event_at) {
-                player.go_on();
-                if player.stopped().is_some() {
+                player.process_next();
+                if player.triggered_breakpoint().is_some() {
                     return;
                 }
             } else if let Some(second_player) = &mut second_player {
@@ -158,7 +158,7 @@ impl Clock {
                 if player.now() < event_at {
                     return;
                 }
-                second_player.go_on();
+                second_player.process_next();
             }
         }
     }
@@ -170,8 +170,8 @@ impl Clock {
     pub fn play_in_steps(&mut self, real_us: u64, player: &mut Player) -> bool {
         let step_count = self.steps_due(real_us);
         for _ in 0..step_count {
-            player.advance_frame(self.slow_down);
-            if player.stopped().is_some() {
+            player.advance_frame(self.uses_slow_motion);
+            if player.triggered_breakpoint().is_some() {
                 break;
             }
         }
@@ -226,7 +226,7 @@ impl Clock {
     /// Computes the slow motion factor. The factor rises at once, because a message is in flight for only milliseconds,
     /// and then falls gradually.
     fn compute_slowdown(&mut self, player: &Player, second_player: Option<&Player>) -> u64 {
-        if !self.slow_down {
+        if !self.uses_slow_motion {
             return 1;
         }
 
@@ -267,7 +267,7 @@ fn shortest_latency_us(player: &Player) -> Option<u64> {
 
         // Use the link's mean latency to keep the speed steady, unless this message exceeds the link's maximum.
         let (min_latency, max_latency) = network.latency_of(flight.message.from, flight.to);
-        let latency = arrival_time.since(flight.left);
+        let latency = arrival_time.since(flight.departure);
         if latency > max_latency {
             Some(latency.as_micros())
         } else {

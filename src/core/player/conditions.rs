@@ -3,7 +3,7 @@
 use super::Player;
 use crate::mon::{MonId, Monitor, RankSet, State, Time};
 use crate::scenario::Condition;
-use crate::sim::{EventKind, Stretch, Trace, World};
+use crate::sim::{EventFilter, EventKind, Trace, World};
 
 impl Player {
     /// Returns whether the condition holds now.
@@ -86,7 +86,7 @@ pub(crate) fn holds(condition: &Condition, at: Time, world: &World, trace: &Trac
         Condition::AllUp => {
             world.newest_map().is_some_and(|map| world.members(map).all(|(_, mon)| world.is_running(mon)))
         }
-        Condition::Messages { most: max_count, .. } => count_events(condition, world, trace) <= *max_count,
+        Condition::Messages { max_count, .. } => count_events(condition, world, trace) <= *max_count,
         Condition::Violation(None) => world.violations().is_empty(),
         Condition::Violation(Some(id)) => world.violations().iter().any(|(_, property)| property.is_named_by(id)),
         Condition::MonmapEpoch(mon, epoch) => world.monitor(*mon).monmap.epoch == *epoch,
@@ -98,7 +98,7 @@ pub(crate) fn holds(condition: &Condition, at: Time, world: &World, trace: &Trac
 }
 
 /// Returns a filter for the events that `condition` counts, or `None` if it does not count events.
-pub(crate) fn event_filter(condition: &Condition) -> Option<Stretch> {
+pub(crate) fn event_filter(condition: &Condition) -> Option<EventFilter> {
     let (kind, message_kind, from, to) = match *condition {
         Condition::Elections { from, to, .. } | Condition::ElectionsAtLeast { from, to, .. } => {
             (EventKind::Victory, None, from, to)
@@ -106,7 +106,7 @@ pub(crate) fn event_filter(condition: &Condition) -> Option<Stretch> {
         Condition::Messages { kind, from, to, .. } => (EventKind::Send, Some(kind), from, to),
         _ => return None,
     };
-    Some(Stretch { kind, message: message_kind, from, to })
+    Some(EventFilter { kind, message: message_kind, from, to })
 }
 
 /// Counts the events that the condition refers to, using the world's counter if it has one. Breakpoints have no
@@ -118,7 +118,7 @@ fn count_events(condition: &Condition, world: &World, trace: &Trace) -> u32 {
     if let Some(count) = world.counted(filter) {
         return count;
     }
-    trace.between(0, world.last_event()).iter().filter(|event| filter.has(event)).count() as u32
+    trace.between(0, world.last_event()).iter().filter(|event| filter.matches(event)).count() as u32
 }
 
 /// Returns the monitors in the leader state. Unlike [`World::leaders`], their quorums need not be following them.

@@ -5,23 +5,23 @@ use super::conditions::{all_conditions_hold, needs_full_period};
 use crate::mon::Time;
 use crate::scenario::{Condition, Expect, Scenario, When};
 use crate::sim::{Trace, World};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The status of an expectation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Met {
+pub enum ExpectationStatus {
     /// Not yet due or decided.
-    Open,
-    Yes,
-    No,
+    Pending,
+    Passed,
+    Failed,
     /// No longer applicable, because the user acted before the expectation was due.
     Void,
 }
 
 /// A scenario's expectations, each with its status.
 #[derive(Clone, Debug, Default)]
-pub struct Score {
-    rows: Vec<(Expect, Met)>,
+pub struct Expectations {
+    rows: Vec<(Expect, ExpectationStatus)>,
     undecided_count: usize,
     first_fault_at: Time,
     /// The rows that were met before the first fault, and must be evaluated again at their later deadlines.
@@ -34,7 +34,7 @@ pub struct Score {
 impl Player {
     /// Returns a warning if the `expect by` line at `index` was met before the first fault, but is false at its
     /// deadline. Such a line passes, although its author probably meant it to test the recovery.
-    pub fn expectation_warning(&self, index: usize) -> Option<Said> {
+    pub fn expectation_warning(&self, index: usize) -> Option<LocalizedText> {
         let score = &self.expectations;
         let (expect, _) = score.rows.get(index)?;
         let deadline = expect.when.time();
@@ -43,7 +43,7 @@ impl Player {
         let is_at_deadline = self.now() == deadline && self.next_at().is_none_or(|at| at > deadline);
         let is_false_now = is_at_deadline
             && score.rows_to_recheck.contains(&index)
-            && !all_conditions_hold(&expect.what, deadline, &self.world, &self.trace);
+            && !all_conditions_hold(&expect.conditions, deadline, &self.world, &self.trace);
         if !is_false_now && !score.misleading_rows.contains(&index) {
             return None;
         }
@@ -53,10 +53,10 @@ impl Player {
     }
 }
 
-impl Score {
+impl Expectations {
     pub(crate) fn new(expects: &[Expect]) -> Self {
         Self {
-            rows: expects.iter().map(|expect| (expect.clone(), Met::Open)).collect(),
+            rows: expects.iter().map(|expect| (expect.clone(), ExpectationStatus::Pending)).collect(),
             undecided_count: expects.len(),
             ..Self::default()
         }
@@ -77,7 +77,7 @@ impl Score {
         self.undecided_count == 0 && self.rows_to_recheck.is_empty()
     }
 
-    pub fn rows(&self) -> &[(Expect, Met)] {
+    pub fn rows(&self) -> &[(Expect, ExpectationStatus)] {
         &self.rows
     }
 
@@ -85,14 +85,15 @@ impl Score {
     /// `expect by` line that was already decided keeps its status.
     pub(super) fn invalidate_from(&mut self, action_time: Time) {
         for (expect, status) in &mut self.rows {
-            let status_if_decided_early = if expect.never { Met::No } else { Met::Yes };
+            let status_if_decided_early =
+                if expect.never { ExpectationStatus::Failed } else { ExpectationStatus::Passed };
             let was_decided_early = matches!(expect.when, When::By(_)) && *status == status_if_decided_early;
             if expect.when.time() >= action_time && !was_decided_early {
-                *status = Met::Void;
+                *status = ExpectationStatus::Void;
             }
         }
 
-        self.undecided_count = self.rows.iter().filter(|(_, status)| *status == Met::Open).count();
+        self.undecided_count = self.rows.iter().filter(|(_, status)| *status == ExpectationStatus::Pending).count();
         self.rows_to_recheck.clear();
     }
 
@@ -108,15 +109,16 @@ impl Score {
         };
         for index in self.rows_to_recheck.extract_if(.., is_row_due) {
             let (expect, _) = &self.rows[index];
-            if !all_conditions_hold(&expect.what, expect.when.time(), world, trace) {
+            if !all_conditions_hold(&expect.conditions, expect.when.time(), world, trace) {
                 self.misleading_rows.push(index);
             }
         }
 
         for (expect, status) in &mut self.rows {
-            if *status == Met::Open && is_due(expect.when.time()) {
-                let conditions_hold = all_conditions_hold(&expect.what, expect.when.time(), world, trace);
-                *status = if conditions_hold == expect.never { Met::No } else { Met::Yes };
+            if *status == ExpectationStatus::Pending && is_due(expect.when.time()) {
+                let conditions_hold = all_conditions_hold(&expect.conditions, expect.when.time(), world, trace);
+                *status =
+                    if conditions_hold == expect.never { ExpectationStatus::Failed } else { ExpectationStatus::Passed };
                 self.undecided_count -= 1;
             }
         }
@@ -126,7 +128,8 @@ impl Score {
     /// because a lease expires without an event.
     pub(super) fn check_leases_before(&mut self, next_event_at: Time, world: &World, trace: &Trace) {
         let check_time = next_event_at.just_before().max(world.now());
-        let has_lease = |expect: &Expect| expect.what.iter().any(|condition| matches!(condition, Condition::Lease(..)));
+        let has_lease =
+            |expect: &Expect| expect.conditions.iter().any(|condition| matches!(condition, Condition::Lease(..)));
         self.resolve_early(has_lease, check_time, world, trace);
     }
 
@@ -141,10 +144,12 @@ impl Score {
         }
         for (index, (expect, status)) in self.rows.iter_mut().enumerate() {
             let When::By(deadline) = expect.when else { continue };
-            let can_resolve =
-                *status == Met::Open && now <= deadline && is_selected(expect) && !needs_full_period(&expect.what);
-            if can_resolve && all_conditions_hold(&expect.what, now, world, trace) {
-                *status = if expect.never { Met::No } else { Met::Yes };
+            let can_resolve = *status == ExpectationStatus::Pending
+                && now <= deadline
+                && is_selected(expect)
+                && !needs_full_period(&expect.conditions);
+            if can_resolve && all_conditions_hold(&expect.conditions, now, world, trace) {
+                *status = if expect.never { ExpectationStatus::Failed } else { ExpectationStatus::Passed };
                 self.undecided_count -= 1;
 
                 // A later fault can make the conditions false again. See `Player::expectation_warning`.
@@ -165,11 +170,11 @@ mod tests {
     use crate::sim::EventKind;
 
     /// Returns the status of each `expect` line in a run whose leader dies at 12 s.
-    fn evaluate_expectations(expect_lines: &str) -> Vec<Met> {
+    fn evaluate_expectations(expect_lines: &str) -> Vec<ExpectationStatus> {
         let document = format!("monitors 5\nat 12s kill 0\n{expect_lines}");
         let mut player = Player::new(parse(&document).expect("a valid scenario"));
         player.advance_to(Time::from_ms(31_000));
-        player.score().rows().iter().map(|(_, status)| *status).collect()
+        player.expectations().rows().iter().map(|(_, status)| *status).collect()
     }
 
     #[test]
@@ -190,7 +195,15 @@ mod tests {
             format_condition(sent_count - 1),
             format_condition(sent_count),
         );
-        assert_eq!(evaluate_expectations(&expect_lines), [Met::Yes, Met::No, Met::Yes, Met::No]);
+        assert_eq!(
+            evaluate_expectations(&expect_lines),
+            [
+                ExpectationStatus::Passed,
+                ExpectationStatus::Failed,
+                ExpectationStatus::Passed,
+                ExpectationStatus::Failed
+            ]
+        );
     }
 
     #[test]
@@ -201,7 +214,10 @@ mod tests {
         let mut player = Player::new(parse(text).expect("a valid scenario"));
         player.advance_to(Time::from_ms(50_000_000));
         assert!(player.events()[0].at > Time::from_ms(9_000), "the oldest events should have been evicted");
-        assert_eq!(player.score().rows().iter().map(|(_, status)| *status).collect::<Vec<Met>>(), [Met::Yes, Met::Yes]);
+        assert_eq!(
+            player.expectations().rows().iter().map(|(_, status)| *status).collect::<Vec<ExpectationStatus>>(),
+            [ExpectationStatus::Passed, ExpectationStatus::Passed]
+        );
     }
 
     #[test]

@@ -10,7 +10,7 @@ use crate::sim::{Action, EventId, EventKind, Trace, World};
 
 /// A period during which one leader is serving, or none is. It lasts from `at` until the next period starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Reign {
+pub struct LeaderTerm {
     pub at: Time,
     /// The serving leader, or `None` if map updates are blocked.
     pub leader: Option<MonId>,
@@ -31,14 +31,14 @@ const MAX_CAUSE_DEPTH: usize = 200;
 
 #[derive(Clone, Debug)]
 pub(super) struct LeaderHistory {
-    pub(super) periods: Vec<Reign>,
+    pub(super) periods: Vec<LeaderTerm>,
     /// The id of the latest event processed. Used to skip events that are replayed after a backward seek.
     last_processed_event: u32,
 }
 
 impl Default for LeaderHistory {
     fn default() -> Self {
-        let initial_period = Reign {
+        let initial_period = LeaderTerm {
             at: Time::ZERO,
             leader: None,
             start_event_id: 0,
@@ -65,7 +65,7 @@ impl LeaderHistory {
         if self.periods.len() == MAX_PERIODS {
             self.periods.drain(..MAX_PERIODS / 4);
         }
-        self.periods.push(Reign {
+        self.periods.push(LeaderTerm {
             at: world.now(),
             leader,
             start_event_id: self.last_processed_event,
@@ -112,7 +112,7 @@ fn find_causing_action(event_id: EventId, trace: &Trace) -> Option<u32> {
 impl Player {
     /// Returns the action that caused the current outage, if any, and how long map updates have been blocked since that
     /// action.
-    pub fn unwritable_because(&self) -> Option<(&Scripted, Span)> {
+    pub fn outage_cause(&self) -> Option<(&Scripted, Span)> {
         let period = self.started_periods().last()?;
         if period.leader.is_some() {
             return None;
@@ -128,19 +128,19 @@ impl Player {
         outages.map(|outage| self.causing_action(outage).map(|entry| &entry.action))
     }
 
-    fn causing_action(&self, period: &Reign) -> Option<&Scripted> {
+    fn causing_action(&self, period: &LeaderTerm) -> Option<&Scripted> {
         let index = period.action_index?;
         self.timeline.entries.get(index as usize)
     }
 
     /// Returns the time and event at which the working leader first changed after `event_id`.
     pub(super) fn leader_change_after(&self, event_id: u32) -> Option<(Time, u32)> {
-        let periods = self.reigns();
+        let periods = self.leader_terms();
         let period = periods.get(periods.partition_point(|period| period.start_event_id <= event_id))?;
         Some((period.at, period.start_event_id))
     }
 
-    fn started_periods(&self) -> &[Reign] {
+    fn started_periods(&self) -> &[LeaderTerm] {
         let periods = &self.leader_history.periods;
         &periods[..periods.partition_point(|period| period.start_event_id <= self.world.last_event())]
     }

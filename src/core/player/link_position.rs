@@ -18,8 +18,8 @@ impl Player {
     }
 
     /// Returns a scenario that replays this run: the original, unless the user has acted.
-    pub fn as_made(&self) -> Scenario {
-        if self.by_hand() == 0 { self.begun_anew(false) } else { self.document() }
+    pub fn replay_scenario(&self) -> Scenario {
+        if self.user_action_count() == 0 { self.rerun_scenario(false) } else { self.document() }
     }
 
     /// Moves to a position returned by [`Self::moment`].
@@ -42,7 +42,7 @@ impl Player {
     /// Returns the built-in scenario that this run plays, ignoring differences in the seed and overlays. Returns `None`
     /// if there is none, or if the user has applied an action.
     pub fn built_in(&self) -> Option<&'static Entry> {
-        if self.by_hand() > 0 {
+        if self.user_action_count() > 0 {
             return None;
         }
 

@@ -35,19 +35,19 @@ use std::sync::Arc;
 
 use crate::mon::{MonId, Rank, Span, Time};
 use crate::scenario::{By, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
-use crate::sim::{Action, BadAction, Event, EventId, EventKind, Trace, Watched, World};
+use crate::sim::{Action, BadAction, Event, EventDetail, EventId, EventKind, Trace, World};
 
 pub use breakpoints::Breakpoint;
 use breakpoints::StopConditions;
 pub(crate) use breakpoints::rewrite_as_upper_bound;
 pub use clock::Clock;
-pub use expectations::{Met, Score};
+pub use expectations::{ExpectationStatus, Expectations};
 use history::abandoned_run::AbandonedRun;
 use history::keyframes::{History, Keyframe};
 pub use history::seek::Target;
 pub(crate) use history::seek::is_mark;
 use leadership::LeaderHistory;
-pub use leadership::Reign;
+pub use leadership::LeaderTerm;
 use script::Timeline;
 
 /// How long the last of several notes is shown. Every other note lasts until the next one.
@@ -67,7 +67,7 @@ pub struct Player {
     abandoned_run: Option<AbandonedRun>,
     /// The furthest time that playback had reached before any backward seek.
     furthest_time: Time,
-    expectations: Score,
+    expectations: Expectations,
     /// A change counter; see [`Self::version`].
     version: u64,
     /// The number of times that the run has forked, discarding the events after the fork point.
@@ -78,13 +78,13 @@ impl Player {
     /// Creates a player at time zero. No monitor has booted yet.
     pub fn new(scenario: Scenario) -> Self {
         let mut world = World::new(&scenario.cluster());
-        let conditions = scenario.expects.iter().flat_map(|expect| &expect.what);
+        let conditions = scenario.expects.iter().flat_map(|expect| &expect.conditions);
         for filter in conditions.filter_map(conditions::event_filter) {
             world.count(filter);
         }
 
         let timeline = Timeline::new(&scenario);
-        let expectations = Score::for_scenario(&scenario);
+        let expectations = Expectations::for_scenario(&scenario);
         let history = History::new(&world, &expectations);
         Self { trace: Trace::default(), history, expectations, ..Self::without_history(scenario, world, timeline) }
     }
@@ -97,7 +97,7 @@ impl Player {
     /// Runs the simulation up to and including `until`. Use [`Self::seek`] to go back.
     pub fn advance_to(&mut self, until: Time) {
         while self.next_at().is_some_and(|at| at <= until) {
-            self.go_on();
+            self.process_next();
         }
         self.idle_until(until);
     }
@@ -148,7 +148,7 @@ impl Player {
     pub fn document(&self) -> Scenario {
         let mut document = self.single_run_document();
         // The script already contains the actions of the chosen answers.
-        for answer in document.asks.iter_mut().flat_map(|ask| &mut ask.answers) {
+        for answer in document.questions.iter_mut().flat_map(|question| &mut question.answers) {
             answer.script.clear();
         }
 
@@ -256,7 +256,7 @@ impl Player {
 
     /// Returns how many times already-played events were discarded, as happens when the user seeks back and acts. When
     /// this number changes, data derived from [`Self::known`] is stale.
-    pub const fn forks(&self) -> u32 {
+    pub const fn fork_count(&self) -> u32 {
         self.fork_count
     }
 
@@ -266,7 +266,7 @@ impl Player {
     }
 
     /// Returns the known history of serving leaders, which starts with no leader at time zero.
-    pub fn reigns(&self) -> &[Reign] {
+    pub fn leader_terms(&self) -> &[LeaderTerm] {
         &self.leader_history.periods
     }
 
@@ -285,12 +285,12 @@ impl Player {
     }
 
     /// Returns the last action other than a boot, and how long map updates have been blocked since that action.
-    pub fn last_deed(&self) -> Option<(&Scripted, Span)> {
-        let (index, blocked_time) = self.world.last_deed()?;
+    pub fn last_action(&self) -> Option<(&Scripted, Span)> {
+        let (index, blocked_time) = self.world.last_action()?;
         Some((self.timeline.entries.get(index as usize)?, blocked_time))
     }
 
-    pub const fn score(&self) -> &Score {
+    pub const fn expectations(&self) -> &Expectations {
         &self.expectations
     }
 
@@ -314,7 +314,7 @@ impl Player {
     pub fn step(&mut self) -> Option<EventId> {
         let deadline = self.now() + history::seek::MAX_SEARCH_SPAN;
         loop {
-            if let Some(event_id) = self.go_on()? {
+            if let Some(event_id) = self.process_next()? {
                 return Some(event_id);
             }
             if self.now() > deadline {
@@ -325,7 +325,7 @@ impl Player {
 
     /// Handles one queue entry or scripted action. Returns `Some(None)` if that records no event, as with a connection
     /// attempt, and `None` if the run cannot advance.
-    pub fn go_on(&mut self) -> Option<Option<EventId>> {
+    pub fn process_next(&mut self) -> Option<Option<EventId>> {
         let step_time = self.next_at()?;
         let previous_event_id = self.world.last_event();
 
@@ -350,11 +350,11 @@ impl Player {
         Some(event_id)
     }
 
-    /// Like [`Self::go_on`], but keeps only this step's events in the trace. For copies that look ahead.
+    /// Like [`Self::process_next`], but keeps only this step's events in the trace. For copies that look ahead.
     fn step_without_history(&mut self) {
         self.trace.begin_after(self.world.last_event());
         self.trace.marks.clear();
-        self.go_on();
+        self.process_next();
     }
 
     /// Applies the script's next action, which is due at `at`.
@@ -388,7 +388,7 @@ impl Player {
     // Undo
 
     /// Returns the user's latest action, which [`Self::undo`] would revert.
-    pub fn last_by_user(&self) -> Option<&Scripted> {
+    pub fn last_user_action(&self) -> Option<&Scripted> {
         self.timeline.entries[..self.timeline.applied_count].iter().rev().find(|entry| entry.by == By::User)
     }
 
@@ -417,10 +417,10 @@ impl Player {
         // Replay the earlier actions, and then the events that precede this one.
         let is_due = |next_at: Option<Time>| next_at.is_some_and(|at| at <= action_time);
         while self.timeline.applied_count < action_index && is_due(self.next_at()) {
-            self.go_on();
+            self.process_next();
         }
         while self.timeline.applied_count == action_index && is_due(self.world.next_at()) && !self.is_full() {
-            self.go_on();
+            self.process_next();
         }
         self.idle_until(action_time);
     }
@@ -429,7 +429,7 @@ impl Player {
 
     /// Replays an event from the nearest keyframe to capture the monitor's steps, and its state before and after.
     /// Returns `None` if the event is unknown or is not a monitor input.
-    pub fn look(&self, id: EventId) -> Option<Watched> {
+    pub fn replay_event(&self, id: EventId) -> Option<EventDetail> {
         if !self.trace.get(id)?.kind.is_handled() {
             return None;
         }
@@ -438,22 +438,22 @@ impl Player {
         let mut replay = self.replay_from(keyframe, Trace::off());
         replay.world.watch(id);
         while replay.world.last_event() < id.get() {
-            replay.go_on()?;
+            replay.process_next()?;
         }
         replay.world.watched()
     }
 
     /// Returns the events that will occur up to `until` without further user actions.
-    pub fn foresee(&self, until: Time) -> Vec<Event> {
-        self.ahead(until).trace.events().to_vec()
+    pub fn upcoming_events(&self, until: Time) -> Vec<Event> {
+        self.fork_until(until).trace.events().to_vec()
     }
 
     /// Returns a copy of the run advanced through the events up to `until`, without its scenario or history.
-    pub fn ahead(&self, until: Time) -> Self {
+    pub fn fork_until(&self, until: Time) -> Self {
         let mut lookahead = Self::without_history(Scenario::of(0), self.world.clone(), self.timeline.clone());
         lookahead.trace = Trace::default();
         while lookahead.next_at().is_some_and(|at| at <= until) {
-            lookahead.go_on();
+            lookahead.process_next();
         }
         lookahead
     }
@@ -489,7 +489,7 @@ impl Player {
             stop_conditions: StopConditions::default(),
             abandoned_run: None,
             furthest_time: Time::ZERO,
-            expectations: Score::default(),
+            expectations: Expectations::default(),
             version: 0,
             fork_count: 0,
         }

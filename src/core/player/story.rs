@@ -2,7 +2,7 @@
 
 use super::Player;
 use crate::mon::{MonId, Time};
-use crate::scenario::{Ask, Note};
+use crate::scenario::{Note, Question};
 use crate::sim::Action;
 use crate::text::Lang;
 
@@ -14,14 +14,15 @@ impl Player {
     }
 
     /// Returns the index of the current step, or `None` before the first note.
-    pub fn step_told(&self) -> Option<usize> {
+    pub fn current_step(&self) -> Option<usize> {
         self.scenario.notes.iter().rposition(|note| note.at <= self.now())
     }
 
     /// Prevents the run from advancing past the first question at or after `from`, so that playback cannot reveal the
     /// answer.
-    pub fn ask_from(&mut self, from: Time) {
-        self.stop_conditions.question_at = self.scenario.asks.iter().map(|ask| ask.at).find(|at| *at >= from);
+    pub fn hold_at_question_from(&mut self, from: Time) {
+        self.stop_conditions.question_at =
+            self.scenario.questions.iter().map(|question| question.at).find(|at| *at >= from);
     }
 
     /// Sets or clears the time beyond which the run cannot advance.
@@ -33,13 +34,13 @@ impl Player {
     pub fn note_in(&self, lang: Lang) -> Option<&str> {
         // The last note can expire while its step is still the current one.
         self.note()?;
-        let note_index = self.step_told()?;
+        let note_index = self.current_step()?;
         Some(self.scenario.note_in(note_index, lang))
     }
 
     /// Whether the user has acted since the current note, which may therefore be false.
     pub fn is_note_outdated(&self) -> bool {
-        let has_acted_since = |note: &Note| self.last_by_user().is_some_and(|action| action.at >= note.at);
+        let has_acted_since = |note: &Note| self.last_user_action().is_some_and(|action| action.at >= note.at);
         self.takeover_time().is_some() || self.note().is_some_and(has_acted_since)
     }
 
@@ -62,11 +63,11 @@ impl Player {
 
     /// Whether `mon` is a newcomer that only a suspended action, or an answer that was not chosen, would add.
     pub(crate) fn is_never_added(&self, mon: MonId) -> bool {
-        let is_newcomer = mon.index() >= self.scenario.seats();
+        let is_newcomer = mon.index() >= self.scenario.monmap_size();
         let mentions = |action: &Action| action.monitors().any(|id| id == mon);
         let scripted_actions = self.scenario.script.iter().map(|entry| &entry.action);
         is_newcomer
-            && scripted_actions.chain(self.scenario.asks.iter().flat_map(Ask::actions)).any(mentions)
+            && scripted_actions.chain(self.scenario.questions.iter().flat_map(Question::actions)).any(mentions)
             && !self.script().iter().any(|entry| mentions(&entry.action))
     }
 
@@ -112,7 +113,7 @@ mod tests {
         assert!(note_times.len() > 3);
         for (index, at) in note_times.iter().enumerate().skip(1) {
             assert_eq!(play_until_pause(&mut player, *at), *at);
-            assert_eq!(player.step_told(), Some(index));
+            assert_eq!(player.current_step(), Some(index));
             assert!(player.next_at().is_none_or(|next| next > *at));
         }
     }
@@ -122,7 +123,7 @@ mod tests {
         let mut player = Player::new(parse("monitors 3\nnote 2.5s \"Here.\"").expect("a scenario"));
         let mut clock = Clock::default();
         clock.set_speed_milli(100_000);
-        clock.slow_down = false;
+        clock.uses_slow_motion = false;
         player.pause_at(Some(Time::from_ms(2_500)));
         clock.play_in_steps(0, &mut player);
         assert_eq!(player.now(), Time::from_ms(2_500));
@@ -132,14 +133,14 @@ mod tests {
     fn the_run_stops_at_an_unanswered_question() {
         let text = "monitors 3\nat 12s kill 0\nask 12s \"Who leads next?\" 0 1*\nask 40s \"And now?\" 1* 2";
         let mut player = Player::new(parse(text).expect("a scenario"));
-        player.ask_from(Time::ZERO);
+        player.hold_at_question_from(Time::ZERO);
         let question_at = Time::from_ms(12_000);
         player.seek(Time::from_ms(60_000));
         assert_eq!((player.now(), player.known_until()), (question_at, question_at));
-        assert_eq!((player.step(), player.next_of(crate::player::Target::Election)), (None, None));
+        assert_eq!((player.step(), player.go_to_next(crate::player::Target::Election)), (None, None));
         assert_eq!((player.now(), player.next_at()), (question_at, None));
         assert!(player.world().leader().is_none(), "an action at the time of the question should be applied");
-        player.ask_from(question_at + crate::mon::Span(1));
+        player.hold_at_question_from(question_at + crate::mon::Span(1));
         assert_eq!(play_until_pause(&mut player, Time::from_ms(40_000)), Time::from_ms(40_000));
         assert_eq!(player.world().leader(), Some(MonId(1)));
     }
@@ -152,6 +153,6 @@ mod tests {
             clock.play(100_000, &mut player);
         }
         assert!(player.now() > Time(10_000_000));
-        assert_eq!(player.step_told(), None);
+        assert_eq!(player.current_step(), None);
     }
 }

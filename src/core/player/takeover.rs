@@ -48,8 +48,8 @@ impl Player {
     /// Returns the whole story if [`Self::document`] has only a part of it: the part that was played, if the story is
     /// on hold, or the chosen answers of a lesson in which the user has acted.
     pub fn held_story(&self) -> Option<Scenario> {
-        let has_left_lesson = self.by_hand() > 0 && !self.scenario.asks.is_empty();
-        (has_left_lesson || self.takeover_time().is_some()).then(|| self.begun_anew(false))
+        let has_left_lesson = self.user_action_count() > 0 && !self.scenario.questions.is_empty();
+        (has_left_lesson || self.takeover_time().is_some()).then(|| self.rerun_scenario(false))
     }
 
     /// Restores a saved takeover on a new player of the [`Self::held_story`]. `run` is the saved [`Self::document`].
@@ -93,7 +93,7 @@ impl Scenario {
             return self.monitors.len();
         }
         let mentioned = script.iter().flat_map(|entry| entry.action.monitors());
-        mentioned.map(|mon| mon.index() + 1).fold(self.seats(), usize::max)
+        mentioned.map(|mon| mon.index() + 1).fold(self.monmap_size(), usize::max)
     }
 
     /// Returns the comparison without its actions after `end`. It is empty if the two runs would then be the same.
@@ -121,14 +121,14 @@ impl Scenario {
         };
 
         self.notes.retain(|note| note.at <= end);
-        self.asks.retain(|ask| ask.at <= end);
-        self.expects.retain(|expect| expect.when.time() <= end && !expect.what.iter().any(is_dropped));
+        self.questions.retain(|question| question.at <= end);
+        self.expects.retain(|expect| expect.when.time() <= end && !expect.conditions.iter().any(is_dropped));
         self.loops.retain(|section| section.to <= end);
         self.compare = self.changes_until(end);
 
         // A script that has lost its `boot` would start all members implicitly.
         if self.timeline().len() > self.script.len() {
-            for member in self.monitors.iter_mut().filter(|mon| mon.seat) {
+            for member in self.monitors.iter_mut().filter(|mon| mon.is_member) {
                 member.starts = Starts::Down;
             }
         }

@@ -46,7 +46,7 @@ impl Scenario {
             title_translations: Translations::new(),
             fsid: None,
             notes: Vec::new(),
-            asks: Vec::new(),
+            questions: Vec::new(),
             import_remarks: Vec::new(),
             monitors: anonymize_monitors(self, sites),
             script: script
@@ -105,9 +105,9 @@ fn anonymize_monitors(scenario: &Scenario, sites: &mut Placeholders) -> Vec<MonS
 
         // A monitor may have been added only by an answer whose actions are dropped. The result then never introduces
         // it, so reset its settings, which the parser would reject.
-        let is_initial_member = mon.seat;
+        let is_initial_member = mon.is_member;
         if !is_initial_member && !is_introduced(scenario, MonId(index as u8)) {
-            anonymized.push(MonSpec { name, seat: false, ..MonSpec::nth(index) });
+            anonymized.push(MonSpec { name, is_member: false, ..MonSpec::nth(index) });
             continue;
         }
 

@@ -6,7 +6,7 @@ use crate::mon::release::options::OPTIONS;
 use crate::scenario::Scenario;
 use crate::scenario::limits::option_scale_and_range;
 use crate::scenario::syntax::Number;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// An option's name, the inclusive range of stored values that Ceph accepts, and those bounds as display text.
 type OptionRange = (&'static str, (u64, u64), [&'static str; 2]);
@@ -23,7 +23,7 @@ const CEPH_OPTION_RANGES: &[OptionRange] = &[
 #[doc(hidden)]
 impl Scenario {
     /// Returns a warning for each setting that Ceph would reject.
-    pub(crate) fn refused_by_ceph(&self) -> Vec<Said> {
+    pub(crate) fn refused_by_ceph(&self) -> Vec<LocalizedText> {
         let mut warnings = Vec::new();
         if self.tiebreaker.is_some() && self.strategy != Strategy::Connectivity {
             let strategy = self.strategy.name();
@@ -37,7 +37,7 @@ impl Scenario {
     }
 }
 
-fn range_warning(range: &OptionRange, scenario: &Scenario) -> Option<Said> {
+fn range_warning(range: &OptionRange, scenario: &Scenario) -> Option<LocalizedText> {
     let (name, (min, max), [min_text, max_text]) = *range;
     let option = OPTIONS.iter().find(|option| option.name == name)?;
     let raw_value = option.get(&scenario.options);

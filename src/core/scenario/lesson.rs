@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Answer, Ask, Scenario, Scripted};
+use super::{Answer, Question, Scenario, Scripted};
 use crate::mon::named;
 use crate::sim::Action;
 use crate::text::Lang;
@@ -32,14 +32,14 @@ pub(crate) struct TaskRules {
     pub(crate) require: Vec<Action>,
 }
 
-impl Ask {
+impl Question {
     /// Whether the question is a task. Without an explicit kind, it is one if its only answer is correct and looks like
     /// a condition: it has a space, as in `leader a`, or an underscore, as in `two_leaders`.
     pub(crate) fn is_task(&self) -> bool {
         if let Some(kind) = self.kind {
             return kind == QuestionKind::Task;
         }
-        matches!(&self.answers[..], [answer] if answer.right && answer.text.contains([' ', '_']))
+        matches!(&self.answers[..], [answer] if answer.is_correct && answer.text.contains([' ', '_']))
     }
 
     /// Returns the actions of all answers and rules.
@@ -57,7 +57,7 @@ impl Answer {
 
     /// Whether the author gave both answers the same explanation. The result does not depend on the page's language.
     pub(crate) fn shares_explanation(&self, other: &Self) -> bool {
-        self.because == other.because && self.because_translations == other.because_translations
+        self.explanation == other.explanation && self.explanation_translations == other.explanation_translations
     }
 }
 
@@ -69,58 +69,58 @@ fn find_translation(translations: &Translations, lang: Lang) -> Option<&str> {
 #[doc(hidden)]
 impl Scenario {
     pub fn title_in(&self, lang: Lang) -> &str {
-        find_translation(&self.title_translations, lang).unwrap_or_else(|| lang.told(&self.title))
+        find_translation(&self.title_translations, lang).unwrap_or_else(|| lang.translate_built_in(&self.title))
     }
 
     pub fn note_in(&self, note_index: usize, lang: Lang) -> &str {
         let Some(note) = self.notes.get(note_index) else { return "" };
-        find_translation(&note.translations, lang).unwrap_or_else(|| lang.told(&note.text))
+        find_translation(&note.translations, lang).unwrap_or_else(|| lang.translate_built_in(&note.text))
     }
 
     pub fn question_in(&self, question_index: usize, lang: Lang) -> &str {
-        let Some(ask) = self.asks.get(question_index) else { return "" };
-        find_translation(&ask.translations, lang).unwrap_or(&ask.question)
+        let Some(question) = self.questions.get(question_index) else { return "" };
+        find_translation(&question.translations, lang).unwrap_or(&question.prompt)
     }
 
     /// Returns the explanation of an answer in `lang`, or `None` if the answer has no explanation.
-    pub fn because_in(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
-        let answer = self.asks.get(question_index)?.answers.get(answer_index)?;
-        let untranslated_text = answer.because.as_deref()?;
-        Some(find_translation(&answer.because_translations, lang).unwrap_or(untranslated_text))
+    pub fn explanation_in(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
+        let answer = self.questions.get(question_index)?.answers.get(answer_index)?;
+        let untranslated_text = answer.explanation.as_deref()?;
+        Some(find_translation(&answer.explanation_translations, lang).unwrap_or(untranslated_text))
     }
 
     pub fn question_id(&self, question_index: usize) -> Option<&str> {
-        self.asks.get(question_index)?.id.as_deref()
+        self.questions.get(question_index)?.id.as_deref()
     }
 
     pub fn is_task(&self, question_index: usize) -> bool {
-        self.asks.get(question_index).is_some_and(Ask::is_task)
+        self.questions.get(question_index).is_some_and(Question::is_task)
     }
 
     /// Returns the actions of the answer with the given index. `None` selects the first correct answer, whose actions
     /// run unless the learner chooses another.
     pub(crate) fn answer_script(&self, question_index: usize, answer: Option<usize>) -> &[Scripted] {
-        let Some(ask) = self.asks.get(question_index) else { return &[] };
+        let Some(question) = self.questions.get(question_index) else { return &[] };
         let answer = match answer {
-            Some(answer_index) => ask.answers.get(answer_index),
-            None => ask.answers.iter().find(|answer| answer.right),
+            Some(answer_index) => question.answers.get(answer_index),
+            None => question.answers.iter().find(|answer| answer.is_correct),
         };
         answer.map_or(&[], |answer| &answer.script)
     }
 
     /// Returns the actions of each question's first correct answer, in the order of the questions.
     pub(super) fn correct_answer_actions(&self) -> impl Iterator<Item = &Scripted> {
-        (0..self.asks.len()).flat_map(|question_index| self.answer_script(question_index, None))
+        (0..self.questions.len()).flat_map(|question_index| self.answer_script(question_index, None))
     }
 
     /// Whether the scenario is a story, which has at least two notes, or a lesson, which has a question.
     pub const fn has_steps(&self) -> bool {
-        self.notes.len() > 1 || !self.asks.is_empty()
+        self.notes.len() > 1 || !self.questions.is_empty()
     }
 
     /// Replaces each quiz question with the actions of its correct answer. The editor plays the result, because an
     /// unanswered question would hide the rest of the run.
     pub fn without_questions(&self) -> Self {
-        Self { script: self.plain().script, asks: Vec::new(), ..self.clone() }
+        Self { script: self.plain().script, questions: Vec::new(), ..self.clone() }
     }
 }

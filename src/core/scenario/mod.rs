@@ -33,7 +33,7 @@ pub(crate) use rank_order::{addr_key, rank_order};
 pub(crate) use release::{connectivity_caveat, release_note, rule_names, rules_off_notice};
 pub use variant::Change;
 
-use syntax::{Cursor, DocError, Node, Place, Value};
+use syntax::{Cursor, DocError, Node, Position, Value};
 
 use crate::text::Phrase;
 
@@ -49,12 +49,12 @@ pub(crate) const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
 fn detect_text_format(document: &str) -> Result<Option<&str>, DocError> {
     let is_saved_run = || ["\nengine ", "\"engine\""].iter().any(|marker| document.contains(marker));
     if document.len() > SAVED_MAX || (document.len() > limits::DOCUMENT_MAX && !is_saved_run()) {
-        return Err(DocError::new(Place::NOWHERE, Phrase::DocTooLong));
+        return Err(DocError::new(Position::NOWHERE, Phrase::DocTooLong));
     }
 
     let document = document.strip_prefix('\u{feff}').unwrap_or(document);
     if first_statement(document).is_none() {
-        return Err(DocError::new(Place::NOWHERE, Phrase::DocEmpty));
+        return Err(DocError::new(Position::NOWHERE, Phrase::DocEmpty));
     }
 
     let is_json = document.trim_start().starts_with('{');
@@ -103,12 +103,12 @@ pub fn read_conditions(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Con
     let line = ["expect by 0s ", text].concat();
     let result = format::text::parse_for(&line, scenario)
         .and_then(|value| format::read::read_first_expectation(&value, scenario));
-    result.map_err(|error| error.without_path().at(Place::NOWHERE))
+    result.map_err(|error| error.without_path().at(Position::NOWHERE))
 }
 
 /// Parses the arguments of a `compare` line, such as `option mon_lease 2s` or `at 12s kill 0`.
 pub fn read_change(text: &str, scenario: &Scenario) -> Result<Change, DocError> {
     let line = ["compare ", text].concat();
     let result = format::text::parse_for(&line, scenario).and_then(|value| format::read::read_change(&value, scenario));
-    result.map_err(|error| error.without_path().at(Place::NOWHERE))
+    result.map_err(|error| error.without_path().at(Position::NOWHERE))
 }

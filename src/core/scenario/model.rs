@@ -8,7 +8,7 @@ use crate::mon::{
     named,
 };
 use crate::sim::{Action, BadAction, Cluster, MonSpec, Network};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 
 /// The version of the simulation's behavior, recorded in saved runs. Increment it when correct runs deliberately play
 /// differently, as with new timing or random numbers. Correcting a wrong result keeps it, and needs an upgrade note.
@@ -67,7 +67,7 @@ pub struct Scenario {
     pub expects: Vec<Expect>,
     /// Questions for the reader. The page pauses at each one until it is answered.
     #[doc(hidden)]
-    pub asks: Vec<Ask>,
+    pub questions: Vec<Question>,
     /// The time ranges that the page plays repeatedly.
     #[doc(hidden)]
     pub loops: Vec<Loop>,
@@ -81,7 +81,7 @@ pub struct Scenario {
     pub origin: Origin,
     /// Warnings about imported input that was ignored or guessed. They are not saved with the document.
     #[doc(hidden)]
-    pub import_remarks: Vec<Said>,
+    pub import_remarks: Vec<LocalizedText>,
     /// The [`ENGINE`] version that saved this run. `None` if the document is not a saved run.
     #[doc(hidden)]
     pub engine: Option<u32>,
@@ -109,7 +109,7 @@ named! {
     }
 }
 
-impl From<BadAction> for Said {
+impl From<BadAction> for LocalizedText {
     fn from(error: BadAction) -> Self {
         let (phrase, mon) = match error {
             BadAction::Unknown(mon) => (Phrase::BadUnknown, mon),
@@ -125,7 +125,7 @@ impl From<BadAction> for Said {
 
 impl std::fmt::Display for BadAction {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&Said::from(*self).text(Lang::En))
+        f.write_str(&LocalizedText::from(*self).text(Lang::En))
     }
 }
 
@@ -195,7 +195,7 @@ pub struct Expect {
     pub when: When,
     /// Whether the expectation is negated (`never …`).
     pub never: bool,
-    pub what: Vec<Condition>,
+    pub conditions: Vec<Condition>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -240,7 +240,7 @@ pub enum Condition {
     },
     Messages {
         kind: Kind,
-        most: u32,
+        max_count: u32,
         from: Time,
         to: Time,
     },
@@ -265,13 +265,13 @@ pub enum Condition {
 
 /// A question for the reader.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Ask {
+pub struct Question {
     pub at: Time,
     /// The key under which the learner's progress is saved, so that progress survives a rewording of the question.
     pub(crate) id: Option<String>,
     /// The explicit kind. If `None`, the kind is inferred from the answers.
     pub(crate) kind: Option<QuestionKind>,
-    pub question: String,
+    pub prompt: String,
     pub(crate) translations: Translations,
     pub answers: Vec<Answer>,
     /// The time from which the *Replay* button replays the run, just before the event that decides the answer.
@@ -284,10 +284,10 @@ pub struct Ask {
 pub struct Answer {
     pub text: String,
     pub(crate) text_translations: Translations,
-    pub right: bool,
+    pub is_correct: bool,
     /// The explanation shown when this answer is chosen.
-    pub because: Option<String>,
-    pub(crate) because_translations: Translations,
+    pub explanation: Option<String>,
+    pub(crate) explanation_translations: Translations,
     /// The actions to apply if this answer is chosen, sorted by time. All are later than the question.
     pub(crate) script: Vec<Scripted>,
 }
@@ -308,18 +308,18 @@ pub enum Origin {
         command: &'static str,
         /// The monitors that were out of quorum in the output, and therefore start down.
         down: Vec<MonId>,
-        led: Led,
+        leader: ReportedLeader,
     },
 }
 
 /// The quorum and leader that imported output reports.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Led {
+pub enum ReportedLeader {
     /// The input does not show whether there is a quorum.
     #[default]
-    Unsaid,
+    Unknown,
     /// The monitors that produced the output are out of quorum. The remaining monitors may still have a quorum.
-    Nobody,
+    OutOfQuorum,
     Mon(MonId),
     /// The input shows a quorum, but does not name its leader.
     Unnamed,
@@ -341,7 +341,7 @@ impl Scenario {
         }
 
         // `None` sorts first, so it is the minimum if any member has no release of its own.
-        let oldest_release = self.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.release).min().flatten();
+        let oldest_release = self.monitors.iter().filter(|mon| mon.is_member).map(|mon| mon.release).min().flatten();
         oldest_release.unwrap_or_default().max(self.edition.release())
     }
 
@@ -372,7 +372,7 @@ impl Scenario {
         let last_action_time = self.timeline().last().map(|action| action.at);
         let change_times = self.compare.iter().filter_map(|change| change.action()).map(|(at, _)| at);
         let note_times = self.notes.iter().map(|note| note.at);
-        let question_times = self.asks.iter().map(|ask| ask.at);
+        let question_times = self.questions.iter().map(|question| question.at);
         let deadlines = self.expects.iter().map(|expect| expect.when.time());
 
         let times =
@@ -402,7 +402,7 @@ impl Scenario {
     /// Whether `action` boots a member of the initial monmap. A `boot` without a list boots all of them.
     fn boots_member(&self, action: &Action) -> bool {
         let Action::Boot(mons) = action else { return false };
-        let is_member = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.seat);
+        let is_member = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.is_member);
         mons.is_empty() || mons.iter().any(is_member)
     }
 

@@ -20,7 +20,7 @@ impl Scenario {
     /// Returns a monitor's initial rank, or `None` if it is not in the initial monmap.
     pub fn rank_of(&self, id: MonId) -> Option<Rank> {
         let monitor = self.monitors.get(id.index())?;
-        if !monitor.seat {
+        if !monitor.is_member {
             return None;
         }
         let index = self.by_rank().iter().position(|other| *other == id)?;
@@ -28,13 +28,13 @@ impl Scenario {
     }
 
     /// Returns the rank order that applies if the document does not specify one.
-    pub const fn usual_rank_order(&self) -> RankOrder {
+    pub const fn default_rank_order(&self) -> RankOrder {
         if self.edition.ranks_follow_addresses(self.monmap_epoch) { RankOrder::ByAddress } else { RankOrder::AsListed }
     }
 
     /// Returns the number of monitors in the initial monmap.
-    pub fn seats(&self) -> usize {
-        self.monitors.iter().filter(|mon| mon.seat).count()
+    pub fn monmap_size(&self) -> usize {
+        self.monitors.iter().filter(|mon| mon.is_member).count()
     }
 
     /// Returns whether the cluster is newly created, which a monmap epoch of 0 indicates.
@@ -46,7 +46,7 @@ impl Scenario {
 /// Returns the initial monmap members in rank order, followed by the other monitors.
 pub(crate) fn rank_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     let mut ids = ordered_mon_ids(monitors, order);
-    ids.sort_by_cached_key(|id| u64::from(!monitors[id.index()].seat));
+    ids.sort_by_cached_key(|id| u64::from(!monitors[id.index()].is_member));
     ids
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::syntax::characters::split_lines;
-use super::syntax::{DocError, Place, Value};
+use super::syntax::{DocError, Position, Value};
 use super::{Scenario, detect_text_format, format};
 use crate::text::Phrase;
 
@@ -69,21 +69,25 @@ impl PartialParse {
                 Err(error) => error,
             };
 
-            if error.said == Phrase::DocMissing.with("name", "monitors") {
+            if error.message == Phrase::DocMissing.with("name", "monitors") {
                 // If there is a `monitors` line, it was skipped and reported as invalid, so don't also report it as
                 // missing.
                 let has_monitors_line =
                     split_lines(text).any(|line| format::text::intended_keyword(line) == Some("monitors"));
-                return if has_monitors_line { Ok(()) } else { Err(DocError::new(Place::NOWHERE, error.said.clone())) };
+                return if has_monitors_line {
+                    Ok(())
+                } else {
+                    Err(DocError::new(Position::NOWHERE, error.message.clone()))
+                };
             }
 
             // Skipping a line cannot fix an error about the whole script, such as its length, or an error that remains
             // after its line was skipped.
             if error.path == "script" || !self.skipped_lines.insert(error.line) {
-                return Err(DocError::new(Place::NOWHERE, error.said.clone()));
+                return Err(DocError::new(Position::NOWHERE, error.message.clone()));
             }
             self.errors.push(error.without_path());
         }
-        Err(DocError::new(Place::NOWHERE, Phrase::DocTooManyErrors))
+        Err(DocError::new(Position::NOWHERE, Phrase::DocTooManyErrors))
     }
 }

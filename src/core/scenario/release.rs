@@ -2,7 +2,7 @@
 
 use super::Scenario;
 use crate::mon::{Edition, Release, RulesOff};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Returns a caveat if some versions of `release` have bugs in the `connectivity` strategy, which are not simulated.
 pub(crate) fn connectivity_caveat(release: Release) -> Option<Phrase> {
@@ -10,13 +10,13 @@ pub(crate) fn connectivity_caveat(release: Release) -> Option<Phrase> {
 }
 
 /// Lists the names of the rules.
-pub(crate) fn rule_names(rules: RulesOff) -> Said {
-    let names: Vec<Said> = rules.iter().map(|rule| Phrase::RuleName.with("rule", rule.name())).collect();
-    Said::list(names.into_iter(), Phrase::ListAnd)
+pub(crate) fn rule_names(rules: RulesOff) -> LocalizedText {
+    let names: Vec<LocalizedText> = rules.iter().map(|rule| Phrase::RuleName.with("rule", rule.name())).collect();
+    LocalizedText::list(names.into_iter(), Phrase::ListAnd)
 }
 
 /// Says that the simulated monitors are not Ceph's, if any rule is off.
-pub(crate) fn rules_off_notice(rules_off: RulesOff) -> Option<Said> {
+pub(crate) fn rules_off_notice(rules_off: RulesOff) -> Option<LocalizedText> {
     let phrase = match rules_off.iter().count() {
         0 => return None,
         1 => Phrase::RuleOffNotice,
@@ -26,7 +26,7 @@ pub(crate) fn rules_off_notice(rules_off: RulesOff) -> Option<Said> {
 }
 
 /// Says what an experiment simulates: `release` with these rules off.
-pub(crate) fn release_note(release: &str, rules_off: RulesOff) -> Said {
+pub(crate) fn release_note(release: &str, rules_off: RulesOff) -> LocalizedText {
     let note = Phrase::SimulatedRelease.with("release", release);
     match rules_off_notice(rules_off) {
         Some(notice) => Phrase::ReactionWithDetails.with("step", note).with("details", notice),
@@ -37,12 +37,12 @@ pub(crate) fn release_note(release: &str, rules_off: RulesOff) -> Said {
 #[doc(hidden)]
 impl Scenario {
     /// Says that the monitors are not Ceph's, if the scenario turns off any rule.
-    pub fn rules_off_notice(&self) -> Option<Said> {
+    pub fn rules_off_notice(&self) -> Option<LocalizedText> {
         rules_off_notice(self.rules_off)
     }
 
     /// Says which release the scenario simulates, and which rules are off.
-    pub fn release_note(&self) -> Said {
+    pub fn release_note(&self) -> LocalizedText {
         release_note(&self.release_name(), self.rules_off)
     }
 

@@ -5,12 +5,12 @@ use crate::mon::release::options::{OPTIONS, Unit};
 use crate::mon::{Edition, MonId, Options, Strategy};
 use crate::scenario::{Scenario, Scripted};
 use crate::sim::{Action, Starts};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 #[doc(hidden)]
 impl Scenario {
     /// Returns the scenario's warnings, one sentence each. Most scenarios have none.
-    pub fn remarks(&self) -> Vec<Said> {
+    pub fn remarks(&self) -> Vec<LocalizedText> {
         let mut warnings = self.import_remarks.clone();
         warnings.extend(self.refused_by_ceph());
         let timeline = self.timeline();
@@ -27,7 +27,7 @@ impl Scenario {
 
     /// Warns about monitors that never start. If a script boots specific monitors, the rest stay down unless it starts
     /// them too.
-    fn check_never_started(&self, timeline: &[Scripted]) -> Option<Said> {
+    fn check_never_started(&self, timeline: &[Scripted]) -> Option<LocalizedText> {
         let is_ever_started = |id: MonId| {
             timeline.iter().any(|scripted| match &scripted.action {
                 Action::Boot(mons) if mons.is_empty() => true,
@@ -37,13 +37,13 @@ impl Scenario {
         };
         let unstarted_names = self.join_mon_names_where(|id| {
             let mon = &self.monitors[id.index()];
-            mon.seat && mon.starts == Starts::Up && !is_ever_started(id)
+            mon.is_member && mon.starts == Starts::Up && !is_ever_started(id)
         });
         unstarted_names.map(|mon_names| Phrase::RemarkDown.with("mons", mon_names))
     }
 
     /// Warns about disallowed leaders in a cluster that only uses the classic strategy, which ignores that list.
-    fn check_ignored_disallow(&self, timeline: &[Scripted]) -> Option<Said> {
+    fn check_ignored_disallow(&self, timeline: &[Scripted]) -> Option<LocalizedText> {
         let sets_non_classic_strategy =
             |scripted: &Scripted| matches!(scripted.action, Action::SetStrategy(new) if new != Strategy::Classic);
         if self.strategy != Strategy::Classic || timeline.iter().any(sets_non_classic_strategy) {
@@ -59,7 +59,7 @@ impl Scenario {
     }
 
     /// Warns if there is a tiebreaker, but fewer than two sites besides the tiebreaker's own.
-    fn check_stretch_sites(&self) -> Option<Said> {
+    fn check_stretch_sites(&self) -> Option<LocalizedText> {
         let tiebreaker = &self.monitors[self.tiebreaker?.index()];
         let sites = self.monitors.iter().filter_map(|mon| mon.location.as_ref());
         let mut data_sites = sites.filter(|site| tiebreaker.location.as_ref() != Some(site));
@@ -72,7 +72,7 @@ impl Scenario {
     }
 
     /// Warns about monitors that cannot start because `min_mon_release` was left at its default.
-    fn check_release_too_new(&self) -> Option<Said> {
+    fn check_release_too_new(&self) -> Option<LocalizedText> {
         if self.min_release.is_some() {
             return None;
         }
@@ -87,7 +87,7 @@ impl Scenario {
     }
 
     /// Warns about options that have no effect in the simulator, in this edition or in this cluster.
-    fn check_unused_options(&self, warnings: &mut Vec<Said>) {
+    fn check_unused_options(&self, warnings: &mut Vec<LocalizedText>) {
         let modern_groups = Group::ALL.into_iter().filter(|group| group.is_modern());
         let modern_settings: Vec<Setting> = modern_groups.flat_map(Group::settings).collect();
         let defaults = Options::default();

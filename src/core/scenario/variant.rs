@@ -5,7 +5,7 @@ use super::{By, Scenario, Scripted};
 use crate::mon::release::options::OPTIONS;
 use crate::mon::{Edition, ElectionRule, MonId, Release, Span, Strategy, Time};
 use crate::sim::{Action, Session, Share};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// One difference between a scenario and its variant.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ impl Change {
         Some(match self {
             Self::Edition(_) => Self::Edition(scenario.edition),
             Self::Strategy(_) => Self::Strategy(scenario.strategy),
-            Self::Monitors(_) => Self::Monitors(scenario.seats()),
+            Self::Monitors(_) => Self::Monitors(scenario.monmap_size()),
             Self::Option(index, _) => Self::Option(*index, OPTIONS[*index].get(&scenario.options)),
             Self::Latency(..) => {
                 let (min_latency, max_latency) = scenario.network.latency;
@@ -71,7 +71,7 @@ impl Scenario {
         for scripted in &mut scenario.script {
             scripted.by = By::Author;
         }
-        scenario.forget_story();
+        scenario.remove_story();
         scenario
     }
 
@@ -84,7 +84,7 @@ impl Scenario {
     /// loss rate needs a session type that can lose packets.
     ///
     /// Build all variants from this copy, so that they differ only in the changes themselves.
-    pub fn prepared_for(&self, changes: &[Change]) -> Result<Self, Said> {
+    pub fn prepared_for(&self, changes: &[Change]) -> Result<Self, LocalizedText> {
         let mut baseline = self.clone();
         for change in changes {
             match change {
@@ -112,7 +112,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Fails if the script cannot be played with the changes, for example because it names a removed monitor.
-    pub fn variant(&self, changes: &[Change]) -> Result<Self, Said> {
+    pub fn variant(&self, changes: &[Change]) -> Result<Self, LocalizedText> {
         let mut variant = self.plain();
         for change in changes {
             variant.apply_change(change)?;
@@ -126,7 +126,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Fails if an action of this scenario cannot be performed in the variant.
-    pub fn second_run(&self) -> Result<Self, Said> {
+    pub fn second_run(&self) -> Result<Self, LocalizedText> {
         // Apply script changes first, because they refer to the original monitors.
         let (script_changes, setting_changes): (Vec<Change>, Vec<Change>) =
             self.compare.iter().cloned().partition(|change| change.counterpart(self).is_none());
@@ -144,7 +144,7 @@ impl Scenario {
     }
 
     /// Fails if a rule is off in an edition that cannot turn it off.
-    pub(super) fn check_rules(&self) -> Result<(), Said> {
+    pub(super) fn check_rules(&self) -> Result<(), LocalizedText> {
         if self.edition != Edition::Luminous
             && let Some(rule) = self.rules_off.iter().next()
         {
@@ -182,7 +182,7 @@ impl Scenario {
 
     /// Restricts each partition to the first `count` monitors, provided that at least two groups remain.
     fn restrict_partitions_to(&mut self, count: usize) {
-        let removed_indices = count..self.seats();
+        let removed_indices = count..self.monmap_size();
         for groups in self.partitions_mut() {
             let mut remaining_groups = groups.clone();
             for group in &mut remaining_groups {
@@ -199,7 +199,7 @@ impl Scenario {
     /// Adds the new monitors to the largest group of each network partition, because a monitor in no group could reach
     /// every side. Skips partitions that already omit one of the `old_count` original monitors.
     fn add_new_mons_to_partitions(&mut self, old_count: usize) {
-        let added_indices = old_count..self.seats();
+        let added_indices = old_count..self.monmap_size();
         for groups in self.partitions_mut() {
             let covers_all_monitors =
                 groups.iter().flatten().filter(|mon| mon.index() < old_count).count() == old_count;
@@ -226,7 +226,7 @@ impl Scenario {
         }
     }
 
-    fn apply_change(&mut self, change: &Change) -> Result<(), Said> {
+    fn apply_change(&mut self, change: &Change) -> Result<(), LocalizedText> {
         match change {
             Change::Edition(Edition::Luminous) if self.strategy != Strategy::Classic => {
                 return Err(Phrase::VariantNeedsModern.into());
@@ -236,7 +236,7 @@ impl Scenario {
             Change::Strategy(strategy) if self.edition == Edition::Modern => self.strategy = *strategy,
             Change::Strategy(strategy) => self.apply_setting(Setting::Strategy, strategy.name())?,
             Change::Monitors(count) => {
-                let old_count = self.seats();
+                let old_count = self.monmap_size();
                 self.check_referenced_monitors(*count)?;
                 self.apply_setting(Setting::Monitors, &count.to_string())?;
                 self.add_new_mons_to_partitions(old_count);
@@ -270,7 +270,7 @@ impl Scenario {
         self.every = Vec::new();
     }
 
-    fn apply_setting(&mut self, setting: Setting, text: &str) -> Result<(), Said> {
+    fn apply_setting(&mut self, setting: Setting, text: &str) -> Result<(), LocalizedText> {
         let mut settings = Settings::of(self);
         settings.set(setting, text);
         let (updated_scenario, dropped_parts) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
@@ -288,8 +288,8 @@ impl Scenario {
     }
 
     /// Fails if an action names a monitor that a cluster of `count` monitors does not have.
-    fn check_referenced_monitors(&self, count: usize) -> Result<(), Said> {
-        let removed_indices = count..self.seats();
+    fn check_referenced_monitors(&self, count: usize) -> Result<(), LocalizedText> {
+        let removed_indices = count..self.monmap_size();
         for Scripted { at, action, .. } in self.timeline() {
             if let Some(mon) = action.monitors().find(|mon| removed_indices.contains(&mon.index())) {
                 return Err(Phrase::VariantMissingMonitor

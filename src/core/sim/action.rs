@@ -53,7 +53,7 @@ pub enum Action {
     /// Drop, delay, duplicate or deliver one message. If the message has not been sent yet, this happens when it is
     /// sent. Has no effect if the message was already delivered or lost.
     #[doc(hidden)]
-    Message { message: Address, deed: Deed },
+    Message { message: MessageRef, op: MessageOp },
     /// `ceph daemon mon.X quorum exit`: stop a monitor from taking part in elections.
     QuorumExit(MonId),
     /// `ceph daemon mon.X quorum enter`: let a monitor take part in elections again.
@@ -102,7 +102,7 @@ pub struct HealLink {
 
 /// Identifies one message of a simulation. For example, `propose 2 -> 4 #3` is the third proposal from monitor 2 to 4.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Address {
+pub struct MessageRef {
     pub kind: Kind,
     pub from: MonId,
     pub to: MonId,
@@ -112,7 +112,7 @@ pub struct Address {
 
 /// An operation on a single message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum MessageOp {
     Drop,
     /// Delay the message by this duration. In an ordered session, later messages wait for it.
     Delay(Span),
@@ -121,7 +121,7 @@ pub enum Deed {
     Deliver,
 }
 
-impl Deed {
+impl MessageOp {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Drop => "drop",
@@ -174,7 +174,7 @@ impl Action {
         if let Some(mon) = self.monitors().find(|mon| mon.index() >= monitor_count) {
             return Err(BadAction::Unknown(mon));
         }
-        if let (Some(from), Some(to)) = self.about()
+        if let (Some(from), Some(to)) = self.targets()
             && from == to
         {
             return Err(BadAction::SelfLink(from));
@@ -207,7 +207,7 @@ impl Action {
             | Self::Heal(Some(HealLink { from, to, .. }))
             | Self::Latency { link: Some((from, to)), .. }
             | Self::Loss { link: Some((from, to)), .. }
-            | Self::Message { message: Address { from, to, .. }, .. } => {
+            | Self::Message { message: MessageRef { from, to, .. }, .. } => {
                 visit(from);
                 visit(to);
             }
@@ -237,7 +237,7 @@ impl Action {
     }
 
     /// Returns the action's single target, or both ends of its link. Other actions yield `(None, None)`.
-    pub(crate) fn about(&self) -> (Option<MonId>, Option<MonId>) {
+    pub(crate) fn targets(&self) -> (Option<MonId>, Option<MonId>) {
         let is_link = matches!(
             self,
             Self::Cut { .. }

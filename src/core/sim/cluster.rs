@@ -32,7 +32,7 @@ impl Cluster {
     /// Returns the monitors in order of starting rank: members of the initial monmap first, then the others.
     pub(crate) fn by_rank(&self) -> Vec<MonId> {
         let mut ids = self.by_addr.clone();
-        ids.sort_by_cached_key(|id| u64::from(!self.monitors[id.index()].seat));
+        ids.sort_by_cached_key(|id| u64::from(!self.monitors[id.index()].is_member));
         ids
     }
 }
@@ -68,7 +68,7 @@ pub struct MonSpec {
     pub capable: bool,
     pub starts: Starts,
     /// Whether the monitor is in the initial monmap. Other monitors are introduced by an `add` or `boot` action.
-    pub seat: bool,
+    pub is_member: bool,
     /// Whether the monitor was ever in a quorum with a committed monmap. If `None`, inferred from its monmap.
     pub joined: Option<bool>,
     /// The last Paxos version in the store. Defaults to 1 for an up-to-date member, and otherwise to 0.
@@ -112,13 +112,13 @@ named! {
 
 impl MonSpec {
     /// Returns whether the monitor has its own monmap epoch, fsid or listening address instead of the cluster's.
-    pub(crate) const fn is_apart(&self) -> bool {
+    pub(crate) const fn differs_from_cluster(&self) -> bool {
         self.monmap_epoch.is_some() || self.fsid.is_some() || self.public_addr.is_some()
     }
 
     /// Returns the default monitor for a 0-based index.
     pub fn nth(index: usize) -> Self {
-        Self { name: default_name(index), addr: default_addr(index), capable: true, seat: true, ..Self::default() }
+        Self { name: default_name(index), addr: default_addr(index), capable: true, is_member: true, ..Self::default() }
     }
 }
 

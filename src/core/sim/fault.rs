@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use super::network::{End, Ends, Order, all_links};
+use super::network::{LinkEnds, SessionEnd, TamperRequest, all_links};
 use crate::mon::message::Request;
 use crate::mon::monitor::Store;
 use crate::mon::{Input, MonId, MonMap, State, Time};
 use crate::sim::{
-    Action, BadAction, Due, Event, EventId, EventKind, HealLink, How, Loss, Session, Starts, Trace, World,
+    Action, BadAction, Event, EventId, EventKind, HealLink, How, Loss, Session, Starts, Task, Trace, World,
 };
 
 impl World {
@@ -25,19 +25,19 @@ impl World {
         match action {
             Action::Boot(mons) if mons.is_empty() => self.boot(&self.default_boot_mons(), event, trace),
             Action::Boot(mons) => self.boot(mons, event, trace),
-            Action::Kill(mons) => self.kill(mons, End::Broken, event, trace),
-            Action::KillHost(mons) => self.kill(mons, End::Silent, event, trace),
+            Action::Kill(mons) => self.kill(mons, SessionEnd::Broken, event, trace),
+            Action::KillHost(mons) => self.kill(mons, SessionEnd::Silent, event, trace),
             Action::Terminate(mons) => {
                 for mon in mons {
                     self.terminate(*mon, event, trace);
                 }
             }
             Action::Restart(mons) => {
-                self.kill(mons, End::Broken, event, trace);
+                self.kill(mons, SessionEnd::Broken, event, trace);
                 self.boot(mons, event, trace);
             }
             Action::Wipe(mons) => {
-                self.kill(mons, End::Broken, event, trace);
+                self.kill(mons, SessionEnd::Broken, event, trace);
                 for mon in mons {
                     self.wipe(*mon);
                 }
@@ -73,10 +73,10 @@ impl World {
             Action::Loss { link, share: loss_rate } => {
                 self.wire.change_loss(self.now, *link, *loss_rate, event, &mut self.queue)
             }
-            Action::Message { message, deed: operation } => {
+            Action::Message { message, op: operation } => {
                 self.checker.distrust_sessions();
-                let tamper_request = Order { message: *message, deed: *operation, by: event };
-                if let Some(lost_message) = self.wire.meddle(self.now, tamper_request, &mut self.queue) {
+                let tamper_request = TamperRequest { message: *message, op: *operation, by: event };
+                if let Some(lost_message) = self.wire.tamper(self.now, tamper_request, &mut self.queue) {
                     self.record_lost_message(&lost_message, Loss::ByHand, event, trace);
                 }
             }
@@ -116,7 +116,7 @@ impl World {
 
     /// Records an action's event, and notes the action in the statistics and the invariant checker.
     fn record_action(&mut self, action: &Action, script_index: u32, trace: &mut Trace) -> EventId {
-        let (mon, peer) = action.about();
+        let (mon, peer) = action.targets();
         let draft_event = Event { peer, index: script_index, ..self.draft_event(EventKind::User, mon) };
         let event = self.record(draft_event, trace);
 
@@ -132,7 +132,7 @@ impl World {
     fn default_boot_mons(&self) -> Vec<MonId> {
         let boots_by_default = |mon: &MonId| {
             let process = self.process(*mon);
-            process.seat && process.starts == Starts::Up
+            process.is_member && process.starts == Starts::Up
         };
         self.monitors.iter().map(|monitor| monitor.id).filter(boots_by_default).collect()
     }
@@ -159,7 +159,7 @@ impl World {
         }
     }
 
-    fn kill(&mut self, mons: &[MonId], disconnect_kind: End, cause: EventId, trace: &mut Trace) {
+    fn kill(&mut self, mons: &[MonId], disconnect_kind: SessionEnd, cause: EventId, trace: &mut Trace) {
         for mon in mons {
             if self.process(*mon).up {
                 self.end_process(*mon, disconnect_kind, cause, trace);
@@ -253,10 +253,10 @@ impl World {
     ///
     /// With messenger sessions, puts all timers first: a real daemon fires its timers before it reads its sockets, even
     /// if a pending message would have canceled them.
-    fn requeue(&mut self, mut deferred_tasks: Vec<(Time, Due)>) {
+    fn requeue(&mut self, mut deferred_tasks: Vec<(Time, Task)>) {
         let timers_first = self.wire.session() == Session::Messenger;
         deferred_tasks.sort_by_cached_key(|(due_at, task)| {
-            let goes_last = timers_first && matches!(task, Due::Arrival { .. });
+            let goes_last = timers_first && matches!(task, Task::Arrival { .. });
             // Equivalent to the key `(goes_last, due_at)`.
             u64::from(goes_last) << 63 | due_at.as_micros()
         });
@@ -267,7 +267,7 @@ impl World {
     }
 
     /// Cuts one direction of a link.
-    fn cut_link(&mut self, ends: Ends, cut_mode: How, cause: EventId, trace: &mut Trace) {
+    fn cut_link(&mut self, ends: LinkEnds, cut_mode: How, cause: EventId, trace: &mut Trace) {
         let lost_messages = self.wire.cut(self.now, ends, cut_mode, cause, &mut self.queue);
         for lost_message in lost_messages {
             self.record_lost_message(&lost_message, Loss::Cut, cause, trace);

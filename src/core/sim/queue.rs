@@ -13,7 +13,7 @@ const MIN_LEN_TO_COMPACT: usize = 256;
 /// A task is canceled if its `token` no longer matches the one stored with its message, timer or connection attempt.
 /// It stays in the queue until it is due, or until the queue is compacted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Due {
+pub(crate) enum Task {
     Arrival {
         slot: u32,
         token: u32,
@@ -24,7 +24,7 @@ pub(crate) enum Due {
         token: u32,
     },
     /// A connection attempt. Monitors do not see it, so it records no event.
-    Call {
+    Connect {
         from: MonId,
         to: MonId,
         token: u32,
@@ -45,7 +45,7 @@ pub(crate) enum Due {
 struct QueueEntry {
     due_at: Time,
     insertion_index: u64,
-    task: Due,
+    task: Task,
 }
 
 impl Ord for QueueEntry {
@@ -71,16 +71,16 @@ pub(crate) struct Queue {
 
 impl Queue {
     /// Schedules a task. Tasks with equal times run in insertion order.
-    pub(crate) fn push(&mut self, due_at: Time, task: Due) {
+    pub(crate) fn push(&mut self, due_at: Time, task: Task) {
         self.heap.push(QueueEntry { due_at, insertion_index: self.next_insertion_index, task });
         self.next_insertion_index += 1;
     }
 
-    pub(crate) fn peek(&self) -> Option<(Time, Due)> {
+    pub(crate) fn peek(&self) -> Option<(Time, Task)> {
         self.heap.peek().map(|entry| (entry.due_at, entry.task))
     }
 
-    pub(crate) fn pop(&mut self) -> Option<(Time, Due)> {
+    pub(crate) fn pop(&mut self) -> Option<(Time, Task)> {
         self.heap.pop().map(|entry| (entry.due_at, entry.task))
     }
 
@@ -100,7 +100,7 @@ impl Queue {
     }
 
     /// Removes the canceled tasks. The order of the others does not change.
-    pub(super) fn compact(&mut self, is_canceled: impl Fn(Due) -> bool) {
+    pub(super) fn compact(&mut self, is_canceled: impl Fn(Task) -> bool) {
         self.heap.retain(|entry| !is_canceled(entry.task));
         self.compacted_len = self.len();
     }

@@ -23,9 +23,9 @@ pub enum Purpose {
 
 /// A deterministic random number generator for one stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Chance(Pcg32);
+pub struct RandomStream(Pcg32);
 
-impl Chance {
+impl RandomStream {
     /// Creates the stream for a link and a purpose.
     pub fn of_link(seed: u64, purpose: Purpose, from: MonId, to: MonId) -> Self {
         let stream_id = (purpose as u64) << 32 | u64::from(from.0) << 16 | u64::from(to.0);
@@ -66,7 +66,7 @@ impl Chance {
     }
 
     /// Returns `true` with the given probability.
-    pub(crate) fn hits(&mut self, probability: Share) -> bool {
+    pub(crate) fn with_probability(&mut self, probability: Share) -> bool {
         probability > Share::NONE && self.below(Share::ALL.0.into()) < probability.0.into()
     }
 
@@ -92,7 +92,7 @@ mod tests {
     /// differently.
     #[test]
     fn the_first_values_of_a_stream_are_pinned() {
-        let mut rng = Chance::of_link(42, Purpose::Latency, MonId(0), MonId(1));
+        let mut rng = RandomStream::of_link(42, Purpose::Latency, MonId(0), MonId(1));
         assert_eq!((0..4).map(|_| rng.below(1_000_000)).collect::<Vec<u64>>(), EXPECTED_VALUES);
     }
 
@@ -100,7 +100,7 @@ mod tests {
 
     #[test]
     fn sampled_spans_cover_the_inclusive_range() {
-        let mut rng = Chance::of_link(7, Purpose::Latency, MonId(2), MonId(1));
+        let mut rng = RandomStream::of_link(7, Purpose::Latency, MonId(2), MonId(1));
         let samples: Vec<Span> = (0..500).map(|_| rng.span(Span(3), Span(5))).collect();
         for expected in 3..=5 {
             assert!(samples.contains(&Span(expected)));

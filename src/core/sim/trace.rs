@@ -156,7 +156,7 @@ impl Event {
 
     /// Returns whether this is a key event, which the trace keeps after discarding the events around it. Key events are
     /// rare, and can explain much later events.
-    const fn is_kept(&self) -> bool {
+    const fn is_key_event(&self) -> bool {
         matches!(
             self.kind,
             EventKind::User
@@ -214,12 +214,12 @@ fn pack_branches(path: &[Option<Branch>]) -> u64 {
 /// 50,000 messages fits.
 pub const EVENTS_KEPT: usize = 3 << 16;
 
-/// The maximum number of key events (see [`Event::is_kept`]) in a trace. At the limit, the oldest state changes are
-/// evicted first. Actions are never evicted.
+/// The maximum number of key events (see [`Event::is_key_event`]) in a trace. At the limit, the oldest state changes
+/// are evicted first. Actions are never evicted.
 pub const MARKS_KEPT: usize = 1 << 15;
 
-/// The stored events of a run: a window of consecutive events, plus the key events ([`Event::is_kept`]) of the whole
-/// run.
+/// The stored events of a run: a window of consecutive events, plus the key events ([`Event::is_key_event`]) of the
+/// whole run.
 ///
 /// The window normally ends at the latest event. Seeking to before its start moves it back.
 #[derive(Clone, Debug, Default)]
@@ -227,7 +227,7 @@ pub struct Trace {
     /// The number of events that occurred before the first one in `events`.
     pub(crate) window_offset: u32,
     events: Vec<Event>,
-    /// The key events ([`Event::is_kept`]) of the whole run in order, including those inside the window.
+    /// The key events ([`Event::is_key_event`]) of the whole run in order, including those inside the window.
     pub(crate) marks: Vec<Event>,
     /// The highest event id recorded and not truncated, or 0 if there is none.
     pub(crate) last_id: u32,
@@ -257,7 +257,7 @@ impl Trace {
         // A replayed event is not new, so it must not be added to the key events again.
         if id > self.last_id {
             self.last_id = id;
-            if event.is_kept() {
+            if event.is_key_event() {
                 self.push_key_event(event);
             }
         }

@@ -17,7 +17,7 @@ pub struct Term {
 impl Term {
     /// Returns the term's definition in `lang`.
     #[must_use]
-    pub fn means(&self, lang: Lang) -> &'static str {
+    pub fn definition(&self, lang: Lang) -> &'static str {
         lang.translate(&self.meaning_id(), self.meaning)
     }
 

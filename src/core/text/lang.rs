@@ -49,7 +49,7 @@ impl Lang {
 
     /// The BCP 47 tag, as used in a `lang` attribute.
     pub fn tag(self) -> &'static str {
-        self.say(Phrase::PageLanguage)
+        self.text(Phrase::PageLanguage)
     }
 
     /// Returns the language code. Unlike `tag`, this works before the catalog has been fetched.
@@ -66,7 +66,7 @@ impl Lang {
     }
 
     /// The text of a phrase that has no placeholders.
-    pub fn say(self, phrase: Phrase) -> &'static str {
+    pub fn text(self, phrase: Phrase) -> &'static str {
         self.template(phrase)
     }
 

@@ -1,7 +1,7 @@
 //! User-facing text: phrases, their translations, and the template API.
 //!
 //! A [`Phrase`] has an id and an English template. [`Phrase::with`] binds values to its placeholders, and
-//! [`Said::text`] renders the result in a [`Lang`]. Translations are in `locales/`; see `docs/translating.md`.
+//! [`LocalizedText::text`] renders the result in a [`Lang`]. Translations are in `locales/`; see `docs/translating.md`.
 //!
 //! ```
 //! use monscope_core::text::{Lang, Phrase};
@@ -69,7 +69,7 @@ mod xml;
 pub use catalog::parse_catalog;
 pub use hash::stable_hash;
 pub use lang::{Lang, install_embedded_catalogs};
-pub use template::{Arg, Said, decimal};
+pub use template::{Arg, LocalizedText, decimal};
 pub(crate) use template::{TemplatePiece, parse_template, push_decimal};
 pub use xml::escape_xml;
 pub(crate) use xml::{escape_markup, escape_text};
@@ -130,7 +130,7 @@ impl Phrase {
     }
 
     /// Binds a value to the placeholder `{name}`.
-    pub fn with(self, name: &'static str, value: impl Into<Arg>) -> Said {
-        Said::from(self).with(name, value)
+    pub fn with(self, name: &'static str, value: impl Into<Arg>) -> LocalizedText {
+        LocalizedText::from(self).with(name, value)
     }
 }

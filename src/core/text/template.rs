@@ -5,7 +5,7 @@ use super::{Lang, Phrase};
 /// A translatable message: a phrase and the values of its placeholders. The language is chosen only when it is
 /// rendered.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Said {
+pub struct LocalizedText {
     phrase: Phrase,
     arguments: Vec<(&'static str, Arg)>,
 }
@@ -16,10 +16,10 @@ pub enum Arg {
     /// Text that is the same in every language, such as a number, a name or a keyword.
     Text(String),
     /// A nested message, which is rendered in the same language.
-    Said(Said),
+    Nested(LocalizedText),
 }
 
-impl Said {
+impl LocalizedText {
     /// Binds a value to the placeholder `{name}`.
     pub fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
         self.arguments.push((name, value.into()));
@@ -74,7 +74,7 @@ impl Said {
     /// Whether this message, or a message among its values, uses `phrase`.
     pub(crate) fn contains(&self, phrase: Phrase) -> bool {
         self.phrase == phrase
-            || self.arguments.iter().any(|(_, value)| matches!(value, Arg::Said(nested) if nested.contains(phrase)))
+            || self.arguments.iter().any(|(_, value)| matches!(value, Arg::Nested(nested) if nested.contains(phrase)))
     }
 
     /// Passes the rendered message to `emit`, one piece at a time. Style tags and placeholders that have no value are
@@ -88,14 +88,14 @@ impl Said {
             TemplatePiece::Text(_) => emit(piece),
             TemplatePiece::Placeholder(name) => match self.value(name) {
                 Some(Arg::Text(value)) => emit(TemplatePiece::Text(value)),
-                Some(Arg::Said(nested_message)) => nested_message.render(lang, emit),
+                Some(Arg::Nested(nested_message)) => nested_message.render(lang, emit),
                 None => emit(piece),
             },
         });
     }
 }
 
-impl From<Phrase> for Said {
+impl From<Phrase> for LocalizedText {
     fn from(phrase: Phrase) -> Self {
         Self { phrase, arguments: Vec::new() }
     }
@@ -112,8 +112,8 @@ macro_rules! args {
 }
 
 args! {
-    Phrase: phrase => Self::Said(phrase.into());
-    Said: message => Self::Said(message);
+    Phrase: phrase => Self::Nested(phrase.into());
+    LocalizedText: message => Self::Nested(message);
     &str: text => Self::Text(text.to_owned());
     &String: text => Self::Text(text.clone());
     String: text => Self::Text(text);

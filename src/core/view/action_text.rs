@@ -1,25 +1,25 @@
 //! Formats faults and operator commands as translated text, such as "you killed mon.a".
 
-use super::stage::scene::{DeedScene, Scene};
+use super::stage::scene::{ActionScene, Scene};
 use super::wording::push_fixed;
 use crate::mon::{ClockOffset, MonId, Span};
 use crate::scenario::By;
-use crate::sim::{Action, Address, Deed, How, Share};
+use crate::sim::{Action, How, MessageOp, MessageRef, Share};
 use crate::text::{Lang, Phrase};
 
 /// Describes a past action as a clause: `you killed mon.a`.
-pub(crate) fn did(past_action: &DeedScene, scene: &Scene, lang: Lang) -> String {
-    let actor = lang.say(match past_action.by {
+pub(crate) fn describe_past_action(past_action: &ActionScene, scene: &Scene, lang: Lang) -> String {
+    let actor = lang.text(match past_action.by {
         By::User => Phrase::WhoYou,
         By::Author => Phrase::WhoScript,
     });
     let name_of = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    action(&past_action.action, &name_of, Telling::Past { who: actor }, lang)
+    describe_action(&past_action.action, &name_of, ActionForm::Past { who: actor }, lang)
 }
 
 /// The grammatical form in which an action is described.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Telling<'a> {
+pub enum ActionForm<'a> {
     /// In the past tense: `you killed mon.a`.
     Past { who: &'a str },
     /// As a command: `kill mon.a`.
@@ -27,16 +27,21 @@ pub enum Telling<'a> {
 }
 
 /// Describes an action. `name_of` returns a monitor's name without the `mon.` prefix.
-pub fn action<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, form: Telling<'_>, lang: Lang) -> String {
-    let [past_phrase, command_phrase, _] = action.told();
+pub fn describe_action<'n>(
+    action: &Action,
+    name_of: &dyn Fn(&MonId) -> &'n str,
+    form: ActionForm<'_>,
+    lang: Lang,
+) -> String {
+    let [past_phrase, command_phrase, _] = action.phrases();
     let (phrase, actor) = match form {
-        Telling::Past { who } => (past_phrase, who),
-        Telling::Command => (command_phrase, ""),
+        ActionForm::Past { who } => (past_phrase, who),
+        ActionForm::Command => (command_phrase, ""),
     };
 
     let target_text = format_target(action, name_of, lang);
     let amount_text = format_amount(action, lang);
-    let (from, to) = action.about();
+    let (from, to) = action.targets();
     let [from, to] = [from, to].map(|end| end.map_or("", |end| name_of(&end)));
     let text = phrase
         .with("who", actor)
@@ -60,8 +65,8 @@ fn format_target<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, lang:
     let format_mon_name = |id: MonId| Phrase::Mon.with("mon", name_of(&id)).text(lang);
     match action {
         Action::Partition { groups, .. } => format_groups(groups, name_of),
-        Action::Latency { range, .. } => range_words(*range, lang),
-        Action::Loss { share: loss_rate, .. } => loss_words(*loss_rate, lang),
+        Action::Latency { range, .. } => format_latency_range(*range, lang),
+        Action::Loss { share: loss_rate, .. } => format_loss(*loss_rate, lang),
         Action::Message { message, .. } => format_message(message, name_of, lang),
         Action::SetStrategy(strategy) => strategy.name().to_owned(),
         _ => lang.list(&action.monitors().map(format_mon_name).collect::<Vec<_>>()),
@@ -73,14 +78,14 @@ fn format_amount(action: &Action, lang: Lang) -> String {
     match action {
         Action::Commit { count: 1, .. } => lang.owned(Phrase::OneCommit),
         Action::Commit { count, .. } => Phrase::Commits.with("n", u64::from(*count)).text(lang),
-        Action::Message { deed: Deed::Delay(span), .. } => lang.span_fine(*span),
+        Action::Message { op: MessageOp::Delay(span), .. } => lang.span_fine(*span),
         Action::Clock { offset, .. } => lang.span_fine(offset.distance(ClockOffset::ZERO)),
         _ => String::new(),
     }
 }
 
 /// Identifies a message as scenarios do, by its type, ordinal and link: `propose #3 a → b`.
-fn format_message<'n>(message: &Address, name_of: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
+fn format_message<'n>(message: &MessageRef, name_of: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
     Phrase::OneMessage
         .with("kind", lang.kind(message.kind))
         .with("n", u64::from(message.ordinal))
@@ -90,7 +95,7 @@ fn format_message<'n>(message: &Address, name_of: &dyn Fn(&MonId) -> &'n str, la
 }
 
 /// Formats a latency range: `20–60 ms`, `1–2 s`.
-pub(crate) fn range_words((min_latency, max_latency): (Span, Span), lang: Lang) -> String {
+pub(crate) fn format_latency_range((min_latency, max_latency): (Span, Span), lang: Lang) -> String {
     if min_latency == max_latency {
         return lang.span_fine(min_latency);
     }
@@ -103,7 +108,7 @@ pub(crate) fn range_words((min_latency, max_latency): (Span, Span), lang: Lang) 
 }
 
 /// Formats a loss rate: `10 %`, `0.5 %`.
-pub(crate) fn loss_words(loss_rate: Share, lang: Lang) -> String {
+pub(crate) fn format_loss(loss_rate: Share, lang: Lang) -> String {
     let Share(parts_per_million) = loss_rate;
     let percent = format_in_units(parts_per_million.into(), 10_000);
     Phrase::Percent.with("n", &percent).text(lang)

@@ -98,10 +98,10 @@ fn describe_last_event(player: &Player, lang: Lang) -> Option<String> {
     let event = player.events().iter().rev().find(|event| is_primary_event(player, event))?;
     let description = match event.mon {
         Some(mon) if event.kind != EventKind::User => {
-            let log_text = to_speech_text(&log::line(player, event, lang).words);
+            let log_text = to_speech_text(&log::line(player, event, lang).text);
             Phrase::WhyDid.with("mon", names.mon(mon)).with("what", &log_text).text(lang)
         }
-        _ => names.deed(event),
+        _ => names.describe_action_event(event),
     };
     Some(sentence(&description, lang))
 }

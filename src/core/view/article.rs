@@ -25,7 +25,7 @@ impl Article {
     pub fn search(query: &str, lang: Lang) -> Vec<Self> {
         let function_name = query.trim().trim_end_matches("()");
         let is_match = |article: &Self| {
-            let text = [lang.say(article.title), lang.say(article.summary)].join(" ");
+            let text = [lang.text(article.title), lang.text(article.summary)].join(" ");
             matches_query(&text, query) || (*article == ELECTION && is_function_name(function_name))
         };
         [PRIMER, ELECTION].into_iter().filter(is_match).collect()

@@ -16,8 +16,8 @@ pub fn title(scenario: &Scenario, lang: Lang) -> &str {
         return scenario.title_in(lang);
     }
     match &scenario.origin {
-        Origin::Ceph { .. } => lang.say(Phrase::PageYourCluster),
-        Origin::Written => lang.say(Phrase::PageUntitled),
+        Origin::Ceph { .. } => lang.text(Phrase::PageYourCluster),
+        Origin::Written => lang.text(Phrase::PageUntitled),
     }
 }
 
@@ -61,7 +61,7 @@ fn slugify(title: &str) -> String {
 
 /// Returns the settings shown in the caption: the monitor count, release, election strategy and seed.
 pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
-    let monitor_count_text = match scenario.seats() {
+    let monitor_count_text = match scenario.monmap_size() {
         1 => lang.owned(Phrase::PageFactMonitor),
         count => Phrase::PageFactMonitors.with("n", count as u64).text(lang),
     };

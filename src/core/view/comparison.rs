@@ -1,6 +1,6 @@
 //! The text for a comparison of two runs: their labels, and how their outcomes differ.
 
-use super::action_text::{Telling, action};
+use super::action_text::{ActionForm, describe_action};
 use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
 use crate::mon::{MonId, RulesOff, Span, Time};
@@ -91,9 +91,9 @@ fn change_label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
         Change::RuleOff(rule, false) => Phrase::CompareRuleOn.with("rule", rule.name()).text(lang),
         Change::With(_, changed_action) | Change::Without(_, changed_action) => {
             let name_of = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
-            action(changed_action, &name_of, Telling::Command, lang)
+            describe_action(changed_action, &name_of, ActionForm::Command, lang)
         }
-        _ => scenario.change_words(change).trim_start_matches("option ").to_owned(),
+        _ => scenario.change_text(change).trim_start_matches("option ").to_owned(),
     }
 }
 

@@ -25,7 +25,7 @@ pub enum Job {
     /// Renders an animated SVG. `light` and `dark` are the color palettes of the two themes.
     Animation { run: Drawing, light: Vec<String>, dark: Vec<String> },
     /// Renders one PNG per step and returns them in a ZIP file. The file names begin with `name`.
-    Slides { run: Drawing, colours: Vec<String>, name: String },
+    Slides { run: Drawing, colors: Vec<String>, name: String },
     /// Runs a sweep, and sends [`Response::Swept`] both as progress and as the result.
     Sweep { scenario: String, spec: SweepSpec },
     /// Searches for a matching run. Sends [`Response::Scanned`] as progress, and [`Response::Searched`] as the result.

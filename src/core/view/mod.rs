@@ -6,6 +6,7 @@
 //! ```
 
 pub mod action_text;
+pub mod animation;
 pub mod announcements;
 pub mod article;
 pub mod caption;
@@ -15,8 +16,8 @@ pub mod comparison;
 pub mod diagnosis;
 pub mod draw;
 pub mod episodes;
-pub mod film;
 pub mod histogram;
+pub mod image;
 pub mod inspect;
 pub mod job;
 pub mod log;
@@ -32,7 +33,6 @@ pub mod release_caveat;
 pub mod sequence;
 mod source;
 pub mod stage;
-pub mod still;
 pub mod thumbnail;
 pub mod timeline;
 mod vector;
@@ -40,4 +40,4 @@ pub mod verdict;
 pub mod why;
 pub mod wording;
 
-pub use source::{Direction, Known, Proof, Provenance, Source, Stride, Told};
+pub use source::{Direction, EventRow, EvidenceLevel, Provenance, QuotedLine, SkipUnit, Source};

@@ -1,8 +1,8 @@
 //! Adapts the cluster view and the timeline to a lesson's current note, question or task.
 
-use super::action_text::did;
+use super::action_text::describe_past_action;
 use super::note::{Piece, pieces};
-use super::stage::scene::{DeedScene, Scene};
+use super::stage::scene::{ActionScene, Scene};
 use crate::lesson::Lesson;
 use crate::mon::{MonId, Span, State};
 use crate::player::Player;
@@ -53,7 +53,8 @@ pub fn icon_state(mon: MonId, scene: &Scene, compared_scene: Option<&Scene>) -> 
 pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String> {
     let solution = lesson.solution()?;
     let Scripted { at, action, by } = solution.action.clone();
-    let action_text = did(&DeedScene { at, action, by, unwritable: solution.blocked_duration }, scene, lang);
+    let action_text =
+        describe_past_action(&ActionScene { at, action, by, unwritable: solution.blocked_duration }, scene, lang);
 
     let phrase = match (solution.elapsed, solution.blocked_duration) {
         (Span::ZERO, _) => Phrase::TaskReachedAtOnce,
@@ -70,7 +71,7 @@ pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String
 /// lesson answer that the user has not chosen.
 pub fn lane_count(player: &Player) -> usize {
     let scenario = player.scenario();
-    if scenario.asks.is_empty() {
+    if scenario.questions.is_empty() {
         return scenario.monitors.len();
     }
 
@@ -79,5 +80,5 @@ pub fn lane_count(player: &Player) -> usize {
         Action::Add(mon) => std::slice::from_ref(mon),
         _ => &[],
     });
-    started_mons.map(|mon| mon.index() + 1).fold(scenario.seats(), usize::max)
+    started_mons.map(|mon| mon.index() + 1).fold(scenario.monmap_size(), usize::max)
 }

@@ -67,5 +67,5 @@ fn compare_elections(player: &Player, simulated: &RunResult, real_run: &RealRun,
 /// Returns a caption prefix that labels an exported image as simulated. Returns `None` unless the scenario is compared
 /// with a real run, for which the image could be mistaken.
 pub(super) fn simulated_caption_prefix(scenario: &Scenario, lang: Lang) -> Option<String> {
-    scenario.has_real_run().then(|| [lang.say(Phrase::RealSimulated), " · "].concat())
+    scenario.has_real_run().then(|| [lang.text(Phrase::RealSimulated), " · "].concat())
 }

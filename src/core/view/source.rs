@@ -20,21 +20,21 @@ use crate::text::{Lang, Phrase};
 /// Whether a fact about a real cluster was observed, was inferred, or is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Known {
+pub enum EvidenceLevel {
     /// Observed: a log line or a command's output states it.
-    InLog,
+    Observed,
     /// Inferred from other observations.
-    Concluded,
+    Inferred,
     Unknown,
 }
 
-impl Known {
-    pub const ALL: [Self; 3] = [Self::InLog, Self::Concluded, Self::Unknown];
+impl EvidenceLevel {
+    pub const ALL: [Self; 3] = [Self::Observed, Self::Inferred, Self::Unknown];
 
     pub const fn phrase(self) -> Phrase {
         match self {
-            Self::InLog => Phrase::RecordedInLog,
-            Self::Concluded => Phrase::RecordedConcluded,
+            Self::Observed => Phrase::RecordedInLog,
+            Self::Inferred => Phrase::RecordedConcluded,
             Self::Unknown => Phrase::RecordedUnknown,
         }
     }
@@ -43,7 +43,7 @@ impl Known {
 /// How certain the displayed state and rank of a real monitor are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Provenance {
-    pub known: Known,
+    pub level: EvidenceLevel,
     /// Whether the monitor is known to be out of quorum, but its exact state is unknown.
     pub is_only_out: bool,
     pub is_rank_known: bool,
@@ -56,30 +56,30 @@ impl Provenance {
         if self.is_only_out {
             return Some(Phrase::RecordedOut);
         }
-        match (state, self.known) {
-            (None, Known::InLog) => Some(Phrase::StatusInQuorum),
-            (None, Known::Concluded) => Some(Phrase::RecordedRunning),
+        match (state, self.level) {
+            (None, EvidenceLevel::Observed) => Some(Phrase::StatusInQuorum),
+            (None, EvidenceLevel::Inferred) => Some(Phrase::RecordedRunning),
             _ => None,
         }
     }
 }
 
 /// One row of the event log: an event's description, causes and supporting log lines.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Told {
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EventRow {
     /// Milliseconds from the start.
     pub at_ms: u64,
     pub clock: String,
-    pub known: Known,
+    pub level: EvidenceLevel,
     pub text: String,
     /// The chain of causes, starting with the direct cause.
-    pub because: Vec<String>,
-    pub lines: Vec<Proof>,
+    pub causes: Vec<String>,
+    pub lines: Vec<QuotedLine>,
 }
 
 /// A line quoted from a log file as evidence for an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Proof {
+pub struct QuotedLine {
     pub file: String,
     pub number: u64,
     pub text: String,
@@ -87,7 +87,7 @@ pub struct Proof {
 
 /// The unit by which [`Source::skip`] moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stride {
+pub enum SkipUnit {
     Event,
     Election,
     /// Moves to a fault, a victory or another event that is marked on the timeline.
@@ -118,7 +118,7 @@ pub trait Source: Notes {
     /// Whether playback must pause at the current instant.
     fn is_stopped(&self) -> bool;
 
-    fn skip(&mut self, stride: Stride, direction: Direction);
+    fn skip(&mut self, stride: SkipUnit, direction: Direction);
 
     /// Returns a value that changes whenever anything in the scene changes, except for the time.
     fn version(&self) -> u64;
@@ -140,7 +140,7 @@ pub trait Source: Notes {
     fn update_facts(&self, facts: &mut Facts);
 
     /// Returns up to `count` notable events around the current time, and how many of them have already happened.
-    fn log_rows(&self, mon: Option<MonId>, count: usize, lang: Lang) -> (Vec<Told>, usize);
+    fn log_rows(&self, mon: Option<MonId>, count: usize, lang: Lang) -> (Vec<EventRow>, usize);
 
     /// The title of an exported image, and a line of details.
     fn caption(&self, lang: Lang) -> (String, String);
@@ -184,17 +184,17 @@ impl Source for Player {
     }
 
     fn is_stopped(&self) -> bool {
-        self.stopped().is_some()
+        self.triggered_breakpoint().is_some()
     }
 
-    fn skip(&mut self, stride: Stride, direction: Direction) {
+    fn skip(&mut self, stride: SkipUnit, direction: Direction) {
         match (stride, direction) {
-            (Stride::Event, Direction::Forward) => _ = self.step(),
-            (Stride::Event, Direction::Back) => _ = self.step_back(),
-            (Stride::Election, Direction::Forward) => _ = self.next_of(Target::Election),
-            (Stride::Election, Direction::Back) => _ = self.previous_of(Target::Election),
-            (Stride::Mark, Direction::Forward) => _ = self.next_of(Target::Mark),
-            (Stride::Mark, Direction::Back) => _ = self.previous_of(Target::Mark),
+            (SkipUnit::Event, Direction::Forward) => _ = self.step(),
+            (SkipUnit::Event, Direction::Back) => _ = self.step_back(),
+            (SkipUnit::Election, Direction::Forward) => _ = self.go_to_next(Target::Election),
+            (SkipUnit::Election, Direction::Back) => _ = self.go_to_previous(Target::Election),
+            (SkipUnit::Mark, Direction::Forward) => _ = self.go_to_next(Target::Mark),
+            (SkipUnit::Mark, Direction::Back) => _ = self.go_to_previous(Target::Mark),
         }
     }
 
@@ -230,7 +230,7 @@ impl Source for Player {
         facts.read(self);
     }
 
-    fn log_rows(&self, mon: Option<MonId>, count: usize, lang: Lang) -> (Vec<Told>, usize) {
+    fn log_rows(&self, mon: Option<MonId>, count: usize, lang: Lang) -> (Vec<EventRow>, usize) {
         let known_events = self.known();
         let first_future_index = known_events.partition_point(|event| event.id.get() <= self.world().last_event());
         let (past, future) = known_events.split_at(first_future_index);
@@ -253,14 +253,14 @@ impl Source for Player {
     }
 }
 
-fn simulated_log_row(player: &Player, event: &Event, lang: Lang) -> Told {
+fn simulated_log_row(player: &Player, event: &Event, lang: Lang) -> EventRow {
     let log_line = log::line(player, event, lang);
-    Told {
+    EventRow {
         at_ms: event.at.as_micros() / 1_000,
         clock: Phrase::Seconds.with("n", log_line.at).text(lang),
-        known: Known::InLog,
-        text: log_line.words.text(),
-        because: Vec::new(),
+        level: EvidenceLevel::Observed,
+        text: log_line.text.text(),
+        causes: Vec::new(),
         lines: Vec::new(),
     }
 }

@@ -1,7 +1,7 @@
 //! Thumbnails for the list of stories and lessons.
 
+use super::image::render_thumbnail;
 use super::practice::Practice;
-use super::still::render_thumbnail;
 use crate::lesson::outline::LearnEntry;
 
 /// Returns the SVG elements of a story's or lesson's thumbnail, or `None` for a lesson that is not loaded.

@@ -1,12 +1,12 @@
 //! The verdict: a summary of at most three lines. It names the leader, epoch and quorum, or says why and for how long
 //! map updates have been blocked.
 
-use super::action_text::did;
+use super::action_text::describe_past_action;
 use super::stage::scene::{MonScene, Scene};
 use super::wording::{Line, Role, Tone, rounded_seconds};
 use crate::mon::{ElectionRule, MonId, Span, State, Time};
 use crate::sim::Action;
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 
 /// The time after which an unfinished first election is reported as an outage.
 pub(super) const STARTUP_DEADLINE: Time = Time::from_ms(15_000);
@@ -33,7 +33,7 @@ pub struct Verdict {
 impl Verdict {
     /// Appends a sentence to the second line, which a phone also shows. That line does not always end in a period.
     pub(super) fn add_sentence(&mut self, sentence: &str, lang: Lang) {
-        let separator = lang.say(Phrase::VerdictStop);
+        let separator = lang.text(Phrase::VerdictStop);
         if let Some(last_span) = self.line.0.pop() {
             let text = last_span.text.trim_end().trim_end_matches(separator.trim_end());
             self.line.push(last_span.role, text);
@@ -68,7 +68,7 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         None => Phrase::VerdictNoneYet,
     };
     Verdict {
-        headline: Said::from(phrase).line(lang),
+        headline: LocalizedText::from(phrase).line(lang),
         count: outage_duration_line(outage_start, now, lang),
         line: builder.count_running(),
         since,
@@ -86,7 +86,7 @@ enum StartupStatus {
 /// a fault.
 fn startup_status(scene: &Scene, now: Time) -> Option<StartupStatus> {
     let is_first_election = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= STARTUP_DEADLINE;
-    let has_fault = scene.last_deed.as_ref().is_some_and(|last| !matches!(last.action, Action::Boot(_)));
+    let has_fault = scene.last_action.as_ref().is_some_and(|last| !matches!(last.action, Action::Boot(_)));
     if !is_first_election || has_fault || !scene.cuts.is_empty() {
         return None;
     }
@@ -205,7 +205,7 @@ impl VerdictBuilder<'_> {
         let phrase = if names.len() <= MAX_QUORUM_CHARS { Phrase::VerdictQuorum } else { Phrase::VerdictQuorumOf };
         let mut line = phrase.with("quorum", names).with("n", leader.quorum.len() as u64).line(self.lang);
         if let Some(detail) = detail {
-            line.push(Role::Plain, self.lang.say(Phrase::VerdictStop));
+            line.push(Role::Plain, self.lang.text(Phrase::VerdictStop));
             line.append(&detail);
         }
         line
@@ -257,7 +257,7 @@ impl VerdictBuilder<'_> {
     /// Names the action that caused the outage: `Because you killed mon.a.` Adds the total time blocked since that
     /// action, if it differs from the headline's.
     fn describe_cause(&self, now: Time) -> Line {
-        let Some(cause) = &self.scene.because else { return Line::default() };
+        let Some(cause) = &self.scene.outage_cause else { return Line::default() };
         let is_initial_boot = matches!(&cause.action, Action::Boot(mons) if mons.is_empty());
         if is_initial_boot {
             return Line::default();
@@ -274,7 +274,7 @@ impl VerdictBuilder<'_> {
         };
         phrase
             .with("span", total_text.as_deref().unwrap_or_default())
-            .with("what", did(cause, self.scene, self.lang))
+            .with("what", describe_past_action(cause, self.scene, self.lang))
             .line(self.lang)
     }
 }

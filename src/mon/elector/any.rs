@@ -1,7 +1,7 @@
 //! A common interface to the luminous (v12) elector and the modern elector.
 
 use super::modern::Owner;
-use super::{Arrival, Out, Surroundings, luminous};
+use super::{Arrival, ElectorContext, Out, luminous};
 use crate::tracker::ConnectionTracker;
 use crate::{Rank, RankSet};
 
@@ -25,7 +25,7 @@ pub(crate) enum ElectorCall<'a> {
 
 impl AnyElector {
     /// Forwards `call` to the matching method of the luminous or modern elector.
-    pub(crate) fn call(&mut self, view: &Surroundings<'_>, call: &ElectorCall<'_>, out: &mut Out<'_>) {
+    pub(crate) fn call(&mut self, view: &ElectorContext<'_>, call: &ElectorCall<'_>, out: &mut Out<'_>) {
         match (self, call) {
             (Self::Luminous(elector), ElectorCall::StartElection) => elector.start(view, out),
             (Self::Luminous(elector), ElectorCall::HandleTimeout) => elector.expire(view, out),

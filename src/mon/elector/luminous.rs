@@ -14,7 +14,7 @@
 use std::sync::Arc;
 
 use super::{
-    Arrival, DEFER_EXTRA_TIMEOUT, ElectorEffect, ElectorResult, Out, Surroundings, admit_message, arm_timer,
+    Arrival, DEFER_EXTRA_TIMEOUT, ElectorContext, ElectorEffect, ElectorResult, Out, admit_message, arm_timer,
     assert_that, cancel_timer, is_stale_message, lacks_features, reject_incompatible_peer,
 };
 use crate::message::{Election, ElectionOp};
@@ -52,14 +52,14 @@ impl Elector {
     // -- Entry points
 
     /// START: becomes a candidate and proposes to all peers. (`Elector::call_election`)
-    pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    pub fn start(&mut self, view: &ElectorContext<'_>, out: &mut Out<'_>) {
         // Ignore the result: the only reachable assertion (BUMP-1) fails if the epoch decreases, and starting an
         // election never decreases it.
         let _result = self.try_start(view, out);
     }
 
     /// EXPIRE: handles the election timeout. Wins with a majority, and otherwise starts over. (`Elector::expire`)
-    pub fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    pub fn expire(&mut self, view: &ElectorContext<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
 
@@ -81,7 +81,7 @@ impl Elector {
     }
 
     /// DISPATCH: handles an election message. (`Elector::dispatch`)
-    pub fn dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
+    pub fn dispatch(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
         let _result = self.try_dispatch(view, message, out);
     }
 
@@ -97,7 +97,7 @@ impl Elector {
 
     /// WIN-STANDALONE: makes the only monitor in the monmap the leader. Unlike a normal victory, this may leave the
     /// epoch odd.
-    pub fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    pub fn win_standalone(&mut self, view: &ElectorContext<'_>, out: &mut Out<'_>) {
         self.load_epoch(out);
         if self.bump_epoch(self.epoch + 1, out).is_ok() {
             out.push_effect(ElectorEffect::Win {
@@ -157,7 +157,7 @@ impl Elector {
         Ok(())
     }
 
-    fn try_start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn try_start(&mut self, view: &ElectorContext<'_>, out: &mut Out<'_>) -> ElectorResult {
         if !self.participating {
             out.path.take(Branch::Start1);
             return Ok(());
@@ -193,7 +193,7 @@ impl Elector {
     }
 
     /// DEFER: acks `candidate`, and gives up this monitor's own candidacy. (`Elector::defer`)
-    fn defer_to(&mut self, candidate: Rank, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    fn defer_to(&mut self, candidate: Rank, view: &ElectorContext<'_>, out: &mut Out<'_>) {
         if self.electing_me {
             out.path.take1(Branch::Defer1, self.voters());
             self.acked_me.clear();
@@ -212,7 +212,7 @@ impl Elector {
     }
 
     /// VICTORY: becomes the leader of the monitors that acked, in the next (even) epoch. (`Elector::victory`)
-    fn declare_victory(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn declare_victory(&mut self, view: &ElectorContext<'_>, out: &mut Out<'_>) -> ElectorResult {
         self.leader_acked = None;
         self.electing_me = false;
         out.path.take(Branch::Victory1);
@@ -243,14 +243,14 @@ impl Elector {
         Ok(())
     }
 
-    fn send(&self, to: Rank, op: ElectionOp, mon_features: u64, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    fn send(&self, to: Rank, op: ElectionOp, mon_features: u64, view: &ElectorContext<'_>, out: &mut Out<'_>) {
         let election = Election { op, epoch: self.epoch, mon_features, monmap: Arc::clone(view.monmap), scoring: None };
         out.push_effect(ElectorEffect::Send { to, election });
     }
 
     // -- Message handlers
 
-    fn try_dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn try_dispatch(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
         if !admit_message(self.participating, &mut self.timer_armed, view, message, out) {
             return Ok(());
         }
@@ -273,7 +273,7 @@ impl Elector {
         }
     }
 
-    fn handle_propose(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn handle_propose(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
         let proposal_epoch = message.election.epoch;
         out.path.take1(Branch::Propose1, proposal_epoch);
         assert_that(proposal_epoch % 2 == 1, Branch::Propose1, out)?;
@@ -311,7 +311,7 @@ impl Elector {
     }
 
     /// PROPOSE-6 and PROPOSE-7: decides whether to ack `proposer`. The lower rank wins.
-    fn compare_ranks(&mut self, view: &Surroundings<'_>, proposer: Rank, out: &mut Out<'_>) -> ElectorResult {
+    fn compare_ranks(&mut self, view: &ElectorContext<'_>, proposer: Rank, out: &mut Out<'_>) -> ElectorResult {
         let own_rank = view.me;
         if own_rank < proposer {
             match self.leader_acked {
@@ -339,7 +339,7 @@ impl Elector {
         }
     }
 
-    fn handle_ack(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn handle_ack(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
         let ack_epoch = message.election.epoch;
         out.path.take1(Branch::Hack1, ack_epoch);
         assert_that(ack_epoch % 2 == 1, Branch::Hack1, out)?;
@@ -383,7 +383,7 @@ impl Elector {
         Ok(())
     }
 
-    fn handle_victory(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn handle_victory(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
         let ElectionOp::Victory { quorum, quorum_features, commands: has_commands } = message.election.op else {
             return Ok(());
         };

@@ -1,6 +1,6 @@
 //! The interface between a monitor and its elector, and the steps that the luminous and modern electors share.
 //!
-//! An elector never changes its monitor directly. It reads the monitor's state from [`Surroundings`], and appends
+//! An elector never changes its monitor directly. It reads the monitor's state from [`ElectorContext`], and appends
 //! effects that the monitor applies afterward, in order.
 //!
 //! In Ceph, some handlers call into the monitor, which calls back into the elector: for example, `start_election` in
@@ -37,7 +37,7 @@ const DEFER_EXTRA_TIMEOUT: Span = Span::from_secs(1);
 
 /// The monitor's state as seen by its elector, fixed for the duration of one call.
 #[derive(Clone, Copy, Debug)]
-pub struct Surroundings<'a> {
+pub struct ElectorContext<'a> {
     /// This monitor's rank.
     pub me: Rank,
     pub monmap: &'a Arc<MonMap>,
@@ -52,7 +52,7 @@ pub struct Surroundings<'a> {
     /// Only the luminous elector can run with a rule turned off.
     pub rules_off: RulesOff,
     /// The context for the modern elector's ping handlers.
-    pub watch: modern::Watch,
+    pub watch: modern::PingContext,
 }
 
 /// An incoming election message and its sender.
@@ -146,7 +146,7 @@ fn assert_that(condition: bool, branch: Branch, out: &mut Out<'_>) -> ElectorRes
 fn admit_message(
     participating: bool,
     timer_armed: &mut bool,
-    view: &Surroundings<'_>,
+    view: &ElectorContext<'_>,
     message: &Arrival<'_>,
     out: &mut Out<'_>,
 ) -> bool {
@@ -214,7 +214,7 @@ fn cancel_timer(timer_armed: &mut bool, out: &mut Out<'_>) {
 
 /// NAK-OLD-PEER: rejects a proposal, and tells its sender which features are required. (`Elector::nak_old_peer`)
 fn reject_incompatible_peer(
-    view: &Surroundings<'_>,
+    view: &ElectorContext<'_>,
     message: &Arrival<'_>,
     scoring: Option<Scoring>,
     out: &mut Out<'_>,

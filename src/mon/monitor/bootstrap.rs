@@ -34,7 +34,7 @@ impl Monitor {
 
         if let Some(scores) = self.elector.stored_scores() {
             out.path.take2(Branch::D5Load, scores.epoch, scores.version);
-            let own_rank = self.seat();
+            let own_rank = self.monmap_rank();
             let monitor_count = self.monmap.len();
             if !scores.is_clean(own_rank, monitor_count) {
                 // Discard the stored scores, because they belong to a different monmap.
@@ -112,7 +112,7 @@ impl Monitor {
     /// BOOT-5: takes the rank that the monmap gives this monitor's address. The process exits if the monitor was
     /// removed, and respawns if its protocols changed.
     fn update_rank(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
-        let new_rank = self.seat();
+        let new_rank = self.monmap_rank();
         let has_lost_rank = new_rank.is_none() && self.rank.is_some();
         if has_lost_rank && self.has_ever_joined {
             out.path.take1(Branch::Boot5a, self.rank);
@@ -124,13 +124,13 @@ impl Monitor {
 
         if let Some(rank) = new_rank
             && let Some(member) = self.monmap.members.get(rank.index())
-            && self.edition.starts_again(self.settings.protocols, member.protocols)
+            && self.edition.respawns(self.settings.protocols, member.protocols)
         {
             out.path.take1(Branch::Boot5b, new_rank);
             self.settings.protocols = member.protocols;
             self.store.monmap = Arc::clone(&self.monmap);
             Self::persist(Write::Monmap(self.monmap.epoch), out);
-            return Self::end_process(Effect::StartAgain, out);
+            return Self::end_process(Effect::Respawn, out);
         }
 
         if new_rank != self.rank {
@@ -140,7 +140,7 @@ impl Monitor {
                 out.effects.push(Effect::DropSessions);
             }
             self.rank = new_rank;
-            out.effects.push(Effect::SpeakAs(new_rank));
+            out.effects.push(Effect::SetSenderRank(new_rank));
             self.dispatch_ping(now, &PingCall::RankChanged(new_rank), out)?;
         }
         Ok(())

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use super::{Effect, MonitorResult, Write};
 use crate::effect::Outcome;
-use crate::elector::modern::{PingCall, Watch};
-use crate::elector::{self, Arrival, ElectorCall, ElectorEffect, Surroundings};
+use crate::elector::modern::{PingCall, PingContext};
+use crate::elector::{self, Arrival, ElectorCall, ElectorContext, ElectorEffect};
 use crate::message::{Body, Message};
 use crate::monmap::NameSet;
 use crate::{Branch, Features, MonMap, Monitor, Rank, RankSet, State, Time, Timer};
@@ -80,7 +80,7 @@ impl Monitor {
         let Some(me) = self.rank else { return Ok(()) };
 
         let mut effects = std::mem::take(&mut self.effect_buffer);
-        let view = Surroundings {
+        let view = ElectorContext {
             me,
             monmap: &self.monmap,
             quorum: self.quorum,
@@ -107,8 +107,8 @@ impl Monitor {
         self.apply_effects(now, effects, out)
     }
 
-    fn ping_context(&self, now: Time) -> Watch {
-        Watch::new(now, &self.monmap, self.state.in_quorum(), &self.options)
+    fn ping_context(&self, now: Time) -> PingContext {
+        PingContext::new(now, &self.monmap, self.state.in_quorum(), &self.options)
     }
 
     /// Saves the elector's stored scores, and applies `effects` in order, stopping if one ends the process.
@@ -151,7 +151,7 @@ impl Monitor {
 
         match removed_ranks {
             Some(RankSet::EMPTY) => {}
-            Some(ranks) => self.dispatch_ping(now, &PingCall::Removed { ranks, now: self.seat() }, out)?,
+            Some(ranks) => self.dispatch_ping(now, &PingCall::Removed { ranks, now: self.monmap_rank() }, out)?,
             None => self.dispatch_ping(now, &PingCall::Clear, out)?,
         }
         self.update_disallowed_leaders(now, may_start_election, out)
@@ -259,7 +259,7 @@ impl Monitor {
         let own_entry = self.rank.and_then(|rank| self.monmap.members.get(rank.index()));
         let has_wrong_name = own_entry.is_some_and(|member| member.name != self.name);
         if (has_wrong_name || !self.site_matches_monmap())
-            && let Some(target_rank) = self.edition.asked_to_join(self.quorum, self.leader)
+            && let Some(target_rank) = self.edition.join_recipient(self.quorum, self.leader)
             && let Some(addr) = self.monmap.addr(target_rank)
         {
             out.path.take1(Branch::FinishElection7, target_rank);

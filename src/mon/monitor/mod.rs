@@ -86,7 +86,7 @@ type Forwarder = (Addr, u64);
 
 /// An in-flight request, whose value the leader has not yet committed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct UnderWay {
+pub struct PendingRequest {
     pub request: Request,
     /// The Paxos value that must be committed before the leader sends its next reply to this request.
     value: Value,
@@ -170,7 +170,7 @@ pub struct Monitor {
     /// The transaction id of the most recently forwarded request.
     routed_tid: u64,
     /// The requests that this monitor has accepted as the leader, but not yet committed.
-    pub under_way: Vec<UnderWay>,
+    pub pending_requests: Vec<PendingRequest>,
     /// In stretch mode, the sites that had no quorum member when this monitor last won an election.
     dead_sites: DeadSites,
     /// Whether a switch to degraded stretch mode is pending.
@@ -235,7 +235,7 @@ impl Monitor {
             waiting: Vec::new(),
             routed: Vec::new(),
             routed_tid: 0,
-            under_way: Vec::new(),
+            pending_requests: Vec::new(),
             dead_sites: DeadSites::default(),
             wants_degraded: false,
             netsplits: Netsplits::default(),
@@ -298,7 +298,7 @@ impl Monitor {
 
     /// Returns the rank of this monitor's address in the current monmap. This can differ from the `rank` field, which
     /// is updated only on bootstrap.
-    fn seat(&self) -> Option<Rank> {
+    fn monmap_rank(&self) -> Option<Rank> {
         self.monmap.rank_of_addr(self.addr)
     }
 
@@ -322,7 +322,7 @@ impl Monitor {
             }
             _ => Vec::new(),
         };
-        self.netsplits.look(now, &disconnected_pairs);
+        self.netsplits.update(now, &disconnected_pairs);
     }
 
     /// Returns the netsplits that this leader would report as `MON_NETSPLIT`, which Ceph has had since 19.2.4.

@@ -57,7 +57,7 @@ impl Monitor {
             return self.keep_if_changed(map, out);
         }
 
-        let disallowed = map.rules.barred();
+        let disallowed = map.rules.disallowed_and_tiebreaker();
         let is_last_allowed = !disallowed.contains(name) && disallowed.len() + 1 >= map.len();
         if may_lead {
             map.rules.disallowed.remove(name);

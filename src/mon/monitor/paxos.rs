@@ -54,7 +54,7 @@ impl Monitor {
     fn discard_proposals(&mut self) {
         self.paxos.new_value = None;
         self.paxos.proposals.clear();
-        let own_requests = self.under_way.drain(..).filter(|entry| entry.by.is_none());
+        let own_requests = self.pending_requests.drain(..).filter(|entry| entry.by.is_none());
         self.waiting.extend(own_requests.map(|entry| entry.request));
     }
 

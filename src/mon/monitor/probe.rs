@@ -162,7 +162,7 @@ impl Monitor {
         out.path.take1(Branch::Reply10b, *quorum);
         // Look up the peer's ranks in the local monmap. The two maps agree, because a monitor that has never joined has
         // already adopted the peer's map (REPLY-2).
-        if let Some(rank) = self.edition.asked_to_join(*quorum, *leader)
+        if let Some(rank) = self.edition.join_recipient(*quorum, *leader)
             && let Some(addr) = self.monmap.addr(rank)
         {
             self.ask_to_join(addr, out);

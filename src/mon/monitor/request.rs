@@ -1,7 +1,7 @@
 //! Routing of client commands and join requests. The leader executes them, a peon forwards them, and a monitor that is
 //! out of quorum queues them.
 
-use super::{Effect, Forwarder, MonitorResult, UnderWay};
+use super::{Effect, Forwarder, MonitorResult, PendingRequest};
 use crate::effect::Outcome;
 use crate::message::{Body, Forward, Request};
 use crate::paxos::Value;
@@ -53,7 +53,7 @@ impl Monitor {
         }
 
         let forwarder = (from, forward.tid);
-        if self.under_way.iter().any(|entry| entry.by == Some(forwarder)) {
+        if self.pending_requests.iter().any(|entry| entry.by == Some(forwarder)) {
             return Ok(());
         }
         self.execute_request(now, forward.request, Some(forwarder), out)
@@ -95,15 +95,15 @@ impl Monitor {
     /// Replies to the request, if any, that was waiting for `value` to be committed. A request for several commits gets
     /// a reply for each, and stays under way until the last.
     pub(super) fn reply_on_commit(&mut self, value: &Value, out: &mut Outcome) {
-        let Some(index) = self.under_way.iter().position(|entry| entry.value == *value) else {
+        let Some(index) = self.pending_requests.iter().position(|entry| entry.value == *value) else {
             return;
         };
 
-        let entry = &mut self.under_way[index];
+        let entry = &mut self.pending_requests[index];
         let forwarder = entry.by;
         let has_more_commits = advance_request(&mut entry.request);
         if !has_more_commits {
-            self.under_way.remove(index);
+            self.pending_requests.remove(index);
         } else if let Request::Commit { first: next_value, .. } = entry.request {
             // The advanced request begins with its next uncommitted value, so wait for that.
             entry.value = Value::Plain(next_value);
@@ -146,7 +146,7 @@ impl Monitor {
 
         // Do not track a join as under way, because it needs no reply.
         if !matches!(request, Request::Join { .. }) {
-            self.under_way.push(UnderWay { request, value, by: forwarder });
+            self.pending_requests.push(PendingRequest { request, value, by: forwarder });
         }
         self.propose_next(now, out)
     }

@@ -34,7 +34,7 @@ impl Monitor {
             self.wipe_paxos();
         }
 
-        self.syncing = Some(Requester { provider, cookie: None, extent, content: None, beside: None });
+        self.syncing = Some(Requester { provider, cookie: None, extent, content: None, buffered_versions: None });
         self.arm_timer(now, Timer::Sync, self.options.mon_sync_timeout, out);
         self.send_sync(provider, SyncOp::GetCookie { extent, last_committed: self.store.paxos.last_committed }, out);
         Ok(())
@@ -107,7 +107,7 @@ impl Monitor {
             Extent::Recent => (peer_last_version, None),
             Extent::Full => {
                 let scan = Scan {
-                    left: store.last_committed + 1 - store.first_committed.min(store.last_committed),
+                    remaining_keys: store.last_committed + 1 - store.first_committed.min(store.last_committed),
                     content: Arc::new(store.clone()),
                 };
                 (store.last_committed, Some(scan))
@@ -164,7 +164,7 @@ impl Monitor {
         }
 
         let max_keys = (self.options.mon_sync_max_payload_size / BYTES_PER_PAXOS_VERSION).max(1);
-        let max_keys = max_keys.min(self.edition.keys_in_a_chunk(&self.options));
+        let max_keys = max_keys.min(self.edition.max_chunk_keys(&self.options));
         let chunk_end = last_committed.min(last_sent_version + max_keys).max(last_sent_version);
         client.expires = expires_at;
         client.position = chunk_end;
@@ -213,9 +213,9 @@ impl Monitor {
                 session.content = Some(Arc::clone(snapshot));
             }
             if let Some(received) = share.as_deref() {
-                match &mut session.beside {
+                match &mut session.buffered_versions {
                     Some(buffered) => buffered.extend(received),
-                    None => session.beside = Some(received.clone()),
+                    None => session.buffered_versions = Some(received.clone()),
                 }
             }
         } else if let Some(share) = share {
@@ -239,7 +239,7 @@ impl Monitor {
             && let Some(snapshot) = session.content
         {
             self.store.paxos = (*snapshot).clone();
-            if let Some(buffered_versions) = &session.beside {
+            if let Some(buffered_versions) = &session.buffered_versions {
                 self.store.paxos.apply(buffered_versions);
             }
             self.paxos = Paxos::of(&self.store.paxos);
@@ -263,8 +263,8 @@ impl Monitor {
 /// Advances a full sync by up to `max_keys` keys. Returns the store snapshot once all keys have been sent.
 fn advance_scan(scan: &mut Option<Scan>, max_keys: u64) -> Option<Arc<PaxosStore>> {
     let progress = scan.as_mut()?;
-    progress.left = progress.left.saturating_sub(max_keys);
-    if progress.left > 0 {
+    progress.remaining_keys = progress.remaining_keys.saturating_sub(max_keys);
+    if progress.remaining_keys > 0 {
         return None;
     }
     scan.take().map(|scan| scan.content)

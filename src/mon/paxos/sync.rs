@@ -27,7 +27,7 @@ pub struct Requester {
     /// In a full sync, the snapshot of the provider's store, once it has fully arrived.
     pub(crate) content: Option<Arc<PaxosStore>>,
     /// In a full sync, the versions committed after the snapshot, buffered until the last chunk.
-    pub(crate) beside: Option<Share>,
+    pub(crate) buffered_versions: Option<Share>,
 }
 
 /// The state of a sync session on the monitor that provides the data.
@@ -47,7 +47,7 @@ pub struct Client {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Scan {
     /// The number of keys that remain to be sent.
-    pub(crate) left: u64,
+    pub(crate) remaining_keys: u64,
     /// The store snapshot. The simulator delivers all of it in the chunk that completes the scan.
     pub(crate) content: Arc<PaxosStore>,
 }

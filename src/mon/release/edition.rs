@@ -88,7 +88,7 @@ impl Edition {
     }
 
     /// Returns whether a daemon respawns because the monmap lists different protocols than it is listening on.
-    pub(crate) fn starts_again(self, bound_protocols: Protocols, monmap_protocols: Protocols) -> bool {
+    pub(crate) fn respawns(self, bound_protocols: Protocols, monmap_protocols: Protocols) -> bool {
         matches!(self, Self::Modern) && bound_protocols != monmap_protocols
     }
 
@@ -98,7 +98,7 @@ impl Edition {
     }
 
     /// Returns the recipient of a join request: the quorum's lowest rank in luminous, and otherwise the leader.
-    pub(crate) fn asked_to_join(self, quorum: RankSet, leader: Option<Rank>) -> Option<Rank> {
+    pub(crate) fn join_recipient(self, quorum: RankSet, leader: Option<Rank>) -> Option<Rank> {
         match self {
             Self::Luminous => quorum.first(),
             Self::Modern => leader,
@@ -106,7 +106,7 @@ impl Edition {
     }
 
     /// Returns the maximum number of keys in a sync chunk. Luminous limits only a chunk's size in bytes.
-    pub(crate) fn keys_in_a_chunk(self, options: &Options) -> u64 {
+    pub(crate) fn max_chunk_keys(self, options: &Options) -> u64 {
         match self {
             Self::Luminous => u64::MAX,
             Self::Modern => options.mon_sync_max_payload_keys.max(1),

@@ -62,7 +62,7 @@ impl PeerReports {
 
 /// The state of a [`ConnectionTracker`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Held {
+pub struct TrackerState {
     /// This monitor's rank, or `None` if it is unknown (Ceph's -1).
     pub rank: Option<Rank>,
     pub epoch: u32,
@@ -92,18 +92,18 @@ pub struct Merge {
 /// Cloning is cheap, because the state is copy-on-write, so elections and messages keep clones as snapshots. Updating a
 /// shared tracker copies only this monitor's report and the pointers to the other reports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct ConnectionTracker(Arc<Held>);
+pub struct ConnectionTracker(Arc<TrackerState>);
 
 impl Deref for ConnectionTracker {
-    type Target = Held;
+    type Target = TrackerState;
 
-    fn deref(&self) -> &Held {
+    fn deref(&self) -> &TrackerState {
         &self.0
     }
 }
 
-impl From<Held> for ConnectionTracker {
-    fn from(state: Held) -> Self {
+impl From<TrackerState> for ConnectionTracker {
+    fn from(state: TrackerState) -> Self {
         Self(Arc::new(state))
     }
 }
@@ -111,7 +111,7 @@ impl From<Held> for ConnectionTracker {
 impl ConnectionTracker {
     /// Creates an empty tracker. `half_life` has the same unit as the durations passed to [`Self::report_live`].
     pub fn new(rank: Option<Rank>, half_life: Real, persist_interval: u64) -> Self {
-        Self::from(Held {
+        Self::from(TrackerState {
             rank,
             epoch: 0,
             version: 0,
@@ -337,7 +337,7 @@ impl ConnectionTracker {
     }
 }
 
-impl Held {
+impl TrackerState {
     /// Returns this monitor's report for modification. Drops the reference in `peer_reports` first to avoid cloning the
     /// report, so the caller must call `publish_own_report` afterward.
     fn own_report_mut(&mut self) -> &mut ConnectionReport {

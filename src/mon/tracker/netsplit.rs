@@ -44,7 +44,7 @@ pub(crate) struct Netsplits {
 
 impl Netsplits {
     /// Replaces the current splits. Pairs that were already split keep their start times.
-    pub(crate) fn look(&mut self, now: Time, splits: &[Pair]) {
+    pub(crate) fn update(&mut self, now: Time, splits: &[Pair]) {
         self.start_times.retain(|(pair, _)| splits.contains(pair));
         for pair in splits {
             if !self.start_times.iter().any(|(known_pair, _)| known_pair == pair) {
@@ -110,13 +110,13 @@ mod tests {
         let grace_period = Span::from_secs(9);
         let at_secs = |secs: u64| Time::from_ms(secs * 1_000);
         let mut splits = Netsplits::default();
-        splits.look(at_secs(1), &[first_pair]);
-        splits.look(at_secs(5), &[first_pair, second_pair]);
+        splits.update(at_secs(1), &[first_pair]);
+        splits.update(at_secs(5), &[first_pair, second_pair]);
         assert_eq!(splits.reported(at_secs(9), grace_period).count(), 0);
         assert!(splits.reported(at_secs(10), grace_period).eq([first_pair]));
         assert!(splits.reported(at_secs(14), grace_period).eq([first_pair, second_pair]));
-        splits.look(at_secs(15), &[second_pair]);
-        splits.look(at_secs(16), &[first_pair, second_pair]);
+        splits.update(at_secs(15), &[second_pair]);
+        splits.update(at_secs(16), &[first_pair, second_pair]);
         assert!(splits.reported(at_secs(17), grace_period).eq([second_pair]), "the grace period should restart");
     }
 }

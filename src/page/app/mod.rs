@@ -115,7 +115,7 @@ pub(super) fn App(props: &AppProps) -> Html {
     let onkeydown = page.callback(move |page, event| keyboard::on_key(page, event, focus.is_keyboard_focus()));
 
     let content = html! {
-        <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
+        <section class="monscope" aria-label={page.lang.text(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root}
             data-theme={page.theme_name()}
             data-layout={layout.main_areas(&page).attribute_value()}
@@ -125,7 +125,7 @@ pub(super) fn App(props: &AppProps) -> Html {
             data-compares={bool_attr(second_page.is_some())}
             data-course={bool_attr(run.story().has_questions())}
             data-rules-off={bool_attr(has_rules_off)}
-            data-asks={bool_attr(is_question_open)}
+            data-questions={bool_attr(is_question_open)}
             data-conflict={bool_attr(has_conflict)}
             data-bar={bool_attr(page.parts.has_top_bar())}
             data-guided={bool_attr(layout.hides_controls)}
@@ -177,7 +177,7 @@ pub(super) fn App(props: &AppProps) -> Html {
             { render_dialog(&page, standalone) }
             <PrintSheet {standalone} />
             if page.is_dragging {
-                <div class="drop"><p>{ page.lang.say(Phrase::PasteDrop) }</p></div>
+                <div class="drop"><p>{ page.lang.text(Phrase::PasteDrop) }</p></div>
             }
         </section>
     };
@@ -354,7 +354,7 @@ fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
 fn render_start_button(page: &PageHandle) -> Html {
     html! {
         <button type="button" class="solid start-run" onclick={page.callback(|page, _| page.run.set_playing(true))}>
-            { icon::PLAY.view() }{ page.lang.say(Phrase::PageStart) }
+            { icon::PLAY.view() }{ page.lang.text(Phrase::PageStart) }
         </button>
     }
 }

@@ -1,8 +1,8 @@
 //! Converts JSON-like values to and from JavaScript.
 
 use js_sys::{Array, BigInt, Object};
-use monscope_core::scenario::syntax::{DEPTH_MAX, Data, DocError, Field, Number, Place, Value};
-use monscope_core::text::{Phrase, Said};
+use monscope_core::scenario::syntax::{DEPTH_MAX, Data, DocError, Field, Number, Position, Value};
+use monscope_core::text::{LocalizedText, Phrase};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
@@ -86,6 +86,6 @@ fn convert_object(object: &Object, path: &str, depth: usize) -> Result<Value, Do
     Ok(fields.into())
 }
 
-fn error_at(path: &str, message: Said) -> DocError {
-    DocError::new(Place::NOWHERE, message).with_path(path.to_owned())
+fn error_at(path: &str, message: LocalizedText) -> DocError {
+    DocError::new(Position::NOWHERE, message).with_path(path.to_owned())
 }

@@ -13,21 +13,21 @@ extern "C" {
     /// The JavaScript services that `www/element/monscope-element.js` provides. For `<mon-figure>`, only `catalog` and
     /// `painter` are available.
     #[derive(Clone)]
-    pub type Kit;
+    pub type LoaderServices;
 
     #[wasm_bindgen(method)]
-    fn address(this: &Kit, file: &str) -> String;
+    fn address(this: &LoaderServices, file: &str) -> String;
 
     #[wasm_bindgen(method)]
-    fn painter(this: &Kit, canvas: &HtmlCanvasElement, on_main_thread: bool) -> Option<JsValue>;
+    fn painter(this: &LoaderServices, canvas: &HtmlCanvasElement, on_main_thread: bool) -> Option<JsValue>;
 
     #[wasm_bindgen(method)]
-    fn catalog(this: &Kit, host: &HtmlElement) -> Option<String>;
+    fn catalog(this: &LoaderServices, host: &HtmlElement) -> Option<String>;
 
     /// Runs a serialized job in the worker. Implemented by `run` in `www/workers/files.js`.
     #[wasm_bindgen(method, catch, js_name = run)]
     async fn run_job(
-        this: &Kit,
+        this: &LoaderServices,
         request: Vec<u8>,
         files: Vec<File>,
         progress: &Closure<dyn Fn(Vec<u8>)>,
@@ -36,27 +36,27 @@ extern "C" {
 }
 
 thread_local! {
-    static KIT: RefCell<Option<Kit>> = const { RefCell::new(None) };
+    static SERVICES: RefCell<Option<LoaderServices>> = const { RefCell::new(None) };
 }
 
 /// Stores the JavaScript services that this module calls. Call this before any other function in the module.
-pub(crate) fn set_kit(kit: Kit) {
-    KIT.replace(Some(kit));
+pub(crate) fn set_services(services: LoaderServices) {
+    SERVICES.replace(Some(services));
 }
 
 /// Returns the URL of one of the page's files, which a bundler may have renamed. Empty if the URL is unknown.
 pub(crate) fn asset_url(file: &str) -> String {
-    KIT.with_borrow(|kit| kit.as_ref().map(|kit| kit.address(file))).unwrap_or_default()
+    SERVICES.with_borrow(|services| services.as_ref().map(|services| services.address(file))).unwrap_or_default()
 }
 
 /// Returns the translation catalog for `host`'s language, if it has been fetched.
 pub(crate) fn translation_catalog(host: &HtmlElement) -> Option<String> {
-    KIT.with_borrow(|kit| kit.as_ref()?.catalog(host))
+    SERVICES.with_borrow(|services| services.as_ref()?.catalog(host))
 }
 
 /// Creates a `Painter` (see `painter.js`) for `canvas`. Unless `on_main_thread` is set, it may run in a worker.
 pub(crate) fn create_painter<T: JsCast>(canvas: &HtmlCanvasElement, on_main_thread: bool) -> Option<T> {
-    KIT.with_borrow(|kit| Some(kit.as_ref()?.painter(canvas, on_main_thread)?.unchecked_into()))
+    SERVICES.with_borrow(|services| Some(services.as_ref()?.painter(canvas, on_main_thread)?.unchecked_into()))
 }
 
 /// Runs a job in the web worker. Aborting `controller` asks the job to finish early. Returns `None` if the worker
@@ -68,7 +68,7 @@ pub(crate) async fn run_job(
     controller: &AbortController,
     on_progress: impl Fn(Response) + 'static,
 ) -> Option<Response> {
-    let kit = KIT.with_borrow(Clone::clone)?;
+    let services = SERVICES.with_borrow(Clone::clone)?;
     let request = postcard::to_allocvec(&Request { lang: lang.tag().to_owned(), job }).ok()?;
     let progress_callback = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
         if let Ok(progress) = postcard::from_bytes(&bytes) {
@@ -76,7 +76,7 @@ pub(crate) async fn run_job(
         }
     });
 
-    let response = kit.run_job(request, files, &progress_callback, controller.signal()).await.ok()?;
+    let response = services.run_job(request, files, &progress_callback, controller.signal()).await.ok()?;
     let bytes = response.dyn_into::<Uint8Array>().ok()?.to_vec();
     postcard::from_bytes(&bytes).ok()
 }

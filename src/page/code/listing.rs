@@ -69,7 +69,7 @@ fn checks_row(group: &[CodeLine], index: usize, open_checks: &UseStateHandle<Vec
     let is_reached = group[0].is_reached;
 
     let content = html! {
-        <><span>{ label }</span>{ " " }if is_reached { <em>{ lang.say(Phrase::CodePassed) }</em> }</>
+        <><span>{ label }</span>{ " " }if is_reached { <em>{ lang.text(Phrase::CodePassed) }</em> }</>
     };
     html! {
         <li key={format!("checks {index}")} class={is_reached.then_some("reached")}>
@@ -109,7 +109,7 @@ fn story_link(props: &ListingProps, index: usize) -> Option<Html> {
     Some(html! {
         <p class="rule-link">
             <button type="button" class="text-button" onclick={on_story.reform(move |_| story)}>
-                { props.lang.say(Phrase::CodeWhyRule) }
+                { props.lang.text(Phrase::CodeWhyRule) }
             </button>
         </p>
     })
@@ -132,11 +132,11 @@ fn toggle(open_lines: &UseStateHandle<Vec<usize>>, index: usize, content: Html) 
 
 fn line_content(line: &CodeLine, omitted_keyword: &str, has_run: bool, lang: Lang) -> Html {
     let answer = match line.answer {
-        Some(true) => lang.say(Phrase::WhyYes),
-        Some(false) => lang.say(Phrase::WhyNo),
+        Some(true) => lang.text(Phrase::WhyYes),
+        Some(false) => lang.text(Phrase::WhyNo),
         None => "",
     };
-    let result = if line.has_failed { lang.say(Phrase::CodeAssertionFailed) } else { &line.result };
+    let result = if line.has_failed { lang.text(Phrase::CodeAssertionFailed) } else { &line.result };
     let notes: Vec<&str> = [&line.values, answer, result].into_iter().filter(|note| !note.is_empty()).collect();
 
     // The branches' sentences explain a line in the reader's language.
@@ -158,7 +158,7 @@ fn line_content(line: &CodeLine, omitted_keyword: &str, has_run: bool, lang: Lan
             if !notes.is_empty() {
                 <em class={line.has_failed.then_some("c-fault")}>{ notes.join(" · ") }</em>
             } else if has_run && !line.is_reached && !line.is_taken {
-                <small>{ lang.say(Phrase::CodeNotRun) }</small>
+                <small>{ lang.text(Phrase::CodeNotRun) }</small>
             }
         </>
     }

@@ -8,7 +8,7 @@ use monscope_core::sim::{Event, EventId};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::Direction;
 use monscope_core::view::code::{CodeFunction, DecisionCode, Listings};
-use monscope_core::view::inspect::fields::Story;
+use monscope_core::view::inspect::fields::FieldChange;
 use monscope_core::view::inspect::names::Names;
 use yew::prelude::*;
 
@@ -60,8 +60,8 @@ pub(super) fn DecisionView(props: &DecisionProps) -> Html {
     }
 }
 
-pub(super) fn variable_table(variables: &[Story]) -> Html {
-    let render_row = |row: &Story| html! { <div><dt>{ row.name }</dt><dd>{ svg::line(&row.words) }</dd></div> };
+pub(super) fn variable_table(variables: &[FieldChange]) -> Html {
+    let render_row = |row: &FieldChange| html! { <div><dt>{ row.name }</dt><dd>{ svg::line(&row.text) }</dd></div> };
     html! { <dl class="variables">{ for variables.iter().map(render_row) }</dl> }
 }
 
@@ -100,13 +100,13 @@ fn CallStack(CallStackProps { root, function, lang, on_story }: &CallStackProps)
 
     html! {
         <>
-            <p class="call-stack" role="group" aria-label={lang.say(Phrase::CodeCallStack)}>
+            <p class="call-stack" role="group" aria-label={lang.text(Phrase::CodeCallStack)}>
                 if stack.len() > 1 {
                     { for stack.iter().enumerate().skip(caller_depth).map(render_frame) }
                 } else {
                     <b>{ &root.signature }</b>
                 }
-                if root.is_pseudocode { <small>{ lang.say(Phrase::CodePseudocode) }</small> }
+                if root.is_pseudocode { <small>{ lang.text(Phrase::CodePseudocode) }</small> }
             </p>
             <Listing key={shown_depth} function={stack[shown_depth].clone()} lang={*lang} on_story={on_story.clone()} />
         </>
@@ -170,8 +170,8 @@ pub(super) fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
     html! {
         <>
             <span class="decision-buttons">
-                { icon_button(icon::BACK, lang.say(Phrase::CodePrevious), on_previous) }
-                <button type="button" class="line" onclick={on_next}>{ lang.say(Phrase::CodeNext) }</button>
+                { icon_button(icon::BACK, lang.text(Phrase::CodePrevious), on_previous) }
+                <button type="button" class="line" onclick={on_next}>{ lang.text(Phrase::CodeNext) }</button>
             </span>
             <p class="decision-status" aria-live="polite">
                 if let Some((_, phrase)) = current_failure {

@@ -58,8 +58,8 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     let shows_simulation = page.view == View::Run && !page.run.is_recorded();
     let shows_experiments = shows_simulation && !props.in_story && page.parts.has_all();
     let (theme_label, theme_icon) = theme_label_and_icon(page.theme);
-    let help = lang.say(Phrase::PageHelp);
-    let other_lang_tag = lang.say(Phrase::PageSwitchTag);
+    let help = lang.text(Phrase::PageHelp);
+    let other_lang_tag = lang.text(Phrase::PageSwitchTag);
 
     let toggle_experiments = page.on_click(Change::Experiment(page.experiment.is_none().then_some(Experiment::WhatIf)));
     let cycle_theme = page.on_click(Change::Theme(page.next_theme()));
@@ -89,38 +89,38 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             }
             if shows_experiments {
                 <button type="button" class="wide unfold" aria-expanded={page.experiment.is_some().to_string()}
-                    onclick={toggle_experiments.clone()}>{ lang.say(Phrase::ExperimentsTitle) }</button>
+                    onclick={toggle_experiments.clone()}>{ lang.text(Phrase::ExperimentsTitle) }</button>
             }
             if shows_simulation {
-                <MenuButton menu={Menu::Overlays} name={lang.say(Phrase::OverlayMenu)} icon={icon::LAYERS}
+                <MenuButton menu={Menu::Overlays} name={lang.text(Phrase::OverlayMenu)} icon={icon::LAYERS}
                     class="wide overlays">{ overlays::menu_items(page) }</MenuButton>
             }
             { share::menu(page) }
             <span class="wide">
                 if props.standalone {
                     <button type="button" lang={other_lang_tag} onclick={switch_language.clone()}>
-                        { lang.say(Phrase::PageSwitchName) }</button>
+                        { lang.text(Phrase::PageSwitchName) }</button>
                 }
-                { icon_button(theme_icon, lang.say(theme_label), cycle_theme.clone()) }
+                { icon_button(theme_icon, lang.text(theme_label), cycle_theme.clone()) }
                 <button type="button" class="icon-only" aria-label={help} title={with_shortcut(lang, help, "?")}
                     aria-keyshortcuts="?" onclick={open_help.clone()}>{ icon::HELP.view() }</button>
             </span>
-            <MenuButton menu={Menu::More} name={lang.say(Phrase::NavMore)} icon={icon::MORE} class="narrow">
+            <MenuButton menu={Menu::More} name={lang.text(Phrase::NavMore)} icon={icon::MORE} class="narrow">
                 { resume_item.map(|(label, onclick)| menu_item(&label, onclick)) }
                 if shows_settings_button {
-                    { menu_item(lang.say(Phrase::SetTitle), page.on_click(Change::ShowSettings(true))) }
+                    { menu_item(lang.text(Phrase::SetTitle), page.on_click(Change::ShowSettings(true))) }
                 }
                 if shows_experiments {
-                    { menu_item(lang.say(Phrase::ExperimentsTitle), toggle_experiments) }
+                    { menu_item(lang.text(Phrase::ExperimentsTitle), toggle_experiments) }
                 }
                 if props.standalone {
-                    { menu_item(lang.say(Phrase::PageSwitchName), switch_language) }
+                    { menu_item(lang.text(Phrase::PageSwitchName), switch_language) }
                 }
-                { menu_item(lang.say(theme_label), cycle_theme) }
+                { menu_item(lang.text(theme_label), cycle_theme) }
                 { menu_item(help, open_help) }
                 if shows_simulation {
-                    <div role="group" aria-label={lang.say(Phrase::OverlayMenu)}>
-                        <span aria-hidden="true">{ lang.say(Phrase::OverlayMenu) }</span>
+                    <div role="group" aria-label={lang.text(Phrase::OverlayMenu)}>
+                        <span aria-hidden="true">{ lang.text(Phrase::OverlayMenu) }</span>
                         { overlays::menu_items(page) }
                     </div>
                 }
@@ -138,7 +138,7 @@ fn resume_label_and_callback(page: &PageHandle, saved_run: Rc<SavedRun>) -> (Str
 fn home_link(page: &PageHandle, standalone: bool) -> Html {
     let url = share::page_url(standalone, &PageUrl::default());
     let go_home = page.callback(|page, ()| navigation::go_home(page));
-    let brand = html! { <>{ icon::logo() }<span>{ page.lang.say(Phrase::PageName) }</span></> };
+    let brand = html! { <>{ icon::logo() }<span>{ page.lang.text(Phrase::PageName) }</span></> };
     link(url, None, go_home, brand)
 }
 
@@ -147,7 +147,7 @@ fn mode_links(page: &PageHandle, standalone: bool) -> Html {
     let render_link = |mode: Mode| {
         let url = share::page_url(standalone, &mode.into());
         let on_open = page.callback(move |page, ()| navigation::open_mode(page, mode));
-        let label = page.lang.say(mode.label()).into();
+        let label = page.lang.text(mode.label()).into();
         html! {
             <li data-mode={mode.name()}>{ link(url, (mode == current_mode).then_some("page"), on_open, label) }</li>
         }
@@ -156,7 +156,7 @@ fn mode_links(page: &PageHandle, standalone: bool) -> Html {
 
     // Use `<nav>` only on the standalone page: an embedded element must not add a landmark to its host page.
     if standalone {
-        html! { <nav aria-label={page.lang.say(Phrase::NavLabel)}>{ items }</nav> }
+        html! { <nav aria-label={page.lang.text(Phrase::NavLabel)}>{ items }</nav> }
     } else {
         items
     }

@@ -33,12 +33,12 @@ const EXAMPLE_CONDITIONS: [&str; 6] = [
 
 /// Renders the button that shows or hides the breakpoint form.
 pub(crate) fn toggle_button(page: &PageHandle) -> Html {
-    let count = page.run.with_player(|player| player.stops().len());
+    let count = page.run.with_player(|player| player.breakpoints().len());
     html! {
         <button type="button" class={classes!("chip", (count > 0).then_some("act"))}
             aria-expanded={page.shows_breakpoints.to_string()}
             onclick={page.on_click(Change::ShowBreakpoints(!page.shows_breakpoints))}>
-            { page.lang.say(Phrase::StopWhen) }
+            { page.lang.text(Phrase::StopWhen) }
             if count > 0 { <b>{ count }</b> }
         </button>
     }
@@ -77,8 +77,9 @@ fn preset_conditions(page: &PageHandle) -> Vec<String> {
 fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
     let render_button = |condition: &String| {
         let condition = condition.clone();
-        let index =
-            page.run.with_player(|player| player.stops().iter().position(|breakpoint| breakpoint.words == condition));
+        let index = page
+            .run
+            .with_player(|player| player.breakpoints().iter().position(|breakpoint| breakpoint.text == condition));
         let label = breakpoint_label(&page.run, page.lang, &condition);
         let onclick = page.callback(move |page, _: MouseEvent| match index {
             Some(index) => page.run.remove_breakpoint(index),
@@ -92,8 +93,8 @@ fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
         }
     };
     html! {
-        <span class="plain" role="group" aria-label={page.lang.say(Phrase::StopWhen)}>
-            { page.lang.say(Phrase::StopWhen) }{ for presets.iter().map(render_button) }</span>
+        <span class="plain" role="group" aria-label={page.lang.text(Phrase::StopWhen)}>
+            { page.lang.text(Phrase::StopWhen) }{ for presets.iter().map(render_button) }</span>
     }
 }
 
@@ -105,23 +106,23 @@ pub(crate) fn view(page: &PageHandle) -> Html {
     let onsubmit = page.callback(on_submit);
     let loop_bound_button = |label: Phrase, hint: Phrase, set_bound: fn(&RunHandle)| {
         html! {
-            <button type="button" title={lang.say(hint)}
-                onclick={page.callback(move |page, _| set_bound(&page.run))}>{ lang.say(label) }</button>
+            <button type="button" title={lang.text(hint)}
+                onclick={page.callback(move |page, _| set_bound(&page.run))}>{ lang.text(label) }</button>
         }
     };
 
     html! {
         <form class="stops" {onsubmit}>
             { preset_buttons(page, &presets) }
-            <input type="text" aria-label={lang.say(Phrase::StopWhen)} list="stop-examples" size="26"
+            <input type="text" aria-label={lang.text(Phrase::StopWhen)} list="stop-examples" size="26"
                 placeholder={EXAMPLE_CONDITIONS[0]} />
             <datalist id="stop-examples">
                 { for EXAMPLE_CONDITIONS.iter().map(|text| html! { <option value={*text} /> }) }
             </datalist>
-            <button class="line">{ lang.say(Phrase::StopAdd) }</button>
+            <button class="line">{ lang.text(Phrase::StopAdd) }</button>
             <ul>{ custom_items }</ul>
-            <span class="loop" role="group" aria-label={lang.say(Phrase::TimeLoop)}>
-                { lang.say(Phrase::TimeLoop) }
+            <span class="loop" role="group" aria-label={lang.text(Phrase::TimeLoop)}>
+                { lang.text(Phrase::TimeLoop) }
                 <span class="choice">
                     { loop_bound_button(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, set_loop_start) }
                     { loop_bound_button(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, set_loop_end) }
@@ -134,16 +135,16 @@ pub(crate) fn view(page: &PageHandle) -> Html {
 /// Renders each breakpoint that is not one of the `presets`, with a button that removes it.
 fn custom_items(page: &PageHandle, presets: &[String]) -> Html {
     let render_item = |index: usize, condition: &str| {
-        let remove_label = [page.lang.say(Phrase::StopRemove), " ", condition].concat();
+        let remove_label = [page.lang.text(Phrase::StopRemove), " ", condition].concat();
         let on_remove = page.callback(move |page, _| page.run.remove_breakpoint(index));
         let label = breakpoint_label(&page.run, page.lang, condition);
         html! { <li class="chip"><code>{ label }</code>{ icon_button(icon::CROSS, &remove_label, on_remove) }</li> }
     };
     page.run.with_player(|player| {
-        let breakpoints = player.stops().iter().enumerate();
+        let breakpoints = player.breakpoints().iter().enumerate();
         breakpoints
-            .filter(|(_, breakpoint)| !presets.contains(&breakpoint.words))
-            .map(|(index, breakpoint)| render_item(index, &breakpoint.words))
+            .filter(|(_, breakpoint)| !presets.contains(&breakpoint.text))
+            .map(|(index, breakpoint)| render_item(index, &breakpoint.text))
             .collect()
     })
 }

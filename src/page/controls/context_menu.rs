@@ -3,10 +3,10 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::sim::{Action, EventId};
-use monscope_core::text::{Phrase, Said};
+use monscope_core::text::{LocalizedText, Phrase};
 use monscope_core::view::Direction;
-use monscope_core::view::inspect::flight::{self, Coming};
-use monscope_core::view::menu::{self, Does, Group, Item};
+use monscope_core::view::inspect::flight::{self, InFlightRow};
+use monscope_core::view::menu::{self, Group, Item, ItemEffect};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -67,9 +67,9 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
 /// Whether a monitor's menu item belongs in the More submenu, because it is rarely needed or unsupported in this
 /// cluster.
 fn belongs_in_submenu(item: &Item) -> bool {
-    match item.does {
-        Does::Link(..) | Does::Act(Action::Wipe(_) | Action::Commit { .. } | Action::Clock { .. }) => true,
-        Does::Act(Action::Allow(_) | Action::Disallow(_)) => item.refused.is_some(),
+    match item.effect {
+        ItemEffect::Link(..) | ItemEffect::Act(Action::Wipe(_) | Action::Commit { .. } | Action::Clock { .. }) => true,
+        ItemEffect::Act(Action::Allow(_) | Action::Disallow(_)) => item.refused.is_some(),
         _ => false,
     }
 }
@@ -109,7 +109,7 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
                 onkeydown={page.callback(on_key)} onfocusout={close_on_blur(page, ".card")}>
                 <header>
                     <div id="menu-about">{ header }</div>
-                    <button type="button" class="icon-only" tabindex="-1" aria-label={lang.say(Phrase::PageClose)}
+                    <button type="button" class="icon-only" tabindex="-1" aria-label={lang.text(Phrase::PageClose)}
                         onclick={page.on_click(Change::CloseMenu)}>{ icon::CROSS.view() }</button>
                 </header>
                 if items != Html::default() {
@@ -185,12 +185,13 @@ struct Content {
 
 fn message_list_content(page: &PageHandle, hovered_message_id: &UseStateHandle<Option<u32>>) -> Content {
     let lang = page.lang;
-    let label = lang.say(Phrase::MenuFlights);
-    let (messages, hidden_count) = page.run.with_player(|player| flight::coming(player, MAX_LISTED_MESSAGES, lang));
+    let label = lang.text(Phrase::MenuFlights);
+    let (messages, hidden_count) =
+        page.run.with_player(|player| flight::in_flight_rows(player, MAX_LISTED_MESSAGES, lang));
     let header = html! {
         <>
             <h2><span><b>{ label }</b></span></h2>
-            if messages.is_empty() { <p>{ lang.say(Phrase::FlightNone) }</p> }
+            if messages.is_empty() { <p>{ lang.text(Phrase::FlightNone) }</p> }
         </>
     };
     Content { label: label.to_owned(), header, items: message_list(page, &messages, hidden_count, hovered_message_id) }
@@ -212,7 +213,7 @@ fn votes_content(page: &PageHandle, candidate: MonId) -> Content {
 /// Returns the actions for a monitor, link, message or selection, or a notice if the target no longer exists.
 fn actions_content(page: &PageHandle, target: Menu) -> Content {
     let Some(menu) = build_menu(page, target) else {
-        let header = html! { <p>{ page.lang.say(Phrase::FlightGone) }</p> };
+        let header = html! { <p>{ page.lang.text(Phrase::FlightGone) }</p> };
         return Content { label: String::new(), header, items: Html::default() };
     };
 
@@ -250,7 +251,7 @@ fn submenu_button(page: &PageHandle, label: Phrase, submenu: Menu) -> Html {
     html! {
         <button type="button" role="menuitem" tabindex="-1" aria-haspopup="menu"
             onclick={page.callback(move |page, event| switch_menu(page, &event, submenu))}>
-            { page.lang.say(label) }{ icon::STEP.view() }
+            { page.lang.text(label) }{ icon::STEP.view() }
         </button>
     }
 }
@@ -258,7 +259,7 @@ fn submenu_button(page: &PageHandle, label: Phrase, submenu: Menu) -> Html {
 /// Renders the menu items. Each reason for disabling an item is shown once, in the first group that it applies to.
 fn render_groups(page: &PageHandle, groups: &[Group]) -> Html {
     // Hide the "What if" items unless the full interface is shown, because they open a panel that exists only then.
-    let is_what_if = |group: &Group| group.items.iter().any(|item| matches!(item.does, Does::WhatIf(_)));
+    let is_what_if = |group: &Group| group.items.iter().any(|item| matches!(item.effect, ItemEffect::WhatIf(_)));
     let visible_groups = groups.iter().filter(|group| page.parts.has_all() || !is_what_if(group));
 
     let mut disabled_reasons = Vec::new();
@@ -266,7 +267,7 @@ fn render_groups(page: &PageHandle, groups: &[Group]) -> Html {
 }
 
 /// Renders a group's items, followed by the reasons that are not yet in `disabled_reasons`, and adds those to it.
-fn render_group<'a>(page: &PageHandle, group: &'a Group, disabled_reasons: &mut Vec<&'a Said>) -> Html {
+fn render_group<'a>(page: &PageHandle, group: &'a Group, disabled_reasons: &mut Vec<&'a LocalizedText>) -> Html {
     let shown_reason_count = disabled_reasons.len();
     for reason in group.items.iter().filter_map(|item| item.refused.as_ref()) {
         if !disabled_reasons.contains(&reason) {
@@ -275,7 +276,7 @@ fn render_group<'a>(page: &PageHandle, group: &'a Group, disabled_reasons: &mut 
     }
     let new_reasons = &disabled_reasons[shown_reason_count..];
 
-    let reason_id = |reason: &Said| {
+    let reason_id = |reason: &LocalizedText| {
         let index = disabled_reasons.iter().position(|existing| *existing == reason)?;
         Some(format!("menu-why-{index}"))
     };
@@ -297,32 +298,32 @@ fn render_group<'a>(page: &PageHandle, group: &'a Group, disabled_reasons: &mut 
 /// Renders a menu item. A disabled item has `reason_id`, the id of the element that gives the reason.
 fn item_button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<String>) -> Html {
     let is_disabled = reason_id.is_some();
-    let item_action = item.does.clone();
+    let item_action = item.effect.clone();
     let onclick = page.callback(move |page, event: MouseEvent| {
         if !is_disabled {
             activate_item(page, &event, &item_action);
         }
     });
 
-    let aria_label = (!group.title.is_empty()).then(|| [group.title, " ", &item.words].concat());
+    let aria_label = (!group.title.is_empty()).then(|| [group.title, " ", &item.label].concat());
     let (role, checked) =
-        if group.choice { ("menuitemradio", Some(item.in_force.to_string())) } else { ("menuitem", None) };
+        if group.choice { ("menuitemradio", Some(item.is_checked.to_string())) } else { ("menuitem", None) };
     html! {
         <button type="button" {role} tabindex="-1" aria-label={aria_label} aria-checked={checked}
             aria-disabled={is_disabled.then_some("true")} aria-describedby={reason_id} {onclick}>
-            { &item.words }
+            { &item.label }
         </button>
     }
 }
 
-fn activate_item(page: &PageHandle, event: &MouseEvent, item_action: &Does) {
+fn activate_item(page: &PageHandle, event: &MouseEvent, item_action: &ItemEffect) {
     match item_action {
-        Does::Link(a, b) => switch_menu(page, event, Menu::Link(*a, *b, None)),
-        Does::Act(action) => {
+        ItemEffect::Link(a, b) => switch_menu(page, event, Menu::Link(*a, *b, None)),
+        ItemEffect::Act(action) => {
             page.dispatch(Change::CloseMenu);
             page.apply(action.clone());
         }
-        Does::WhatIf(what_if_case) => {
+        ItemEffect::WhatIf(what_if_case) => {
             page.dispatch(Change::CloseMenu);
             what_if::show_case(page, what_if_case.clone());
         }
@@ -340,11 +341,11 @@ fn switch_menu(page: &PageHandle, event: &MouseEvent, next_menu: Menu) {
 /// Renders the list of messages in flight. The hovered or focused message is highlighted in the cluster view.
 fn message_list(
     page: &PageHandle,
-    messages: &[Coming],
+    messages: &[InFlightRow],
     hidden_count: usize,
     hovered_message_id: &UseStateHandle<Option<u32>>,
 ) -> Html {
-    let render_row = |message: &Coming| {
+    let render_row = |message: &InFlightRow| {
         let id = message.id;
         let onclick = page.callback(move |page, event: MouseEvent| switch_menu(page, &event, Menu::Message(id)));
         let hovered_message_id = hovered_message_id.setter();
@@ -353,7 +354,7 @@ fn message_list(
         let onmouseenter = on_hover.reform(|_: MouseEvent| ());
         html! {
             <button type="button" role="menuitem" tabindex="-1" {onclick} {onfocus} {onmouseenter}>
-                { glyph(message.icon, "14") }<span>{ line(&message.words) }</span><span>{ &message.due }</span>
+                { glyph(message.icon, "14") }<span>{ line(&message.text) }</span><span>{ &message.due }</span>
             </button>
         }
     };

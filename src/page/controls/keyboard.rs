@@ -2,7 +2,7 @@
 
 use monscope_core::page_url::Mode;
 use monscope_core::sim::Action;
-use monscope_core::view::{Direction, Stride};
+use monscope_core::view::{Direction, SkipUnit};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
@@ -97,8 +97,8 @@ fn handle_key(page: &PageHandle, press: &KeyPress<'_>) -> bool {
         " " if press.is_keyboard_focus && is_on_control() => return false,
         " " => toggle_playback(&page.run),
         "Home" if press.target.tag_name() != "INPUT" => page.run.restart(),
-        "." => page.run.skip(Stride::Event, Direction::Forward),
-        "," => page.run.skip(Stride::Event, Direction::Back),
+        "." => page.run.skip(SkipUnit::Event, Direction::Forward),
+        "," => page.run.skip(SkipUnit::Event, Direction::Back),
         // If there is nothing to close, let Escape reach any dialog of the host page that contains this element.
         "Escape" if !page.handles_escape() => return false,
         "Escape" => page.dispatch(Change::Escape),

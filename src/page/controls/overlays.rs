@@ -33,7 +33,7 @@ pub(super) fn menu_items(page: &PageHandle) -> Html {
             <button type="button" role="menuitemcheckbox" tabindex="-1" {onclick}
                 aria-checked={(is_available && enabled_overlays.contains(overlay)).to_string()}
                 aria-disabled={(!is_available).then_some("true")}>
-                { icon::CHECK.view() }{ page.lang.say(label) }
+                { icon::CHECK.view() }{ page.lang.text(label) }
             </button>
         }
     };

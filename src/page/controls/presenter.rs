@@ -20,9 +20,9 @@ pub(crate) fn PresenterHelp() -> Html {
 
     html! {
         <div class={classes!("presenter-help", is_pointer_idle.then_some("idle"))} ref={node}>
-            <p>{ page.lang.say(Phrase::PresentKeys) }</p>
+            <p>{ page.lang.text(Phrase::PresentKeys) }</p>
             <button type="button" class="line" onclick={page.on_click(Change::SetPresenting(false))}>
-                { page.lang.say(Phrase::PresentExit) }</button>
+                { page.lang.text(Phrase::PresentExit) }</button>
         </div>
     }
 }

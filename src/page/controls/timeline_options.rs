@@ -22,7 +22,7 @@ pub(crate) fn view(page: &PageHandle) -> Html {
         let is_selected = current_axis == axis;
         html! {
             <button type="button" class={is_selected.then_some("on")} aria-pressed={is_selected.to_string()}
-                onclick={page.on_click(Change::Axis(axis))}>{ lang.say(phrase) }</button>
+                onclick={page.on_click(Change::Axis(axis))}>{ lang.text(phrase) }</button>
         }
     };
 
@@ -31,7 +31,7 @@ pub(crate) fn view(page: &PageHandle) -> Html {
             if !is_recorded { { breakpoints::toggle_button(page) } }
             // Hide the scale selector in a comparison, where both runs share a linear scale.
             if page.for_second_run().is_none() {
-                <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
+                <span class="choice scale" role="group" aria-label={lang.text(Phrase::StripScale)}>
                     if !is_recorded { { scale_button(Axis::Phases, Phrase::PhasesLabel) } }
                     { scale_button(Axis::Compressed, Phrase::StripSqueezed) }
                     if is_recorded { { scale_button(Axis::ToScale, Phrase::StripReal) } }
@@ -44,7 +44,7 @@ pub(crate) fn view(page: &PageHandle) -> Html {
 /// Renders the buttons in the timeline's corner: one stops looping, and the other returns to the run that the user
 /// abandoned.
 pub(crate) fn corner_buttons(page: &PageHandle) -> Html {
-    let can_return = !page.run.is_recorded() && page.run.with_player(|player| player.has_left());
+    let can_return = !page.run.is_recorded() && page.run.with_player(|player| player.has_abandoned_run());
     let end_loop_button = page.run.loop_range().map(|(from, to)| end_loop_button(page, from, to));
 
     html! {
@@ -53,7 +53,7 @@ pub(crate) fn corner_buttons(page: &PageHandle) -> Html {
             if can_return {
                 <button type="button" class="chip"
                     onclick={page.callback(|page, _| page.run.return_to_abandoned_run())}>
-                    { page.lang.say(Phrase::TimeLeft) }</button>
+                    { page.lang.text(Phrase::TimeLeft) }</button>
             }
         </div>
     }
@@ -65,7 +65,7 @@ fn end_loop_button(page: &PageHandle, from: Time, to: Time) -> Html {
         None => Phrase::TimeSection.with("from", tenths(from.as_micros())).with("to", tenths(to.as_micros())),
     };
     html! {
-        <button type="button" class="chip" title={page.lang.say(Phrase::TimeSectionEnd)}
+        <button type="button" class="chip" title={page.lang.text(Phrase::TimeSectionEnd)}
             onclick={page.callback(|page, _| page.run.set_loop_range(None))}>
             { range_label.text(page.lang) }
             { icon::CROSS.view() }

@@ -3,7 +3,7 @@
 use monscope_core::mon::MonId;
 use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
-use monscope_core::view::action_text::{Telling, action as describe_action};
+use monscope_core::view::action_text::{ActionForm, describe_action};
 use yew::prelude::*;
 
 use crate::page::browser::icon;
@@ -76,20 +76,20 @@ pub(crate) fn Toolbar(props: &ToolbarProps) -> Html {
                 tabindex={if tool == tabbable_tool { "0" } else { "-1" }}
                 aria-pressed={is_pressed.to_string()} aria-keyshortcuts={key}
                 title={tooltip_text(lang, name, key, default_hint(tool))} {onclick} onmousedown={onmousedown.clone()}>
-                { lang.say(name) }
+                { lang.text(name) }
             </button>
         }
     };
 
     html! {
-        <div class="tools" part="tools" role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
+        <div class="tools" part="tools" role="toolbar" aria-label={lang.text(Phrase::ToolLabel)}>
             { render_hint(page) }
             <div class="row" onkeydown={Callback::from(on_key)}>
                 <>{ for common_tools.iter().map(tool_button) }</>
                 <button type="button" class="unfold" tabindex="-1" aria-expanded={page.shows_all_tools.to_string()}
-                    aria-label={lang.say(Phrase::ToolMore)}
+                    aria-label={lang.text(Phrase::ToolMore)}
                     onclick={page.on_click(Change::ShowAllTools(!page.shows_all_tools))}>
-                    <span>{ lang.say(Phrase::NavMore) }</span>{ icon::DOWN.view() }
+                    <span>{ lang.text(Phrase::NavMore) }</span>{ icon::DOWN.view() }
                 </button>
                 if page.shows_all_tools {
                     <div class="more-tools">
@@ -111,7 +111,7 @@ fn heal_button(page: &PageHandle) -> Html {
         <button type="button" class="line" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
             title={tooltip_text(page.lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
             onclick={page.callback(|page, _| page.apply(Action::Heal(None)))}>
-            { page.lang.say(Phrase::ToolHeal) }
+            { page.lang.text(Phrase::ToolHeal) }
         </button>
     }
 }
@@ -121,7 +121,7 @@ fn message_list_button(page: &PageHandle) -> Html {
         <button type="button" class="line" tabindex="-1" aria-haspopup="menu" aria-keyshortcuts={MESSAGE_LIST_KEY}
             title={tooltip_text(page.lang, Phrase::MenuFlights, MESSAGE_LIST_KEY, Phrase::HintFlights)}
             onclick={page.on_click(Change::OpenMenu(Menu::MessageList))}>
-            { page.lang.say(Phrase::MenuFlights) }
+            { page.lang.text(Phrase::MenuFlights) }
         </button>
     }
 }
@@ -143,7 +143,7 @@ fn undo_button(page: &PageHandle) -> Html {
         <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
             aria-label={aria_label} title={tooltip} disabled={description.is_none()}
             onclick={page.callback(|page, _| page.undo())}>
-            { icon::UNDO.view() }<span>{ lang.say(Phrase::ToolUndo) }</span>
+            { icon::UNDO.view() }<span>{ lang.text(Phrase::ToolUndo) }</span>
         </button>
     }
 }
@@ -156,7 +156,7 @@ fn undo_description(page: &PageHandle) -> Option<String> {
 
     let scene = page.run.scene();
     let name_of = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    Some(describe_action(&last_action, &name_of, Telling::Command, page.lang))
+    Some(describe_action(&last_action, &name_of, ActionForm::Command, page.lang))
 }
 
 /// Renders the instructions for the active tool.
@@ -181,11 +181,11 @@ fn render_hint(page: &PageHandle) -> Html {
             if can_partition {
                 <button type="button" class="solid"
                     onclick={page.callback(|page, _| page.for_inspected_run().partition(&page.picked_mons))}>
-                    { lang.say(Phrase::HintPartitionDo) }</button>
+                    { lang.text(Phrase::HintPartitionDo) }</button>
             }
             if tool != Tool::Select {
                 <button type="button" class="line" onclick={page.on_click(Change::Tool(Tool::Select))}>
-                    { lang.say(Phrase::HintCancel) }</button>
+                    { lang.text(Phrase::HintCancel) }</button>
             }
         </div>
     }

@@ -2,7 +2,7 @@
 
 use monscope_core::scenario::syntax::Number;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::{Direction, Known, Stride};
+use monscope_core::view::{Direction, EvidenceLevel, SkipUnit};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -44,7 +44,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     let clock = html! {
         <div class="when">
             <output class="clock" aria-live="off"
-                aria-label={lang.say(if is_recorded { Phrase::RecordedTime } else { Phrase::TimeNow })}>
+                aria-label={lang.text(if is_recorded { Phrase::RecordedTime } else { Phrase::TimeNow })}>
                 <span ref={props.clock.clone()}></span>
             </output>
             if let Some(state) = &props.state {
@@ -54,7 +54,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     };
 
     html! {
-        <div class="playback" role="group" aria-label={lang.say(Phrase::TimeLabel)}>
+        <div class="playback" role="group" aria-label={lang.text(Phrase::TimeLabel)}>
             if is_recorded {
                 <div class="transport recorded">
                     { event_buttons(page, Some(play_button)) }{ clock }{ timeline_options::corner_buttons(page) }
@@ -76,16 +76,16 @@ fn time_menu(page: &PageHandle) -> Html {
     let is_real_time = page.run.real_time_speed().is_some();
     let toggle_real_time = page.callback(move |page, _| {
         page.run.set_real_time_speed((!is_real_time).then_some(REAL_TIME_SPEED_MILLI));
-        page.run.set_clock(|clock| clock.slow_down = false);
+        page.run.set_clock(|clock| clock.uses_slow_motion = false);
     });
 
     html! {
-        <div class="time-menu" role="group" aria-label={lang.say(Phrase::RecordedControls)}>
+        <div class="time-menu" role="group" aria-label={lang.text(Phrase::RecordedControls)}>
             <div>
                 { event_buttons(page, None) }
                 if page.parts.has_top_bar() {
                     <button type="button" class="line" onclick={page.on_click(Change::SetPresenting(true))}>
-                        { lang.say(Phrase::StoryPresent) }</button>
+                        { lang.text(Phrase::StoryPresent) }</button>
                 }
             </div>
             { speed_slider(page) }
@@ -93,8 +93,8 @@ fn time_menu(page: &PageHandle) -> Html {
             if is_real_time || !page.run.story().is_followed() {
                 <div>
                     <button type="button" class={if is_real_time { "solid" } else { "line" }}
-                        aria-pressed={is_real_time.to_string()} title={lang.say(Phrase::PhasesRealTimeHint)}
-                        onclick={toggle_real_time}>{ lang.say(Phrase::PhasesRealTime) }</button>
+                        aria-pressed={is_real_time.to_string()} title={lang.text(Phrase::PhasesRealTimeHint)}
+                        onclick={toggle_real_time}>{ lang.text(Phrase::PhasesRealTime) }</button>
                     if is_real_time { { slow_down_checkbox(page) } }
                 </div>
             }
@@ -119,7 +119,7 @@ fn playback_button(
     icon: Icon,
     action: fn(&RunHandle),
 ) -> Html {
-    let label = page.lang.say(label);
+    let label = page.lang.text(label);
     html! {
         <button type="button" {class} aria-label={label} aria-keyshortcuts={key}
             title={with_shortcut(page.lang, label, key)}
@@ -147,10 +147,10 @@ fn phase_row(page: &PageHandle, play_button: Html, caption: Option<Html>, clock:
             }
             { clock }
             if speed_milli != REAL_TIME_SPEED_MILLI {
-                <span class="speed-note">{ lang.say(Phrase::TimeSpeedLabel) }{ format_speed(speed_milli) }</span>
+                <span class="speed-note">{ lang.text(Phrase::TimeSpeedLabel) }{ format_speed(speed_milli) }</span>
             }
             <button type="button" class="icon-only unfold" aria-expanded={page.shows_time_controls.to_string()}
-                aria-label={lang.say(Phrase::RecordedControls)} title={lang.say(Phrase::RecordedControls)}
+                aria-label={lang.text(Phrase::RecordedControls)} title={lang.text(Phrase::RecordedControls)}
                 onclick={page.on_click(Change::ShowTimeControls(!page.shows_time_controls))}>
                 { icon::MORE.view() }</button>
         </div>
@@ -167,9 +167,9 @@ fn event_buttons(page: &PageHandle, play_button: Option<Html>) -> Html {
             if page.run.is_recorded() {
                 { step(Phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip_step(Direction::Back)) }
             }
-            { step(Phrase::TimeStepBack, ",", icon::STEP_BACK, |run| run.skip(Stride::Event, Direction::Back)) }
+            { step(Phrase::TimeStepBack, ",", icon::STEP_BACK, |run| run.skip(SkipUnit::Event, Direction::Back)) }
             { for play_button }
-            { step(Phrase::TimeStep, ".", icon::STEP, |run| run.skip(Stride::Event, Direction::Forward)) }
+            { step(Phrase::TimeStep, ".", icon::STEP, |run| run.skip(SkipUnit::Event, Direction::Forward)) }
             if page.run.is_recorded() {
                 { step(Phrase::TimeNext, "N", icon::NEXT, |run| run.skip_step(Direction::Forward)) }
             }
@@ -180,13 +180,13 @@ fn event_buttons(page: &PageHandle, play_button: Option<Html>) -> Html {
 fn slow_down_checkbox(page: &PageHandle) -> Html {
     let onchange = page.callback(|page, event: Event| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            page.run.set_clock(|clock| clock.slow_down = input.checked());
+            page.run.set_clock(|clock| clock.uses_slow_motion = input.checked());
         }
     });
     html! {
         <label class="check">
-            <input type="checkbox" checked={page.run.clock().slow_down} {onchange} />
-            <span>{ page.lang.say(Phrase::TimeSlowDown) }{ page.lang.say(Phrase::TimeWhileFlying) }</span>
+            <input type="checkbox" checked={page.run.clock().uses_slow_motion} {onchange} />
+            <span>{ page.lang.text(Phrase::TimeSlowDown) }{ page.lang.text(Phrase::TimeWhileFlying) }</span>
         </label>
     }
 }
@@ -197,9 +197,14 @@ fn format_speed(speed_milli: u32) -> String {
 
 /// Renders the legend that distinguishes logged, inferred and unknown states.
 fn provenance_legend(lang: Lang) -> Html {
-    let to_item =
-        |provenance: Known| html! { <li>{ provenance_mark(provenance, None) }{ lang.say(provenance.phrase()) }</li> };
-    html! { <ul class="provenance" aria-label={lang.say(Phrase::RecordedMarks)}>{ for Known::ALL.map(to_item) }</ul> }
+    let to_item = |level: EvidenceLevel| {
+        html! { <li>{ provenance_mark(level, None) }{ lang.text(level.phrase()) }</li> }
+    };
+    html! {
+        <ul class="provenance" aria-label={lang.text(Phrase::RecordedMarks)}>
+            { for EvidenceLevel::ALL.map(to_item) }
+        </ul>
+    }
 }
 
 pub(crate) fn toggle_playback(run: &RunHandle) {
@@ -218,7 +223,8 @@ pub(crate) fn playback_status(run: &RunHandle, lang: Lang) -> Option<String> {
 
     // Do not name the breakpoint during a lesson task, because the task reports its own result. The breakpoint's
     // condition would also be confusing, because it uses ranks instead of names.
-    let hit_breakpoint = run.with_player(|player| Some(breakpoint_label(run, lang, &player.stopped()?.words)));
+    let hit_breakpoint =
+        run.with_player(|player| Some(breakpoint_label(run, lang, &player.triggered_breakpoint()?.text)));
     if let Some(label) = hit_breakpoint
         && !run.story().is_task_open()
     {
@@ -240,11 +246,11 @@ pub(crate) fn playback_status(run: &RunHandle, lang: Lang) -> Option<String> {
 
 /// Describes the slow motion or fast-forward that is in effect, if any.
 fn speed_status(run: &RunHandle, lang: Lang) -> Option<String> {
-    let slowdown = run.clock().stretch();
+    let slowdown = run.clock().slow_motion_factor();
     if slowdown > 1 {
         return Some(Phrase::TimeSlowed.with("n", slowdown).text(lang));
     }
-    let speedup = run.clock().haste();
+    let speedup = run.clock().fast_forward_factor();
     if speedup > 1 {
         return Some(Phrase::TimeHurried.with("n", speedup).text(lang));
     }
@@ -298,10 +304,10 @@ fn speed_slider(page: &PageHandle) -> Html {
 
     html! {
         <label class="speed">
-            <span>{ lang.say(Phrase::TimeSpeedLabel) }<b>{ speed_label }</b></span>
+            <span>{ lang.text(Phrase::TimeSpeedLabel) }<b>{ speed_label }</b></span>
             <span class="slider">
                 <input type="range" min="0" max="12" step="1" value={speed_index.to_string()}
-                    aria-label={lang.say(Phrase::TimeSpeed)} aria-valuetext={value_text} {oninput} />
+                    aria-label={lang.text(Phrase::TimeSpeed)} aria-valuetext={value_text} {oninput} />
                 <svg width="144" height="18" viewBox="0 0 144 18" aria-hidden="true">
                     <path d="M8 0V4M40 0V4M72 0V4M104 0V4M136 0V4" />
                     { for ["0.01", "0.1", "1", "10", "100"].iter().zip([8, 40, 72, 104, 136]).map(|(label, x)| html! {

@@ -42,24 +42,24 @@ pub(crate) fn view(page: &PageHandle) -> Html {
             if let Some(folder) = site::folder_url() {
                 <p>
                     <a class="button line" href={folder + "manual/index.html"} target="_blank" rel="noopener">
-                        { lang.say(Phrase::HelpManual) }{ icon::OPEN.view() }
+                        { lang.text(Phrase::HelpManual) }{ icon::OPEN.view() }
                     </a>
                 </p>
             }
-            <h3>{ lang.say(Phrase::HelpRead) }</h3>
+            <h3>{ lang.text(Phrase::HelpRead) }</h3>
             <Legend {lang} />
-            <p>{ lang.say(Phrase::HintSelect) }</p>
-            <h3>{ lang.say(Phrase::HelpKeys) }</h3>
-            <dl>{ for shortcuts.map(|(keys, description)| render_shortcut(keys, lang.say(description))) }</dl>
-            <p>{ lang.say(Phrase::HelpFocused) }</p>
-            <p>{ lang.say(Phrase::HelpStrip) }</p>
-            <h3>{ lang.say(Phrase::HelpWords) }</h3>
+            <p>{ lang.text(Phrase::HintSelect) }</p>
+            <h3>{ lang.text(Phrase::HelpKeys) }</h3>
+            <dl>{ for shortcuts.map(|(keys, description)| render_shortcut(keys, lang.text(description))) }</dl>
+            <p>{ lang.text(Phrase::HelpFocused) }</p>
+            <p>{ lang.text(Phrase::HelpStrip) }</p>
+            <h3>{ lang.text(Phrase::HelpWords) }</h3>
             <ul>{ for TERMS.iter().map(|term| html! {
-                <li><b>{ term.title(lang) }</b>{ ": " }{ term.means(lang) }</li>
+                <li><b>{ term.title(lang) }</b>{ ": " }{ term.definition(lang) }</li>
             }) }</ul>
         </div>
     };
-    html! { <Modal title={lang.say(Phrase::HelpTitle)} is_sticky=false>{ children }</Modal> }
+    html! { <Modal title={lang.text(Phrase::HelpTitle)} is_sticky=false>{ children }</Modal> }
 }
 
 /// Renders one row of the list of shortcuts. `keys` are separated by spaces.
@@ -82,14 +82,14 @@ fn Legend(LegendProps { lang }: &LegendProps) -> Html {
     let render_entry =
         |(svg, label): (String, String)| html! { <li>{ Html::from_html_unchecked(svg.into()) }{ label }</li> };
     let render_section = |LegendSection { title, entries }| {
-        html! { <><h4>{ lang.say(title) }</h4><ul>{ for entries.into_iter().map(render_entry) }</ul></> }
+        html! { <><h4>{ lang.text(title) }</h4><ul>{ for entries.into_iter().map(render_entry) }</ul></> }
     };
 
     html! {
         <>
             <div class="symbols">{ for LegendSection::all(*lang).map(render_section) }</div>
-            <p>{ lang.say(Phrase::LegendEpoch) }</p>
-            <p>{ lang.say(Phrase::HelpLanes) }</p>
+            <p>{ lang.text(Phrase::LegendEpoch) }</p>
+            <p>{ lang.text(Phrase::HelpLanes) }</p>
         </>
     }
 }

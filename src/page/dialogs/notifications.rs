@@ -23,7 +23,7 @@ pub(crate) fn view(page: &PageHandle) -> Html {
             if let Some(notice) = shown_notice {
                 <div class={classes!("notice", is_error.then_some("bad"))}>
                     <div>{ for notice.lines.iter().map(|text| html! { <p>{ line(text) }</p> }) }</div>
-                    { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), page.on_click(Change::Notice(None))) }
+                    { icon_button(icon::CROSS, page.lang.text(Phrase::PageClose), page.on_click(Change::Notice(None))) }
                 </div>
             }
         </div>
@@ -46,7 +46,7 @@ fn seek_progress(page: &PageHandle) -> Html {
         }
     });
 
-    html! { <Progress {key} {text} {percent} cancel_label={page.lang.say(Phrase::WayStop)} {on_cancel} /> }
+    html! { <Progress {key} {text} {percent} cancel_label={page.lang.text(Phrase::WayStop)} {on_cancel} /> }
 }
 
 /// Renders the progress indicator while an export is running.
@@ -56,7 +56,7 @@ fn export_progress(page: &PageHandle) -> Html {
     };
     let text = Phrase::WayMaking.with("percent", u64::from(percent)).text(page.lang);
     let on_cancel = page.callback(|page, ()| page.run.set_export_progress(None));
-    html! { <Progress {text} {percent} cancel_label={page.lang.say(Phrase::WayGiveUp)} {on_cancel} /> }
+    html! { <Progress {text} {percent} cancel_label={page.lang.text(Phrase::WayGiveUp)} {on_cancel} /> }
 }
 
 /// Formats a time as `4 h 1 min`, `2 min 5 s` or `12.5 s`.

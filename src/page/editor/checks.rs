@@ -4,8 +4,8 @@ use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
 use monscope_core::editor::expectations::ExpectationCheck;
-use monscope_core::player::Met;
-use monscope_core::text::Said;
+use monscope_core::player::ExpectationStatus;
+use monscope_core::text::LocalizedText;
 use yew::prelude::*;
 
 use crate::page::browser::now_ms;
@@ -20,8 +20,8 @@ const STEPS_PER_BATCH: usize = 100;
 #[derive(Default)]
 pub(super) struct CheckResults {
     /// The zero-based line index and the result of each `expect` line.
-    pub results: Vec<(usize, Met)>,
-    pub warnings: Vec<Said>,
+    pub results: Vec<(usize, ExpectationStatus)>,
+    pub warnings: Vec<LocalizedText>,
     pub is_running: bool,
 }
 

@@ -28,27 +28,27 @@ pub(super) struct HelpProps {
 #[component]
 pub(super) fn SyntaxHelp(&HelpProps { lang }: &HelpProps) -> Html {
     let render_example = |(line, description): (&str, Phrase)| {
-        html! { <><dt><code>{ line }</code></dt><dd>{ with_code(lang.say(description)) }</dd></> }
+        html! { <><dt><code>{ line }</code></dt><dd>{ with_code(lang.text(description)) }</dd></> }
     };
     let render_usages = |title: Phrase, usages: Vec<String>| {
         html! {
             <>
-                <p><b>{ with_code(lang.say(title)) }</b></p>
+                <p><b>{ with_code(lang.text(title)) }</b></p>
                 <ul>{ for usages.into_iter().map(|usage| html! { <li><code>{ usage }</code></li> }) }</ul>
             </>
         }
     };
 
     html! {
-        <div class="syntax" role="group" aria-label={lang.say(Phrase::EditorSyntax)} tabindex="0">
-            <p>{ with_code(lang.say(Phrase::EditorHelpIntro)) }</p>
+        <div class="syntax" role="group" aria-label={lang.text(Phrase::EditorSyntax)} tabindex="0">
+            <p>{ with_code(lang.text(Phrase::EditorHelpIntro)) }</p>
             <dl>{ for EXAMPLES.map(render_example) }</dl>
             { render_usages(Phrase::EditorHelpActions, action_usages()) }
-            <p>{ with_code(lang.say(Phrase::EditorHelpLegend)) }</p>
+            <p>{ with_code(lang.text(Phrase::EditorHelpLegend)) }</p>
             { render_usages(Phrase::EditorHelpConditions, condition_usages()) }
             if let Some(folder) = site::folder_url() {
                 <a class="button text-button" href={folder + "manual/scenarios.html"} target="_blank" rel="noopener">
-                    { lang.say(Phrase::HelpManual) }</a>
+                    { lang.text(Phrase::HelpManual) }</a>
             }
         </div>
     }

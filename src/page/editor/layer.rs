@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use monscope_core::editor::Draft;
 use monscope_core::editor::assist::highlight;
-use monscope_core::player::Met;
+use monscope_core::player::ExpectationStatus;
 use monscope_core::scenario::format::text::outline::TokenRole;
 use monscope_core::text::{Lang, Phrase};
 use web_sys::Element;
@@ -50,7 +50,7 @@ pub(super) fn build_lines(
         let mut line = LineProps { text: line_text.to_owned().into(), ..LineProps::default() };
         if parsed_line == Some(line_text) {
             line.error_range = error_range_in_line(draft, index, line_start);
-            line.mark = line_mark(draft, checks, index).map(|(class, label)| (class, lang.say(label)));
+            line.mark = line_mark(draft, checks, index).map(|(class, label)| (class, lang.text(label)));
             line.is_current = current_line == Some(index);
         }
         lines.push(line);
@@ -73,8 +73,8 @@ fn error_range_in_line(draft: &Draft, line_index: usize, line_start: usize) -> R
 /// Returns the CSS class and the label of a line's status marker.
 fn line_mark(draft: &Draft, checks: &CheckResults, line_index: usize) -> Option<(&'static str, Phrase)> {
     match checks.results.iter().find(|(index, _)| *index == line_index) {
-        Some((_, Met::Yes)) => Some(("holds", Phrase::EditorHolds)),
-        Some((_, Met::No)) => Some(("fails", Phrase::EditorFails)),
+        Some((_, ExpectationStatus::Passed)) => Some(("holds", Phrase::EditorHolds)),
+        Some((_, ExpectationStatus::Failed)) => Some(("fails", Phrase::EditorFails)),
         _ => draft.analysis().skipped_lines.contains(&line_index).then_some(("skipped", Phrase::EditorSkipped)),
     }
 }

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use monscope_core::editor::Draft;
 use monscope_core::editor::problems::EditorProblem;
-use monscope_core::player::Met;
-use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::player::ExpectationStatus;
+use monscope_core::text::{Lang, LocalizedText, Phrase};
 use yew::prelude::*;
 
 use super::checks::CheckResults;
@@ -29,7 +29,7 @@ pub(super) fn view(
         html! {
             <>
                 if !items.is_empty() {
-                    <ul class="problems" aria-label={lang.say(Phrase::EditorProblems)} tabindex="0">{ for items }</ul>
+                    <ul class="problems" aria-label={lang.text(Phrase::EditorProblems)} tabindex="0">{ for items }</ul>
                 }
                 <p id="editor-status" role="status">{ summary_text(draft, checks, lang) }</p>
                 <p id="editor-current" hidden=true>
@@ -47,22 +47,22 @@ fn message_items(page: &PageHandle, field: &Rc<EditorField>, draft: &Draft, chec
     let problems = analysis.problems.iter().cloned().chain(unmet_expectations(draft, checks));
     let problem_items = problems.map(|problem| render_problem(page, field, problem));
 
-    let storage_warning = page.editor.storage_warning().map(Said::from);
+    let storage_warning = page.editor.storage_warning().map(LocalizedText::from);
     let warnings = storage_warning.iter().chain(&checks.warnings).chain(&analysis.warnings);
     let warning_items = warnings.take(MAX_MESSAGES).map(|warning| render_warning(warning, page.lang));
 
     problem_items.chain(warning_items).collect()
 }
 
-fn render_warning(warning: &Said, lang: Lang) -> Html {
+fn render_warning(warning: &LocalizedText, lang: Lang) -> Html {
     html! { <li class="warning"><span>{ with_code(&warning.text(lang)) }</span></li> }
 }
 
 fn unmet_expectations(draft: &Draft, checks: &CheckResults) -> Vec<EditorProblem> {
-    let to_problem = |&(line_index, result): &(usize, Met)| {
+    let to_problem = |&(line_index, result): &(usize, ExpectationStatus)| {
         let message = match result {
-            Met::No => Phrase::EditorExpectationFails,
-            Met::Open if !checks.is_running => Phrase::EditorUnchecked,
+            ExpectationStatus::Failed => Phrase::EditorExpectationFails,
+            ExpectationStatus::Pending if !checks.is_running => Phrase::EditorUnchecked,
             _ => return None,
         };
         let line_start = draft.text().split_inclusive('\n').take(line_index).map(str::len).sum();
@@ -106,7 +106,7 @@ fn render_problem(
                     aria-label={line_number.map(|number| Phrase::EditorFixLine.with("line", number).text(lang))}
                     title={fix.text.trim().lines().next().map(str::to_owned)}
                     onclick={page.callback(move |page, _| field_for_fix.apply_edit(page, &fix))}>
-                    { lang.say(Phrase::EditorFix) }
+                    { lang.text(Phrase::EditorFix) }
                 </button>
             }
         </li>
@@ -129,7 +129,7 @@ fn summary_text(draft: &Draft, checks: &CheckResults, lang: Lang) -> String {
     sentences.iter().map(|sentence| sentence.text(lang)).collect::<Vec<_>>().join(" ")
 }
 
-fn expectations_summary(checks: &CheckResults) -> Option<Said> {
+fn expectations_summary(checks: &CheckResults) -> Option<LocalizedText> {
     if checks.results.is_empty() {
         return None;
     }
@@ -137,6 +137,6 @@ fn expectations_summary(checks: &CheckResults) -> Option<Said> {
         return Some(Phrase::EditorChecking.into());
     }
 
-    let met_count = checks.results.iter().filter(|(_, result)| *result == Met::Yes).count();
+    let met_count = checks.results.iter().filter(|(_, result)| *result == ExpectationStatus::Passed).count();
     Some(Phrase::EditorExpectations.with("count", met_count as u64).with("all", checks.results.len() as u64))
 }

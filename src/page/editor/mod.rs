@@ -84,7 +84,7 @@ pub(crate) fn EditorPanel() -> Html {
             <div class="editor-bar">
                 { draft_picker(page, field.clone()) }
                 <button type="button" class="unfold" aria-expanded={is_help_open.to_string()}
-                    onclick={on_toggle_help}>{ page.lang.say(Phrase::EditorSyntax) }</button>
+                    onclick={on_toggle_help}>{ page.lang.text(Phrase::EditorSyntax) }</button>
                 <>{ caret_time.map(|at| go_to_button(page, at)) }</>
             </div>
             if is_help_open {
@@ -111,7 +111,7 @@ fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
     let lang = page.lang;
     let options = page.editor.map_other_drafts(|draft, is_refused| {
         let phrase = if is_refused { Phrase::EditorDraftNotStored } else { Phrase::EditorDraftName };
-        let name = phrase.with("title", lang.told(&draft.content.title));
+        let name = phrase.with("title", lang.translate_built_in(&draft.content.title));
         let name = name.with("count", draft.content.text.lines().count() as u64).text(lang);
         html! { <option value={draft.id.to_string()}>{ name }</option> }
     });
@@ -134,10 +134,10 @@ fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
 
     html! {
         <>
-            <button type="button" onclick={on_new}>{ lang.say(Phrase::EditorNew) }</button>
+            <button type="button" onclick={on_new}>{ lang.text(Phrase::EditorNew) }</button>
             if !options.is_empty() {
-                <select aria-label={lang.say(Phrase::EditorDrafts)} {onchange}>
-                    <option selected=true>{ lang.say(Phrase::EditorDrafts) }</option>
+                <select aria-label={lang.text(Phrase::EditorDrafts)} {onchange}>
+                    <option selected=true>{ lang.text(Phrase::EditorDrafts) }</option>
                     <>{ for options }</>
                 </select>
             }
@@ -148,14 +148,14 @@ fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
 fn add_note(page: &PageHandle, field: &EditorField) {
     page.run.set_playing(false);
     let note_time = page.seek_to_rounded_time();
-    let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.say(Phrase::EditorNoteText)));
+    let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.text(Phrase::EditorNoteText)));
     if let Some(edit) = edit {
         field.apply_edit(page, &edit);
     }
 }
 
 fn delete_if_confirmed(page: &PageHandle, field: &EditorField) {
-    let question = page.lang.say(Phrase::EditorDeleteQuestion);
+    let question = page.lang.text(Phrase::EditorDeleteQuestion);
     let is_confirmed = window().is_some_and(|window| window.confirm_with_message(question) == Ok(true));
     if is_confirmed {
         page.delete_draft();
@@ -166,7 +166,7 @@ fn delete_if_confirmed(page: &PageHandle, field: &EditorField) {
 
 /// Whether to offer saving the draft as a web page, which requires notes or questions.
 fn offers_web_page(page: &PageHandle) -> bool {
-    let has_text = |scenario: &Scenario| !scenario.notes.is_empty() || !scenario.asks.is_empty();
+    let has_text = |scenario: &Scenario| !scenario.notes.is_empty() || !scenario.questions.is_empty();
     site::IS_PACKED
         && site::app_url().is_some()
         && page.with_draft(|draft| draft.analysis().scenario.as_ref().is_some_and(has_text)) == Some(true)
@@ -186,7 +186,7 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
         page.callback(move |page, _| delete_if_confirmed(page, &field))
     };
     let render_button = |class: &'static str, label: Phrase, onclick: Callback<MouseEvent>| {
-        html! { <button type="button" {class} disabled={!can_run} {onclick}>{ page.lang.say(label) }</button> }
+        html! { <button type="button" {class} disabled={!can_run} {onclick}>{ page.lang.text(label) }</button> }
     };
 
     html! {
@@ -196,7 +196,7 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
                 { render_button("line", Phrase::EditorTry, page.callback(|page, _| page.preview_draft())) }
             }
             <button type="button" disabled={!can_delete} onclick={on_delete}>
-                { page.lang.say(Phrase::EditorDelete) }</button>
+                { page.lang.text(Phrase::EditorDelete) }</button>
             if site::can_embed() {
                 { render_button(if offers_web_page { "" } else { "solid end" }, Phrase::EditorCopyEmbed,
                     page.on_click(Change::Dialog(Dialog::CopyEmbed))) }

@@ -188,7 +188,7 @@ impl Controller {
         };
         html! {
             // Cancel `mousedown`, so that clicking a suggestion leaves the focus in the text box.
-            <ul role="listbox" id="suggestions" aria-label={self.page.lang.say(Phrase::EditorSuggestions)}
+            <ul role="listbox" id="suggestions" aria-label={self.page.lang.text(Phrase::EditorSuggestions)}
                 onmousedown={|event: MouseEvent| event.prevent_default()}>
                 { for popup.completion.words.iter().enumerate().map(render_option) }
             </ul>
@@ -299,7 +299,7 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
     html! {
         <div class={classes!("code", lines.is_some().then_some("highlighted"))}>
             <div>
-                <textarea ref={field.node.clone()} aria-label={page.lang.say(Phrase::EditorTitle)}
+                <textarea ref={field.node.clone()} aria-label={page.lang.text(Phrase::EditorTitle)}
                     placeholder={PLACEHOLDER} spellcheck="false" autocapitalize="off" autocomplete="off"
                     autocorrect="off"
                     aria-describedby="editor-status editor-current" aria-invalid={has_errors.then_some("true")}

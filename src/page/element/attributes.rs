@@ -59,7 +59,7 @@ impl ElementConfig {
 /// Warns the page's author in the console. The scenario may still be valid, but mean something else.
 pub(crate) fn warn_about_joined_lines(host: &HtmlElement, text: &str) {
     if !host.has_attribute("src") && has_joined_lines(text) {
-        web_sys::console::warn_2(&["monscope: ", Lang::En.say(Phrase::FigureJoinedLines)].concat().into(), host);
+        web_sys::console::warn_2(&["monscope: ", Lang::En.text(Phrase::FigureJoinedLines)].concat().into(), host);
     }
 }
 

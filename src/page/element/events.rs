@@ -4,8 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_render::{AnimationFrame, request_animation_frame};
-use monscope_core::player::api::News;
-use monscope_core::player::api::calls::{Problem, Stretch};
+use monscope_core::player::api::Notification;
+use monscope_core::player::api::calls::{EventIdRange, Problem};
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::text::Lang;
 use serde::Serialize;
@@ -48,7 +48,7 @@ struct EventQueue {
     /// replaced.
     history_version: Cell<(u32, u32)>,
     /// The ranges of events to report in the next frames.
-    pending_ranges: RefCell<Vec<Stretch>>,
+    pending_ranges: RefCell<Vec<EventIdRange>>,
     pending_errors: RefCell<Vec<Problem>>,
     frame_request: RefCell<Option<AnimationFrame>>,
 }
@@ -90,7 +90,7 @@ impl EventQueue {
     /// Queues new events. They are dispatched in the next frame, after the code that caused them has returned.
     fn enqueue_new_events(self: &Rc<Self>) {
         let revision = self.run.revision();
-        let (latest_id, fork_count) = self.run.with_player(|player| (player.world().last_event(), player.forks()));
+        let (latest_id, fork_count) = self.run.with_player(|player| (player.world().last_event(), player.fork_count()));
         let history_version = (revision.loads, fork_count);
 
         let previous_history_version = self.history_version.replace(history_version);
@@ -121,9 +121,9 @@ impl EventQueue {
 
     fn flush(self: &Rc<Self>) {
         let frame_request = self.frame_request.take();
-        let events = self.run.with_player(|player| player.news(self.take_batch()));
+        let events = self.run.with_player(|player| player.notifications(self.take_batch()));
         for mut event in events {
-            if let News::Violation(violation) = &mut event {
+            if let Notification::Violation(violation) = &mut event {
                 violation.translate(self.lang);
             }
             dispatch(&self.host, event.name(), &event);
@@ -140,7 +140,7 @@ impl EventQueue {
     }
 
     /// Dequeues the next contiguous range of at most [`MAX_EVENTS_PER_FRAME`] events.
-    fn take_batch(&self) -> Stretch {
+    fn take_batch(&self) -> EventIdRange {
         let mut pending_ranges = self.pending_ranges.borrow_mut();
         let Some((start, mut end)) = pending_ranges.first().copied() else {
             return (0, 0);

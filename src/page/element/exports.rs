@@ -3,7 +3,7 @@
 use js_sys::Error;
 use monscope_core::input::{read, read_object};
 use monscope_core::player::api::calls::{Answer, Call, Problem};
-use monscope_core::scenario::syntax::{DocError, Place};
+use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::text::{Lang, Phrase};
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ShadowRoot};
@@ -31,13 +31,13 @@ pub fn mount(
     host: HtmlElement,
     root: &ShadowRoot,
     document: &str,
-    kit: scripts::Kit,
+    services: scripts::LoaderServices,
     preview_ms: Option<f64>,
 ) -> Result<Mounted, JsValue> {
-    scripts::set_kit(kit);
+    scripts::set_services(services);
     let lang = resolve_language(&host);
 
-    let owner_document = host.owner_document().ok_or_else(|| Error::new(lang.say(Phrase::PageNoDocument)))?;
+    let owner_document = host.owner_document().ok_or_else(|| Error::new(lang.text(Phrase::PageNoDocument)))?;
     let container: HtmlElement = owner_document.create_element("div")?.unchecked_into();
     container.set_class_name("page");
     root.append_child(&container)?;
@@ -65,7 +65,7 @@ impl Mounted {
     }
 
     /// Updates the page after the element's attributes or document have changed.
-    pub fn wish(&self, document: &str) {
+    pub fn update(&self, document: &str) {
         (self.update)(&self.page, document);
     }
 
@@ -115,7 +115,7 @@ impl Run {
 #[wasm_bindgen]
 impl Run {
     /// Executes the API method named `call` and returns its result.
-    pub fn ask(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
+    pub fn call(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
         // Episodes are not a `Call`, because their text comes from the view layer.
         if call == "episodes" {
             return Ok(to_js(&self.run.episode_views(self.lang)));
@@ -123,7 +123,7 @@ impl Run {
 
         match self.answer(call, argument) {
             Ok(answer) => Ok(to_js(&answer)),
-            Err(error) => Err(to_js(&Problem::new(&error.at(Place::NOWHERE), self.lang))),
+            Err(error) => Err(to_js(&Problem::new(&error.at(Position::NOWHERE), self.lang))),
         }
     }
 }

@@ -45,12 +45,12 @@ impl MountedFigure {
         host: HtmlElement,
         container: &HtmlElement,
         text: &str,
-        kit: scripts::Kit,
+        services: scripts::LoaderServices,
         find_links: Function,
         page_url: Option<String>,
         listings: Option<String>,
     ) -> Result<Self, JsValue> {
-        scripts::set_kit(kit);
+        scripts::set_services(services);
         let lang = resolve_language(&host);
         warn_about_joined_lines(&host, text);
 

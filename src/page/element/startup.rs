@@ -7,8 +7,8 @@ use std::rc::Rc;
 use monscope_core::mon::Time;
 use monscope_core::page_url::{PageUrl, StoryStart};
 use monscope_core::player::api::calls::{Call, Problem};
-use monscope_core::scenario::links::share_link::read_in_part;
-use monscope_core::scenario::syntax::{DocError, Place};
+use monscope_core::scenario::links::share_link::read_valid_lines;
+use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase};
@@ -196,8 +196,8 @@ impl Page {
 
     fn update_appearance(&self, config: &ElementConfig, old: &PageUrl) {
         let new = &config.url;
-        if new.presents != old.presents {
-            self.dispatch(Change::SetPresenting(new.presents));
+        if new.is_presentation != old.is_presentation {
+            self.dispatch(Change::SetPresenting(new.is_presentation));
         }
         if new.theme != old.theme {
             self.dispatch(Change::Theme(new.theme));
@@ -233,7 +233,7 @@ fn initial_ui(config: &ElementConfig, lang: Lang, view: View, editor: EditorHand
         parts: VisibleParts::from_options(url, config.standalone),
         editor,
         auto_advance: is_paused_story && url.should_autoplay(config.standalone) && !is_restored,
-        is_presenting: url.presents,
+        is_presenting: url.is_presentation,
         ..UiState::default()
     }
 }
@@ -246,7 +246,7 @@ fn read_scenario(config: &mut ElementConfig) -> Result<(Scenario, Option<Rc<str>
         // If the scenario in a URL is damaged, load its valid part. Embedded elements report the error instead, so
         // that the page's author notices it.
         Err(_) if config.standalone => {
-            let (valid_part, errors) = text.map(read_in_part).unwrap_or_default();
+            let (valid_part, errors) = text.map(read_valid_lines).unwrap_or_default();
             config.errors.extend(errors);
             Ok((valid_part.unwrap_or_else(gallery::first), None))
         }
@@ -340,7 +340,7 @@ fn open_practice(config: &ElementConfig, run: &RunHandle, ui: &mut UiState) {
 
 /// Returns the error for a browser that cannot create the elements or canvases that the page needs.
 pub(super) fn cannot_render_error(lang: Lang) -> Problem {
-    Problem::new(&DocError::new(Place::NOWHERE, Phrase::CallUndrawable), lang)
+    Problem::new(&DocError::new(Position::NOWHERE, Phrase::CallUndrawable), lang)
 }
 
 fn error_notice(errors: &[DocError], lang: Lang) -> Option<Notice> {

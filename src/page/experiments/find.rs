@@ -4,7 +4,7 @@ use monscope_core::experiment::{FaultKind, GoalPreset, SearchSpec};
 use monscope_core::mon::{ElectionRule, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario;
-use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::text::{Lang, LocalizedText, Phrase};
 use monscope_core::view::job::{FoundRun, Job, Response, SearchReport};
 use monscope_core::view::release_caveat::clock_jump_caveat;
 use yew::prelude::*;
@@ -63,7 +63,7 @@ impl FindForm {
         }
     }
 
-    fn parse_spec(&self) -> Result<SearchSpec, Said> {
+    fn parse_spec(&self) -> Result<SearchSpec, LocalizedText> {
         let custom_spec = || SearchSpec { violate: self.is_negated, ..SearchSpec::new(self.condition.trim()) };
         Ok(SearchSpec {
             faults: self.fault_kinds.clone(),
@@ -75,7 +75,7 @@ impl FindForm {
         })
     }
 
-    fn goal_label(&self) -> Said {
+    fn goal_label(&self) -> LocalizedText {
         if let Some(preset) = self.preset {
             return preset.label().into();
         }
@@ -85,13 +85,13 @@ impl FindForm {
 }
 
 pub(super) struct FindResults {
-    goal: Said,
+    goal: LocalizedText,
     /// Whether the goal is two leaders, and the majority rule keeps them from both committing.
     seeks_harmless_leaders: bool,
     finished_runs: u32,
     max_runs: u32,
     is_comparison: bool,
-    release_note: Said,
+    release_note: LocalizedText,
     release_caveat: Option<Phrase>,
     report: Option<SearchReport>,
 }
@@ -130,12 +130,12 @@ fn release_caveat(report: &SearchReport) -> Option<Phrase> {
     clock_jump_caveat(&scenario, found_run.at)
 }
 
-fn start_search(handle: &FindHandle) -> Result<(), Said> {
+fn start_search(handle: &FindHandle) -> Result<(), LocalizedText> {
     let spec = handle.state().form.parse_spec()?;
     let goal = handle.state().form.goal_label();
     let preset = handle.state().form.preset;
 
-    let scenario = handle.page.run.with_player(Player::as_made);
+    let scenario = handle.page.run.with_player(Player::replay_scenario);
     let is_comparison = !scenario.compare.is_empty();
     let needs_majority = !scenario.rules_off.contains(ElectionRule::Majority);
     let results = FindResults {
@@ -166,25 +166,25 @@ pub(super) fn view(handle: &FindHandle) -> Html {
 fn goal_fields(handle: &FindHandle, form: &FindForm) -> Html {
     let lang = handle.page.lang;
     let goal_radio = |preset: Option<GoalPreset>| {
-        let label = lang.say(preset.map_or(Phrase::FindOther, GoalPreset::label));
+        let label = lang.text(preset.map_or(Phrase::FindOther, GoalPreset::label));
         choice_input(Some("goal"), label, form.preset == preset, handle.edit(move |form, _| form.select_preset(preset)))
     };
     let negation_radio = |label: Phrase, is_negated: bool| {
         let on_select = handle.edit(move |form, _| form.is_negated = is_negated);
-        choice_input(Some("sense"), lang.say(label), form.is_negated == is_negated, on_select)
+        choice_input(Some("sense"), lang.text(label), form.is_negated == is_negated, on_select)
     };
 
     html! {
         <>
             <fieldset>
-                <legend>{ lang.say(Phrase::FindGoalLegend) }</legend>
+                <legend>{ lang.text(Phrase::FindGoalLegend) }</legend>
                 { for GoalPreset::ALL.into_iter().map(Some).chain([None]).map(goal_radio) }
             </fieldset>
             if form.preset.is_none() {
-                { text_field(lang.say(Phrase::FindCondition), &form.condition, None,
+                { text_field(lang.text(Phrase::FindCondition), &form.condition, None,
                     handle.edit(|form, text| form.condition = text)) }
-                <p class="aside">{ with_code(lang.say(Phrase::FindConditionHint)) }</p>
-                <div class="fields" role="radiogroup" aria-label={lang.say(Phrase::FindSense)}>
+                <p class="aside">{ with_code(lang.text(Phrase::FindConditionHint)) }</p>
+                <div class="fields" role="radiogroup" aria-label={lang.text(Phrase::FindSense)}>
                     { negation_radio(Phrase::FindMustHold, false) }{ negation_radio(Phrase::FindMustFail, true) }
                 </div>
             }
@@ -196,17 +196,17 @@ fn limit_fields(handle: &FindHandle, form: &FindForm) -> Html {
     let lang = handle.page.lang;
     let render_kind = |kind: FaultKind| {
         let on_toggle = handle.edit(move |form, _| form.toggle_fault_kind(kind));
-        choice_input(None, lang.say(kind_label(kind)), form.fault_kinds.contains(&kind), on_toggle)
+        choice_input(None, lang.text(kind_label(kind)), form.fault_kinds.contains(&kind), on_toggle)
     };
     let render_field = |label: Phrase, value: &str, set_value: fn(&mut FindForm, String)| {
-        text_field(lang.say(label), value, None, handle.edit(set_value))
+        text_field(lang.text(label), value, None, handle.edit(set_value))
     };
 
     html! {
         <details>
-            <summary>{ lang.say(Phrase::FindOptions) }</summary>
+            <summary>{ lang.text(Phrase::FindOptions) }</summary>
             <fieldset class="fault-kinds">
-                <legend>{ lang.say(Phrase::FindKinds) }</legend>
+                <legend>{ lang.text(Phrase::FindKinds) }</legend>
                 { for FaultKind::ALL.map(render_kind) }
             </fieldset>
             <div class="fields">
@@ -246,14 +246,14 @@ fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
         <>
             { outcome }
             if report.found.is_ok() && results.seeks_harmless_leaders {
-                <p>{ lang.say(Phrase::FindNoSplitBrain) }</p>
+                <p>{ lang.text(Phrase::FindNoSplitBrain) }</p>
             }
             if let Some(caveat) = results.release_caveat {
-                <p>{ lang.say(caveat) }</p>
+                <p>{ lang.text(caveat) }</p>
             }
             <p class="aside">{ results.release_note.text(lang) }</p>
             if results.is_comparison {
-                <p class="aside">{ with_code(lang.say(Phrase::FindFirstRunOnly)) }</p>
+                <p class="aside">{ with_code(lang.text(Phrase::FindFirstRunOnly)) }</p>
             }
             if report.ignored_actions > 0 {
                 <p class="aside">{ Phrase::FindIgnored.with("count", report.ignored_actions as u64).text(lang) }</p>
@@ -262,7 +262,7 @@ fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
     })
 }
 
-fn render_found_run(handle: &FindHandle, found_run: &FoundRun, goal: &Said) -> Html {
+fn render_found_run(handle: &FindHandle, found_run: &FoundRun, goal: &LocalizedText) -> Html {
     let lang = handle.page.lang;
     let render_step = |at: Time, text: &str| {
         let time = Phrase::FindAt.with("time", format_seconds(at)).text(lang);
@@ -287,7 +287,7 @@ fn render_found_run(handle: &FindHandle, found_run: &FoundRun, goal: &Said) -> H
                 { render_step(goal_time, &Phrase::FindReached.with("goal", goal.clone()).text(lang)) }
             </ol>
             <div class="actions">
-                <button type="button" class="line" {onclick}>{ lang.say(Phrase::FindOpen) }</button>
+                <button type="button" class="line" {onclick}>{ lang.text(Phrase::FindOpen) }</button>
             </div>
         </>
     }

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use monscope_core::mon::{Span, Time};
 use monscope_core::scenario::syntax::{Number, parse_time_with_default_unit};
-use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::text::{Lang, LocalizedText, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -43,14 +43,17 @@ pub(super) fn choice_input(group: Option<&'static str>, label: &str, checked: bo
     html! { <label class="check"><input type={input_type} name={group} {checked} {onchange} />{ label }</label> }
 }
 
-pub(super) fn parse_integer<T: FromStr<Err = ParseIntError>>(text: &str, field_label: Phrase) -> Result<T, Said> {
+pub(super) fn parse_integer<T: FromStr<Err = ParseIntError>>(
+    text: &str,
+    field_label: Phrase,
+) -> Result<T, LocalizedText> {
     text.trim().replace(',', "").parse().map_err(|error: ParseIntError| match error.kind() {
         IntErrorKind::PosOverflow => Phrase::ExperimentLargeNumber.with("field", field_label),
         _ => Phrase::ExperimentBadNumber.with("field", field_label),
     })
 }
 
-pub(super) fn parse_end_time(text: &str) -> Result<Time, Said> {
+pub(super) fn parse_end_time(text: &str) -> Result<Time, LocalizedText> {
     let micros = parse_time_with_default_unit(text, Span::SECOND.as_micros());
     micros.map(Time).ok_or_else(|| Phrase::ExperimentBadTime.into())
 }
@@ -71,7 +74,7 @@ pub(super) fn format_count(number: u32) -> String {
 pub(super) struct JobLayout<F, R> {
     pub fields: Html,
     pub start_label: Phrase,
-    pub start: fn(&JobHandle<F, R>) -> Result<(), Said>,
+    pub start: fn(&JobHandle<F, R>) -> Result<(), LocalizedText>,
     /// Buttons beside the one that starts the job.
     pub extra_buttons: Html,
     pub results: Option<Html>,
@@ -101,7 +104,7 @@ impl<F: 'static, R: JobResults> JobLayout<F, R> {
                         <ErrorView text={error.clone()} />
                     }
                     <div class="actions">
-                        <button class="solid" ref={&handle.ui.start_button}>{ lang.say(self.start_label) }</button>
+                        <button class="solid" ref={&handle.ui.start_button}>{ lang.text(self.start_label) }</button>
                         { self.extra_buttons }
                     </div>
                 </form>
@@ -110,7 +113,7 @@ impl<F: 'static, R: JobResults> JobLayout<F, R> {
                         { progress_bar(job.results.progress(), lang) }
                         <button type="button" class="line" ref={&handle.ui.cancel_button}
                             onclick={handle.callback(|handle, _| handle.cancel())}>
-                            { lang.say(Phrase::ExperimentCancel) }
+                            { lang.text(Phrase::ExperimentCancel) }
                         </button>
                     }
                     <p role="status">{ for last_job.map(|job| with_code(&status_text(job, lang))) }</p>

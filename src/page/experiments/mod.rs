@@ -67,7 +67,7 @@ fn use_subject(page: &PageHandle) -> Option<Rc<Subject>> {
     // Rebuild the `Subject` only when the scenario changes, because building it runs a simulation. The revision alone
     // would be a poor cache key, because every seek changes it.
     let scenario =
-        use_memo(shows_form.then_some(revision), |_| shows_form.then(|| page.run.with_player(Player::as_made)));
+        use_memo(shows_form.then_some(revision), |_| shows_form.then(|| page.run.with_player(Player::replay_scenario)));
     let subject = use_memo(scenario, |_| shows_form.then(|| Rc::new(Subject::from_page(page))));
     (*subject).clone()
 }
@@ -88,7 +88,7 @@ fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
     use_popup_focus(&node, tab, "[role=tab].on");
 
     let lang = page.lang;
-    let label = lang.say(Phrase::ExperimentsTitle);
+    let label = lang.text(Phrase::ExperimentsTitle);
     // In a story, only a monitor's menu opens the sheet. The other experiments could reveal a lesson's answers.
     let tabs = Experiment::ALL.into_iter().filter(|experiment| *experiment == tab || !page.run.story().is_shown());
 
@@ -108,7 +108,7 @@ fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
                 aria-controls={is_open.then_some("experiment")} aria-selected={is_open.to_string()}
                 tabindex={if is_open { "0" } else { "-1" }}
                 onclick={page.on_click(Change::Experiment(Some(experiment)))}>
-                { lang.say(experiment.title()) }
+                { lang.text(experiment.title()) }
             </button>
         }
     };
@@ -120,10 +120,10 @@ fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
                 <div role="tablist" aria-label={label} onkeydown={Callback::from(on_tab_list_key)}>
                     { for tabs.map(render_tab) }
                 </div>
-                { icon_button(icon::CROSS, lang.say(Phrase::PageClose), page.on_click(Change::Experiment(None))) }
+                { icon_button(icon::CROSS, lang.text(Phrase::PageClose), page.on_click(Change::Experiment(None))) }
             </div>
             <div key={tab as u8} class="experiment" id="experiment" role="tabpanel" aria-labelledby="experiment-tab">
-                <p>{ lang.say(tab.purpose()) }</p>
+                <p>{ lang.text(tab.purpose()) }</p>
                 { children.clone() }
             </div>
         </section>

@@ -5,7 +5,7 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Origin, Scenario, Scripted};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::action_text::{Telling, action};
+use monscope_core::view::action_text::{ActionForm, describe_action};
 use monscope_core::view::case::cluster_key;
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub(super) struct Subject {
 
 impl Subject {
     pub(super) fn from_page(page: &PageHandle) -> Self {
-        let scenario = page.run.with_player(Player::as_made);
+        let scenario = page.run.with_player(Player::replay_scenario);
         Self {
             scripted_fault: scenario.first_fault(),
             questions: FaultQuestion::offered_for(&scenario),
@@ -65,7 +65,7 @@ impl Subject {
     /// Formats an action as a command, such as `kill mon.a`.
     pub(super) fn action_text(&self, scripted: &Scripted) -> String {
         let monitor_name = |id: &MonId| self.scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
-        action(&scripted.action, &monitor_name, Telling::Command, self.lang)
+        describe_action(&scripted.action, &monitor_name, ActionForm::Command, self.lang)
     }
 
     /// Renders a radio button for each question, and a sentence describing the fault that the experiment uses.
@@ -90,9 +90,9 @@ impl Subject {
 
         html! {
             <fieldset>
-                <legend>{ lang.say(Phrase::AskLegend) }</legend>
+                <legend>{ lang.text(Phrase::AskLegend) }</legend>
                 <>{ for self.questions.iter().map(|choice| radio(Some(choice.topic), &choice.text.text(lang))) }</>
-                { radio(None, lang.say(Phrase::AskNoFault)) }
+                { radio(None, lang.text(Phrase::AskNoFault)) }
                 if let Some(question) = selected_question {
                     { self.describe_fault(Phrase::AskAddedFault, &question.fault) }
                 }

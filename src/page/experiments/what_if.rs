@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_render::{AnimationFrame, request_animation_frame};
-use monscope_core::experiment::{Answer, Case, WhatIf};
+use monscope_core::experiment::{Case, OutageSummary, WhatIf};
 use monscope_core::mon::{MonId, Span};
 use monscope_core::scenario::Origin;
 use monscope_core::text::{Lang, Phrase};
@@ -22,7 +22,7 @@ use crate::page::state::{Change, Experiment, PageHandle, RunHandle, use_page, us
 
 pub(super) fn view(page: &PageHandle) -> Html {
     if page.run.story().has_unanswered_questions() {
-        return html! { <p>{ page.lang.say(Phrase::QuestionHidden) }</p> };
+        return html! { <p>{ page.lang.text(Phrase::QuestionHidden) }</p> };
     }
     // The key discards the results when the user inspects the other run of a comparison.
     html! { <WhatIfView key={u8::from(page.for_inspected_run().run.is_second())} /> }
@@ -108,7 +108,7 @@ fn WhatIfView() -> Html {
             if !is_empty {
                 { view.single_failures_table() }
                 { view.pairs_table() }
-                <p class="dim">{ view.lang.say(Phrase::WhatIfNote) }</p>
+                <p class="dim">{ view.lang.text(Phrase::WhatIfNote) }</p>
             }
         </div>
     }
@@ -166,7 +166,7 @@ fn work_for_one_frame(what_if: &mut WhatIf) -> bool {
 
 /// Returns a number that changes whenever the analysis has something new to show.
 fn progress_count(what_if: &WhatIf) -> usize {
-    what_if.answered() + what_if.cases().len() + usize::from(what_if.is_hopeless())
+    what_if.finished_count() + what_if.cases().len() + usize::from(what_if.never_settles())
 }
 
 /// Opens the representative run of a case, shortly before the failure.
@@ -174,7 +174,7 @@ fn open_run(page: &PageHandle, analysis: &AnalysisCell, failed_mons: &[MonId]) {
     let what_if = analysis.borrow();
     let Some(case) = what_if.cases().iter().find(|case| case.lost == failed_mons) else { return };
     // A case that leaves no majority is not simulated, and so has no answer.
-    let Some(run) = case.answer().map(|answer| answer.run).or_else(|| what_if.bare_run()) else { return };
+    let Some(run) = case.summary().map(|answer| answer.run).or_else(|| what_if.placeholder_run()) else { return };
 
     let mut scenario = what_if.document(case, &run);
     if scenario.origin == Origin::Written {
@@ -213,14 +213,14 @@ impl ResultsView<'_> {
     /// Renders a sentence on how many failures the cluster tolerates.
     fn summary(&self) -> Html {
         let lang = self.lang;
-        if self.what_if.is_hopeless() {
-            return html! { <p class="say">{ lang.say(Phrase::WhatIfHopeless) }</p> };
+        if self.what_if.never_settles() {
+            return html! { <p class="say">{ lang.text(Phrase::WhatIfHopeless) }</p> };
         }
         if self.what_if.cases().is_empty() {
-            return html! { <p class="say">{ lang.say(Phrase::WhatIfSettles) }</p> };
+            return html! { <p class="say">{ lang.text(Phrase::WhatIfSettles) }</p> };
         }
 
-        let tolerated_failures = self.what_if.spare() as u64;
+        let tolerated_failures = self.what_if.tolerated_failures() as u64;
         let phrase = match tolerated_failures {
             0 => Phrase::WhatIfNoSpare,
             1 => Phrase::WhatIfSpareOne,
@@ -228,7 +228,7 @@ impl ResultsView<'_> {
         };
         let line = phrase.with("spare", tolerated_failures).with("fatal", tolerated_failures + 1).line(lang);
 
-        let finished_count = self.what_if.answered();
+        let finished_count = self.what_if.finished_count();
         let total = self.what_if.cases().len();
         let progress = Phrase::WhatIfProgress.with("n", finished_count as u64).with("all", total as u64).text(lang);
 
@@ -243,7 +243,7 @@ impl ResultsView<'_> {
         html! {
             <table class="losses">
                 <thead><tr>
-                    { for headings.iter().map(|heading| html! { <th scope="col">{ lang.say(*heading) }</th> }) }
+                    { for headings.iter().map(|heading| html! { <th scope="col">{ lang.text(*heading) }</th> }) }
                     <td></td>
                 </tr></thead>
                 <tbody>{ for self.cases_with_failures(1).map(|case| self.single_failure_row(case)) }</tbody>
@@ -254,19 +254,19 @@ impl ResultsView<'_> {
     fn single_failure_row(&self, case: &Case) -> Html {
         let lang = self.lang;
         let is_selected = self.page.failed_mons == case.lost;
-        let content = match (case.survives(), case.answer()) {
+        let content = match (case.survives(), case.summary()) {
             (Some(true), Some(answer)) => self.outcome_cells(&answer),
-            (None, _) => html! { <td colspan="3" class="dim">{ lang.say(Phrase::WhatIfWaits) }</td> },
+            (None, _) => html! { <td colspan="3" class="dim">{ lang.text(Phrase::WhatIfWaits) }</td> },
             _ => html! { <td colspan="3">{ self.no_leader_text(case) }</td> },
         };
-        let label = html! { <>{ icon::OPEN.view() }<span>{ lang.say(Phrase::WhatIfOpen) }</span></> };
+        let label = html! { <>{ icon::OPEN.view() }<span>{ lang.text(Phrase::WhatIfOpen) }</span></> };
 
         html! {
             <tr class={is_selected.then_some("here")}>
                 <th scope="row">
                     { format_names(self.page, &case.lost) }
                     if self.what_if.leader() == case.lost.first().copied() {
-                        <small>{ lang.say(Phrase::StateLeader) }</small>
+                        <small>{ lang.text(Phrase::StateLeader) }</small>
                     }
                 </th>
                 { content }
@@ -275,8 +275,8 @@ impl ResultsView<'_> {
         }
     }
 
-    fn outcome_cells(&self, answer: &Answer) -> Html {
-        let (leader, quorum) = match answer.run.leads {
+    fn outcome_cells(&self, answer: &OutageSummary) -> Html {
+        let (leader, quorum) = match answer.run.final_quorum {
             Some((leader, quorum)) => {
                 let scene = self.page.run.scene();
                 let monitor_by_rank = |rank| scene.monitors.iter().find(|mon| mon.rank == Some(rank));
@@ -287,8 +287,8 @@ impl ResultsView<'_> {
         };
         let outage_text = self.lang.span_left(answer.run.outage);
         let title = Phrase::WhatIfRange
-            .with("least", tenths(answer.least.as_micros()))
-            .with("most", tenths(answer.most.as_micros()))
+            .with("least", tenths(answer.shortest.as_micros()))
+            .with("most", tenths(answer.longest.as_micros()))
             .text(self.lang);
 
         html! {
@@ -298,7 +298,7 @@ impl ResultsView<'_> {
                 <td class="seconds" title={title}>
                     <svg width={AXIS_WIDTH_PX.to_string()} height="12" aria-hidden="true">
                         <line class="axis" x1="0" x2={AXIS_WIDTH_PX.to_string()} y1="6" y2="6" />
-                        <line class="range" x1={axis_x(answer.least)} x2={axis_x(answer.most)} y1="6" y2="6" />
+                        <line class="range" x1={axis_x(answer.shortest)} x2={axis_x(answer.longest)} y1="6" y2="6" />
                         <line class="middle" x1={axis_x(answer.run.outage)} x2={axis_x(answer.run.outage)}
                             y1="0" y2="12" />
                     </svg>
@@ -312,8 +312,9 @@ impl ResultsView<'_> {
     fn no_leader_text(&self, case: &Case) -> Html {
         let total = self.what_if.monmap_size();
         let needed = self.what_if.needed();
-        let phrase = if case.left < needed { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
-        let text = phrase.with("left", case.left as u64).with("all", total as u64).with("need", needed as u64);
+        let phrase = if case.survivor_count < needed { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
+        let text =
+            phrase.with("left", case.survivor_count as u64).with("all", total as u64).with("need", needed as u64);
         svg::line(&text.line(self.lang))
     }
 
@@ -333,12 +334,12 @@ impl ResultsView<'_> {
 
     fn describe_case(&self, case: &Case) -> String {
         let names = format_names(self.page, &case.lost);
-        let (Some(true), Some(answer)) = (case.survives(), case.answer()) else {
+        let (Some(true), Some(answer)) = (case.survives(), case.summary()) else {
             let phrase = if case.runs.is_empty() { Phrase::WhatIfOpenNobody } else { Phrase::WhatIfOpenUnstable };
-            return phrase.with("mons", &names).with("left", case.left as u64).text(self.lang);
+            return phrase.with("mons", &names).with("left", case.survivor_count as u64).text(self.lang);
         };
 
-        let leader = answer.run.leads.map(|(leader, _)| format_names(self.page, &[leader])).unwrap_or_default();
+        let leader = answer.run.final_quorum.map(|(leader, _)| format_names(self.page, &[leader])).unwrap_or_default();
         Phrase::WhatIfOpenSays
             .with("mons", &names)
             .with("leader", &leader)
@@ -374,7 +375,7 @@ impl ResultsView<'_> {
 
         html! {
             <section class="sect">
-                <h2>{ lang.say(Phrase::WhatIfPairs) }</h2>
+                <h2>{ lang.text(Phrase::WhatIfPairs) }</h2>
                 <table class={classes!("pairs", (!has_labels).then_some("dense"))}>
                     <tbody>{ for rows.map(render_row) }</tbody>
                     <tfoot><tr><td></td>
@@ -387,16 +388,16 @@ impl ResultsView<'_> {
 
     fn pair_button(&self, case: &Case, has_labels: bool) -> Html {
         let lang = self.lang;
-        let (class, content) = match (case.survives(), case.answer()) {
+        let (class, content) = match (case.survives(), case.summary()) {
             (None, _) => ("", html! { { "…" } }),
             (Some(true), Some(answer)) if has_labels => {
-                let leader = answer.run.leads.map(|(leader, _)| self.page.name(leader));
+                let leader = answer.run.final_quorum.map(|(leader, _)| self.page.name(leader));
                 let outage_text = lang.span_left(answer.run.outage);
                 ("", html! { <><span>{ leader.unwrap_or_default() }</span><small>{ outage_text }</small></> })
             }
             (Some(true), _) => ("", icon::CHECK.view()),
             (Some(false), _) if has_labels => {
-                let remaining_label = Phrase::WhatIfLeft.with("n", case.left as u64).text(lang);
+                let remaining_label = Phrase::WhatIfLeft.with("n", case.survivor_count as u64).text(lang);
                 ("none", html! { <>{ icon::CROSS.view() }{ remaining_label }</> })
             }
             (Some(false), _) => ("none", icon::CROSS.view()),

@@ -57,7 +57,7 @@ pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html
     html! {
         <div class={classes!("figure-code", printed_listing.is_some().then_some("prints-subject"))} part="code">
             <div class="code-tools"><DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} /></div>
-            <div class="code-pane" ref={pane} tabindex="0" role="group" aria-label={lang.say(Phrase::CodeTitle)}>
+            <div class="code-pane" ref={pane} tabindex="0" role="group" aria-label={lang.text(Phrase::CodeTitle)}>
                 if !is_up { <p class="dim">{ about_monitor(Phrase::CodeDown, run, mon, lang) }</p> }
                 <DecisionView run={run.clone()} {mon} {event} {lang} listings={*listings} {function} />
             </div>

@@ -14,7 +14,7 @@ use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
 use monscope_core::player::phases::time_lapse::TimeLapse;
 use monscope_core::scenario::Scenario;
-use monscope_core::scenario::syntax::{DocError, Place};
+use monscope_core::scenario::syntax::{DocError, Position};
 use monscope_core::sim::{Action, Event, EventId};
 use monscope_core::text::Lang;
 use monscope_core::view::code::Listings;
@@ -84,7 +84,7 @@ impl PartialEq for Controller {
 }
 
 fn script_version(run: &RunHandle) -> ScriptVersion {
-    run.with_player(|player| (run.revision().loads, player.forks(), player.script().len()))
+    run.with_player(|player| (run.revision().loads, player.fork_count(), player.script().len()))
 }
 
 /// Returns a callback that calls `handler` if the controller still exists.
@@ -373,14 +373,14 @@ impl Controller {
 
     fn apply(&self, actions: &[Action]) -> Result<(), DocError> {
         for action in actions {
-            self.run.apply(action.clone()).map_err(|reason| DocError::new(Place::NOWHERE, reason))?;
+            self.run.apply(action.clone()).map_err(|reason| DocError::new(Position::NOWHERE, reason))?;
         }
         Ok(())
     }
 
     /// Whether the run has only the scenario's own actions.
     fn is_unmodified(&self) -> bool {
-        self.run.with_player(Player::by_hand) == 0
+        self.run.with_player(Player::user_action_count) == 0
     }
 
     fn reading_time_ms(&self) -> u32 {

@@ -99,7 +99,7 @@ impl ProseLinks {
     }
 
     pub(crate) fn set_palette(&self, palette: Palette) {
-        self.palette_colors.replace(palette.colours);
+        self.palette_colors.replace(palette.colors);
         self.update_badges();
     }
 

@@ -61,7 +61,7 @@ pub(super) fn Figure(FigureProps { controller, links, ring, column, container, p
     let run = &controller.run;
     let lang = controller.lang;
     let title = controller.spec.scenario.title_in(lang);
-    let label = if title.is_empty() { lang.say(Phrase::FigureLabel) } else { title };
+    let label = if title.is_empty() { lang.text(Phrase::FigureLabel) } else { title };
     let full_page_link = page_url.clone().map(|url| {
         let controller = controller.clone();
         page_link(url, Phrase::FigureOpen, lang, move || {
@@ -181,9 +181,9 @@ fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
 
     html! {
         <div class="figure-clock">
-            <b role="timer" aria-label={controller.lang.say(Phrase::TimeNow)}>{ time_text }</b>
+            <b role="timer" aria-label={controller.lang.text(Phrase::TimeNow)}>{ time_text }</b>
             if is_fast_forward {
-                <span role="img" aria-label={controller.lang.say(Phrase::FigureFastForward)}>
+                <span role="img" aria-label={controller.lang.text(Phrase::FigureFastForward)}>
                     { icon::NEXT.view() }
                 </span>
             }
@@ -200,7 +200,7 @@ fn is_fast_forward(run: &RunHandle) -> bool {
     run.phases(|phases, player| {
         let phase = phases.all()[phases.current_index(player)];
         if phases.is_idle(player) {
-            return run.clock().hurries;
+            return run.clock().skips_idle_time;
         }
         let Some(end) = phase.end else { return false };
         phases.screen_time_us(player).is_some_and(|screen_us| end.since(phase.start).as_micros() > screen_us)
@@ -220,10 +220,10 @@ fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
 
     html! {
         <div class="figure-playback" part="time">
-            <button type="button" class="solid" aria-label={lang.say(label)} title={lang.say(label)}
+            <button type="button" class="solid" aria-label={lang.text(label)} title={lang.text(label)}
                 onclick={on_toggle}>{ button_icon.view() }</button>
             <Scrubber {controller} />
-            { icon_button(icon::REPLAY, lang.say(Phrase::FigureReplay), on_replay) }
+            { icon_button(icon::REPLAY, lang.text(Phrase::FigureReplay), on_replay) }
         </div>
     }
 }
@@ -247,7 +247,7 @@ fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
     };
 
     html! {
-        <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.say(Phrase::FigureActions)}>
+        <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.text(Phrase::FigureActions)}>
             { for controller.spec.actions.iter().zip(is_redundant_by_action).map(render_button) }
         </div>
     }

@@ -11,7 +11,7 @@ use monscope_core::view::Source;
 use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions, SequenceRounds};
 use monscope_core::view::stage::display::StagePicture;
 use monscope_core::view::stage::in_motion::Moving;
-use monscope_core::view::stage::layout::Room;
+use monscope_core::view::stage::layout::StageViewport;
 use monscope_core::view::stage::scene::Scene;
 use web_sys::Element;
 use yew::prelude::*;
@@ -77,8 +77,8 @@ fn render_images(controller: &Controller, phases: &Phases, player: &Player, cont
     let text_scale = read_palette(container).map_or(1.0, |palette| measure_text_scale(&palette.font));
     let render_image = |(class, width)| match controller.spec.view {
         FigureView::Cluster | FigureView::Code(_) => {
-            let room = Room { width, height: CLUSTER_HEIGHT, text: text_scale, clear: Vec::new() };
-            Some(cluster_image(class, phases, player, &room, lang))
+            let viewport = StageViewport { width, height: CLUSTER_HEIGHT, text_scale, reserved_areas: Vec::new() };
+            Some(cluster_image(class, phases, player, &viewport, lang))
         }
         FigureView::Sequence => {
             let options = SequenceOptions { width, text_scale, lang, is_touch: false, expanded_rows: None };
@@ -88,9 +88,9 @@ fn render_images(controller: &Controller, phases: &Phases, player: &Player, cont
     COLUMNS.into_iter().filter_map(render_image).collect()
 }
 
-fn cluster_image(class: &str, phases: &Phases, player: &Player, room: &Room, lang: Lang) -> String {
+fn cluster_image(class: &str, phases: &Phases, player: &Player, viewport: &StageViewport, lang: Lang) -> String {
     let scene = Scene { focus: phases.focus(player), ..player.scene() };
-    let layout = figure_layout(room, &scene, lang);
+    let layout = figure_layout(viewport, &scene, lang);
     let mut moving = Moving::default();
     moving.update(&scene, &layout, scene.now, false);
 

@@ -32,7 +32,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
     use_track(&root, &slider, &controller.run, &clip);
 
     let lang = controller.lang;
-    let label_of = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.say(kind.label()));
+    let label_of = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.text(kind.label()));
     let phase_label = label_of(&clip.segments()[current_index]);
     let value_text = match paused_time_text {
         Some(time) => Phrase::FigurePosition.with("phase", phase_label).with("time", time).text(lang),
@@ -51,7 +51,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
     html! {
         <div {class} ref={root}>
             <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(render_item) }</ol>
-            <input type="range" max={SLIDER_STEPS.to_string()} ref={slider} aria-label={lang.say(Phrase::PhasesLabel)}
+            <input type="range" max={SLIDER_STEPS.to_string()} ref={slider} aria-label={lang.text(Phrase::PhasesLabel)}
                 aria-valuetext={value_text} oninput={callback(controller, on_input)}
                 onkeydown={callback(controller, on_key)} />
         </div>

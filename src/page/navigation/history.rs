@@ -116,7 +116,7 @@ impl HistoryEntry {
     /// Creates the entry with which the page starts. `is_restored` is whether its run came from storage.
     fn initial(page: &PageHandle, history: &History, is_restored: bool) -> Self {
         let index = EntryState::current().index.unwrap_or(history.length().unwrap_or(0));
-        let url_scenario = (!is_restored).then(|| page.run.with_player(Player::as_made));
+        let url_scenario = (!is_restored).then(|| page.run.with_player(Player::replay_scenario));
         Self::new(page, index, url_scenario)
     }
 
@@ -133,7 +133,7 @@ impl HistoryEntry {
             set_document_title(page);
         } else if self.route.view == View::Troubleshoot && is_scenario_from_cli(page) {
             // Keep the URL of a scenario file from the CLI, so that a reload reads the file again.
-            *self = Self::new(page, self.index, Some(page.run.with_player(Player::as_made)));
+            *self = Self::new(page, self.index, Some(page.run.with_player(Player::replay_scenario)));
         } else {
             self.push_next(page, history);
         }
@@ -159,7 +159,7 @@ impl HistoryEntry {
         let revision = Some((run.revision().loads, run.revision().history));
         if self.scenario_revision != revision {
             self.scenario_revision = revision;
-            self.saved_run.scenario = run.with_player(Player::as_made);
+            self.saved_run.scenario = run.with_player(Player::replay_scenario);
             self.saved_run.held_story = run.with_player(Player::held_story);
             self.saved_run.is_changed = self.url_scenario.as_ref() != Some(&self.saved_run.scenario);
         }
@@ -200,7 +200,7 @@ impl HistoryEntry {
         }
         if !url.names_scenario() {
             // The front page plays to its first step automatically. Keep its URL bare for bookmarking.
-            let is_past_first_step = page.run.with_player(Player::step_told).is_some_and(|step| step > 0);
+            let is_past_first_step = page.run.with_player(Player::current_step).is_some_and(|step| step > 0);
             if !is_past_first_step && url.at.is_none() {
                 return;
             }
@@ -218,7 +218,7 @@ impl HistoryEntry {
         self.is_presenting = page.is_presenting;
 
         let mut url = address::current_url();
-        url.presents = page.is_presenting;
+        url.is_presentation = page.is_presenting;
         self.replace_url(&url, history);
     }
 
@@ -262,7 +262,8 @@ impl HistoryEntry {
 /// Returns the URL of the current page, and the scenario that it opens. The URL never has a scenario's text.
 fn url_for_page(page: &PageHandle, reseeded_src: Option<&(String, u64)>) -> (PageUrl, Option<Scenario>) {
     let mut url = address::current_url().presentation_only();
-    let unchanged_scenario = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
+    let unchanged_scenario =
+        || page.run.with_player(|player| (player.user_action_count() == 0).then(|| player.replay_scenario()));
     if current_mode(page) == Mode::Troubleshoot {
         return (with_mode(url, page), None);
     }
@@ -286,7 +287,7 @@ fn url_for_page(page: &PageHandle, reseeded_src: Option<&(String, u64)>) -> (Pag
         url.scenario = Some(entry.slug);
     } else {
         url.mode = Some(Mode::Sandbox);
-        return (url, Some(Player::new(sandbox_scenario()).as_made()));
+        return (url, Some(Player::new(sandbox_scenario()).replay_scenario()));
     }
     if page.run.story().is_followed() {
         url = with_step(url, page);
@@ -300,12 +301,12 @@ fn set_document_title(page: &PageHandle) {
         (View::Run, Mode::Troubleshoot) => lang.owned(Phrase::NavSimulation),
         (View::Run, _) => page.run.with_player(|player| title(player.scenario(), lang).to_owned()),
         (_, mode) => match shown_example(page) {
-            Some(example) => Phrase::NavExample.with("symptom", lang.say(example.title()).replace('`', "")).text(lang),
+            Some(example) => Phrase::NavExample.with("symptom", lang.text(example.title()).replace('`', "")).text(lang),
             None => lang.owned(mode.label()),
         },
     };
     if let Some(document) = window().and_then(|window| window.document()) {
-        document.set_title(&format!("{page_title} · {}", lang.say(Phrase::PageName)));
+        document.set_title(&format!("{page_title} · {}", lang.text(Phrase::PageName)));
     }
 }
 
@@ -391,7 +392,7 @@ fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>
         page.start_practice(None, Time::ZERO);
     }
 
-    let url_scenario = (!saved_run.is_changed).then(|| page.run.with_player(Player::as_made));
+    let url_scenario = (!saved_run.is_changed).then(|| page.run.with_player(Player::replay_scenario));
     let mut entry = HistoryEntry { written_state, ..HistoryEntry::new(page, index, url_scenario) };
     if entry.reseeded_src.is_none() {
         entry.reseeded_src = earlier_reseeded_src;

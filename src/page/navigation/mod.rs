@@ -109,7 +109,7 @@ pub(super) fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_
 fn load_unless_current(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str, at: Time) {
     let run = &page.run;
     let pauses_at_notes = saved_run.position.waits_at_notes == Some(true);
-    let is_loaded = run.with_player(Player::as_made) == saved_run.scenario
+    let is_loaded = run.with_player(Player::replay_scenario) == saved_run.scenario
         && run.story().with_lesson(Lesson::bookmark) == lesson_bookmark
         && run.story().pauses_at_notes() == pauses_at_notes;
     if is_loaded {
@@ -137,7 +137,7 @@ fn with_step(mut url: PageUrl, page: &PageHandle) -> PageUrl {
 
 /// Reloads the page in another language. `link` opens the current moment.
 pub(super) async fn switch_language(page: PageHandle, lang_tag: &str, link: PageUrl) {
-    let has_actions = page.run.with_player(Player::by_hand) > 0;
+    let has_actions = page.run.with_player(Player::user_action_count) > 0;
     // The URL identifies the lesson in the learner's progress.
     let keeps_src = page.run.story().has_questions() && !has_actions;
     let translated_src = match page.run.src() {

@@ -196,8 +196,8 @@ fn navigation_type() -> Option<String> {
 /// Whether two lessons have the same number of notes, of questions, and of answers to each question.
 fn has_same_outline(a: &Scenario, b: &Scenario) -> bool {
     a.notes.len() == b.notes.len()
-        && a.asks.len() == b.asks.len()
-        && a.asks.iter().zip(&b.asks).all(|(a, b)| a.answers.len() == b.answers.len())
+        && a.questions.len() == b.questions.len()
+        && a.questions.iter().zip(&b.questions).all(|(a, b)| a.answers.len() == b.answers.len())
 }
 
 /// Gives `story` the wording of `lesson`, which has the same outline. The answers' actions are not copied, because the
@@ -209,13 +209,13 @@ fn replace_text(story: &mut Scenario, lesson: Scenario) {
         note.text = new_note.text;
     }
 
-    for (ask, new_ask) in story.asks.iter_mut().zip(lesson.asks) {
-        ask.at = new_ask.at;
-        ask.question = new_ask.question;
-        for (answer, new_answer) in ask.answers.iter_mut().zip(new_ask.answers) {
+    for (question, new_question) in story.questions.iter_mut().zip(lesson.questions) {
+        question.at = new_question.at;
+        question.prompt = new_question.prompt;
+        for (answer, new_answer) in question.answers.iter_mut().zip(new_question.answers) {
             answer.text = new_answer.text;
-            answer.right = new_answer.right;
-            answer.because = new_answer.because;
+            answer.is_correct = new_answer.is_correct;
+            answer.explanation = new_answer.explanation;
         }
     }
 }

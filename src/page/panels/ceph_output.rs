@@ -3,7 +3,7 @@
 use monscope_core::mon::MonId;
 use monscope_core::text::Phrase;
 use monscope_core::view::inspect::Inspect;
-use monscope_core::view::inspect::ceph_output::{Command, Printed, print};
+use monscope_core::view::inspect::ceph_output::{Command, OutputLine, print};
 use yew::prelude::*;
 
 use crate::page::state::PageHandle;
@@ -32,17 +32,17 @@ pub(super) fn ceph_output(
         <>
             <div class="prompt">
                 <code>{ "$ " }{ command.prefix(&view.name) }{ " " }</code>
-                { select("", lang.say(Phrase::CephCommand), command_names, selected_index.unwrap_or(0), on_select) }
+                { select("", lang.text(Phrase::CephCommand), command_names, selected_index.unwrap_or(0), on_select) }
                 <CopyButton text={output_text} label={Phrase::CephCopy} />
             </div>
             <pre class="printed" tabindex="0">{ for lines.iter().map(render_line) }</pre>
-            <p class="dim">{ lang.say(Phrase::CephNote) }</p>
+            <p class="dim">{ lang.text(Phrase::CephNote) }</p>
         </>
     }
 }
 
-fn render_line(line: &Printed) -> Html {
-    if !line.strong {
+fn render_line(line: &OutputLine) -> Html {
+    if !line.is_highlighted {
         return html! { <>{ &line.text }{ "\n" }</> };
     }
 

@@ -103,11 +103,11 @@ fn CodeView() -> Html {
     html! {
         <div class="panel">
             <div class="code-tools">
-                { select("line", lang.say(Phrase::CodeMonitor), page.full_names(), mon.index(), on_select) }
+                { select("line", lang.text(Phrase::CodeMonitor), page.full_names(), mon.index(), on_select) }
                 <DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} />
                 if can_practice {
                     <button type="button" class="line start-practice" onclick={on_practice}>
-                        { lang.say(Phrase::PracticeTitle) }
+                        { lang.text(Phrase::PracticeTitle) }
                     </button>
                 }
             </div>
@@ -117,7 +117,7 @@ fn CodeView() -> Html {
                 <p class="code-links">
                     if page.parts.has(Panel::Why) {
                         <button type="button" class="text-button" onclick={on_explain}>
-                            { lang.say(Phrase::WhyExplain) }
+                            { lang.text(Phrase::WhyExplain) }
                         </button>
                     }
                     { breakpoint_button(page, event, "text-button") }
@@ -130,5 +130,5 @@ fn CodeView() -> Html {
 
 fn reference_link(page: &PageHandle, branch: Branch) -> Html {
     let onclick = page.on_click(Change::Dialog(Dialog::Reference(branch)));
-    html! { <button type="button" class="text-button" {onclick}>{ page.lang.say(Phrase::WhyReference) }</button> }
+    html! { <button type="button" class="text-button" {onclick}>{ page.lang.text(Phrase::WhyReference) }</button> }
 }

@@ -24,7 +24,7 @@ pub(super) fn explained_event(page: &PageHandle) -> Option<EventId> {
         {
             return Some(selected_event);
         }
-        let latest_event = || player.latest_of_interest().map(|event| event.id);
+        let latest_event = || player.latest_election_event().map(|event| event.id);
         page.run.revision().explained_event.or_else(latest_event)
     })
 }
@@ -76,20 +76,20 @@ pub(super) fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -
     html! {
         <div class="panel why">
             <button type="button" class="line way-back" onclick={on_close.reform(|_| ())}>
-                { icon::BACK.view() }{ page.lang.say(Phrase::EpisodeBack) }
+                { icon::BACK.view() }{ page.lang.text(Phrase::EpisodeBack) }
             </button>
             { back_button(page) }
             <h2 class="what">{ svg::headline(&why.head) }</h2>
             <p class="moment">{ &why.when }</p>
-            if !why.story.is_empty() {
-                <p class="say">{ with_terms(&why.story.text()) }</p>
+            if !why.description.is_empty() {
+                <p class="say">{ with_terms(&why.description.text()) }</p>
             }
             { code_button(page, why.event) }
             { render_causes(page, &why.causes, is_expanded, on_expand, &on_jump) }
             <section class="sect">
                 <h3>
-                    { page.lang.say(Phrase::WhyEffects) }
-                    if effects.is_empty() { <span>{ page.lang.say(Phrase::WhyNoEffects) }</span> }
+                    { page.lang.text(Phrase::WhyEffects) }
+                    if effects.is_empty() { <span>{ page.lang.text(Phrase::WhyNoEffects) }</span> }
                 </h3>
                 <ol class="chain">{ for effects.iter().map(|effect| cause_line(page, effect, &on_jump)) }</ol>
             </section>
@@ -107,7 +107,7 @@ fn code_button(page: &PageHandle, event: EventId) -> Option<Html> {
         page.select_decision(event);
         page.dispatch(Change::Tab(super::code::PANEL.id));
     });
-    let label = page.lang.say(Phrase::CodeShow);
+    let label = page.lang.text(Phrase::CodeShow);
     Some(html! { <button type="button" class="text-button show-code" {onclick}>{ label }</button> })
 }
 
@@ -164,7 +164,7 @@ pub(super) fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class
 
     html! {
         <button type="button" {class} {title} disabled={breakpoint.is_none()} {onclick}>
-            { lang.say(Phrase::WhyStop) }
+            { lang.text(Phrase::WhyStop) }
         </button>
     }
 }
@@ -198,7 +198,7 @@ fn render_causes(
 
     html! {
         <section class="sect">
-            <h3>{ lang.say(Phrase::WhyBecause) }<span>{ count_label }</span></h3>
+            <h3>{ lang.text(Phrase::WhyBecause) }<span>{ count_label }</span></h3>
             <ol class="chain">
                 { for causes[..leading_count].iter().map(render_cause) }
                 if hidden_count > 0 {
@@ -213,7 +213,7 @@ fn render_causes(
 }
 
 fn cause_line(page: &PageHandle, cause: &Cause, on_jump: &Callback<EventId>) -> Html {
-    let class = classes!(cause.missing.then_some("miss"), cause.by_hand.then_some("root"));
+    let class = classes!(cause.missing.then_some("miss"), cause.is_action.then_some("root"));
     let event = cause.event;
     let on_jump = on_jump.clone();
     let onclick = Callback::from(move |_: MouseEvent| on_jump.emit(event));
@@ -228,7 +228,7 @@ fn cause_line(page: &PageHandle, cause: &Cause, on_jump: &Callback<EventId>) -> 
                     <i></i>
                 }
                 <span class="what">
-                    <span>{ &cause.words }</span>
+                    <span>{ &cause.text }</span>
                     if cause.times > 1 {
                         <small>{ Phrase::WhyTimes.with("n", u64::from(cause.times)).text(page.lang) }</small>
                     }

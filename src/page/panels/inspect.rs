@@ -3,7 +3,9 @@
 use monscope_core::mon::{MonId, State};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::inspect::ceph_output::Command;
-use monscope_core::view::inspect::{Before, Belief, Coming, Countdown, Inspect, Known, first, inspect, latest};
+use monscope_core::view::inspect::{
+    Belief, Countdown, FieldRow, FieldSnapshot, Inspect, MessageRow, first, inspect, latest,
+};
 use monscope_core::view::wording::thousandths;
 use yew::prelude::*;
 
@@ -52,12 +54,12 @@ fn InspectView() -> Html {
     let previous_state = {
         let run = page.run.clone();
         use_memo((latest_event, page.run.revision().history), move |(latest_event, _)| {
-            run.with_player(|player| Before::of(player, (*latest_event)?, lang))
+            run.with_player(|player| FieldSnapshot::of(player, (*latest_event)?, lang))
         })
     };
 
     let view = page.run.with_player(|player| inspect(player, mon, (*previous_state).as_ref(), lang));
-    let formats = [(false, lang.say(Phrase::InspectFields)), (true, lang.say(Phrase::InspectCeph))];
+    let formats = [(false, lang.text(Phrase::InspectFields)), (true, lang.text(Phrase::InspectCeph))];
 
     let on_select_format = {
         let selected_command = selected_command.setter();
@@ -72,7 +74,7 @@ fn InspectView() -> Html {
             <div class="who">
                 { monitor_icon(&view) }
                 <div>
-                    { select("name", lang.say(Phrase::InspectMonitor), page.full_names(), mon.index(),
+                    { select("name", lang.text(Phrase::InspectMonitor), page.full_names(), mon.index(),
                         on_select_monitor) }
                     <p>{ svg::line(&view.about) }</p>
                 </div>
@@ -90,7 +92,7 @@ fn InspectView() -> Html {
 /// Renders a small version of the monitor's symbol on the stage.
 fn monitor_icon(view: &Inspect) -> Html {
     let state_class = svg::state_class(view.state);
-    let remaining_permille = view.timers.iter().find_map(|timer| timer.left);
+    let remaining_permille = view.timers.iter().find_map(|timer| timer.remaining);
     html! {
         <svg class={classes!("mon", state_class)} width="56" height="56" viewBox="-28 -28 56 56"
             aria-hidden="true">
@@ -132,7 +134,7 @@ fn fields_view(page: &PageHandle, view: &Inspect) -> Html {
 pub(super) fn section(lang: Lang, title: Phrase, note: &str, content: Html) -> Html {
     html! {
         <section class="sect">
-            <h2>{ lang.say(title) }<span>{ note.to_owned() }</span></h2>
+            <h2>{ lang.text(title) }<span>{ note.to_owned() }</span></h2>
             { content }
         </section>
     }
@@ -149,9 +151,9 @@ fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     let render_row = |belief: &Belief| {
         html! {
             <tr>
-                <th scope="row">{ with_terms(belief.what) }</th>
-                <td>{ &belief.believes }</td>
-                <td>{ svg::line(&belief.truth) }</td>
+                <th scope="row">{ with_terms(belief.label) }</th>
+                <td>{ &belief.believed }</td>
+                <td>{ svg::line(&belief.actual) }</td>
             </tr>
         }
     };
@@ -166,14 +168,14 @@ fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     }
 }
 
-fn field_list(fields: &[Known], title: Phrase, note: Phrase, lang: Lang) -> Html {
-    let render_row = |field: &Known| {
+fn field_list(fields: &[FieldRow], title: Phrase, note: Phrase, lang: Lang) -> Html {
+    let render_row = |field: &FieldRow| {
         html! {
             <div class={field.changed.then_some("new")}>
                 <dt>{ field.name }</dt>
                 <dd>
                     if field.changed {
-                        <i class="fresh" role="img" aria-label={lang.say(Phrase::InspectChanged)}></i>
+                        <i class="fresh" role="img" aria-label={lang.text(Phrase::InspectChanged)}></i>
                     }
                     <span>{ &field.value }</span>
                     if !field.note.is_empty() {
@@ -185,13 +187,13 @@ fn field_list(fields: &[Known], title: Phrase, note: Phrase, lang: Lang) -> Html
     };
 
     let rows = html! { <dl class="known">{ for fields.iter().map(render_row) }</dl> };
-    section(lang, title, lang.say(note), rows)
+    section(lang, title, lang.text(note), rows)
 }
 
 fn timer_list(timers: &[Countdown], lang: Lang) -> Html {
     let render_row = |timer: &Countdown| {
         let bar_width =
-            timer.left.map_or(0, |remaining_permille| u32::from(remaining_permille) * TIMER_BAR_WIDTH_PX / 1_000);
+            timer.remaining.map_or(0, |remaining_permille| u32::from(remaining_permille) * TIMER_BAR_WIDTH_PX / 1_000);
         html! {
             <div>
                 <dt>{ timer.name }</dt>
@@ -200,10 +202,10 @@ fn timer_list(timers: &[Countdown], lang: Lang) -> Html {
                         <rect width={TIMER_BAR_WIDTH_PX.to_string()} height="4" />
                         <rect class="left" width={bar_width.to_string()} height="4" />
                     </svg>
-                    if timer.left.is_some() {
-                        <span>{ &timer.words }</span>
+                    if timer.remaining.is_some() {
+                        <span>{ &timer.text }</span>
                     } else {
-                        <small>{ &timer.words }</small>
+                        <small>{ &timer.text }</small>
                     }
                 </dd>
             </div>
@@ -211,31 +213,31 @@ fn timer_list(timers: &[Countdown], lang: Lang) -> Html {
     };
 
     let rows = html! { <dl class="known">{ for timers.iter().map(render_row) }</dl> };
-    let note = lang.say(Phrase::InspectTimersNote);
+    let note = lang.text(Phrase::InspectTimersNote);
     section(lang, Phrase::InspectTimers, note, rows)
 }
 
 fn message_list(page: &PageHandle, view: &Inspect) -> Html {
     let lang = page.lang;
-    if view.wire.is_empty() {
-        let placeholder = html! { <p class="dim">{ lang.say(Phrase::InspectQuiet) }</p> };
+    if view.messages.is_empty() {
+        let placeholder = html! { <p class="dim">{ lang.text(Phrase::InspectQuiet) }</p> };
         return section(lang, Phrase::InspectWire, "", placeholder);
     }
 
-    let render_row = |message: &Coming| {
+    let render_row = |message: &MessageRow| {
         html! {
             <li>
                 { svg::glyph(message.icon, "14") }
-                <span>{ &message.words }</span>
+                <span>{ &message.text }</span>
                 <span class="due">{ &message.due }</span>
             </li>
         }
     };
 
-    let hidden_count = view.wire.len().saturating_sub(MAX_LISTED_MESSAGES);
+    let hidden_count = view.messages.len().saturating_sub(MAX_LISTED_MESSAGES);
     let rows = html! {
         <ul class="coming">
-            { for view.wire.iter().take(MAX_LISTED_MESSAGES).map(render_row) }
+            { for view.messages.iter().take(MAX_LISTED_MESSAGES).map(render_row) }
             if hidden_count > 0 {
                 <li><span></span><span class="dim">
                     { Phrase::WhyMore.with("n", hidden_count as u64).text(lang) }
@@ -243,5 +245,5 @@ fn message_list(page: &PageHandle, view: &Inspect) -> Html {
             }
         </ul>
     };
-    section(lang, Phrase::InspectWire, &view.wire_count, rows)
+    section(lang, Phrase::InspectWire, &view.message_count, rows)
 }

@@ -43,7 +43,7 @@ impl LogCache {
     /// Appends new events, or rebuilds the log if the run or the filter has changed.
     fn update(&mut self, run: &RunHandle, filter: &Filter) {
         run.with_player(|player| {
-            let version = (run.revision().loads, player.forks());
+            let version = (run.revision().loads, player.fork_count());
             if self.version != version || self.log.filter() != filter {
                 let log = Log::new(filter.clone());
                 *self = Self { log, version };
@@ -89,7 +89,7 @@ fn LogView() -> Html {
     use_scroll_position(&list, &viewport, past_row_count, row_count, *follow_state);
 
     let lang = page.lang;
-    let follow_options = [(true, lang.say(Phrase::LogFollow)), (false, lang.say(Phrase::LogHold))];
+    let follow_options = [(true, lang.text(Phrase::LogFollow)), (false, lang.text(Phrase::LogHold))];
     let cursor = keyboard_cursor.unwrap_or_else(|| default_cursor(rows, page.selected_event, past_row_count));
     let has_chosen_row = page.selected_event.is_some() || keyboard_cursor.is_some();
     let cursor_event = match rows.get(cursor) {
@@ -126,10 +126,10 @@ fn LogView() -> Html {
                 onclick={on_click(&on_select)} onkeydown={on_key(rows, cursor, &keyboard_cursor, &list, &on_select)}
                 onwheel={on_user_scroll.reform(|event: WheelEvent| event.delta_y() < 0.0)}
                 ontouchmove={on_user_scroll.reform(|_: TouchEvent| true)}
-                tabindex="0" role="listbox" aria-label={lang.say(Phrase::LogTitle)}
+                tabindex="0" role="listbox" aria-label={lang.text(Phrase::LogTitle)}
                 aria-activedescendant={rendered.contains(&cursor).then(|| row_id(cursor))}>
                 if row_count == 0 {
-                    <p class="dim">{ lang.say(empty_message(&cache.log)) }</p>
+                    <p class="dim">{ lang.text(empty_message(&cache.log)) }</p>
                 }
                 { spacer("above", rendered.start) }
                 <ol role="presentation">{ visible_rows }</ol>
@@ -208,7 +208,7 @@ impl RowView<'_> {
             LogRow::Earlier(_) => html! {
                 <li key={index} class={classes!("quiet", cursor_class)} role="option" id={row_id(index)}
                     data-event={row.event().map(|event| event.get().to_string())}>
-                    <span>{ lang.say(Phrase::LogEarlier) }</span>
+                    <span>{ lang.text(Phrase::LogEarlier) }</span>
                 </li>
             },
             LogRow::Event(_) => {
@@ -362,7 +362,7 @@ fn spacer(class: &'static str, row_count: usize) -> Html {
 /// Renders the filters for event kind, monitor and branch.
 fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
     let lang = page.lang;
-    let kind_labels = Kinds::ALL.map(|kinds| lang.say(kinds.phrase()).to_owned());
+    let kind_labels = Kinds::ALL.map(|kinds| lang.text(kinds.phrase()).to_owned());
     let kind_index = Kinds::ALL.iter().position(|kinds| *kinds == filter.kinds);
     let on_kind = on_filter_select(filter, |filter, index| {
         filter.kinds = Kinds::ALL.get(index).copied().unwrap_or_default();
@@ -376,7 +376,7 @@ fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
         filter.mon = index.checked_sub(1).map(|mon| MonId(mon as u8));
     });
 
-    let branch_label = lang.say(Phrase::LogBranch);
+    let branch_label = lang.text(Phrase::LogBranch);
     let on_branch_input = {
         let filter = filter.clone();
         Callback::from(move |event: InputEvent| {
@@ -389,7 +389,7 @@ fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
 
     let chip_classes = |is_active: bool| classes!("chip", is_active.then_some("act"));
     let dropdown = |name: Phrase, options: Vec<String>, selected_index: usize, on_select| {
-        select(chip_classes(selected_index > 0), lang.say(name), options, selected_index, on_select)
+        select(chip_classes(selected_index > 0), lang.text(name), options, selected_index, on_select)
     };
     html! {
         <div class="filters">
@@ -414,7 +414,7 @@ fn on_filter_select(filter: &UseStateHandle<Filter>, change: fn(&mut Filter, usi
 
 fn log_row(index: usize, line: &LogLine, is_selected: bool, extra_classes: Classes) -> Html {
     let dot_class = line.mon.as_ref().and_then(|(_, state)| state.map(svg::state_class));
-    let user_class = line.by_hand.then_some("user");
+    let user_class = line.is_action.then_some("user");
     let selected_class = is_selected.then_some("sel");
 
     html! {
@@ -430,7 +430,7 @@ fn log_row(index: usize, line: &LogLine, is_selected: bool, extra_classes: Class
             } else {
                 <i></i>
             }
-            <span class="said">{ svg::line(&line.words) }</span>
+            <span class="said">{ svg::line(&line.text) }</span>
         </li>
     }
 }

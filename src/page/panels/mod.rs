@@ -85,20 +85,20 @@ pub(super) fn Panels(&PanelsProps { in_story }: &PanelsProps) -> Html {
                 class={is_selected.then_some("on")} aria-selected={is_selected.to_string()}
                 aria-keyshortcuts={shortcut_key} aria-expanded={is_closed.then_some("false")}
                 tabindex={if is_selected { "0" } else { "-1" }} onclick={page.on_click(Change::Tab(id))}>
-                { page.lang.say(title) }</button>
+                { page.lang.text(title) }</button>
         }
     };
 
     html! {
         <aside>
             <div class={classes!("tabs", is_closed.then_some("closed"))} part="tabs">
-                <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)}
+                <div role="tablist" aria-label={page.lang.text(Phrase::TabsLabel)}
                     onkeydown={Callback::from(on_tab_list_key)}>
                     { for panels.iter().copied().map(render_tab) }
                 </div>
                 if has_collapse_button {
                     <span class="fold">
-                        { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse),
+                        { icon_button(icon::CROSS, page.lang.text(Phrase::PanelCollapse),
                             page.on_click(Change::CollapseWhy)) }
                     </span>
                 }
@@ -149,7 +149,7 @@ pub(super) fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html 
     };
     html! {
         <p class="inspected-run">
-            <span class="choice" role="group" aria-label={page.lang.say(Phrase::CompareInspected)}>
+            <span class="choice" role="group" aria-label={page.lang.text(Phrase::CompareInspected)}>
                 { render_button(PageHandle::new(&page.run.first(), &page.ui)) }{ render_button(second_page) }
             </span>
         </p>

@@ -2,7 +2,7 @@
 
 use monscope_core::mon::Time;
 use monscope_core::text::Phrase;
-use monscope_core::view::{Proof, Told};
+use monscope_core::view::{EventRow, QuotedLine};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -47,13 +47,15 @@ pub(crate) fn RecordedLog() -> Html {
             if let Some(mon) = page.selected.and_then(|id| scene.mon(id)) {
                 <p class="log-filter">
                     <span>{ Phrase::RecordedOnly.with("mon", &mon.name).text(lang) }</span>
-                    <button type="button" class="line" onclick={clear_filter}>{ lang.say(Phrase::RecordedAll) }</button>
+                    <button type="button" class="line" onclick={clear_filter}>
+                        { lang.text(Phrase::RecordedAll) }
+                    </button>
                 </p>
             }
             if rows.is_empty() {
-                <p>{ lang.say(Phrase::RecordedNoEvents) }</p>
+                <p>{ lang.text(Phrase::RecordedNoEvents) }</p>
             }
-            <ol ref={list} tabindex="-1" aria-label={lang.say(Phrase::RecordedEvents)}>
+            <ol ref={list} tabindex="-1" aria-label={lang.text(Phrase::RecordedEvents)}>
                 { for event_rows(page, &rows, current_index) }
             </ol>
         </div>
@@ -74,7 +76,7 @@ fn reveal_current_row(list: &NodeRef) {
     list.set_scroll_top(list.scroll_top() + offset as i32);
 }
 
-fn event_rows(page: &PageHandle, events: &[Told], current_index: Option<usize>) -> impl Iterator<Item = Html> {
+fn event_rows(page: &PageHandle, events: &[EventRow], current_index: Option<usize>) -> impl Iterator<Item = Html> {
     let mut previous_at_ms = None;
     let mut position_in_ms = 0;
     events.iter().enumerate().map(move |(index, event)| {
@@ -87,27 +89,27 @@ fn event_rows(page: &PageHandle, events: &[Told], current_index: Option<usize>) 
     })
 }
 
-fn event_row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> Html {
+fn event_row(page: &PageHandle, event: &EventRow, key: String, is_current: bool) -> Html {
     let lang = page.lang;
     // Seek to the end of the millisecond, so that the event has already happened.
     let at = Time(event.at_ms * 1_000 + 999);
     let render_cause = |cause: &String| {
         html! { <p class="cause">{ with_code(&Phrase::RecordedCause.with("what", cause).text(lang)) }</p> }
     };
-    let render_log_line = |Proof { file, number, text }: &Proof| {
+    let render_log_line = |QuotedLine { file, number, text }: &QuotedLine| {
         html! { <p><span>{ format!("{file}:{number}") }</span>{ " " }<code>{ text.clone() }</code></p> }
     };
     let count_phrase = if event.lines.len() == 1 { Phrase::RecordedLine } else { Phrase::RecordedLines };
 
     html! {
         <li {key} aria-current={is_current.then_some("time")}>
-            { provenance_mark(event.known, Some(lang.say(event.known.phrase()))) }
+            { provenance_mark(event.level, Some(lang.text(event.level.phrase()))) }
             <button type="button" onclick={page.callback(move |page, _| page.run.go_to(at))}>
                 { event.clock.clone() }
             </button>
             <div>
                 <p>{ with_code(&event.text) }</p>
-                { for event.because.iter().map(render_cause) }
+                { for event.causes.iter().map(render_cause) }
                 if !event.lines.is_empty() {
                     <details>
                         <summary>{ count_phrase.with("count", event.lines.len() as u64).text(lang) }</summary>

@@ -30,8 +30,8 @@ pub(crate) fn ReferenceDialog(props: &ReferenceProps) -> Html {
     let section = chapter.map(|sections| sections?.into_iter().nth(section_index));
     let explanation = match &section {
         Some(Some(section)) => section_view(page, section),
-        Some(None) => html! { <p role="alert">{ lang.say(Phrase::ManualUnavailable) }</p> },
-        None => html! { <p role="status">{ lang.say(Phrase::ManualLoading) }</p> },
+        Some(None) => html! { <p role="alert">{ lang.text(Phrase::ManualUnavailable) }</p> },
+        None => html! { <p role="status">{ lang.text(Phrase::ManualLoading) }</p> },
     };
     let has_rule_off = page.run.with_player(|player| !player.scenario().rules_off.is_empty());
     let procedures = procedures_starting_with(current_branch.procedure());
@@ -41,15 +41,15 @@ pub(crate) fn ReferenceDialog(props: &ReferenceProps) -> Html {
             <dl>{ branch_entry(current_branch, Some("here"), lang) }</dl>
             { listing_view(page, current_branch) }
             if has_rule_off {
-                <p>{ lang.say(Phrase::ReferenceDescribesCeph) }</p>
+                <p>{ lang.text(Phrase::ReferenceDescribesCeph) }</p>
             }
             <div class="manual">{ explanation }</div>
-            <h3>{ lang.say(Phrase::ReferenceTitle) }</h3>
-            <p>{ lang.say(Phrase::ReferenceHint) }</p>
+            <h3>{ lang.text(Phrase::ReferenceTitle) }</h3>
+            <p>{ lang.text(Phrase::ReferenceHint) }</p>
             { for procedures.iter().map(|procedure| procedure_section(*procedure, lang)) }
         </div>
     };
-    html! { <Modal title={lang.say(Phrase::ManualTitle)} is_sticky=false>{ children }</Modal> }
+    html! { <Modal title={lang.text(Phrase::ManualTitle)} is_sticky=false>{ children }</Modal> }
 }
 
 /// Lists every procedure once, with `first` at the front.
@@ -89,7 +89,7 @@ fn listing_view(page: &PageHandle, branch: Branch) -> Option<Html> {
     Some(html! {
         <>
             <p class="call-stack">
-                <b>{ &function.signature }</b><small>{ page.lang.say(Phrase::CodePseudocode) }</small>
+                <b>{ &function.signature }</b><small>{ page.lang.text(Phrase::CodePseudocode) }</small>
             </p>
             <Listing {function} lang={page.lang} />
         </>
@@ -108,7 +108,7 @@ fn section_view(page: &PageHandle, section: &Section) -> Html {
         <>
             <h3>{ with_code(&section.title) }</h3>
             { render_blocks(&section.blocks) }
-            <button type="button" class="line" {onclick}>{ page.lang.say(Phrase::ManualExample) }</button>
+            <button type="button" class="line" {onclick}>{ page.lang.text(Phrase::ManualExample) }</button>
         </>
     }
 }

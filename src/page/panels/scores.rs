@@ -24,14 +24,14 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
             <thead><tr><td></td>{ for column_headings }</tr></thead>
             <tbody>
                 { for scores.cells.iter().enumerate().map(render_row) }
-                { total_row(lang.say(Phrase::InspectTotal), &scores.live, has_labels) }
+                { total_row(lang.text(Phrase::InspectTotal), &scores.live, has_labels) }
                 if !scores.frozen.is_empty() {
-                    { total_row(lang.say(Phrase::InspectFrozen), &scores.frozen, has_labels) }
+                    { total_row(lang.text(Phrase::InspectFrozen), &scores.frozen, has_labels) }
                 }
             </tbody>
         </table>
     };
-    section(lang, Phrase::InspectScores, lang.say(Phrase::InspectScoresNote), table)
+    section(lang, Phrase::InspectScores, lang.text(Phrase::InspectScoresNote), table)
 }
 
 /// Renders the score that the monitor in row `from` reports for the peer in column `to`.

@@ -69,7 +69,7 @@ fn WhyView() -> Html {
         return html! { <EventDetails on_close={on_follow_events(false)} /> };
     }
     let Some(EpisodeText { start, title, steps, conclusion }) = &current else {
-        return html! { <div class="panel why"><p class="dim">{ page.lang.say(Phrase::WhyNothing) }</p></div> };
+        return html! { <div class="panel why"><p class="dim">{ page.lang.text(Phrase::WhyNothing) }</p></div> };
     };
 
     let episodes_after_startup = episodes.iter().filter(|episode| episode.start > Time::ZERO);
@@ -84,8 +84,8 @@ fn WhyView() -> Html {
             <div class="panel why episodes" ref={root}>
                 { for episodes_after_startup.map(|episode| earlier_episode(page, episode)) }
                 if is_untouched {
-                    <h2>{ translatable(page.lang.say(Phrase::EpisodeInviteTitle)) }</h2>
-                    <p class="answer">{ translatable(page.lang.say(Phrase::EpisodeInvite)) }</p>
+                    <h2>{ translatable(page.lang.text(Phrase::EpisodeInviteTitle)) }</h2>
+                    <p class="answer">{ translatable(page.lang.text(Phrase::EpisodeInvite)) }</p>
                 } else {
                     <h2>{ translatable(title) }</h2>
                     <ol class="episode-steps">
@@ -97,7 +97,7 @@ fn WhyView() -> Html {
                 }
                 if !page.run.is_playing() {
                     <button type="button" class="text-button" onclick={on_follow_events(true).reform(|_| ())}>
-                        { page.lang.say(Phrase::EpisodeLatestEvent) }
+                        { page.lang.text(Phrase::EpisodeLatestEvent) }
                     </button>
                 }
             </div>
@@ -179,14 +179,14 @@ fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
                 { translatable(svg::line(&step.text)) }
             </button>
             if lists_votes {
-                <div role="group" aria-label={page.lang.say(Phrase::VotesLabel)}>
+                <div role="group" aria-label={page.lang.text(Phrase::VotesLabel)}>
                     { vote_buttons(page, &step.votes, false) }
                 </div>
             }
             if is_latest {
                 <button type="button" class="text-button"
                     onclick={page.on_single_click(move |page| select_event(page, event))}>
-                    { page.lang.say(Phrase::EpisodeDetails) }
+                    { page.lang.text(Phrase::EpisodeDetails) }
                 </button>
             }
         </li>
@@ -230,13 +230,13 @@ pub(crate) fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, rep
             <p class="answer">{ prose::with_terms(&conclusion.summary) }</p>
             <p>{ translatable(&conclusion.explanation) }</p>
             if let Some(warning) = netsplit_warning { <p>{ translatable(svg::line(&warning)) }</p> }
-            if repair.is_some() { <p class="dim">{ lang.say(Phrase::EpisodeRepair) }</p> }
+            if repair.is_some() { <p class="dim">{ lang.text(Phrase::EpisodeRepair) }</p> }
             <div>
                 if let Some(label) = repair {
                     <button type="button" class="solid" onclick={with_stage_in_view(on_repair)}>{ label }</button>
                 }
                 if let Some(onclick) = on_replay {
-                    <button type="button" class="line" {onclick}>{ lang.say(Phrase::EpisodeReplay) }</button>
+                    <button type="button" class="line" {onclick}>{ lang.text(Phrase::EpisodeReplay) }</button>
                 }
             </div>
         </div>

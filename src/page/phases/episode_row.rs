@@ -34,7 +34,7 @@ pub(crate) fn EpisodeRow() -> Html {
     html! {
         // A lone "Start" would look like the button that starts the run.
         <div class="episode-row" ref={root} role="group" hidden={chips.len() < 2}
-            aria-label={lang.say(Phrase::EpisodesLabel)}>
+            aria-label={lang.text(Phrase::EpisodesLabel)}>
             { for chips.iter().map(button) }
         </div>
     }

@@ -34,7 +34,7 @@ pub(super) fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let lang = *lang;
     let line = use_run_at(UpdateRate::ClusterRedraw, run, move |run| current_caption(run, lang));
     html! {
-        <div class="phase-sentence" role="note" aria-label={lang.say(Phrase::PhasesSentence)}>
+        <div class="phase-sentence" role="note" aria-label={lang.text(Phrase::PhasesSentence)}>
             { translatable(svg::line(&line)) }
         </div>
     }
@@ -55,7 +55,7 @@ pub(super) fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
 
     let render_segment = |(index, &segment): (usize, &PhaseSegment)| phase_button(run, &bar, index, segment, *lang);
     html! {
-        <div class="phase-bar" ref={root} role="group" aria-label={lang.say(Phrase::PhasesLabel)}>
+        <div class="phase-bar" ref={root} role="group" aria-label={lang.text(Phrase::PhasesLabel)}>
             { for bar.segments.iter().enumerate().map(render_segment) }
         </div>
     }

@@ -99,7 +99,7 @@ pub(super) fn SequenceDiagram(props: &SequenceProps) -> Html {
     html! {
         <div class="sequence" ref={node}>
             if sequence.is_empty() {
-                <p class="dim">{ lang.say(Phrase::SequenceEmpty) }</p>
+                <p class="dim">{ lang.text(Phrase::SequenceEmpty) }</p>
             } else {
                 <div class="sequence-header">
                     { drawing.header.clone() }
@@ -109,7 +109,7 @@ pub(super) fn SequenceDiagram(props: &SequenceProps) -> Html {
                     { drawing.body.clone() }
                     { render_highlight(&drawing.body_view_box) }
                     <svg class="sequence-rows" viewBox={drawing.body_view_box.clone()} role="group"
-                        aria-label={lang.say(Phrase::SequenceRows)}>
+                        aria-label={lang.text(Phrase::SequenceRows)}>
                         { for row_areas.iter().enumerate().map(row_rect) }</svg>
                 </div>
                 { for drawing.layout.footnotes.iter().map(|note| html! { <p class="sequence-note">{ note }</p> }) }

@@ -89,7 +89,7 @@ impl AnnouncerState {
 fn is_note_in_column(run: &RunHandle, is_playing: bool) -> bool {
     // A story's note stays in the column while it plays toward the next one. A lesson's note does not.
     let plays_note = |lesson: &Lesson, player: &Player| {
-        lesson.is_looping() || (is_playing && player.scenario().asks.is_empty() && lesson.is_between_steps(player))
+        lesson.is_looping() || (is_playing && player.scenario().questions.is_empty() && lesson.is_between_steps(player))
     };
     let story = run.story();
     story.is_followed() && (story.step_time() == Some(run.now()) || story.with_lesson(plays_note))

@@ -83,7 +83,7 @@ impl Canvas {
 }
 
 fn set_palette(painter: &Painter, palette: &Palette) {
-    let colors = palette.colours.iter().map(JsValue::from);
+    let colors = palette.colors.iter().map(JsValue::from);
     painter.dress(colors.collect(), &palette.font);
 }
 
@@ -129,7 +129,7 @@ pub(crate) fn read_palette(element: &Element) -> Option<Palette> {
         let _ = probe_element.style().set_property("color", &value);
         read_property("color")
     });
-    let palette = Palette { colours: colors.to_vec(), font: read_property("font-family") };
+    let palette = Palette { colors: colors.to_vec(), font: read_property("font-family") };
 
     probe_element.remove();
     Some(palette)

@@ -2,7 +2,7 @@
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::text::{Phrase, Said};
+use monscope_core::text::{LocalizedText, Phrase};
 use monscope_core::view::comparison::{ComparisonSummary, RunResult};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, ShadowRoot};
@@ -111,8 +111,8 @@ fn outcomes_view(first: &PageHandle, second: &PageHandle) -> Html {
     html! {
         <>
             <h1>{ sentence }</h1>
-            <table aria-label={lang.say(Phrase::CompareTable)}>
-                <thead><tr>{ for headings.map(|head| html! { <th scope="col">{ lang.say(head) }</th> }) }</tr></thead>
+            <table aria-label={lang.text(Phrase::CompareTable)}>
+                <thead><tr>{ for headings.map(|head| html! { <th scope="col">{ lang.text(head) }</th> }) }</tr></thead>
                 <tbody>{ for rows.map(render_row) }</tbody>
             </table>
         </>
@@ -120,7 +120,7 @@ fn outcomes_view(first: &PageHandle, second: &PageHandle) -> Html {
 }
 
 /// Returns a sentence about the run's latest conflicting commit, if it has one.
-pub(crate) fn conflict(page: &PageHandle) -> Option<Said> {
+pub(crate) fn conflict(page: &PageHandle) -> Option<LocalizedText> {
     page.run.scene().annotations.conflict()
 }
 

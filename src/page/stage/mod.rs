@@ -291,12 +291,12 @@ fn move_tooltip(ring: &Ring, message_id: u32) {
 
 /// Renders the tooltip that describes the hovered message and its arrival.
 fn message_tooltip(hovered_message: Option<u32>, run: &RunHandle, ring: &Ring, lang: Lang) -> Html {
-    let description = hovered_message.and_then(|id| run.with_player(|player| flight::told(player, id, lang)));
+    let description = hovered_message.and_then(|id| run.with_player(|player| flight::details(player, id, lang)));
     let message = hovered_message.and_then(|id| ring.message(id));
     let (Some(description), Some(message)) = (description, message) else {
         return Html::default();
     };
 
-    let children = html! { <><p>{ line(&description.what) }</p><p>{ description.lands }</p></> };
+    let children = html! { <><p>{ line(&description.description) }</p><p>{ description.arrival }</p></> };
     html! { <Tooltip anchor={(message.x, message.y, TOOLTIP_GAP_PX)}>{ children }</Tooltip> }
 }

@@ -51,7 +51,7 @@ pub(super) fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     html! {
         <div class="partition" ref={container} {onpointerdown}>
             <button type="button" class="heal" onclick={on_heal}>
-                <span>{ page.lang.say(Phrase::HealPartition) }</span>
+                <span>{ page.lang.text(Phrase::HealPartition) }</span>
             </button>
             <>{ for controls.sides.iter().map(side_button) }</>
         </div>

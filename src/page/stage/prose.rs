@@ -134,12 +134,14 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
 
     let example_button = gallery::find(term.scenario).map(|entry| {
         let open_example = page.callback(move |page, _: MouseEvent| page.open_built_in(entry));
+        let title = page.lang.translate_built_in(entry.headline());
         html! {
             <button type="button" class="quiet" tabindex="-1" onclick={open_example}>
-                { Phrase::TermOpenStory.with("title", page.lang.told(entry.headline())).text(page.lang) }</button>
+                { Phrase::TermOpenStory.with("title", title).text(page.lang) }
+            </button>
         }
     });
-    let definition = term.means(page.lang);
+    let definition = term.definition(page.lang);
 
     html! {
         <span class="term" onmouseover={on_open.reform(|_| ())} onfocusin={on_open.reform(|_| ())}>

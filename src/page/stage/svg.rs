@@ -1,7 +1,7 @@
 //! Renders styled text, message icons, and the icons for observed, inferred and unknown facts as yew nodes.
 
 use monscope_core::mon::State;
-use monscope_core::view::Known;
+use monscope_core::view::EvidenceLevel;
 use monscope_core::view::draw::glyph::{Glyph, Paint};
 use monscope_core::view::why::Head;
 use monscope_core::view::wording::{Line, Role, Run};
@@ -60,11 +60,11 @@ pub(crate) const fn state_class(state: State) -> &'static str {
 
 /// Renders the icon for observed, inferred or unknown. Without a `label` it is hidden from screen readers, so adjacent
 /// text must give its meaning.
-pub(crate) fn provenance_mark(provenance: Known, label: Option<&'static str>) -> Html {
+pub(crate) fn provenance_mark(provenance: EvidenceLevel, label: Option<&'static str>) -> Html {
     let class = match provenance {
-        Known::InLog => "observed",
-        Known::Concluded => "inferred",
-        Known::Unknown => "unknown",
+        EvidenceLevel::Observed => "observed",
+        EvidenceLevel::Inferred => "inferred",
+        EvidenceLevel::Unknown => "unknown",
     };
     html! {
         <span class={classes!("known-mark", class)} role={label.map(|_| "img")} aria-label={label} title={label}

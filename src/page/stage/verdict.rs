@@ -43,7 +43,7 @@ fn Headline() -> Html {
     let is_unstyled = verdict.headline.0.iter().all(|run| run.role == Role::Plain);
     // Definitions go in an attribute, so that screen readers do not read them as part of the headline.
     let term_span = |word: &str| {
-        let meaning = Term::of(word).map(|term| term.means(lang));
+        let meaning = Term::of(word).map(|term| term.definition(lang));
         html! { <><span data-meaning={meaning}>{ word.to_owned() }</span>{ " " }</> }
     };
 

@@ -4,7 +4,7 @@ use monscope_core::mon::{MonId, State, Time};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::sim::{Action, How};
-use monscope_core::text::{Phrase, Said};
+use monscope_core::text::{LocalizedText, Phrase};
 use monscope_core::view::caption::title;
 use monscope_core::view::menu;
 use monscope_core::view::practice::Practice;
@@ -37,14 +37,14 @@ impl PageHandle {
         }
     }
 
-    fn try_apply(&self, action: Action) -> Result<(), Said> {
+    fn try_apply(&self, action: Action) -> Result<(), LocalizedText> {
         // In a comparison, actions go through the first run, so map the action's monitor ids to that run's ids.
         let now = self.run.now();
         let is_second_run = self.run.is_second();
         let mapped_action = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second_run));
         let action = mapped_action.unwrap_or(Ok(action))?;
 
-        self.run.first().story().apply_from_controls(action).map_err(Said::from)
+        self.run.first().story().apply_from_controls(action).map_err(LocalizedText::from)
     }
 
     /// Undoes the user's last action. If this run has none, restores the previous run.
@@ -54,7 +54,7 @@ impl PageHandle {
             return;
         }
 
-        let has_user_actions = self.run.with_player(|player| player.last_by_user().is_some());
+        let has_user_actions = self.run.with_player(|player| player.last_user_action().is_some());
         if !has_user_actions && self.run.restore_previous() {
             self.dispatch(Change::RunLoaded);
             return;
@@ -72,7 +72,7 @@ impl PageHandle {
     pub(crate) fn last_action(&self) -> Option<Action> {
         let step = match self.with_draft(|draft| draft.last_action().cloned()) {
             Some(draft_step) => draft_step,
-            None => self.run.with_player(|player| player.last_by_user().cloned()),
+            None => self.run.with_player(|player| player.last_user_action().cloned()),
         };
         step.map(|step| step.action)
     }
@@ -179,7 +179,7 @@ impl PageHandle {
     pub(crate) fn start_practice(&self, mon: Option<MonId>, from: Time) {
         if self.run.is_second() {
             // Only the first run of a comparison can pause between two events.
-            self.open_practice(self.run.with_player(|player| player.as_made()), mon, from);
+            self.open_practice(self.run.with_player(|player| player.replay_scenario()), mon, from);
             return;
         }
 

@@ -28,10 +28,10 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
     match &position.phase {
         Phase::Note if position.is_in_transition => render_transition(page),
         Phase::Note => render_note(page, position),
-        Phase::Question(ask_index) => render_question(page, *ask_index, Choices::Open),
-        Phase::Answered(ask_index) => render_answered_question(page, position, *ask_index),
-        Phase::Task(ask_index, status) => render_task(page, *ask_index, status),
-        Phase::Left => render_departure(page),
+        Phase::Question(question_index) => render_question(page, *question_index, Choices::Open),
+        Phase::Answered(question_index) => render_answered_question(page, position, *question_index),
+        Phase::Task(question_index, status) => render_task(page, *question_index, status),
+        Phase::OffScript => render_departure(page),
     }
 }
 
@@ -43,9 +43,9 @@ fn render_departure(page: &PageHandle) -> Html {
 
     html! {
         <p>
-            { translatable(page.lang.say(explanation)) }
+            { translatable(page.lang.text(explanation)) }
             if hides_second_run {
-                { " " }{ translatable(page.lang.say(Phrase::StoryComparisonOnHold)) }
+                { " " }{ translatable(page.lang.text(Phrase::StoryComparisonOnHold)) }
             }
         </p>
     }
@@ -87,9 +87,10 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
     let answered_questions = &position.screen.answers;
     let (verdicts, other_explanations) = match answered_questions[..] {
         // The notes of the built-in lessons name their subject, and leave no room for the question.
-        [ask_index] if built_in_src(page).is_some() => render_verdict(page, ask_index),
+        [question_index] if built_in_src(page).is_some() => render_verdict(page, question_index),
         _ => {
-            let verdicts = answered_questions.iter().map(|ask_index| earlier_question_with_verdict(page, *ask_index));
+            let verdicts =
+                answered_questions.iter().map(|question_index| earlier_question_with_verdict(page, *question_index));
             (verdicts.collect(), Html::default())
         }
     };
@@ -98,14 +99,14 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
     html! {
         <>
             if is_takeaway {
-                <p class="story-label">{ page.lang.say(Phrase::LessonTakeaway) }</p>
+                <p class="story-label">{ page.lang.text(Phrase::LessonTakeaway) }</p>
             }
             { verdicts }
             <p class={classes!("note", is_past.then_some("past"))}>{ prose::view(page, &text) }</p>
             if !answered_questions.is_empty() {
                 <div class="follow-up">
                     <button type="button" class="text-button" onclick={command_callback(page, Command::Replay)}>
-                        { page.lang.say(Phrase::LessonReplay) }
+                        { page.lang.text(Phrase::LessonReplay) }
                     </button>
                     { other_explanations }
                 </div>
@@ -155,20 +156,20 @@ fn heading_tag(page: &PageHandle) -> &'static str {
     if page.run.story().is_question_open() { "h1" } else { "h2" }
 }
 
-fn question_heading(page: &PageHandle, ask_index: usize) -> Html {
-    let text = page.run.with_player(|player| player.scenario().question_in(ask_index, page.lang).to_owned());
+fn question_heading(page: &PageHandle, question_index: usize) -> Html {
+    let text = page.run.with_player(|player| player.scenario().question_in(question_index, page.lang).to_owned());
     html! { <@{heading_tag(page)} class="question" tabindex="-1">{ prose::view(page, &text) }</@> }
 }
 
-fn render_question(page: &PageHandle, ask_index: usize, choices: Choices) -> Html {
+fn render_question(page: &PageHandle, question_index: usize, choices: Choices) -> Html {
     let is_open = choices == Choices::Open;
-    let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask_index, page.lang));
+    let labels = page.run.with_player(|player| answer_labels(player.scenario(), question_index, page.lang));
     let are_answers_short =
         labels.iter().all(|label| label.range.is_some() || label.text.len() <= MAX_SHORT_ANSWER_BYTES);
     let has_hint = is_open && !page.is_presenting && labels.iter().any(|label| label.monitor.is_some());
 
     let scene = page.run.scene();
-    let chosen = page.run.story().with_lesson(|lesson, _| lesson.chosen(ask_index));
+    let chosen = page.run.story().with_lesson(|lesson, _| lesson.chosen(question_index));
     let render_answer = |(index, label): (usize, &AnswerLabel)| {
         // In presenter mode, the choice's letter takes the place of the rank.
         let rank = match label.monitor {
@@ -178,7 +179,7 @@ fn render_question(page: &PageHandle, ask_index: usize, choices: Choices) -> Htm
         let onclick = is_open.then(|| command_callback(page, Command::Answer(index)));
         html! {
             // Keyed, so that the focus does not stay on an answer when the next question follows at once.
-            <li key={format!("{ask_index}.{index}")} aria-current={(chosen == Some(index)).then_some("true")}>
+            <li key={format!("{question_index}.{index}")} aria-current={(chosen == Some(index)).then_some("true")}>
                 { answer_button(&label.text, rank, onclick) }
             </li>
         }
@@ -189,9 +190,9 @@ fn render_question(page: &PageHandle, ask_index: usize, choices: Choices) -> Htm
             if let Some(text) = note_text(page) {
                 <p class="lead">{ prose::view(page, &text) }</p>
             }
-            { question_heading(page, ask_index) }
+            { question_heading(page, question_index) }
             if has_hint {
-                <p class="story-hint">{ translatable(page.lang.say(Phrase::QuestionPickMonitor)) }</p>
+                <p class="story-hint">{ translatable(page.lang.text(Phrase::QuestionPickMonitor)) }</p>
             }
             <ul class={classes!("answers", are_answers_short.then_some("short"))}>
                 { for labels.iter().enumerate().map(render_answer) }
@@ -211,13 +212,13 @@ pub(super) fn answer_button(text: &str, rank: Option<Rank>, onclick: Option<Call
     }
 }
 
-fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_index: usize) -> Html {
+fn render_answered_question(page: &PageHandle, position: &StoryPosition, question_index: usize) -> Html {
     let due_questions = page.run.story().with_lesson(Lesson::due_questions);
     if !due_questions.is_empty() {
         // No note follows, so the verdict is shown at once.
         // The latest comes first, so that a long quiz does not push it out of view.
         let verdicts = due_questions.iter().rev().map(|&index| {
-            if index == ask_index {
+            if index == question_index {
                 question_with_verdict(page, index, question_heading(page, index))
             } else {
                 earlier_question_with_verdict(page, index)
@@ -227,12 +228,12 @@ fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_ind
     }
 
     if !position.is_advancing && !position.is_in_transition {
-        return render_question(page, ask_index, Choices::Locked);
+        return render_question(page, question_index, Choices::Locked);
     }
 
     let status = page.run.story().with_lesson(|lesson, player| {
-        let labels = answer_labels(player.scenario(), ask_index, page.lang);
-        match lesson.chosen(ask_index) {
+        let labels = answer_labels(player.scenario(), question_index, page.lang);
+        match lesson.chosen(question_index) {
             Some(answer_index) => Phrase::QuestionAnswered.with("answer", &labels[answer_index].text),
             None => Phrase::QuestionWatch.into(),
         }
@@ -240,24 +241,30 @@ fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_ind
     html! { <><p>{ translatable(with_code(&status.text(page.lang))) }</p>{ render_transition(page) }</> }
 }
 
-fn earlier_question_with_verdict(page: &PageHandle, ask_index: usize) -> Html {
-    let text = page.run.with_player(|player| with_code(player.scenario().question_in(ask_index, page.lang)));
-    question_with_verdict(page, ask_index, html! { <p>{ translatable(text) }</p> })
+fn earlier_question_with_verdict(page: &PageHandle, question_index: usize) -> Html {
+    let text = page.run.with_player(|player| with_code(player.scenario().question_in(question_index, page.lang)));
+    question_with_verdict(page, question_index, html! { <p>{ translatable(text) }</p> })
 }
 
-fn question_with_verdict(page: &PageHandle, ask_index: usize, question: Html) -> Html {
-    let (verdict, other_explanations) = render_verdict(page, ask_index);
+fn question_with_verdict(page: &PageHandle, question_index: usize, question: Html) -> Html {
+    let (verdict, other_explanations) = render_verdict(page, question_index);
     html! { <>{ question }{ verdict }{ other_explanations }</> }
 }
 
 /// Returns the feedback on a question, and the folded explanations of the answers that were not chosen.
-fn render_verdict(page: &PageHandle, ask_index: usize) -> (Html, Html) {
+fn render_verdict(page: &PageHandle, question_index: usize) -> (Html, Html) {
     let (verdict, others) = page.run.story().with_lesson(|lesson, player| {
-        Verdict::with_others(player.scenario(), ask_index, lesson.chosen(ask_index), page.is_presenting, page.lang)
+        Verdict::with_others(
+            player.scenario(),
+            question_index,
+            lesson.chosen(question_index),
+            page.is_presenting,
+            page.lang,
+        )
     });
     let other_explanations = html! {
         if !others.is_empty() {
-            <key={ask_index}>{ folded(page, Phrase::VerdictOthers, paragraphs(page, &others)) }</>
+            <key={question_index}>{ folded(page, Phrase::VerdictOthers, paragraphs(page, &others)) }</>
         }
     };
     (verdict_box(page, &verdict), other_explanations)
@@ -265,7 +272,7 @@ fn render_verdict(page: &PageHandle, ask_index: usize) -> (Html, Html) {
 
 pub(super) fn verdict_box(page: &PageHandle, verdict: &Verdict) -> Html {
     html! {
-        <div class={classes!("outcome-box", verdict.right.then_some("right"))}>
+        <div class={classes!("outcome-box", verdict.is_correct.then_some("right"))}>
             <@{heading_tag(page)}>{ translatable(with_code(&verdict.summary)) }</@>
             { paragraphs(page, &verdict.explanations) }
         </div>
@@ -279,15 +286,17 @@ fn paragraphs(page: &PageHandle, texts: &[String]) -> Html {
 /// Renders content that is shown on request, and then scrolls into view.
 pub(super) fn folded(page: &PageHandle, summary: Phrase, content: Html) -> Html {
     let ontoggle = |event: Event| scroll_into_view(&event.target_unchecked_into());
-    html! { <details {ontoggle}><summary>{ translatable(page.lang.say(summary)) }</summary>{ content }</details> }
+    html! { <details {ontoggle}><summary>{ translatable(page.lang.text(summary)) }</summary>{ content }</details> }
 }
 
 /// Returns each task's index in the scenario's `asks`, and its text without the backticks of code spans.
 pub(super) fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
     page.run.with_player(|player| {
         let scenario = player.scenario();
-        let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));
-        tasks.map(|ask_index| (ask_index, scenario.question_in(ask_index, page.lang).replace('`', ""))).collect()
+        let tasks = (0..scenario.questions.len()).filter(|question_index| scenario.is_task(*question_index));
+        tasks
+            .map(|question_index| (question_index, scenario.question_in(question_index, page.lang).replace('`', "")))
+            .collect()
     })
 }
 
@@ -308,8 +317,8 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
             }
             if !tasks.is_empty() {
                 <div class="tasks">
-                    <h2 class="story-label">{ page.lang.say(Phrase::TaskList) }</h2>
-                    <ul>{ for tasks.into_iter().map(|(ask_index, text)| task_button(page, ask_index, text)) }</ul>
+                    <h2 class="story-label">{ page.lang.text(Phrase::TaskList) }</h2>
+                    <ul>{ for tasks.into_iter().map(|(index, text)| task_button(page, index, text)) }</ul>
                 </div>
             }
             { for other_stories.map(|entry| related_story_button(page, entry)) }
@@ -317,11 +326,11 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
     }
 }
 
-fn task_button(page: &PageHandle, ask_index: usize, text: String) -> Html {
+fn task_button(page: &PageHandle, question_index: usize, text: String) -> Html {
     html! {
         <li>
-            <button type="button" class="line" onclick={command_callback(page, Command::StartTask(ask_index))}>
-                { translatable(text) }{ " " }<b>{ page.lang.say(Phrase::TaskStart) }</b>
+            <button type="button" class="line" onclick={command_callback(page, Command::StartTask(question_index))}>
+                { translatable(text) }{ " " }<b>{ page.lang.text(Phrase::TaskStart) }</b>
             </button>
         </li>
     }
@@ -331,17 +340,19 @@ fn related_story_button(page: &PageHandle, entry: &'static Entry) -> Html {
     let onclick = page.callback(move |page, _| page.open_built_in(entry));
     html! {
         <button type="button" class="text-button related" {onclick}>
-            { Phrase::StoryAlso.with("title", page.lang.told(entry.headline())).text(page.lang) }
+            { Phrase::StoryAlso.with("title", page.lang.translate_built_in(entry.headline())).text(page.lang) }
         </button>
     }
 }
 
-fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html {
+fn render_task(page: &PageHandle, question_index: usize, status: &TaskStatus) -> Html {
     let lang = page.lang;
     // A task stores its hint as the explanation of answer 0.
     let hint = match status {
         TaskStatus::Solved => None,
-        _ => page.run.with_player(|player| player.scenario().because_in(ask_index, 0, lang).map(str::to_owned)),
+        _ => {
+            page.run.with_player(|player| player.scenario().explanation_in(question_index, 0, lang).map(str::to_owned))
+        }
     };
     let status = match status {
         TaskStatus::Open => render_open_task(page),
@@ -351,7 +362,7 @@ fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html
 
     html! {
         <>
-            { question_heading(page, ask_index) }
+            { question_heading(page, question_index) }
             { status }
             if let Some(hint) = hint {
                 { folded(page, Phrase::TaskHint, paragraphs(page, &[hint])) }
@@ -361,16 +372,16 @@ fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html
 }
 
 fn render_open_task(page: &PageHandle) -> Html {
-    let has_acted = page.run.with_player(|player| player.by_hand() > 0);
+    let has_acted = page.run.with_player(|player| player.user_action_count() > 0);
     html! {
         <>
             if has_acted {
                 <button type="button" class="line skip" onclick={command_callback(page, Command::Next)}>
-                    { page.lang.say(Phrase::StorySkip) }
+                    { page.lang.text(Phrase::StorySkip) }
                 </button>
                 { latest_statement(page) }
             } else {
-                <p>{ translatable(page.lang.say(Phrase::TaskHelp)) }</p>
+                <p>{ translatable(page.lang.text(Phrase::TaskHelp)) }</p>
             }
         </>
     }
@@ -380,7 +391,7 @@ fn render_solved_task(page: &PageHandle) -> Html {
     let lang = page.lang;
     let scene = page.run.scene();
     let summary = page.run.story().with_lesson(|lesson, _| task_summary(lesson, &scene, lang));
-    let feedback = html! { <><b>{ lang.say(Phrase::TaskSolved) }</b>{ " " }{ summary }</> };
+    let feedback = html! { <><b>{ lang.text(Phrase::TaskSolved) }</b>{ " " }{ summary }</> };
 
     html! {
         <>

@@ -2,7 +2,7 @@
 
 use monscope_core::lesson::{Command, Phase};
 use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::text::{Phrase, Said};
+use monscope_core::text::{LocalizedText, Phrase};
 use yew::prelude::*;
 
 use super::course::{self, CoursePosition};
@@ -22,12 +22,12 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Optio
         return step_buttons(lang, on_back, main, extra);
     }
 
-    let label = if position.phase == Phase::Left { Phrase::StoryReturn } else { Phrase::TaskLeave };
+    let label = if position.phase == Phase::OffScript { Phrase::StoryReturn } else { Phrase::TaskLeave };
     let style = if position.is_task_solved() { "solid" } else { "line" };
     html! {
         <div class="story-foot">
             <button type="button" class={classes!("primary", style)}
-                onclick={command_callback(page, Command::Return)}>{ lang.say(label) }</button>
+                onclick={command_callback(page, Command::Return)}>{ lang.text(label) }</button>
             { extra }
         </div>
     }
@@ -38,7 +38,7 @@ fn primary_action(
     page: &PageHandle,
     position: &StoryPosition,
     placement: Option<&CoursePosition>,
-) -> Option<(Said, Callback<MouseEvent>)> {
+) -> Option<(LocalizedText, Callback<MouseEvent>)> {
     if position.is_at_end() {
         return Some(final_step_action(page, placement));
     }
@@ -54,7 +54,7 @@ fn primary_action(
 }
 
 /// Returns the label and handler of the primary button on the last step.
-fn final_step_action(page: &PageHandle, placement: Option<&CoursePosition>) -> (Said, Callback<MouseEvent>) {
+fn final_step_action(page: &PageHandle, placement: Option<&CoursePosition>) -> (LocalizedText, Callback<MouseEvent>) {
     if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {
         return (Phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)));
     }
@@ -63,12 +63,12 @@ fn final_step_action(page: &PageHandle, placement: Option<&CoursePosition>) -> (
     let is_last_lesson = placement.is_some();
     let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
     if can_navigate(page) && (is_last_lesson || is_last_story) {
-        let label = Phrase::LessonNext.with("title", page.lang.say(Phrase::NavSandbox));
+        let label = Phrase::LessonNext.with("title", page.lang.text(Phrase::NavSandbox));
         return (label, page.callback(|page, _| page.open(sandbox_scenario(), SANDBOX_START)));
     }
 
     if let Some(entry) = content::related_stories(page).first().copied() {
-        let label = Phrase::StoryNextTitle.with("title", page.lang.told(entry.headline()));
+        let label = Phrase::StoryNextTitle.with("title", page.lang.translate_built_in(entry.headline()));
         return (label, page.callback(move |page, _| page.open_built_in(entry)));
     }
 
@@ -86,14 +86,14 @@ fn can_navigate(page: &PageHandle) -> bool {
 
 /// Renders the control that follows the primary button, if there is one.
 fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
-    if let Phase::Task(ask_index, _) = position.phase {
-        return text_button(page, Phrase::TaskRetry, command_callback(page, Command::StartTask(ask_index)));
+    if let Phase::Task(question_index, _) = position.phase {
+        return text_button(page, Phrase::TaskRetry, command_callback(page, Command::StartTask(question_index)));
     }
-    if page.is_presenting || position.phase == Phase::Left {
+    if page.is_presenting || position.phase == Phase::OffScript {
         return Html::default();
     }
-    if let Phase::Question(ask_index) = position.phase {
-        return skip_question_control(page, ask_index);
+    if let Phase::Question(question_index) = position.phase {
+        return skip_question_control(page, question_index);
     }
 
     let story = page.run.story();
@@ -117,11 +117,11 @@ fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
     Html::default()
 }
 
-fn skip_question_control(page: &PageHandle, ask_index: usize) -> Html {
+fn skip_question_control(page: &PageHandle, question_index: usize) -> Html {
     html! {
         // The key keeps yew from reusing a focused button for a different command.
-        <key={ask_index}>
-            if ask_index == 0 { <span class="story-hint">{ page.lang.say(Phrase::QuestionNoPenalty) }</span> }
+        <key={question_index}>
+            if question_index == 0 { <span class="story-hint">{ page.lang.text(Phrase::QuestionNoPenalty) }</span> }
             { text_button(page, Phrase::QuestionSkip, command_callback(page, Command::Next)) }
         </>
     }
@@ -139,11 +139,11 @@ fn auto_advance_checkbox(page: &PageHandle) -> Html {
         <label class="check">
             <input type="checkbox" checked={page.auto_advance}
                 onclick={page.on_click(Change::AutoAdvance(!page.auto_advance))} />
-            { page.lang.say(Phrase::StoryByItself) }
+            { page.lang.text(Phrase::StoryByItself) }
         </label>
     }
 }
 
 fn text_button(page: &PageHandle, label: Phrase, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="text-button" {onclick}>{ page.lang.say(label) }</button> }
+    html! { <button type="button" class="text-button" {onclick}>{ page.lang.text(label) }</button> }
 }

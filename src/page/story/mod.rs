@@ -50,13 +50,13 @@ impl StoryPosition {
             step_index: lesson.screen_index(player),
             step_count: lesson.screens().len(),
             is_advancing: is_playing && !lesson.is_looping(),
-            is_in_transition: !player.scenario().asks.is_empty() && lesson.is_between_steps(player),
+            is_in_transition: !player.scenario().questions.is_empty() && lesson.is_between_steps(player),
         })
     }
 
     /// Whether the story's script controls the run, rather than the learner.
     const fn follows_script(&self) -> bool {
-        !matches!(self.phase, Phase::Task(..) | Phase::Left)
+        !matches!(self.phase, Phase::Task(..) | Phase::OffScript)
     }
 
     const fn is_task_solved(&self) -> bool {
@@ -106,11 +106,11 @@ pub(crate) fn Story() -> Html {
     let class = classes!(
         "story",
         page.run.story().has_questions().then_some("lesson"),
-        if position.phase == Phase::Left { "left" } else { "stepped" },
+        if position.phase == Phase::OffScript { "left" } else { "stepped" },
     );
 
     html! {
-        <section {class} part="story" aria-label={page.lang.say(Phrase::StoryTitle)} ref={section_ref}>
+        <section {class} part="story" aria-label={page.lang.text(Phrase::StoryTitle)} ref={section_ref}>
             { render_header(page, &position, placement.as_ref()) }
             <div class="story-text" aria-live="polite" ref={text_ref}>
                 // Without the key, a screen reader would get only the words that differ from the previous step.
@@ -139,13 +139,13 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
             </div>
             <div class="story-links">
                 if can_edit {
-                    <button type="button" class="text-button" title={lang.say(Phrase::EditorOpen)}
+                    <button type="button" class="text-button" title={lang.text(Phrase::EditorOpen)}
                         onclick={page.callback(|page, _| page.edit_story())}>
-                        { lang.say(if is_draft { Phrase::EditorReturn } else { Phrase::EditorEdit }) }</button>
+                        { lang.text(if is_draft { Phrase::EditorReturn } else { Phrase::EditorEdit }) }</button>
                 }
                 if has_course && !is_draft {
                     <button type="button" class="text-button" onclick={on_show_list(page)}>
-                        { lang.say(Phrase::LessonAll) }</button>
+                        { lang.text(Phrase::LessonAll) }</button>
                 }
             </div>
             if position.follows_script() {
@@ -179,7 +179,7 @@ fn render_steps_bar(page: &PageHandle, position: &StoryPosition) -> Html {
             <div class="dots">
                 <ol aria-hidden="true">{ for (0..position.step_count).map(render_step_dot) }</ol>
                 <input type="range" min="1" max={position.step_count.to_string()} {oninput}
-                    value={(current_step + 1).to_string()} aria-label={lang.say(Phrase::StorySteps)}
+                    value={(current_step + 1).to_string()} aria-label={lang.text(Phrase::StorySteps)}
                     aria-valuetext={format_counter(Phrase::StoryStep, current_step, position.step_count, lang)} />
             </div>
             <span>{ format_counter(step_phrase, current_step, position.step_count, lang) }</span>
@@ -213,11 +213,11 @@ fn send_command(page: &PageHandle, command: Command) {
 
 /// Saves an answer to the question on screen in the learner's progress.
 fn record_answer(page: &PageHandle, answer_index: usize) {
-    let Phase::Question(ask_index) = page.run.story().with_lesson(Lesson::screen_phase) else { return };
+    let Phase::Question(question_index) = page.run.story().with_lesson(Lesson::screen_phase) else { return };
 
     let mut progress = storage::load();
     let src = page.run.src();
-    page.run.with_player(|player| progress.record(player.scenario(), src.as_deref(), ask_index, answer_index));
+    page.run.with_player(|player| progress.record(player.scenario(), src.as_deref(), question_index, answer_index));
     storage::save(&progress);
 }
 
@@ -231,8 +231,8 @@ fn command_callback(page: &PageHandle, command: Command) -> Callback<MouseEvent>
 
 /// Answers the open question with a monitor, if that is one of its answers.
 pub(super) fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
-    let Phase::Question(ask_index) = page.run.story().with_lesson(Lesson::phase) else { return };
-    let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask_index, page.lang));
+    let Phase::Question(question_index) = page.run.story().with_lesson(Lesson::phase) else { return };
+    let labels = page.run.with_player(|player| answer_labels(player.scenario(), question_index, page.lang));
     if let Some(answer_index) = labels.iter().position(|label| label.monitor == Some(monitor)) {
         send_command(page, Command::Answer(answer_index));
     }

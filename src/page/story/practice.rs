@@ -72,20 +72,20 @@ fn render_section(
     };
 
     html! {
-        <section class="story stepped lesson practice" part="story" aria-label={lang.say(Phrase::PracticeTitle)}
+        <section class="story stepped lesson practice" part="story" aria-label={lang.text(Phrase::PracticeTitle)}
             ref={section_ref}>
             <div class="story-head">
-                <div class="story-title"><b>{ lang.say(title) }</b></div>
+                <div class="story-title"><b>{ lang.text(title) }</b></div>
                 <div class="story-links">
                     <button type="button" class="text-button" onclick={on_stop}>
-                        { lang.say(if question.is_some() { Phrase::PracticeStop } else { Phrase::PracticeClose }) }
+                        { lang.text(if question.is_some() { Phrase::PracticeStop } else { Phrase::PracticeClose }) }
                     </button>
                 </div>
                 if question.is_some() { <p class="steps-bar">{ &progress }</p> }
             </div>
             <div class="story-text" aria-live="polite" ref={text_ref}>
                 if practice.has_rewound && !practice.has_answers() {
-                    <p class="dim">{ lang.say(Phrase::PracticeRewound) }</p>
+                    <p class="dim">{ lang.text(Phrase::PracticeRewound) }</p>
                 }
                 <key={step}>{ body }</>
             </div>
@@ -123,7 +123,7 @@ fn render_footer(page: &PageHandle, practice: &Practice, is_answered: bool) -> H
 
     let extra = html! {
         if let Some((label, onclick)) = secondary {
-            <button type="button" class="text-button" {onclick}>{ lang.say(label) }</button>
+            <button type="button" class="text-button" {onclick}>{ lang.text(label) }</button>
         }
     };
     let on_back = practice.can_go_back().then(|| command_callback(page, PracticeCommand::Back));
@@ -148,7 +148,7 @@ fn render_question(page: &PageHandle, question: &PracticeQuestion) -> Html {
         <>
             if let Some(function) = question.rules.clone() { <Listing {function} {lang} /> }
             if !question.needs_variables { { variable_table(&question.variables) } }
-            <p class="story-hint">{ translatable(with_code(lang.say(hint_remark))) }</p>
+            <p class="story-hint">{ translatable(with_code(lang.text(hint_remark))) }</p>
         </>
     };
 
@@ -183,9 +183,9 @@ fn render_results(page: &PageHandle, score: &str, missed_rules: &[[String; 3]]) 
         <>
             <h1 class="question" tabindex="-1">{ translatable(score) }</h1>
             if missed_rules.is_empty() {
-                <p>{ translatable(page.lang.say(Phrase::PracticeNoneMissed)) }</p>
+                <p>{ translatable(page.lang.text(Phrase::PracticeNoneMissed)) }</p>
             } else {
-                <h2 class="story-label">{ page.lang.say(Phrase::PracticeMissed) }</h2>
+                <h2 class="story-label">{ page.lang.text(Phrase::PracticeMissed) }</h2>
                 <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul>
             }
         </>
@@ -235,7 +235,7 @@ fn send(page: &PageHandle, source: &Element, command: PracticeCommand) {
 
 /// Starts over with the next seed.
 fn retry(page: &PageHandle) {
-    let read = |practice: &Practice, player: &Player| (practice.mon, practice.start, player.as_made());
+    let read = |practice: &Practice, player: &Player| (practice.mon, practice.start, player.replay_scenario());
     let Some((mon, start, scenario)) = page.run.practice(read) else { return };
 
     let seed = scenario.seed.wrapping_add(1);

@@ -56,9 +56,9 @@ pub(super) fn ProgressRecorder(ProgressRecorderProps { position }: &ProgressReco
 
 fn record_progress(page: &PageHandle, position: &StoryPosition) {
     let mut progress = load();
-    if let Phase::Task(ask_index, TaskStatus::Solved) = position.phase {
+    if let Phase::Task(question_index, TaskStatus::Solved) = position.phase {
         let src = page.run.src();
-        page.run.with_player(|player| progress.record_solved(player.scenario(), src.as_deref(), ask_index));
+        page.run.with_player(|player| progress.record_solved(player.scenario(), src.as_deref(), question_index));
         save(&progress);
         return;
     }

@@ -5,9 +5,11 @@ use monscope_core::player::Player;
 use monscope_core::sim::EventId;
 use monscope_core::text::Lang;
 use monscope_core::view::Source;
+use monscope_core::view::image::{self, Window};
 use monscope_core::view::phase_bar::PhaseBar;
-use monscope_core::view::still::{self, Window};
-use monscope_core::view::timeline::{Facts, Family, Folding, Room, SUB, Scale, Strip, Style, ZOOM_ONE};
+use monscope_core::view::timeline::{
+    Facts, Folding, RelatedEvents, SUB, Scale, Style, TimelineView, TimelineViewport, ZOOM_ONE,
+};
 use web_sys::Element;
 
 use super::marker::{Marker, set_extent, set_length};
@@ -122,7 +124,7 @@ pub(super) struct TimelineRenderer {
     elements: TimelineElements,
     last_paint: Option<PaintKey>,
     last_minimap_paint: Option<MinimapPaint>,
-    highlight: Option<(EventId, Family)>,
+    highlight: Option<(EventId, RelatedEvents)>,
     lang: Lang,
 }
 
@@ -228,11 +230,11 @@ impl TimelineRenderer {
         !self.is_overview() && !self.data.is_recorded()
     }
 
-    pub(super) fn layout<'a>(&'a self, source: &'a dyn Source) -> Strip<'a> {
+    pub(super) fn layout<'a>(&'a self, source: &'a dyn Source) -> TimelineView<'a> {
         let (width, height) = self.elements.lanes.size;
-        let bounds = Room { width, height, text: self.text_scale, bare: self.is_lanes_only() };
+        let bounds = TimelineViewport { width, height, text_scale: self.text_scale, bare: self.is_lanes_only() };
         let scroll_x = if self.phase_bar.is_some() { 0 } else { self.viewport.scroll_x };
-        let layout = Strip::new(source, &self.data, self.scale(source), scroll_x, bounds, self.lang);
+        let layout = TimelineView::new(source, &self.data, self.scale(source), scroll_x, bounds, self.lang);
         layout.styled(self.style())
     }
 
@@ -244,7 +246,7 @@ impl TimelineRenderer {
 
         let Viewport { is_to_scale, zoom, scroll_x } = self.viewport;
         let window = Window { real_time: is_to_scale, zoom, left: Some(scroll_x) };
-        Some((window, still::width(self.width())))
+        Some((window, image::width(self.width())))
     }
 
     pub(super) fn width(&self) -> f32 {
@@ -305,7 +307,7 @@ impl TimelineRenderer {
     pub(super) fn set_highlight(&mut self, player: &Player, event: Option<EventId>) {
         let event = if self.has_selectable_events() { event } else { None };
         if self.highlight.as_ref().map(|(id, _)| *id) != event {
-            self.highlight = event.map(|id| (id, Family::of(player, id)));
+            self.highlight = event.map(|id| (id, RelatedEvents::of(player, id)));
         }
     }
 
@@ -319,8 +321,11 @@ impl TimelineRenderer {
         self.update_phase_bar(run);
 
         let revision = run.revision();
-        let version =
-            DataVersion { loads: revision.loads, sources: revision.sources, forks: run.with_player(Player::forks) };
+        let version = DataVersion {
+            loads: revision.loads,
+            sources: revision.sources,
+            forks: run.with_player(Player::fork_count),
+        };
         run.with_source(|source| {
             self.update_data(source, version);
             self.auto_scroll(source, run.is_playing());
@@ -383,7 +388,7 @@ impl TimelineRenderer {
     }
 
     /// Returns the position of the highlighted event, if it is on a monitor's lane and in view.
-    fn highlighted_event_position(&self, layout: &Strip<'_>, run: &RunHandle) -> Option<(f32, f32)> {
+    fn highlighted_event_position(&self, layout: &TimelineView<'_>, run: &RunHandle) -> Option<(f32, f32)> {
         let (id, _) = self.highlight.as_ref()?;
         let (at, mon) = run.with_player(|player| player.known_event(*id).map(|event| (event.at, event.mon)))?;
         let x = layout.x(at);
@@ -426,7 +431,7 @@ impl TimelineRenderer {
     }
 
     /// Returns the x coordinate from which the painted lanes are out of date, or the width if they need no repaint.
-    fn outdated_from_x(&self, key: &PaintKey, layout: &Strip<'_>) -> f32 {
+    fn outdated_from_x(&self, key: &PaintKey, layout: &TimelineView<'_>) -> f32 {
         let Some(last_paint) = &self.last_paint else { return 0.0 };
         if last_paint == key {
             return self.width();
@@ -468,8 +473,8 @@ impl TimelineRenderer {
             _ => i32::MIN,
         };
         if painted_until_x != end_x {
-            let bounds = Room { width, height, text: self.text_scale, bare: true };
-            let layout = Strip::new(source, &self.data, scale, 0, bounds, self.lang);
+            let bounds = TimelineViewport { width, height, text_scale: self.text_scale, bare: true };
+            let layout = TimelineView::new(source, &self.data, scale, 0, bounds, self.lang);
             let repaint_from_x = painted_until_x.saturating_sub(MINIMAP_OVERLAP_PX).max(0) as f32;
             let shapes = layout.picture(repaint_from_x, width).shapes(false);
             canvas.paint(&shapes, (repaint_from_x, width));

@@ -70,15 +70,15 @@ pub(crate) fn SimulationBanner() -> Html {
     });
 
     html! {
-        <section class="story simulation" part="diagnosis" aria-label={lang.say(Phrase::DiagnosisTitle)}>
+        <section class="story simulation" part="diagnosis" aria-label={lang.text(Phrase::DiagnosisTitle)}>
             <p class="simulation-title">{ title }</p>
-            <p class="dim">{ lang.say(Phrase::CaseSimulationNote) }</p>
+            <p class="dim">{ lang.text(Phrase::CaseSimulationNote) }</p>
             if let Some(report) = report {
                 <div class="simulation-verdict">
-                    <span>{ lang.say(Phrase::CaseObserved) }</span><h2>{ &report.verdict }</h2>
+                    <span>{ lang.text(Phrase::CaseObserved) }</span><h2>{ &report.verdict }</h2>
                 </div>
             }
-            <button type="button" class="line" ref={button} onclick={on_back}>{ lang.say(Phrase::CaseBack) }</button>
+            <button type="button" class="line" ref={button} onclick={on_back}>{ lang.text(Phrase::CaseBack) }</button>
         </section>
     }
 }

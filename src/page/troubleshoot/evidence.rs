@@ -50,15 +50,15 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
 
     html! {
         <form class="case-form" {onsubmit}>
-            <textarea ref={field} rows={props.rows.to_string()} aria-label={lang.say(Phrase::PasteLabel)}
-                placeholder={lang.say(Phrase::CasePlaceholder)} spellcheck="false" autocapitalize="off" />
+            <textarea ref={field} rows={props.rows.to_string()} aria-label={lang.text(Phrase::PasteLabel)}
+                placeholder={lang.text(Phrase::CasePlaceholder)} spellcheck="false" autocapitalize="off" />
             <div class="case-row">
-                <button type="submit" class="solid">{ lang.say(Phrase::CaseDiagnose) }</button>
+                <button type="submit" class="solid">{ lang.text(Phrase::CaseDiagnose) }</button>
                 <label class="button line">
-                    { lang.say(Phrase::PasteFile) }
+                    { lang.text(Phrase::PasteFile) }
                     <input type="file" multiple=true {onchange} />
                 </label>
-                <p class="dim">{ lang.say(Phrase::CasePrivacy) }</p>
+                <p class="dim">{ lang.text(Phrase::CasePrivacy) }</p>
             </div>
         </form>
     }
@@ -78,15 +78,15 @@ pub(super) fn render_section(page: &PageHandle, open_case: &OpenCase) -> Html {
 
     html! {
         <div class="case-evidence">
-            <h3>{ page.lang.say(title) }</h3>
+            <h3>{ page.lang.text(title) }</h3>
             if shows_files {
                 <ul>{ for files.iter().enumerate().map(|(index, file)| file_row(page, files, index, file)) }</ul>
             }
-            <p class="dim">{ page.lang.say(hint) }</p>
+            <p class="dim">{ page.lang.text(hint) }</p>
             if open_case.is_unsaved && !site::is_on_disk() {
-                <p class="dim">{ page.lang.say(Phrase::CaseUnsaved) }</p>
+                <p class="dim">{ page.lang.text(Phrase::CaseUnsaved) }</p>
             } else if open_case.is_unsaved && page.case.example().is_none() && !evidence.is_automatic() {
-                <p class="dim">{ page.lang.say(Phrase::CaseUnsavedOnDisk) }</p>
+                <p class="dim">{ page.lang.text(Phrase::CaseUnsavedOnDisk) }</p>
             }
             <EvidenceForm rows={3} />
         </div>
@@ -111,7 +111,7 @@ fn file_row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Htm
         <li class="case-row">
             <span>{ file.name() }</span>
             <button type="button" class="link" aria-label={label} {onclick}>
-                { page.lang.say(Phrase::CaseRemove) }
+                { page.lang.text(Phrase::CaseRemove) }
             </button>
         </li>
     }
@@ -142,9 +142,9 @@ pub(super) fn submission_note(page: &PageHandle, open_case: &OpenCase) -> Html {
 
     html! {
         <>
-            <b>{ lang.say(phrase) }</b>{ " " }
+            <b>{ lang.text(phrase) }</b>{ " " }
             if can_merge {
-                <button type="button" class="link" onclick={on_merge}>{ lang.say(Phrase::CaseMerge) }</button>{ " " }
+                <button type="button" class="link" onclick={on_merge}>{ lang.text(Phrase::CaseMerge) }</button>{ " " }
             }
         </>
     }

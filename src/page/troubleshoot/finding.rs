@@ -6,7 +6,7 @@ use monscope_core::mon::Time;
 use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::gallery;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::Known;
+use monscope_core::view::EvidenceLevel;
 use monscope_core::view::case::Entry;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub(super) fn render_summary(entries: &[Entry], lang: Lang) -> Html {
     let render_line =
         |entry: &Entry| html! { <li><b>{ severity_label(entry, lang) }</b>{ with_code(&entry.title) }</li> };
     html! {
-        <ul class="finding-summary" aria-label={lang.say(Phrase::CaseFindings)}>
+        <ul class="finding-summary" aria-label={lang.text(Phrase::CaseFindings)}>
             { for entries.iter().map(render_line) }
         </ul>
     }
@@ -44,9 +44,9 @@ fn severity_label(entry: &Entry, lang: Lang) -> Html {
 fn render_entry(page: &PageHandle, entry: &Entry) -> Html {
     let lang = page.lang;
     let provenance = match entry.confidence {
-        Confidence::Observed => Known::InLog,
-        Confidence::Inferred => Known::Concluded,
-        Confidence::Possible => Known::Unknown,
+        Confidence::Observed => EvidenceLevel::Observed,
+        Confidence::Inferred => EvidenceLevel::Inferred,
+        Confidence::Possible => EvidenceLevel::Unknown,
     };
     let title_class = entry.severity.is_some().then_some("strong");
     let links = entry.learn_more.as_ref().and_then(|links| learn_more_links(links, lang));
@@ -78,7 +78,7 @@ fn show_button(page: &PageHandle, at: Time) -> Html {
         page.run.set_playing(false);
         page.run.go_to(at);
     }));
-    html! { <button type="button" class="link" {onclick}>{ page.lang.say(Phrase::DiagnosisShow) }</button> }
+    html! { <button type="button" class="link" {onclick}>{ page.lang.text(Phrase::DiagnosisShow) }</button> }
 }
 
 /// Renders links to the related story and lesson, which open in a new tab so that the report stays open. Returns `None`
@@ -90,7 +90,7 @@ fn learn_more_links(links: &LearnMore, lang: Lang) -> Option<Html> {
         LessonPath { course: "course/".to_owned(), name: links.lesson.clone(), language: lang.tag().to_owned() };
     let render_link = |url: PageUrl, label: Phrase| {
         let href = app_url.clone() + &PageUrl { lang: Some(lang), ..url }.to_fragment(None);
-        html! { <a {href} target="_blank" rel="noopener">{ lang.say(label) }</a> }
+        html! { <a {href} target="_blank" rel="noopener">{ lang.text(label) }</a> }
     };
 
     Some(html! {

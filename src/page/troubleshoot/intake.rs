@@ -2,7 +2,7 @@
 //! worker.
 
 use js_sys::Array;
-use monscope_core::experiment::{NO_LEADER_AT, as_printed};
+use monscope_core::experiment::{NO_LEADER_AT, match_imported_status};
 use monscope_core::input::prose::is_lone_sentence;
 use monscope_core::input::read;
 use monscope_core::mon::Time;
@@ -162,7 +162,7 @@ pub(crate) fn prepare_document(scenario: &mut Scenario, lang: Lang) -> (Time, Op
 
 /// Adjusts an imported cluster to its status output, and returns the time at which to open the scenario.
 fn adjust_and_find_start(scenario: &mut Scenario) -> Time {
-    if let Some((at, _)) = as_printed(scenario) {
+    if let Some((at, _)) = match_imported_status(scenario) {
         return at;
     }
     // Only a saved run has an engine version. A fresh import gets here if its cluster has no quorum.

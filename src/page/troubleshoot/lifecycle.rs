@@ -115,7 +115,7 @@ pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
         || page.run.with_player(|player| Scenario { engine: Some(ENGINE), ..player.scenario().clone() }.to_text());
     let text = text.unwrap_or_else(|| saved_run_text().into());
 
-    let files = text_file(page.lang.say(Phrase::CaseDocument), &text).into_iter().collect();
+    let files = text_file(page.lang.text(Phrase::CaseDocument), &text).into_iter().collect();
     page.dispatch(Change::Case(Submission::new(SubmissionCause::Document, files).into()));
 }
 

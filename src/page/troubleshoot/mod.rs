@@ -42,7 +42,7 @@ pub(crate) fn Troubleshoot() -> Html {
         <div class="troubleshoot" ref={root}>
             if !page.parts.has_top_bar() {
                 <button type="button" class="line case-close" onclick={page.on_click(Change::View(View::Run))}>
-                    { page.lang.say(Phrase::PageClose) }
+                    { page.lang.text(Phrase::PageClose) }
                 </button>
             }
             <div class="case-notices">
@@ -77,7 +77,7 @@ fn progress_notice(page: &PageHandle) -> Html {
         return Html::default();
     }
     let Some(progress) = &page.case.progress else {
-        return html! { <div class="case-notice">{ page.lang.say(Phrase::CaseReading) }</div> };
+        return html! { <div class="case-notice">{ page.lang.text(Phrase::CaseReading) }</div> };
     };
 
     let read_mb = progress.bytes_read / BYTES_PER_MB;
@@ -88,7 +88,7 @@ fn progress_notice(page: &PageHandle) -> Html {
         <div class="case-notice" aria-live="off">
             <p>{ text.text(page.lang) }</p>
             <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::StopReading))}>
-                { page.lang.say(Phrase::CaseStop) }
+                { page.lang.text(Phrase::CaseStop) }
             </button>
         </div>
     }
@@ -103,10 +103,10 @@ fn error_notice(page: &PageHandle) -> Html {
     html! {
         <div class="case-notice failed">
             <div>
-                <b>{ page.lang.say(Phrase::CaseRefused) }</b>
+                <b>{ page.lang.text(Phrase::CaseRefused) }</b>
                 { for page.case.errors.iter().map(|error| html! { <p>{ with_code(error) }</p> }) }
             </div>
-            { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), on_dismiss) }
+            { icon_button(icon::CROSS, page.lang.text(Phrase::PageClose), on_dismiss) }
         </div>
     }
 }

@@ -34,13 +34,13 @@ pub(super) fn collection_section(page: &PageHandle) -> Html {
 
     html! {
         <div class="collection">
-            <p>{ with_code(lang.say(usage)) }</p>
+            <p>{ with_code(lang.text(usage)) }</p>
             <div class="case-row">
                 <CopyButton text={script.clone()} label={Phrase::CaseCopyScript} class="line" />
-                <p class="dim">{ lang.say(Phrase::CaseCollectSafety) }</p>
+                <p class="dim">{ lang.text(Phrase::CaseCollectSafety) }</p>
             </div>
             <details>
-                <summary>{ lang.say(Phrase::CaseShowScript) }</summary>
+                <summary>{ lang.text(Phrase::CaseShowScript) }</summary>
                 <div class="command"><code>{ script }</code></div>
             </details>
         </div>
@@ -54,11 +54,11 @@ pub(super) fn method_selector(page: &PageHandle) -> Html {
         Method::Rook => "Rook",
         Method::MicroCeph => "MicroCeph",
         Method::Proxmox => "Proxmox",
-        Method::Packages => page.lang.say(Phrase::DiagnosisPackages),
+        Method::Packages => page.lang.text(Phrase::DiagnosisPackages),
     };
     let names = Method::ALL.map(|method| method_name(method).to_owned());
     let selected_index = Method::ALL.iter().position(|method| *method == page.case.method()).unwrap_or_default();
-    let label = page.lang.say(Phrase::CaseMethod);
+    let label = page.lang.text(Phrase::CaseMethod);
 
     let on_select =
         page.callback(|page, index: usize| page.dispatch(Change::Case(CaseChange::SetMethod(Method::ALL[index]))));

@@ -34,7 +34,7 @@ pub(super) fn Report() -> Html {
 
     let has_log = page.case.recording().is_some_and(|recording| recording.has_duration());
     let is_log_shown = has_log && *shows_log;
-    let tabs = [(false, lang.say(Phrase::CaseReportTab)), (true, lang.say(Phrase::CaseLogTab))];
+    let tabs = [(false, lang.text(Phrase::CaseReportTab)), (true, lang.text(Phrase::CaseLogTab))];
 
     let on_select_tab = page.callback(move |page, wants_log: bool| {
         shows_log.set(wants_log);
@@ -44,7 +44,7 @@ pub(super) fn Report() -> Html {
     });
 
     html! {
-        <section class="case" part="diagnosis" aria-label={lang.say(Phrase::DiagnosisTitle)} ref={root.clone()}>
+        <section class="case" part="diagnosis" aria-label={lang.text(Phrase::DiagnosisTitle)} ref={root.clone()}>
             <div class="case-head">
                 <p class="dim">{ evidence::submission_note(page, open_case) }<span>{ &variant.summary }</span></p>
                 if has_log { { toggle_group(&tabs, is_log_shown, &on_select_tab) } }
@@ -102,7 +102,7 @@ fn scroll_to_descendant(root: &Element, selector: &str) {
 
 fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, report: &CaseReport) -> Html {
     let lang = page.lang;
-    let render_heading = |phrase| html! { <h3>{ lang.say(phrase) }</h3> };
+    let render_heading = |phrase| html! { <h3>{ lang.text(phrase) }</h3> };
     let has_findings = !report.findings.is_empty();
     let needs_more_evidence = !report.next.is_empty();
     let has_findings_first = report.findings_come_first;
@@ -123,7 +123,7 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
     html! {
         <>
             <h2 tabindex="-1">
-                { if has_findings_first { lang.say(Phrase::CaseFindings) } else { report.verdict.as_str() } }
+                { if has_findings_first { lang.text(Phrase::CaseFindings) } else { report.verdict.as_str() } }
             </h2>
             if has_findings_first {
                 { finding::render_summary(&report.findings, lang) }
@@ -147,7 +147,7 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
                 <p>{ &plan.text }</p>
                 { render_steps(&plan.steps) }
             } else if !has_findings && !needs_more_evidence {
-                <p>{ lang.say(Phrase::CaseNothingToDo) }</p>
+                <p>{ lang.text(Phrase::CaseNothingToDo) }</p>
             }
             { simulations_section(page, variant, report) }
             if let Some(elections) = &report.elections {
@@ -196,7 +196,7 @@ fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport
     let rows = variant.simulations.iter().map(|simulation| simulation_row(page, simulation));
     html! {
         <>
-            <h3>{ lang.say(Phrase::CaseSimulations) }</h3>
+            <h3>{ lang.text(Phrase::CaseSimulations) }</h3>
             { for predictions.iter().map(|text| html! { <p>{ text }</p> }) }
             <ul class="simulations">{ for rows }</ul>
             { for variant.assumptions.iter().map(|text| html! { <p class="dim">{ with_code(text) }</p> }) }
@@ -222,10 +222,10 @@ fn simulation_row(page: &PageHandle, simulation: &Simulation) -> Html {
 
 /// Returns the text of a simulation's button, and an accessible name that includes the simulation's label.
 fn button_text(simulation: &Simulation, lang: Lang) -> (&'static str, Option<String>) {
-    let text = lang.say(match simulation.kind {
+    let text = lang.text(match simulation.kind {
         SimulationKind::Fix => Phrase::CaseSimulateFix,
         SimulationKind::Monitor | SimulationKind::Cluster => Phrase::CaseSimulate,
-        SimulationKind::Logs => return (lang.say(Phrase::CaseSimulateLogs), None),
+        SimulationKind::Logs => return (lang.text(Phrase::CaseSimulateLogs), None),
     });
     (text, Some(Phrase::CaseLabelled.with("label", text).with("text", &simulation.label).text(lang)))
 }
@@ -240,7 +240,7 @@ struct GuidesProps {
 fn Guides(GuidesProps { guides, lang }: &GuidesProps) -> Html {
     let sections = match use_loaded(("troubleshooting", *lang), load_chapter) {
         Some(Some(sections)) => sections,
-        Some(None) => return html! { <p>{ lang.say(Phrase::GuidesUnavailable) }</p> },
+        Some(None) => return html! { <p>{ lang.text(Phrase::GuidesUnavailable) }</p> },
         // The titles are shown while the text is loading.
         None => Vec::new(),
     };
@@ -277,20 +277,20 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
     html! {
         <div class="case-actions">
             if can_add_evidence {
-                <button type="button" class="line" onclick={focus_form}>{ lang.say(Phrase::CaseAddEvidence) }</button>
+                <button type="button" class="line" onclick={focus_form}>{ lang.text(Phrase::CaseAddEvidence) }</button>
             }
             <CopyButton text={report.markdown.clone()} label={Phrase::CaseCopyMarkdown} class="line" />
             <button type="button" class={if is_anonymous { "solid" } else { "line" }}
-                aria-pressed={is_anonymous.to_string()} title={lang.say(Phrase::CaseAnonymizeTip)}
+                aria-pressed={is_anonymous.to_string()} title={lang.text(Phrase::CaseAnonymizeTip)}
                 onclick={page.on_click(Change::Case(CaseChange::Anonymize(!is_anonymous)))}>
-                { lang.say(Phrase::CaseAnonymize) }
+                { lang.text(Phrase::CaseAnonymize) }
             </button>
             if is_anonymous && has_real_names {
-                <button type="button" class="line" onclick={show_names}>{ lang.say(Phrase::CaseShowNames) }</button>
+                <button type="button" class="line" onclick={show_names}>{ lang.text(Phrase::CaseShowNames) }</button>
             }
-            <button type="button" class="line" onclick={on_print}>{ lang.say(Phrase::CasePrint) }</button>
+            <button type="button" class="line" onclick={on_print}>{ lang.text(Phrase::CasePrint) }</button>
             <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::Close))}>
-                { lang.say(Phrase::CaseNew) }
+                { lang.text(Phrase::CaseNew) }
             </button>
         </div>
     }

@@ -17,19 +17,19 @@ pub(super) fn StartScreen() -> Html {
     let on_reopen = page.on_click(Change::Case(CaseChange::Reopen));
 
     html! {
-        <section class="case-start" aria-label={lang.say(Phrase::TroubleshootTitle)}>
-            <h2 tabindex="-1">{ lang.say(Phrase::CaseStartTitle) }</h2>
+        <section class="case-start" aria-label={lang.text(Phrase::TroubleshootTitle)}>
+            <h2 tabindex="-1">{ lang.text(Phrase::CaseStartTitle) }</h2>
             if page.case.previous.is_some() {
-                <p><button type="button" class="link" onclick={on_reopen}>{ lang.say(Phrase::CaseReopen) }</button></p>
+                <p><button type="button" class="link" onclick={on_reopen}>{ lang.text(Phrase::CaseReopen) }</button></p>
             }
             <div class="case-row">
-                <h3>{ lang.say(Phrase::CaseCollectTitle) }</h3>
+                <h3>{ lang.text(Phrase::CaseCollectTitle) }</h3>
                 { method_selector(page) }
             </div>
             { collection_section(page) }
-            <h3>{ lang.say(Phrase::CaseStartPaste) }</h3>
+            <h3>{ lang.text(Phrase::CaseStartPaste) }</h3>
             <EvidenceForm rows={7} />
-            <h3>{ lang.say(Phrase::CaseExamples) }</h3>
+            <h3>{ lang.text(Phrase::CaseExamples) }</h3>
             <ul class="symptoms">{ for Symptom::ALL.map(|symptom| symptom_button(page, symptom)) }</ul>
         </section>
     }
@@ -37,7 +37,7 @@ pub(super) fn StartScreen() -> Html {
 
 fn symptom_button(page: &PageHandle, symptom: Symptom) -> Html {
     let lang = page.lang;
-    let title = lang.say(symptom.title());
+    let title = lang.text(symptom.title());
     let label = Phrase::CaseExampleOf.with("symptom", title.replace('`', "")).text(lang);
     let onclick = page.callback(move |page, _: MouseEvent| {
         let submission = Submission::new(SubmissionCause::Example(symptom), Vec::new());

@@ -90,7 +90,7 @@ pub(crate) fn select(
 
 /// Formats a tool's tooltip from its name, shortcut and description.
 pub(crate) fn tooltip_text(lang: Lang, tool: Phrase, key: &str, description: Phrase) -> String {
-    Phrase::ToolTip.with("tool", lang.say(tool)).with("key", key).with("what", lang.say(description)).text(lang)
+    Phrase::ToolTip.with("tool", lang.text(tool)).with("key", key).with("what", lang.text(description)).text(lang)
 }
 
 /// Appends a keyboard shortcut to a control's description.
@@ -128,7 +128,7 @@ pub(crate) fn page_link(
     current_options: impl Fn() -> PageUrl + 'static,
 ) -> Html {
     let href = url.clone();
-    let label = lang.say(label);
+    let label = lang.text(label);
 
     // The run changes in every frame, so the URL is completed only when the link is pressed.
     let update_href = Callback::from(move |event: Event| {

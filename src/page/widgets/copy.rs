@@ -59,9 +59,9 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
         None => props.label,
     };
     html! {
-        <button type="button" class={classes!("copy", props.class)} data-label={lang.say(props.label)}
+        <button type="button" class={classes!("copy", props.class)} data-label={lang.text(props.label)}
             onblur={reset} onclick={copy.reform(|_| ())}>
-            <span>{ lang.say(label) }</span>
+            <span>{ lang.text(label) }</span>
         </button>
     }
 }

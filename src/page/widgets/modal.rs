@@ -49,7 +49,7 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
         <dialog ref={node} aria-label={title} {onmousedown} {onclick} {oncancel} {onclose}>
             <div class="head">
                 <h2>{ title }</h2>
-                { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), page.on_click(Change::CloseDialog)) }
+                { icon_button(icon::CROSS, page.lang.text(Phrase::PageClose), page.on_click(Change::CloseDialog)) }
             </div>
             { props.children.clone() }
         </dialog>

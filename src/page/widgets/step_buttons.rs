@@ -11,7 +11,7 @@ pub(crate) fn step_buttons(lang: Lang, on_back: Handler, main: Option<(String, H
     html! {
         <div class="story-foot">
             <button type="button" class="line" aria-keyshortcuts="ArrowLeft" disabled={on_back.is_none()}
-                onclick={on_back}>{ lang.say(Phrase::StoryBack) }</button>
+                onclick={on_back}>{ lang.text(Phrase::StoryBack) }</button>
             if let Some((label, onclick)) = main {
                 <button type="button" class="primary solid" disabled={onclick.is_none()} {onclick}>{ label }</button>
             }

@@ -61,8 +61,8 @@ fn without<'a>(faults: impl IntoIterator<Item = &'a Fault>, player: &Player) -> 
 
 /// Returns how long updates are blocked in the 480 s that follow the next 120 s, with default settings.
 fn later_outage(player: &Player) -> Span {
-    let settled = player.ahead(player.now() + long_run_duration(player).times_milli(100));
-    let end = settled.ahead(player.now() + long_run_duration(player).times_milli(500));
+    let settled = player.fork_until(player.now() + long_run_duration(player).times_milli(100));
+    let end = settled.fork_until(player.now() + long_run_duration(player).times_milli(500));
     // Several leaders are no better than none.
     let is_split = end.world().serving_leaders().count() > 1;
     let outage = end.world().unwritable() - settled.world().unwritable();
@@ -96,7 +96,7 @@ pub(super) fn are_limiting_faults_complete(conclusion: &Conclusion, world: &Worl
         EndState::NoQuorum(Some(Obstacle::NoReachableMajority { .. } | Obstacle::NoEligibleLeader(_))) => true,
         _ => return faults.is_empty(),
     };
-    let members = world.by_addr().filter(|mon| world.seat_of(*mon).is_some());
+    let members = world.by_addr().filter(|mon| world.monmap_rank(*mon).is_some());
     let process_faults = |mon| [Fault::Down(mon), Fault::Paused(mon), Fault::Exited(mon)];
     let is_named = |mon| process_faults(mon).iter().any(|fault| faults.contains(fault));
     let voters = Vec::from_iter(members.filter(|mon| !is_named(*mon)));

@@ -16,7 +16,7 @@ use super::oracle::{long_run_duration, resolve_ranks};
 pub(super) fn is_conclusion_true(conclusion: &Conclusion, player: &Player) -> bool {
     // A forecast also waits for ignored outsiders to count up to the epoch.
     let share = if player.scenario().rules_off.contains(ElectionRule::AdmitOutsider) { 700 } else { 200 };
-    let later = player.ahead(player.now() + long_run_duration(player).times_milli(share));
+    let later = player.fork_until(player.now() + long_run_duration(player).times_milli(share));
     let run = Run { conclusion, player, world: player.world(), later };
     run.are_requests_true()
         && match &conclusion.result {
@@ -26,7 +26,7 @@ pub(super) fn is_conclusion_true(conclusion: &Conclusion, player: &Player) -> bo
                     let mut run = player.clone();
                     run.apply(Action::Commit { count: 1, mon: Some(mon) }).expect("a valid action");
                     let version = |run: &Player| run.world().monitor(mon).store.paxos.last_committed;
-                    version(&run.ahead(run.now() + Span::from_secs(10))) > version(player)
+                    version(&run.fork_until(run.now() + Span::from_secs(10))) > version(player)
                 };
                 let is_leader = |mon| run.world.monitor(mon).state == State::Leader;
                 leaders.len() > 1
@@ -70,7 +70,7 @@ impl Run<'_> {
             let process = self.world.process(*mon);
             process.up && process.paused_by.is_none() && self.world.monitor(*mon).elector.participating()
         };
-        self.world.by_addr().filter(|mon| self.world.seat_of(*mon).is_some()).filter(can_vote).collect()
+        self.world.by_addr().filter(|mon| self.world.monmap_rank(*mon).is_some()).filter(can_vote).collect()
     }
 
     fn may_lead(&self, mon: MonId) -> bool {
@@ -79,7 +79,7 @@ impl Run<'_> {
     }
 
     fn rank(&self, mon: MonId) -> Rank {
-        self.world.seat_of(mon).expect("a member")
+        self.world.monmap_rank(mon).expect("a member")
     }
 
     /// Returns the events since the last action, including those after the conclusion.
@@ -159,11 +159,11 @@ impl Run<'_> {
         let is_true = |mon| {
             let ack = (EventKind::Send, Some(Kind::Ack), Some(mon), Some(leader));
             let sent = self.player.events().iter().rfind(|it| (it.kind, it.message, it.mon, it.peer) == ack);
-            let voter = sent.and_then(|it| self.player.look(it.cause?)).expect("an ack").after;
+            let voter = sent.and_then(|it| self.player.replay_event(it.cause?)).expect("an ack").after;
             let snapshot = voter.elector.modern().and_then(|it| it.logic.stable_tracker.as_ref()).expect("scores");
             let [own, winning] = [mon, leader].map(|it| snapshot.total(Some(self.rank(it))).0);
             let report = |peer| snapshot.peer_reports.get(self.rank(peer)).and_then(|it| it.score(self.rank(mon)));
-            let peers = || self.world.by_addr().filter(|peer| *peer != mon && self.world.seat_of(*peer).is_some());
+            let peers = || self.world.by_addr().filter(|peer| *peer != mon && self.world.monmap_rank(*peer).is_some());
             let missed_pings = |peer| report(peer).is_some_and(|score| score.get() < 1.0);
             let follows = |is_fault: &dyn Fn(&Action) -> bool| {
                 peers().any(missed_pings) && self.player.script().iter().any(|entry| is_fault(&entry.action))
@@ -212,14 +212,14 @@ impl Run<'_> {
     fn are_requests_true(&self) -> bool {
         let failed = &self.conclusion.failed_requests;
         let is_pending =
-            self.world.monitors().iter().any(|it| it.waiting.len() + it.routed.len() + it.under_way.len() > 0);
+            self.world.monitors().iter().any(|it| it.waiting.len() + it.routed.len() + it.pending_requests.len() > 0);
         // Leaving a refused request out of the script must not change the number of committed monmaps.
         let is_refused = |index: &usize| {
             let mut scenario = self.player.scenario().clone();
             let position = scenario.script.iter().rposition(|entry| *entry == self.player.script()[*index]);
             scenario.script.remove(position.expect("a scripted request"));
             let epoch = |player: &Player| player.world().newest_map().map(|map| map.epoch);
-            epoch(&Player::new(scenario).ahead(self.later.now())) == epoch(&self.later)
+            epoch(&Player::new(scenario).fork_until(self.later.now())) == epoch(&self.later)
         };
         (failed.queued.is_empty() || is_pending) && failed.refused.iter().all(is_refused)
     }
@@ -257,7 +257,7 @@ impl Run<'_> {
                 updated.apply(Action::Commit { count: 1, mon: Some(leader) }).expect("a valid action");
                 let is_lost = |it: &Event| it.loss.is_some() && matches!(it.message, Some(Kind::Begin | Kind::Accept));
                 self.later.world().leader() == Some(leader)
-                    && updated.events().iter().chain(&updated.foresee(self.later.now())).any(is_lost)
+                    && updated.events().iter().chain(&updated.upcoming_events(self.later.now())).any(is_lost)
             }
             Obstacle::SlowVotes => needs(&|mon, peer| self.is_slow(mon, peer)),
             Obstacle::Network => needs(&|mon, peer| self.is_blamed(mon, peer)),

@@ -41,7 +41,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
     let sent = |kind| effects().find(|it| is_send(it, kind) && it.mon == Some(step.mon));
     let size = monitor.monmap.len();
     let is_off = |rule| player.scenario().rules_off.contains(rule);
-    let before = || player.look(step.event).expect("a handled event").before;
+    let before = || player.replay_event(step.event).expect("a handled event").before;
     let is_round_true = |round| {
         let victory = effects().find(|it| it.kind == EventKind::Victory);
         let ranks = match step.kind {
@@ -235,7 +235,7 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
         Remark::WasPaused => player.script().iter().any(|entry| entry.at == step.at),
         Remark::InMinority => {
             let is_connected = |peer: &MonId| world.wire().link(step.mon, *peer).cut_by.is_none();
-            let voters = world.by_addr().filter(|mon| world.seat_of(*mon).is_some()).filter(is_connected);
+            let voters = world.by_addr().filter(|mon| world.monmap_rank(*mon).is_some()).filter(is_connected);
             voters.count() < world.monitor(step.mon).monmap.majority()
         }
         Remark::SteppedDown(mon) => {
@@ -302,7 +302,7 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
                 let link = world.wire().link(from, to);
                 link.cut_by.is_some()
                     || link.filter.is_some()
-                    || world.wire().state_of(step.at, from, to) != LinkState::Passes
+                    || world.wire().state_of(step.at, from, to) != LinkState::Open
             }),
             PeerStatus::Slow(_) => world
                 .wire()
@@ -348,9 +348,9 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
 
 /// Continues the run without further actions, and classifies its outcome.
 pub(super) fn long_run_outcome(player: &Player, settling_time: Span) -> Outcome {
-    let settled = player.ahead(player.now() + settling_time);
-    let middle = settled.ahead(player.now() + long_run_duration(player).times_milli(800));
-    let end = middle.ahead(player.now() + long_run_duration(player));
+    let settled = player.fork_until(player.now() + settling_time);
+    let middle = settled.fork_until(player.now() + long_run_duration(player).times_milli(800));
+    let end = middle.fork_until(player.now() + long_run_duration(player));
     let [settled, middle, end] = [&settled, &middle, &end].map(Player::world);
     match end.serving() {
         _ if end.victories() > middle.victories() => Outcome::RepeatedElections,

@@ -12,7 +12,7 @@ use super::{analyze_episodes, play_until};
 
 /// Checks a round at the player's position. `voters` are the monitors that the candidate has counted.
 pub(super) fn is_round_true(round: &Round, voter_count: usize, voters: MonSet, player: &Player) -> bool {
-    let proposer = player.look(round.proposal).expect("a handled event").after;
+    let proposer = player.replay_event(round.proposal).expect("a handled event").after;
     let members = proposer.monmap.members.iter().filter_map(|member| player.world().owner(member.addr));
     // `acked_me` holds ranks, which name the voters only while all monitors agree on the monmap.
     let has_one_monmap = player.world().monitors().iter().all(|it| it.monmap.members == proposer.monmap.members);
@@ -30,7 +30,7 @@ fn is_vote_true(vote: &Vote, round: &Round, player: &Player) -> bool {
     }
     let (event, process) = (player.known_event(vote.event).expect("a recorded event"), world.process(vote.mon));
     let is_delivery = |kind| (event.kind, event.message) == (EventKind::Deliver, Some(kind));
-    let handler = || player.look(vote.event).expect("a delivery");
+    let handler = || player.replay_event(vote.event).expect("a delivery");
     let rank_in = |monitor: &Monitor, mon| monitor.monmap.rank_of_addr(world.monitor(mon).addr);
     let mut effects = player.events().iter().rev().take_while(|it| it.id > vote.event);
     let has_acked =
@@ -73,7 +73,7 @@ fn is_vote_true(vote: &Vote, round: &Round, player: &Player) -> bool {
                         }
                         Obstruction::Cut => event.loss == Some(Loss::Cut) || flight.is_some() && is_cut,
                         Obstruction::Reconnecting => {
-                            flight.is_some() && world.wire().state_of(world.now(), from, to) != LinkState::Passes
+                            flight.is_some() && world.wire().state_of(world.now(), from, to) != LinkState::Open
                         }
                         Obstruction::Filtered | Obstruction::Dropped => event.loss == Some(Loss::ByHand),
                         Obstruction::Lost => event.loss == Some(Loss::Network),
@@ -112,7 +112,7 @@ fn is_vote_true(vote: &Vote, round: &Round, player: &Player) -> bool {
             }
             VoteResult::OtherMonmap => {
                 let send = player.known_event(event.cause.expect("a send")).expect("a recorded event");
-                let sender = player.look(send.cause.expect("a handler")).expect("a handled event").after;
+                let sender = player.replay_event(send.cause.expect("a handler")).expect("a handled event").after;
                 sender.monmap != handler().before.monmap
             }
             VoteResult::Unauthorized => event.peer.is_some_and(|sender| !world.process(sender).capable),

@@ -6,7 +6,7 @@ use monscope_core::mon::release::feature::Release;
 use monscope_core::mon::{Edition, Kind, MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{By, Scenario, Scripted};
-use monscope_core::sim::{Action, Address, Deed, EventKind, HealLink, How, MonSpec, Property, Session, Share};
+use monscope_core::sim::{Action, EventKind, HealLink, How, MessageOp, MessageRef, MonSpec, Property, Session, Share};
 use monscope_core::text::Lang;
 
 use monscope_test_support::cluster;
@@ -112,13 +112,13 @@ fn random_message_fault(monitor_count: usize, session: Session, dice: &mut Dice)
         };
     }
     let (from, to) = random_pair(monitor_count, dice);
-    let deed = match dice.below(4) {
-        0 => Deed::Drop,
-        1 => Deed::Delay(Span::from_ms(dice.below(9_000))),
-        2 => Deed::Duplicate,
-        _ => Deed::Deliver,
+    let op = match dice.below(4) {
+        0 => MessageOp::Drop,
+        1 => MessageOp::Delay(Span::from_ms(dice.below(9_000))),
+        2 => MessageOp::Duplicate,
+        _ => MessageOp::Deliver,
     };
-    let message = Address {
+    let message = MessageRef {
         kind: dice.pick(&[
             Kind::Propose,
             Kind::Ack,
@@ -135,7 +135,7 @@ fn random_message_fault(monitor_count: usize, session: Session, dice: &mut Dice)
         to,
         ordinal: 1 + dice.below(20) as u32,
     };
-    Action::Message { message, deed }
+    Action::Message { message, op }
 }
 
 fn round_trips(scenario: &Scenario) -> bool {
@@ -145,7 +145,7 @@ fn round_trips(scenario: &Scenario) -> bool {
 /// Adds spare monitors, lowers the Paxos limits so that trimming starts early, and varies features and epochs.
 fn randomize_cluster(scenario: &mut Scenario, monmap_size: usize, dice: &mut Dice) {
     for index in monmap_size..monmap_size + SPARE_MONITORS {
-        scenario.monitors.push(MonSpec { seat: false, ..MonSpec::nth(index) });
+        scenario.monitors.push(MonSpec { is_member: false, ..MonSpec::nth(index) });
     }
     let options = &mut scenario.options;
     options.paxos_min = 4;
@@ -173,7 +173,7 @@ fn randomize_cluster(scenario: &mut Scenario, monmap_size: usize, dice: &mut Dic
         if dice.once_in(8) {
             mon.required_features = Some(Features { con: 1, mon: 1 });
         }
-        if mon.seat && dice.once_in(8) {
+        if mon.is_member && dice.once_in(8) {
             mon.epoch = Some(dice.below(12) as u32);
         }
     }
@@ -290,7 +290,7 @@ pub(crate) fn play(scenario: &Scenario, until: Time) -> Run {
     let mut player = Player::new(scenario.clone());
     let mut entries = 0;
     while entries < ENTRIES_MAX && player.next_at().is_some_and(|at| at <= until) {
-        let event_id = player.go_on().flatten();
+        let event_id = player.process_next().flatten();
         let event = event_id.and_then(|event| player.event(event));
         entries += u64::from(event.is_none_or(|event| event.kind != EventKind::User));
     }
@@ -305,7 +305,7 @@ impl Run {
         let has_duplicates = may_duplicate(self.player.scenario());
         let (event, property) = violations.find(|(_, property)| !has_duplicates || *property != Property::Committed)?;
         let (id, event) = (property.id(), event.get());
-        let description = Lang::En.broken(*property);
+        let description = Lang::En.violation(*property);
         Some(format!("{id} at event {event} ({description})"))
     }
 }
@@ -313,7 +313,8 @@ impl Run {
 /// Returns whether a message can arrive twice, in which case SAFE-8 does not apply. Ceph's Paxos relies on sessions to
 /// prevent duplicates: HANDLE-ACCEPT-2 counts a repeated ACCEPT for the next value, which is then committed too early.
 fn may_duplicate(scenario: &Scenario) -> bool {
-    let is_duplication = |scripted: &Scripted| matches!(scripted.action, Action::Message { deed: Deed::Duplicate, .. });
+    let is_duplication =
+        |scripted: &Scripted| matches!(scripted.action, Action::Message { op: MessageOp::Duplicate, .. });
     scenario.network.duplicate > Share::NONE || scenario.script.iter().any(is_duplication)
 }
 
@@ -369,8 +370,8 @@ fn simplify(best: &mut Scenario, fails: &impl Fn(&Scenario) -> bool) {
     attempt(&|s| s.network.latency = (Span::from_ms(40), Span::from_ms(40)));
     for index in 0..monitors {
         attempt(&|s| {
-            let seat = s.monitors[index].seat;
-            s.monitors[index] = MonSpec { seat, ..MonSpec::nth(index) };
+            let is_member = s.monitors[index].is_member;
+            s.monitors[index] = MonSpec { is_member, ..MonSpec::nth(index) };
         });
     }
     for index in 0..actions {

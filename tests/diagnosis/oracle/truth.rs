@@ -95,7 +95,7 @@ impl Truth {
         let is_possible = finding.confidence == Confidence::Possible;
         let is_out_of_quorum =
             self.holds_for_each(finding, |world, it| is_running(world, it.id) && !it.state.in_quorum());
-        let is_unlisted = || self.holds_for_each(finding, |world, it| world.seat_of(it.id).is_none());
+        let is_unlisted = || self.holds_for_each(finding, |world, it| world.monmap_rank(it.id).is_none());
         let servers = || self.in_quorum().map(|(_, server)| server);
         match finding.cause {
             _ if finding.title.contains("not in the monmap") && !is_unlisted() => false,

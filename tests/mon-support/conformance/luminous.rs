@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use monscope_mon::decision::Path;
 use monscope_mon::elector::luminous::Elector;
-use monscope_mon::elector::modern::Watch;
-use monscope_mon::elector::{Arrival, ElectorEffect, Out, Surroundings};
+use monscope_mon::elector::modern::PingContext;
+use monscope_mon::elector::{Arrival, ElectorContext, ElectorEffect, Out};
 use monscope_mon::message::{Election, ElectionOp, Features};
 use monscope_mon::monmap::{Addr, Member, MonMap, Name, Rules};
 use monscope_mon::{Rank, RankSet, RulesOff, Span};
@@ -155,7 +155,7 @@ impl CallOutput {
         self.effects.clear();
         self.path.clear();
         let (supported, required) = script.features[call.node];
-        let view = Surroundings {
+        let view = ElectorContext {
             me: Rank(call.node as u8),
             monmap: &call.monmap,
             quorum: call.quorum,
@@ -164,7 +164,7 @@ impl CallOutput {
             required,
             rules_off: RulesOff::NONE,
             election_timeout: script.timeout,
-            watch: Watch::default(),
+            watch: PingContext::default(),
         };
         let out = &mut Out { effects: &mut self.effects, path: &mut self.path };
         match &call.operation {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use monscope_mon::tracker::{ConnectionReport, ConnectionTracker, Held, PeerReports, Real};
+use monscope_mon::tracker::{ConnectionReport, ConnectionTracker, PeerReports, Real, TrackerState};
 use monscope_mon::{Rank, RankSet};
 use serde_json::Value;
 
@@ -51,7 +51,7 @@ impl Tables {
             for (rank, index) in by_rank(&tracker["peers"]) {
                 peer_reports.insert(rank, report_at(index));
             }
-            ConnectionTracker::from(Held {
+            ConnectionTracker::from(TrackerState {
                 rank: maybe_rank(&tracker["rank"]),
                 epoch: uint(&tracker["epoch"]),
                 version: u64::from(uint(&tracker["version"])),

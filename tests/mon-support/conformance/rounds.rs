@@ -1,7 +1,7 @@
 //! Rounds: replays Ceph's election unit tests, one time step at a time.
 
 use monscope_mon::Rank;
-use monscope_mon::tracker::{ConnectionTracker, Held};
+use monscope_mon::tracker::{ConnectionTracker, TrackerState};
 use serde_json::{Value, json};
 
 use super::modern::strategy;
@@ -147,7 +147,7 @@ impl Replay<'_> {
 
 /// Sets scores without marking any link alive or dead.
 fn edit_scores(owner: &mut Owner, args: &Value) {
-    let mut held: Held = (*owner.logic.peer_tracker).clone();
+    let mut held: TrackerState = (*owner.logic.peer_tracker).clone();
     let mut my_report = (*held.my_report).clone();
     for (peer, score) in by_rank(&args[1]) {
         my_report.set_score(peer, real(score));

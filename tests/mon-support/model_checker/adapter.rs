@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use monscope_mon::decision::Path;
 use monscope_mon::elector::luminous::Elector;
-use monscope_mon::elector::modern::{self, ElectionLogic, Strategy, Watch};
+use monscope_mon::elector::modern::{self, ElectionLogic, PingContext, Strategy};
 use monscope_mon::elector::{self, Arrival};
 use monscope_mon::message::{Election, ElectionOp, Features};
 use monscope_mon::monmap::{Addr, Member, MonMap, Name, Rules as MapRules};
@@ -233,7 +233,7 @@ fn call_luminous(
     call: Call,
     path: &mut Path,
 ) -> Vec<Request> {
-    let view = elector::Surroundings {
+    let view = elector::ElectorContext {
         me: monitor.me,
         monmap: &rules.map,
         quorum: monitor.quorum,
@@ -242,7 +242,7 @@ fn call_luminous(
         required: ALL_FEATURES,
         rules_off: RulesOff::NONE,
         election_timeout: Span::from_secs(5),
-        watch: Watch::default(),
+        watch: PingContext::default(),
     };
     let mut effects = Vec::new();
     let mut out = elector::Out { effects: &mut effects, path };

@@ -137,7 +137,7 @@ fn one_clock_plays_both_runs_and_slows_down_for_either() {
     while one.now() < seconds(12) {
         clock.play_beside(16_000, &mut one, Some(&mut other));
         assert_eq!(one.now(), other.now());
-        was_slowed |= clock.stretch() > 1;
+        was_slowed |= clock.slow_motion_factor() > 1;
     }
     assert!(was_slowed, "the second run's election should slow the clock");
     assert_eq!(other.world().hash(), replay(&second, other.now()).world().hash());

@@ -6,7 +6,7 @@ mod conditions;
 mod search;
 mod sweep;
 
-use monscope_core::player::Met;
+use monscope_core::player::ExpectationStatus;
 use monscope_core::{Player, Scenario, Time, parse_scenario};
 
 fn scenario(text: &str) -> Scenario {
@@ -26,5 +26,9 @@ fn replay(saved: &Scenario, until: Time) -> Player {
 
 fn meets_expectations(scenario: &Scenario) -> bool {
     assert!(!scenario.expects.is_empty());
-    replay(scenario, scenario.default_end()).score().rows().iter().all(|(_, met)| *met == Met::Yes)
+    replay(scenario, scenario.default_end())
+        .expectations()
+        .rows()
+        .iter()
+        .all(|(_, met)| *met == ExpectationStatus::Passed)
 }

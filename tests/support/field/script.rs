@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use monscope_core::mon::{Edition, MonId, Span, Strategy, Time};
 use monscope_core::scenario::Scenario;
-use monscope_core::sim::{Action, Chance, How, Purpose, Session};
+use monscope_core::sim::{Action, How, Purpose, RandomStream, Session};
 
 use super::intervention::{self, Delay, Intervention};
 use super::recording::{InitialState, Run};
@@ -54,7 +54,7 @@ impl Distribution {
         Self { min, spread, max, skew }
     }
 
-    fn draw(self, rng: &mut Chance) -> Span {
+    fn draw(self, rng: &mut RandomStream) -> Span {
         let tail = (0..self.skew).fold(rng.below(1_000), |x, _| x * x / 1_000);
         let tail_range = self.max - self.min - self.spread;
         Span(self.min + rng.below(self.spread) + tail_range * tail / 1_000)
@@ -66,14 +66,14 @@ pub(crate) type TimedAction = (Time, Action);
 /// Seeded timing variation, in addition to the simulator's own.
 #[derive(Clone, Debug)]
 pub(crate) struct Jitter {
-    rng: Chance,
+    rng: RandomStream,
     /// The latency range without injected delay.
     latency: (Span, Span),
 }
 
 impl Jitter {
     pub(crate) fn of(seed: u64) -> Self {
-        let mut rng = Chance::of_link(seed, Purpose::Latency, MonId(254), MonId(255));
+        let mut rng = RandomStream::of_link(seed, Purpose::Latency, MonId(254), MonId(255));
         let latency = (MIN_LATENCY, MAX_LATENCY.draw(&mut rng));
         Self { rng, latency }
     }
@@ -172,12 +172,12 @@ fn cluster(first: &Run, seed: u64) -> Scenario {
         seed,
         ..Scenario::of(first.initial.len())
     };
-    scenario.rank_order = scenario.usual_rank_order();
+    scenario.rank_order = scenario.default_rank_order();
     if first.is_new_cluster() {
         scenario.monmap_epoch = 0;
     }
     for (index, monitor) in scenario.monitors.iter_mut().enumerate() {
-        monitor.seat = index < first.monmap_size;
+        monitor.is_member = index < first.monmap_size;
     }
     if first.strategy == Strategy::Disallow {
         // A running monitor with a lower rank than the leader must have been disallowed.

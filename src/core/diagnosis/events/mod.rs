@@ -5,7 +5,7 @@ mod sentences;
 use super::finding::{Finding, NextStep, Occurrence, render_step};
 use super::report::{Options, Report};
 use super::rules::{Confidence, step_for_incident};
-use crate::input::logs::{Episode, Instant, Kind, Run, Sure, When};
+use crate::input::logs::{Certainty, Episode, Instant, Kind, Run, TimeBounds};
 use crate::text::{Lang, Phrase};
 pub(crate) use sentences::describe;
 
@@ -37,9 +37,9 @@ pub(crate) struct EventList<'a> {
 impl Event {
     pub(crate) const fn confidence(&self) -> Confidence {
         match self.episode.certainty {
-            Sure::InLog => Confidence::Observed,
-            Sure::Concluded => Confidence::Inferred,
-            Sure::Unknown => Confidence::Possible,
+            Certainty::Observed => Confidence::Observed,
+            Certainty::Inferred => Confidence::Inferred,
+            Certainty::Unknown => Confidence::Possible,
         }
     }
 
@@ -121,7 +121,7 @@ fn departure_time(finding_index: usize, events: &[Event], zone: i64, lang: Lang)
         .iter()
         .filter(|event| event.explained_by.contains(&finding_index) && DEPARTURE_KINDS.contains(&event.episode.kind))
         .map(|event| event.episode.last_occurrence)
-        .reduce(|a, b| When { from: a.from.min(b.from), to: a.to.max(b.to) })?;
+        .reduce(|a, b| TimeBounds { from: a.from.min(b.from), to: a.to.max(b.to) })?;
 
     Some(Occurrence {
         first: span.from.to_string(),

@@ -1,12 +1,14 @@
 //! Builds the sentences that describe past elections and incidents in the logs. Only the report's verdict says whether
 //! there is a quorum now.
 
-use crate::input::logs::{Election, ElectionAssessment, Episode, EpisodeDetail, Kind, Reason, Run, State, Sure, When};
-use crate::text::{Phrase, Said};
+use crate::input::logs::{
+    Certainty, Election, ElectionAssessment, Episode, EpisodeDetail, Kind, Reason, Run, State, TimeBounds,
+};
+use crate::text::{LocalizedText, Phrase};
 
 const SECOND_US: i64 = 1_000_000;
 
-pub(crate) fn describe(log_run: &Run, episode: &Episode) -> Said {
+pub(crate) fn describe(log_run: &Run, episode: &Episode) -> LocalizedText {
     let latest_text = describe_last_occurrence(log_run, episode);
     if episode.occurrences == 1 {
         return latest_text;
@@ -20,7 +22,7 @@ pub(crate) fn describe(log_run: &Run, episode: &Episode) -> Said {
     repetition_text.with("latest", latest_text).with("count", u64::from(episode.occurrences)).with("first", first_time)
 }
 
-fn describe_last_occurrence(log_run: &Run, episode: &Episode) -> Said {
+fn describe_last_occurrence(log_run: &Run, episode: &Episode) -> LocalizedText {
     let fill_phrase = |phrase: Phrase| {
         phrase
             .with("mons", log_run.names(&episode.monitors))
@@ -88,14 +90,14 @@ fn episode_phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
         Kind::Back => Phrase::LogsBack,
         Kind::QuorumExit => Phrase::LogsQuorumExit,
         Kind::QuorumEnter => Phrase::LogsQuorumEnter,
-        Kind::Monmap if certainty == Sure::Unknown => Phrase::LogsMonmapRequested,
+        Kind::Monmap if certainty == Certainty::Unknown => Phrase::LogsMonmapRequested,
         Kind::Monmap => Phrase::LogsMonmap,
         Kind::Writes => Phrase::LogsWrites,
     }
 }
 
 /// Describes the number of elections and the length of the outages. The caller may fill in the `{verdict}` placeholder.
-pub(super) fn describe_elections(log_run: &Run) -> Said {
+pub(super) fn describe_elections(log_run: &Run) -> LocalizedText {
     let ongoing_outage_text =
         log_run.quorum_lost_at().map(|at| Phrase::LogsOpenOutage.with("at", at.in_zone(log_run.zone)));
     if log_run.elections.is_empty() {
@@ -113,12 +115,12 @@ pub(super) fn describe_elections(log_run: &Run) -> Said {
         1 => Phrase::LogsOneElection.into(),
         count => Phrase::LogsSomeElections.with("count", count as u64),
     };
-    let When { from, to } = log_run.period();
+    let TimeBounds { from, to } = log_run.period();
     let outage_text = ongoing_outage_text.unwrap_or_else(|| describe_past_outages(log_run));
     text.with("count", count_text).with("span", format_duration_us(to.since(from))).with("outage", outage_text)
 }
 
-fn describe_past_outages(log_run: &Run) -> Said {
+fn describe_past_outages(log_run: &Run) -> LocalizedText {
     match log_run.outage_ms() {
         0 if log_run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
         0 if !log_run.outages.is_empty() => Phrase::LogsOutage.with("span", Phrase::LogsUnderOneSecond),
@@ -143,7 +145,7 @@ fn may_underestimate_outage(log_run: &Run) -> bool {
     has_only_cluster_log && are_outages_within_logs && log_run.elections.iter().any(starts_unexplained_outage)
 }
 
-fn describe_assessment(log_run: &Run) -> Said {
+fn describe_assessment(log_run: &Run) -> LocalizedText {
     match log_run.assess_elections() {
         ElectionAssessment::Abnormal => Phrase::LogsNotNormal.into(),
         ElectionAssessment::OtherFault => Phrase::LogsFaults.into(),
@@ -157,7 +159,7 @@ fn describe_assessment(log_run: &Run) -> Said {
 
 /// Describes the total outage time. If the logs begin with a timeout, the outage started before their first line. The
 /// time before that line is inferred, so the sentence gives it separately.
-fn describe_outage(log_run: &Run, total_us: i64) -> Said {
+fn describe_outage(log_run: &Run, total_us: i64) -> LocalizedText {
     let before_logs_us = log_run.from.zip(log_run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
     if before_logs_us <= 0 || before_logs_us >= total_us {
         return Phrase::LogsOutage.with("span", format_duration_us(total_us));
@@ -168,7 +170,7 @@ fn describe_outage(log_run: &Run, total_us: i64) -> Said {
 }
 
 /// Describes the interval between elections. Returns `None` if they are not regularly spaced.
-fn describe_election_interval(log_run: &Run) -> Option<Said> {
+fn describe_election_interval(log_run: &Run) -> Option<LocalizedText> {
     let intervals_us: Vec<i64> = log_run.elections.windows(2).map(|pair| pair[1].at.since(pair[0].at)).collect();
     let shortest_us = *intervals_us.iter().min()?;
     let longest_us = *intervals_us.iter().max()?;
@@ -185,7 +187,7 @@ fn describe_election_interval(log_run: &Run) -> Option<Said> {
 }
 
 /// Formats a duration: `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h` or `2 days`.
-fn format_duration_us(micros: i64) -> Said {
+fn format_duration_us(micros: i64) -> LocalizedText {
     // Round to tenths of a second below 10 s, and to whole seconds above, so that 7.999 s is not printed as 7.9 s.
     let micros = if (100_000..10 * SECOND_US).contains(&micros) { micros + 50_000 } else { micros };
     let seconds = if micros < 10 * SECOND_US { micros / SECOND_US } else { (micros + SECOND_US / 2) / SECOND_US };
@@ -202,7 +204,7 @@ fn format_duration_us(micros: i64) -> Said {
 }
 
 /// Formats a time or an interval: `between 2026-11-23 03:24:42 and 03:24:47 UTC`.
-pub(super) fn format_time_range(time_range: When, zone: i64) -> Said {
+pub(super) fn format_time_range(time_range: TimeBounds, zone: i64) -> LocalizedText {
     let from = time_range.from.in_zone(zone);
     let to = time_range.to.in_zone(zone);
     if from == to {

@@ -206,7 +206,7 @@ fn election_line<'a>(log_run: &'a Run, election: &Election) -> JsonLine<'a> {
         won_by: election.won_by.map(|winner| log_run.name(winner)),
         quorum: election.quorum.as_deref().map(|quorum| monitor_names(log_run, quorum)),
         epoch: election.epoch,
-        took_ms: election.took_ms(),
+        took_ms: election.duration_ms(),
     }
 }
 

@@ -25,7 +25,7 @@ fn render(report: &Report, lang: Lang) -> String {
 
     let monitors = report.shown_monitors();
     if !monitors.is_empty() {
-        blocks.push(heading(lang.say(Phrase::ReportMonitors)));
+        blocks.push(heading(lang.text(Phrase::ReportMonitors)));
         blocks.push(bullet_list(monitors.iter().map(|monitor| format!("{}: {}", monitor.label, monitor.text))));
     }
 
@@ -33,12 +33,12 @@ fn render(report: &Report, lang: Lang) -> String {
         let mut items = vec![event_list.election_summary.to_owned()];
         items.extend(event_list.events.iter().map(|event| event.text.clone()));
         items.extend(event_list.omitted_note);
-        blocks.push(heading(lang.say(Phrase::CaseEvents)));
+        blocks.push(heading(lang.text(Phrase::CaseEvents)));
         blocks.push(bullet_list(items.into_iter()));
     }
 
     if let Some(plan) = report.shown_restart_plan() {
-        blocks.push(heading(lang.say(Phrase::ReportRestartPlan)));
+        blocks.push(heading(lang.text(Phrase::ReportRestartPlan)));
         blocks.push(escape_prose(&plan.text));
         blocks.extend(step_blocks(&plan.steps));
         blocks.extend(report.predictions.iter().map(|prediction| escape_prose(&prediction.text)));

@@ -45,7 +45,7 @@ fn labeled_facts(finding: &Finding, lang: Lang) -> impl Iterator<Item = (&'stati
         (Phrase::ReportWhen, finding.when.as_ref().map(|when| when.text.as_str())),
         (Phrase::ReportConfidence, Some(finding.confidence.label(lang))),
     ];
-    facts.into_iter().filter_map(move |(label, text)| Some((lang.say(label), text?)))
+    facts.into_iter().filter_map(move |(label, text)| Some((lang.text(label), text?)))
 }
 
 fn format_quote(quote: &Quote, lang: Lang) -> String {

@@ -34,10 +34,10 @@ impl Report {
     pub fn text_lines(&self, lang: Lang) -> Vec<ReportLine> {
         let mut sections = verdict_and_finding_sections(self, lang);
         sections.extend([
-            with_label(lang.say(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &self.next)),
-            with_heading(lang.say(Phrase::ReportMonitors), monitor_lines(self)),
-            with_heading(lang.say(Phrase::CaseEvents), event_lines(self, lang)),
-            with_heading(lang.say(Phrase::ReportRestartPlan), restart_plan_lines(self)),
+            with_label(lang.text(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &self.next)),
+            with_heading(lang.text(Phrase::ReportMonitors), monitor_lines(self)),
+            with_heading(lang.text(Phrase::CaseEvents), event_lines(self, lang)),
+            with_heading(lang.text(Phrase::ReportRestartPlan), restart_plan_lines(self)),
             self.shown_notes().map(|note| note_line(note, lang)).collect(),
         ]);
 
@@ -85,13 +85,13 @@ fn detail_lines(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
     let quotes =
         finding.evidence.iter().map(|quote| report_line(DETAIL_MARGIN, LineRole::Quote, format_quote(quote, lang)));
 
-    let mut lines = with_label(lang.say(Phrase::ReportEvidence), quotes);
+    let mut lines = with_label(lang.text(Phrase::ReportEvidence), quotes);
     for (label, text) in labeled_facts(finding, lang) {
         lines.push(labeled_line(label, DETAIL_MARGIN, text));
     }
-    lines.extend(with_label(lang.say(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &finding.next)));
+    lines.extend(with_label(lang.text(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &finding.next)));
     if let Some(learn_more) = &finding.learn_more {
-        lines.push(labeled_line(lang.say(Phrase::ReportSeeAlso), DETAIL_MARGIN, learn_more.text(lang)));
+        lines.push(labeled_line(lang.text(Phrase::ReportSeeAlso), DETAIL_MARGIN, learn_more.text(lang)));
     }
     lines
 }

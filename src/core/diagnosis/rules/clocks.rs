@@ -11,7 +11,7 @@ use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::wording::{format_duration, name};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation, parse_rank_placeholder};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The maximum relative difference between two skews that are attributed to the same cause.
 const SKEW_TOLERANCE_RATIO: f64 = 0.25;
@@ -119,7 +119,7 @@ fn is_clock_ahead(cluster: &Cluster<'_>, monitor_name: &str) -> Option<bool> {
     (is_ahead != is_behind).then_some(is_ahead)
 }
 
-fn describe_offset(seconds: Option<f64>, is_ahead: Option<bool>) -> Said {
+fn describe_offset(seconds: Option<f64>, is_ahead: Option<bool>) -> LocalizedText {
     let Some(seconds) = seconds else { return Phrase::SkewUnknown.into() };
     let phrase = match is_ahead {
         Some(true) => Phrase::SkewAhead,

@@ -14,7 +14,7 @@ use crate::input::detail::{Crash, CrashKind, Detail, ErrorClass, SystemError};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::CpuInfo;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The minimum number of crashes or unrequested starts that make a crash loop.
 const MIN_CRASHES_IN_LOOP: u32 = 3;
@@ -285,7 +285,7 @@ fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
 }
 
 /// Formats a system error as its errno text, followed by the operation and the path.
-pub(super) fn describe_error(error: &SystemError) -> Said {
+pub(super) fn describe_error(error: &SystemError) -> LocalizedText {
     let call_parts: Vec<&str> = [&error.operation, &error.path].into_iter().flatten().map(String::as_str).collect();
     let template = if call_parts.is_empty() { "{reason}" } else { "{reason} (`{call}`)" };
     Phrase::verbatim(template).with("reason", error.reason).with("call", call_parts.join(" "))

@@ -14,7 +14,7 @@ use crate::input::detail::SlowOps;
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{InFlightOps, Restart};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// How long after its last warning a problem is considered ongoing. Warnings about slow operations and rejected peers
 /// repeat every few seconds.
@@ -90,7 +90,7 @@ pub(super) fn oldest_op_age_secs(line: &Observation) -> Option<u64> {
 }
 
 /// Formats an operation's age. Long ages are rounded down to whole hours or days, because the age is a lower bound.
-pub(super) fn describe_age(seconds: u64) -> Said {
+pub(super) fn describe_age(seconds: u64) -> LocalizedText {
     let unit_secs = [86_400, 3_600].into_iter().find(|unit_secs| seconds >= 10 * unit_secs).unwrap_or(1);
     format_duration((seconds / unit_secs * unit_secs) as f64)
 }
@@ -132,7 +132,7 @@ fn with_slow_ops_title<'a>(detection: Detection<'a>, ops: &SlowOps, age_secs: Op
         Some(_) if ops.count == 1 => Phrase::SlowOpsOneAge,
         Some(_) => Phrase::SlowOpsAge,
     };
-    let count_text: Said =
+    let count_text: LocalizedText =
         if ops.count == 1 { Phrase::SlowOpsOne.into() } else { Phrase::SlowOpsMany.with("count", ops.count) };
     let age_text = describe_age(age_secs.unwrap_or_default());
     detection.with_title(title).with("operations", count_text).with("span", age_text)

@@ -26,7 +26,7 @@ use super::monitor::Monitor;
 use crate::diagnosis::Cause;
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Message, Observation};
-use crate::text::{Arg, Lang, Phrase, Said};
+use crate::text::{Arg, Lang, LocalizedText, Phrase};
 pub(super) use other_checks::failing_checks;
 pub(super) use steps::{COLLECTION_STEPS, RESTART_PLAN, Step, StepCondition, StepScope, step_for_incident};
 
@@ -75,7 +75,7 @@ pub enum Severity {
 
 impl Confidence {
     pub fn label(self, lang: Lang) -> &'static str {
-        lang.say(match self {
+        lang.text(match self {
             Self::Observed => Phrase::ReportObserved,
             Self::Inferred => Phrase::ReportInferred,
             Self::Possible => Phrase::ReportPossible,
@@ -85,7 +85,7 @@ impl Confidence {
 
 impl Severity {
     pub fn label(self, lang: Lang) -> &'static str {
-        lang.say(match self {
+        lang.text(match self {
             Self::Error => Phrase::ReportError,
             Self::Warning => Phrase::ReportWarning,
             Self::Note => Phrase::ReportNote,
@@ -220,7 +220,7 @@ pub(super) struct Detection<'a> {
     /// When the monitor was last seen. Fills the `{time}` placeholder, in the report's time zone.
     pub(crate) last_seen: Option<Instant>,
     /// Extra sentences that the report prints before the likely cause.
-    pub(crate) remarks: Vec<Said>,
+    pub(crate) remarks: Vec<LocalizedText>,
     /// Overrides the rule's severity.
     severity: Option<Severity>,
     /// Overrides the rule's next steps.

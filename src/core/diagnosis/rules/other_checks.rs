@@ -12,7 +12,7 @@ use crate::input::detail::{Detail, FailedCheck, HealthTopic};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::OsdsDown;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 const FIND_HOST_STEPS: &[Step] = &[step(Phrase::StepFindHost, &[OsdsDown]), TRIAGE];
 
@@ -110,7 +110,7 @@ fn detect_site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let title = if monitors.is_empty() { Phrase::verbatim("{failure}") } else { Phrase::SiteDown };
     let detection = Detection::new(monitors, confidence, check_lines(&checks))
         .with_title(title)
-        .with("failure", failure_phrase.with("site", Said::from(site_label)))
+        .with("failure", failure_phrase.with("site", LocalizedText::from(site_label)))
         .with_evidence(context.cluster.quorum().map(|quorum| quorum.observation));
     vec![detection]
 }
@@ -216,7 +216,7 @@ fn non_monitor_title(context: &Context<'_, '_>, topics: &[HealthTopic]) -> Phras
     }
 }
 
-fn format_topics(topics: &[HealthTopic]) -> Said {
+fn format_topics(topics: &[HealthTopic]) -> LocalizedText {
     let topic_label = |topic: &HealthTopic| match topic {
         HealthTopic::SiteDown(_) | HealthTopic::DegradedStretch | HealthTopic::HostDown => Phrase::TopicHosts,
         HealthTopic::Osds => Phrase::TopicOsds,
@@ -226,5 +226,5 @@ fn format_topics(topics: &[HealthTopic]) -> Said {
         HealthTopic::Authentication => Phrase::TopicAuthentication,
         HealthTopic::Monitors | HealthTopic::Unknown => Phrase::TopicUnknown,
     };
-    Said::list(topics.iter().map(|topic| topic_label(topic).into()), Phrase::ListAnd)
+    LocalizedText::list(topics.iter().map(|topic| topic_label(topic).into()), Phrase::ListAnd)
 }

@@ -14,7 +14,7 @@ use crate::diagnosis::wording::name;
 use crate::input::detail::Detail;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{ClusterErrors, MonDump, Scrub};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Nonfatal errors that `detect_other_errors` reports if no other finding cites them, even if the fault has ended.
 const FAULT_MESSAGES: &[Message] =
@@ -235,7 +235,7 @@ fn is_fact_cited(line: &Observation, matches: &[RuleMatch<'_>]) -> bool {
         .any(|cited| cited.fact == line.fact && cited.monitors == line.monitors)
 }
 
-fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Said> {
+fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<LocalizedText> {
     let mut remarks = Vec::new();
 
     let own_slow_op_lines: Vec<_> =

@@ -3,7 +3,7 @@
 use crate::input::logs::Kind;
 use crate::shell::Command::{self, *};
 use crate::shell::Method;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// A troubleshooting instruction, and the shell commands that perform it.
 #[derive(Clone, Copy)]
@@ -58,7 +58,13 @@ impl Step {
 
     /// Returns the step's instruction, preceded by any prerequisites of the installation method. `mon` names the target
     /// monitors, `host` says where they run, and `first_monitor` names the finding's first monitor.
-    pub(in crate::diagnosis) fn describe(&self, method: Method, host: Said, mon: Said, first_monitor: Said) -> Said {
+    pub(in crate::diagnosis) fn describe(
+        &self,
+        method: Method,
+        host: LocalizedText,
+        mon: LocalizedText,
+        first_monitor: LocalizedText,
+    ) -> LocalizedText {
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
         let host = match method {
             Method::Cephadm if replaces_monitor => Phrase::StepAdminHost.into(),

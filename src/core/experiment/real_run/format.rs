@@ -6,7 +6,7 @@ use std::fmt;
 
 use super::{RealEvent, RealRun};
 use crate::mon::{MonId, State, Time};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 const FORMAT_VERSION: &str = "v1";
 const MAX_CEPH_VERSION_BYTES: usize = 64;
@@ -65,7 +65,7 @@ impl RealRun {
     }
 
     /// Parses the recording of a cluster that has `monitor_count` monitors.
-    pub fn parse(text: &str, monitor_count: usize) -> Result<Self, Said> {
+    pub fn parse(text: &str, monitor_count: usize) -> Result<Self, LocalizedText> {
         let mut entries = split_entries(text);
         let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(Phrase::RealUnknownFormat)?;
         for (event_number, words) in (1_u64..).zip(entries) {

@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use super::SearchSpec;
 use crate::mon::{ClockOffset, MonId, Span, Time, named};
 use crate::scenario::{By, Scenario, Scripted};
-use crate::sim::{Action, Chance, How, World};
-use crate::text::{Phrase, Said};
+use crate::sim::{Action, How, RandomStream, World};
+use crate::text::{LocalizedText, Phrase};
 
 named! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,7 +44,7 @@ pub(super) struct FaultGenerator {
 }
 
 impl FaultGenerator {
-    pub(crate) fn new(world: &World, scenario: &Scenario, spec: &SearchSpec) -> Result<Self, Said> {
+    pub(crate) fn new(world: &World, scenario: &Scenario, spec: &SearchSpec) -> Result<Self, LocalizedText> {
         let members = world.newest_map().into_iter().flat_map(|map| world.members(map));
         let monitors: Vec<MonId> = members.map(|(_, mon)| mon).collect();
         let is_cut = |from: MonId, to: MonId| world.wire().link(from, to).cut_by.is_some();
@@ -78,7 +78,7 @@ impl FaultGenerator {
     }
 
     /// Returns between one and the maximum number of faults, in order of time. Times are whole milliseconds.
-    pub(crate) fn generate(&self, rng: &mut Chance) -> Vec<Scripted> {
+    pub(crate) fn generate(&self, rng: &mut RandomStream) -> Vec<Scripted> {
         // Take the larger of two random counts to favor long sequences. Unneeded faults are removed once the goal is
         // reached.
         let fault_count = 1 + rng.below(self.max_faults.into()).max(rng.below(self.max_faults.into()));
@@ -94,7 +94,7 @@ impl FaultGenerator {
         faults
     }
 
-    fn random_action(&self, rng: &mut Chance, earlier_faults: &[Scripted]) -> Action {
+    fn random_action(&self, rng: &mut RandomStream, earlier_faults: &[Scripted]) -> Action {
         let mon = self.random_target(rng, earlier_faults);
         let kind = self.random_kind(rng, earlier_faults);
         match kind {
@@ -116,9 +116,9 @@ impl FaultGenerator {
     }
 
     /// Half of the faults target a monitor that an earlier fault has affected, for example to restart it.
-    fn random_target(&self, rng: &mut Chance, earlier_faults: &[Scripted]) -> MonId {
+    fn random_target(&self, rng: &mut RandomStream, earlier_faults: &[Scripted]) -> MonId {
         let target_of = |fault: &Scripted| {
-            let (mon, _) = fault.action.about();
+            let (mon, _) = fault.action.targets();
             mon
         };
         let affected_mons: Vec<MonId> = earlier_faults.iter().filter_map(target_of).collect();
@@ -126,7 +126,7 @@ impl FaultGenerator {
         pick_random(rng, if is_follow_up { &affected_mons } else { &self.monitors })
     }
 
-    fn random_kind(&self, rng: &mut Chance, earlier_faults: &[Scripted]) -> FaultKind {
+    fn random_kind(&self, rng: &mut RandomStream, earlier_faults: &[Scripted]) -> FaultKind {
         let is_link_fault = |fault: &Scripted| matches!(fault.action, Action::Cut { .. } | Action::Partition { .. });
         let can_heal = self.has_initial_cuts || earlier_faults.iter().any(is_link_fault);
         let kinds: Vec<FaultKind> =
@@ -134,13 +134,13 @@ impl FaultGenerator {
         pick_random(rng, &kinds)
     }
 
-    fn random_peer(&self, rng: &mut Chance, mon: MonId) -> MonId {
+    fn random_peer(&self, rng: &mut RandomStream, mon: MonId) -> MonId {
         let peers: Vec<MonId> = self.monitors.iter().copied().filter(|other| *other != mon).collect();
         pick_random(rng, &peers)
     }
 
     /// Separates `mon` from one peer, and puts each other monitor on a random side.
-    fn random_partition(&self, rng: &mut Chance, mon: MonId) -> Action {
+    fn random_partition(&self, rng: &mut RandomStream, mon: MonId) -> Action {
         let separated_mon = self.random_peer(rng, mon);
         let mut same_side = Vec::new();
         let mut other_side = Vec::new();
@@ -177,10 +177,10 @@ fn start_or_end(start: Action, end: Action, earlier_faults: &[Scripted]) -> Acti
     if last_toggle.is_some_and(|fault| fault.action == start) { end } else { start }
 }
 
-fn flip_coin(rng: &mut Chance) -> bool {
+fn flip_coin(rng: &mut RandomStream) -> bool {
     rng.below(2) == 0
 }
 
-fn pick_random<T: Copy>(rng: &mut Chance, items: &[T]) -> T {
+fn pick_random<T: Copy>(rng: &mut RandomStream, items: &[T]) -> T {
     items[rng.below(items.len() as u64) as usize]
 }

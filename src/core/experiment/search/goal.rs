@@ -7,7 +7,7 @@ use crate::player::conditions::{all_conditions_hold, event_filter, needs_full_pe
 use crate::player::rewrite_as_upper_bound;
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Trace, World};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 #[derive(Clone, Debug)]
 pub(super) struct Goal {
@@ -21,7 +21,7 @@ pub(super) struct Goal {
 }
 
 impl Goal {
-    pub(crate) fn parse(spec: &SearchSpec, scenario: &Scenario) -> Result<Self, Said> {
+    pub(crate) fn parse(spec: &SearchSpec, scenario: &Scenario) -> Result<Self, LocalizedText> {
         let (has_never, conditions) =
             parse_goal(&spec.goal, scenario).map_err(|reason| Phrase::FindBadGoal.with("reason", reason))?;
         let is_negated = has_never != spec.violate;
@@ -51,7 +51,7 @@ impl Goal {
     }
 
     pub(crate) fn expectation(&self, at: Time) -> Expect {
-        Expect { when: When::At(at), never: self.is_negated, what: self.conditions.clone() }
+        Expect { when: When::At(at), never: self.is_negated, conditions: self.conditions.clone() }
     }
 
     /// Runs until the goal holds, and returns that time. Like an expectation, the goal is checked only after all
@@ -92,8 +92,8 @@ impl Goal {
 ///
 /// A lower bound such as `unwritable >= 60s` is rewritten as `never unwritable <= 60s`. It must be the only condition,
 /// because `never` negates the whole line.
-fn parse_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), Said> {
-    let parse_conditions = |text: &str| read_conditions(text, scenario).map_err(|error| error.said.clone());
+fn parse_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), LocalizedText> {
+    let parse_conditions = |text: &str| read_conditions(text, scenario).map_err(|error| error.message.clone());
     // Try every offset, because a lower bound need not start the text: it can follow `never`.
     let mut bounds =
         text.char_indices().filter_map(|(offset, _)| Some((offset, rewrite_as_upper_bound(&text[offset..])?)));

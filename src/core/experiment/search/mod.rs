@@ -16,8 +16,8 @@ use crate::mon::{Span, Time};
 use crate::player::conditions::holds;
 use crate::scenario::syntax::shorten;
 use crate::scenario::{Condition, Scenario, Scripted};
-use crate::sim::{Chance, Trace};
-use crate::text::{Lang, Phrase, Said};
+use crate::sim::{RandomStream, Trace};
+use crate::text::{Lang, LocalizedText, Phrase};
 use faults::FaultGenerator;
 use goal::Goal;
 
@@ -104,7 +104,7 @@ impl Search {
     ///
     /// # Errors
     /// Fails if the goal is invalid, the cluster forms no quorum, or the search exceeds a limit.
-    pub fn new(scenario: &Scenario, spec: &SearchSpec) -> Result<Self, Said> {
+    pub fn new(scenario: &Scenario, spec: &SearchSpec) -> Result<Self, LocalizedText> {
         limits::check(spec.runs.into(), spec.until)?;
         if !(1..=MAX_FAULTS).contains(&spec.max_faults) {
             return Err(Phrase::FindMaxFaults.with("most", u64::from(MAX_FAULTS)));
@@ -199,7 +199,7 @@ impl Search {
     }
 
     fn generate_faults(&self, run_index: u32) -> Vec<Scripted> {
-        self.generator.generate(&mut Chance::for_run(self.spec.seed, run_index))
+        self.generator.generate(&mut RandomStream::for_run(self.spec.seed, run_index))
     }
 }
 

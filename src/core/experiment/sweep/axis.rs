@@ -3,9 +3,9 @@
 use crate::experiment::MAX_VARIANTS;
 use crate::mon::release::options::OPTIONS;
 use crate::mon::{Edition, ElectionRule};
-use crate::scenario::syntax::{DocError, Number, Place, parse_time, shorten};
+use crate::scenario::syntax::{DocError, Number, Position, parse_time, shorten};
 use crate::scenario::{Change, Scenario, read_change};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The settings that a sweep can vary in addition to election rules and Ceph options.
 const SCENARIO_SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
@@ -21,7 +21,7 @@ pub(super) struct Axis {
 }
 
 impl Axis {
-    pub(crate) fn parse(text: &str, scenario: &Scenario) -> Result<Self, Said> {
+    pub(crate) fn parse(text: &str, scenario: &Scenario) -> Result<Self, LocalizedText> {
         let (name, values) = text.split_once('=').ok_or_else(|| Phrase::SweepVaryForm.with("text", shorten(text)))?;
         let name = name.trim();
         check_name(name)?;
@@ -38,7 +38,7 @@ impl Axis {
 
         let mut axis = Self { name: name.to_owned(), values: Vec::new() };
         for value in values.split(VALUE_SEPARATORS).map(str::trim) {
-            let value_error = |reason: Said| {
+            let value_error = |reason: LocalizedText| {
                 Phrase::SweepBadValue.with("name", name).with("value", shorten(value)).with("reason", reason)
             };
             let change = parse_value(name, value, scenario).map_err(value_error)?;
@@ -51,7 +51,7 @@ impl Axis {
     }
 
     /// Fails if the two settings cannot be varied together.
-    pub(crate) fn check_compatible(&self, other: &Self) -> Result<(), Said> {
+    pub(crate) fn check_compatible(&self, other: &Self) -> Result<(), LocalizedText> {
         if self.name == other.name {
             return Err(Phrase::SweepSettingTwice.with("name", &self.name));
         }
@@ -65,17 +65,17 @@ impl Axis {
     }
 }
 
-fn check_name(name: &str) -> Result<(), Said> {
+fn check_name(name: &str) -> Result<(), LocalizedText> {
     let option_names = OPTIONS.iter().map(|option| option.name);
     let known_names: Vec<&str> = SCENARIO_SETTINGS.into_iter().chain(ElectionRule::NAMES).chain(option_names).collect();
     if !known_names.contains(&name) {
-        return Err(DocError::unknown(Place::NOWHERE, Phrase::SweepSetting, name, &known_names).said.clone());
+        return Err(DocError::unknown(Position::NOWHERE, Phrase::SweepSetting, name, &known_names).message.clone());
     }
     Ok(())
 }
 
 /// Parses one value of the setting `name`, in scenario syntax. A loss rate may also be a percentage.
-fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, Said> {
+fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, LocalizedText> {
     // The value becomes part of a scenario line, where `#` would start a comment and a space another argument.
     let has_stray_space = value.contains(char::is_whitespace) && parse_time(value).is_none();
     if value.is_empty() || value.contains('#') || has_stray_space {
@@ -96,7 +96,7 @@ fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, S
     } else {
         "option "
     };
-    read_change(&format!("{prefix}{name} {value}"), scenario).map_err(|error| error.said.clone())
+    read_change(&format!("{prefix}{name} {value}"), scenario).map_err(|error| error.message.clone())
 }
 
 /// Parses a percentage such as `0.5%` into parts per million.

@@ -3,16 +3,16 @@
 use super::{Sweep, Tally, Variant};
 use crate::mon::{ElectionRule, RulesOff};
 use crate::scenario;
-use crate::text::{Arg, Phrase, Said};
+use crate::text::{Arg, LocalizedText, Phrase};
 
 impl Sweep {
     /// Returns the warnings about the sweep's settings, which are available before the sweep runs.
-    pub fn warnings(&self) -> &[Said] {
+    pub fn warnings(&self) -> &[LocalizedText] {
         &self.warnings
     }
 
     /// Names the simulated release or, if the variants differ in it, each one in order.
-    pub fn release_note(&self) -> Said {
+    pub fn release_note(&self) -> LocalizedText {
         let mut names = Vec::new();
         for name in self.variants.iter().map(|variant| variant.scenario.release_name()) {
             if !names.contains(&name) {
@@ -33,7 +33,7 @@ impl Sweep {
     }
 
     /// Warnings about the results so far. `tallies` has one entry for each variant.
-    pub fn result_warnings(&self, tallies: &[Tally]) -> Vec<Said> {
+    pub fn result_warnings(&self, tallies: &[Tally]) -> Vec<LocalizedText> {
         let sum_over_tallies = |get_count: fn(&Tally) -> u32| tallies.iter().map(get_count).map(u64::from).sum::<u64>();
         let run_count = sum_over_tallies(|tally| tally.runs);
 

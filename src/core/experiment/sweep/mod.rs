@@ -16,8 +16,8 @@ use super::simulation::Simulation;
 use super::{Outcome, warnings};
 use crate::mon::{Span, Time};
 use crate::scenario::{Change, Scenario, Scripted};
-use crate::sim::{Action, Chance, Cluster};
-use crate::text::{Phrase, Said};
+use crate::sim::{Action, Cluster, RandomStream};
+use crate::text::{LocalizedText, Phrase};
 use axis::{Axis, Combination};
 
 /// Maximum number of settings that one sweep can vary.
@@ -55,7 +55,7 @@ impl Variant {
     /// Returns the delay of a run's actions: a random fraction of the lease renewal interval.
     fn delay(&self, run_index: u32) -> Span {
         let renew_interval_ms = end::lease_renew_interval(&self.scenario).as_micros() / 1_000;
-        let fraction_ppm = Chance::for_run(self.scenario.seed, run_index).below(1_000_000);
+        let fraction_ppm = RandomStream::for_run(self.scenario.seed, run_index).below(1_000_000);
         Span::from_ms(renew_interval_ms * fraction_ppm / 1_000_000)
     }
 
@@ -98,7 +98,7 @@ fn first_fault_time(script: &[Scripted]) -> Option<Time> {
 }
 
 /// Parses the settings to vary, and checks that they can be combined.
-fn parse_axes(texts: &[String], scenario: &Scenario) -> Result<Vec<Axis>, Said> {
+fn parse_axes(texts: &[String], scenario: &Scenario) -> Result<Vec<Axis>, LocalizedText> {
     if texts.len() > MAX_AXES {
         return Err(Phrase::SweepTooManyAxes.into());
     }
@@ -121,7 +121,7 @@ pub struct Sweep {
     variants: Vec<Variant>,
     runs_per_variant: u32,
     until: Time,
-    warnings: Vec<Said>,
+    warnings: Vec<LocalizedText>,
     omits_compared_changes: bool,
 }
 
@@ -130,7 +130,7 @@ impl Sweep {
     ///
     /// # Errors
     /// Fails if a setting or value is invalid, a variant cannot play the script, or the sweep exceeds a limit.
-    pub fn new(scenario: &Scenario, spec: &SweepSpec) -> Result<Self, Said> {
+    pub fn new(scenario: &Scenario, spec: &SweepSpec) -> Result<Self, LocalizedText> {
         let axes = parse_axes(&spec.vary, scenario)?;
         let all_changes: Vec<Change> =
             axes.iter().flat_map(|axis| &axis.values).map(|(_, change)| change.clone()).collect();
@@ -180,7 +180,7 @@ impl Sweep {
     ///
     /// # Errors
     /// Fails if a run has more events or messages in flight than the simulator allows.
-    pub fn measure(&self, variant: usize, runs: Range<u32>) -> Result<Tally, Said> {
+    pub fn measure(&self, variant: usize, runs: Range<u32>) -> Result<Tally, LocalizedText> {
         let variant = &self.variants[variant];
         let mut cluster = variant.cluster.clone();
         let mut tally = Tally::default();

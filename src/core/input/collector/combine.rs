@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Collector, own_file_warning, unusable_input_error};
 use crate::input::document::Document;
 use crate::input::file_names::{self, KnownNames};
-use crate::input::logs::{LogReader, Run, Trouble};
+use crate::input::logs::{LogReader, ReadProblem, Run};
 use crate::input::observation::{Evidence, Fact, Monmap, Observation, Source, parse_rank_placeholder};
 use crate::input::reader::Reading;
 use crate::input::status::Outputs;
 use crate::input::{clusters, timeline};
 use crate::scenario::Scenario;
-use crate::scenario::syntax::{DocError, Place};
+use crate::scenario::syntax::{DocError, Position};
 use crate::shell::Method;
 use crate::text::{Arg, Phrase};
 
@@ -88,7 +88,7 @@ impl Collector {
             let uses_guess =
                 |observation: &Observation| observation.source.file == *file && observation.is_about(guess);
             if name.is_none() && observations.iter().any(uses_guess) {
-                self.problems.push((*file, DocError::new(Place::NOWHERE, Phrase::InputUnknownName)));
+                self.problems.push((*file, DocError::new(Position::NOWHERE, Phrase::InputUnknownName)));
             }
 
             file_names::reassign_monitor(observations, *file, guess, name);
@@ -233,7 +233,7 @@ fn drop_status_file_remarks(log_run: &mut Run, observations: &[Observation]) {
     let has_observations = |index| observations.iter().any(|observation| observation.source.file == index);
     let mut status_file_names = Vec::new();
     for (index, file) in log_run.files.iter().enumerate() {
-        if file.trouble == Some(Trouble::NoLog) && has_observations(index) {
+        if file.problem == Some(ReadProblem::NoTimestamps) && has_observations(index) {
             status_file_names.push(Arg::from(&file.name));
         }
     }
@@ -259,9 +259,9 @@ fn explain_missing_cluster(first_parse_error: Option<DocError>, problems: &[(Str
 /// Returns an empty result with an error that names two files from different clusters. Their logs are already merged,
 /// so none of the input can be used.
 fn reject_mixed_clusters(files: Vec<String>, [first_file, second_file]: [usize; 2]) -> Reading {
-    let error = DocError::new(Place::NOWHERE, Phrase::InputTwoClusters.with("other", &files[first_file]));
+    let error = DocError::new(Position::NOWHERE, Phrase::InputTwoClusters.with("other", &files[first_file]));
     let mut log_run = LogReader::default().finish();
-    log_run.remarks.push(Phrase::LogsUnsupported.with("file", &files[second_file]).with("why", error.said.clone()));
+    log_run.remarks.push(Phrase::LogsUnsupported.with("file", &files[second_file]).with("why", error.message.clone()));
     Reading {
         problems: vec![(files[second_file].clone(), error.clone())],
         cluster: Err(error),

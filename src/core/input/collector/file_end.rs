@@ -12,8 +12,8 @@ use crate::input::status::import::hint::with_advice;
 use crate::input::status::{Outputs, scenario_evidence};
 use crate::input::{detail, install};
 use crate::scenario::Scenario;
-use crate::scenario::syntax::{DocError, Place};
-use crate::text::{Phrase, Said};
+use crate::scenario::syntax::{DocError, Position};
+use crate::text::{LocalizedText, Phrase};
 
 /// What has been found in the file that is ending.
 struct FileResult {
@@ -72,9 +72,9 @@ impl Collector {
     }
 
     /// Adds the file's observations and at most one error. A problem with reading the file takes precedence.
-    fn record_result(&mut self, mut result: FileResult, read_problem: Option<Said>) {
+    fn record_result(&mut self, mut result: FileResult, read_problem: Option<LocalizedText>) {
         if let Some(message) = read_problem {
-            self.problems.push((result.index, DocError::new(Place::NOWHERE, message)));
+            self.problems.push((result.index, DocError::new(Position::NOWHERE, message)));
         } else if let Some(error) = result.error {
             self.deferred_errors.push((result.index, error));
         }
@@ -159,7 +159,7 @@ impl Collector {
             result.is_partly_read = true;
             if !result.observations.is_empty() {
                 let warning = phrase.with("line", file.status_text.file_line(line));
-                self.problems.push((result.index, DocError::new(Place::NOWHERE, warning)));
+                self.problems.push((result.index, DocError::new(Position::NOWHERE, warning)));
             }
         }
     }
@@ -233,20 +233,20 @@ fn mark_socket_replies(observations: &mut [Observation], text: &str) {
 /// Chooses the error to show for a text that yields no scenario.
 fn explain_parse_error(parse_error: DocError, text: &str, file: &OpenFile, outputs: &Outputs) -> DocError {
     // Do not describe a log by its keywords, because it can quote anything.
-    let is_unrecognized = (file.is_log() && outputs.is_empty()) || parse_error.said.contains(Phrase::GivenNothing);
+    let is_unrecognized = (file.is_log() && outputs.is_empty()) || parse_error.message.contains(Phrase::GivenNothing);
     if is_unrecognized {
         let phrase = if file.text_line_count == 1 { Phrase::InputUnknownLine } else { Phrase::InputUnknownLines };
         return unusable_input_error(phrase.with("count", file.text_line_count));
     }
     // Do not report unrelated JSON as an invalid scenario.
     if outputs.is_empty() && document::only_resembles_scenario(text) {
-        return DocError::new(Place::NOWHERE, with_advice(Phrase::PrintedNeither.into()));
+        return DocError::new(Position::NOWHERE, with_advice(Phrase::PrintedNeither.into()));
     }
     parse_error
 }
 
 /// Returns the reason why all or part of a file was not read, if any.
-fn problem_message(problem: Option<Problem>, file: &OpenFile) -> Option<Said> {
+fn problem_message(problem: Option<Problem>, file: &OpenFile) -> Option<LocalizedText> {
     match problem {
         Some(Problem::Unsupported(message)) => Some(message),
         Some(Problem::Truncated) => Some(Phrase::InputTruncated.into()),

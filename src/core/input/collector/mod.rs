@@ -9,7 +9,7 @@ use super::decode::{Problem, Sink};
 use super::exported_page::ExportedPageFilter;
 use super::logs::parse::mentions::restore_at_sign;
 use super::logs::parse::origin::{is_comment, is_heading};
-use super::logs::{Assumed, LogReader, Window};
+use super::logs::{LogReader, TimeDefaults, Window};
 use super::masked_copy::MaskedCopy;
 use super::observation::{Evidence, Observation};
 use super::own_report::ReportFilter;
@@ -20,8 +20,8 @@ use super::status_text::StatusText;
 use super::watch::Watch;
 use super::{file_names, install};
 use crate::scenario::Scenario;
-use crate::scenario::syntax::{DocError, Place};
-use crate::text::{Phrase, Said};
+use crate::scenario::syntax::{DocError, Position};
+use crate::text::{LocalizedText, Phrase};
 
 /// The number of lines at the start of each file that get two extra steps: detecting how Ceph was installed, and
 /// restoring `@` characters that a mailing list archive replaced.
@@ -173,7 +173,7 @@ impl Sink for Collector {
 }
 
 impl Collector {
-    pub(crate) fn new(time_defaults: Assumed, time_window: Window) -> Self {
+    pub(crate) fn new(time_defaults: TimeDefaults, time_window: Window) -> Self {
         Self { log_reader: LogReader::new(time_defaults, time_window), time_window, ..Self::default() }
     }
 
@@ -204,9 +204,9 @@ impl Collector {
 }
 
 fn own_file_warning() -> DocError {
-    DocError::new(Place::NOWHERE, Phrase::InputOwnFile)
+    DocError::new(Position::NOWHERE, Phrase::InputOwnFile)
 }
 
-fn unusable_input_error(reason: impl Into<Said>) -> DocError {
-    DocError::new(Place::NOWHERE, with_next_step(reason))
+fn unusable_input_error(reason: impl Into<LocalizedText>) -> DocError {
+    DocError::new(Position::NOWHERE, with_next_step(reason))
 }

@@ -5,7 +5,7 @@ use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use super::format::unsupported_message;
 use super::{Decoder, Problem, Sink};
 use crate::input::exported_page::exported_scenario;
-use crate::scenario::syntax::{DocError, Place};
+use crate::scenario::syntax::{DocError, Position};
 use crate::text::Phrase;
 
 /// The longest file that is read, in bytes.
@@ -30,7 +30,7 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
 }
 
 fn unsupported_error(description: Phrase) -> DocError {
-    DocError::new(Place::NOWHERE, unsupported_message(description))
+    DocError::new(Position::NOWHERE, unsupported_message(description))
 }
 
 /// Concatenates all decoded lines into one buffer.
@@ -49,7 +49,9 @@ impl TextSink {
             Some(Problem::Truncated) => Err(unsupported_error(Phrase::DecodeTruncated)),
             Some(Problem::Damaged) => Err(unsupported_error(Phrase::DecodeDamaged)),
             // An unsupported file in an archive is an error only if no other file has text.
-            Some(Problem::Unsupported(message)) if self.bytes.is_empty() => Err(DocError::new(Place::NOWHERE, message)),
+            Some(Problem::Unsupported(message)) if self.bytes.is_empty() => {
+                Err(DocError::new(Position::NOWHERE, message))
+            }
             _ => Ok(String::from_utf8(self.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()))),
         }
     }
@@ -157,7 +159,7 @@ mod tests {
             (&monmap, Phrase::GivenMonmap),
             (&[0; 100], Phrase::GivenBinary),
         ] {
-            assert_eq!(decode(bytes), Err(DocError::new(Place::NOWHERE, unsupported_message(phrase))), "{phrase:?}");
+            assert_eq!(decode(bytes), Err(DocError::new(Position::NOWHERE, unsupported_message(phrase))), "{phrase:?}");
         }
         assert!(decode(b"BM stands for big map\n").is_ok());
     }

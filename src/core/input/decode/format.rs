@@ -5,7 +5,7 @@ use infer::MatcherType;
 use memchr::memmem;
 
 use super::archive::is_tar;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The number of leading bytes used to detect a format. It must be enough for a whole binary monmap.
 pub(super) const HEAD_BYTES: usize = 8 << 10;
@@ -24,7 +24,7 @@ pub(super) enum Format {
     Tar,
     /// Text, with its encoding if that is UTF-16. All other supported encodings are compatible with ASCII.
     Text(Option<&'static Encoding>),
-    Unsupported(Said),
+    Unsupported(LocalizedText),
 }
 
 /// Detects the format from `head`, which is the whole file if `is_complete`.
@@ -66,7 +66,7 @@ fn looks_binary(head: &[u8], is_complete: bool) -> bool {
 }
 
 /// Builds the error for an unsupported file: what the file is, and what to provide instead.
-pub(super) fn unsupported_message(description: Phrase) -> Said {
+pub(super) fn unsupported_message(description: Phrase) -> LocalizedText {
     Phrase::GivenThen.with("what", description).with("instead", Phrase::GivenInstead)
 }
 
@@ -76,7 +76,7 @@ const fn is_binary_control(byte: u8) -> bool {
     byte < b' ' && !matches!(byte, b'\t'..=b'\r' | 0x1b | 0x07 | 0x08)
 }
 
-fn describe_binary_format(head: &[u8]) -> Option<Said> {
+fn describe_binary_format(head: &[u8]) -> Option<LocalizedText> {
     let file_type = infer::get(head)?;
     let head_contains = |needle: &[u8]| memmem::find(head, needle).is_some();
     let message = match (file_type.matcher_type(), file_type.mime_type()) {
@@ -99,7 +99,7 @@ fn describe_binary_format(head: &[u8]) -> Option<Said> {
     has_control.then_some(message)
 }
 
-fn describe_archive(mime: &str) -> Said {
+fn describe_archive(mime: &str) -> LocalizedText {
     match UNSUPPORTED_ARCHIVES.iter().find(|(known_mime, ..)| *known_mime == mime) {
         Some((_, format, command)) => Phrase::GivenThen
             .with("what", Phrase::DecodeArchive.with("format", *format))

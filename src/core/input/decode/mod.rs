@@ -20,7 +20,7 @@ use format::Format;
 use gzip::GzipDecoder;
 use lines::LineSplitter;
 
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Maximum layers of compression and archiving. This allows a `.gz` in a `.tar.gz` in a `.tar.gz`, and stops an archive
 /// that contains itself.
@@ -48,7 +48,7 @@ pub(super) enum Problem {
     /// Compressed data or an archive is invalid, or fails its checksum.
     Damaged,
     /// The file is not text. The message names the format, and how to convert it.
-    Unsupported(Said),
+    Unsupported(LocalizedText),
 }
 
 /// Decodes one input, in chunks of any size.
@@ -64,7 +64,7 @@ enum DecoderState {
     Text(LineSplitter),
     Gzip(Box<GzipDecoder>, Box<Decoder>),
     Archive(Box<TarDecoder>),
-    Unsupported(Said),
+    Unsupported(LocalizedText),
 }
 
 impl Decoder {

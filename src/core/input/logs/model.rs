@@ -19,40 +19,40 @@ pub struct File {
     /// The lowest `debug_mon` or `debug_paxos` level at which Ceph logs all of this file's events. Ceph's default is 1.
     pub(crate) level: i8,
     /// The oldest release that can have written these lines, such as `12.2.3`. Empty if any release can.
-    pub(crate) since: &'static str,
-    pub trouble: Option<Trouble>,
+    pub(crate) oldest_release: &'static str,
+    pub problem: Option<ReadProblem>,
 }
 
 /// Why a file could not be fully read as a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum ReadProblem {
     /// No line has a timestamp.
-    NoLog,
+    NoTimestamps,
     /// The compressed file or archive is truncated.
-    Cut,
+    Truncated,
     /// The compressed file or archive is corrupt.
     Damaged,
 }
 
 /// How certain a reported fact is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Sure {
+pub enum Certainty {
     /// Stated directly in a log line.
-    InLog,
+    Observed,
     /// Inferred from other log lines.
-    Concluded,
+    Inferred,
     #[default]
     Unknown,
 }
 
 /// An exact instant, or the interval that must contain it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct When {
+pub struct TimeBounds {
     pub from: Instant,
     pub to: Instant,
 }
 
-impl When {
+impl TimeBounds {
     pub(crate) const fn at(instant: Instant) -> Self {
         Self { from: instant, to: instant }
     }
@@ -94,7 +94,7 @@ pub struct Election {
     pub called_by: Vec<usize>,
     pub reason: Reason,
     /// How certain `reason` is.
-    pub(crate) reason_is: Sure,
+    pub(crate) reason_certainty: Certainty,
     pub won_by: Option<usize>,
     /// The members of the resulting quorum, in order of rank.
     pub quorum: Option<Vec<usize>>,
@@ -102,7 +102,7 @@ pub struct Election {
     pub epoch: Option<u32>,
     pub won_at: Option<Instant>,
     /// When a monitor last called this election, which is a lower bound for its end.
-    pub(crate) tried_at: Instant,
+    pub(crate) last_called_at: Instant,
     /// The number of rounds. A round that gets too few votes is followed by another.
     pub rounds: u32,
     /// The log lines of the first call and the victory.
@@ -121,7 +121,7 @@ impl Election {
     }
 
     /// Milliseconds from the first call to the victory.
-    pub fn took_ms(&self) -> Option<u64> {
+    pub fn duration_ms(&self) -> Option<u64> {
         if self.called_by.is_empty() {
             return None;
         }
@@ -141,12 +141,12 @@ pub struct Outage {
 
 /// A period that a monitor spent in one state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stretch {
+pub struct StatePeriod {
     pub from: Instant,
     pub to: Instant,
     pub state: State,
     /// How certain `state` is.
-    pub is: Sure,
+    pub certainty: Certainty,
 }
 
 named! {

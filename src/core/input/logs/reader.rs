@@ -1,24 +1,24 @@
 //! Reads log files line by line, and collects their events and observations.
 
 use crate::input::decode::Problem;
-use crate::input::logs::model::{File, Trouble};
+use crate::input::logs::model::{File, ReadProblem};
 use crate::input::logs::parse::event::Event;
 use crate::input::logs::parse::event_store::EventStore;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::parser::{FileParser, ParsedFile};
 use crate::input::logs::run::Run;
-use crate::text::Said;
+use crate::text::LocalizedText;
 
 /// Defaults for timestamps that omit the year or the time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Assumed {
+pub struct TimeDefaults {
     /// The year of a file's last line, if its timestamps omit the year.
     pub year: i64,
     /// Minutes east of UTC, for times without a zone.
     pub zone: i64,
 }
 
-impl Default for Assumed {
+impl Default for TimeDefaults {
     fn default() -> Self {
         Self { year: 1970, zone: 0 }
     }
@@ -57,18 +57,18 @@ pub(in crate::input) struct LogLine<'a> {
 /// Parses a series of log files and combines them into one `Run`.
 #[derive(Default)]
 pub(in crate::input) struct LogReader {
-    time_defaults: Assumed,
+    time_defaults: TimeDefaults,
     store: EventStore,
     files: Vec<File>,
     /// Indices of the files that have their newest line first.
     reversed_files: Vec<usize>,
     /// The index of each file in an unsupported format, and the message that names the format.
-    unsupported_files: Vec<(usize, Said)>,
+    unsupported_files: Vec<(usize, LocalizedText)>,
     parser: Option<FileParser>,
 }
 
 impl LogReader {
-    pub(crate) fn new(time_defaults: Assumed, window: Window) -> Self {
+    pub(crate) fn new(time_defaults: TimeDefaults, window: Window) -> Self {
         Self { time_defaults, store: EventStore { window, ..EventStore::default() }, ..Self::default() }
     }
 
@@ -96,10 +96,10 @@ impl LogReader {
         if let Some(Problem::Unsupported(message)) = problem {
             self.unsupported_files.push((index, message.clone()));
         }
-        file.trouble = match problem {
-            Some(Problem::Truncated) => Some(Trouble::Cut),
-            Some(Problem::Damaged) => Some(Trouble::Damaged),
-            _ => (file.entries == 0).then_some(Trouble::NoLog),
+        file.problem = match problem {
+            Some(Problem::Truncated) => Some(ReadProblem::Truncated),
+            Some(Problem::Damaged) => Some(ReadProblem::Damaged),
+            _ => (file.entries == 0).then_some(ReadProblem::NoTimestamps),
         };
         parsed_file
     }
@@ -143,7 +143,7 @@ mod tests {
 
     /// Reads one file for each list of timestamps. Returns the run and the corrected time of each line.
     fn read_timestamps(window: Window, files: &[&[&str]]) -> (Run, Vec<Instant>) {
-        let mut reader = LogReader::new(Assumed { year: 2026, zone: 0 }, window);
+        let mut reader = LogReader::new(TimeDefaults { year: 2026, zone: 0 }, window);
         let mut provisional_times = Vec::new();
         for (file_index, timestamps) in files.iter().enumerate() {
             reader.begin_file("");

@@ -1,29 +1,29 @@
 //! Builds the remarks about assumed years and time zones, and about unreadable log files.
 
-use super::model::{File, Trouble};
+use super::model::{File, ReadProblem};
 use super::parse::instant::{HOUR, format_zone};
 use super::run::Run;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The information that `build_remarks` needs in addition to the `Run`.
 pub(super) struct RemarkContext {
     /// The index of each file that is not text, and the message that names its format.
-    pub(crate) unsupported_files: Vec<(usize, Said)>,
+    pub(crate) unsupported_files: Vec<(usize, LocalizedText)>,
     /// The name of each monitor in another time zone, and how far its times are ahead, in microseconds.
     pub(crate) zone_offsets: Vec<(String, i64)>,
     pub(crate) hit_event_limit: bool,
 }
 
 impl RemarkContext {
-    fn unsupported_message(&self, file_index: usize) -> Option<&Said> {
+    fn unsupported_message(&self, file_index: usize) -> Option<&LocalizedText> {
         let position = self.unsupported_files.binary_search_by_key(&file_index, |(index, _)| *index).ok()?;
         let (_, message) = &self.unsupported_files[position];
         Some(message)
     }
 }
 
-pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<Said> {
-    let mut remarks: Vec<Said> = Vec::new();
+pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<LocalizedText> {
+    let mut remarks: Vec<LocalizedText> = Vec::new();
     for (index, file) in log_run.files.iter().enumerate() {
         if let Some(remark) = file_remark(log_run, file, context.unsupported_message(index)) {
             remarks.push(remark.with("file", file.name.as_str()).with("lines", file.lines));
@@ -63,23 +63,23 @@ pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<Said> 
 }
 
 /// Explains why a file could not be fully read, if that is worth reporting.
-fn file_remark(log_run: &Run, file: &File, unsupported_message: Option<&Said>) -> Option<Said> {
+fn file_remark(log_run: &Run, file: &File, unsupported_message: Option<&LocalizedText>) -> Option<LocalizedText> {
     if let Some(message) = unsupported_message {
         return Some(Phrase::LogsUnsupported.with("why", message.clone()));
     }
 
-    let phrase = match file.trouble? {
-        Trouble::NoLog if file.lines > 0 => Phrase::LogsNoLog,
+    let phrase = match file.problem? {
+        ReadProblem::NoTimestamps if file.lines > 0 => Phrase::LogsNoLog,
         // Log rotation leaves empty files, so report them only if no file has entries.
-        Trouble::NoLog if log_run.from.is_none() => Phrase::LogsEmpty,
-        Trouble::NoLog => return None,
-        Trouble::Cut => Phrase::LogsCut,
-        Trouble::Damaged => Phrase::LogsDamaged,
+        ReadProblem::NoTimestamps if log_run.from.is_none() => Phrase::LogsEmpty,
+        ReadProblem::NoTimestamps => return None,
+        ReadProblem::Truncated => Phrase::LogsCut,
+        ReadProblem::Damaged => Phrase::LogsDamaged,
     };
     Some(phrase.into())
 }
 
-fn zone_remark(name: &str, offset_us: i64) -> Said {
+fn zone_remark(name: &str, offset_us: i64) -> LocalizedText {
     let phrase = if offset_us > 0 { Phrase::LogsZoneAhead } else { Phrase::LogsZoneBehind };
     let hours = offset_us.abs() / HOUR;
     let fraction = if offset_us % HOUR == 0 { "" } else { ".5" };

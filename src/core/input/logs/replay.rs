@@ -1,7 +1,7 @@
 //! Builds a scenario that follows the timing of the logs, for testing fixes.
 
 use super::analysis::incidents::Incident;
-use crate::input::logs::model::{Election, Kind, When};
+use crate::input::logs::model::{Election, Kind, TimeBounds};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::Run;
 use crate::input::read;
@@ -24,7 +24,7 @@ const SLOW_STORE_PAUSE_US: i64 = 11_000_000;
 const MAX_ACTIONS: usize = 500;
 
 /// Returns a scenario that replays the run's incidents on the same monitors, or `None` if they cannot be simulated.
-pub fn like_this(run: &Run) -> Option<Scenario> {
+pub fn replay_scenario(run: &Run) -> Option<Scenario> {
     let mons = run.members();
     if mons.is_empty() || mons.len() > MONITORS_MAX {
         return None;
@@ -51,7 +51,7 @@ fn scenario_without_actions(run: &Run, mons: &[usize]) -> Scenario {
         scenario.edition = Edition::Modern;
         scenario.strategy = infer_strategy(run);
     }
-    scenario.rank_order = scenario.usual_rank_order();
+    scenario.rank_order = scenario.default_rank_order();
     scenario.network.session = Session::Messenger;
     scenario.title = Phrase::LogsLikeThis.with("mons", mons.len() as u64).text(Lang::En);
     scenario
@@ -86,7 +86,7 @@ fn has_modern_elections(run: &Run) -> bool {
     }
 
     let parse_major = |release: &str| release.split('.').next()?.parse::<u32>().ok();
-    let releases = run.files.iter().map(|file| file.since).chain(run.release.as_deref());
+    let releases = run.files.iter().map(|file| file.oldest_release).chain(run.release.as_deref());
     releases.filter_map(parse_major).any(|major| major >= FIRST_MODERN_RELEASE)
 }
 
@@ -216,6 +216,6 @@ fn recovery_action(recovery: &Incident, incidents: &[&Incident], mon_ids: Vec<Mo
     }
 }
 
-fn midpoint(time_range: When) -> Instant {
+fn midpoint(time_range: TimeBounds) -> Instant {
     time_range.from.plus(time_range.to.since(time_range.from) / 2)
 }

@@ -8,7 +8,7 @@ use super::analysis::merge::{self, MergedLog, Mon};
 use super::analysis::times::TimeCorrections;
 use super::analysis::votes::{self, Vote};
 use super::analysis::{changes, elections, outages, skew, stalls, states, victories};
-use super::model::{Election, File, Kind, Outage, Stretch, When};
+use super::model::{Election, File, Kind, Outage, StatePeriod, TimeBounds};
 use super::parse::event::{Event, EventKind, MonitorRef};
 use super::parse::event_store::EventStore;
 use super::parse::instant::Instant;
@@ -18,7 +18,7 @@ use super::parse::timebase::enclosing_range;
 use super::reader::Window;
 use super::remarks::{RemarkContext, build_remarks};
 use crate::input::timeline::ChangeRecord;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The timeline that was reconstructed from a set of logs.
 #[derive(Debug, Default)]
@@ -30,7 +30,7 @@ pub struct Run {
     pub elections: Vec<Election>,
     pub outages: Vec<Outage>,
     /// Each monitor's states, in chronological order and without gaps.
-    pub states: Vec<Vec<Stretch>>,
+    pub states: Vec<Vec<StatePeriod>>,
     /// The votes in chronological order.
     pub(crate) votes: Vec<Vote>,
     /// The incidents in chronological order.
@@ -39,7 +39,7 @@ pub struct Run {
     /// The release that was logged at the latest start of a monitor, such as `16.2.15`.
     pub release: Option<String>,
     /// Remarks on assumptions and unreadable files.
-    pub remarks: Vec<Said>,
+    pub remarks: Vec<LocalizedText>,
     lines: LineStore,
     pub(in crate::input) changes: Vec<ChangeRecord>,
     /// Like `incidents`, but the repeated incidents of a crash loop or a flapping monitor are merged into one entry.
@@ -53,7 +53,7 @@ impl Run {
     pub(super) fn new(
         mut store: EventStore,
         mut files: Vec<File>,
-        unsupported_files: Vec<(usize, Said)>,
+        unsupported_files: Vec<(usize, LocalizedText)>,
         zone: i64,
     ) -> Self {
         let (time_corrections, log_periods) = TimeCorrections::apply(&mut store);
@@ -85,7 +85,7 @@ impl Run {
 
         let clocks_disagree = !time_corrections.zone_offsets.is_empty() || clocks.iter().any(Clock::has_large_offset);
         let (from, to) = covered_period(&merged_log, &files, window, clocks_disagree).unzip();
-        let period = When { from: from.unwrap_or_default(), to: to.unwrap_or_default() };
+        let period = TimeBounds { from: from.unwrap_or_default(), to: to.unwrap_or_default() };
 
         let stalls = stalls::find(&merged_log, &elections);
         let ongoing_stall = stalls.last().filter(|stall| stall.until.is_none());
@@ -129,7 +129,7 @@ impl Run {
     }
 
     /// Returns the remarks that are not about one file, such as an assumed year or time zone.
-    pub(crate) fn assumptions(&self) -> impl Iterator<Item = &Said> {
+    pub(crate) fn assumptions(&self) -> impl Iterator<Item = &LocalizedText> {
         self.remarks.iter().filter(|remark| remark.value("file").is_none())
     }
 
@@ -146,7 +146,7 @@ impl Run {
     }
 
     /// Formats a list of monitors as `mon.c, mon.d and mon.e`.
-    pub fn names(&self, monitors: &[usize]) -> Said {
+    pub fn names(&self, monitors: &[usize]) -> LocalizedText {
         let label_of = |mon: &usize| format!("mon.{}", self.name(*mon));
         match monitors {
             [] => Phrase::verbatim("").into(),
@@ -159,7 +159,7 @@ impl Run {
     }
 
     /// Returns the incidents that the episodes summarize, in chronological order. Elections are not included.
-    pub fn incidents(&self) -> impl Iterator<Item = (Kind, &[usize], When)> {
+    pub fn incidents(&self) -> impl Iterator<Item = (Kind, &[usize], TimeBounds)> {
         self.incidents.iter().map(|incident| (incident.kind, &incident.monitors[..], incident.when))
     }
 

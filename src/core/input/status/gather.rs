@@ -6,7 +6,7 @@ use super::outputs::Outputs;
 use super::{xml, yaml};
 use crate::input::status::import::hint;
 use crate::scenario::syntax::json::print;
-use crate::scenario::syntax::{Data, DocError, Node, Place, Value};
+use crate::scenario::syntax::{Data, DocError, Node, Position, Value};
 use crate::text::Phrase;
 
 /// The maximum nesting of quoted texts, such as output inside a JSON response inside a log.
@@ -108,8 +108,8 @@ fn parse_or_record_error(fragment: &Fragment<'_>, depth: usize, outputs: &mut Ou
 
     let may_list_monitors = fragment.text.contains("mons");
     if may_list_monitors {
-        let position = Place { line: error.line, column: error.column };
-        outputs.record_error(DocError::new(position, Phrase::GivenDamaged.with("what", error.said.clone())));
+        let position = Position { line: error.line, column: error.column };
+        outputs.record_error(DocError::new(position, Phrase::GivenDamaged.with("what", error.message.clone())));
     } else if is_outermost(depth) && has_status_field(fragment.text) {
         outputs.incomplete_json_line.get_or_insert(error.line);
     }
@@ -338,16 +338,16 @@ fn has_status_field(text: &str) -> bool {
 }
 
 /// Returns the position of the first line that begins with a JSON field.
-fn first_field_position(text: &str) -> Option<Place> {
+fn first_field_position(text: &str) -> Option<Position> {
     let is_field = |line: &str| line.trim_start().starts_with('"') && line.contains("\":");
     let (index, line) = text.lines().enumerate().find(|(_, line)| is_field(line))?;
     let indent = line.len() - line.trim_start().len();
-    Some(Place { line: index as u32 + 1, column: indent as u32 + 1 })
+    Some(Position { line: index as u32 + 1, column: indent as u32 + 1 })
 }
 
 /// Returns the position after the last non-whitespace character.
-pub(super) fn end_position(text: &str) -> Place {
+pub(super) fn end_position(text: &str) -> Position {
     let text = text.trim_end();
     let last_line = text.lines().last().unwrap_or_default();
-    Place { line: text.lines().count() as u32, column: last_line.chars().count() as u32 + 1 }
+    Position { line: text.lines().count() as u32, column: last_line.chars().count() as u32 + 1 }
 }

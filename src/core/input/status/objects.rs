@@ -4,21 +4,21 @@ use std::iter::Peekable;
 use std::str::Chars;
 
 use crate::scenario::syntax::json::{parse, parse_value};
-use crate::scenario::syntax::{Cursor, Data, DocError, Place, Value};
+use crate::scenario::syntax::{Cursor, Data, DocError, Position, Value};
 
 /// A top-level JSON object or list within a text.
 pub(super) struct Fragment<'a> {
     pub(super) text: &'a str,
     /// The byte offset in the enclosing text.
     pub(super) start: usize,
-    position: Place,
+    position: Position,
 }
 
 /// A `{` or `[` whose closing bracket has not been reached yet.
 struct OpenBracket {
     is_list: bool,
     start: usize,
-    position: Place,
+    position: Position,
 }
 
 #[derive(Default)]
@@ -58,7 +58,7 @@ pub(super) fn find_fragments(text: &str) -> Vec<Fragment<'_>> {
     let mut fragments: Vec<Fragment<'_>> = Vec::new();
     let mut brackets = BracketStack::default();
     // `position` is the line and column at `position_offset`. Advance both together to avoid recounting long lines.
-    let mut position = Place { line: 1, column: 1 };
+    let mut position = Position { line: 1, column: 1 };
     let mut position_offset = 0;
     let mut in_string = false;
 
@@ -66,7 +66,7 @@ pub(super) fn find_fragments(text: &str) -> Vec<Fragment<'_>> {
     while offset < bytes.len() {
         match bytes[offset] {
             b'\n' => {
-                position = Place { line: position.line + 1, column: 1 };
+                position = Position { line: position.line + 1, column: 1 };
                 position_offset = offset + 1;
                 in_string = in_string && text[offset + 1..].lines().next().is_some_and(has_unmatched_quote);
             }

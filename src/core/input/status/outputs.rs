@@ -7,7 +7,7 @@ use crate::input::cluster::derive_scenario;
 use crate::input::excerpt::{Excerpt, excerpt};
 use crate::input::observation::{Fact, Observation, Source};
 use crate::scenario::Scenario;
-use crate::scenario::syntax::{DocError, Node, Place, Value};
+use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::text::Phrase;
 
 /// Strings that identify the health checks of stretch mode.
@@ -122,7 +122,7 @@ impl Outputs {
             None => (Phrase::GivenOneMon, last_release?),
         };
         let name = observation.monitors.first()?.as_str();
-        Some(DocError::new(Place::NOWHERE, with_next_step(phrase.with("name", name))))
+        Some(DocError::new(Position::NOWHERE, with_next_step(phrase.with("name", name))))
     }
 
     /// Whether no output was found, not even a damaged one.

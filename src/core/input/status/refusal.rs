@@ -2,8 +2,8 @@
 
 use super::gather::end_position;
 use crate::input::status::import::{self, hint};
-use crate::scenario::syntax::{DocError, Place, Value};
-use crate::text::{Phrase, Said};
+use crate::scenario::syntax::{DocError, Position, Value};
+use crate::text::{LocalizedText, Phrase};
 
 /// Recognizable kinds of unusable output, as (identifying substrings, description, advice). The first match wins.
 const UNUSABLE_OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
@@ -69,12 +69,12 @@ fn find_error_line(text: &str) -> Option<u32> {
 }
 
 /// Appends advice on which command to run to a description of the input.
-pub(in crate::input) fn with_next_step(description: impl Into<Said>) -> Said {
+pub(in crate::input) fn with_next_step(description: impl Into<LocalizedText>) -> LocalizedText {
     Phrase::GivenThen.with("what", description.into()).with("instead", Phrase::GivenInstead)
 }
 
 pub(in crate::input) fn reject<T>(description: Phrase) -> Result<T, DocError> {
-    Err(DocError::new(Place::NOWHERE, with_next_step(description)))
+    Err(DocError::new(Position::NOWHERE, with_next_step(description)))
 }
 
 /// Returns the error for a text that is neither a scenario nor usable status output.
@@ -89,8 +89,10 @@ pub(in crate::input) fn explain_unusable_input(
         return DocError::new(truncation_position(text), Phrase::PrintedCutOff);
     }
     if let Some(error) = output_error {
-        let message = if suggests_command(&error) { error.said.clone() } else { with_next_step(error.said.clone()) };
-        return DocError::new(Place { line: error.line, column: error.column }, message).with_path(error.path.clone());
+        let message =
+            if suggests_command(&error) { error.message.clone() } else { with_next_step(error.message.clone()) };
+        return DocError::new(Position { line: error.line, column: error.column }, message)
+            .with_path(error.path.clone());
     }
 
     let error_line = find_error_line(text);
@@ -103,7 +105,7 @@ pub(in crate::input) fn explain_unusable_input(
         // If the text has an error message, skip the routine kinds of output, whose description would hide the error.
         if error_line.is_none() || KINDS_WITH_ERRORS.contains(description) {
             let message = Phrase::GivenThen.with("what", *description).with("instead", *advice);
-            return DocError::new(Place::NOWHERE, message);
+            return DocError::new(Position::NOWHERE, message);
         }
     }
 
@@ -111,15 +113,15 @@ pub(in crate::input) fn explain_unusable_input(
     if let Some(line) = error_line
         && (is_known_kind || hint.is_some())
     {
-        return DocError::new(Place { line, column: 1 }, with_next_step(Phrase::GivenErrorOnly));
+        return DocError::new(Position { line, column: 1 }, with_next_step(Phrase::GivenErrorOnly));
     }
-    hint.unwrap_or_else(|| DocError::new(Place::NOWHERE, with_next_step(Phrase::GivenNothing)))
+    hint.unwrap_or_else(|| DocError::new(Position::NOWHERE, with_next_step(Phrase::GivenNothing)))
 }
 
 /// Returns the position of the ellipsis, or else the end of the text.
-fn truncation_position(text: &str) -> Place {
+fn truncation_position(text: &str) -> Position {
     match text.lines().position(|line| matches!(line.trim(), "..." | "…" | "[...]")) {
-        Some(index) => Place { line: index as u32 + 1, column: 1 },
+        Some(index) => Position { line: index as u32 + 1, column: 1 },
         None => end_position(text),
     }
 }
@@ -127,15 +129,15 @@ fn truncation_position(text: &str) -> Place {
 /// Returns the error for recognizable Ceph output that lists no monitors.
 fn identify_other_output(text: &str, json: Option<&Value>) -> Option<DocError> {
     let Some(json) = json else {
-        return hint::for_text(text).map(|hint| DocError::new(Place { line: 1, column: 1 }, hint));
+        return hint::for_text(text).map(|hint| DocError::new(Position { line: 1, column: 1 }, hint));
     };
     let error = import::no_monitors_error(json);
-    let is_recognized = error.said != hint::with_advice(Phrase::PrintedNeither.into());
+    let is_recognized = error.message != hint::with_advice(Phrase::PrintedNeither.into());
     is_recognized.then_some(error)
 }
 
 fn suggests_command(error: &DocError) -> bool {
     [Phrase::PrintedInstead, Phrase::PrintedCutOff, Phrase::GivenInstead]
         .into_iter()
-        .any(|advice| error.said.contains(advice))
+        .any(|advice| error.message.contains(advice))
 }

@@ -3,7 +3,7 @@
 use super::facts::{new_member, new_observation};
 use crate::input::observation::{Answer, Evidence, Fact, Member, Monmap, Observation, Quorum, Source};
 use crate::mon::{MonId, Strategy};
-use crate::scenario::{Led, Origin, Scenario};
+use crate::scenario::{Origin, ReportedLeader, Scenario};
 use crate::sim::{MonSpec, default_addr};
 use crate::text::Phrase;
 
@@ -23,14 +23,14 @@ impl Evidence {
 }
 
 pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observation> {
-    let Origin::Ceph { command, down, led } = &scenario.origin else { return Vec::new() };
-    let is_in_monmap = |id: &MonId| scenario.monitors[id.index()].seat;
+    let Origin::Ceph { command, down, leader } = &scenario.origin else { return Vec::new() };
+    let is_in_monmap = |id: &MonId| scenario.monitors[id.index()].is_member;
     let members = scenario.by_rank().into_iter().filter(is_in_monmap).collect();
-    let import = Import { scenario, command, down, led, members };
+    let import = Import { scenario, command, down, leader, members };
 
     let monmap = import.monmap();
     let mut observations = vec![new_observation(Fact::Monmap(monmap.clone()), Vec::new())];
-    if matches!(led, Led::Mon(_) | Led::Unnamed) {
+    if matches!(leader, ReportedLeader::Mon(_) | ReportedLeader::Unnamed) {
         observations.push(import.quorum_observation(&monmap));
     }
     if scenario.tiebreaker.is_some() {
@@ -56,7 +56,7 @@ struct Import<'a> {
     scenario: &'a Scenario,
     command: &'a str,
     down: &'a [MonId],
-    led: &'a Led,
+    leader: &'a ReportedLeader,
     /// The members of the monmap, in order of rank.
     members: Vec<MonId>,
 }
@@ -81,7 +81,7 @@ impl Import<'_> {
     fn election_epoch(&self, mon: &MonSpec) -> Option<u64> {
         // Ignore the epochs of a saved run that has a leader. They were adjusted so that the run's first election ends
         // at the epoch that Ceph printed.
-        if self.scenario.engine.is_some() && *self.led != Led::Nobody {
+        if self.scenario.engine.is_some() && *self.leader != ReportedLeader::OutOfQuorum {
             return None;
         }
         mon.epoch.map(u64::from)
@@ -108,7 +108,7 @@ impl Import<'_> {
         let members: Vec<&MonSpec> =
             self.running_mons().filter(|mon| mon.state.is_none_or(|state| state.in_quorum())).collect();
         let quorum = Quorum {
-            leader: if let Led::Mon(id) = self.led { Some(self.spec(*id).name.clone()) } else { None },
+            leader: if let ReportedLeader::Mon(id) = self.leader { Some(self.spec(*id).name.clone()) } else { None },
             size: Some(self.members.len()),
             epoch: members.first().and_then(|mon| self.election_epoch(mon)),
             monmap: Some(monmap.clone()),
@@ -124,7 +124,7 @@ impl Import<'_> {
         // Report only peers with no status output as reached. The scenario does not record whether two monitors that
         // both have status output can reach each other.
         let mut reached_mons = Vec::new();
-        if *self.led == Led::Nobody && !self.down.is_empty() {
+        if *self.leader == ReportedLeader::OutOfQuorum && !self.down.is_empty() {
             reached_mons.extend(self.running_mons().filter(|peer| peer.state.is_none()).map(|peer| peer.name.clone()));
         }
         reached_mons.push(mon.name.clone());

@@ -8,7 +8,7 @@ use crate::input::status::import::{Listing, Member, is_printed_addr, plain_addr}
 use crate::mon::{Edition, Rank, RankSet};
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{addr_key, limits};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// A partial description of a cluster, filled in by the parser of a command such as `ceph status`.
 #[derive(Default)]
@@ -90,7 +90,7 @@ impl Summary {
         let has_states = self.mons.iter().any(|mon| mon.is_up.is_some());
         let has_addresses = self.mons.iter().all(|mon| mon.addr.is_some());
 
-        let mut remarks: Vec<Said> = Vec::new();
+        let mut remarks: Vec<LocalizedText> = Vec::new();
         self.sort_naturally();
         if has_addresses && self.mons.iter().any(|mon| mon.rank.is_none()) {
             self.mons.sort_by_cached_key(|mon| addr_key(&mon.to_member().addr));

@@ -2,7 +2,7 @@
 //! text, so it is recognized by the keys in `MARKER_KEYS`.
 
 use crate::scenario::syntax::json::parse;
-use crate::scenario::syntax::{Data, Field, Place, Value};
+use crate::scenario::syntax::{Data, Field, Position, Value};
 
 /// Keys that identify YAML about Ceph. YAML without any of them is ignored.
 const MARKER_KEYS: [&str; 5] = ["mons:", "daemon_type:", "service_type:", "ceph_version:", "clusterIP:"];
@@ -23,8 +23,8 @@ impl Token<'_> {
         self.text.is_empty()
     }
 
-    fn position(&self) -> Place {
-        Place { line: self.line, column: self.indent as u32 + 1 }
+    fn position(&self) -> Position {
+        Position { line: self.line, column: self.indent as u32 + 1 }
     }
 
     /// Whether `next` begins this token's value. List items may have the same indentation as their key.

@@ -6,7 +6,7 @@ use super::snapshot::{EventView, Snapshot};
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::format::read::read_action;
-use crate::scenario::syntax::{DocError, Node, Place, Value};
+use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::scenario::{Scenario, limits};
 use crate::sim::{Action, Event, Trace};
 use crate::text::{Lang, Phrase};
@@ -81,7 +81,7 @@ fn parse_time(argument: &Node<'_>, field: &'static str) -> Result<Time, DocError
 }
 
 /// A range of event ids as `(start, end)`, where `start` is exclusive and `end` is inclusive.
-pub type Stretch = (u32, u32);
+pub type EventIdRange = (u32, u32);
 
 /// The maximum number of events that one call returns. The caller repeats the call to get the rest.
 const MAX_EVENTS_PER_CALL: usize = 10_000;
@@ -103,18 +103,18 @@ impl Call {
             "events" => Self::Events(EventRange::from_argument(&node)?),
             "snapshot" => Self::Snapshot,
             "scenario" => Self::Scenario,
-            _ => return Err(DocError::unknown(Place::NOWHERE, Phrase::CallUnknown, name, CALL_NAMES)),
+            _ => return Err(DocError::unknown(Position::NOWHERE, Phrase::CallUnknown, name, CALL_NAMES)),
         };
         Ok(call)
     }
 
     /// Returns whether the call is a seek, which sends no notifications for the events that it skips.
-    pub const fn travels(&self) -> bool {
+    pub const fn is_seek(&self) -> bool {
         matches!(self, Self::Seek(_))
     }
 
     /// Returns whether the call is read-only.
-    pub const fn looks(&self) -> bool {
+    pub const fn is_read_only(&self) -> bool {
         matches!(self, Self::Events(_) | Self::Snapshot | Self::Scenario)
     }
 }
@@ -170,7 +170,7 @@ impl Player {
             }
             Call::RunUntil(target_time) => self.answer_run_until(target_time),
             Call::Apply(action) => {
-                let id = self.apply(action).map_err(|error| DocError::new(Place::NOWHERE, error))?;
+                let id = self.apply(action).map_err(|error| DocError::new(Position::NOWHERE, error))?;
                 Answer::Event(self.event(id).map(|event| self.event_view(event)))
             }
             Call::Seek(target_time) => {
@@ -193,7 +193,7 @@ impl Player {
         let previous_event_id = self.world().last_event();
         let event_limit = previous_event_id.saturating_add(MAX_EVENTS_PER_CALL as u32);
         while is_step_due(self) && self.world().last_event() < event_limit {
-            self.go_on();
+            self.process_next();
         }
 
         let has_more = is_step_due(self);
@@ -242,7 +242,7 @@ impl Player {
         let mut batch = Vec::new();
         while replay.world.last_event() < current_event_id && replay.now() <= range.to {
             let previous_event_id = replay.world.last_event();
-            let has_run_ended = replay.go_on().is_none();
+            let has_run_ended = replay.process_next().is_none();
             let new_events = replay.trace.between(previous_event_id, replay.world.last_event());
             let has_more = range.fill_batch(&mut batch, new_events, current_event_id);
             if has_more {
@@ -263,7 +263,7 @@ impl Player {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::api::News;
+    use crate::player::api::Notification;
     use crate::player::api::json_lines::line;
     use crate::scenario::gallery;
     use crate::scenario::syntax::json;
@@ -357,11 +357,11 @@ mod tests {
     fn a_victory_produces_a_notification() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(11_000));
-        let notifications = player.news((0, player.events().len() as u32));
+        let notifications = player.notifications((0, player.events().len() as u32));
         assert_eq!(notifications[0].name(), "monscope-events");
         let detail_json = line(notifications.iter().find(|item| item.name() == "monscope-victory").expect("a victory"));
         assert!(detail_json.contains(r#""leader":0,"leader_mon":0,"quorum":[0,1,2,3,4]"#), "{detail_json}");
-        assert!(player.news((7, 7)).is_empty());
+        assert!(player.notifications((7, 7)).is_empty());
     }
 
     #[test]
@@ -370,8 +370,8 @@ mod tests {
         let mut player = Player::new(scenario);
         player.advance_to(Time::from_ms(60_000));
         let mut winners = Vec::new();
-        for notification in player.news((0, player.world().last_event())) {
-            if let News::Victory { leader_mon, leader, .. } = notification {
+        for notification in player.notifications((0, player.world().last_event())) {
+            if let Notification::Victory { leader_mon, leader, .. } = notification {
                 winners.push((leader_mon, leader));
             }
         }
@@ -387,8 +387,11 @@ mod tests {
         let last_event = *player.events().last().expect("at least one event");
         let id = EventId(last_event.id.0.saturating_add(1));
         player.trace.record(Event { id, kind: EventKind::Violation, index: 0, ..last_event });
-        let notifications = player.news((last_event.id.get(), id.get()));
-        assert_eq!(notifications.iter().map(News::name).collect::<Vec<_>>(), ["monscope-events", "monscope-violation"]);
+        let notifications = player.notifications((last_event.id.get(), id.get()));
+        assert_eq!(
+            notifications.iter().map(Notification::name).collect::<Vec<_>>(),
+            ["monscope-events", "monscope-violation"]
+        );
         let (property_id, event_id) = (Property::ALL[0].id(), id.get());
         let expected_prefix = format!(r#"{{"property":"{property_id}","event":{event_id},"text":"#);
         let detail_json = line(&notifications[1]);

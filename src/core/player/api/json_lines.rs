@@ -43,7 +43,7 @@ impl Iterator for Lines {
         let chunk_start = replay.world.last_event();
         let chunk_end = self.final_event_id.min(chunk_start.saturating_add(EVENTS_PER_CHUNK));
         while replay.world.last_event() < chunk_end {
-            replay.go_on()?;
+            replay.process_next()?;
         }
 
         let events = replay.trace.between(chunk_start, self.final_event_id);

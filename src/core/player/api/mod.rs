@@ -5,4 +5,4 @@ pub mod json_lines;
 mod notifications;
 pub(crate) mod snapshot;
 
-pub use notifications::News;
+pub use notifications::Notification;

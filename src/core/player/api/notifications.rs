@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::calls::Stretch;
+use super::calls::EventIdRange;
 use super::snapshot::{EventView, ViolationView};
 use crate::player::Player;
 use crate::sim::{Event, EventKind, Property};
@@ -10,13 +10,13 @@ use crate::sim::{Event, EventKind, Property};
 /// The payload of a DOM event that the element dispatches.
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
-pub enum News {
+pub enum Notification {
     Events { events: Vec<EventView> },
     Victory { at_ms: f64, epoch: Option<u32>, leader: Option<u8>, leader_mon: Option<u8>, quorum: Vec<u8> },
     Violation(ViolationView),
 }
 
-impl News {
+impl Notification {
     /// Returns the name of the DOM event.
     pub const fn name(&self) -> &'static str {
         match self {
@@ -31,7 +31,7 @@ impl News {
 impl Player {
     /// Returns the notifications for the simulation events in `id_range`: one for the whole batch, then one per victory
     /// or violation. Skips events that are no longer in memory.
-    pub fn news(&self, id_range: Stretch) -> Vec<News> {
+    pub fn notifications(&self, id_range: EventIdRange) -> Vec<Notification> {
         let (after_id, last_id) = id_range;
         let events = self.known_between(after_id, last_id);
         if events.is_empty() {
@@ -39,16 +39,16 @@ impl Player {
         }
 
         let views = self.event_views(events);
-        let mut notifications: Vec<News> =
+        let mut notifications: Vec<Notification> =
             events.iter().zip(&views).filter_map(|(event, view)| self.notification_for(event, view)).collect();
-        notifications.insert(0, News::Events { events: views });
+        notifications.insert(0, Notification::Events { events: views });
         notifications
     }
 
     /// Returns the notification for a victory or a violation, or `None` for any other event.
-    fn notification_for(&self, event: &Event, view: &EventView) -> Option<News> {
+    fn notification_for(&self, event: &Event, view: &EventView) -> Option<Notification> {
         match event.kind {
-            EventKind::Victory => Some(News::Victory {
+            EventKind::Victory => Some(Notification::Victory {
                 at_ms: view.at_ms,
                 epoch: view.epoch,
                 leader: u8::try_from(event.index).ok(),
@@ -57,7 +57,7 @@ impl Player {
             }),
             EventKind::Violation => {
                 let property = *Property::ALL.get(event.index as usize)?;
-                Some(News::Violation(self.violation_view(event.id, property)))
+                Some(Notification::Violation(self.violation_view(event.id, property)))
             }
             _ => None,
         }

@@ -202,7 +202,7 @@ pub struct EventView {
 }
 
 fn describe_violation(property: Property, lang: Lang) -> &'static str {
-    lang.broken(property)
+    lang.violation(property)
 }
 
 fn to_millis(at: Time) -> f64 {
@@ -291,7 +291,7 @@ impl Player {
         MonitorView {
             mon: self.api_id(mon),
             // A monitor that is down has no rank of its own, so use its rank in the newest monmap.
-            rank: rank_number(if process.up { monitor.rank } else { self.world().seat_of(mon) }),
+            rank: rank_number(if process.up { monitor.rank } else { self.world().monmap_rank(mon) }),
             name: monitor_specs[mon.index()].name.clone(),
             state: monitor.state.name(),
             epoch: monitor.elector.epoch(),
@@ -323,14 +323,14 @@ impl Player {
         let is_cut = link.cut_by.is_some();
         // A monitor has no session with itself or with a stopped peer, which is not a fault of the link.
         let joins_two_processes = from != to && world.process(from).up && world.process(to).up;
-        let is_stalled = joins_two_processes && state != LinkState::Passes;
+        let is_stalled = joins_two_processes && state != LinkState::Open;
         if !is_cut && !is_stalled {
             return None;
         }
 
         let (state_name, retry_at) = match state {
-            LinkState::Passes => ("passes", None),
-            LinkState::Retries { at } => ("retries", Some(at)),
+            LinkState::Open => ("passes", None),
+            LinkState::Retransmitting { at } => ("retries", Some(at)),
             LinkState::Broken { at: Some(at) } => ("connects", Some(at)),
             LinkState::Broken { at: None } => ("closed", None),
         };
@@ -378,7 +378,7 @@ impl Player {
             timer: event.timer.map(Timer::name),
             reason: event.loss.map(Loss::name),
             deed: script_entry.map(|entry| entry.action.name()),
-            action: script_entry.map(|entry| self.scenario().action_words(&entry.action)),
+            action: script_entry.map(|entry| self.scenario().action_text(&entry.action)),
             property: violated_property_id(event),
             state: has_state.then(|| event.state.name()),
             epoch: has_state.then_some(event.epoch),

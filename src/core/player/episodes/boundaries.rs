@@ -22,7 +22,7 @@ impl Entry {
 impl Episodes {
     /// Adds the episodes that `player` has reached since the last call. It must play the same scenario as before.
     pub(in crate::player) fn update(&mut self, player: &Player) {
-        // A copy from `Player::ahead` has no keyframes from which an episode could be replayed.
+        // A copy from `Player::fork_until` has no keyframes from which an episode could be replayed.
         if !player.history.is_enabled() {
             return;
         }
@@ -175,7 +175,7 @@ fn precedes_reaction(action: &Event, episode: &Entry, player: &Player) -> bool {
 
     let leader_change = player.leader_change_after(episode.first_event - 1);
     let changed_leader_at_start = leader_change.is_some_and(|(at, _)| at == episode.start);
-    let period_before_action = player.reigns().iter().rfind(|period| period.at < action.at);
+    let period_before_action = player.leader_terms().iter().rfind(|period| period.at < action.at);
     let is_during_outage = period_before_action.is_some_and(|period| period.leader.is_none());
     let is_reaction = |mark: &Event| mark.kind == EventKind::State && mark.state != State::Down;
     changed_leader_at_start

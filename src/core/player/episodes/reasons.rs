@@ -6,7 +6,7 @@ use super::voters::VoterTracker;
 use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_proposal, delay_on, obstruction};
 use crate::mon::message::{Body, Probe, ProbeOp};
 use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Strategy, Time, Timer};
-use crate::sim::{Due, Event, EventKind, Flight, Session, Share, World};
+use crate::sim::{Event, EventKind, Flight, Session, Share, Task, World};
 use crate::text::Phrase;
 
 /// How far a clock jump, a pause or a slow link must move an event for a step to mention it.
@@ -36,10 +36,10 @@ pub(super) struct Trigger {
 impl Trigger {
     pub(crate) fn peek(world: &World, voters: &VoterTracker) -> Option<Self> {
         match world.next_task()? {
-            (at, Due::Timer { mon, timer, .. }) if timer != Timer::Ping => {
+            (at, Task::Timer { mon, timer, .. }) if timer != Timer::Ping => {
                 Self::for_timer(at, mon, timer, world, voters)
             }
-            (at, Due::Arrival { slot, .. }) => Some(Self::for_arrival(at, world.wire().in_slot(slot)?, world)),
+            (at, Task::Arrival { slot, .. }) => Some(Self::for_arrival(at, world.wire().in_slot(slot)?, world)),
             _ => None,
         }
     }
@@ -243,7 +243,7 @@ impl Silence<'_> {
 
     fn obstruction_of(&self, kind: Kind, from: MonId, to: MonId) -> Option<Obstruction> {
         match obstruction(self.world, from, to) {
-            None if self.world.wire().link(from, to).loses(kind) => Some(Obstruction::Filtered),
+            None if self.world.wire().link(from, to).filters_out(kind) => Some(Obstruction::Filtered),
             other => other,
         }
     }

@@ -77,7 +77,7 @@ impl RequestLog {
             let monitor = world.monitor(mon);
             let is_held = monitor.waiting.contains(&request)
                 || monitor.routed.iter().any(|entry| entry.request == request)
-                || monitor.under_way.iter().any(|entry| entry.request == request);
+                || monitor.pending_requests.iter().any(|entry| entry.request == request);
             if is_held && world.process(mon).up {
                 failures.queued.push(index);
             } else if self.has_late_refusal && is_only_request {
@@ -91,7 +91,7 @@ impl RequestLog {
 /// Returns the request that `monitor` has just started, forwarded or queued for a command.
 fn received_request(command: &Event, monitor: &Monitor) -> Option<Request> {
     if command.state == State::Leader {
-        monitor.under_way.last().map(|entry| entry.request)
+        monitor.pending_requests.last().map(|entry| entry.request)
     } else if command.branch() == Some(Branch::RequestForward) {
         monitor.routed.last().map(|entry| entry.request)
     } else {

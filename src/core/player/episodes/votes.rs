@@ -247,7 +247,7 @@ pub(super) fn delay_on(world: &World, from: MonId, to: MonId) -> Obstruction {
 /// Returns what is holding up all messages on a link.
 pub(super) fn obstruction(world: &World, from: MonId, to: MonId) -> Option<Obstruction> {
     let is_cut = |from, to| world.wire().link(from, to).cut_by.is_some();
-    let is_stalled = world.wire().state_of(world.now(), from, to) != LinkState::Passes;
+    let is_stalled = world.wire().state_of(world.now(), from, to) != LinkState::Open;
     // A TCP session needs both directions.
     if is_cut(from, to) || (is_stalled && is_cut(to, from)) {
         return Some(Obstruction::Cut);
@@ -276,7 +276,7 @@ fn result_of(event: &Event, kind: Kind, world: &World) -> Option<VoteResult> {
         Some(Loss::PeerDown | Loss::EndDied | Loss::SessionDropped | Loss::StaleSession) => Obstruction::SessionClosed,
         Some(Loss::Network) => Obstruction::Lost,
         Some(Loss::Cut) => Obstruction::Cut,
-        Some(Loss::ByHand) if link.loses(kind) => Obstruction::Filtered,
+        Some(Loss::ByHand) if link.filters_out(kind) => Obstruction::Filtered,
         Some(Loss::ByHand) => Obstruction::Dropped,
     };
     Some(VoteResult::Undelivered(kind, obstruction))
@@ -332,7 +332,7 @@ fn comparison_result(delivery: &Event, world: &World) -> Option<VoteResult> {
         return Some(VoteResult::VotedFor(other));
     }
     // A proposal carries the sender's rank in its own monmap.
-    if advantage == Advantage::Rank && world.seat_of(voter) > world.seat_of(candidate) {
+    if advantage == Advantage::Rank && world.monmap_rank(voter) > world.monmap_rank(candidate) {
         return Some(VoteResult::OtherMonmap);
     }
     Some(VoteResult::Outranks(advantage))

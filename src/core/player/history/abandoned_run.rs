@@ -43,13 +43,13 @@ impl Player {
     }
 
     /// Returns whether there is an abandoned run to restore.
-    pub const fn has_left(&self) -> bool {
+    pub const fn has_abandoned_run(&self) -> bool {
         self.abandoned_run.is_some()
     }
 
     /// Swaps the current run with the abandoned one, and stops at a keyframe before the runs diverge. Returns the
     /// restored run's furthest known time, to seek to, or `None` if there is no abandoned run.
-    pub fn turn_to_left(&mut self) -> Option<Time> {
+    pub fn switch_to_abandoned_run(&mut self) -> Option<Time> {
         let run_to_restore = self.abandoned_run.take()?;
         let current_run = self.to_abandoned_run(run_to_restore.last_shared_event);
 

@@ -1,7 +1,7 @@
 //! Keyframes: snapshots of the world from which a seek replays. They are dense near the current position, and evenly
 //! spaced elsewhere.
 
-use crate::player::expectations::Score;
+use crate::player::expectations::Expectations;
 use crate::sim::World;
 
 /// The minimum number of events between keyframes. A large cluster gets a longer interval, because it is slower to
@@ -28,7 +28,7 @@ pub(in crate::player) struct Keyframe {
     /// The number of scripted actions that had been applied when the keyframe was taken.
     pub(in crate::player) applied_count: usize,
     /// The status of the scenario's expectations.
-    pub(in crate::player) score: Score,
+    pub(in crate::player) score: Expectations,
 }
 
 impl Keyframe {
@@ -46,7 +46,7 @@ pub(in crate::player) struct History {
 }
 
 impl History {
-    pub(in crate::player) fn new(world: &World, score: &Score) -> Self {
+    pub(in crate::player) fn new(world: &World, score: &Expectations) -> Self {
         Self {
             keyframes: vec![Keyframe { world: world.clone(), applied_count: 0, score: score.clone() }],
             total_bytes: world.total_weight(),
@@ -64,7 +64,7 @@ impl History {
     }
 
     /// Adds a keyframe if enough events have occurred since the previous one.
-    pub(in crate::player) fn record_if_due(&mut self, world: &World, applied_count: usize, score: &Score) {
+    pub(in crate::player) fn record_if_due(&mut self, world: &World, applied_count: usize, score: &Expectations) {
         if !self.is_enabled {
             return;
         }
@@ -132,13 +132,13 @@ mod tests {
 
     fn boot_cluster(monitor_count: usize) -> (World, History) {
         let mut world = World::new(&Scenario::of(monitor_count).cluster());
-        let history = History::new(&world, &Score::new(&[]));
+        let history = History::new(&world, &Expectations::new(&[]));
         assert!(world.act(&Action::Boot(Vec::new()), 0, &mut Trace::off()).is_ok());
         (world, history)
     }
 
     fn advance(world: &mut World, history: &mut History, event_count: u32) {
-        let (score, mut trace) = (Score::new(&[]), Trace::off());
+        let (score, mut trace) = (Expectations::new(&[]), Trace::off());
         let event_limit = world.last_event() + event_count;
         while world.last_event() < event_limit {
             world.run_until(world.now() + Span::from_ms(500), &mut trace);

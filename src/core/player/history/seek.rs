@@ -22,7 +22,7 @@ const MIN_MARGIN_EVENTS: u32 = 1_000;
 impl Player {
     /// Moves to an earlier or later time in the run.
     pub fn seek(&mut self, at: Time) {
-        while !self.seek_on(at, usize::MAX) {}
+        while !self.seek_incrementally(at, usize::MAX) {}
     }
 }
 
@@ -30,7 +30,7 @@ impl Player {
 impl Player {
     /// Seeks by at most `max_steps` steps, to keep the page responsive. Returns whether `at` was reached; if not, call
     /// it again.
-    pub fn seek_on(&mut self, at: Time, max_steps: usize) -> bool {
+    pub fn seek_incrementally(&mut self, at: Time, max_steps: usize) -> bool {
         self.restore_nearest_keyframe(|world| world.now() <= at);
         for _ in 0..max_steps {
             if self.next_at().is_none_or(|next_at| next_at > at) {
@@ -38,7 +38,7 @@ impl Player {
                 self.finish_seek();
                 return true;
             }
-            self.go_on();
+            self.process_next();
         }
         false
     }
@@ -57,7 +57,7 @@ impl Player {
     /// Takes steps until the event `event_id` has occurred, or the run cannot advance.
     fn advance_to_event(&mut self, event_id: u32) {
         while self.world.last_event() < event_id {
-            if self.go_on().is_none() {
+            if self.process_next().is_none() {
                 break;
             }
         }
@@ -113,13 +113,13 @@ impl Player {
         let mut previous_event_id = self.world.last_event();
         while self.world.last_event() < last_event {
             previous_event_id = self.world.last_event();
-            self.go_on()?;
+            self.process_next()?;
         }
         Some(previous_event_id)
     }
 
     /// Moves back to just after the previous matching event. If there is none, moves to time zero and returns `false`.
-    pub fn previous_of(&mut self, target: Target) -> bool {
+    pub fn go_to_previous(&mut self, target: Target) -> bool {
         let previous_event_id = self.event_before_step(self.world.last_event()).unwrap_or_default();
         let retained_events = self.trace.between(0, previous_event_id).iter().rev();
         // Also search `Trace::marks`, which keeps the key events from the part of the run that is no longer in memory.
@@ -135,7 +135,7 @@ impl Player {
 
     /// Returns the latest election event up to the current position. If there is no recent one, searches
     /// [`Self::known_marks`].
-    pub fn latest_of_interest(&self) -> Option<&Event> {
+    pub fn latest_election_event(&self) -> Option<&Event> {
         let recent_events = self.events().iter().rev().take(MAX_SEARCH_EVENTS);
         let marks = self.trace.marks.iter().rev().skip_while(|mark| mark.id.get() > self.world.last_event());
         recent_events.chain(marks).find(|event| is_election_event(event))
@@ -159,7 +159,7 @@ impl Player {
 
     /// Advances to the next matching event and returns its id. If there is none within ten minutes, returns `None` and
     /// leaves the time unchanged.
-    pub fn next_of(&mut self, target: Target) -> Option<EventId> {
+    pub fn go_to_next(&mut self, target: Target) -> Option<EventId> {
         let start_time = self.now();
         let match_id = self.search_forward(start_time + MAX_SEARCH_SPAN, target);
         if match_id.is_none() {
@@ -185,10 +185,10 @@ impl Player {
             }
 
             let previous_event_id = self.world.last_event();
-            self.go_on();
+            self.process_next();
             let new_events = self.trace.between(previous_event_id, self.world.last_event());
             let hit_election_event = stops_at_election_events && new_events.iter().any(is_election_event);
-            if hit_election_event || self.stopped().is_some() {
+            if hit_election_event || self.triggered_breakpoint().is_some() {
                 return;
             }
         }
@@ -201,7 +201,7 @@ impl Player {
             }
 
             let previous_event_id = self.world.last_event();
-            self.go_on();
+            self.process_next();
             let new_events = self.trace.between(previous_event_id, self.world.last_event());
             if let Some(event) = new_events.iter().find(|event| target.matches(event)) {
                 return Some(event.id);

@@ -194,7 +194,7 @@ impl Player {
         if !has_reached_event {
             // Only the lookahead has simulated the event so far.
             while self.world.last_event() < first_event {
-                if self.go_on().is_none() {
+                if self.process_next().is_none() {
                     break;
                 }
             }
@@ -378,8 +378,8 @@ fn play_to(player: &mut Player, until: Time, next_phase: Option<Phase>, step_bud
             return next_phase.is_none() && player.now() == until;
         }
 
-        player.go_on();
-        if player.stopped().is_some() {
+        player.process_next();
+        if player.triggered_breakpoint().is_some() {
             return false;
         }
     }

@@ -11,11 +11,11 @@ use crate::mon::{
 use crate::scenario::lesson::Translations;
 use crate::scenario::syntax::DocError;
 use crate::scenario::{
-    Answer, Ask, By, Condition, Every, Expect, Led, Loop, Note, Origin, Overlay, RankOrder, Scenario, Scripted, Then,
-    When, limits, parse, parse_value,
+    Answer, By, Condition, Every, Expect, Loop, Note, Origin, Overlay, Question, RankOrder, ReportedLeader, Scenario,
+    Scripted, Then, When, limits, parse, parse_value,
 };
 use crate::sim::{
-    Action, Address, Deed, HealLink, How, MonSpec, Network, Session, Share, Starts, default_addr, default_name,
+    Action, HealLink, How, MessageOp, MessageRef, MonSpec, Network, Session, Share, Starts, default_addr, default_name,
 };
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -127,7 +127,7 @@ fn arb_monitor(index: usize, name: String, is_member: bool, mon_count: usize) ->
             epoch,
             capable,
             starts,
-            seat: is_member,
+            is_member,
             joined: stored_state.0,
             last_committed: stored_state.1,
             location: map_entry.0,
@@ -176,16 +176,16 @@ fn arb_network() -> impl Strategy<Value = Network> {
 
 fn arb_message_action(mon_count: usize) -> impl Strategy<Value = Action> {
     let operation = prop_oneof![
-        Just(Deed::Drop),
-        Just(Deed::Duplicate),
-        Just(Deed::Deliver),
-        arb_span(limits::LATENCY_MAX).prop_map(Deed::Delay),
+        Just(MessageOp::Drop),
+        Just(MessageOp::Duplicate),
+        Just(MessageOp::Deliver),
+        arb_span(limits::LATENCY_MAX).prop_map(MessageOp::Delay),
     ];
     let ordinal = 1..=limits::ORDINAL_MAX as u32;
     (arb_mon_pair(mon_count), select(Kind::ALL.as_slice()), ordinal, operation).prop_map(
         |((from, to), kind, ordinal, operation)| Action::Message {
-            message: Address { kind, from, to, ordinal },
-            deed: operation,
+            message: MessageRef { kind, from, to, ordinal },
+            op: operation,
         },
     )
 }
@@ -300,12 +300,7 @@ fn arb_conditions(mon_count: usize) -> impl Strategy<Value = Vec<Condition>> {
         up_to(1, arb_span(limits::TIME_MAX), Condition::Unwritable),
         up_to(1, Just(()), |()| Condition::Serving),
         up_to(2, (0..100_u32, arb_time_range()), |(count, (from, to))| Condition::Elections { count, from, to }),
-        up_to(2, message_limits, |(kind, max_count, (from, to))| Condition::Messages {
-            kind,
-            most: max_count,
-            from,
-            to,
-        }),
+        up_to(2, message_limits, |(kind, max_count, (from, to))| Condition::Messages { kind, max_count, from, to }),
         up_to(2, violation, |id| Condition::Violation(id.map(str::to_owned))),
         up_to(1, (arb_mon(mon_count), epochs()), |(id, epoch)| Condition::MonmapEpoch(id, epoch)),
         up_to(1, (arb_mon(mon_count), 0..=limits::VERSION_MAX), |(id, version)| Condition::LastCommitted(id, version)),
@@ -323,7 +318,7 @@ fn arb_expectation(mon_count: usize) -> impl Strategy<Value = Expect> {
         |(at, is_deadline, never, conditions)| Expect {
             when: if is_deadline { When::By(at) } else { When::At(at) },
             never,
-            what: conditions,
+            conditions,
         },
     )
 }
@@ -343,15 +338,19 @@ fn arb_options(mon_count: usize) -> impl Strategy<Value = Options> {
 }
 
 fn arb_origin(mon_count: usize) -> impl Strategy<Value = Origin> {
-    let reported_leader =
-        prop_oneof![Just(Led::Unsaid), Just(Led::Unnamed), Just(Led::Nobody), arb_mon(mon_count).prop_map(Led::Mon)];
+    let reported_leader = prop_oneof![
+        Just(ReportedLeader::Unknown),
+        Just(ReportedLeader::Unnamed),
+        Just(ReportedLeader::OutOfQuorum),
+        arb_mon(mon_count).prop_map(ReportedLeader::Mon)
+    ];
     let imported_origin = (select(keywords::IMPORT_COMMANDS), arb_mons(mon_count), any::<bool>(), reported_leader);
     prop_oneof![
         4 => Just(Origin::Written),
         1 => imported_origin.prop_map(|(command, down, has_down, reported_leader)| Origin::Ceph {
             command,
             down: if has_down { down } else { Vec::new() },
-            led: reported_leader,
+            leader: reported_leader,
         }),
     ]
 }
@@ -365,16 +364,21 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
             (arb_time(), arb_action(mon_count), actor).prop_map(|(at, action, by)| Scripted { at, action, by });
         let note = (arb_time(), arb_text()).prop_map(|(at, text)| Note { at, text, ..Note::default() });
         let answer = (arb_text(), any::<bool>(), proptest::option::of(arb_text()));
-        let answer = answer.prop_map(|(text, right, because)| Answer { text, right, because, ..Answer::default() });
-        let ask = (arb_time(), arb_text(), vec(answer, 1..4)).prop_map(|(at, question, mut answers)| {
+        let answer = answer.prop_map(|(text, is_correct, explanation)| Answer {
+            text,
+            is_correct,
+            explanation,
+            ..Answer::default()
+        });
+        let question = (arb_time(), arb_text(), vec(answer, 1..4)).prop_map(|(at, prompt, mut answers)| {
             // Clear the explanations of duplicate answers: a `because` line always attaches to the first match.
             for index in 1..answers.len() {
                 let (earlier_answers, rest) = answers.split_at_mut(index);
                 if earlier_answers.iter().any(|other| other.text == rest[0].text) {
-                    rest[0].because = None;
+                    rest[0].explanation = None;
                 }
             }
-            Ask { at, question, answers, ..Ask::default() }
+            Question { at, prompt, answers, ..Question::default() }
         });
         let loops = arb_time_range().prop_map(|(from, to)| Loop { from, to });
         let cluster = (
@@ -396,7 +400,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
         let run_settings =
             (any::<u64>(), arb_network(), arb_options(mon_count), arb_origin(mon_count), engine, overlays);
         let script = (vec(scripted, 0..6), vec(arb_repetition(mon_count), 0..3));
-        let story = (vec(note, 0..4), vec(arb_expectation(mon_count), 0..4), vec(ask, 0..3), vec(loops, 0..3));
+        let story = (vec(note, 0..4), vec(arb_expectation(mon_count), 0..4), vec(question, 0..3), vec(loops, 0..3));
         (Just(monitors), cluster, run_settings, script, story).prop_map(
             |(monitors, cluster, run_settings, script, story)| {
                 let mut scenario = Scenario {
@@ -419,7 +423,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
                     every: script.1,
                     notes: story.0,
                     expects: story.1,
-                    asks: story.2,
+                    questions: story.2,
                     title_translations: Translations::new(),
                     loops: story.3,
                     overlays: run_settings.5.into_iter().collect(),
@@ -440,14 +444,14 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
                 }
                 // Add a `boot` action for each monitor outside the initial monmap, because the parser creates such a
                 // monitor only if the document refers to it.
-                let boots = scenario.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat).map(|(index, _)| {
+                let boots = scenario.monitors.iter().enumerate().filter(|(_, mon)| !mon.is_member).map(|(index, _)| {
                     Scripted { at: Time::ZERO, action: Action::Boot(vec![MonId(index as u8)]), by: By::Author }
                 });
                 scenario.script.splice(0..0, boots.collect::<Vec<_>>());
                 scenario.script.sort_by_key(|scripted| scripted.at);
                 scenario.notes.sort_by_key(|note| note.at);
                 scenario.expects.sort_by_key(|expect| expect.when.time());
-                scenario.asks.sort_by_key(|ask| ask.at);
+                scenario.questions.sort_by_key(|question| question.at);
                 scenario
             },
         )
@@ -520,11 +524,11 @@ fn newer_condition_keywords_are_valid_monitor_names() {
         let legacy_text = format!("monitors a {name} c\nexpect by 60s leader a quorum a {name} epoch 8\n");
         let scenario = parse(&legacy_text).expect("a valid scenario");
         let expected = [Condition::Leader(Some(MonId(0))), Condition::Quorum(RankSet(0b11)), Condition::Epoch(8)];
-        assert_eq!(scenario.expects[0].what, expected, "{name}");
+        assert_eq!(scenario.expects[0].conditions, expected, "{name}");
         assert_eq!(parse(&scenario.to_text()), Ok(scenario));
     }
     let current_text = "monitors a mon.serving c\nexpect by 60s quorum a mon.serving serving\n";
     let scenario = parse(current_text).expect("a valid scenario");
-    assert_eq!(scenario.expects[0].what, [Condition::Quorum(RankSet(0b11)), Condition::Serving]);
+    assert_eq!(scenario.expects[0].conditions, [Condition::Quorum(RankSet(0b11)), Condition::Serving]);
     assert_eq!(scenario.to_text(), current_text);
 }

@@ -8,7 +8,7 @@ use super::grammar::actions;
 use super::text::statement_keywords;
 use crate::scenario::parse_value;
 use crate::scenario::syntax::{Data, Field, json};
-use crate::text::{Lang, Said};
+use crate::text::{Lang, LocalizedText};
 
 const SAMPLES: &str = include_str!("../../../../tests/types/samples.json");
 const MANUAL: &str = include_str!("../../../../docs/scenarios.md");
@@ -28,7 +28,7 @@ thread_local! {
     static TABLES: RefCell<BTreeMap<String, NameCoverage>> = RefCell::default();
 }
 
-fn record_coverage<'a>(context: &Said, accepted_names: &[&str], used_names: impl Iterator<Item = &'a str>) {
+fn record_coverage<'a>(context: &LocalizedText, accepted_names: &[&str], used_names: impl Iterator<Item = &'a str>) {
     TABLES.with_borrow_mut(|tables| {
         let coverage = tables.entry(context.text(Lang::En)).or_default();
         coverage.accepted_names.extend(accepted_names.iter().map(|name| (*name).to_owned()));
@@ -36,11 +36,11 @@ fn record_coverage<'a>(context: &Said, accepted_names: &[&str], used_names: impl
     });
 }
 
-pub(in crate::scenario) fn record_fields(context: &Said, accepted_names: &[&str], fields: &[Field]) {
+pub(in crate::scenario) fn record_fields(context: &LocalizedText, accepted_names: &[&str], fields: &[Field]) {
     record_coverage(context, accepted_names, fields.iter().map(|field| field.name.as_str()));
 }
 
-pub(in crate::scenario) fn record_word(context: &Said, accepted_names: &[&str], word: &str) {
+pub(in crate::scenario) fn record_word(context: &LocalizedText, accepted_names: &[&str], word: &str) {
     record_coverage(context, accepted_names, std::iter::once(word));
 }
 

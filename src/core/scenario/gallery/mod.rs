@@ -21,7 +21,7 @@ pub struct Entry {
     /// The scenario's name in URLs, which is also its file name.
     pub slug: &'static str,
     /// A one-line summary.
-    pub line: &'static str,
+    pub summary: &'static str,
     /// The time shown in the preview image.
     pub(crate) moment: Time,
     /// The slugs of two follow-up stories: the next one in the order of topics, and a related one.
@@ -99,7 +99,7 @@ macro_rules! gallery {
             $($(Entry {
                 group: Group::$group,
                 slug: $slug,
-                line: $line,
+                summary: $line,
                 moment: Time::from_ms($moment),
                 next: [$next1, $next2],
                 text: include_str!(concat!($slug, ".txt")),

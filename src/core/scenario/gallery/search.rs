@@ -75,8 +75,9 @@ const SEARCH_TOPICS: &[(&str, &[&str])] = &[
 impl Entry {
     /// Whether every word of the query occurs in the entry's name, title, summary, notes or search terms, ignoring
     /// case.
-    pub fn speaks_of(&self, query: &str, lang: Lang) -> bool {
-        let texts = self.notes().chain([self.headline(), self.title(), self.line]).map(|text| lang.told(text));
+    pub fn matches_query(&self, query: &str, lang: Lang) -> bool {
+        let texts =
+            self.notes().chain([self.headline(), self.title(), self.summary]).map(|text| lang.translate_built_in(text));
         let terms = SEARCH_TOPICS.iter().filter(|(_, slugs)| slugs.contains(&self.slug)).map(|(terms, _)| *terms);
         let searched_texts: Vec<&str> = texts.chain(terms).chain([self.slug]).collect();
         matches_query(&searched_texts.join(" "), query)
@@ -115,7 +116,7 @@ mod tests {
     use crate::scenario::gallery::{GALLERY, find};
 
     fn search(query: &str, lang: Lang) -> Vec<&'static str> {
-        GALLERY.iter().filter(|entry| entry.speaks_of(query, lang)).map(|entry| entry.slug).collect()
+        GALLERY.iter().filter(|entry| entry.matches_query(query, lang)).map(|entry| entry.slug).collect()
     }
 
     #[track_caller]
@@ -199,8 +200,8 @@ mod tests {
     fn a_scenario_is_found_by_its_name_and_title() {
         for entry in GALLERY {
             for &lang in Lang::ALL {
-                for query in [entry.slug, lang.told(entry.headline())] {
-                    assert!(entry.speaks_of(query, lang), "{query}");
+                for query in [entry.slug, lang.translate_built_in(entry.headline())] {
+                    assert!(entry.matches_query(query, lang), "{query}");
                 }
             }
         }

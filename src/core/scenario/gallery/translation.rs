@@ -19,7 +19,7 @@ impl Entry {
     /// Returns the id and English wording of each translatable text. A note is identified by its time.
     pub(crate) fn translatable_texts(&self) -> Vec<(String, &'static str)> {
         let slug = self.slug;
-        let mut texts = vec![(format!("{slug}.title"), self.headline()), (format!("{slug}.summary"), self.line)];
+        let mut texts = vec![(format!("{slug}.title"), self.headline()), (format!("{slug}.summary"), self.summary)];
         texts.extend(self.timed_notes().map(|(time, note)| (format!("{slug}.note.{time}"), note)));
         texts
     }
@@ -27,7 +27,7 @@ impl Entry {
 
 impl Lang {
     /// Translates a title, summary or note of a built-in scenario. Any other text is returned unchanged.
-    pub fn told(self, text: &str) -> &str {
+    pub fn translate_built_in(self, text: &str) -> &str {
         let text = display_title(text);
         let id = IDS_BY_ENGLISH_TEXT.get(text).map_or("", String::as_str);
         self.translate(id, text)

@@ -3,7 +3,7 @@
 use crate::mon::{MonId, named};
 use crate::scenario::format::keywords::strip_mon_prefix;
 use crate::scenario::format::read::check_name;
-use crate::scenario::syntax::{DocError, Number, Place, quoted, shorten};
+use crate::scenario::syntax::{DocError, Number, Position, quoted, shorten};
 use crate::scenario::{Scenario, gallery};
 use crate::text::Phrase;
 
@@ -47,12 +47,12 @@ named! {
 
 /// A reference to a monitor, by initial rank or by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Named {
+pub enum MonRef {
     Rank(u8),
     Name(String),
 }
 
-impl Named {
+impl MonRef {
     pub fn find(&self, scenario: &Scenario) -> Result<MonId, DocError> {
         let names: Vec<&str> = scenario.monitors.iter().map(|mon| mon.name.as_str()).collect();
         let unknown_mon_error = |reference: &str| unknown_value_error("mon", Phrase::DocMonHere, reference, &names);
@@ -88,12 +88,12 @@ pub(crate) fn parse_theme(value: &str) -> Result<Theme, DocError> {
 }
 
 /// Parses a monitor reference. A number is an initial rank, and anything else is a name.
-pub(crate) fn parse_monitor(value: &str) -> Result<Named, DocError> {
+pub(crate) fn parse_monitor(value: &str) -> Result<MonRef, DocError> {
     let name = strip_mon_prefix(value);
     if Number::parse(value).is_none() && check_name(name).is_ok() {
-        return Ok(Named::Name(name.to_owned()));
+        return Ok(MonRef::Name(name.to_owned()));
     }
-    value.parse().map(Named::Rank).map_err(|_| invalid_value_error("mon", value, Phrase::DocMon))
+    value.parse().map(MonRef::Rank).map_err(|_| invalid_value_error("mon", value, Phrase::DocMon))
 }
 
 /// Parses a number, multiplies it by `scale`, and checks that the result is in the inclusive range.
@@ -124,15 +124,15 @@ pub(crate) fn parse_flag(name: &str, value: &str) -> Result<bool, DocError> {
 }
 
 pub(crate) fn option_error(name: &str, message: Phrase) -> DocError {
-    with_option_name(name, DocError::new(Place::NOWHERE, message))
+    with_option_name(name, DocError::new(Position::NOWHERE, message))
 }
 
 pub(crate) fn invalid_value_error(name: &str, value: &str, expected: Phrase) -> DocError {
-    with_option_name(name, DocError::expected(Place::NOWHERE, quoted(value), expected))
+    with_option_name(name, DocError::expected(Position::NOWHERE, quoted(value), expected))
 }
 
 pub(crate) fn unknown_value_error(name: &str, kind: Phrase, value: &str, choices: &[&str]) -> DocError {
-    with_option_name(name, DocError::unknown(Place::NOWHERE, kind, value, choices))
+    with_option_name(name, DocError::unknown(Position::NOWHERE, kind, value, choices))
 }
 
 fn with_option_name(name: &str, error: DocError) -> DocError {

@@ -6,7 +6,7 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 use crate::scenario::Scenario;
 use crate::scenario::recovery::{PartialParse, parse_with_recovery};
-use crate::scenario::syntax::{DocError, Place};
+use crate::scenario::syntax::{DocError, Position};
 use crate::text::Phrase;
 
 /// The maximum number of invalid lines to report for a link.
@@ -91,7 +91,7 @@ pub(crate) fn keep_complete_lines(mut bytes: Vec<u8>) -> String {
 
 /// Parses a link's document. Skips and reports invalid lines, which may be corrupt or from a newer version. The
 /// scenario is `None` if the remaining lines do not form one.
-pub fn read_in_part(text: &str) -> (Option<Scenario>, Vec<DocError>) {
+pub fn read_valid_lines(text: &str) -> (Option<Scenario>, Vec<DocError>) {
     let PartialParse { scenario, mut errors, .. } = parse_with_recovery(text);
     if !errors.is_empty() {
         let (max_errors, summary_phrase) = if scenario.is_some() {
@@ -100,7 +100,7 @@ pub fn read_in_part(text: &str) -> (Option<Scenario>, Vec<DocError>) {
             (1, Phrase::LinkNothingShown)
         };
         errors.truncate(max_errors);
-        errors.push(DocError::new(Place::NOWHERE, summary_phrase));
+        errors.push(DocError::new(Position::NOWHERE, summary_phrase));
     }
     (scenario, errors)
 }

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use crate::mon::{MonId, Time};
 use crate::scenario::{By, Change, Scenario};
 use crate::sim::{Action, HealLink, Starts};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 const MAX_WARNINGS: usize = 20;
 
-pub(super) fn check(scenario: &Scenario) -> Vec<Said> {
+pub(super) fn check(scenario: &Scenario) -> Vec<LocalizedText> {
     let timeline = scenario.timeline();
     let end = first_divergence(scenario);
     let mut state = ScriptState::new(scenario);
@@ -42,7 +42,7 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Said> {
 
 /// Returns the time from which an answer or the second run of a comparison can give an action its effect.
 fn first_divergence(scenario: &Scenario) -> Option<Time> {
-    let question_times = scenario.asks.iter().map(|ask| ask.at);
+    let question_times = scenario.questions.iter().map(|question| question.at);
     let compared_times = scenario.compare.iter().filter_map(Change::action).map(|(at, _)| at);
     question_times.chain(compared_times).min()
 }
@@ -83,7 +83,7 @@ impl<'a> ScriptState<'a> {
     }
 
     /// Applies an action. Returns the reason if it has no effect.
-    fn apply(&mut self, action: &Action) -> Option<Said> {
+    fn apply(&mut self, action: &Action) -> Option<LocalizedText> {
         use Process::{Down, Paused, Running, Unknown};
         match action {
             Action::Boot(mons) if mons.is_empty() => self.boot(&self.members_that_start_up()),
@@ -100,7 +100,7 @@ impl<'a> ScriptState<'a> {
             }
             Action::Add(mon) => {
                 let spec = &self.scenario.monitors[mon.index()];
-                let is_surely_member = spec.seat && !self.can_exit && !self.scenario.is_new();
+                let is_surely_member = spec.is_member && !self.can_exit && !self.scenario.is_new();
                 is_surely_member.then(|| Phrase::MistakeMember.with("name", &spec.name))
             }
             Action::Disallow(mon) => {
@@ -122,10 +122,10 @@ impl<'a> ScriptState<'a> {
     /// Returns the monitors that a `boot` without a list starts.
     fn members_that_start_up(&self) -> Vec<MonId> {
         let specs = (0..).map(MonId).zip(&self.scenario.monitors);
-        specs.filter(|(_, mon)| mon.seat && mon.starts == Starts::Up).map(|(id, _)| id).collect()
+        specs.filter(|(_, mon)| mon.is_member && mon.starts == Starts::Up).map(|(id, _)| id).collect()
     }
 
-    fn boot(&mut self, mons: &[MonId]) -> Option<Said> {
+    fn boot(&mut self, mons: &[MonId]) -> Option<LocalizedText> {
         // If monitors can exit by themselves, one that seems to be running may need another `boot`.
         let ignored_in: &[_] = if self.can_exit { &[] } else { &[Process::Running, Process::Paused] };
         let reason = self.change(mons, ignored_in, |old| if old == Process::Down { Process::Running } else { old });
@@ -135,7 +135,12 @@ impl<'a> ScriptState<'a> {
 
     /// Applies `next` to the state of each of `mons`, unless the action is ignored in that state. Returns the reason if
     /// all of them ignore it.
-    fn change(&mut self, mons: &[MonId], ignored_in: &[Process], next: fn(Process) -> Process) -> Option<Said> {
+    fn change(
+        &mut self,
+        mons: &[MonId],
+        ignored_in: &[Process],
+        next: fn(Process) -> Process,
+    ) -> Option<LocalizedText> {
         let mut has_effect = false;
         for mon in mons {
             let process = &mut self.processes[mon.index()];
@@ -158,7 +163,7 @@ impl<'a> ScriptState<'a> {
     }
 
     /// Records the links that an action breaks or heals. Returns the reason if it is a `heal` without effect.
-    fn change_links(&mut self, action: &Action) -> Option<Said> {
+    fn change_links(&mut self, action: &Action) -> Option<LocalizedText> {
         let old_fault_count = self.faulty_links.len();
         match action {
             Action::Cut { from, to, both, .. } | Action::Filter { from, to, both, .. } => {

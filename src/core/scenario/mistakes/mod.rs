@@ -7,20 +7,20 @@ mod numbers;
 
 use super::syntax::Value;
 use super::{Condition, Origin, Scenario};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 pub use joined_lines::has_joined_lines;
 pub(crate) use names::check_references;
 pub(crate) use numbers::ambiguous_numbers;
 
 /// Returns every warning about `scenario`, which was read from `tree`.
-pub(crate) fn all_warnings(scenario: &Scenario, tree: &Value) -> Vec<Said> {
+pub(crate) fn all_warnings(scenario: &Scenario, tree: &Value) -> Vec<LocalizedText> {
     let mut warnings = probable_mistakes(scenario, tree);
     warnings.extend(ambiguous_numbers(tree).into_iter().map(|(_, warning)| warning));
     warnings
 }
 
 /// Returns the warnings that count as a figure's findings. Add none: they fail Sphinx builds that use `-W`.
-pub(crate) fn probable_mistakes(scenario: &Scenario, tree: &Value) -> Vec<Said> {
+pub(crate) fn probable_mistakes(scenario: &Scenario, tree: &Value) -> Vec<LocalizedText> {
     let mut warnings = Vec::new();
     if scenario.origin == Origin::Written {
         warnings.extend(names::check_members(scenario, tree));
@@ -32,8 +32,8 @@ pub(crate) fn probable_mistakes(scenario: &Scenario, tree: &Value) -> Vec<Said> 
     warnings
 }
 
-fn check_branches(scenario: &Scenario) -> impl Iterator<Item = Said> {
-    scenario.expects.iter().flat_map(|expect| &expect.what).filter_map(|condition| {
+fn check_branches(scenario: &Scenario) -> impl Iterator<Item = LocalizedText> {
+    scenario.expects.iter().flat_map(|expect| &expect.conditions).filter_map(|condition| {
         let Condition::BranchTaken(branch, _) = condition else { return None };
         let edition = branch.only_edition()?;
         if edition == scenario.edition {

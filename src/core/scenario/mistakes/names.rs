@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::scenario::Scenario;
 use crate::scenario::format::keywords::{all_keywords, strip_mon_prefix};
 use crate::scenario::syntax::{Data, Value};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 const NUMBER_WORDS: &str = "one two three four five six seven eight nine ten eleven twelve";
 const CONNECTIVES: &str = "and und etc or to through with plus the are is at in not down again now \
@@ -28,14 +28,14 @@ fn is_connective(word: &str) -> bool {
 }
 
 /// Checks the `monitors` line.
-pub(super) fn check_members(scenario: &Scenario, tree: &Value) -> Option<Said> {
+pub(super) fn check_members(scenario: &Scenario, tree: &Value) -> Option<LocalizedText> {
     let value = &tree.fields().iter().find(|field| field.name == "monitors")?.value;
     let words: Vec<&str> = value.items().iter().filter_map(text_of).collect();
     let is_single_word = words.len() == 1;
     let is_suspect =
         |word: &str| is_connective(word) || word.contains("..") || (is_single_word && means_several_monitors(word));
     if let Some(word) = words.into_iter().find(|word| is_suspect(word)) {
-        return Some(Phrase::MistakeName.with("word", word).with("count", scenario.seats() as u64));
+        return Some(Phrase::MistakeName.with("word", word).with("count", scenario.monmap_size() as u64));
     }
 
     let last = value.items().last().unwrap_or(value);
@@ -72,7 +72,7 @@ fn is_range(word: &str) -> bool {
 }
 
 /// Checks the monitors that the other lines refer to.
-pub(crate) fn check_references(scenario: &Scenario, tree: &Value) -> Vec<Said> {
+pub(crate) fn check_references(scenario: &Scenario, tree: &Value) -> Vec<LocalizedText> {
     let mut references = Vec::new();
     collect_references(tree, false, &mut references);
 
@@ -104,7 +104,7 @@ fn collect_references<'a>(value: &'a Value, is_reference: bool, references: &mut
 }
 
 /// Checks a number that is read as a rank, in case it is also the name of another monitor.
-fn check_rank(scenario: &Scenario, rank: u64) -> Option<Said> {
+fn check_rank(scenario: &Scenario, rank: u64) -> Option<LocalizedText> {
     let id = *scenario.by_rank().get(rank as usize)?;
     let name = &scenario.monitors[id.index()].name;
 
@@ -114,10 +114,10 @@ fn check_rank(scenario: &Scenario, rank: u64) -> Option<Said> {
 }
 
 /// Checks a name that `boot` or `add` introduces.
-fn check_new_name(scenario: &Scenario, word: &str) -> Option<Said> {
-    let new_monitor = scenario.monitors.iter().find(|mon| !mon.seat && mon.name == strip_mon_prefix(word))?;
+fn check_new_name(scenario: &Scenario, word: &str) -> Option<LocalizedText> {
+    let new_monitor = scenario.monitors.iter().find(|mon| !mon.is_member && mon.name == strip_mon_prefix(word))?;
 
-    let members = || scenario.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.name.as_str());
+    let members = || scenario.monitors.iter().filter(|mon| mon.is_member).map(|mon| mon.name.as_str());
     if let Some(member) = members().find(|member| is_misspelling(&new_monitor.name, member)) {
         return Some(Phrase::MistakeSimilarName.with("word", word).with("name", member));
     }

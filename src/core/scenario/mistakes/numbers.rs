@@ -1,10 +1,10 @@
 //! Numbers that were probably meant otherwise.
 
-use crate::scenario::syntax::{Data, Place, Value, has_ambiguous_comma, parse_time};
-use crate::text::{Phrase, Said};
+use crate::scenario::syntax::{Data, Position, Value, has_ambiguous_comma, parse_time};
+use crate::text::{LocalizedText, Phrase};
 
 /// Returns a warning for each number in `value` whose period may be a thousands separator.
-pub(crate) fn ambiguous_numbers(value: &Value) -> Vec<(Place, Said)> {
+pub(crate) fn ambiguous_numbers(value: &Value) -> Vec<(Position, LocalizedText)> {
     if matches!(value.data, Data::Number(_)) && may_separate_thousands(value.source_text()) {
         return vec![(value.at, Phrase::MistakeDecimalPoint.with("word", value.source_text()))];
     }

@@ -5,13 +5,15 @@ use super::{Setting, Settings, split_names};
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::mon::{Edition, ElectionRule, MonId, Options, Rank, Release, Span, Strategy, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
-use crate::scenario::{Ask, By, Change, Condition, Every, Led, Origin, Scenario, Scripted, Then, limits};
+use crate::scenario::{
+    By, Change, Condition, Every, Origin, Question, ReportedLeader, Scenario, Scripted, Then, limits,
+};
 use crate::sim::{Action, Network, Share};
 use crate::text::{Lang, Phrase};
 
 /// The parts of a scenario that were dropped because they do not fit the new settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Left {
+pub struct DroppedParts {
     /// The dropped actions, with their original monitor ids. Each refers to a removed monitor, needs the modern
     /// edition, or sets packet loss on a lossless session.
     pub script: Vec<Scripted>,
@@ -27,8 +29,8 @@ pub struct Left {
 impl Settings {
     /// Returns a copy of `original` with these settings, and the parts that had to be dropped. Returns `None` if any
     /// setting is [invalid](Self::wrong).
-    pub fn apply(&self, original: &Scenario) -> Option<(Scenario, Left)> {
-        if self.all_wrong().next().is_some() {
+    pub fn apply(&self, original: &Scenario) -> Option<(Scenario, DroppedParts)> {
+        if self.invalid_settings().next().is_some() {
             return None;
         }
 
@@ -44,11 +46,11 @@ impl Settings {
             ..original.clone()
         };
         scenario.marked_down.sort_by_cached_key(|mon| u64::from(mon.0));
-        let changes_member_count = names.len() != original.seats();
+        let changes_member_count = names.len() != original.monmap_size();
         adapt_origin(&mut scenario.origin, &remapping, changes_member_count);
 
         let loses_tiebreaker = original.tiebreaker.is_some() && scenario.tiebreaker.is_none();
-        let mut dropped_parts = Left { tiebreaker: loses_tiebreaker, ..Left::default() };
+        let mut dropped_parts = DroppedParts { tiebreaker: loses_tiebreaker, ..DroppedParts::default() };
         self.apply_strategy_and_edition(&mut scenario, &mut dropped_parts);
         self.apply_network(&mut scenario.network)?;
         self.apply_options(&mut scenario.options, &remapping)?;
@@ -62,8 +64,8 @@ impl Settings {
 
     /// Returns `None` if a network setting is invalid.
     fn apply_network(&self, network: &mut Network) -> Option<()> {
-        let min_latency = Span(self.stored_value(Setting::Shortest)?);
-        let max_latency = Span(self.stored_value(Setting::Longest)?);
+        let min_latency = Span(self.stored_value(Setting::MinLatency)?);
+        let max_latency = Span(self.stored_value(Setting::MaxLatency)?);
         network.latency = (min_latency, max_latency);
         network.session = self.session();
         network.loss = Share(self.stored_value(Setting::Loss)? as u32);
@@ -86,14 +88,14 @@ impl Settings {
     }
 
     /// Sets the strategy, edition and release. For Luminous, also drops the settings that it does not support.
-    fn apply_strategy_and_edition(&self, scenario: &mut Scenario, dropped: &mut Left) {
-        let has_default_order = scenario.rank_order == scenario.usual_rank_order();
+    fn apply_strategy_and_edition(&self, scenario: &mut Scenario, dropped: &mut DroppedParts) {
+        let has_default_order = scenario.rank_order == scenario.default_rank_order();
         let is_selected = |strategy: &Strategy| strategy.name() == self.text(Setting::Strategy);
         scenario.strategy = Strategy::ALL.into_iter().find(is_selected).unwrap_or_default();
         scenario.edition =
             if self.text(Setting::Edition) == Edition::Modern.name() { Edition::Modern } else { Edition::Luminous };
         if has_default_order {
-            scenario.rank_order = scenario.usual_rank_order();
+            scenario.rank_order = scenario.default_rank_order();
         }
 
         if scenario.edition == Edition::Modern {
@@ -124,14 +126,14 @@ fn set_cluster_release(scenario: &mut Scenario, release: Option<Release>) {
 
 /// Updates what an import recorded about the leader and the monitors that were down.
 fn adapt_origin(origin: &mut Origin, remapping: &MonitorRemapping, changes_member_count: bool) {
-    let Origin::Ceph { down: down_mons, led: imported_leader, .. } = origin else { return };
+    let Origin::Ceph { down: down_mons, leader: imported_leader, .. } = origin else { return };
     *down_mons = remapping.remap_all(down_mons);
 
     if changes_member_count {
         // Forget the leader imported from Ceph, because its quorum no longer applies.
-        *imported_leader = Led::Unsaid;
-    } else if let Led::Mon(mon) = *imported_leader {
-        *imported_leader = remapping.remap(mon).map_or(Led::Unnamed, Led::Mon);
+        *imported_leader = ReportedLeader::Unknown;
+    } else if let ReportedLeader::Mon(mon) = *imported_leader {
+        *imported_leader = remapping.remap(mon).map_or(ReportedLeader::Unnamed, ReportedLeader::Mon);
     }
 }
 
@@ -152,7 +154,7 @@ fn is_unaffected(action: &Action, scenario: &Scenario, remapping: &MonitorRemapp
 }
 
 /// Adapts all one-time and repeated actions, and moves those that no longer apply to `dropped`.
-fn adapt_script(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: &mut Left) {
+fn adapt_script(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: &mut DroppedParts) {
     let adapt = |action: &Action| adapt_action(action, scenario, remapping);
 
     let mut script = Vec::new();
@@ -175,7 +177,7 @@ fn adapt_script(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: 
 /// Adds the new monitors to the script's first `boot` action if that action lists monitors by name, because they would
 /// otherwise never start.
 fn boot_added_monitors(scenario: &mut Scenario, remapping: &MonitorRemapping) {
-    let is_member = |mon: &MonId| scenario.monitors[mon.index()].seat;
+    let is_member = |mon: &MonId| scenario.monitors[mon.index()].is_member;
     let first_boot_mons = scenario.script.iter_mut().find_map(|scripted| match &mut scripted.action {
         Action::Boot(mons) if mons.is_empty() || mons.iter().any(is_member) => Some(mons),
         _ => None,
@@ -282,17 +284,17 @@ fn adapt_comparison(scenario: &mut Scenario, remapping: &MonitorRemapping) {
 
 /// Drops expectations about removed monitors. Also drops the notes and questions if they may no longer be true: when an
 /// expectation was dropped, or an action in a lesson would change.
-fn adapt_story(scenario: &mut Scenario, original: &Scenario, remapping: &MonitorRemapping, dropped: &mut Left) {
+fn adapt_story(scenario: &mut Scenario, original: &Scenario, remapping: &MonitorRemapping, dropped: &mut DroppedParts) {
     let new_ranks = new_starting_ranks(scenario, original, remapping);
     scenario.expects.retain_mut(|expectation| {
-        expectation.what.iter_mut().all(|condition| try_remap_condition(condition, remapping, &new_ranks))
+        expectation.conditions.iter_mut().all(|condition| try_remap_condition(condition, remapping, &new_ranks))
     });
     let has_dropped_expectation = scenario.expects.len() < original.expects.len();
     let has_affected_question =
-        scenario.asks.iter().flat_map(Ask::actions).any(|action| !is_unaffected(action, scenario, remapping));
+        scenario.questions.iter().flat_map(Question::actions).any(|action| !is_unaffected(action, scenario, remapping));
 
     if has_dropped_expectation || has_affected_question {
-        dropped.story = scenario.forget_story();
+        dropped.story = scenario.remove_story();
     }
 }
 
@@ -334,11 +336,11 @@ fn try_remap_condition(condition: &mut Condition, remapping: &MonitorRemapping, 
 #[doc(hidden)]
 impl Scenario {
     /// Removes the notes, questions and loops. Returns whether there were any notes or questions.
-    pub(crate) fn forget_story(&mut self) -> bool {
-        let had_story = !self.notes.is_empty() || !self.asks.is_empty();
+    pub(crate) fn remove_story(&mut self) -> bool {
+        let had_story = !self.notes.is_empty() || !self.questions.is_empty();
         self.loops.clear();
         self.notes.clear();
-        self.asks.clear();
+        self.questions.clear();
         had_story
     }
 

@@ -25,7 +25,7 @@ impl MonitorRemapping {
     /// gets the default address for its new index.
     pub(super) fn new(original: &Scenario, names: &[&str]) -> Self {
         let old_monitors = original.monitors.as_slice();
-        let member_count = original.seats();
+        let member_count = original.monmap_size();
         let last_member = old_monitors.get(member_count.saturating_sub(1));
         let has_default_addrs = old_monitors.iter().enumerate().all(|(index, mon)| mon.addr == default_addr(index));
         let old_indices = find_old_indices(original, names);
@@ -41,7 +41,7 @@ impl MonitorRemapping {
                 None => new_monitor(last_member, index),
             };
             (*name).clone_into(&mut monitor.name);
-            monitor.seat = true;
+            monitor.is_member = true;
             if has_default_addrs {
                 monitor.addr = default_addr(index);
             } else if old_indices[index].is_none() {
@@ -114,7 +114,7 @@ fn find_old_indices(original: &Scenario, names: &[&str]) -> Vec<Option<usize>> {
     let mut old_indices: Vec<Option<usize>> =
         names.iter().map(|name| original.monitors.iter().position(|mon| mon.name == *name)).collect();
 
-    for index in 0..names.len().min(original.seats()) {
+    for index in 0..names.len().min(original.monmap_size()) {
         let is_renamed = old_indices[index].is_none() && !old_indices.contains(&Some(index));
         if is_renamed {
             old_indices[index] = Some(index);
@@ -182,7 +182,7 @@ impl Settings {
             };
             names.push(name);
         }
-        self.field_texts[Setting::Names.place()] = names.join(" ");
+        self.field_texts[Setting::Names.index()] = names.join(" ");
     }
 }
 

@@ -1,6 +1,6 @@
 //! The model behind the settings form: the text of each field, its validation, and the resulting scenario.
 //!
-//! [`Settings::of`] reads the fields from a scenario, [`Settings::set`] edits one, and [`Settings::wrong`] validates
+//! [`Settings::of`] reads the fields from a scenario, [`Settings::set`] edits one, and [`Settings::error`] validates
 //! it. [`Settings::apply`] builds the updated scenario; the `change` module adapts its monitors, script and
 //! expectations.
 
@@ -11,7 +11,7 @@ mod release;
 #[cfg(test)]
 mod tests;
 
-pub use change::Left;
+pub use change::DroppedParts;
 pub use groups::Group;
 
 use super::format::keywords::strip_mon_prefix;
@@ -34,9 +34,9 @@ pub enum Setting {
     Strategy,
     Seed,
     /// The minimum network latency.
-    Shortest,
+    MinLatency,
     /// The maximum network latency.
-    Longest,
+    MaxLatency,
     Session,
     Loss,
     Duplicate,
@@ -51,7 +51,7 @@ pub enum Setting {
 pub enum Kind {
     Number,
     /// A list of monitor names.
-    Words,
+    Names,
     Choice(&'static [&'static str]),
     Flag,
 }
@@ -63,8 +63,8 @@ const GENERAL_SETTINGS: [Setting; 10] = [
     Setting::Edition,
     Setting::Strategy,
     Setting::Seed,
-    Setting::Shortest,
-    Setting::Longest,
+    Setting::MinLatency,
+    Setting::MaxLatency,
     Setting::Session,
     Setting::Loss,
     Setting::Duplicate,
@@ -101,10 +101,10 @@ impl Setting {
             Self::Edition => Kind::Choice(&Edition::NAMES),
             Self::Strategy => Kind::Choice(&Strategy::NAMES),
             Self::Session => Kind::Choice(&Session::NAMES),
-            Self::Names => Kind::Words,
+            Self::Names => Kind::Names,
             Self::Rule(_) => Kind::Flag,
             _ => match self.unit() {
-                Some(Unit::Names) => Kind::Words,
+                Some(Unit::Names) => Kind::Names,
                 Some(Unit::Flag) => Kind::Flag,
                 _ => Kind::Number,
             },
@@ -112,7 +112,7 @@ impl Setting {
     }
 
     /// Returns the default value as text, or `None` if the setting has no default.
-    pub fn usual(self) -> Option<String> {
+    pub fn default_text(self) -> Option<String> {
         match self {
             Self::Monitors | Self::Names | Self::Seed => None,
             _ => Some(self.format_value(&Scenario::of(0))),
@@ -123,13 +123,13 @@ impl Setting {
         let network = &scenario.network;
         let (min_latency, max_latency) = network.latency;
         match self {
-            Self::Monitors => self.format_number(scenario.seats() as u64),
-            Self::Names => monitor_names(&scenario.monitors[..scenario.seats()]).join(" "),
+            Self::Monitors => self.format_number(scenario.monmap_size() as u64),
+            Self::Names => monitor_names(&scenario.monitors[..scenario.monmap_size()]).join(" "),
             Self::Edition => scenario.edition.name().to_owned(),
             Self::Strategy => scenario.strategy.name().to_owned(),
             Self::Seed => self.format_number(scenario.seed),
-            Self::Shortest => self.format_number(min_latency.as_micros()),
-            Self::Longest => self.format_number(max_latency.as_micros()),
+            Self::MinLatency => self.format_number(min_latency.as_micros()),
+            Self::MaxLatency => self.format_number(max_latency.as_micros()),
             Self::Session => network.session.name().to_owned(),
             Self::Loss => self.format_number(network.loss.0.into()),
             Self::Duplicate => self.format_number(network.duplicate.0.into()),
@@ -151,7 +151,7 @@ impl Setting {
     }
 
     /// Returns the index of this setting in [`Self::all`].
-    pub fn place(self) -> usize {
+    pub fn index(self) -> usize {
         match self {
             Self::Option(index) => GENERAL_SETTINGS.len() + usize::from(index),
             Self::Rule(rule) => GENERAL_SETTINGS.len() + OPTIONS.len() + rule as usize,
@@ -164,7 +164,7 @@ impl Setting {
     fn scale_and_range(self) -> (u32, (u64, u64)) {
         match self {
             Self::Monitors => (1, (1, limits::MONS_MAX)),
-            Self::Shortest | Self::Longest => (1_000, (0, limits::LATENCY_MAX)),
+            Self::MinLatency | Self::MaxLatency => (1_000, (0, limits::LATENCY_MAX)),
             Self::Loss | Self::Duplicate => (10_000, (0, Share::ALL.0.into())),
             _ => match self.unit() {
                 Some(unit) => limits::option_scale_and_range(unit),
@@ -186,7 +186,7 @@ impl Setting {
     fn parse(self, text: &str) -> Option<u64> {
         let text = text.trim();
         let number_text = text.strip_suffix('%').unwrap_or(text).trim_end();
-        let is_duration = matches!(self, Self::Shortest | Self::Longest) || self.unit() == Some(Unit::Seconds);
+        let is_duration = matches!(self, Self::MinLatency | Self::MaxLatency) || self.unit() == Some(Unit::Seconds);
         let (scale, (min, max)) = self.scale_and_range();
 
         let stored_value = match Number::parse_typed(number_text) {
@@ -200,23 +200,23 @@ impl Setting {
 
 /// A validation error for one setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Wrong {
+pub enum SettingError {
     /// The text is not a valid number. Holds the minimum, the maximum and the allowed number of decimal places.
-    Number(String, String, u8),
+    InvalidNumber(String, String, u8),
     /// The minimum latency exceeds the maximum.
-    Order,
+    LatencyOrder,
     /// The session type does not support packet loss.
-    LosesNothing,
+    LossUnsupported,
     /// The session type does not support duplicates.
-    ComesOnce,
+    DuplicatesUnsupported,
     /// This monitor name is invalid.
-    Name(String),
+    InvalidName(String),
     /// This monitor name is listed more than once.
-    Twice(String),
+    DuplicateName(String),
     /// There are more monitors than the simulator supports.
-    TooMany,
+    TooManyMonitors,
     /// No monitor has this name.
-    Nobody(String),
+    UnknownMonitor(String),
 }
 
 /// The contents of the settings form, as typed. The values may be invalid.
@@ -235,7 +235,7 @@ impl Settings {
         Self {
             field_texts: Setting::all().map(|setting| setting.format_value(scenario)).collect(),
             removed_names: Vec::new(),
-            non_member_names: monitor_names(&scenario.monitors[scenario.seats()..]),
+            non_member_names: monitor_names(&scenario.monitors[scenario.monmap_size()..]),
             release: ReleaseChoice::new(scenario),
         }
     }
@@ -247,14 +247,14 @@ impl Settings {
             Setting::Edition if self.text(Setting::Strategy) != Strategy::Classic.name() => Edition::Modern.name(),
             // Only Luminous can turn a rule off.
             Setting::Rule(_) if self.text(Setting::Edition) == Edition::Modern.name() => "true",
-            _ => self.field_texts.get(setting.place()).map_or("", String::as_str),
+            _ => self.field_texts.get(setting.index()).map_or("", String::as_str),
         }
     }
 
     /// Changes a setting and those that depend on it. The monitor count and names stay in sync, and selecting Luminous
     /// resets the strategy to classic.
     pub fn set(&mut self, setting: Setting, text: &str) {
-        text.clone_into(&mut self.field_texts[setting.place()]);
+        text.clone_into(&mut self.field_texts[setting.index()]);
         match setting {
             Setting::Monitors => {
                 if let Some(count) = setting.parse(text) {
@@ -263,7 +263,7 @@ impl Settings {
             }
             Setting::Names => {
                 let count = self.names().len() as u64;
-                self.field_texts[Setting::Monitors.place()] = Setting::Monitors.format_number(count);
+                self.field_texts[Setting::Monitors.index()] = Setting::Monitors.format_number(count);
             }
             Setting::Edition if text == Edition::Luminous.name() => {
                 self.set(Setting::Strategy, Strategy::Classic.name());
@@ -274,77 +274,83 @@ impl Settings {
     }
 
     /// Increments the seed, wrapping around at the maximum.
-    pub fn another_seed(&mut self) {
+    pub fn increment_seed(&mut self) {
         let seed = Setting::Seed.parse(self.text(Setting::Seed)).unwrap_or(0);
         self.set(Setting::Seed, &Setting::Seed.format_number(seed.wrapping_add(1)));
     }
 
     /// Validates `setting`, and returns its error if it is invalid.
-    pub fn wrong(&self, setting: Setting) -> Option<Wrong> {
+    pub fn error(&self, setting: Setting) -> Option<SettingError> {
         match setting.kind() {
             Kind::Choice(_) | Kind::Flag => None,
-            Kind::Words if setting == Setting::Names => self.validate_member_names(),
-            Kind::Words => self.validate_name_references(setting),
+            Kind::Names if setting == Setting::Names => self.validate_member_names(),
+            Kind::Names => self.validate_name_references(setting),
             Kind::Number => self.validate_number(setting),
         }
     }
 
     /// Returns the settings that are invalid.
-    fn all_wrong(&self) -> impl Iterator<Item = Setting> {
-        Setting::all().filter(|setting| self.wrong(*setting).is_some())
+    fn invalid_settings(&self) -> impl Iterator<Item = Setting> {
+        Setting::all().filter(|setting| self.error(*setting).is_some())
     }
 
-    fn validate_number(&self, setting: Setting) -> Option<Wrong> {
+    fn validate_number(&self, setting: Setting) -> Option<SettingError> {
         let Some(stored_value) = self.stored_value(setting) else {
             let (scale, (min, max)) = setting.scale_and_range();
             let decimal_places = scale.ilog10() as u8;
-            return Some(Wrong::Number(setting.format_number(min), setting.format_number(max), decimal_places));
+            return Some(SettingError::InvalidNumber(
+                setting.format_number(min),
+                setting.format_number(max),
+                decimal_places,
+            ));
         };
 
         let session = self.session();
         match setting {
-            Setting::Longest => {
-                let min_latency = self.stored_value(Setting::Shortest)?;
-                (min_latency > stored_value).then_some(Wrong::Order)
+            Setting::MaxLatency => {
+                let min_latency = self.stored_value(Setting::MinLatency)?;
+                (min_latency > stored_value).then_some(SettingError::LatencyOrder)
             }
-            Setting::Loss if stored_value > 0 && !session.may_lose() => Some(Wrong::LosesNothing),
-            Setting::Duplicate if stored_value > 0 && session != Session::Lossy => Some(Wrong::ComesOnce),
+            Setting::Loss if stored_value > 0 && !session.may_lose() => Some(SettingError::LossUnsupported),
+            Setting::Duplicate if stored_value > 0 && session != Session::Lossy => {
+                Some(SettingError::DuplicatesUnsupported)
+            }
             _ => None,
         }
     }
 
-    fn validate_member_names(&self) -> Option<Wrong> {
+    fn validate_member_names(&self) -> Option<SettingError> {
         let names = self.names();
         if names.is_empty() {
-            return Some(Wrong::Name(String::new()));
+            return Some(SettingError::InvalidName(String::new()));
         }
         if let Some(name) = names.iter().find(|name| check_name(name).is_err()) {
-            return Some(Wrong::Name(super::syntax::shorten(name)));
+            return Some(SettingError::InvalidName(super::syntax::shorten(name)));
         }
         for (index, name) in names.iter().enumerate() {
             if names[..index].contains(name) {
-                return Some(Wrong::Twice((*name).to_owned()));
+                return Some(SettingError::DuplicateName((*name).to_owned()));
             }
         }
 
         let non_member_count = self.non_member_names.iter().filter(|name| !names.contains(&name.as_str())).count();
         let monitor_count = names.len() + non_member_count;
-        (monitor_count > limits::MONS_MAX as usize).then_some(Wrong::TooMany)
+        (monitor_count > limits::MONS_MAX as usize).then_some(SettingError::TooManyMonitors)
     }
 
     /// Validates an option that lists monitors by name.
-    fn validate_name_references(&self, setting: Setting) -> Option<Wrong> {
+    fn validate_name_references(&self, setting: Setting) -> Option<SettingError> {
         let names = self.names();
         let is_known = |name: &str| names.contains(&name) || self.non_member_names.iter().any(|other| other == name);
         let unknown_name = split_names(self.text(setting)).find(|name| !is_known(name))?;
-        Some(Wrong::Nobody(unknown_name.to_owned()))
+        Some(SettingError::UnknownMonitor(unknown_name.to_owned()))
     }
 
     /// Parses a setting into its stored value. An empty field uses the default, if there is one.
     fn stored_value(&self, setting: Setting) -> Option<u64> {
         let text = self.text(setting);
         if text.trim().is_empty()
-            && let Some(default_text) = setting.usual()
+            && let Some(default_text) = setting.default_text()
         {
             return setting.parse(&default_text);
         }

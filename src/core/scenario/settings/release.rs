@@ -111,6 +111,6 @@ impl Settings {
 
     /// Returns the text that was set for `setting`. Unlike [`Self::text`], ignores overrides by other settings.
     fn entered_text(&self, setting: Setting) -> &str {
-        &self.field_texts[setting.place()]
+        &self.field_texts[setting.index()]
     }
 }

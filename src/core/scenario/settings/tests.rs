@@ -1,6 +1,6 @@
 //! Tests for parsing, validating and applying settings.
 
-use super::{Kind, Left, Scenario, Setting, Settings, Strategy, Wrong};
+use super::{DroppedParts, Kind, Scenario, Setting, SettingError, Settings, Strategy};
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::format::round_trip_test;
 use crate::scenario::gallery::GALLERY;
@@ -18,12 +18,12 @@ fn parse_scenario(document: &str) -> Scenario {
     crate::scenario::parse(document).expect("a scenario")
 }
 
-fn apply_changes(scenario: &Scenario, changes: &[(Setting, &str)]) -> (Scenario, Left) {
+fn apply_changes(scenario: &Scenario, changes: &[(Setting, &str)]) -> (Scenario, DroppedParts) {
     let mut settings = Settings::of(scenario);
     for (setting, text) in changes {
         settings.set(*setting, text);
     }
-    let errors: Vec<_> = settings.all_wrong().map(|setting| settings.wrong(setting)).collect();
+    let errors: Vec<_> = settings.invalid_settings().map(|setting| settings.error(setting)).collect();
     settings.apply(scenario).unwrap_or_else(|| panic!("{errors:?}"))
 }
 
@@ -36,14 +36,14 @@ fn applies_several_settings_together() {
             (Setting::Monitors, "7"),
             (Setting::Strategy, "connectivity"),
             (option_setting("mon_lease"), "10 s"),
-            (Setting::Shortest, "20"),
-            (Setting::Longest, "60"),
+            (Setting::MinLatency, "20"),
+            (Setting::MaxLatency, "60"),
             (Setting::Session, "messenger"),
             (Setting::Loss, "2 %"),
             (Setting::Seed, "7"),
         ],
     );
-    assert_eq!(dropped_parts, Left::default());
+    assert_eq!(dropped_parts, DroppedParts::default());
     let expected = "monitors 7\nedition modern\nstrategy connectivity\nseed 7\nlatency 20ms..60ms\n\
         min_mon_release tentacle\nsession messenger\nloss 0.02\noption mon_lease 10s\nat 12s kill 0";
     assert_eq!(scenario, parse_scenario(expected));
@@ -55,33 +55,34 @@ fn invalid_input_reports_allowed_values() {
     let mut validate = |setting: Setting, text: &str| {
         let original = settings.clone();
         settings.set(setting, text);
-        let error = settings.wrong(setting);
+        let error = settings.error(setting);
         assert_eq!(settings.text(setting), text, "invalid input should be kept");
         assert_eq!(error.is_some(), settings.apply(&Scenario::of(3)).is_none());
         settings = original;
         error
     };
-    let range_error = |min: &str, max: &str, decimals| Some(Wrong::Number(min.to_owned(), max.to_owned(), decimals));
-    let name_error = |name: &str| Some(Wrong::Name(name.to_owned()));
+    let range_error =
+        |min: &str, max: &str, decimals| Some(SettingError::InvalidNumber(min.to_owned(), max.to_owned(), decimals));
+    let name_error = |name: &str| Some(SettingError::InvalidName(name.to_owned()));
     assert_eq!(validate(Setting::Monitors, "32"), range_error("1", "31", 0));
     assert_eq!(validate(Setting::Monitors, "0"), range_error("1", "31", 0));
     assert_eq!(validate(Setting::Monitors, "three"), range_error("1", "31", 0));
     assert_eq!(validate(Setting::Names, "a b/c"), name_error("b/c"));
     assert_eq!(validate(Setting::Names, " "), name_error(""));
-    assert_eq!(validate(Setting::Names, "a, mon.b, a"), Some(Wrong::Twice("a".into())));
+    assert_eq!(validate(Setting::Names, "a, mon.b, a"), Some(SettingError::DuplicateName("a".into())));
     assert_eq!(validate(Setting::Seed, "-1"), range_error("0", "18446744073709551615", 0));
-    assert_eq!(validate(Setting::Shortest, "soon"), range_error("0", "3600000", 3));
-    assert_eq!(validate(Setting::Longest, "0.5"), Some(Wrong::Order));
+    assert_eq!(validate(Setting::MinLatency, "soon"), range_error("0", "3600000", 3));
+    assert_eq!(validate(Setting::MaxLatency, "0.5"), Some(SettingError::LatencyOrder));
     assert_eq!(validate(Setting::Loss, "101"), range_error("0", "100", 4));
-    assert_eq!(validate(Setting::Loss, "2"), Some(Wrong::LosesNothing));
-    assert_eq!(validate(Setting::Duplicate, "2"), Some(Wrong::ComesOnce));
+    assert_eq!(validate(Setting::Loss, "2"), Some(SettingError::LossUnsupported));
+    assert_eq!(validate(Setting::Duplicate, "2"), Some(SettingError::DuplicatesUnsupported));
     assert_eq!(validate(option_setting("mon_lease"), "0"), range_error("0.01", "86400", 6));
     assert_eq!(validate(option_setting("paxos_min"), "1.5"), range_error("0", "1000000000", 0));
-    assert_eq!(validate(option_setting("mon_initial_members"), "a x"), Some(Wrong::Nobody("x".into())));
+    assert_eq!(validate(option_setting("mon_initial_members"), "a x"), Some(SettingError::UnknownMonitor("x".into())));
     // An empty field uses the default, and units are accepted.
     assert_eq!(validate(option_setting("mon_lease"), ""), None);
     assert_eq!(validate(option_setting("mon_lease"), "500ms"), None);
-    assert_eq!(validate(Setting::Longest, "1 s"), None);
+    assert_eq!(validate(Setting::MaxLatency, "1 s"), None);
     assert_eq!(validate(option_setting("mon_initial_members"), "a, c"), None);
 }
 
@@ -116,13 +117,13 @@ fn monitor_keeps_state_when_membership_changes() {
     );
     assert_eq!(scenario, expected);
     let dropped_actions: Vec<_> =
-        dropped.script.iter().map(|scripted| original.action_words(&scripted.action)).collect();
+        dropped.script.iter().map(|scripted| original.action_text(&scripted.action)).collect();
     assert_eq!(dropped_actions, ["quorum exit 4", "kill 4"]);
     assert_eq!(dropped.script[0].at, Time(4_000_000));
 
     let (scenario, _) = apply_changes(&original, &[(Setting::Names, "c a f")]);
     assert_eq!(scenario.monitors[0].epoch, Some(9), "a reordered monitor should keep its epoch");
-    assert!(scenario.monitors[2].seat, "a listed monitor should be in the monmap");
+    assert!(scenario.monitors[2].is_member, "a listed monitor should be in the monmap");
 }
 
 #[test]
@@ -177,20 +178,20 @@ fn added_monitor_follows_existing_names_and_addresses() {
 #[test]
 fn another_seed_increments_and_wraps() {
     let mut settings = Settings::of(&parse_scenario("monitors 3\nseed 42"));
-    settings.another_seed();
+    settings.increment_seed();
     assert_eq!(settings.text(Setting::Seed), "43");
     settings.set(Setting::Seed, "18446744073709551615");
-    settings.another_seed();
+    settings.increment_seed();
     assert_eq!(settings.text(Setting::Seed), "0");
 }
 
 #[test]
 fn defaults_match_scenario_defaults() {
-    assert_eq!(Setting::Shortest.usual().as_deref(), Some("1"));
-    assert_eq!(Setting::Longest.usual().as_deref(), Some("5"));
-    assert_eq!(option_setting("mon_lease").usual().as_deref(), Some("5"));
-    assert_eq!(option_setting("mon_elector_ignore_propose_margin").usual().as_deref(), Some("0.0005"));
-    assert_eq!(Setting::Seed.usual(), None);
+    assert_eq!(Setting::MinLatency.default_text().as_deref(), Some("1"));
+    assert_eq!(Setting::MaxLatency.default_text().as_deref(), Some("5"));
+    assert_eq!(option_setting("mon_lease").default_text().as_deref(), Some("5"));
+    assert_eq!(option_setting("mon_elector_ignore_propose_margin").default_text().as_deref(), Some("0.0005"));
+    assert_eq!(Setting::Seed.default_text(), None);
     assert_eq!(
         apply_changes(&Scenario::of(1), &[(option_setting("mon_lease"), "")]).0.options.mon_lease,
         Span::from_secs(5)
@@ -212,12 +213,12 @@ proptest! {
     fn unchanged_settings_preserve_scenario(scenario in round_trip_test::scenario()) {
         let settings = Settings::of(&scenario);
         if let Some((applied, dropped)) = settings.apply(&scenario) {
-            prop_assert_eq!(dropped, Left::default());
+            prop_assert_eq!(dropped, DroppedParts::default());
             prop_assert_eq!(applied, scenario);
         } else {
             // `apply` may fail only with a validation error. That can happen here, because a generated name may be
             // invalid once the Names field is split.
-            prop_assert!(settings.all_wrong().next().is_some());
+            prop_assert!(settings.invalid_settings().next().is_some());
         }
     }
 

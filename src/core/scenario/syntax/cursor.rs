@@ -1,18 +1,18 @@
 //! A character cursor that tracks its line and column.
 
 use super::characters::to_plain;
-use super::error::Place;
+use super::error::Position;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Cursor<'a> {
     /// The text that has not been consumed yet.
     pub(crate) rest: &'a str,
-    pub(crate) position: Place,
+    pub(crate) position: Position,
 }
 
 impl<'a> Cursor<'a> {
     pub(crate) const fn new(text: &'a str) -> Self {
-        Self { rest: text, position: Place { line: 1, column: 1 } }
+        Self { rest: text, position: Position { line: 1, column: 1 } }
     }
 
     pub(crate) fn peek(&self) -> Option<char> {

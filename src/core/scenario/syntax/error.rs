@@ -4,16 +4,16 @@ use std::fmt;
 use std::ops::Deref;
 
 use super::spelling::intended_word;
-use crate::text::{Arg, Lang, Phrase, Said};
+use crate::text::{Arg, Lang, LocalizedText, Phrase};
 
 /// A position in a document, as a 1-based line and column. Line 0 marks a value that has no source text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place {
+pub struct Position {
     pub line: u32,
     pub(crate) column: u32,
 }
 
-impl Place {
+impl Position {
     pub const NOWHERE: Self = Self { line: 0, column: 0 };
 }
 
@@ -31,7 +31,7 @@ pub struct Mistake {
     /// The JSON field, such as `script[3].mon`; empty for the text format.
     pub path: String,
     #[doc(hidden)]
-    pub said: Said,
+    pub message: LocalizedText,
 }
 
 impl Deref for DocError {
@@ -44,22 +44,31 @@ impl Deref for DocError {
 
 #[doc(hidden)]
 impl DocError {
-    pub fn new(position: Place, message: impl Into<Said>) -> Self {
+    pub fn new(position: Position, message: impl Into<LocalizedText>) -> Self {
         Self(Box::new(Mistake {
             line: position.line,
             column: position.column,
             path: String::new(),
-            said: message.into(),
+            message: message.into(),
         }))
     }
 
-    pub(crate) fn expected(position: Place, found: impl Into<Said>, expected: impl Into<Said>) -> Self {
+    pub(crate) fn expected(
+        position: Position,
+        found: impl Into<LocalizedText>,
+        expected: impl Into<LocalizedText>,
+    ) -> Self {
         Self::new(position, Phrase::DocExpected.with("expected", expected.into()).with("found", found.into()))
     }
 
     /// Creates the error for a word that is not one of `valid_words`. `kind` describes what was expected, such as "an
     /// action".
-    pub(crate) fn unknown(position: Place, kind: impl Into<Said>, word: &str, valid_words: &[&str]) -> Self {
+    pub(crate) fn unknown(
+        position: Position,
+        kind: impl Into<LocalizedText>,
+        word: &str,
+        valid_words: &[&str],
+    ) -> Self {
         let message = match intended_word(word, valid_words) {
             Some(candidate) => Phrase::DocUnknownNear.with("near", candidate),
             // Omit the valid choices if there are too many to read in one message.
@@ -69,7 +78,7 @@ impl DocError {
         Self::new(position, message.with("word", shorten(word)).with("kind", kind.into()))
     }
 
-    pub fn at(mut self, position: Place) -> Self {
+    pub fn at(mut self, position: Position) -> Self {
         self.0.line = position.line;
         self.0.column = position.column;
         self
@@ -85,7 +94,7 @@ impl DocError {
     }
 
     pub fn text(&self, lang: Lang) -> String {
-        let message = self.said.text(lang);
+        let message = self.message.text(lang);
         let line_and_column =
             Phrase::DocPlace.with("line", u64::from(self.line)).with("column", u64::from(self.column));
         let location: Arg = match (self.path.as_str(), self.line) {
@@ -106,7 +115,7 @@ impl fmt::Display for DocError {
 
 impl std::error::Error for DocError {}
 
-pub(crate) fn quoted(word: &str) -> Said {
+pub(crate) fn quoted(word: &str) -> LocalizedText {
     Phrase::DocWord.with("word", shorten(word))
 }
 
@@ -126,7 +135,7 @@ mod tests {
 
     #[test]
     fn message_includes_available_position_and_path() {
-        let position = Place { line: 4, column: 9 };
+        let position = Position { line: 4, column: 9 };
         let error = DocError::unknown(position, Phrase::DocAction, "kil", &["boot", "kill"]);
         assert_eq!(error.to_string(), "line 4, column 9: `kil` is not an action; did you mean `kill`?");
         let json_error = error.with_path("script[3].do".to_owned());
@@ -135,7 +144,7 @@ mod tests {
             "script[3].do (line 4, column 9): `kil` is not an action; did you mean `kill`?"
         );
         assert_eq!(
-            json_error.at(Place::NOWHERE).to_string(),
+            json_error.at(Position::NOWHERE).to_string(),
             "script[3].do: `kil` is not an action; did you mean `kill`?"
         );
     }

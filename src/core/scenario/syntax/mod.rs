@@ -11,7 +11,7 @@ mod time;
 mod value;
 
 pub(crate) use cursor::Cursor;
-pub use error::{DocError, Mistake, Place};
+pub use error::{DocError, Mistake, Position};
 pub(crate) use error::{quoted, shorten};
 pub(crate) use node::Node;
 pub use number::Number;

@@ -4,7 +4,7 @@ use super::Number;
 use super::error::DocError;
 use super::value::{Data, Field, Value};
 use crate::scenario::limits::describe_time_limit;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// A value and its path from the document's root.
 #[derive(Clone, Copy)]
@@ -51,16 +51,21 @@ impl<'a> Node<'a> {
         error.at(self.value.at).with_path(self.path())
     }
 
-    pub(crate) fn error(&self, message: impl Into<Said>) -> DocError {
+    pub(crate) fn error(&self, message: impl Into<LocalizedText>) -> DocError {
         self.attach_location(DocError::new(self.value.at, message))
     }
 
     /// Creates an "expected X, found Y" error, where Y describes this node's value.
-    pub(crate) fn mismatch_error(&self, expected: impl Into<Said>) -> DocError {
+    pub(crate) fn mismatch_error(&self, expected: impl Into<LocalizedText>) -> DocError {
         self.attach_location(DocError::expected(self.value.at, self.value.describe(), expected))
     }
 
-    pub(crate) fn unknown_word_error(&self, kind: impl Into<Said>, word: &str, valid_words: &[&str]) -> DocError {
+    pub(crate) fn unknown_word_error(
+        &self,
+        kind: impl Into<LocalizedText>,
+        word: &str,
+        valid_words: &[&str],
+    ) -> DocError {
         self.attach_location(DocError::unknown(self.value.at, kind, word, valid_words))
     }
 

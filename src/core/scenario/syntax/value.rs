@@ -1,13 +1,13 @@
 //! The intermediate representation of every document format: a tree of values with source positions.
 
-use super::error::Place;
+use super::error::Position;
 use super::number::Number;
 
 use serde::{Serialize, Serializer};
 
 use super::error::quoted;
 use crate::mon::{Span, Time};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The maximum nesting depth. Typical documents need five or six levels.
 pub const DEPTH_MAX: usize = 64;
@@ -15,7 +15,7 @@ pub const DEPTH_MAX: usize = 64;
 /// A JSON-like value and its position in the source document.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Value {
-    pub at: Place,
+    pub at: Position,
     pub data: Data,
     /// The value as typed in the text format, such as `12s` for the value 12000. Error messages quote this text.
     source_text: Option<String>,
@@ -38,12 +38,12 @@ pub enum Data {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
     pub name: String,
-    pub at: Place,
+    pub at: Position,
     pub value: Value,
 }
 
 impl Value {
-    pub(crate) const fn new(at: Place, data: Data) -> Self {
+    pub(crate) const fn new(at: Position, data: Data) -> Self {
         Self { at, data, source_text: None }
     }
 
@@ -66,7 +66,7 @@ impl Value {
     }
 
     /// Describes the value for an error message. A scalar is quoted; a list or object is named by its type.
-    pub(crate) fn describe(&self) -> Said {
+    pub(crate) fn describe(&self) -> LocalizedText {
         if let Some(source_text) = &self.source_text {
             return quoted(source_text);
         }
@@ -98,7 +98,7 @@ impl Serialize for Value {
 /// Creates a value without a source position.
 impl From<Data> for Value {
     fn from(data: Data) -> Self {
-        Self::new(Place::NOWHERE, data)
+        Self::new(Position::NOWHERE, data)
     }
 }
 

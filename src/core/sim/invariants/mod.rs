@@ -85,10 +85,10 @@ fn parse_id(id: &str) -> Option<(u8, &str)> {
 
 /// A violation of a safety property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Broken {
+pub(crate) struct Violation {
     pub(crate) property: Property,
     /// The earlier event that the current one contradicts, if any, such as the first of two victories.
-    pub(crate) against: Option<EventId>,
+    pub(crate) conflicts_with: Option<EventId>,
 }
 
 /// An epoch, and the event at which it was observed.
@@ -227,12 +227,12 @@ fn push_bounded<T>(recent_entries: &mut VecDeque<T>, entry: T) {
 
 /// Collects violations of safety properties.
 struct ViolationReporter<'a> {
-    violations: &'a mut Vec<Broken>,
+    violations: &'a mut Vec<Violation>,
 }
 
 impl ViolationReporter<'_> {
     fn report(&mut self, property: Property, conflicting_event: Option<EventId>) {
-        self.violations.push(Broken { property, against: conflicting_event });
+        self.violations.push(Violation { property, conflicts_with: conflicting_event });
     }
 
     /// Records a violation of `property` unless `is_satisfied` is true.
@@ -300,7 +300,7 @@ impl Checker {
         monitor: &Monitor,
         event: &Event,
         outcome: &Outcome,
-        violations: &mut Vec<Broken>,
+        violations: &mut Vec<Violation>,
     ) {
         let observation = Observation::new(monitor, event, outcome);
         let reporter = &mut ViolationReporter { violations };

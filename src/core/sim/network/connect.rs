@@ -14,7 +14,7 @@ use super::messenger::{ConnectAttempt, SessionState};
 use super::packet_loss::MAX_CONSECUTIVE_LOSSES;
 use super::retries::{MAX_BACKOFF, next_backoff, packet_latency, sample_retransmit_timeout};
 use crate::mon::{MonId, Span, Time};
-use crate::sim::{Due, How, Queue};
+use crate::sim::{How, Queue, Task};
 
 /// The number of round trips needed to establish a connection.
 const HANDSHAKE_ROUND_TRIPS: u32 = 4;
@@ -61,15 +61,15 @@ impl Wire {
         self.next_token = token.wrapping_add(1);
         self.endpoint_mut(from, to).connect_attempt =
             Some(ConnectAttempt { due_at: attempt_at, token, seq, is_blocked: false, retry_period: None });
-        queue.push(attempt_at, Due::Call { from, to, token });
+        queue.push(attempt_at, Task::Connect { from, to, token });
     }
 
     /// Returns whether the connection attempt `token` is still pending, and is not blocked by a paused process.
-    pub(crate) fn is_called(&self, from: MonId, to: MonId, token: u32) -> bool {
+    pub(crate) fn is_connecting(&self, from: MonId, to: MonId, token: u32) -> bool {
         self.endpoint(from, to).connect_attempt.is_some_and(|attempt| attempt.token == token && !attempt.is_blocked)
     }
 
-    /// Like [`Self::is_called`], but also `true` while the attempt is blocked.
+    /// Like [`Self::is_connecting`], but also `true` while the attempt is blocked.
     pub(in crate::sim) fn is_latest_attempt(&self, from: MonId, to: MonId, token: u32) -> bool {
         self.endpoint(from, to).connect_attempt.is_some_and(|attempt| attempt.token == token)
     }
@@ -251,8 +251,8 @@ impl Wire {
             let mut retry_timeout =
                 if round_trip == 0 { CONNECT_TIMEOUT } else { sample_retransmit_timeout(request_latency, rng) };
             for _ in 0..MAX_CONSECUTIVE_LOSSES {
-                let is_request_lost = rng.hits(request_loss_rate);
-                let is_reply_lost = rng.hits(reply_loss_rate);
+                let is_request_lost = rng.with_probability(request_loss_rate);
+                let is_reply_lost = rng.with_probability(reply_loss_rate);
                 if !is_request_lost && !is_reply_lost {
                     break;
                 }

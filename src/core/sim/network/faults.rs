@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use super::{End, Ends, Flight, How, Link, Session, Share, Wire, all_links, kind_bit};
+use super::{Flight, How, Link, LinkEnds, Session, SessionEnd, Share, Wire, all_links, kind_bit};
 use crate::mon::{Kind, MonId, Span, Time};
 use crate::sim::{EventId, Queue};
 
@@ -12,7 +12,7 @@ impl Wire {
     pub(crate) fn cut(
         &mut self,
         now: Time,
-        (from, to): Ends,
+        (from, to): LinkEnds,
         cut_mode: How,
         cause: EventId,
         queue: &mut Queue,
@@ -51,7 +51,7 @@ impl Wire {
                 // Hold only messages that are still traveling. An overdue one has arrived, and is waiting for a paused
                 // receiver. Once one message is held, hold the later ones too, so that they cannot overtake it.
                 Some(arrives_at) if arrives_at > now && (predicate(flight) || !held_slots.is_empty()) => {
-                    flight.from_way = flight.progress(now);
+                    flight.start_progress = flight.progress(now);
                     flight.due = None;
                     self.cancel_arrival(slot);
                     held_slots.push_back(slot);
@@ -99,7 +99,7 @@ impl Wire {
     }
 
     /// Returns both directions between two monitors, or all links if `ends` is `None`.
-    fn selected_links_mut(&mut self, ends: Option<Ends>) -> impl Iterator<Item = &mut Link> {
+    fn selected_links_mut(&mut self, ends: Option<LinkEnds>) -> impl Iterator<Item = &mut Link> {
         let is_selected = move |(from, to)| ends.is_none_or(|(a, b)| (from, to) == (a, b) || (from, to) == (b, a));
         all_links(self.monitor_count)
             .zip(&mut self.links)
@@ -107,7 +107,7 @@ impl Wire {
             .map(|(_, link)| link)
     }
 
-    pub(crate) fn set_latency(&mut self, ends: Option<Ends>, range: (Span, Span)) {
+    pub(crate) fn set_latency(&mut self, ends: Option<LinkEnds>, range: (Span, Span)) {
         let link_latency = if ends.is_some() {
             Some(range)
         } else {
@@ -121,7 +121,7 @@ impl Wire {
     }
 
     /// Sets the loss rate for messages that are sent from now on.
-    pub(crate) fn set_loss(&mut self, ends: Option<Ends>, loss_rate: Share, cause: EventId) {
+    pub(crate) fn set_loss(&mut self, ends: Option<LinkEnds>, loss_rate: Share, cause: EventId) {
         for link in self.selected_links_mut(ends) {
             link.loss = loss_rate;
             link.loss_by = Some(cause);
@@ -133,7 +133,7 @@ impl Wire {
     /// All incoming messages are lost. Under [`Session::Lossy`], all outgoing messages are kept. Under the other
     /// models, a clean close keeps those that have departed, and any other end keeps only those that have arrived and
     /// are waiting for a paused receiver.
-    pub(crate) fn end_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) -> Vec<Flight> {
+    pub(crate) fn end_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: SessionEnd) -> Vec<Flight> {
         if self.session == Session::Lossy {
             // Without sessions, only incoming messages are lost.
             return self.take_matching_messages(&|flight| flight.to == mon);
@@ -142,7 +142,7 @@ impl Wire {
             self.end_messenger_sessions(now, mon, disconnect_kind);
         }
 
-        let is_clean_close = matches!(disconnect_kind, End::Closed | End::Dropped);
+        let is_clean_close = matches!(disconnect_kind, SessionEnd::Closed | SessionEnd::Dropped);
         for peer in (0..self.monitor_count).map(|i| MonId(i as u8)) {
             // Reset `last_arrival_time` on links whose messages are lost, so that new messages don't wait behind them.
             let incoming_link = self.link_mut(peer, mon);
@@ -157,7 +157,7 @@ impl Wire {
         }
 
         let will_arrive = |flight: &Flight| {
-            if is_clean_close { flight.due.is_some() && flight.left <= now } else { flight.has_arrived(now) }
+            if is_clean_close { flight.due.is_some() && flight.departure <= now } else { flight.has_arrived(now) }
         };
         self.take_matching_messages(&|flight| flight.to == mon || (flight.message.from == mon && !will_arrive(flight)))
     }

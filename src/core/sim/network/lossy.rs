@@ -1,13 +1,13 @@
 //! The lossy session model: each message can be lost, duplicated or reordered, and a cut drops messages.
 
-use super::{Flight, Link, LostAtOnce, Wire};
+use super::{Flight, ImmediateLoss, Link, Wire};
 use crate::mon::{MonId, Time};
-use crate::sim::{Chance, Loss, Network, Purpose, Queue, Session, Share};
+use crate::sim::{Loss, Network, Purpose, Queue, RandomStream, Session, Share};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct LossyModel {
     duplicate_rate: Share,
-    link_rngs: Vec<Chance>,
+    link_rngs: Vec<RandomStream>,
 }
 
 impl LossyModel {
@@ -15,12 +15,15 @@ impl LossyModel {
         if network.session != Session::Lossy {
             return Self::default();
         }
-        Self { duplicate_rate: network.duplicate, link_rngs: Chance::of_links(seed, Purpose::Loss, monitor_count) }
+        Self {
+            duplicate_rate: network.duplicate,
+            link_rngs: RandomStream::of_links(seed, Purpose::Loss, monitor_count),
+        }
     }
 }
 
 impl Wire {
-    pub(super) fn send_lossy(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
+    pub(super) fn send_lossy(&mut self, now: Time, slot: u32, queue: &mut Queue) -> ImmediateLoss {
         let flight = self.flights[slot as usize].as_ref()?;
         let link_index = self.link_index(flight.message.from, flight.to);
         let Link { cut_by, loss, loss_by, .. } = self.links[link_index];
@@ -29,10 +32,10 @@ impl Wire {
         }
 
         let rng = &mut self.lossy.link_rngs[link_index];
-        if rng.hits(loss) {
+        if rng.with_probability(loss) {
             return Some((Loss::Network, loss_by));
         }
-        if rng.hits(self.lossy.duplicate_rate) {
+        if rng.with_probability(self.lossy.duplicate_rate) {
             let duplicate_slot = self.insert_flight(flight.clone());
             self.transmit(now, duplicate_slot, queue);
         }

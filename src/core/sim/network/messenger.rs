@@ -8,9 +8,9 @@
 //! reconnecting (see `connect`). Queued messages survive, unless they were addressed to a process that has ended.
 
 use super::retries::{RetrySchedule, sample_retransmit_timeout};
-use super::{End, LostAtOnce, Wire};
+use super::{ImmediateLoss, SessionEnd, Wire};
 use crate::mon::{MonId, Span, Time};
-use crate::sim::{Chance, How, Loss, Network, Purpose, Queue, Session, Share};
+use crate::sim::{How, Loss, Network, Purpose, Queue, RandomStream, Session, Share};
 
 /// The state that both endpoints of a session share.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -72,7 +72,7 @@ pub(super) struct MessengerModel {
     pub(super) hosts: Vec<Host>,
     /// The sender's endpoint of each link.
     pub(super) endpoints: Vec<Endpoint>,
-    pub(super) link_rngs: Vec<Chance>,
+    pub(super) link_rngs: Vec<RandomStream>,
     /// The state of each session, by link index. Of a pair's two links, only the one from the lower `MonId` is used.
     session_states: Vec<SessionState>,
 }
@@ -80,9 +80,9 @@ pub(super) struct MessengerModel {
 /// Whether a link is delivering messages, retransmitting or disconnected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkState {
-    Passes,
+    Open,
     /// Messages are queued behind a packet that is being retransmitted.
-    Retries {
+    Retransmitting {
         at: Time,
     },
     Broken {
@@ -99,7 +99,7 @@ impl MessengerModel {
         Self {
             hosts: vec![Host::default(); monitor_count],
             endpoints: vec![Endpoint::default(); monitor_count * monitor_count],
-            link_rngs: Chance::of_links(seed, Purpose::Session, monitor_count),
+            link_rngs: RandomStream::of_links(seed, Purpose::Session, monitor_count),
             session_states: vec![SessionState::Broken; monitor_count * monitor_count],
         }
     }
@@ -126,8 +126,8 @@ impl Endpoint {
     /// Returns the state of the endpoint's link according to its retransmission schedule alone.
     fn retry_state(&self, now: Time) -> LinkState {
         match self.retry_schedule.clone() {
-            Some(mut retries) => LinkState::Retries { at: retries.advance_to(now) },
-            None => LinkState::Passes,
+            Some(mut retries) => LinkState::Retransmitting { at: retries.advance_to(now) },
+            None => LinkState::Open,
         }
     }
 }
@@ -156,18 +156,18 @@ impl Wire {
         }
     }
 
-    pub(super) fn end_messenger_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) {
+    pub(super) fn end_messenger_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: SessionEnd) {
         for peer in self.peers(mon) {
             self.end_session(now, mon, peer, disconnect_kind);
         }
-        if disconnect_kind != End::Dropped {
+        if disconnect_kind != SessionEnd::Dropped {
             self.messenger.hosts[mon.index()].is_up = false;
         }
     }
 
-    fn end_session(&mut self, now: Time, mon: MonId, peer: MonId, disconnect_kind: End) {
+    fn end_session(&mut self, now: Time, mon: MonId, peer: MonId, disconnect_kind: SessionEnd) {
         self.clear_finished_retries(now, mon, peer);
-        let is_peer_notified = disconnect_kind != End::Silent && !self.is_cut(self.link_index(mon, peer));
+        let is_peer_notified = disconnect_kind != SessionEnd::Silent && !self.is_cut(self.link_index(mon, peer));
         let was_open = self.session_state(mon, peer) == SessionState::Open;
 
         self.set_session_state(mon, peer, SessionState::Broken);
@@ -183,7 +183,7 @@ impl Wire {
         }
 
         // The process keeps running, but both sides forget the session, so their next connection counts as the first.
-        if disconnect_kind == End::Dropped {
+        if disconnect_kind == SessionEnd::Dropped {
             peer_endpoint.clear_pending();
             peer_endpoint.peer_incarnation = 0;
         }
@@ -193,7 +193,7 @@ impl Wire {
         (0..self.monitor_count).map(|i| MonId(i as u8)).filter(move |peer| *peer != mon)
     }
 
-    pub(super) fn send_in_session(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
+    pub(super) fn send_in_session(&mut self, now: Time, slot: u32, queue: &mut Queue) -> ImmediateLoss {
         let flight = self.flights[slot as usize].as_ref()?;
         let (from, to) = (flight.message.from, flight.to);
 
@@ -218,7 +218,7 @@ impl Wire {
     }
 
     /// Holds a message until a connection opens, or drops it if its session belongs to a peer process that has ended.
-    fn hold_until_connected(&mut self, slot: u32, from: MonId, to: MonId) -> LostAtOnce {
+    fn hold_until_connected(&mut self, slot: u32, from: MonId, to: MonId) -> ImmediateLoss {
         let peer_incarnation = self.endpoint(from, to).peer_incarnation;
         let peer_host = self.messenger.hosts[to.index()];
         let has_session = peer_incarnation > 0;
@@ -281,7 +281,7 @@ impl Wire {
         for (sender, receiver, is_cut) in [(from, to, true), (to, from, false)] {
             let first_departure = self.earliest_departure(now, sender, receiver);
             // The reverse direction only loses acknowledgments, so its messages that have departed still arrive.
-            self.hold_matching_messages(now, sender, receiver, &|flight| is_cut || flight.left > now);
+            self.hold_matching_messages(now, sender, receiver, &|flight| is_cut || flight.departure > now);
             self.endpoint_mut(sender, receiver).resumes_at = None;
 
             // A message that was awaiting a retry has not departed, but needs a schedule too.
@@ -348,8 +348,8 @@ impl Wire {
     /// Returns the departure time of the oldest message that is traveling on a link, if any.
     fn earliest_departure(&self, now: Time, from: MonId, to: MonId) -> Option<Time> {
         self.flights()
-            .filter(|flight| flight.is_on_link(from, to) && flight.left <= now && flight.is_due_after(now))
-            .map(|flight| flight.left)
+            .filter(|flight| flight.is_on_link(from, to) && flight.departure <= now && flight.is_due_after(now))
+            .map(|flight| flight.departure)
             .min()
     }
 
@@ -399,14 +399,14 @@ impl Wire {
     /// Returns the state of a link's session. Without messenger sessions, a link always passes, even if it is cut.
     pub fn state_of(&self, now: Time, from: MonId, to: MonId) -> LinkState {
         if self.session != Session::Messenger {
-            return LinkState::Passes;
+            return LinkState::Open;
         }
 
         let endpoint = self.endpoint(from, to);
         match self.session_state(from, to) {
             SessionState::Open => match endpoint.resumes_at {
-                Some(at) if at <= now => LinkState::Passes,
-                Some(at) => LinkState::Retries { at },
+                Some(at) if at <= now => LinkState::Open,
+                Some(at) => LinkState::Retransmitting { at },
                 None => endpoint.retry_state(now),
             },
             // The sender does not know that its peer has ended, so report it as retransmitting rather than

@@ -29,17 +29,17 @@ use std::collections::VecDeque;
 
 use crate::mon::message::Message;
 use crate::mon::{Kind, MonId, Span, Time};
-use crate::sim::{Address, Chance, Due, EventId, Loss, Purpose, Queue};
+use crate::sim::{EventId, Loss, MessageRef, Purpose, Queue, RandomStream, Task};
 use lossy::LossyModel;
 use messenger::MessengerModel;
 use packet_loss::LostPacket;
 
 pub use messenger::LinkState;
 pub use settings::{How, Network, Session, Share};
-pub(crate) use tamper::Order;
+pub(crate) use tamper::TamperRequest;
 
 /// The full length of a link. [`Flight::progress`] counts thousandths of it, and reaches this value on arrival.
-const WAY: u16 = 1_000;
+const FULL_PROGRESS: u16 = 1_000;
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,9 +53,9 @@ pub struct Flight {
     pub sent: Time,
     /// The departure time: when the message leaves the sender, or moves again after a cut link held it. Can be in the
     /// future while a retransmission is pending.
-    pub(crate) left: Time,
+    pub(crate) departure: Time,
     /// The distance already traveled at departure, in thousandths of the link. Zero unless a cut held the message.
-    pub(crate) from_way: u16,
+    pub(crate) start_progress: u16,
     /// The arrival time, or `None` while the message is waiting for a cut link or broken connection to recover.
     pub due: Option<Time>,
     /// The extra delay from `delay` actions, applied when the held message is released.
@@ -71,17 +71,17 @@ impl Flight {
     /// Returns the distance traveled at `now`, in thousandths of the link.
     pub fn progress(&self, now: Time) -> u16 {
         let Some(arrives_at) = self.due else {
-            return self.from_way;
+            return self.start_progress;
         };
-        let elapsed_us = now.since(self.left).as_micros();
-        let duration_us = arrives_at.since(self.left).as_micros();
+        let elapsed_us = now.since(self.departure).as_micros();
+        let duration_us = arrives_at.since(self.departure).as_micros();
         if elapsed_us >= duration_us {
-            return WAY;
+            return FULL_PROGRESS;
         }
 
-        let remaining_distance = u64::from(WAY - self.from_way);
-        // The cast cannot overflow, because `elapsed_us < duration_us` keeps the sum below `WAY`.
-        self.from_way + (remaining_distance * elapsed_us / duration_us) as u16
+        let remaining_distance = u64::from(FULL_PROGRESS - self.start_progress);
+        // The cast cannot overflow, because `elapsed_us < duration_us` keeps the sum below `FULL_PROGRESS`.
+        self.start_progress + (remaining_distance * elapsed_us / duration_us) as u16
     }
 
     fn is_on_link(&self, from: MonId, to: MonId) -> bool {
@@ -98,7 +98,7 @@ impl Flight {
         self.due.is_some_and(|arrives_at| arrives_at <= now)
     }
 
-    fn is_identified_by(&self, address: Address) -> bool {
+    fn is_identified_by(&self, address: MessageRef) -> bool {
         self.is_on_link(address.from, address.to)
             && self.ordinal == address.ordinal
             && self.message.body.kind() == address.kind
@@ -116,7 +116,7 @@ const MIN_HELD_PER_LINK: usize = 16;
 
 /// The way in which a monitor's sessions end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum End {
+pub(crate) enum SessionEnd {
     /// The process dies. All messages in flight from or to it are lost.
     Broken,
     /// The host dies. Like `Broken`, but peers are not notified.
@@ -151,7 +151,7 @@ pub struct Link {
 
 impl Link {
     /// Returns whether the link's filter drops messages of this kind.
-    pub(crate) fn loses(&self, kind: Kind) -> bool {
+    pub(crate) fn filters_out(&self, kind: Kind) -> bool {
         self.filter.is_some_and(|(kind_mask, _)| kind_mask & kind_bit(kind) != 0)
     }
 }
@@ -167,7 +167,7 @@ pub struct Wire {
     monitor_count: usize,
     links: Vec<Link>,
     /// The random number generator for each link's latencies.
-    latency_rngs: Vec<Chance>,
+    latency_rngs: Vec<RandomStream>,
     /// The messages in flight. An index into this list is called a slot; `None` marks a free slot.
     flights: Vec<Option<Flight>>,
     free_slots: Vec<u32>,
@@ -183,27 +183,27 @@ pub struct Wire {
     lossy: LossyModel,
     messenger: MessengerModel,
     /// Requests to drop, delay, duplicate or deliver messages that have not been sent yet.
-    pending_tamper_requests: Vec<Order>,
+    pending_tamper_requests: Vec<TamperRequest>,
 }
 
 /// A link's sender and receiver.
-pub(crate) type Ends = (MonId, MonId);
+pub(crate) type LinkEnds = (MonId, MonId);
 
 /// Returns the sender and receiver of every link, ordered by sender and then by receiver.
-pub(crate) fn all_links(monitor_count: usize) -> impl Iterator<Item = Ends> {
+pub(crate) fn all_links(monitor_count: usize) -> impl Iterator<Item = LinkEnds> {
     let ids = move || (0..monitor_count).map(|i| MonId(i as u8));
     ids().flat_map(move |from| ids().map(move |to| (from, to)))
 }
 
 /// The reason why a message was lost on sending, and the event responsible. `None` if it was not lost.
-type LostAtOnce = Option<(Loss, Option<EventId>)>;
+type ImmediateLoss = Option<(Loss, Option<EventId>)>;
 
 impl Wire {
     pub(crate) fn new(monitor_count: usize, network: &Network, seed: u64) -> Self {
         Self {
             monitor_count,
             links: vec![Link { loss: network.loss, ..Link::default() }; monitor_count * monitor_count],
-            latency_rngs: Chance::of_links(seed, Purpose::Latency, monitor_count),
+            latency_rngs: RandomStream::of_links(seed, Purpose::Latency, monitor_count),
             latency: network.latency,
             session: network.session,
             lossy: LossyModel::new(monitor_count, network, seed),
@@ -233,7 +233,7 @@ impl Wire {
         self.link(from, to).latency.unwrap_or(self.latency)
     }
 
-    pub fn cuts(&self) -> impl Iterator<Item = Ends> + '_ {
+    pub fn cuts(&self) -> impl Iterator<Item = LinkEnds> + '_ {
         all_links(self.monitor_count).zip(&self.links).filter(|(_, link)| link.cut_by.is_some()).map(|(ends, _)| ends)
     }
 
@@ -244,9 +244,9 @@ impl Wire {
 
     /// Returns the approximate memory use in bytes.
     pub(crate) const fn weight(&self) -> usize {
-        let link_bytes = self.links.len() * size_of::<(Link, Chance)>();
+        let link_bytes = self.links.len() * size_of::<(Link, RandomStream)>();
         let flight_bytes = self.flights.len() * size_of::<Flight>();
-        let endpoint_bytes = self.messenger.endpoints.len() * size_of::<(messenger::Endpoint, Chance)>();
+        let endpoint_bytes = self.messenger.endpoints.len() * size_of::<(messenger::Endpoint, RandomStream)>();
         link_bytes + flight_bytes + endpoint_bytes
     }
 
@@ -272,7 +272,7 @@ impl Wire {
 
     /// Returns the `ordinal`th message of its kind on a link, if it is currently in flight.
     pub fn find(&self, kind: Kind, from: MonId, to: MonId, ordinal: u32) -> Option<&Flight> {
-        self.flights().find(|flight| flight.is_identified_by(Address { kind, from, to, ordinal }))
+        self.flights().find(|flight| flight.is_identified_by(MessageRef { kind, from, to, ordinal }))
     }
 
     /// Sends a message: schedules its arrival, or queues it until the link recovers. Returns the reason if the message
@@ -284,7 +284,7 @@ impl Wire {
         to: MonId,
         message: Message,
         queue: &mut Queue,
-    ) -> LostAtOnce {
+    ) -> ImmediateLoss {
         let link_index = self.link_index(message.from, to);
         let kind = message.body.kind();
         let sent_count = &mut self.links[link_index].sent_counts_by_kind[kind as usize];
@@ -296,8 +296,8 @@ impl Wire {
             ordinal,
             message,
             sent: now,
-            left: now,
-            from_way: 0,
+            departure: now,
+            start_progress: 0,
             due: None,
             extra_delay: Span::ZERO,
             transit_time: Span::ZERO,
@@ -306,7 +306,7 @@ impl Wire {
         });
 
         let link = &self.links[link_index];
-        let immediate_loss = if link.loses(kind) {
+        let immediate_loss = if link.filters_out(kind) {
             // A filter is set by an action, so its losses count as deliberate drops.
             let filtered_by = link.filter.map(|(_, cause)| cause);
             Some((Loss::ByHand, filtered_by))
@@ -330,7 +330,7 @@ impl Wire {
         self.apply_ready_tamper_requests(now, slot, queue)
     }
 
-    fn send_lossless(&mut self, now: Time, link_index: usize, slot: u32, queue: &mut Queue) -> LostAtOnce {
+    fn send_lossless(&mut self, now: Time, link_index: usize, slot: u32, queue: &mut Queue) -> ImmediateLoss {
         let link = &mut self.links[link_index];
         if link.cut_by.is_some() {
             link.held_slots.push_back(slot);
@@ -341,7 +341,7 @@ impl Wire {
     }
 
     /// Removes and returns a link's oldest held message if more than [`HELD_MAX`] messages are in flight.
-    pub(crate) fn crowded_out(&mut self, from: MonId, to: MonId) -> Option<Flight> {
+    pub(crate) fn evict_overflow(&mut self, from: MonId, to: MonId) -> Option<Flight> {
         if self.in_flight() <= HELD_MAX {
             return None;
         }
@@ -376,7 +376,7 @@ impl Wire {
         let (min, max) = link.latency.unwrap_or(self.latency);
         flight.transit_time = self.latency_rngs[link_index].span(min, max) + flight.extra_delay;
         flight.extra_delay = Span::ZERO;
-        flight.left = departs_at;
+        flight.departure = departs_at;
 
         let mut arrives_at = departs_at + flight.transit_time;
         if self.session == Session::Lossy {
@@ -402,7 +402,7 @@ impl Wire {
         if let Err(index) = self.scheduled_slots.binary_search(&slot) {
             self.scheduled_slots.insert(index, slot);
         }
-        queue.push(arrives_at, Due::Arrival { slot, token });
+        queue.push(arrives_at, Task::Arrival { slot, token });
     }
 
     fn cancel_arrival(&mut self, slot: u32) {

@@ -4,9 +4,9 @@
 //! still in the future are sampled again.
 
 use super::retries::{RetrySchedule, sample_retransmit_timeout};
-use super::{Ends, Session, Share, Wire, all_links};
+use super::{LinkEnds, Session, Share, Wire, all_links};
 use crate::mon::{MonId, Span, Time};
-use crate::sim::{Chance, EventId, Queue};
+use crate::sim::{EventId, Queue, RandomStream};
 
 /// The maximum number of consecutive random packet losses. Total loss is handled as a cut instead.
 pub(super) const MAX_CONSECUTIVE_LOSSES: u32 = 10;
@@ -22,7 +22,7 @@ pub(super) struct LostPacket {
 
 impl LostPacket {
     /// Returns the first attempt from `now` on that succeeds at `loss_rate`. The one at `succeeds_at` is known to.
-    fn resample(&mut self, now: Time, succeeds_at: Time, loss_rate: Share, rng: &mut Chance) -> Time {
+    fn resample(&mut self, now: Time, succeeds_at: Time, loss_rate: Share, rng: &mut RandomStream) -> Time {
         let old_rate = self.loss_rate;
         self.loss_rate = old_rate.min(loss_rate);
 
@@ -40,10 +40,10 @@ impl LostPacket {
     }
 
     /// Samples the outcome of each retry, and returns the time of the first one that succeeds.
-    fn sample_retries(&self, rng: &mut Chance) -> Time {
+    fn sample_retries(&self, rng: &mut RandomStream) -> Time {
         let mut retries = RetrySchedule::new(self.sent_at, self.retransmit_timeout);
         for _ in 0..MAX_CONSECUTIVE_LOSSES {
-            if !rng.hits(self.loss_rate) {
+            if !rng.with_probability(self.loss_rate) {
                 break;
             }
             retries.back_off();
@@ -62,7 +62,7 @@ impl Wire {
 
         let rng = &mut self.messenger.link_rngs[link_index];
         let mut lost_packet = None;
-        if rng.hits(loss_rate) {
+        if rng.with_probability(loss_rate) {
             let retransmit_timeout = sample_retransmit_timeout(latency, rng);
             let packet = LostPacket { sent_at: departs_at, retransmit_timeout, loss_rate };
             departs_at = packet.sample_retries(rng);
@@ -79,7 +79,7 @@ impl Wire {
     pub(crate) fn change_loss(
         &mut self,
         now: Time,
-        ends: Option<Ends>,
+        ends: Option<LinkEnds>,
         loss_rate: Share,
         cause: EventId,
         queue: &mut Queue,
@@ -121,18 +121,19 @@ impl Wire {
                 continue;
             }
 
-            if flight.left > now
+            if flight.departure > now
                 && let Some(packet) = &mut flight.lost_packet
             {
-                flight.left = packet.resample(now, flight.left, loss_rate, &mut self.messenger.link_rngs[link_index]);
+                flight.departure =
+                    packet.resample(now, flight.departure, loss_rate, &mut self.messenger.link_rngs[link_index]);
                 // As after a cut, the retry of the oldest packet also delivers the later ones.
                 if loss_rate == Share::NONE {
-                    let oldest_retry_at = *first_retry_at.get_or_insert(flight.left);
-                    flight.left = flight.left.min(oldest_retry_at);
+                    let oldest_retry_at = *first_retry_at.get_or_insert(flight.departure);
+                    flight.departure = flight.departure.min(oldest_retry_at);
                 }
             }
 
-            last_arrival_time = (flight.left + flight.transit_time).max(last_arrival_time.just_after());
+            last_arrival_time = (flight.departure + flight.transit_time).max(last_arrival_time.just_after());
             self.schedule_arrival(slot, last_arrival_time, queue);
         }
         self.links[link_index].last_arrival_time = last_arrival_time;

@@ -1,7 +1,7 @@
 //! Retry schedules for TCP retransmission and messenger reconnection.
 
 use crate::mon::{Span, Time};
-use crate::sim::Chance;
+use crate::sim::RandomStream;
 
 // The messenger's initial and maximum reconnect delays (`ms_initial_backoff` and `ms_max_backoff`).
 const INITIAL_BACKOFF: Span = Span::from_ms(200);
@@ -65,7 +65,7 @@ impl RetrySchedule {
 }
 
 /// Samples the retransmission timeout of a link with the given message latency.
-pub(super) fn sample_retransmit_timeout(latency: (Span, Span), rng: &mut Chance) -> Span {
+pub(super) fn sample_retransmit_timeout(latency: (Span, Span), rng: &mut RandomStream) -> Span {
     let (min, max) = packet_latency(latency);
     let mean_round_trip = min + max;
     MIN_RETRANSMIT_TIMEOUT + mean_round_trip + rng.span(MIN_ACK_DELAY, MAX_ACK_DELAY)

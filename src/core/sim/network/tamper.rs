@@ -2,15 +2,15 @@
 
 use std::collections::VecDeque;
 
-use super::{Flight, LostAtOnce, Wire};
+use super::{Flight, ImmediateLoss, Wire};
 use crate::mon::{Span, Time};
-use crate::sim::{Address, Deed, EventId, Loss, Queue, Session};
+use crate::sim::{EventId, Loss, MessageOp, MessageRef, Queue, Session};
 
 /// A request to tamper with a message, and the event that issued the request.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Order {
-    pub(crate) message: Address,
-    pub(crate) deed: Deed,
+pub(crate) struct TamperRequest {
+    pub(crate) message: MessageRef,
+    pub(crate) op: MessageOp,
     pub(crate) by: EventId,
 }
 
@@ -19,7 +19,7 @@ impl Wire {
     ///
     /// A request for a message that has not been sent yet is saved until it is. A request for a message that is no
     /// longer in flight is ignored.
-    pub(crate) fn meddle(&mut self, now: Time, request: Order, queue: &mut Queue) -> Option<Flight> {
+    pub(crate) fn tamper(&mut self, now: Time, request: TamperRequest, queue: &mut Queue) -> Option<Flight> {
         if !self.was_sent(request.message) {
             self.pending_tamper_requests.push(request);
             return None;
@@ -29,16 +29,16 @@ impl Wire {
         let slots =
             self.slots_in_send_order(&|flight| flight.is_identified_by(request.message) && !flight.has_arrived(now));
         let slot = *slots.first()?;
-        self.tamper_with_message(now, slot, request.deed, queue)
+        self.tamper_with_message(now, slot, request.op, queue)
     }
 
-    fn was_sent(&self, message: Address) -> bool {
+    fn was_sent(&self, message: MessageRef) -> bool {
         let sent_count = self.link(message.from, message.to).sent_counts_by_kind[message.kind as usize];
         message.ordinal <= sent_count
     }
 
     /// Removes and returns the saved requests for the message that was just sent.
-    pub(super) fn take_ready_tamper_requests(&mut self) -> Vec<Order> {
+    pub(super) fn take_ready_tamper_requests(&mut self) -> Vec<TamperRequest> {
         let mut ready_requests = Vec::new();
         for request in std::mem::take(&mut self.pending_tamper_requests) {
             if self.was_sent(request.message) {
@@ -52,9 +52,9 @@ impl Wire {
 
     /// Applies the saved requests for the message that was just sent, which is in `slot`. Returns the loss if one of
     /// them drops it.
-    pub(super) fn apply_ready_tamper_requests(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
+    pub(super) fn apply_ready_tamper_requests(&mut self, now: Time, slot: u32, queue: &mut Queue) -> ImmediateLoss {
         for request in self.take_ready_tamper_requests() {
-            let dropped_message = self.tamper_with_message(now, slot, request.deed, queue);
+            let dropped_message = self.tamper_with_message(now, slot, request.op, queue);
             if dropped_message.is_some() {
                 return Some((Loss::ByHand, Some(request.by)));
             }
@@ -63,16 +63,16 @@ impl Wire {
     }
 
     /// Applies an operation to the message in `slot`, and returns the message if it is dropped.
-    fn tamper_with_message(&mut self, now: Time, slot: u32, operation: Deed, queue: &mut Queue) -> Option<Flight> {
+    fn tamper_with_message(&mut self, now: Time, slot: u32, operation: MessageOp, queue: &mut Queue) -> Option<Flight> {
         let flight = self.flights[slot as usize].as_ref()?;
         match operation {
-            Deed::Drop => {
+            MessageOp::Drop => {
                 self.remove_from_held(slot);
                 return self.take(slot);
             }
-            Deed::Delay(extra_delay) => self.delay(slot, extra_delay, queue),
-            Deed::Duplicate => self.insert_duplicate(now, slot, flight.clone(), queue),
-            Deed::Deliver => self.deliver_now(now, slot, queue),
+            MessageOp::Delay(extra_delay) => self.delay(slot, extra_delay, queue),
+            MessageOp::Duplicate => self.insert_duplicate(now, slot, flight.clone(), queue),
+            MessageOp::Deliver => self.deliver_now(now, slot, queue),
         }
         None
     }
@@ -162,7 +162,7 @@ impl Wire {
             };
             if !flight.has_arrived(now) {
                 // A message that is awaiting a retransmission has a departure time in the future.
-                flight.left = flight.left.min(now);
+                flight.departure = flight.departure.min(now);
                 self.remove_from_held(slot);
                 self.schedule_arrival(slot, now, queue);
             }

@@ -197,7 +197,7 @@ impl World {
         let is_paused = |mon: MonId| self.process(mon).paused_by.is_some();
         let can_deliver = |from, to, kind| {
             let link = self.wire.link(from, to);
-            link.cut_by.is_none() && !link.loses(kind)
+            link.cut_by.is_none() && !link.filters_out(kind)
         };
         let is_reachable = |peon: &Monitor| {
             !is_paused(peon.id)

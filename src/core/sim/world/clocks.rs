@@ -5,7 +5,7 @@
 
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{ClockOffset, LeaseState, MonId, Options, Span, State, Time};
-use crate::sim::{Due, Event, EventId, EventKind, Trace, World};
+use crate::sim::{Event, EventId, EventKind, Task, Trace, World};
 
 // A time check stores one bit per monitor in `Event::index`, so all monitors must fit in a `u32`.
 const _: () = assert!(MONITORS_MAX <= u32::BITS as usize);
@@ -86,7 +86,7 @@ impl World {
             if let Some(armed_timer) = &mut self.processes[mon.index()].timers[timer as usize] {
                 armed_timer.token = token;
             }
-            self.queue.push(due_at, Due::Timer { mon, timer, token });
+            self.queue.push(due_at, Task::Timer { mon, timer, token });
         }
 
         if let Some(check) = self.process(mon).next_timecheck {
@@ -121,7 +121,7 @@ impl World {
     fn schedule_timecheck(&mut self, mon: MonId, due_at: Time, rounds_with_skew: u32) {
         let token = self.new_token();
         self.processes[mon.index()].next_timecheck = Some(PendingTimecheck { token, due_at, rounds_with_skew });
-        self.queue.push(due_at, Due::Timecheck { mon, token });
+        self.queue.push(due_at, Task::Timecheck { mon, token });
     }
 
     pub(super) fn is_timecheck_pending(&self, mon: MonId, token: u32) -> bool {

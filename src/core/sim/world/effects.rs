@@ -5,9 +5,9 @@ use super::record::compact_path;
 use crate::mon::effect::Effect;
 use crate::mon::message::{Body, Message};
 use crate::mon::{Addr, Kind, MonId, State, Timer};
-use crate::sim::network::{End, Flight};
+use crate::sim::network::{Flight, SessionEnd};
 use crate::sim::timeout_cause::{LostMessage, MessageClass};
-use crate::sim::{Due, Event, EventId, EventKind, Loss, Session, Trace, World};
+use crate::sim::{Event, EventId, EventKind, Loss, Session, Task, Trace, World};
 
 impl World {
     pub(super) fn apply_effect(&mut self, mon: MonId, effect: Effect, cause: EventId, trace: &mut Trace) {
@@ -17,7 +17,7 @@ impl World {
             Effect::Arm(timer, duration) => {
                 let armed_timer = self.new_armed_timer(cause);
                 self.processes[mon_index].timers[timer as usize] = Some(armed_timer);
-                self.queue.push(self.now + duration, Due::Timer { mon, timer, token: armed_timer.token });
+                self.queue.push(self.now + duration, Task::Timer { mon, timer, token: armed_timer.token });
             }
             Effect::Cancel(timer) => self.processes[mon_index].timers[timer as usize] = None,
             // Nothing to do: the monitor has already updated its store, and the write takes no simulated time.
@@ -25,12 +25,12 @@ impl World {
             Effect::QueueWrite => {
                 let pending_write = self.new_armed_timer(cause);
                 self.processes[mon_index].pending_write = Some(pending_write);
-                self.queue.push(self.now, Due::Write { mon, token: pending_write.token });
+                self.queue.push(self.now, Task::Write { mon, token: pending_write.token });
             }
             // Only the invariant checker uses this effect.
             Effect::Committed { .. } => {}
-            Effect::SpeakAs(rank) => self.processes[mon_index].source_rank = rank,
-            Effect::DropSessions => self.drop_sessions(mon, End::Dropped, Loss::SessionDropped, cause, trace),
+            Effect::SetSenderRank(rank) => self.processes[mon_index].source_rank = rank,
+            Effect::DropSessions => self.drop_sessions(mon, SessionEnd::Dropped, Loss::SessionDropped, cause, trace),
             Effect::Victory { epoch, quorum } => {
                 self.victory_count += 1;
                 let index = self.process(mon).source_rank.map_or(0, |rank| rank.0.into());
@@ -44,11 +44,11 @@ impl World {
                 let victory_event = self.record(draft_event, trace);
                 self.start_timechecks(mon, victory_event, trace);
             }
-            Effect::Exit | Effect::StartAgain => {
+            Effect::Exit | Effect::Respawn => {
                 let draft_event = Event { cause: Some(cause), ..self.draft_event(EventKind::Exit, Some(mon)) };
                 let exit_event = self.record(draft_event, trace);
-                self.end_process(mon, End::Closed, exit_event, trace);
-                if matches!(effect, Effect::StartAgain) {
+                self.end_process(mon, SessionEnd::Closed, exit_event, trace);
+                if matches!(effect, Effect::Respawn) {
                     self.boot(&[mon], exit_event, trace);
                 }
             }
@@ -56,7 +56,7 @@ impl World {
                 let path = compact_path(std::iter::once(branch));
                 let draft_event = Event { cause: Some(cause), path, ..self.draft_event(EventKind::Abort, Some(mon)) };
                 let exit_event = self.record(draft_event, trace);
-                self.end_process(mon, End::Broken, exit_event, trace);
+                self.end_process(mon, SessionEnd::Broken, exit_event, trace);
             }
         }
     }
@@ -101,7 +101,7 @@ impl World {
                 loss_cause = self.process(receiver).ended_by;
             }
             self.record_loss(&draft_event, send_id, loss_reason, loss_cause, trace);
-        } else if let Some(flight) = self.wire.crowded_out(mon, receiver) {
+        } else if let Some(flight) = self.wire.evict_overflow(mon, receiver) {
             // A link can hold messages without being cut. The new message is then the cause, as it displaced this one.
             let loss_cause = self.wire.link(mon, receiver).cut_by.unwrap_or(send_id);
             self.record_lost_message(&flight, Loss::Cut, loss_cause, trace);
@@ -144,7 +144,7 @@ impl World {
     fn drop_sessions(
         &mut self,
         mon: MonId,
-        disconnect_kind: End,
+        disconnect_kind: SessionEnd,
         loss_reason: Loss,
         cause: EventId,
         trace: &mut Trace,
@@ -167,7 +167,13 @@ impl World {
     }
 
     /// Ends a process, discarding its memory and sessions but keeping its store.
-    pub(in crate::sim) fn end_process(&mut self, mon: MonId, disconnect_kind: End, cause: EventId, trace: &mut Trace) {
+    pub(in crate::sim) fn end_process(
+        &mut self,
+        mon: MonId,
+        disconnect_kind: SessionEnd,
+        cause: EventId,
+        trace: &mut Trace,
+    ) {
         // Draft the event first, so that it has the state and epoch from before the process ended.
         let draft_event = self.draft_event(EventKind::State, Some(mon));
 

@@ -8,9 +8,9 @@ mod record;
 mod start;
 
 pub(crate) use clocks::{Jump, Skew};
-pub(crate) use record::Stretch;
+pub(crate) use record::EventFilter;
 
-use super::invariants::{Broken, Checker};
+use super::invariants::{Checker, Violation};
 use super::limits::EventRate;
 use super::network::{Flight, Wire};
 use super::timeout_cause;
@@ -22,7 +22,7 @@ use crate::mon::message::Body;
 use crate::mon::monmap::Site;
 use crate::mon::paxos::Phase;
 use crate::mon::{Branch, Input, Kind, MonId, Monitor, Rank, Span, State, Time, Timer};
-use crate::sim::{Due, Event, EventId, EventKind, Property, Queue, Starts, Trace};
+use crate::sim::{Event, EventId, EventKind, Property, Queue, Starts, Task, Trace};
 use availability::{OutageStats, StartupStats};
 use clocks::PendingTimecheck;
 use record::compact_path;
@@ -48,12 +48,12 @@ pub struct Process {
     pub(crate) starts: Starts,
     /// Whether the monitor starts as a monmap member, or has a stored monmap with its own epoch. A `boot` without
     /// arguments skips other monitors.
-    pub(crate) seat: bool,
+    pub(crate) is_member: bool,
     /// Whether the monitor's session has the execute capability, which election messages require.
     pub capable: bool,
     pub(super) started_at: Time,
     /// The timers, messages and other tasks that came due while the process was paused. They run when it resumes.
-    pub(super) deferred_tasks: Vec<(Time, Due)>,
+    pub(super) deferred_tasks: Vec<(Time, Task)>,
     /// The source rank of outgoing messages.
     source_rank: Option<Rank>,
     /// The SIGTERM that is pending while the process is paused.
@@ -116,7 +116,7 @@ pub struct World {
     startup: Option<StartupStats>,
     violations: Vec<(EventId, Property)>,
     /// A reusable buffer for the checker's results.
-    violation_buffer: Vec<Broken>,
+    violation_buffer: Vec<Violation>,
     leader: Option<MonId>,
     leaderless_outages: OutageStats,
     /// The leader, if it can reach its whole quorum and so can update maps.
@@ -126,7 +126,7 @@ pub struct World {
     /// time from the current total gives the downtime since the action.
     pub(super) last_action: Option<(u32, Span)>,
     /// The number of matching events for each filter registered with [`Self::count`].
-    event_counts: Vec<(Stretch, u32)>,
+    event_counts: Vec<(EventFilter, u32)>,
     /// Whether any clock has been set. Until then, time checks can find nothing and are not scheduled.
     has_set_clocks: bool,
     /// The result of the latest time check.
@@ -134,17 +134,17 @@ pub struct World {
     last_outcome: Outcome,
     /// The event for which to save the monitor's state and decision steps in `captured_details`.
     watched_event: Option<EventId>,
-    captured_details: Option<Box<Watched>>,
+    captured_details: Option<Box<EventDetail>>,
 }
 
 /// A monitor before and after it handled an input, with the steps it took.
 #[derive(Clone, Debug)]
-pub struct Watched {
+pub struct EventDetail {
     pub before: Monitor,
     pub after: Monitor,
     pub steps: Vec<Step>,
     /// The message body, if the input was a message.
-    pub(crate) said: Option<Body>,
+    pub(crate) message: Option<Body>,
 }
 
 impl World {
@@ -182,11 +182,11 @@ impl World {
         self.now = due_at;
 
         let event = match task {
-            Due::Arrival { slot, .. } => self.handle_arrival(slot, trace),
-            Due::Timer { mon, timer, .. } => Some(self.fire_timer(mon, timer, trace)),
-            Due::Write { mon, .. } => Some(self.complete_write(mon, trace)),
-            Due::Timecheck { mon, .. } => self.handle_timecheck(mon, trace),
-            Due::Call { from, to, .. } => {
+            Task::Arrival { slot, .. } => self.handle_arrival(slot, trace),
+            Task::Timer { mon, timer, .. } => Some(self.fire_timer(mon, timer, trace)),
+            Task::Write { mon, .. } => Some(self.complete_write(mon, trace)),
+            Task::Timecheck { mon, .. } => self.handle_timecheck(mon, trace),
+            Task::Connect { from, to, .. } => {
                 self.wire.connect(due_at, from, to, &mut self.queue);
                 None
             }
@@ -219,12 +219,12 @@ impl World {
             // The monitor that must handle the task, or `None` if the task was canceled.
             let target_mon = match task {
                 // A connection attempt is never deferred here, because the network blocks it during a pause.
-                Due::Call { from, to, token } if self.wire.is_called(from, to, token) => return,
-                Due::Call { .. } => None,
-                Due::Arrival { slot, token } => self.wire.receiver(slot, token),
-                Due::Timer { mon, timer, token } => self.is_timer_pending(mon, timer, token).then_some(mon),
-                Due::Timecheck { mon, token } => self.is_timecheck_pending(mon, token).then_some(mon),
-                Due::Write { mon, token } => self.is_write_pending(mon, token).then_some(mon),
+                Task::Connect { from, to, token } if self.wire.is_connecting(from, to, token) => return,
+                Task::Connect { .. } => None,
+                Task::Arrival { slot, token } => self.wire.receiver(slot, token),
+                Task::Timer { mon, timer, token } => self.is_timer_pending(mon, timer, token).then_some(mon),
+                Task::Timecheck { mon, token } => self.is_timecheck_pending(mon, token).then_some(mon),
+                Task::Write { mon, token } => self.is_write_pending(mon, token).then_some(mon),
             };
 
             if let Some(mon) = target_mon {
@@ -253,12 +253,12 @@ impl World {
     fn compact_queue(&mut self) {
         let mut queue = std::mem::take(&mut self.queue);
         queue.compact(|task| match task {
-            Due::Arrival { slot, token } => self.wire.receiver(slot, token).is_none(),
-            Due::Timer { mon, timer, token } => !self.is_timer_pending(mon, timer, token),
-            Due::Timecheck { mon, token } => !self.is_latest_timecheck(mon, token),
-            Due::Call { from, to, token } => !self.wire.is_latest_attempt(from, to, token),
+            Task::Arrival { slot, token } => self.wire.receiver(slot, token).is_none(),
+            Task::Timer { mon, timer, token } => !self.is_timer_pending(mon, timer, token),
+            Task::Timecheck { mon, token } => !self.is_latest_timecheck(mon, token),
+            Task::Connect { from, to, token } => !self.wire.is_latest_attempt(from, to, token),
             // A write is due at once.
-            Due::Write { .. } => false,
+            Task::Write { .. } => false,
         });
         self.queue = queue;
     }
@@ -375,10 +375,10 @@ impl World {
         }
 
         let before = monitor.clone();
-        let said = if let Input::Message(message) = input { Some(message.body.clone()) } else { None };
+        let body = if let Input::Message(message) = input { Some(message.body.clone()) } else { None };
         monitor.handle(self.now, input, outcome);
         let steps = outcome.path.steps().to_vec();
-        self.captured_details = Some(Box::new(Watched { before, after: monitor.clone(), steps, said }));
+        self.captured_details = Some(Box::new(EventDetail { before, after: monitor.clone(), steps, message: body }));
     }
 }
 

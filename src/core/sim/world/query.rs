@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use super::start::CLUSTER_FSID;
-use super::{ArmedTimer, Process, StartupStats, Watched};
+use super::{ArmedTimer, EventDetail, Process, StartupStats};
 use crate::mon::decision::VALUES_MAX;
 use crate::mon::{Addr, Branch, ElectionRule, MonId, MonMap, Monitor, Rank, RulesOff, Span, Time, Timer};
 use crate::sim::limits::{FLIGHTS_MAX, Limit, MAX_EVENTS};
 use crate::sim::network::{Flight, Wire};
-use crate::sim::{Due, EventId, Property, World};
+use crate::sim::{EventId, Property, Task, World};
 
 impl World {
     pub const fn now(&self) -> Time {
@@ -55,7 +55,7 @@ impl World {
     }
 
     /// Returns a monitor's rank in the newest monmap, or `None` if it is not a member.
-    pub fn seat_of(&self, mon: MonId) -> Option<Rank> {
+    pub fn monmap_rank(&self, mon: MonId) -> Option<Rank> {
         self.newest_map()?.rank_of_addr(self.monitor(mon).addr)
     }
 
@@ -190,7 +190,7 @@ impl World {
     }
 
     /// Returns the script index of the last action other than a boot, and the time with map updates blocked since then.
-    pub(crate) fn last_deed(&self) -> Option<(u32, Span)> {
+    pub(crate) fn last_action(&self) -> Option<(u32, Span)> {
         self.last_action.map(|(index, blocked_time_before)| (index, self.unwritable() - blocked_time_before))
     }
 
@@ -246,12 +246,12 @@ impl World {
     }
 
     /// Returns the details requested with [`Self::watch`].
-    pub(crate) fn watched(self) -> Option<Watched> {
+    pub(crate) fn watched(self) -> Option<EventDetail> {
         self.captured_details.map(|watched| *watched)
     }
 
     /// Returns the queue entry that the next step will handle.
-    pub(crate) fn next_task(&self) -> Option<(Time, Due)> {
+    pub(crate) fn next_task(&self) -> Option<(Time, Task)> {
         self.queue.peek()
     }
 

@@ -4,7 +4,7 @@ use std::num::NonZeroU32;
 
 use crate::mon::message::Body;
 use crate::mon::{Branch, Kind, MonId, RankSet, State, Time};
-use crate::sim::invariants::Broken;
+use crate::sim::invariants::Violation;
 use crate::sim::trace::PATH_MAX;
 use crate::sim::{Event, EventId, EventKind, Property, Trace, World};
 
@@ -15,31 +15,31 @@ const MAX_VIOLATIONS: usize = 1_000;
 ///
 /// The world counts matching events as they occur, because a long run's trace discards old ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Stretch {
+pub(crate) struct EventFilter {
     pub(crate) kind: EventKind,
     pub(crate) message: Option<Kind>,
     pub(crate) from: Time,
     pub(crate) to: Time,
 }
 
-impl Stretch {
-    pub(crate) fn has(&self, event: &Event) -> bool {
+impl EventFilter {
+    pub(crate) fn matches(&self, event: &Event) -> bool {
         event.kind == self.kind && event.message == self.message && (self.from..=self.to).contains(&event.at)
     }
 }
 
 impl World {
     /// Starts counting the events that match `filter`.
-    pub(crate) fn count(&mut self, filter: Stretch) {
+    pub(crate) fn count(&mut self, filter: EventFilter) {
         self.event_counts.push((filter, 0));
     }
 
     /// Returns the number of matching events so far, or `None` if `filter` was not passed to [`Self::count`].
-    pub(crate) fn counted(&self, filter: Stretch) -> Option<u32> {
+    pub(crate) fn counted(&self, filter: EventFilter) -> Option<u32> {
         self.event_counts.iter().find(|(other, _)| *other == filter).map(|(_, count)| *count)
     }
 
-    pub(super) fn record_violation(&mut self, mon: MonId, violation: Broken, cause: EventId, trace: &mut Trace) {
+    pub(super) fn record_violation(&mut self, mon: MonId, violation: Violation, cause: EventId, trace: &mut Trace) {
         let property = violation.property;
         // Two victories in an epoch are legal during a fault, such as a cut (SAFE-6c). The checker cannot see ongoing
         // faults.
@@ -49,7 +49,7 @@ impl World {
 
         let draft_event = Event {
             cause: Some(cause),
-            missing: violation.against,
+            missing: violation.conflicts_with,
             index: property as u32,
             ..self.draft_event(EventKind::Violation, Some(mon))
         };
@@ -129,7 +129,7 @@ impl World {
         self.event_rate.record(self.now);
         self.event_hash = event.fold(self.event_hash);
         for (filter, count) in &mut self.event_counts {
-            *count += u32::from(filter.has(&event));
+            *count += u32::from(filter.matches(&event));
         }
         trace.record(event);
         id

@@ -31,7 +31,7 @@ impl World {
             checker.distrust_sessions();
         }
 
-        let has_divergent_maps = cluster.monitors.iter().any(MonSpec::is_apart);
+        let has_divergent_maps = cluster.monitors.iter().any(MonSpec::differs_from_cluster);
         Self {
             processes: cluster.monitors.iter().map(build_process).collect(),
             wire: Wire::new(monitor_count, &cluster.network, cluster.seed),
@@ -69,7 +69,7 @@ fn starting_ranks(cluster: &Cluster) -> Vec<Rank> {
 fn build_process(spec: &MonSpec) -> Process {
     Process {
         starts: spec.starts,
-        seat: spec.seat || spec.monmap_epoch.is_some(),
+        is_member: spec.is_member || spec.monmap_epoch.is_some(),
         capable: spec.capable,
         ..Process::default()
     }
@@ -85,7 +85,7 @@ struct MonitorBuilder<'a> {
 
 impl<'a> MonitorBuilder<'a> {
     fn new(cluster: &'a Cluster) -> Self {
-        let is_member = |id: &MonId| cluster.monitors[id.index()].seat;
+        let is_member = |id: &MonId| cluster.monitors[id.index()].is_member;
         let members: Vec<MonId> = cluster.by_addr.iter().copied().filter(is_member).collect();
         let monmap_with_epoch = |epoch| Arc::new(build_monmap(cluster, &members, epoch));
         Self { initial_map: monmap_with_epoch(cluster.monmap_epoch), seed_map: monmap_with_epoch(0), members, cluster }
@@ -118,7 +118,7 @@ impl<'a> MonitorBuilder<'a> {
         let own_map = self.build_own_map(id, spec);
         let joined_by_default = match &own_map {
             Some(map) => map.epoch > 0 && map.has_name(Name(id.0)),
-            None => !self.cluster.is_new() && spec.seat,
+            None => !self.cluster.is_new() && spec.is_member,
         };
         let joined = spec.joined.unwrap_or(joined_by_default);
         let default_epoch = if joined { DEFAULT_ELECTION_EPOCH } else { 0 };
@@ -131,7 +131,7 @@ impl<'a> MonitorBuilder<'a> {
         // The monmap in the Paxos store. Unless `is_apart` holds, a monitor's own monmap has epoch 0 and was never
         // committed.
         let committed_map = match &own_map {
-            Some(map) if spec.is_apart() => map,
+            Some(map) if spec.differs_from_cluster() => map,
             _ => &self.initial_map,
         };
 
@@ -151,7 +151,7 @@ impl<'a> MonitorBuilder<'a> {
     /// Returns the monitor's monmap if it differs from the cluster's.
     fn build_own_map(&self, id: MonId, spec: &MonSpec) -> Option<Arc<MonMap>> {
         let (members, default_epoch) = match &spec.own_map[..] {
-            [] if !spec.is_apart() => return None,
+            [] if !spec.differs_from_cluster() => return None,
             [] => (&self.members[..], self.cluster.monmap_epoch),
             own_map => (own_map, 0),
         };

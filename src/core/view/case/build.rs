@@ -6,15 +6,15 @@ use super::simulations::{self, Simulation, cluster_key};
 use super::{Block, Case, Guide, Outcome, Variant};
 use crate::diagnosis::observed::has_unrelated_monitors;
 use crate::diagnosis::{Options, Report, full_reports};
-use crate::experiment::as_printed;
+use crate::experiment::match_imported_status;
 use crate::input::anonymize::format_name_mapping;
-use crate::input::logs::{Assumed, Instant, Run, Window, like_this};
+use crate::input::logs::{Instant, Run, TimeDefaults, Window, replay_scenario};
 use crate::input::observation::Evidence;
 use crate::input::warnings::file_warnings;
 use crate::input::{Reader, Reading};
-use crate::scenario::{Led, Origin, Scenario, placeholder_name};
+use crate::scenario::{Origin, ReportedLeader, Scenario, placeholder_name};
 use crate::shell::Method;
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::diagnosis::applicable_guides;
 use crate::view::recording::Recording;
 
@@ -33,7 +33,7 @@ pub struct Session {
 impl Session {
     /// Creates a session. `year` is assumed for timestamps that have none.
     pub fn new(year: i64, lang: Lang) -> Self {
-        let mut reader = Reader::new(Assumed { year, zone: 0 }, Window::default());
+        let mut reader = Reader::new(TimeDefaults { year, zone: 0 }, Window::default());
         reader.keep_masked_copy();
         Self { reader, lang, first_new_file_index: 0, warnings: Vec::new() }
     }
@@ -49,7 +49,7 @@ impl Session {
     }
 
     /// Adds a warning that some input was skipped or could not be read.
-    pub fn warn(&mut self, warning: impl Into<Said>) {
+    pub fn warn(&mut self, warning: impl Into<LocalizedText>) {
         self.warnings.push(warning.into().text(self.lang));
     }
 
@@ -300,7 +300,7 @@ impl CaseParts {
 }
 
 fn scenario_from_logs(log_run: &Run, lang: Lang) -> Option<Scenario> {
-    let mut scenario = like_this(log_run)?;
+    let mut scenario = replay_scenario(log_run)?;
     scenario.title = Phrase::LogsLikeThis.with("mons", scenario.monitors.len() as u64).text(lang);
     Some(scenario)
 }
@@ -324,8 +324,8 @@ fn summarize_input(files: &[String], log_run: &Run, lang: Lang) -> String {
 /// Lists the ways in which the simulated cluster may differ from the real one.
 fn list_assumptions(scenario: &Scenario, lang: Lang) -> Vec<String> {
     let mut remarks = scenario.import_remarks.clone();
-    if let Origin::Ceph { led: Led::Mon(observed_leader), .. } = scenario.origin
-        && let Some((_, simulated_leader)) = as_printed(&mut scenario.clone())
+    if let Origin::Ceph { leader: ReportedLeader::Mon(observed_leader), .. } = scenario.origin
+        && let Some((_, simulated_leader)) = match_imported_status(&mut scenario.clone())
         && observed_leader != simulated_leader
     {
         let [observed_name, simulated_name] =

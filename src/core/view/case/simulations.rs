@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::diagnosis::Report;
 use crate::experiment::opening::opening_time;
-use crate::experiment::{NO_LEADER_AT, as_printed};
+use crate::experiment::{NO_LEADER_AT, match_imported_status};
 use crate::mon::MonId;
 use crate::scenario::{Origin, Scenario};
 use crate::sim::Starts;
@@ -49,7 +49,8 @@ impl Simulation {
     /// Returns the simulation that leaves an imported cluster as it is.
     fn of_unchanged_cluster(scenario: &Scenario, lang: Lang) -> Self {
         let mut observed_scenario = scenario.clone();
-        let start_time = as_printed(&mut observed_scenario).map_or(NO_LEADER_AT, |(start_time, _)| start_time);
+        let start_time =
+            match_imported_status(&mut observed_scenario).map_or(NO_LEADER_AT, |(start_time, _)| start_time);
         Self {
             kind: SimulationKind::Cluster,
             label: lang.owned(Phrase::CaseCluster),

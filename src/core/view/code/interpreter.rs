@@ -22,7 +22,7 @@ pub(super) fn run(listings: &Listings, variables: Variables<'_>) -> Option<Vec<C
 
     // An election or probe message enters at its dispatcher. Anything else, such as a timer or a Paxos message, enters
     // at the function that has the next recorded branch.
-    let mut entry_name = match event.transition.said {
+    let mut entry_name = match event.transition.message {
         Some(Body::Election(_)) => Some("dispatch_op"),
         Some(Body::Probe(_)) => Some("handle_probe"),
         _ => None,

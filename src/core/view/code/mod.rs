@@ -7,7 +7,7 @@ pub(crate) mod variables;
 
 pub use listings::Listings;
 
-use super::inspect::fields::{Home, Story, changes, fields};
+use super::inspect::fields::{FieldChange, Storage, changes, fields};
 use super::inspect::names::Names;
 use super::why::values::EventValues;
 use super::why::{self, Answer, Head, List, Reached};
@@ -138,14 +138,14 @@ pub struct DecisionCode {
     /// The functions that were entered from outside the listings, in order.
     pub functions: Vec<CodeFunction>,
     pub sentence: Line,
-    pub variables: Vec<Story>,
+    pub variables: Vec<FieldChange>,
 }
 
 impl DecisionCode {
     /// Returns `None` unless the event is known, and a monitor handled it.
     pub fn new(listings: &Listings, player: &Player, id: EventId, lang: Lang) -> Option<Self> {
         let event = player.known_event(id)?;
-        let transition = &player.look(id)?;
+        let transition = &player.replay_event(id)?;
         let names = Names { player, lang };
         let values = EventValues { names, event, transition };
 
@@ -205,14 +205,17 @@ fn describe_ranks(variables: &Variables<'_>) -> String {
 }
 
 /// Lists the `pinned` variables, followed by the others that changed.
-fn list_variables(EventValues { names, event, transition }: EventValues<'_>, pinned: &[&'static str]) -> Vec<Story> {
+fn list_variables(
+    EventValues { names, event, transition }: EventValues<'_>,
+    pinned: &[&'static str],
+) -> Vec<FieldChange> {
     let mut changed = changes(names, &transition.before, &transition.after, event.at);
     let mut variables = Vec::new();
     for field in fields(names, &transition.before) {
-        if field.home == Home::Memory && pinned.contains(&field.name) {
+        if field.storage == Storage::Memory && pinned.contains(&field.name) {
             let variable = match changed.iter().position(|change| change.name == field.name) {
                 Some(index) => changed.remove(index),
-                None => Story { name: field.name, words: Line::plain(field.text()) },
+                None => FieldChange { name: field.name, text: Line::plain(field.text()) },
             };
             variables.push(variable);
         }

@@ -238,7 +238,7 @@ impl<'a> Variables<'a> {
     }
 
     fn message_field(&self, name: &str) -> Option<Value<'a>> {
-        Some(match self.event.transition.said.as_ref()? {
+        Some(match self.event.transition.message.as_ref()? {
             Body::Election(election) => match (name, &election.op) {
                 ("msg.op", _) => Value::Word(self.event.event.message?.name()),
                 ("msg.epoch", _) => Value::Number(election.epoch.into()),
@@ -281,14 +281,14 @@ fn split_comparison(comparison: &str) -> Option<(&str, &'static str, &str)> {
 
 /// Returns the rank that the sender of an election message used, which can differ from its rank in either monmap.
 pub(in crate::view) fn sender_rank(event: EventValues<'_>) -> Option<Rank> {
-    let Some(Body::Election(_)) = event.transition.said else { return None };
+    let Some(Body::Election(_)) = event.transition.message else { return None };
     if let Some((_, rank)) = event.recorded("from") {
         return rank.try_into().ok().map(Rank);
     }
 
     let player = event.names.player;
     let sending_decision = player.decision_of(event.event.cause?)?;
-    player.look(sending_decision.id)?.before.rank
+    player.replay_event(sending_decision.id)?.before.rank
 }
 
 /// Formats scores with as many decimal places as are needed to tell the different ones apart.

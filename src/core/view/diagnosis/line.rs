@@ -34,7 +34,7 @@ impl Diagnosis {
 
         Some(Self {
             quorum: quorum_summary.state == QuorumState::Shown,
-            monitors: scenario.seats(),
+            monitors: scenario.monmap_size(),
             alive: running_count,
             needed: majority_size,
             says: verdict.chain(other_findings).collect(),
@@ -42,7 +42,7 @@ impl Diagnosis {
             losses: member_losses,
             notes: location_notes.chain(restart_notes).chain(report.notes.clone()).collect(),
             checks: build_checks(reports_by_method, report.install),
-            clinic: applicable_guides(report).iter().map(|guide| lang.say(*guide)).collect(),
+            clinic: applicable_guides(report).iter().map(|guide| lang.text(*guide)).collect(),
             leader,
             outside: out_of_quorum,
             findings: report.findings.clone(),

@@ -78,7 +78,7 @@ pub(super) fn list_out_of_quorum(
                 let Some(reason) = Reason::from_cause(finding.kind) else { continue };
                 (reason, finding.sentences(lang))
             }
-            None if is_silent => (Reason::NotRunning, lang.say(Phrase::DiagnosisSilent).to_owned()),
+            None if is_silent => (Reason::NotRunning, lang.text(Phrase::DiagnosisSilent).to_owned()),
             None => continue,
         };
 

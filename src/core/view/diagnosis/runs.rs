@@ -66,7 +66,7 @@ impl SuggestedRuns {
         let Origin::Ceph { down: down_mons, .. } = &scenario.origin else { return None };
         let quorum = &report.quorum;
 
-        let monmap_size = scenario.seats();
+        let monmap_size = scenario.monmap_size();
         let running_count =
             if quorum.members.is_empty() { monmap_size.saturating_sub(down_mons.len()) } else { quorum.members.len() };
         let majority_size = monmap_size / 2 + 1;
@@ -98,7 +98,7 @@ pub(super) fn build_replay(
     lang: Lang,
 ) -> Show {
     let mon_names: Vec<&str> = monitors.iter().map(|monitor| simulator.name(*monitor)).collect();
-    let start = simulator.baseline.at() - REPLAY_LEAD_IN;
+    let start = simulator.baseline.start_time() - REPLAY_LEAD_IN;
     Show {
         label: label.with("mons", names(&mon_names)).text(lang),
         scenario: simulator.baseline.document(actions).to_text(),

@@ -3,8 +3,8 @@
 //! There are three back ends: [`svg`] writes static SVG, [`canvas`] encodes commands for `www/workers/painter.js`, and
 //! [`film`] writes animated SVG.
 
+pub mod animation;
 pub mod canvas;
-pub mod film;
 pub mod glyph;
 pub mod svg;
 pub mod text_width;
@@ -55,7 +55,7 @@ pub const HUES: [&str; 32] = [
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Palette {
     /// The CSS color for each name in [`HUES`], in the same order.
-    pub colours: Vec<String>,
+    pub colors: Vec<String>,
     pub font: String,
 }
 
@@ -78,11 +78,11 @@ impl Pen {
     }
 
     pub(crate) const fn line(stroke: &'static str, width: f32) -> Self {
-        Self::fill("").edged(stroke, width)
+        Self::fill("").outlined(stroke, width)
     }
 
     #[must_use]
-    pub(crate) const fn edged(mut self, stroke: &'static str, width: f32) -> Self {
+    pub(crate) const fn outlined(mut self, stroke: &'static str, width: f32) -> Self {
         self.stroke = stroke;
         self.width = width;
         self
@@ -167,7 +167,7 @@ impl Shape {
         Self::new(Form::Boxes(0.0), Pen::fill(fill), vec![instance])
     }
 
-    pub(crate) fn text(line: Line, (x, y): Point, font: Type) -> Self {
+    pub(crate) fn text(line: Line, (x, y): Point, font: TextStyle) -> Self {
         let form = Form::Text(line, font.weight, font.anchor);
         Self::new(form, Pen::fill(font.hue), vec![[x, y, font.size, 0.0]])
     }
@@ -187,14 +187,14 @@ impl Shape {
 
 /// A text style: color, font size, weight and alignment.
 #[derive(Clone, Copy, Debug)]
-pub struct Type {
+pub struct TextStyle {
     pub(crate) hue: &'static str,
     pub size: f32,
     pub weight: u16,
     pub(crate) anchor: Anchor,
 }
 
-impl Type {
+impl TextStyle {
     pub(crate) const fn new(color_name: &'static str, size: f32) -> Self {
         Self { hue: color_name, size, weight: 400, anchor: Anchor::Start }
     }

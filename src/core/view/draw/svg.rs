@@ -23,7 +23,7 @@ pub fn tenths(value: f32) -> String {
 pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, palette: &Palette) -> String {
     let resolve_color = |color_name: &str| {
         let index = HUES.iter().position(|name| *name == color_name);
-        let color = index.and_then(|index| palette.colours.get(index));
+        let color = index.and_then(|index| palette.colors.get(index));
         color.cloned().unwrap_or_default()
     };
     let mut svg =
@@ -248,7 +248,7 @@ fn arc_path([x, y, radius, fraction]: [f32; 4]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::view::draw::{Pen, Type};
+    use crate::view::draw::{Pen, TextStyle};
     use crate::view::wording::{Line, Role};
 
     #[test]
@@ -262,7 +262,7 @@ mod tests {
     fn text_is_escaped_and_keeps_run_styles() {
         let mut line = Line::plain("<b> & ");
         line.push(Role::Strong, "\"2\"\0");
-        let text = element(&Shape::text(line, (1.0, 2.0), Type::new("ink", 12.0)));
+        let text = element(&Shape::text(line, (1.0, 2.0), TextStyle::new("ink", 12.0)));
         assert_eq!(
             text,
             "<text fill=\"var(--ink)\" x=\"1\" y=\"2\" font-size=\"12\">&lt;b&gt; &amp; \

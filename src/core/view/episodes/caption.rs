@@ -6,7 +6,7 @@ use crate::player::Player;
 use crate::player::episodes::Episode;
 use crate::player::episodes::step::Step;
 use crate::player::phases::{PhaseKind, Phases};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::inspect::names::Names;
 use crate::view::wording::Line;
 
@@ -64,7 +64,7 @@ impl Phases {
     fn caption_of<'a>(
         &self,
         step: Option<&Step>,
-        describe: fn(&Names<'a>, &Step) -> Said,
+        describe: fn(&Names<'a>, &Step) -> LocalizedText,
         player: &'a Player,
         lang: Lang,
     ) -> Line {
@@ -96,7 +96,7 @@ impl Names<'_> {
     }
 
     /// Says which monitors are leading now, or that map updates are blocked.
-    fn state_caption(&self) -> Said {
+    fn state_caption(&self) -> LocalizedText {
         let world = self.player.world();
         if world.serving_leaders().count() > 1 {
             let leaders = world.serving_leaders().map(|leader| leader.id).collect();

@@ -11,7 +11,7 @@ use crate::player::episodes::rule_blame::{Improvement, RuleBlame};
 use crate::player::episodes::scores::Penalty;
 use crate::player::episodes::{Episode, MonSet};
 use crate::scenario::rule_names;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 use crate::view::inspect::names::{Names, name};
 
 /// The shortest outage that is not rounded to zero.
@@ -51,7 +51,7 @@ impl Names<'_> {
     }
 
     /// Returns the sentence that states the outcome, and those that explain it.
-    fn describe_outcome(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> (Said, Vec<String>) {
+    fn describe_outcome(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> (LocalizedText, Vec<String>) {
         let lang = self.lang;
         // While faults recur, the details of an outcome hold for only part of each cycle.
         let is_cyclic = conclusion.persistent_faults.is_some();
@@ -95,7 +95,7 @@ impl Names<'_> {
     fn describe_blame(&self, conclusion: &Conclusion) -> String {
         let blame = &conclusion.blame;
         let is_in_doubt = blame.established().len() < blame.faults.len() && !self.blames_missing_wait(conclusion);
-        let doubt = if is_in_doubt { self.lang.say(Phrase::EndUntested) } else { "" };
+        let doubt = if is_in_doubt { self.lang.text(Phrase::EndUntested) } else { "" };
         join_sentences(&[self.faults(&blame.faults), doubt.to_owned()])
     }
 
@@ -190,7 +190,7 @@ impl Names<'_> {
         if sentences.is_empty() { self.lang.owned(Phrase::EndUncommitted) } else { join_sentences(&sentences) }
     }
 
-    pub(super) fn conclusion_label(&self, conclusion: &Conclusion) -> Option<Said> {
+    pub(super) fn conclusion_label(&self, conclusion: &Conclusion) -> Option<LocalizedText> {
         match &conclusion.result {
             EndState::Quorum(quorum) => Some(Phrase::EpisodeLeads.with("mon", self.mon(quorum.leader))),
             EndState::SeveralLeaders(leaders) => Some(Phrase::EpisodeLeadTogether.with("mons", self.mons(*leaders))),
@@ -200,7 +200,7 @@ impl Names<'_> {
         }
     }
 
-    pub(super) fn conclusion_caption(&self, conclusion: &Conclusion) -> Said {
+    pub(super) fn conclusion_caption(&self, conclusion: &Conclusion) -> LocalizedText {
         match &conclusion.result {
             EndState::Quorum(quorum) => self.leader_caption(quorum.leader, quorum.members.len(), quorum.monmap_size),
             EndState::SeveralLeaders(leaders) => match conclusion.conflicting_version {
@@ -233,7 +233,7 @@ impl Names<'_> {
         }
     }
 
-    fn quorum_summary(&self, quorum: &LastingQuorum, conclusion: &Conclusion) -> Said {
+    fn quorum_summary(&self, quorum: &LastingQuorum, conclusion: &Conclusion) -> LocalizedText {
         let (phrase, others) =
             if conclusion.had_election { leader_reason(quorum) } else { (Phrase::EndUnchanged, quorum.disallowed) };
         phrase.with("mon", self.mon(quorum.leader)).with("mons", self.mons(others))
@@ -290,18 +290,18 @@ impl Names<'_> {
     }
 
     fn explain_absence(&self, absence: Absence, mons: MonSet) -> String {
-        let say = |phrase: Phrase| phrase.with("mons", self.mons(mons)).text(self.lang);
-        let say_fault = |fault: fn(MonId) -> Fault| self.faults(&mons.iter().map(fault).collect::<Vec<_>>());
+        let describe = |phrase: Phrase| phrase.with("mons", self.mons(mons)).text(self.lang);
+        let fault_text = |fault: fn(MonId) -> Fault| self.faults(&mons.iter().map(fault).collect::<Vec<_>>());
         match absence {
-            Absence::Down => say_fault(Fault::Down),
-            Absence::Paused => say_fault(Fault::Paused),
-            Absence::Exited => say_fault(Fault::Exited),
-            Absence::TooOld => say(Phrase::EndTooOld),
-            Absence::Unreachable => say(Phrase::EndUnreachable),
-            Absence::Filtered => say(Phrase::EndFiltered),
-            Absence::Slow => say(Phrase::EndSlow),
-            Absence::Lossy => say(Phrase::EndLossy),
-            Absence::Ignored | Absence::Unknown => say(Phrase::EndAbsent),
+            Absence::Down => fault_text(Fault::Down),
+            Absence::Paused => fault_text(Fault::Paused),
+            Absence::Exited => fault_text(Fault::Exited),
+            Absence::TooOld => describe(Phrase::EndTooOld),
+            Absence::Unreachable => describe(Phrase::EndUnreachable),
+            Absence::Filtered => describe(Phrase::EndFiltered),
+            Absence::Slow => describe(Phrase::EndSlow),
+            Absence::Lossy => describe(Phrase::EndLossy),
+            Absence::Ignored | Absence::Unknown => describe(Phrase::EndAbsent),
         }
     }
 
@@ -331,7 +331,7 @@ impl Names<'_> {
         message.with("span", lang.span(conclusion.blocked)).text(lang)
     }
 
-    pub(super) fn explain_penalty(&self, penalty: Penalty, mons: MonSet) -> Said {
+    pub(super) fn explain_penalty(&self, penalty: Penalty, mons: MonSet) -> LocalizedText {
         let message = match penalty {
             Penalty::Cut(ends) => Phrase::EndScoreCut.with("ends", self.mons(ends)),
             Penalty::BothWereCut => Phrase::EndScoreBothWereCut.into(),
@@ -347,7 +347,7 @@ impl Names<'_> {
         message.with("mons", self.mons(mons))
     }
 
-    fn explain_obstacle(&self, obstacle: Option<&Obstacle>) -> Said {
+    fn explain_obstacle(&self, obstacle: Option<&Obstacle>) -> LocalizedText {
         let Some(obstacle) = obstacle else { return Phrase::EndNoWinner.into() };
         match *obstacle {
             Obstacle::NoMajority { available: MonSet::EMPTY, .. } => Phrase::EndNoVoters.into(),
@@ -368,7 +368,7 @@ impl Names<'_> {
         }
     }
 
-    fn explain_storm(&self, winners: MonSet, cause: Option<&StormCause>) -> Said {
+    fn explain_storm(&self, winners: MonSet, cause: Option<&StormCause>) -> LocalizedText {
         let with_pair = |phrase: Phrase, mon, other| phrase.with("mon", self.mon(mon)).with("other", self.mon(other));
         match cause.copied() {
             Some(StormCause::Rivals { mons }) => Phrase::EndRivals.with("mons", self.mons(mons)),
@@ -402,7 +402,7 @@ fn leader_reason(quorum: &LastingQuorum) -> (Phrase, MonSet) {
     (phrase, quorum.disallowed)
 }
 
-fn with_counts(phrase: Phrase, count: usize, monmap_size: usize) -> Said {
+fn with_counts(phrase: Phrase, count: usize, monmap_size: usize) -> LocalizedText {
     let majority = monmap_size as u64 / 2 + 1;
     phrase.with("count", count as u64).with("needed", majority).with("total", monmap_size as u64)
 }

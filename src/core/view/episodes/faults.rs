@@ -5,8 +5,8 @@ use std::mem::discriminant;
 use super::{MAX_LISTED_ITEMS, NameLookup, abbreviate, join_sentences, list_monitors};
 use crate::player::episodes::MonSet;
 use crate::player::episodes::fault::Fault;
-use crate::text::{Lang, Phrase, Said};
-use crate::view::action_text::{loss_words, range_words};
+use crate::text::{Lang, LocalizedText, Phrase};
+use crate::view::action_text::{format_latency_range, format_loss};
 
 /// Returns a sentence for each kind of fault.
 pub(in crate::view) fn describe_faults(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> String {
@@ -21,7 +21,7 @@ fn share_sentence(a: &Fault, b: &Fault) -> bool {
 }
 
 /// Describes one or more faults of the same kind.
-fn describe_group(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> Said {
+fn describe_group(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> LocalizedText {
     let mut mons = MonSet::EMPTY;
     let mut links = Vec::new();
     for fault in faults {
@@ -41,10 +41,10 @@ fn describe_group(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> Said
 }
 
 /// Returns the sentence for a group of faults, without values for `{mons}` and `{links}`.
-fn group_message(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> Said {
+fn group_message(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> LocalizedText {
     let full_name = |mon| Phrase::Mon.with("mon", name_of(mon));
     let between = |phrase: Phrase, from, to| phrase.with("from", full_name(from)).with("to", full_name(to));
-    let by_count = |one: Phrase, many| Said::from(if faults.len() == 1 { one } else { many });
+    let by_count = |one: Phrase, many| LocalizedText::from(if faults.len() == 1 { one } else { many });
 
     match faults[0] {
         Fault::Down(_) => by_count(Phrase::InForceDownOne, Phrase::InForceDown),
@@ -63,14 +63,14 @@ fn group_message(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> Said 
                 Some((from, to)) => between(Phrase::InForceLinkLoss, from, to),
                 None => Phrase::InForceLoss.into(),
             };
-            message.with("share", loss_words(share, lang))
+            message.with("share", format_loss(share, lang))
         }
         Fault::Latency { link, range } => {
             let message = match link {
                 Some((from, to)) => between(Phrase::InForceLinkLatency, from, to),
                 None => Phrase::InForceLatency.into(),
             };
-            message.with("range", range_words(range, lang))
+            message.with("range", format_latency_range(range, lang))
         }
         Fault::Clock(mon, offset) => {
             Phrase::InForceClock.with("mon", full_name(mon)).with("offset", lang.clock_offset(offset))

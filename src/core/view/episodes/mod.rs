@@ -18,7 +18,7 @@ use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::votes::VoteResult;
 use crate::player::episodes::{Episode, Episodes, MonSet};
 use crate::sim::EventId;
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 pub use conclusion::ConclusionText;
 pub(super) use faults::describe_faults;
 pub use votes::VoteRow;
@@ -172,14 +172,14 @@ impl Names<'_> {
         list_monitors(mons, &|mon| super::inspect::names::name(self.player, mon), self.lang)
     }
 
-    fn leader_caption(&self, leader: MonId, quorum_size: usize, monmap_size: usize) -> Said {
+    fn leader_caption(&self, leader: MonId, quorum_size: usize, monmap_size: usize) -> LocalizedText {
         let phrase = if monmap_size == 1 { Phrase::CaptionLeadingAlone } else { Phrase::CaptionLeading };
         phrase.with("mon", self.mon(leader)).with("count", quorum_size as u64).with("total", monmap_size as u64)
     }
 }
 
 /// Says how the monitors behave while `rule` is off.
-fn rule_effect(rule: ElectionRule) -> Said {
+fn rule_effect(rule: ElectionRule) -> LocalizedText {
     let effect = match rule {
         ElectionRule::Majority => Phrase::EffectMajority,
         ElectionRule::WaitForAll => Phrase::EffectWaitForAll,

@@ -5,7 +5,7 @@ use crate::player::Player;
 use crate::player::episodes::{Episode, Episodes, RECENT_EPISODES};
 use crate::scenario::Scripted;
 use crate::sim::Action;
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::inspect::names::Names;
 
 /// The maximum number of scheduled episodes in the row.
@@ -31,7 +31,7 @@ pub struct EpisodeChip {
 impl Episodes {
     pub fn row(&self, player: &Player, has_notes: bool, lang: Lang) -> Vec<EpisodeChip> {
         let names = Names { player, lang };
-        let chip = |at, kind, label: Said| EpisodeChip { at, kind, label: label.text(lang) };
+        let chip = |at, kind, label: LocalizedText| EpisodeChip { at, kind, label: label.text(lang) };
 
         let recent = self.begun(player).rev().take(RECENT_EPISODES + 1).rev();
         let mut chips: Vec<_> =
@@ -62,7 +62,7 @@ impl Episodes {
 }
 
 impl Names<'_> {
-    fn chip_label(&self, episode: &Episode<'_>) -> Said {
+    fn chip_label(&self, episode: &Episode<'_>) -> LocalizedText {
         let label = self.actions_label(episode.start, episode.actions, episode.is_periodic);
         let Some(conclusion) = episode.conclusion else { return label };
 
@@ -76,7 +76,7 @@ impl Names<'_> {
         }
     }
 
-    fn actions_label(&self, at: Time, actions: &[Scripted], is_periodic: bool) -> Said {
+    fn actions_label(&self, at: Time, actions: &[Scripted], is_periodic: bool) -> LocalizedText {
         let last_at = match actions.last() {
             Some(last) if !is_periodic => last.at,
             _ => at,

@@ -8,7 +8,7 @@ use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
 };
 use crate::player::episodes::votes::{Advantage, Round, VoteResult};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 use crate::view::inspect::names::Names;
 
 /// How long after a proposal a step can still describe the wait as beginning.
@@ -37,7 +37,7 @@ impl Recap {
 
 impl Names<'_> {
     /// Returns the step's own sentence, followed by its rule, the remarks and the reasons for missing votes.
-    pub(super) fn step_sentences(&self, step: &Step, votes: &[VoteRow], recap: &mut Recap) -> Said {
+    pub(super) fn step_sentences(&self, step: &Step, votes: &[VoteRow], recap: &mut Recap) -> LocalizedText {
         let phrase = list_phrase(step, recap);
         recap.proposer = if matches!(step.kind, StepKind::DelayedProposal { .. }) { step.peer } else { None };
         let sentence = self.fill_step(phrase, step);
@@ -80,12 +80,12 @@ impl Names<'_> {
         Phrase::DetailInFailedRound.with("epoch", u64::from(round.epoch)).with("reasons", reasons).text(self.lang)
     }
 
-    pub(super) fn step_caption(&self, step: &Step) -> Said {
+    pub(super) fn step_caption(&self, step: &Step) -> LocalizedText {
         let (_, caption) = phrases(step);
         self.fill_step(caption, step)
     }
 
-    pub(super) fn brief_step_caption(&self, step: &Step) -> Said {
+    pub(super) fn brief_step_caption(&self, step: &Step) -> LocalizedText {
         let (_, caption) = phrases(step);
         let phrase = match caption {
             Phrase::CaptionTimedOut => Phrase::BriefTimedOut,
@@ -96,7 +96,7 @@ impl Names<'_> {
         self.fill_step(phrase, step)
     }
 
-    fn fill_step(&self, phrase: Phrase, step: &Step) -> Said {
+    fn fill_step(&self, phrase: Phrase, step: &Step) -> LocalizedText {
         let message = self
             .with_values_of_kind(phrase, step)
             .with("mon", self.mon(step.mon))
@@ -114,7 +114,7 @@ impl Names<'_> {
     }
 
     /// Binds the values that are specific to the kind of step.
-    fn with_values_of_kind(&self, phrase: Phrase, step: &Step) -> Said {
+    fn with_values_of_kind(&self, phrase: Phrase, step: &Step) -> LocalizedText {
         let lang = self.lang;
         match step.kind {
             StepKind::NoEffect(index) => {
@@ -171,7 +171,7 @@ impl Names<'_> {
         if mons.is_empty() { self.lang.owned(Phrase::EpisodeSomePeon) } else { self.mons(mons) }
     }
 
-    fn remark(&self, remark: Remark) -> Said {
+    fn remark(&self, remark: Remark) -> LocalizedText {
         match remark {
             Remark::Likewise(mons) => Phrase::DetailLikewise.with("mons", self.mons(mons)),
             Remark::SlowerRival(other, voters) => {
@@ -221,7 +221,7 @@ impl Names<'_> {
         }
     }
 
-    fn peer_status(&self, status: PeerStatus) -> Said {
+    fn peer_status(&self, status: PeerStatus) -> LocalizedText {
         match status {
             PeerStatus::Unreachable(obstruction) => {
                 Phrase::DetailUnreachable.with("reason", obstruction_phrase(obstruction))
@@ -322,7 +322,7 @@ fn waiting_phrases(step: &Step, is_round_new: bool) -> (Phrase, Phrase) {
         return both(Phrase::ReactionAwaitingTimer);
     }
 
-    // The phrases with `Still` say which round they mean, for a reader who has not just seen it begin.
+    // The phrases with `ImageOptions` say which round they mean, for a reader who has not just seen it begin.
     let must_name_round = is_round_new || round.is_some_and(|round| step.at.since(round.start) > MAX_NEW_ROUND_AGE);
     let has_enough_votes = round.is_some_and(|round| round.voters().len() >= round.needed);
     if !has_enough_votes {
@@ -338,13 +338,13 @@ fn waiting_phrases(step: &Step, is_round_new: bool) -> (Phrase, Phrase) {
 }
 
 /// Returns the election rule behind a step's sentence, or what happens because that rule is off.
-fn rule_behind(sentence: Phrase, step: &Step, rules_off: RulesOff) -> Option<Said> {
+fn rule_behind(sentence: Phrase, step: &Step, rules_off: RulesOff) -> Option<LocalizedText> {
     let if_off = |rule| rules_off.contains(rule).then(|| rule_effect(rule));
     let is_victory_near =
         step.remarks.iter().any(|remark| matches!(remark, Remark::Peer(_, PeerStatus::VictoryInFlight)));
 
     match (sentence, step.kind) {
-        (Phrase::ReactionAcked, StepKind::Acked { strategy, .. }) => Some(Said::from(match strategy {
+        (Phrase::ReactionAcked, StepKind::Acked { strategy, .. }) => Some(LocalizedText::from(match strategy {
             Strategy::Classic => Phrase::ReactionAckedByRank,
             Strategy::Disallow => Phrase::ReactionAckedByAllowedRank,
             Strategy::Connectivity => Phrase::ReactionAckedByScore,

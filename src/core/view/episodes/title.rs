@@ -7,7 +7,7 @@ use crate::player::episodes::{Episode, Episodes};
 use crate::scenario::Scripted;
 use crate::sim::Action;
 use crate::text::{Lang, Phrase};
-use crate::view::action_text::{Telling, action};
+use crate::view::action_text::{ActionForm, describe_action};
 use crate::view::inspect::names::{Names, name};
 
 /// The number of folded repetitions that are searched for distinct actions.
@@ -35,7 +35,7 @@ impl Names<'_> {
     }
 
     fn title_clause(&self, entry: &Scripted, episode_start: Time) -> String {
-        let clause = self.did(entry);
+        let clause = self.describe_scripted(entry);
         if entry.at.since(episode_start) < MIN_STATED_DELAY {
             return clause;
         }
@@ -59,7 +59,7 @@ impl Names<'_> {
     }
 
     pub(super) fn command(&self, command: &Action) -> String {
-        action(command, &|mon| name(self.player, *mon), Telling::Command, self.lang)
+        describe_action(command, &|mon| name(self.player, *mon), ActionForm::Command, self.lang)
     }
 
     /// Joins actions with semicolons, because each can contain a list of monitors.

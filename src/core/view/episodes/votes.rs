@@ -7,7 +7,7 @@ use crate::player::Player;
 use crate::player::episodes::MonSet;
 use crate::player::episodes::votes::{Advantage, Obstruction, Round, VoteResult};
 use crate::sim::EventId;
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::inspect::names::{Names, name};
 
 /// The monitors whose votes had the same result.
@@ -65,7 +65,7 @@ impl Names<'_> {
                 sentences.push(row.sentence.clone());
             }
             if let Some(rule) = rule_behind(row.result, round) {
-                sentences.extend(recap.state_once(None, self.lang.say(rule)));
+                sentences.extend(recap.state_once(None, self.lang.text(rule)));
             }
         }
         join_sentences(&sentences)
@@ -91,9 +91,9 @@ impl Names<'_> {
         }
     }
 
-    fn vote_predicate(&self, result: VoteResult, count: usize) -> Said {
+    fn vote_predicate(&self, result: VoteResult, count: usize) -> LocalizedText {
         let by_count = |one, many| if count == 1 { one } else { many };
-        Said::from(match result {
+        LocalizedText::from(match result {
             VoteResult::Counted => Phrase::VoteCounted,
             VoteResult::Down => by_count(Phrase::VoteDownOne, Phrase::VoteDown),
             VoteResult::Paused => by_count(Phrase::VotePausedOne, Phrase::VotePaused),
@@ -122,7 +122,7 @@ impl Names<'_> {
         })
     }
 
-    pub(super) fn with_other(&self, phrase: Phrase, other: MonId) -> Said {
+    pub(super) fn with_other(&self, phrase: Phrase, other: MonId) -> LocalizedText {
         phrase.with("other", self.mon(other))
     }
 }

@@ -51,10 +51,10 @@ impl Command {
 
 /// One line of a command's output.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Printed {
+pub struct OutputLine {
     pub text: String,
     /// Whether the line is highlighted because it concerns the election.
-    pub strong: bool,
+    pub is_highlighted: bool,
 }
 
 const DEFAULT_FSID: &str = "6d6f6e73-636f-7065-8000-000000000001";
@@ -62,14 +62,14 @@ const DEFAULT_FSID: &str = "6d6f6e73-636f-7065-8000-000000000001";
 const HIGHLIGHTED_KEYS: [&str; 4] = ["state", "election_epoch", "quorum_leader_name", "rank"];
 
 /// Returns the command's output, or `None` if the monitor is down.
-pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printed>> {
+pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<OutputLine>> {
     let monitor = player.world().monitor(mon);
     if monitor.state == State::Down {
         return None;
     }
     if command.needs_quorum() && !monitor.state.in_quorum() {
         let text = "[errno 110] RADOS timed out (error connecting to the cluster)".to_owned();
-        return Some(vec![Printed { text, strong: false }]);
+        return Some(vec![OutputLine { text, is_highlighted: false }]);
     }
 
     let release = match monitor.edition {
@@ -85,7 +85,7 @@ pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printe
     print_json(&response)
 }
 
-fn print_json(response: &Value) -> Option<Vec<Printed>> {
+fn print_json(response: &Value) -> Option<Vec<OutputLine>> {
     let mut json_bytes = Vec::new();
     let formatter = PrettyFormatter::with_indent(b"    ");
     response.serialize(&mut Serializer::with_formatter(&mut json_bytes, formatter)).ok()?;
@@ -93,7 +93,7 @@ fn print_json(response: &Value) -> Option<Vec<Printed>> {
     let to_output_line = |line: &str| {
         let top_level_entry = line.strip_prefix("    \"");
         let key = top_level_entry.and_then(|member| member.split('"').next());
-        Printed { text: line.to_owned(), strong: key.is_some_and(|key| HIGHLIGHTED_KEYS.contains(&key)) }
+        OutputLine { text: line.to_owned(), is_highlighted: key.is_some_and(|key| HIGHLIGHTED_KEYS.contains(&key)) }
     };
     Some(String::from_utf8(json_bytes).ok()?.lines().map(to_output_line).collect())
 }
@@ -242,15 +242,15 @@ impl<'a> StatusPrinter<'a> {
         status
     }
 
-    fn health_detail(&self) -> Vec<Printed> {
+    fn health_detail(&self) -> Vec<OutputLine> {
         let checks: Vec<HealthCheck> =
             [self.clock_skew_check(), self.mon_down_check(), self.netsplit_check()].into_iter().flatten().collect();
         let summaries: Vec<&str> = checks.iter().map(|check| check.summary.as_str()).collect();
         let status =
             if checks.is_empty() { "HEALTH_OK".into() } else { ["HEALTH_WARN ", &summaries.join("; ")].concat() };
 
-        let plain_line = |text: String| Printed { text, strong: false };
-        let mut lines = vec![Printed { text: status, strong: true }];
+        let plain_line = |text: String| OutputLine { text, is_highlighted: false };
+        let mut lines = vec![OutputLine { text: status, is_highlighted: true }];
         for HealthCheck { code, summary, details } in checks {
             let heading = if self.release < Release::OCTOPUS {
                 format!("{code} {summary}")
@@ -481,7 +481,7 @@ impl<'a> StatusPrinter<'a> {
         let removed_ranks: Vec<String> = rules.removed.iter().map(|rank| rank.0.to_string()).collect();
         [
             Field::new("election_strategy", rules.strategy as u64),
-            Field::new(disallowed_key, self.sorted_names(rules.barred()).join(",")),
+            Field::new(disallowed_key, self.sorted_names(rules.disallowed_and_tiebreaker()).join(",")),
             Field::new("stretch_mode", rules.tiebreaker.is_some()),
             Field::new("tiebreaker_mon", tiebreaker.unwrap_or_default()),
             Field::new(removed_key, removed_ranks.join(",")),

@@ -4,44 +4,44 @@ use super::names::{Names, name};
 use crate::mon::elector::AnyElector;
 use crate::mon::paxos::Phase;
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
-use crate::text::{Lang, Phrase, Said, decimal};
+use crate::text::{Lang, LocalizedText, Phrase, decimal};
 use crate::view::wording::{Line, Role, hundredths, thousandths};
 
 /// Where a monitor keeps a piece of its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Home {
+pub(crate) enum Storage {
     Disk,
     Memory,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Field {
-    pub(crate) home: Home,
+    pub(crate) storage: Storage,
     pub(crate) name: &'static str,
     pub(crate) value: String,
     /// If the value is a rank, the name of the monitor that has it.
-    pub(crate) who: String,
+    pub(crate) monitor_name: String,
     pub(crate) note: String,
 }
 
 impl Field {
     /// Formats the value with its monitor, as in `3 (mon.d)`. An unset rank is only `none`, as in the pseudocode.
     pub(crate) fn text(&self) -> String {
-        if self.who.is_empty() {
+        if self.monitor_name.is_empty() {
             self.value.clone()
         } else if self.value == "-1" {
-            self.who.clone()
+            self.monitor_name.clone()
         } else {
-            [&self.value, " (", &self.who, ")"].concat()
+            [&self.value, " (", &self.monitor_name, ")"].concat()
         }
     }
 }
 
 /// A description of how one field or timer changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Story {
+pub struct FieldChange {
     pub name: &'static str,
-    pub words: Line,
+    pub text: Line,
 }
 
 /// A field with its value before translation, by which changes are detected.
@@ -54,7 +54,8 @@ pub(super) struct TrackedField {
 impl TrackedField {
     /// Returns the same field in `previous_fields`, if it had a different value.
     pub(super) fn changed_from<'a>(&self, previous_fields: &'a [Self]) -> Option<&'a Field> {
-        let is_same_field = |other: &&Self| other.field.home == self.field.home && other.field.name == self.field.name;
+        let is_same_field =
+            |other: &&Self| other.field.storage == self.field.storage && other.field.name == self.field.name;
         let previous = previous_fields.iter().find(is_same_field)?;
         (previous.value != self.value).then_some(&previous.field)
     }
@@ -64,7 +65,7 @@ impl TrackedField {
 enum Value {
     /// Numbers and names, which are the same in every language.
     Literal(String),
-    Message(Said),
+    Message(LocalizedText),
     State(State),
     Clock(ClockOffset),
 }
@@ -94,7 +95,7 @@ pub(super) fn tracked_fields(names: Names<'_>, monitor: &Monitor) -> Vec<Tracked
 }
 
 /// Describes the fields and timers that differ between two states of a monitor. `at` is the time of the later state.
-pub(crate) fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) -> Vec<Story> {
+pub(crate) fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) -> Vec<FieldChange> {
     let lang = names.lang;
     let old_fields = tracked_fields(names, before);
     let has_epoch_changed = before.elector.epoch() != after.elector.epoch();
@@ -105,15 +106,15 @@ pub(crate) fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: T
         let Some(old_field) = tracked.changed_from(&old_fields) else { continue };
         let new_field = &tracked.field;
         // Skip the stored epoch if the in-memory epoch also changed, because that field's line reports both.
-        if old_field.home == Home::Disk && old_field.name == STORED_EPOCH_FIELD && has_epoch_changed {
+        if old_field.storage == Storage::Disk && old_field.name == STORED_EPOCH_FIELD && has_epoch_changed {
             continue;
         }
 
         let mut line = format_change(lang, old_field, new_field);
-        if old_field.home == Home::Memory && old_field.name == EPOCH_FIELD && is_epoch_stored {
-            line.push(Role::Plain, lang.say(Phrase::WhyAlsoOnDisk));
+        if old_field.storage == Storage::Memory && old_field.name == EPOCH_FIELD && is_epoch_stored {
+            line.push(Role::Plain, lang.text(Phrase::WhyAlsoOnDisk));
         }
-        changes.push(Story { name: new_field.name, words: line });
+        changes.push(FieldChange { name: new_field.name, text: line });
     }
 
     for timer in Timer::ALL {
@@ -127,7 +128,7 @@ fn format_change(lang: Lang, old_field: &Field, new_field: &Field) -> Line {
     Phrase::WhyChange.with("before", old_field.text()).with("after", new_field.text()).line(lang)
 }
 
-fn describe_timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: Time) -> Option<Story> {
+fn describe_timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: Time) -> Option<FieldChange> {
     let (old_timer, new_timer) = (before.armed(timer), after.armed(timer));
     if old_timer == new_timer {
         return None;
@@ -144,9 +145,9 @@ fn describe_timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Mon
         Some(armed) => format_seconds(armed.at.since(at)),
     };
 
-    Some(Story {
+    Some(FieldChange {
         name: timer_name(timer),
-        words: Phrase::WhyChange.with("before", &old_text).with("after", &new_text).line(lang),
+        text: Phrase::WhyChange.with("before", &old_text).with("after", &new_text).line(lang),
     })
 }
 
@@ -175,9 +176,9 @@ struct FieldWriter<'a> {
 }
 
 impl FieldWriter<'_> {
-    fn push(&mut self, storage: Home, name: &'static str, value: Value) -> &mut Field {
+    fn push(&mut self, storage: Storage, name: &'static str, value: Value) -> &mut Field {
         let text = value.text(self.names.lang);
-        let field = Field { home: storage, name, value: text, who: String::new(), note: String::new() };
+        let field = Field { storage, name, value: text, monitor_name: String::new(), note: String::new() };
 
         let index = self.fields.len();
         self.fields.push(TrackedField { field, value });
@@ -185,14 +186,14 @@ impl FieldWriter<'_> {
     }
 
     fn push_disk(&mut self, name: &'static str, value: impl Into<u64>) -> &mut Field {
-        self.push(Home::Disk, name, Value::Literal(decimal(value.into())))
+        self.push(Storage::Disk, name, Value::Literal(decimal(value.into())))
     }
 
     fn push_memory(&mut self, name: &'static str, value: String) -> &mut Field {
-        self.push(Home::Memory, name, Value::Literal(value))
+        self.push(Storage::Memory, name, Value::Literal(value))
     }
 
-    fn push_flag(&mut self, storage: Home, name: &'static str, value: bool) {
+    fn push_flag(&mut self, storage: Storage, name: &'static str, value: bool) {
         let value = if value { "true" } else { "false" };
         self.push(storage, name, Value::Literal(value.to_owned()));
     }
@@ -212,7 +213,7 @@ impl FieldWriter<'_> {
         };
 
         let field = self.push_memory(name, value);
-        field.who = mon_name.unwrap_or_default();
+        field.monitor_name = mon_name.unwrap_or_default();
         field
     }
 
@@ -228,11 +229,11 @@ impl FieldWriter<'_> {
             _ => Phrase::FieldEven,
         };
         self.push_disk(STORED_EPOCH_FIELD, store.election_epoch).note = self.translate(parity);
-        self.push_flag(Home::Disk, "joined", store.joined);
+        self.push_flag(Storage::Disk, "joined", store.joined);
 
         let map = store.latest_map();
         let summary = Phrase::FieldMap.with("epoch", u64::from(map.epoch)).with("n", map.len() as u64);
-        self.push(Home::Disk, "monmap", Value::Message(summary));
+        self.push(Storage::Disk, "monmap", Value::Message(summary));
 
         let paxos = &store.paxos;
         self.push_disk("first_committed", paxos.first_committed);
@@ -252,12 +253,12 @@ impl FieldWriter<'_> {
 
     fn write_elector(&mut self) {
         let monitor = self.monitor;
-        self.push(Home::Memory, "state", Value::State(monitor.state));
+        self.push(Storage::Memory, "state", Value::State(monitor.state));
 
         let elector = &monitor.elector;
         self.push_memory(EPOCH_FIELD, decimal(elector.epoch().into()));
-        self.push_flag(Home::Memory, "participating", elector.participating());
-        self.push_flag(Home::Memory, "electing_me", elector.electing_me());
+        self.push_flag(Storage::Memory, "participating", elector.participating());
+        self.push_flag(Storage::Memory, "electing_me", elector.electing_me());
         self.push_ranks("acked_me", elector.voters());
         self.push_rank("leader_acked", elector.leader_acked());
 
@@ -287,7 +288,7 @@ impl FieldWriter<'_> {
         self.push_memory("extra_probe_peers", wrap_in_braces(&extra_peers.join(" ")));
 
         self.push_memory("monmap epoch", decimal(monitor.monmap.epoch.into()));
-        self.push_flag(Home::Memory, "has_ever_joined", monitor.has_ever_joined);
+        self.push_flag(Storage::Memory, "has_ever_joined", monitor.has_ever_joined);
         if let Some(sync) = &monitor.syncing {
             let provider = world.owner(sync.provider).map(|mon| self.names.mon(mon));
             self.push_memory("sync_provider", provider.unwrap_or_default());
@@ -315,10 +316,10 @@ impl FieldWriter<'_> {
         };
         let is_expired = self.monitor.lease_state(self.names.player.now()) == Some(LeaseState::Expired);
         let note = if is_expired { self.translate(Phrase::FieldLeaseExpired) } else { String::new() };
-        self.push(Home::Memory, "lease_expire", Value::Message(lease)).note = note;
+        self.push(Storage::Memory, "lease_expire", Value::Message(lease)).note = note;
 
         if self.monitor.clock != ClockOffset::ZERO {
-            self.push(Home::Memory, "clock", Value::Clock(self.monitor.clock));
+            self.push(Storage::Memory, "clock", Value::Clock(self.monitor.clock));
         }
     }
 }

@@ -11,24 +11,24 @@ use crate::view::wording::Line;
 
 /// The details shown for a selected message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Told {
+pub struct MessageDetails {
     pub(crate) icon: Glyph,
     /// The message's description: `propose 9 from mon.c to mon.d`.
-    pub what: Line,
+    pub description: Line,
     /// When the message will arrive and what it will cause, or why it is delayed. The future is known because the
     /// simulation is deterministic.
-    pub lands: String,
+    pub arrival: String,
     pub branches: String,
 }
 
 /// A row in the list of messages in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Coming {
+pub struct InFlightRow {
     /// The ID of the send event, which identifies the message.
     pub id: u32,
     pub icon: Glyph,
     /// The message's short description: `propose 9 c → d`.
-    pub words: Line,
+    pub text: Line,
     pub due: String,
 }
 
@@ -40,7 +40,7 @@ pub fn find(player: &Player, id: u32) -> Option<&Flight> {
 }
 
 /// Describes the in-flight message sent by event `id`.
-pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
+pub fn details(player: &Player, id: u32, lang: Lang) -> Option<MessageDetails> {
     let flight = find(player, id)?;
     let label = message_label(flight, lang);
     let description = Phrase::FlightWhat
@@ -49,11 +49,11 @@ pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
         .with("peer", super::names::name(player, flight.to))
         .line(lang);
     let (arrival, branches) = describe_arrival(player, flight, lang);
-    Some(Told { icon: glyph::of(flight.message.body.kind()), what: description, lands: arrival, branches })
+    Some(MessageDetails { icon: glyph::of(flight.message.body.kind()), description, arrival, branches })
 }
 
 /// Returns up to `limit` in-flight messages in order of arrival, with held messages last, and the number omitted.
-pub fn coming(player: &Player, limit: usize, lang: Lang) -> (Vec<Coming>, usize) {
+pub fn in_flight_rows(player: &Player, limit: usize, lang: Lang) -> (Vec<InFlightRow>, usize) {
     let mut flights: Vec<&Flight> = player.world().wire().flights().collect();
     // The second sort is stable, so messages that arrive together stay in the order in which they were sent.
     flights.sort_by_cached_key(|flight| u64::from(flight.sent_by.get()));
@@ -68,12 +68,12 @@ pub fn coming(player: &Player, limit: usize, lang: Lang) -> (Vec<Coming>, usize)
     (rows, omitted_count)
 }
 
-fn flight_row(player: &Player, flight: &Flight, lang: Lang) -> Coming {
+fn flight_row(player: &Player, flight: &Flight, lang: Lang) -> InFlightRow {
     let label = message_label(flight, lang);
-    Coming {
+    InFlightRow {
         id: flight.sent_by.get(),
         icon: glyph::of(flight.message.body.kind()),
-        words: Phrase::FlightShort
+        text: Phrase::FlightShort
             .with("message", &label)
             .with("from", log::short_name(player, flight.message.from))
             .with("to", log::short_name(player, flight.to))
@@ -120,7 +120,7 @@ fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, St
         return describe_waiting(Phrase::FlightArrived);
     }
 
-    let future_events = player.foresee(arrives_at);
+    let future_events = player.upcoming_events(arrives_at);
     let is_delivery_or_loss = |event: &&Event| {
         let is_final = matches!(event.kind, EventKind::Deliver | EventKind::Drop);
         is_final && event.cause == Some(flight.sent_by)

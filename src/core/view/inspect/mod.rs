@@ -15,7 +15,7 @@ use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, State, Strategy, Time, T
 use crate::player::Player;
 use crate::sim::{Event, EventId, EventKind, Flight};
 use crate::text::{Lang, Phrase, decimal};
-use fields::{Home, TrackedField, timer_name};
+use fields::{Storage, TrackedField, timer_name};
 use flight::shown_epoch;
 use names::Names;
 
@@ -35,27 +35,27 @@ pub struct Inspect {
     pub state: State,
     pub about: Line,
     pub beliefs: Vec<Belief>,
-    pub disk: Vec<Known>,
-    pub memory: Vec<Known>,
+    pub disk: Vec<FieldRow>,
+    pub memory: Vec<FieldRow>,
     pub timers: Vec<Countdown>,
     /// The messages in flight: incoming ones in order of arrival, then outgoing ones.
-    pub wire: Vec<Coming>,
-    pub wire_count: String,
+    pub messages: Vec<MessageRow>,
+    pub message_count: String,
     pub scores: Option<Scores>,
 }
 
 /// A row that compares the monitor's view of a value, such as the leader, with the actual value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Belief {
-    pub what: &'static str,
-    pub believes: String,
+    pub label: &'static str,
+    pub believed: String,
     /// The actual value, emphasized if it differs from the monitor's belief.
-    pub truth: Line,
+    pub actual: Line,
 }
 
 /// A row that shows one field of the monitor's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Known {
+pub struct FieldRow {
     pub name: &'static str,
     pub value: String,
     /// An explanation of the value, or the previous value if it has changed.
@@ -68,15 +68,15 @@ pub struct Known {
 pub struct Countdown {
     pub name: &'static str,
     /// The remaining fraction in thousandths, or `None` if the timer is not armed.
-    pub left: Option<u16>,
-    pub words: String,
+    pub remaining: Option<u16>,
+    pub text: String,
 }
 
 /// A row for a message in flight to or from the monitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Coming {
+pub struct MessageRow {
     pub icon: Glyph,
-    pub words: String,
+    pub text: String,
     pub branch: Option<Branch>,
     pub due: String,
 }
@@ -102,17 +102,17 @@ pub struct Cell {
 
 /// A snapshot of a monitor's fields before its latest event, used to show what the event changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Before {
+pub struct FieldSnapshot {
     at: Time,
     fields: Vec<TrackedField>,
 }
 
-impl Before {
+impl FieldSnapshot {
     /// Captures the monitor's fields as they were before it handled event `id`. This replays part of the run, so cache
     /// the result.
     pub fn of(player: &Player, id: EventId, lang: Lang) -> Option<Self> {
         let at = player.known_event(id)?.at;
-        let transition = player.look(id)?;
+        let transition = player.replay_event(id)?;
         let fields = fields::tracked_fields(Names { player, lang }, &transition.before);
         Some(Self { at, fields })
     }
@@ -125,10 +125,10 @@ pub fn latest(player: &Player, mon: MonId) -> Option<EventId> {
 }
 
 /// Inspects a monitor at the player's current time. Fields that differ from `snapshot` are marked as changed.
-pub fn inspect(player: &Player, mon: MonId, snapshot: Option<&Before>, lang: Lang) -> Inspect {
+pub fn inspect(player: &Player, mon: MonId, snapshot: Option<&FieldSnapshot>, lang: Lang) -> Inspect {
     let inspector = Inspector { names: Names { player, lang }, monitor: player.world().monitor(mon), snapshot, lang };
     let fields = inspector.field_rows();
-    let fields_in = |storage: Home| {
+    let fields_in = |storage: Storage| {
         let matching_fields = fields.iter().filter(|(field_home, _)| *field_home == storage);
         matching_fields.map(|(_, row)| row.clone()).collect()
     };
@@ -140,11 +140,11 @@ pub fn inspect(player: &Player, mon: MonId, snapshot: Option<&Before>, lang: Lan
         state: inspector.monitor.state,
         about: inspector.summary(),
         beliefs: inspector.beliefs(),
-        disk: fields_in(Home::Disk),
-        memory: fields_in(Home::Memory),
+        disk: fields_in(Storage::Disk),
+        memory: fields_in(Storage::Memory),
         timers: inspector.timer_countdowns(),
-        wire: message_rows,
-        wire_count: message_count_label,
+        messages: message_rows,
+        message_count: message_count_label,
         scores: inspector.scores(),
     }
 }
@@ -152,7 +152,7 @@ pub fn inspect(player: &Player, mon: MonId, snapshot: Option<&Before>, lang: Lan
 struct Inspector<'a> {
     names: Names<'a>,
     monitor: &'a Monitor,
-    snapshot: Option<&'a Before>,
+    snapshot: Option<&'a FieldSnapshot>,
     lang: Lang,
 }
 
@@ -171,14 +171,14 @@ impl Inspector<'_> {
 
     fn rank_label(&self) -> String {
         // A stopped daemon has no rank of its own, so look it up in the newest monmap.
-        let rank = if self.is_up() { self.monitor.rank } else { self.player().world().seat_of(self.monitor.id) };
+        let rank = if self.is_up() { self.monitor.rank } else { self.player().world().monmap_rank(self.monitor.id) };
         rank.map_or_else(String::new, |rank| decimal(rank.0.into()))
     }
 
     fn summary(&self) -> Line {
         let spec = self.player().scenario().monitors.get(self.monitor.id.index());
         let state = if self.monitor.elector.electing_me() && self.monitor.state == State::Electing {
-            self.lang.say(Phrase::StateCandidate)
+            self.lang.text(Phrase::StateCandidate)
         } else {
             self.lang.state(self.monitor.state)
         };
@@ -213,7 +213,7 @@ impl Inspector<'_> {
         let role = if is_correct { Role::Plain } else { Role::Strong };
         line.push(role, actual_value);
         line.push(Role::Dim, suffix);
-        Belief { what: self.lang.say(label), believes: believed_value, truth: line }
+        Belief { label: self.lang.text(label), believed: believed_value, actual: line }
     }
 
     fn leader_belief(&self) -> Belief {
@@ -315,7 +315,7 @@ impl Inspector<'_> {
         names
     }
 
-    fn field_rows(&self) -> Vec<(Home, Known)> {
+    fn field_rows(&self) -> Vec<(Storage, FieldRow)> {
         let current_fields = fields::tracked_fields(self.names, self.monitor);
         let elapsed_text = self.snapshot.map(|before| self.lang.span_fine(self.now().since(before.at)));
         let elapsed_text = elapsed_text.unwrap_or_default();
@@ -327,10 +327,10 @@ impl Inspector<'_> {
                 Some(previous) => {
                     Phrase::InspectWas.with("was", &previous.value).with("ago", &elapsed_text).text(self.lang)
                 }
-                None if field.note.is_empty() => field.who,
+                None if field.note.is_empty() => field.monitor_name,
                 None => field.note,
             };
-            (field.home, Known { name: field.name, value: field.value, note, changed: previous.is_some() })
+            (field.storage, FieldRow { name: field.name, value: field.value, note, changed: previous.is_some() })
         };
         current_fields.into_iter().map(to_row).collect()
     }
@@ -346,27 +346,27 @@ impl Inspector<'_> {
     fn countdown(&self, timer: Timer) -> Countdown {
         let name = timer_name(timer);
         let Some(armed) = self.monitor.armed(timer) else {
-            return Countdown { name, left: None, words: self.lang.owned(Phrase::InspectOff) };
+            return Countdown { name, remaining: None, text: self.lang.owned(Phrase::InspectOff) };
         };
 
         let remaining_us = armed.at.since(self.now()).as_micros();
         let permille_left = (remaining_us * 1_000 / armed.length.as_micros().max(1)).min(1_000);
-        let words = Phrase::InspectLeft
+        let text = Phrase::InspectLeft
             .with("left", hundredths(remaining_us))
             .with("length", self.lang.span_whole(armed.length))
             .text(self.lang);
-        Countdown { name, left: Some(permille_left as u16), words }
+        Countdown { name, remaining: Some(permille_left as u16), text }
     }
 
     /// Returns the rows for the messages to and from the monitor, and a label that counts them.
-    fn in_flight_messages(&self) -> (Vec<Coming>, String) {
+    fn in_flight_messages(&self) -> (Vec<MessageRow>, String) {
         let mon = self.monitor.id;
         let all_flights = self.player().world().wire().flights();
         let mut flights: Vec<_> = all_flights.filter(|flight| flight.to == mon || flight.message.from == mon).collect();
         flights.sort_by_cached_key(|flight| flight_sort_key(flight, mon));
 
         let future_events = match flights.iter().filter_map(|flight| flight.due).max() {
-            Some(last_arrival_time) => self.player().foresee(last_arrival_time),
+            Some(last_arrival_time) => self.player().upcoming_events(last_arrival_time),
             None => Vec::new(),
         };
         let rows = flights.iter().map(|flight| self.flight_row(flight, &future_events)).collect();
@@ -380,7 +380,7 @@ impl Inspector<'_> {
         (rows, count_label)
     }
 
-    fn flight_row(&self, flight: &Flight, future_events: &[Event]) -> Coming {
+    fn flight_row(&self, flight: &Flight, future_events: &[Event]) -> MessageRow {
         let kind = flight.message.body.kind();
         let is_outgoing = flight.to != self.monitor.id;
         let (phrase, peer) =
@@ -402,10 +402,10 @@ impl Inspector<'_> {
             None => self.lang.owned(Phrase::InspectHeld),
         };
 
-        Coming {
+        MessageRow {
             icon: glyph::of(kind),
             // An empty epoch leaves two spaces.
-            words: text.replace("  ", " "),
+            text: text.replace("  ", " "),
             branch: delivery.and_then(Event::branch),
             due: arrival_text,
         }
@@ -459,7 +459,7 @@ pub fn first(player: &Player) -> MonId {
     }
 
     let sort_key = |monitor: &&Monitor| {
-        let rank = world.seat_of(monitor.id).map_or(u8::MAX, |rank| rank.0);
+        let rank = world.monmap_rank(monitor.id).map_or(u8::MAX, |rank| rank.0);
         (monitor.state == State::Down, rank)
     };
     world.monitors().iter().min_by_key(sort_key).map_or(MonId(0), |monitor| monitor.id)

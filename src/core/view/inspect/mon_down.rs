@@ -33,7 +33,7 @@ pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent_mon: 
 
 /// Returns the time at which the script last added `mon` to the monmap, or `None` if it never did.
 pub(in crate::view) fn time_added(player: &Player, mon: MonId) -> Option<Time> {
-    let mut is_member = player.scenario().monitors.get(mon.index())?.seat;
+    let mut is_member = player.scenario().monitors.get(mon.index())?.is_member;
     let mut added_at = None;
     for entry in &player.script()[..player.applied_action_count()] {
         let is_join_action = match &entry.action {

@@ -6,7 +6,7 @@ use crate::player::Player;
 use crate::scenario::{By, Scripted};
 use crate::sim::{Action, Event};
 use crate::text::{Lang, Phrase};
-use crate::view::action_text::{Telling, action};
+use crate::view::action_text::{ActionForm, describe_action};
 
 /// Returns a monitor's name without the `mon.` prefix, or `?` if the scenario has no such monitor.
 pub(crate) fn name(player: &Player, mon: MonId) -> &str {
@@ -45,7 +45,7 @@ impl Names<'_> {
         let scenario = self.player.scenario();
         if scenario.is_new() || self.player.script().iter().any(can_change_ranks) {
             // Looking up the winner's monmap replays part of the run, so do it only if ranks can have changed.
-            let winner_snapshot = victory.cause.and_then(|cause| self.player.look(cause));
+            let winner_snapshot = victory.cause.and_then(|cause| self.player.replay_event(cause));
             return match winner_snapshot {
                 Some(winner_snapshot) => self.format_ranks(&winner_snapshot.after.monmap, victory.quorum),
                 None => self.join_short_names(victory.quorum.iter().map(|_| None)),
@@ -66,18 +66,18 @@ impl Names<'_> {
     }
 
     /// Describes the action behind an event as a clause: `you killed mon.a`.
-    pub(crate) fn deed(&self, event: &Event) -> String {
+    pub(crate) fn describe_action_event(&self, event: &Event) -> String {
         let script_entry = self.player.action(event);
-        script_entry.map_or_else(String::new, |script_entry| self.did(script_entry))
+        script_entry.map_or_else(String::new, |script_entry| self.describe_scripted(script_entry))
     }
 
     /// Describes a script entry in the past tense: `you killed mon.a`.
-    pub(crate) fn did(&self, script_entry: &Scripted) -> String {
-        let actor = self.lang.say(match script_entry.by {
+    pub(crate) fn describe_scripted(&self, script_entry: &Scripted) -> String {
+        let actor = self.lang.text(match script_entry.by {
             By::User => Phrase::WhoYou,
             By::Author => Phrase::WhoScript,
         });
         let name_of = |id: &MonId| name(self.player, *id);
-        action(&script_entry.action, &name_of, Telling::Past { who: actor }, self.lang)
+        describe_action(&script_entry.action, &name_of, ActionForm::Past { who: actor }, self.lang)
     }
 }

@@ -27,7 +27,7 @@ pub enum Kinds {
     /// Events that changed a monitor's election epoch.
     Epochs,
     /// Actions by the user or the script, and commands sent to monitors.
-    Deeds,
+    Actions,
 }
 
 impl Kinds {
@@ -42,7 +42,7 @@ impl Kinds {
         Self::Timers,
         Self::Dropped,
         Self::Epochs,
-        Self::Deeds,
+        Self::Actions,
     ];
 
     pub const fn phrase(self) -> Phrase {
@@ -56,7 +56,7 @@ impl Kinds {
             Self::Timers => Phrase::LogTimers,
             Self::Dropped => Phrase::LogThrownAway,
             Self::Epochs => Phrase::LogEpochs,
-            Self::Deeds => Phrase::LogDeeds,
+            Self::Actions => Phrase::LogDeeds,
         }
     }
 
@@ -80,7 +80,7 @@ impl Kinds {
             Self::Timers => event.kind == EventKind::Timer,
             Self::Dropped => is_dropped(event),
             Self::Epochs => event.kind.is_handled() && event.epoch != event.epoch_before,
-            Self::Deeds => matches!(event.kind, EventKind::User | EventKind::Command),
+            Self::Actions => matches!(event.kind, EventKind::User | EventKind::Command),
         }
     }
 }
@@ -98,7 +98,7 @@ pub struct Filter {
 
 impl Filter {
     /// Whether an event matches the filter.
-    pub(crate) fn passes(&self, event: &Event) -> bool {
+    pub(crate) fn matches(&self, event: &Event) -> bool {
         // Actions are shown regardless of the selected monitor.
         let matches_mon = |mon: MonId| event.mon == Some(mon) || event.kind == EventKind::User;
         self.kinds.includes(event)

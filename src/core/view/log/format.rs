@@ -6,7 +6,7 @@ use crate::player::Player;
 use crate::scenario::By;
 use crate::sim::{Event, EventId, EventKind, Loss, MonSpec, Property};
 use crate::text::{Lang, Phrase};
-use crate::view::action_text::{Telling, action};
+use crate::view::action_text::{ActionForm, describe_action};
 use crate::view::draw::glyph::{self, Glyph, Paint};
 use crate::view::inspect::names::{Names, name};
 use crate::view::wording::{Line, Role, thousandths};
@@ -21,11 +21,11 @@ pub struct LogLine {
     pub mon: Option<(String, Option<State>)>,
     pub icon: Option<Glyph>,
     /// The description of the event and its outcome.
-    pub words: Line,
+    pub text: Line,
     /// The IDs of the code branches that the monitor took, such as `PROPOSE-4 7a`.
     pub branches: String,
     /// Whether the event is an action by the user or the script.
-    pub by_hand: bool,
+    pub is_action: bool,
 }
 
 /// Formats an event as a line of the Log panel.
@@ -47,9 +47,9 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
         event: event.id,
         mon: event.mon.map(|mon| (short_name(player, mon), state_after(event))),
         icon: icon(event),
-        words: description,
+        text: description,
         branches: branches(event),
-        by_hand: event.kind == EventKind::User,
+        is_action: event.kind == EventKind::User,
     }
 }
 
@@ -207,7 +207,7 @@ impl EventFormatter<'_> {
         };
         let monitors = &self.player.scenario().monitors;
         let name_of = |id: &MonId| monitors.get(id.index()).map_or("?", |spec| spec.name.as_str());
-        let description = action(&script_entry.action, &name_of, Telling::Command, self.lang);
+        let description = describe_action(&script_entry.action, &name_of, ActionForm::Command, self.lang);
         let phrase = match script_entry.by {
             By::User => Phrase::LogYou,
             By::Author => Phrase::LogScript,
@@ -228,7 +228,7 @@ impl EventFormatter<'_> {
 
     fn describe_violation(&self) -> Line {
         let property = Property::ALL.get(self.event.index as usize);
-        let (id, explanation) = property.map_or(("?", ""), |property| (property.id(), self.lang.broken(*property)));
+        let (id, explanation) = property.map_or(("?", ""), |property| (property.id(), self.lang.violation(*property)));
         Phrase::LogViolation.with("what", id).with("why", explanation).line(self.lang)
     }
 
@@ -264,7 +264,7 @@ impl EventFormatter<'_> {
             return false;
         }
 
-        let Some(replay) = self.player.look(self.event.id) else { return false };
+        let Some(replay) = self.player.replay_event(self.event.id) else { return false };
         replay.steps.iter().any(|step| step.branch.cancels_election())
     }
 

@@ -6,7 +6,7 @@ mod placement;
 
 pub use placement::beside_link;
 
-use super::action_text::{loss_words, range_words};
+use super::action_text::{format_latency_range, format_loss};
 use super::draw::glyph::Glyph;
 use super::inspect::flight;
 use super::inspect::names::name;
@@ -15,8 +15,8 @@ use super::stage::scene_of_player::mon_scene;
 use super::wording::{Line, Role};
 use crate::mon::{ClockOffset, MonId, Monitor, Span, Strategy};
 use crate::player::Player;
-use crate::sim::{Action, Address, Deed, Flight, HealLink, How, Session, Share, Starts};
-use crate::text::{Lang, Phrase, Said};
+use crate::sim::{Action, Flight, HealLink, How, MessageOp, MessageRef, Session, Share, Starts};
+use crate::text::{Lang, LocalizedText, Phrase};
 
 const DELAY_PRESETS: [Span; 3] = [Span::from_ms(100), Span::from_secs(1), Span::from_secs(10)];
 
@@ -59,17 +59,17 @@ pub struct Group {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
-    pub words: String,
-    pub does: Does,
+    pub label: String,
+    pub effect: ItemEffect,
     /// Whether this item is the current value of its radio group.
-    pub in_force: bool,
+    pub is_checked: bool,
     /// The reason why the item is disabled, or `None` if it is enabled.
-    pub refused: Option<Said>,
+    pub refused: Option<LocalizedText>,
 }
 
 /// The effect of selecting a menu item.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Does {
+pub enum ItemEffect {
     Act(Action),
     /// Opens the menu for the link between two monitors.
     Link(MonId, MonId),
@@ -78,12 +78,12 @@ pub enum Does {
 }
 
 impl Item {
-    fn new(label: impl Into<String>, effect: Does) -> Self {
-        Self { words: label.into(), does: effect, in_force: false, refused: None }
+    fn new(label: impl Into<String>, effect: ItemEffect) -> Self {
+        Self { label: label.into(), effect, is_checked: false, refused: None }
     }
 
     /// Disables the item if there is a `reason`.
-    fn with_disabled_reason(self, reason: Option<Said>) -> Self {
+    fn with_disabled_reason(self, reason: Option<LocalizedText>) -> Self {
         Self { refused: reason, ..self }
     }
 }
@@ -93,7 +93,7 @@ fn untitled_group(items: Vec<Item>) -> Group {
 }
 
 fn menu_phrase(action: &Action) -> Phrase {
-    let [_past_tense, _command, menu_label] = action.told();
+    let [_past_tense, _command, menu_label] = action.phrases();
     menu_label
 }
 
@@ -143,12 +143,12 @@ pub fn link(player: &Player, a: MonId, b: MonId, lang: Lang) -> Menu {
 
 /// Returns the menu for the message sent by event `id`, or `None` if the message is no longer in flight.
 pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
-    let details = flight::told(player, id, lang)?;
+    let details = flight::details(player, id, lang)?;
     Some(Menu {
-        name: Phrase::MenuMessage.with("message", details.what.text()).text(lang),
+        name: Phrase::MenuMessage.with("message", details.description.text()).text(lang),
         icon: Some(details.icon),
-        title: details.what,
-        about: details.lands,
+        title: details.description,
+        about: details.arrival,
         branches: details.branches,
         groups: MenuBuilder { player, lang }.message_groups(id)?,
     })
@@ -199,7 +199,7 @@ impl MenuBuilder<'_> {
         let scenario = self.player.scenario();
         let starts_as_running_member = |id: &MonId| {
             let spec = scenario.monitors.get(id.index());
-            spec.is_some_and(|spec| spec.seat && spec.starts == Starts::Up)
+            spec.is_some_and(|spec| spec.is_member && spec.starts == Starts::Up)
         };
         // Offer the item only for members that start out running, because no others can fail.
         if !mons.iter().all(starts_as_running_member) {
@@ -211,7 +211,7 @@ impl MenuBuilder<'_> {
             2 => Phrase::MenuWhatIfBoth,
             _ => return None,
         };
-        let item = Item::new(self.translate(phrase), Does::WhatIf(mons.to_vec()));
+        let item = Item::new(self.translate(phrase), ItemEffect::WhatIf(mons.to_vec()));
         Some(untitled_group(vec![item]))
     }
 
@@ -241,7 +241,7 @@ impl MenuBuilder<'_> {
     }
 
     fn translate(&self, phrase: Phrase) -> &'static str {
-        self.lang.say(phrase)
+        self.lang.text(phrase)
     }
 
     fn format_with_names(&self, phrase: Phrase, mon: Option<MonId>, peer: Option<MonId>) -> String {
@@ -251,15 +251,15 @@ impl MenuBuilder<'_> {
 
     /// Creates an item for an action, with the action's standard label.
     fn action_item(&self, action: Action) -> Item {
-        let (mon, peer) = action.about();
+        let (mon, peer) = action.targets();
         let label = self.format_with_names(menu_phrase(&action), mon, peer);
-        Item::new(label, Does::Act(action))
+        Item::new(label, ItemEffect::Act(action))
     }
 
     /// Creates a group that offers one action with several values, titled with the action's name.
     fn preset_group(&self, presets: Vec<(String, Action)>) -> Group {
         let title = presets.first().map_or("", |(_, action)| self.translate(menu_phrase(action)));
-        let new_item = |(label, action)| Item::new(label, Does::Act(action));
+        let new_item = |(label, action)| Item::new(label, ItemEffect::Act(action));
         Group { title, choice: false, items: presets.into_iter().map(new_item).collect() }
     }
 
@@ -276,13 +276,13 @@ impl MenuBuilder<'_> {
         let mut group = self.preset_group(values.iter().map(|value| label_and_action(*value)).collect());
         group.choice = true;
         for (item, value) in group.items.iter_mut().zip(values) {
-            item.in_force = value == current_value;
+            item.is_checked = value == current_value;
         }
         group
     }
 
     /// Returns the reason why a monitor cannot accept commands, or `None` if it can.
-    fn command_disabled_reason(&self, monitor: &Monitor) -> Option<Said> {
+    fn command_disabled_reason(&self, monitor: &Monitor) -> Option<LocalizedText> {
         let process = self.player.world().process(monitor.id);
         let phrase = match (process.up, process.paused_by) {
             (false, _) => Phrase::RefusedDown,
@@ -318,7 +318,7 @@ impl MenuBuilder<'_> {
         let monmap = self.player.world().newest_map();
         let is_disallowed = monmap.is_some_and(|monmap| monmap.rules.disallowed.contains(monitor.name));
         let eligibility_action = if is_disallowed { Action::Allow(monitor.id) } else { Action::Disallow(monitor.id) };
-        let eligibility_disabled_reason = self.eligibility_refusal(monitor).map(Said::from);
+        let eligibility_disabled_reason = self.eligibility_refusal(monitor).map(LocalizedText::from);
 
         untitled_group(vec![
             self.action_item(quorum_action).with_disabled_reason(self.command_disabled_reason(monitor)),
@@ -366,12 +366,12 @@ impl MenuBuilder<'_> {
         let peers = world.monitors().iter().map(|peer| peer.id).filter(|peer| is_cut(id, *peer) || is_cut(*peer, id));
         let heal_link = |to| {
             let label = self.format_with_names(Phrase::MenuHealLink, None, Some(to));
-            Item::new(label, Does::Act(Action::Heal(Some(HealLink { from: id, to, both: true }))))
+            Item::new(label, ItemEffect::Act(Action::Heal(Some(HealLink { from: id, to, both: true }))))
         };
 
         let items: Vec<Item> = match world.partition() {
             [] => peers.map(heal_link).collect(),
-            _ => vec![Item::new(self.translate(Phrase::ToolHeal), Does::Act(Action::Heal(None)))],
+            _ => vec![Item::new(self.translate(Phrase::ToolHeal), ItemEffect::Act(Action::Heal(None)))],
         };
         (!items.is_empty()).then(|| untitled_group(items))
     }
@@ -380,7 +380,7 @@ impl MenuBuilder<'_> {
     fn link_group(&self, id: MonId) -> Group {
         let monitors = self.player.world().monitors();
         let peers = monitors.iter().map(|monitor| monitor.id).filter(|other| *other != id);
-        let new_link_item = |other: MonId| Item::new(name(self.player, other), Does::Link(id, other));
+        let new_link_item = |other: MonId| Item::new(name(self.player, other), ItemEffect::Link(id, other));
         Group { title: self.translate(Phrase::MenuLinkTo), choice: false, items: peers.map(new_link_item).collect() }
     }
 
@@ -411,7 +411,7 @@ impl MenuBuilder<'_> {
         let current_latency = self.player.world().wire().latency_of(a, b);
         let link = Some((a, b));
         self.radio_group(current_latency, &LATENCY_PRESETS, |range| {
-            (range_words(range, self.lang), Action::Latency { link, range })
+            (format_latency_range(range, self.lang), Action::Latency { link, range })
         })
     }
 
@@ -419,12 +419,12 @@ impl MenuBuilder<'_> {
         let network = self.player.world().wire();
         let link = Some((a, b));
         let mut group = self.radio_group(network.link(a, b).loss, &LOSS_PRESETS, |share| {
-            (loss_words(share, self.lang), Action::Loss { link, share })
+            (format_loss(share, self.lang), Action::Loss { link, share })
         });
 
         if !network.session().may_lose() {
-            let no_loss = Does::Act(Action::Loss { link, share: Share::NONE });
-            for item in group.items.iter_mut().filter(|item| item.does != no_loss) {
+            let no_loss = ItemEffect::Act(Action::Loss { link, share: Share::NONE });
+            for item in group.items.iter_mut().filter(|item| item.effect != no_loss) {
                 item.refused = Some(Phrase::RefusedLossless.into());
             }
         }
@@ -433,25 +433,25 @@ impl MenuBuilder<'_> {
 
     fn message_groups(&self, send_event_id: u32) -> Option<Vec<Group>> {
         let flight = flight::find(self.player, send_event_id)?;
-        let message = Address {
+        let message = MessageRef {
             kind: flight.message.body.kind(),
             from: flight.message.from,
             to: flight.to,
             ordinal: flight.ordinal,
         };
-        let message_action = |action| Action::Message { message, deed: action };
+        let message_action = |action| Action::Message { message, op: action };
 
-        let mut deliver_item = self.action_item(message_action(Deed::Deliver));
+        let mut deliver_item = self.action_item(message_action(MessageOp::Deliver));
         let earlier_count = self.count_earlier_messages(flight);
         // Sessions preserve order, so delivering this message also delivers the earlier ones on its link.
         if self.player.world().wire().session() != Session::Lossy && earlier_count > 0 {
-            deliver_item.words = Phrase::MenuDeliverWith.with("n", earlier_count).text(self.lang);
+            deliver_item.label = Phrase::MenuDeliverWith.with("n", earlier_count).text(self.lang);
         }
 
-        let delay_preset = |span: Span| (self.lang.span_fine(span), message_action(Deed::Delay(span)));
+        let delay_preset = |span: Span| (self.lang.span_fine(span), message_action(MessageOp::Delay(span)));
         let immediate_items = [
-            self.action_item(message_action(Deed::Drop)),
-            self.action_item(message_action(Deed::Duplicate)),
+            self.action_item(message_action(MessageOp::Drop)),
+            self.action_item(message_action(MessageOp::Duplicate)),
             deliver_item,
         ];
         let mut groups =

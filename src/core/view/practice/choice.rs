@@ -3,7 +3,7 @@
 use crate::mon::message::Body;
 use crate::mon::{Branch, Edition, Kind, Monitor, State};
 use crate::player::Player;
-use crate::sim::{Event, Watched};
+use crate::sim::{Event, EventDetail};
 use crate::text::{Lang, Phrase};
 use crate::view::inspect::names::Names;
 
@@ -86,10 +86,10 @@ impl Choice {
 }
 
 /// Returns the choices for an input. They depend on its kind and on the cluster, but never on the monitor's reaction.
-pub(super) fn offered(event: &Event, transition: &Watched, player: &Player) -> Vec<Choice> {
+pub(super) fn offered(event: &Event, transition: &EventDetail, player: &Player) -> Vec<Choice> {
     use Choice::*;
 
-    let Watched { before, said, .. } = transition;
+    let EventDetail { before, message: body, .. } = transition;
     let mut choices = match event.message {
         Some(Kind::Propose) if before.edition == Edition::Luminous => vec![Ack, Elect, ElectThenAck],
         Some(Kind::Propose) => vec![Ack, Elect],
@@ -106,7 +106,7 @@ pub(super) fn offered(event: &Event, transition: &Watched, player: &Player) -> V
         choices.extend([Nak, NakThenAck, NakThenElect]);
     }
 
-    let has_other_monmap = matches!(said, Some(Body::Election(message)) if message.monmap.epoch != before.monmap.epoch);
+    let has_other_monmap = matches!(body, Some(Body::Election(message)) if message.monmap.epoch != before.monmap.epoch);
     if has_other_monmap {
         choices.push(Probe);
     }

@@ -16,8 +16,8 @@ use crate::lesson::{AnswerReport, Verdict, with_letter};
 use crate::mon::{MonId, Time};
 use crate::player::Player;
 use crate::scenario::Scenario;
-use crate::sim::{Event, Watched};
-use crate::text::{Lang, Phrase, Said, stable_hash};
+use crate::sim::{Event, EventDetail};
+use crate::text::{Lang, LocalizedText, Phrase, stable_hash};
 use choice::Choice;
 use search::Decision;
 
@@ -71,7 +71,7 @@ impl PracticeCommand {
 #[derive(Clone, Debug)]
 struct AskedQuestion {
     decision: Decision,
-    transition: Watched,
+    transition: EventDetail,
     choices: Vec<Choice>,
     is_answered: bool,
     /// `None` if the question is open, or its answer was revealed.
@@ -82,7 +82,7 @@ impl AskedQuestion {
     /// Pauses the player before a decision. Returns `None` if the decision cannot be asked about.
     fn prepare(decision: Decision, player: &mut Player) -> Option<Self> {
         player.seek(decision.event.at);
-        let transition = player.look(decision.event.id)?;
+        let transition = player.replay_event(decision.event.id)?;
         let choices = choice::offered(&decision.event, &transition, player);
         // A monitor can also finish an unrelated write during the event, with effects that no choice describes.
         if !choices.contains(&decision.rule.answer) {
@@ -150,7 +150,7 @@ impl Practice {
             return None;
         }
 
-        let is_exercise = mon.is_none() && start == Time::ZERO && Self::is_exercise(&player.as_made());
+        let is_exercise = mon.is_none() && start == Time::ZERO && Self::is_exercise(&player.replay_scenario());
         let exercise_seed = is_exercise.then_some(player.scenario().seed);
         if let Some(seed) = exercise_seed {
             // The answers in an older bookmark belong to another exercise.
@@ -159,7 +159,7 @@ impl Practice {
             }
             // In a run that an earlier release saved, there may be no changed vote to ask about.
             let scenario = Scenario { overlays: player.scenario().overlays, ..Self::exercise(seed) };
-            if player.as_made() != scenario {
+            if player.replay_scenario() != scenario {
                 player.load(scenario);
             }
         }
@@ -335,7 +335,7 @@ impl Practice {
             .text(lang);
 
         Some(Verdict {
-            right: question.is_right(),
+            is_correct: question.is_right(),
             summary,
             explanations: vec![feedback::explain(question, player, lang)],
         })
@@ -346,7 +346,7 @@ impl Practice {
     }
 
     /// Returns "Decision 3 · 2 correct", or the final score.
-    pub fn progress(&self) -> Said {
+    pub fn progress(&self) -> LocalizedText {
         let (phrase, number) = match self.shown() {
             Some(_) => (Phrase::PracticeProgress, self.shown_index + 1),
             None => (Phrase::PracticeScore, self.questions.len()),

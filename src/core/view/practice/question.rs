@@ -6,12 +6,12 @@ use crate::mon::message::Body;
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, Kind, MonId, Monitor, Rank, RankSet, State, Strategy};
 use crate::player::Player;
-use crate::sim::{Event, Watched};
-use crate::text::{Lang, Phrase, Said};
+use crate::sim::{Event, EventDetail};
+use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::code::variables::{format_scores, sender_rank};
 use crate::view::code::{CodeFunction, Listings};
 use crate::view::episodes::join_sentences;
-use crate::view::inspect::fields::{Story, fields};
+use crate::view::inspect::fields::{FieldChange, fields};
 use crate::view::inspect::names::Names;
 use crate::view::why::values::EventValues;
 use crate::view::why::{self, Head};
@@ -26,7 +26,7 @@ pub struct PracticeQuestion {
     pub role: String,
     /// For example, "You are a candidate in epoch 5, with votes from mon.a and mon.c (2 of 5)."
     pub state: String,
-    pub variables: Vec<Story>,
+    pub variables: Vec<FieldChange>,
     /// Whether the answer can depend on a variable that `state` omits.
     pub needs_variables: bool,
     /// How to read the scores, and what is unusual about the sender.
@@ -71,7 +71,7 @@ impl PracticeQuestion {
 }
 
 /// Binds `{mon}` and `{rank}`. A missing rank is -1, as in Ceph.
-fn with_monitor(phrase: Phrase, mon: Option<MonId>, rank: Option<Rank>, names: Names<'_>) -> Said {
+fn with_monitor(phrase: Phrase, mon: Option<MonId>, rank: Option<Rank>, names: Names<'_>) -> LocalizedText {
     let name = mon.map(|mon| names.mon(mon)).unwrap_or_default();
     let rank = rank.map_or_else(|| "-1".to_owned(), |rank| rank.0.to_string());
     phrase.with("mon", name).with("rank", rank)
@@ -88,19 +88,19 @@ fn describe_input(values: EventValues<'_>) -> Head {
     Head { before, after, ..why::headline(names, event) }
 }
 
-fn has_row(variables: &[Story], name: &str) -> bool {
+fn has_row(variables: &[FieldChange], name: &str) -> bool {
     variables.iter().any(|row| row.name == name)
 }
 
-fn list_remarks(variables: &[Story], event: &Event, lang: Lang) -> Vec<&'static str> {
+fn list_remarks(variables: &[FieldChange], event: &Event, lang: Lang) -> Vec<&'static str> {
     let mut remarks = Vec::new();
     if has_row(variables, "peer_tracker") {
-        remarks.push(lang.say(Phrase::PracticeScores));
+        remarks.push(lang.text(Phrase::PracticeScores));
     }
     if has_row(variables, "stable_peer_tracker") {
-        remarks.push(lang.say(Phrase::PracticeSnapshot));
+        remarks.push(lang.text(Phrase::PracticeSnapshot));
     }
-    remarks.extend(event.branches().filter_map(sender_remark).map(|phrase| lang.say(phrase)));
+    remarks.extend(event.branches().filter_map(sender_remark).map(|phrase| lang.text(phrase)));
     remarks
 }
 
@@ -174,13 +174,13 @@ const fn sender_remark(branch: Branch) -> Option<Phrase> {
     })
 }
 
-fn row(name: &'static str, value: impl ToString) -> Story {
-    Story { name, words: Line::plain(value.to_string()) }
+fn row(name: &'static str, value: impl ToString) -> FieldChange {
+    FieldChange { name, text: Line::plain(value.to_string()) }
 }
 
 /// Lists the variables on which the answer can depend. `message` is `None` if the input is a timer.
-fn list_variables(names: Names<'_>, message: Option<Kind>, transition: &Watched) -> Vec<Story> {
-    let Watched { before, after, said, .. } = transition;
+fn list_variables(names: Names<'_>, message: Option<Kind>, transition: &EventDetail) -> Vec<FieldChange> {
+    let EventDetail { before, after, message: body, .. } = transition;
     let is_proposal = message == Some(Kind::Propose);
     let is_vote_count = matches!(message, None | Some(Kind::Ack));
 
@@ -206,7 +206,7 @@ fn list_variables(names: Names<'_>, message: Option<Kind>, transition: &Watched)
     if is_vote_count {
         rows.push(row("monmap.size", before.monmap.len()));
     }
-    if let Some(Body::Election(election)) = said
+    if let Some(Body::Election(election)) = body
         && election.monmap.epoch != before.monmap.epoch
     {
         rows.extend([row("monmap.epoch", before.monmap.epoch), row("msg.monmap.epoch", election.monmap.epoch)]);
@@ -225,7 +225,7 @@ fn list_variables(names: Names<'_>, message: Option<Kind>, transition: &Watched)
 }
 
 /// Lists each tracker's total scores by rank, with enough digits to decide every comparison.
-fn score_rows(logic: &ElectionLogic, live: &ConnectionTracker, count: usize, uses_margin: bool) -> Vec<Story> {
+fn score_rows(logic: &ElectionLogic, live: &ConnectionTracker, count: usize, uses_margin: bool) -> Vec<FieldChange> {
     let trackers = [
         ("stable_peer_tracker", logic.stable_tracker.as_ref()),
         ("peer_tracker", Some(live)),

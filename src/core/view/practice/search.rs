@@ -159,7 +159,7 @@ fn seek_before(player: &mut Player, at: Time) {
 pub(super) fn pause_before(player: &mut Player, event: &Event) -> bool {
     seek_before(player, event.at);
     while player.world().last_event() + 1 < event.id.get() {
-        if player.go_on().is_none() {
+        if player.process_next().is_none() {
             break;
         }
     }

@@ -1,16 +1,16 @@
 //! Extracts a chronological list of elections and incidents from parsed logs, and links each event to its cause.
 
 use crate::diagnosis::events::describe;
-use crate::input::logs::{Election, Instant, Kind, Line, Reason, Run, Sure, When};
+use crate::input::logs::{Certainty, Election, Instant, Kind, Line, Reason, Run, TimeBounds};
 use crate::text::{Lang, Phrase};
-use crate::view::{Known, Proof};
+use crate::view::{EvidenceLevel, QuotedLine};
 
-impl From<Sure> for Known {
-    fn from(certainty: Sure) -> Self {
+impl From<Certainty> for EvidenceLevel {
+    fn from(certainty: Certainty) -> Self {
         match certainty {
-            Sure::InLog => Self::InLog,
-            Sure::Concluded => Self::Concluded,
-            Sure::Unknown => Self::Unknown,
+            Certainty::Observed => Self::Observed,
+            Certainty::Inferred => Self::Inferred,
+            Certainty::Unknown => Self::Unknown,
         }
     }
 }
@@ -33,7 +33,7 @@ enum EntryKind {
 }
 
 /// An incident's kind, its monitors, and the time range in which it happened.
-type Incident<'a> = (Kind, &'a [usize], When);
+type Incident<'a> = (Kind, &'a [usize], TimeBounds);
 
 const SECOND_US: i64 = 1_000_000;
 /// The maximum time between a monitor's start and an election that is attributed to that start.
@@ -149,14 +149,14 @@ pub(super) struct DescribedEvent {
     pub(crate) at: Instant,
     pub(crate) text: String,
     /// Whether the event was logged or inferred.
-    pub(crate) certainty: Known,
+    pub(crate) certainty: EvidenceLevel,
     /// The kind of incident, or `None` if the event is the start or result of an election.
     pub(crate) incident: Option<Kind>,
     /// The monitors involved, as indices into [`Run::monitors`].
     pub(crate) monitors: Vec<usize>,
     /// The index of the event that caused this one.
     pub(crate) cause: Option<usize>,
-    pub(crate) quoted_lines: Vec<Proof>,
+    pub(crate) quoted_lines: Vec<QuotedLine>,
 }
 
 pub(super) fn describe_events(log_run: &Run, lang: Lang) -> Vec<DescribedEvent> {
@@ -186,16 +186,16 @@ pub(super) fn describe_events(log_run: &Run, lang: Lang) -> Vec<DescribedEvent> 
 }
 
 /// Returns a log line with its file name and line number, for display as evidence.
-fn quote_line(log_run: &Run, line_index: u32) -> Proof {
+fn quote_line(log_run: &Run, line_index: u32) -> QuotedLine {
     let Line { file, number, text } = log_run.line(line_index);
     let file = log_run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
-    Proof { file, number, text }
+    QuotedLine { file, number, text }
 }
 
 /// The text of an event, its certainty, and the indices of the log lines that support it.
 struct Description {
     text: String,
-    certainty: Known,
+    certainty: EvidenceLevel,
     line_indices: Vec<u32>,
 }
 
@@ -205,15 +205,19 @@ fn describe_call(log_run: &Run, election: &Election, lang: Lang) -> Description 
         .with("reason", reason_phrase(election.reason))
         .text(lang);
     // Mark the event as inferred if its reason is inferred, even though the election call itself was logged.
-    let certainty = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
+    let certainty = if election.reason_certainty == Certainty::Inferred {
+        EvidenceLevel::Inferred
+    } else {
+        EvidenceLevel::Observed
+    };
     let call_line = election.lines.first().copied();
     Description { text, certainty, line_indices: call_line.into_iter().collect() }
 }
 
 fn describe_victory(log_run: &Run, election: &Election, lang: Lang) -> Description {
     let Some(winner) = election.won_by else {
-        let text = lang.say(Phrase::RecordedNotWon).to_owned();
-        return Description { text, certainty: Known::InLog, line_indices: Vec::new() };
+        let text = lang.text(Phrase::RecordedNotWon).to_owned();
+        return Description { text, certainty: EvidenceLevel::Observed, line_indices: Vec::new() };
     };
 
     let peons: Vec<usize> = election.quorum.iter().flatten().copied().filter(|mon| *mon != winner).collect();
@@ -227,13 +231,13 @@ fn describe_victory(log_run: &Run, election: &Election, lang: Lang) -> Descripti
 
     // Only a logged victory has a time. Without one, the election's last line is its call.
     let victory_line = if election.won_at.is_some() { election.lines.last().copied() } else { None };
-    let certainty = if victory_line.is_some() { Known::InLog } else { Known::Concluded };
+    let certainty = if victory_line.is_some() { EvidenceLevel::Observed } else { EvidenceLevel::Inferred };
     Description { text, certainty, line_indices: victory_line.into_iter().collect() }
 }
 
 fn describe_incident(log_run: &Run, index: usize, lang: Lang) -> Description {
     let Some(episode) = log_run.episode(index) else {
-        return Description { text: String::new(), certainty: Known::Unknown, line_indices: Vec::new() };
+        return Description { text: String::new(), certainty: EvidenceLevel::Unknown, line_indices: Vec::new() };
     };
 
     let mut text = describe(log_run, &episode);

@@ -6,7 +6,7 @@ use crate::input::observation::{Evidence, parse_rank_placeholder};
 use crate::mon::Time;
 use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;
-use crate::view::Known;
+use crate::view::EvidenceLevel;
 
 /// How long the report's final state lasts in the recording. It directly follows the logs, because status output has no
 /// timestamp.
@@ -53,7 +53,7 @@ impl Recording {
             if let Some(period) = last_period
                 && period.status() == Status::Down
             {
-                *period = Period(period.start_us(), Status::Unknown, Known::Unknown);
+                *period = Period(period.start_us(), Status::Unknown, EvidenceLevel::Unknown);
             }
         }
     }
@@ -123,7 +123,7 @@ impl Recording {
 
         let is_in_monmap = latest.monitors[id].rank.is_some();
         let rank = if is_in_monmap { self.lowest_free_rank() } else { None };
-        let periods = vec![Period(0, Status::Unknown, Known::Unknown)];
+        let periods = vec![Period(0, Status::Unknown, EvidenceLevel::Unknown)];
         self.names.push(name.clone());
         self.monitors.push(Monitor { rank, periods, ..Monitor::default() });
         Some(self.names.len() as u8 - 1)

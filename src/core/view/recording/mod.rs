@@ -19,7 +19,7 @@ use std::cmp::Reverse;
 
 use serde::{Deserialize, Serialize};
 
-use super::source::{Known, Proof, Told, window_around_now};
+use super::source::{EventRow, EvidenceLevel, QuotedLine, window_around_now};
 use super::timeline::WallClock;
 use crate::experiment::real_run::RealRun;
 use crate::input::logs::Instant;
@@ -98,7 +98,7 @@ struct Monitor {
 
 /// A period that a monitor spent in one state: `(start in microseconds, state, certainty)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Period(u64, Status, Known);
+struct Period(u64, Status, EvidenceLevel);
 
 impl Period {
     const fn start_us(&self) -> u64 {
@@ -109,7 +109,7 @@ impl Period {
         self.1
     }
 
-    const fn certainty(&self) -> Known {
+    const fn certainty(&self) -> EvidenceLevel {
         self.2
     }
 }
@@ -162,7 +162,7 @@ struct Election {
 struct Event {
     at: u64,
     /// Whether the event was logged or inferred.
-    known: Known,
+    known: EvidenceLevel,
     text: String,
     /// The kind of incident. `None` for the call and the result of an election.
     incident: Option<String>,
@@ -170,7 +170,7 @@ struct Event {
     /// The index of the event that caused this one.
     cause: Option<usize>,
     /// The log lines quoted as evidence.
-    lines: Vec<Proof>,
+    lines: Vec<QuotedLine>,
 }
 
 /// Returns the items that start at or before `now`. `items` must be sorted by start time.
@@ -230,7 +230,7 @@ impl Recording {
 
     /// Returns up to `count` log rows around `now`, optionally only for `mon`, and the number of those rows that are
     /// not in the future.
-    pub fn log_rows(&self, now: Time, mon: Option<MonId>, count: usize) -> (Vec<Told>, usize) {
+    pub fn log_rows(&self, now: Time, mon: Option<MonId>, count: usize) -> (Vec<EventRow>, usize) {
         // Compare whole milliseconds, so that seeking to a row's `at_ms` puts that row in the past.
         let now_ms = now.as_micros() / 1_000;
         let first_future_index = self.events.partition_point(|event| event.at / 1_000 <= now_ms);
@@ -242,15 +242,15 @@ impl Recording {
         (events.into_iter().map(|event| self.log_row(event)).collect(), past_count)
     }
 
-    fn log_row(&self, event: &Event) -> Told {
+    fn log_row(&self, event: &Event) -> EventRow {
         let cause_of = |event: &Event| self.events.get(event.cause?);
         let causes = std::iter::successors(cause_of(event), |event| cause_of(event));
-        Told {
+        EventRow {
             at_ms: event.at / 1_000,
             clock: self.clock(Time(event.at)),
-            known: event.known,
+            level: event.known,
             text: event.text.clone(),
-            because: causes.take(MAX_CAUSES_PER_ROW).map(|cause| cause.text.clone()).collect(),
+            causes: causes.take(MAX_CAUSES_PER_ROW).map(|cause| cause.text.clone()).collect(),
             lines: event.lines.clone(),
         }
     }

@@ -2,10 +2,10 @@
 
 use super::events::{self, DescribedEvent};
 use super::{Election, Event, Monitor, Period, Recording, Status};
-use crate::input::logs::{Instant, Kind, Run, State, Stretch, When};
+use crate::input::logs::{Instant, Kind, Run, State, StatePeriod, TimeBounds};
 use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;
-use crate::view::Known;
+use crate::view::EvidenceLevel;
 
 impl Recording {
     /// Builds a recording from logs, with the events described in `lang`.
@@ -126,7 +126,7 @@ impl Monitor {
         let has_restarted = self.starts.first().is_some_and(|at| *at <= role_seen_us);
         if matches!(role, Status::Leader | Status::Peon) && role_seen_us < first_election_us && !has_restarted {
             self.periods.remove(0);
-            self.periods[0] = Period(start_us, role, Known::Concluded);
+            self.periods[0] = Period(start_us, role, EvidenceLevel::Inferred);
         }
     }
 }
@@ -138,7 +138,7 @@ fn offset_us(log_run: &Run, at: Instant) -> u64 {
 
 /// Picks a time for an incident, for which the logs give only a range. The default is the end of that range, when the
 /// incident has certainly happened.
-fn incident_time(log_run: &Run, kind: Kind, time_range: When) -> Instant {
+fn incident_time(log_run: &Run, kind: Kind, time_range: TimeBounds) -> Instant {
     match kind {
         Kind::Restart => time_range.from,
         // Date a monitor's return at the start of the election that it joins, because it must be reachable by then.
@@ -164,16 +164,16 @@ fn build_monitor(log_run: &Run, id: u8, log_mon_index: usize) -> Monitor {
     }
 }
 
-fn build_period(start_us: u64, state_period: &Stretch) -> Period {
+fn build_period(start_us: u64, state_period: &StatePeriod) -> Period {
     let status = match state_period.state {
         State::Leader => Status::Leader,
         State::Peon => Status::Peon,
         State::Electing => Status::Electing,
         State::Outside => Status::Outside,
         State::Down => Status::Down,
-        State::Unknown => return Period(start_us, Status::Unknown, Known::Unknown),
+        State::Unknown => return Period(start_us, Status::Unknown, EvidenceLevel::Unknown),
     };
-    Period(start_us, status, state_period.is.into())
+    Period(start_us, status, state_period.certainty.into())
 }
 
 /// Maps a recording's monitor IDs, which are in rank order, to indices into [`Run::monitors`].

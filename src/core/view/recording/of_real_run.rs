@@ -5,7 +5,7 @@ use super::{Monitor, Period, Recording, Status};
 use crate::experiment::real_run::{RealEvent, RealRun, RealState};
 use crate::mon::{MonId, Rank, RankSet, State, Time};
 use crate::scenario::Scenario;
-use crate::view::Known;
+use crate::view::EvidenceLevel;
 use crate::view::stage::scene::Scene;
 
 impl Recording {
@@ -28,7 +28,7 @@ fn build_monitors(real_run: &RealRun, scenario: &Scenario) -> Vec<Monitor> {
         let mut monitor = Monitor { rank, is_rank_known: rank.is_some(), ..Monitor::default() };
         // Each monitor starts as down. That state is inferred, because a stopped process logs nothing.
         if !real_run.events.is_empty() {
-            monitor.periods.push(Period(0, Status::Down, Known::Concluded));
+            monitor.periods.push(Period(0, Status::Down, EvidenceLevel::Inferred));
         }
         monitor
     };
@@ -38,10 +38,10 @@ fn build_monitors(real_run: &RealRun, scenario: &Scenario) -> Vec<Monitor> {
         let at_us = at.as_micros();
         let monitor = &mut monitors[mon.index()];
         let period = match event {
-            RealEvent::Role { state, .. } => Period(at_us, status_from_state(*state), Known::InLog),
+            RealEvent::Role { state, .. } => Period(at_us, status_from_state(*state), EvidenceLevel::Observed),
             RealEvent::Stop => {
                 monitor.stops.push(at_us);
-                Period(at_us, Status::Down, Known::Concluded)
+                Period(at_us, Status::Down, EvidenceLevel::Inferred)
             }
             _ => continue,
         };

@@ -7,7 +7,7 @@ use crate::diagnosis::{QuorumState, Report};
 use crate::input::observation::Evidence;
 use crate::mon::State;
 use crate::mon::rank::MONITORS_MAX;
-use crate::view::Known;
+use crate::view::EvidenceLevel;
 
 impl Recording {
     /// Builds a recording of the state that `report` describes. Returns `None` if the evidence names no monitor.
@@ -76,11 +76,11 @@ fn build_monitor(id: u8, observation: &ObservedMonitor, is_in_quorum: bool) -> M
         None => Status::Unknown,
     };
     let certainty = match observation.state {
-        None if is_in_quorum => Known::InLog,
-        None if observation.is_running => Known::Concluded,
-        None => Known::Unknown,
-        Some(_) if observation.is_state_inferred => Known::Concluded,
-        Some(_) => Known::InLog,
+        None if is_in_quorum => EvidenceLevel::Observed,
+        None if observation.is_running => EvidenceLevel::Inferred,
+        None => EvidenceLevel::Unknown,
+        Some(_) if observation.is_state_inferred => EvidenceLevel::Inferred,
+        Some(_) => EvidenceLevel::Observed,
     };
     Monitor {
         rank: observation.is_member.then_some(id),

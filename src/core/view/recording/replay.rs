@@ -10,7 +10,7 @@ use crate::text::{Lang, Phrase};
 use crate::view::stage::scene::Scene;
 use crate::view::timeline::{Facts, Landmark, Notes, SUB, Scale, ZOOM_ONE};
 use crate::view::verdict::Verdict;
-use crate::view::{Direction, Provenance, Source, Stride, Told};
+use crate::view::{Direction, EventRow, Provenance, SkipUnit, Source};
 
 /// How fast the playhead moves at 1× speed. The timeline compresses quiet periods, so a short outage plays in real
 /// time, while a quiet hour takes four seconds.
@@ -106,7 +106,7 @@ impl Source for Replay {
     fn advance_in_steps(&mut self, clock: &mut Clock, real_us: u64) -> bool {
         let step_count = clock.steps_due(real_us);
         for _ in 0..step_count {
-            self.skip(Stride::Mark, Direction::Forward);
+            self.skip(SkipUnit::Mark, Direction::Forward);
         }
         step_count > 0
     }
@@ -115,11 +115,11 @@ impl Source for Replay {
         self.now >= self.end()
     }
 
-    fn skip(&mut self, stride: Stride, direction: Direction) {
+    fn skip(&mut self, stride: SkipUnit, direction: Direction) {
         let target_time = match stride {
-            Stride::Event => adjacent_time(self.change_times_us.iter().copied(), self.now, direction),
-            Stride::Election | Stride::Mark => {
-                self.recording.adjacent_event_time(self.now, direction, stride == Stride::Election)
+            SkipUnit::Event => adjacent_time(self.change_times_us.iter().copied(), self.now, direction),
+            SkipUnit::Election | SkipUnit::Mark => {
+                self.recording.adjacent_event_time(self.now, direction, stride == SkipUnit::Election)
             }
         };
         let end_in_direction = if direction == Direction::Forward { self.end() } else { Time::ZERO };
@@ -160,7 +160,7 @@ impl Source for Replay {
         facts.now = self.now;
     }
 
-    fn log_rows(&self, mon: Option<MonId>, count: usize, _: Lang) -> (Vec<Told>, usize) {
+    fn log_rows(&self, mon: Option<MonId>, count: usize, _: Lang) -> (Vec<EventRow>, usize) {
         self.recording.log_rows(self.now, mon, count)
     }
 

@@ -9,7 +9,7 @@ use crate::sim::EventId;
 use crate::view::stage::overlay::MonitorOverlay;
 use crate::view::stage::scene::{MonScene, Scene};
 use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations, Step};
-use crate::view::{Known, Provenance};
+use crate::view::{EvidenceLevel, Provenance};
 
 /// The assumed duration of a real election. The timeline draws this duration as wide as one message's latency in a
 /// simulation.
@@ -17,14 +17,16 @@ const TYPICAL_ELECTION_TIME: Span = Span::from_secs(2);
 
 impl Monitor {
     /// Returns the monitor's state at `now`, and whether that state was logged or inferred.
-    pub(super) fn status_at(&self, now: Time) -> (Status, Known) {
+    pub(super) fn status_at(&self, now: Time) -> (Status, EvidenceLevel) {
         let (status, certainty) = match items_up_to(&self.periods, now, Period::start_us).last() {
             Some(period) => (period.status(), period.certainty()),
-            None => (Status::Unknown, Known::Unknown),
+            None => (Status::Unknown, EvidenceLevel::Unknown),
         };
         match status {
             // Infer the electing state, in which a monitor stays after `quorum exit`.
-            Status::Outside | Status::Unknown if self.has_exited_quorum(now) => (Status::Electing, Known::Concluded),
+            Status::Outside | Status::Unknown if self.has_exited_quorum(now) => {
+                (Status::Electing, EvidenceLevel::Inferred)
+            }
             _ => (status, certainty),
         }
     }
@@ -93,7 +95,7 @@ impl Recording {
             let is_inferred_running =
                 self.origin == Origin::Logs && status == Status::Unknown && self.is_marked_running(id, now);
             Provenance {
-                known: if is_inferred_running { Known::Concluded } else { certainty },
+                level: if is_inferred_running { EvidenceLevel::Inferred } else { certainty },
                 is_only_out: matches!(status, Status::Outside | Status::Missing),
                 is_rank_known: monitor.is_rank_known,
             }
@@ -219,7 +221,7 @@ impl Recording {
             .periods
             .iter()
             .zip(period_ends)
-            .filter(|(period, _)| period.certainty() != Known::InLog)
+            .filter(|(period, _)| period.certainty() != EvidenceLevel::Observed)
             .map(|(period, end_us)| (Time(period.start_us()), Time(end_us), period.status().state()));
         LaneAnnotations {
             uncertain_periods: uncertain_periods.collect(),

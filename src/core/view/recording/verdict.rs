@@ -2,8 +2,8 @@
 
 use super::{Monitor, Origin, QuorumStatus, Recording, Status};
 use crate::mon::{MonId, State, Time};
-use crate::text::{Lang, Phrase, Said};
-use crate::view::Known;
+use crate::text::{Lang, LocalizedText, Phrase};
+use crate::view::EvidenceLevel;
 use crate::view::stage::scene::{MonScene, Scene};
 use crate::view::verdict::{Verdict, lacks_majority, outage_duration_line, quorum_line};
 use crate::view::wording::{Line, Tone};
@@ -39,7 +39,7 @@ impl Recording {
         }
 
         Verdict {
-            headline: Said::from(self.leaderless_phrase(scene)).line(lang),
+            headline: LocalizedText::from(self.leaderless_phrase(scene)).line(lang),
             count: outage_duration_line(scene.unwritable_since, scene.now, lang),
             line: self.format_states(scene, lang),
             since,
@@ -53,11 +53,11 @@ impl Recording {
             .with("mon", &leader.name)
             .with("epoch", leader.epoch.unwrap_or_default().to_string())
             .toned_line(Tone::Leader, lang);
-        if self.provenance(now)[leader.id.index()].known != Known::Concluded {
+        if self.provenance(now)[leader.id.index()].level != EvidenceLevel::Inferred {
             return headline;
         }
 
-        let certainty = lang.say(Phrase::RecordedConcluded);
+        let certainty = lang.text(Phrase::RecordedConcluded);
         Phrase::RecordedKnownAs.with("what", headline.text()).with("known", certainty).line(lang)
     }
 
@@ -98,7 +98,7 @@ impl Recording {
         let describe_state = |(label, mons): (StateLabel, Vec<&MonScene>)| {
             let state_name = match label {
                 StateLabel::Ceph(state) => lang.state(state),
-                StateLabel::Other(phrase) => lang.say(phrase),
+                StateLabel::Other(phrase) => lang.text(phrase),
             };
             Phrase::RecordedInState
                 .with("state", state_name)

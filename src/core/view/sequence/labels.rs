@@ -7,7 +7,7 @@ use crate::scenario::rules_off_notice;
 use crate::sim::Action;
 use crate::text::{Lang, Phrase};
 use crate::view::action_text;
-use crate::view::action_text::Telling;
+use crate::view::action_text::ActionForm;
 use crate::view::draw::glyph;
 use crate::view::wording::{Line, Role, thousandths};
 
@@ -46,7 +46,7 @@ impl<'a> Labels<'a> {
     }
 
     pub(crate) fn action_text(self, action: &Action) -> String {
-        action_text::action(action, &|monitor| self.short_name(*monitor), Telling::Command, self.lang)
+        action_text::describe_action(action, &|monitor| self.short_name(*monitor), ActionForm::Command, self.lang)
     }
 
     pub(crate) fn exit_label(self, monitor: MonId) -> String {

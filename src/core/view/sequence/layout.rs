@@ -10,8 +10,8 @@ use crate::mon::{Kind, MonId, State, Time};
 use crate::sim::Action;
 use crate::text::{Lang, Phrase, escape_xml};
 use crate::view::draw::text_width::{text_width, wrapped};
-use crate::view::draw::{Anchor, Form, Palette, Pen, Shape, Type, glyph, svg};
-use crate::view::still::Picture;
+use crate::view::draw::{Anchor, Form, Palette, Pen, Shape, TextStyle, glyph, svg};
+use crate::view::image::Picture;
 use crate::view::wording::{Line, Tone};
 
 const MIN_WIDTH: f32 = 300.0;
@@ -32,7 +32,7 @@ const FONT_SIZE: f32 = 12.0;
 /// The maximum number of messages shown in an expanded group.
 const MAX_EXPANDED_MESSAGES: usize = 40;
 
-const TEXT_STYLE: Type = Type::new("ink-2", FONT_SIZE);
+const TEXT_STYLE: TextStyle = TextStyle::new("ink-2", FONT_SIZE);
 const CHEVRON_PATH: &str = "M-4-2L0 2L4-2";
 
 /// How to draw a diagram.
@@ -164,7 +164,7 @@ impl DiagramBuilder<'_> {
     }
 
     /// Writes lines of text from `top` downward.
-    fn draw_text(&mut self, lines: Vec<Line>, x: f32, top: f32, style: Type) {
+    fn draw_text(&mut self, lines: Vec<Line>, x: f32, top: f32, style: TextStyle) {
         for (index, line) in lines.into_iter().enumerate() {
             self.shapes.push(Shape::text(line, (x, top + 12.0 + LINE_HEIGHT * index as f32), style));
         }
@@ -180,11 +180,11 @@ impl DiagramBuilder<'_> {
 
     /// Draws the names and ranks. They show no state, because the header stays in view above any row.
     fn header_shapes(&self) -> Vec<Shape> {
-        let style = Type::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
+        let style = TextStyle::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
         let mut shapes = Vec::new();
         for lane in &self.lanes.all {
             shapes.push(Shape::text(Line::plain(self.lane_heading(lane)), (lane.x, 19.0), style));
-            shapes.push(Shape::circle(Pen::fill("bg").edged("edge", 1.5), (lane.x, RANK_CENTER_Y), 12.0));
+            shapes.push(Shape::circle(Pen::fill("bg").outlined("edge", 1.5), (lane.x, RANK_CENTER_Y), 12.0));
             shapes.push(Shape::text(self.lane_rank(lane), (lane.x, RANK_CENTER_Y + 4.0), style));
         }
         shapes
@@ -290,8 +290,8 @@ impl DiagramBuilder<'_> {
             Shape::line(Pen::line(color, 1.0).opacity(0.3), (0.0, top), (self.width, top)),
         ];
 
-        let style = Type::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
-        let epoch_label = self.labels.lang.say(Phrase::SequenceEpoch);
+        let style = TextStyle::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
+        let epoch_label = self.labels.lang.text(Phrase::SequenceEpoch);
         if self.is_wide {
             let text = format!("{epoch_label} {epoch}");
             let width = self.measure_text(&text, true) + 16.0;
@@ -300,7 +300,11 @@ impl DiagramBuilder<'_> {
         } else {
             shapes.push(rounded_rect(8.0, Pen::fill(color).opacity(0.14), [4.0, top + 5.0, 44.0, 37.0]));
             shapes.push(Shape::text(Line::plain(epoch_label), (26.0, top + 20.0), style));
-            shapes.push(Shape::text(Line::plain(epoch.to_string()), (26.0, top + 36.0), Type { size: 14.0, ..style }));
+            shapes.push(Shape::text(
+                Line::plain(epoch.to_string()),
+                (26.0, top + 36.0),
+                TextStyle { size: 14.0, ..style },
+            ));
         }
         shapes
     }
@@ -392,13 +396,13 @@ impl DiagramBuilder<'_> {
 
     fn draw_kill(&mut self, monitor: MonId) -> f32 {
         let (x, y) = (self.lanes.x_of(monitor), self.y + 17.0);
-        self.shapes.push(Shape::circle(Pen::fill("bg").edged("fault", 1.0), (x, y), 9.0));
+        self.shapes.push(Shape::circle(Pen::fill("bg").outlined("fault", 1.0), (x, y), 9.0));
         self.shapes.push(Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]));
 
         let text = self.labels.lang.plain(Phrase::SequenceKilled);
         let fits_on_right = x + 13.0 + self.measure_text(&text.text(), true) <= self.right;
         let (x, anchor) = if fits_on_right { (x + 13.0, Anchor::Start) } else { (x - 13.0, Anchor::End) };
-        self.draw_text(vec![text], x, y - 8.0, Type::new("fault-ink", FONT_SIZE).weight(600).anchor(anchor));
+        self.draw_text(vec![text], x, y - 8.0, TextStyle::new("fault-ink", FONT_SIZE).weight(600).anchor(anchor));
         self.y += 34.0;
         y
     }
@@ -420,7 +424,7 @@ impl DiagramBuilder<'_> {
         for pen in pens {
             self.shapes.push(Shape::new(Form::Boxes(13.0), *pen, vec![[left, top, width, height]]));
         }
-        let style = Type::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
+        let style = TextStyle::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
         self.draw_text(lines, left + width / 2.0, top + 5.0, style);
 
         self.y += height + 10.0;
@@ -428,7 +432,7 @@ impl DiagramBuilder<'_> {
     }
 
     fn draw_banner(&mut self, text: &str, monitors: &MonitorSet) -> f32 {
-        self.draw_pill(text, monitors, &[Pen::fill("bg").edged("ink-3", 1.0)], "ink")
+        self.draw_pill(text, monitors, &[Pen::fill("bg").outlined("ink-3", 1.0)], "ink")
     }
 
     fn draw_quorum(&mut self, members: &MonitorSet) -> f32 {
@@ -475,7 +479,7 @@ impl DiagramBuilder<'_> {
         let y = top + height / 2.0;
 
         let icon = glyph::of(group_messages().next().map_or(Kind::Probe, |message| message.kind));
-        let pen = Pen::fill("bg").edged("edge", 1.0);
+        let pen = Pen::fill("bg").outlined("edge", 1.0);
         self.shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, top, width, height]]));
         self.shapes.push(Shape::path(icon.pen(), icon.path, [left + 14.0, y, 0.0, 0.75]));
         self.draw_text(lines, left + 27.0, top + 5.0, TEXT_STYLE);
@@ -504,7 +508,7 @@ impl DiagramBuilder<'_> {
         let mut x = LEGEND_MARGIN;
         self.y += 10.0;
         for (outcome, phrase) in entries {
-            let width = 16.0 + self.measure_text(lang.say(phrase), false);
+            let width = 16.0 + self.measure_text(lang.text(phrase), false);
             if x + width > self.width - 8.0 {
                 x = LEGEND_MARGIN;
                 self.y = self.y + LINE_HEIGHT + 2.0;
@@ -548,7 +552,7 @@ fn lifeline_segment(state: Option<State>, x: f32, top: f32, bottom: f32) -> Opti
     let color = state.map_or("ink-3", |state| Tone::of(state).name());
     let pen = match state {
         Some(State::Electing) => {
-            let pen = Pen::fill("bg").edged(color, 1.0);
+            let pen = Pen::fill("bg").outlined(color, 1.0);
             return Some(Shape::new(Form::Boxes(0.0), pen, vec![[x - 4.0, top, 8.0, bottom - top]]));
         }
         Some(State::Leader) => Pen::line(color, 9.0),

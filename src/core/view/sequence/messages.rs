@@ -8,7 +8,7 @@ use super::rows::{DeliveryOutcome, Message, Transfer, Votes};
 use crate::mon::Kind;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::text_width::text_width;
-use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type, glyph};
+use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle, glyph};
 use crate::view::wording::Line;
 
 /// An arrowhead that points to the right, with its tip at the origin.
@@ -38,8 +38,8 @@ const PLAIN_BOX_SPACING: f32 = 10.0;
 /// The extra space between the vote boxes at the majority threshold.
 const THRESHOLD_GAP: f32 = 4.0;
 
-const FILLED_BOX_PEN: Pen = Pen::fill("electing").edged("electing", 1.0);
-const EMPTY_BOX_PEN: Pen = Pen::fill("bg").edged("electing", 1.0);
+const FILLED_BOX_PEN: Pen = Pen::fill("electing").outlined("electing", 1.0);
+const EMPTY_BOX_PEN: Pen = Pen::fill("bg").outlined("electing", 1.0);
 
 /// Returns the mark that shows a message's outcome at one receiver. `direction` is 1 if the message travels right, and
 /// otherwise −1.
@@ -47,7 +47,7 @@ pub(super) fn outcome_mark(outcome: DeliveryOutcome, color: &'static str, (x, y)
     let arrowhead = |pen| Shape::path(pen, ARROWHEAD_PATH, [x, y, if direction < 0.0 { 180.0 } else { 0.0 }, 1.0]);
     match outcome {
         DeliveryOutcome::Received => arrowhead(Pen::fill(color)),
-        DeliveryOutcome::Unanswered => arrowhead(Pen::fill("bg").edged(color, 1.0)),
+        DeliveryOutcome::Unanswered => arrowhead(Pen::fill("bg").outlined(color, 1.0)),
         DeliveryOutcome::Lost => Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]),
         DeliveryOutcome::Undelivered => Shape::path(Pen::line("fault", 2.0), PAUSE_ICON_PATH, [x, y, 0.0, 1.0]),
     }
@@ -238,10 +238,10 @@ impl<'a> ArrowPainter<'a> {
             Kind::Nak => "fault-ink",
             _ => "ink-2",
         };
-        let style = Type::new(text_color, 12.0).weight(if message.is_emphasized { 600 } else { 400 });
+        let style = TextStyle::new(text_color, 12.0).weight(if message.is_emphasized { 600 } else { 400 });
         let mut label = Shape::text(Line::plain(text), (start_x + icon_width, y - 7.0), style);
         // The outline keeps the label legible where it must cross a lifeline.
-        label.pen = label.pen.edged("bg", 2.5).round();
+        label.pen = label.pen.outlined("bg", 2.5).round();
         self.shapes.push(label);
     }
 
@@ -356,7 +356,7 @@ impl<'a> ArrowPainter<'a> {
                 && let Some(voter) = voter
             {
                 let name = Line::plain(self.labels.short_name(*voter));
-                let font = Type::new("bg", 12.0).weight(600).anchor(Anchor::Middle);
+                let font = TextStyle::new("bg", 12.0).weight(600).anchor(Anchor::Middle);
                 self.shapes.push(Shape::text(name, (x + size / 2.0, y + 4.0), font));
             }
         }

@@ -61,7 +61,7 @@ impl Sequence {
                 break;
             }
 
-            replay.go_on();
+            replay.process_next();
             let world = replay.world();
             let events = replay.known_between(previous_event_id, world.last_event());
             let Some(trigger) = events.first() else { continue };

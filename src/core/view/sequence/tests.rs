@@ -245,9 +245,9 @@ fn seeking_to_a_row_makes_it_current() {
 #[test]
 fn nothing_after_a_question_is_shown() {
     let mut lesson = gallery::first();
-    lesson.asks = parse_scenario("monitors 5\nask 19.39s \"Who wins?\" \"b\"* \"c\"").asks;
+    lesson.questions = parse_scenario("monitors 5\nask 19.39s \"Who wins?\" \"b\"* \"c\"").questions;
     let mut player = Player::new(lesson);
-    player.ask_from(Time::ZERO);
+    player.hold_at_question_from(Time::ZERO);
     player.advance_to(Time::from_ms(13_000));
     let phases = Phases::new(&player);
     let sequence = Sequence::new(&player, &phases, &SequenceRounds::current(&phases, &player));

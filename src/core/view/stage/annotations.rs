@@ -6,7 +6,7 @@ use crate::mon::{MonId, Monitor, RulesOff, State, Strategy, Time};
 use crate::player::Player;
 use crate::sim::World;
 use crate::sim::limits::Limit;
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::wording::Line;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -56,7 +56,7 @@ impl Annotations {
     }
 
     /// Returns a sentence about the latest conflicting commit, if there has been one.
-    pub fn conflict(&self) -> Option<Said> {
+    pub fn conflict(&self) -> Option<LocalizedText> {
         self.conflicting_version.map(|version| Phrase::Conflict.with("version", version))
     }
 
@@ -101,7 +101,7 @@ impl MemberAnnotation {
         } else {
             Phrase::MemberDisallowedTerse
         };
-        Phrase::MemberRole.with("role", lang.say(role)).line(lang)
+        Phrase::MemberRole.with("role", lang.text(role)).line(lang)
     }
 }
 

@@ -1,12 +1,12 @@
 //! Draws votes and epochs inside the ring of monitors, for clusters whose labels are too small to show them.
 
-use super::label::{Around, Detail, votes_if_leading};
+use super::label::{Detail, LabelContext, votes_if_leading};
 use super::layout::{Layout, Rect};
 use super::scene::MonScene;
 use crate::mon::{MonId, State};
 use crate::text::Phrase;
 use crate::view::draw::text_width::text_width;
-use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
+use crate::view::draw::{Anchor, Form, Pen, Shape, TextStyle};
 use crate::view::wording::Line;
 
 /// The smallest distance, in pixels, from the center to the monitors' edges at which the vote bar fits between them.
@@ -14,7 +14,7 @@ const MIN_FREE_RADIUS_FOR_VOTE_BAR: f32 = 64.0;
 const VOTE_BAR_WIDTH: f32 = 124.0;
 
 /// Returns a monitor's epoch badge and vote bar, which are drawn inside the ring, above the messages.
-pub(super) fn inner_ring_shapes(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Vec<Shape> {
+pub(super) fn inner_ring_shapes(mon: &MonScene, layout: &Layout, context: LabelContext<'_>) -> Vec<Shape> {
     let Some(card_bounds) = vote_card_bounds(mon.id, layout) else { return Vec::new() };
 
     let mut shapes = Vec::new();
@@ -38,32 +38,37 @@ pub(super) fn vote_card_bounds(mon: MonId, layout: &Layout) -> Option<Rect> {
 }
 
 /// Draws a candidate's votes as a bar, with a tick at the number needed for a majority.
-fn vote_bar(candidate: &MonScene, vote_count: usize, card_bounds: Rect, context: Around<'_>) -> [Shape; 5] {
+fn vote_bar(candidate: &MonScene, vote_count: usize, card_bounds: Rect, context: LabelContext<'_>) -> [Shape; 5] {
     let center_x = f32::midpoint(card_bounds.left, card_bounds.right);
     let left = center_x - VOTE_BAR_WIDTH / 2.0;
     let top = card_bounds.bottom - 19.0;
-    let width_for_votes =
-        |vote_count: usize| VOTE_BAR_WIDTH * vote_count.min(context.all()) as f32 / context.all() as f32;
-    let majority_x = left + width_for_votes(context.need());
+    let width_for_votes = |vote_count: usize| {
+        VOTE_BAR_WIDTH * vote_count.min(context.monmap_size()) as f32 / context.monmap_size() as f32
+    };
+    let majority_x = left + width_for_votes(context.votes_needed());
 
     let background_rect =
         [card_bounds.left, card_bounds.top, card_bounds.right - card_bounds.left, card_bounds.bottom - card_bounds.top];
     let label = Phrase::TallyVotes
         .with("mon", &candidate.name)
         .with("votes", vote_count as u64)
-        .with("all", context.all() as u64)
+        .with("all", context.monmap_size() as u64)
         .line(context.lang);
     [
         Shape::new(Form::Boxes(6.0), Pen::fill("bg"), vec![background_rect]),
-        Shape::new(Form::Boxes(2.0), Pen::fill("bg").edged("electing", 1.0), vec![[left, top, VOTE_BAR_WIDTH, 12.0]]),
+        Shape::new(
+            Form::Boxes(2.0),
+            Pen::fill("bg").outlined("electing", 1.0),
+            vec![[left, top, VOTE_BAR_WIDTH, 12.0]],
+        ),
         Shape::new(Form::Boxes(2.0), Pen::fill("electing"), vec![[left, top, width_for_votes(vote_count), 12.0]]),
         Shape::line(Pen::line("ink", 1.5), (majority_x, top - 4.0), (majority_x, top + 16.0)),
-        Shape::text(label, (center_x, top - 9.0), Type::new("ink", 12.0).anchor(Anchor::Middle)),
+        Shape::text(label, (center_x, top - 9.0), TextStyle::new("ink", 12.0).anchor(Anchor::Middle)),
     ]
 }
 
 /// Draws the epoch of a running, unlabeled monitor if it differs from the cluster's most common epoch.
-fn epoch_badge(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Option<[Shape; 2]> {
+fn epoch_badge(mon: &MonScene, layout: &Layout, context: LabelContext<'_>) -> Option<[Shape; 2]> {
     if layout.detail != Detail::Bare || mon.state == Some(State::Down) {
         return None;
     }
@@ -85,6 +90,10 @@ fn epoch_badge(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Option<[
         if is_election_epoch { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
     Some([
         Shape::new(Form::Boxes(7.5), Pen::fill(fill_color).opacity(0.18), vec![background_rect]),
-        Shape::text(Line::plain(text), (x, y + 4.0), Type::new(text_color, 12.0).weight(600).anchor(Anchor::Middle)),
+        Shape::text(
+            Line::plain(text),
+            (x, y + 4.0),
+            TextStyle::new(text_color, 12.0).weight(600).anchor(Anchor::Middle),
+        ),
     ])
 }

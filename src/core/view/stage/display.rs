@@ -3,9 +3,9 @@
 
 use super::crowd::inner_ring_shapes;
 use super::in_motion::Moving;
-use super::label::{Around, Detail, Label, label, label_for_question, state_word};
+use super::label::{Detail, Label, LabelContext, label, label_for_question, state_word};
 use super::label_drawing::label_shapes;
-use super::layout::{Layout, Place, Spot};
+use super::layout::{LabelPosition, Layout, Spot};
 use super::links::INTACT_LINK_PEN;
 use super::overlay_drawing::{footer_shapes, gauge_shapes, overlay_lines};
 use super::partition::{QuorumStatus, partition_shapes};
@@ -14,7 +14,7 @@ use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
 use crate::text::{Lang, Phrase};
 use crate::view::draw::svg::tenths;
-use crate::view::draw::{Anchor, Pen, Point, Shape, Type, glyph};
+use crate::view::draw::{Anchor, Pen, Point, Shape, TextStyle, glyph};
 use crate::view::vector::vector_length;
 use crate::view::wording::Line;
 
@@ -28,7 +28,7 @@ pub struct StagePicture {
     /// The layer above the links: an arrow from each monitor to its leader or acked candidate, then the connection
     /// scores, site names and partition walls.
     pub follows: Vec<Shape>,
-    pub discs: Vec<Disc>,
+    pub monitors: Vec<DrawnMonitor>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -45,24 +45,24 @@ pub struct Link {
 
 /// A monitor as drawn on the ring: its circle and its label.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Disc {
+pub struct DrawnMonitor {
     pub id: MonId,
     pub at: Point,
     pub r: f32,
-    pub look: Look,
+    pub style: MonitorStyle,
     /// The accessible name: a sentence that describes the monitor.
     pub name: String,
     pub shapes: Vec<Shape>,
     pub label: Label,
-    pub place: Place,
+    pub label_position: LabelPosition,
     /// The shapes that draw `label`.
-    pub words: Vec<Shape>,
+    pub label_shapes: Vec<Shape>,
 }
 
 /// The style of a monitor's circle: solid for the leader, tinted for a peon, hollow while electing, dotted while
 /// probing, and dashed when down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum MonitorStyle {
     Leader,
     Peon,
     Electing,
@@ -77,7 +77,7 @@ pub enum Look {
     Unknown,
 }
 
-impl Look {
+impl MonitorStyle {
     pub(crate) fn from_monitor(mon: &MonScene) -> Self {
         let Some(state) = mon.state else { return Self::Unknown };
         if mon.rank.is_none() && state != State::Down {
@@ -110,7 +110,7 @@ impl Look {
 
     pub(in crate::view) fn pen(self, is_small: bool) -> Pen {
         let [outline_color, _, fill_color] = self.hues();
-        let outlined_pen = |width| Pen::fill(fill_color).edged(outline_color, width);
+        let outlined_pen = |width| Pen::fill(fill_color).outlined(outline_color, width);
         match (self, is_small) {
             (Self::Probing, false) => outlined_pen(3.5).dotted(6.2),
             (Self::Probing, true) => outlined_pen(2.75).dotted(4.4),
@@ -134,20 +134,26 @@ impl StagePicture {
             back: painter.draw_background(),
             links: painter.draw_links(),
             follows: painter.shapes_above_links(QuorumStatus::Shown),
-            discs: painter.draw_monitors(),
+            monitors: painter.draw_monitors(),
         }
     }
 
     /// Removes the details that would give away the answer to an open question.
     pub fn conceal_for_question(&mut self, scene: &Scene, layout: &Layout, lang: Lang) {
-        let context = Around { scene, usual_epoch: most_common_epoch(scene), lang };
+        let context = LabelContext { scene, usual_epoch: most_common_epoch(scene), lang };
         self.follows = StagePainter { scene, layout, lang }.shapes_above_links(QuorumStatus::Hidden);
-        for monitor in &mut self.discs {
+        for monitor in &mut self.monitors {
             let Some(mon) = scene.mon(monitor.id) else { continue };
             monitor.label = label_for_question(mon, layout.detail, context);
-            monitor.words = label_shapes(&monitor.label, monitor.place, layout, scene);
-            monitor.words.extend(gauge_shapes(mon, &monitor.label, monitor.place, layout.detail, context));
-            monitor.words.extend(inner_ring_shapes(mon, layout, context));
+            monitor.label_shapes = label_shapes(&monitor.label, monitor.label_position, layout, scene);
+            monitor.label_shapes.extend(gauge_shapes(
+                mon,
+                &monitor.label,
+                monitor.label_position,
+                layout.detail,
+                context,
+            ));
+            monitor.label_shapes.extend(inner_ring_shapes(mon, layout, context));
         }
     }
 
@@ -157,15 +163,15 @@ impl StagePicture {
         shapes.extend(self.links.into_iter().flat_map(|link| link.shapes));
         shapes.extend(self.follows);
         shapes.extend(animation.shapes());
-        for monitor in self.discs {
+        for monitor in self.monitors {
             shapes.extend(monitor.shapes);
-            shapes.extend(monitor.words);
+            shapes.extend(monitor.label_shapes);
         }
         shapes
     }
 }
 
-const OUTDATED_LEADER_PEN: Pen = Pen::fill("bg").edged("leader", 2.5).dashed(6.0, 4.0);
+const OUTDATED_LEADER_PEN: Pen = Pen::fill("bg").outlined("leader", 2.5).dashed(6.0, 4.0);
 
 /// The largest cluster in which intact links are drawn.
 pub(super) const MAX_MONITORS_WITH_ALL_LINKS: usize = 15;
@@ -188,7 +194,7 @@ impl StagePainter<'_> {
         // In a large cluster, one circle per ring replaces the intact links.
         if layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS {
             if layout.partition_sides.is_empty() {
-                shapes.push(Shape::circle(INTACT_LINK_PEN, layout.middle, layout.radius));
+                shapes.push(Shape::circle(INTACT_LINK_PEN, layout.center, layout.radius));
             }
             for side in &layout.partition_sides {
                 shapes.push(Shape::circle(INTACT_LINK_PEN, side.center, side.radius));
@@ -227,11 +233,11 @@ impl StagePainter<'_> {
         // Omit the arrow unless the candidate has counted the vote. Otherwise it would cover an ack in flight, or point
         // to a candidate that has withdrawn.
         let is_vote_counted = target.electing_me && mon.rank.is_some_and(|rank| target.acked_me.contains(&rank));
-        if is_ack && !is_vote_counted && Look::from_monitor(target) == Look::Electing {
+        if is_ack && !is_vote_counted && MonitorStyle::from_monitor(target) == MonitorStyle::Electing {
             return None;
         }
 
-        let (tail, tip) = self.layout.way(mon.id, target.id, 0.0, 3.0)?;
+        let (tail, tip) = self.layout.path_between(mon.id, target.id, 0.0, 3.0)?;
         let (dx, dy) = (tip.0 - tail.0, tip.1 - tail.1);
         let distance = vector_length(dx, dy).max(1.0);
         let (unit_x, unit_y) = (dx / distance, dy / distance);
@@ -244,12 +250,12 @@ impl StagePainter<'_> {
         Some([Shape::line(shaft_pen.opacity(opacity), tail, shaft_end), arrowhead(shaft_pen.stroke, tail, tip)])
     }
 
-    fn draw_monitors(&self) -> Vec<Disc> {
-        let context = Around { scene: self.scene, usual_epoch: most_common_epoch(self.scene), lang: self.lang };
+    fn draw_monitors(&self) -> Vec<DrawnMonitor> {
+        let context = LabelContext { scene: self.scene, usual_epoch: most_common_epoch(self.scene), lang: self.lang };
         self.layout.spots.iter().filter_map(|position| self.draw_monitor(position, context)).collect()
     }
 
-    fn draw_monitor(&self, position: &Spot, context: Around<'_>) -> Option<Disc> {
+    fn draw_monitor(&self, position: &Spot, context: LabelContext<'_>) -> Option<DrawnMonitor> {
         let Self { scene, layout, lang } = *self;
         let mon = scene.mon(position.id)?;
 
@@ -260,16 +266,16 @@ impl StagePainter<'_> {
         text_shapes.extend(inner_ring_shapes(mon, layout, context));
 
         let is_rank_known = true;
-        Some(Disc {
+        Some(DrawnMonitor {
             id: mon.id,
             at: (position.x, position.y),
-            r: layout.disc,
-            look: Look::from_monitor(mon),
+            r: layout.monitor_radius,
+            style: MonitorStyle::from_monitor(mon),
             name: self.accessible_name(mon, state_word(mon, lang), is_rank_known),
             shapes: monitor_shapes(mon, (position.x, position.y), scene, layout),
-            words: text_shapes,
+            label_shapes: text_shapes,
             label,
-            place: label_position,
+            label_position,
         })
     }
 
@@ -313,7 +319,7 @@ impl StagePainter<'_> {
         let Self { scene, lang, .. } = *self;
         let site = scene.annotations.site(mon.id).map(|site| Phrase::MemberSite.with("site", site).line(lang));
         // Use `Detail::Short` to omit countdowns, which a screen reader would announce on every change.
-        let overlays = overlay_lines(mon, Detail::Short, Around { scene, usual_epoch: 0, lang });
+        let overlays = overlay_lines(mon, Detail::Short, LabelContext { scene, usual_epoch: 0, lang });
 
         let lines = site.into_iter().chain(overlays.into_iter().map(|(line, _)| line));
         lines.map(move |line| Phrase::OverlayInName.with("detail", line.text()).text(lang))
@@ -336,25 +342,25 @@ fn opening_phrase(mon: &MonScene, is_rank_known: bool) -> Phrase {
 
 /// Draws a monitor's circle, rank numeral, crown and state badge.
 fn monitor_shapes(mon: &MonScene, center: Point, scene: &Scene, layout: &Layout) -> Vec<Shape> {
-    let look = Look::from_monitor(mon);
-    let radius = layout.disc;
+    let style = MonitorStyle::from_monitor(mon);
+    let radius = layout.monitor_radius;
     let lacks_majority = scene.annotations.is_outdated(mon.id) || scene.annotations.is_rival(mon.id);
-    let [_, numeral_color, _] = look.hues();
+    let [_, numeral_color, _] = style.hues();
     let (pen, text_color) =
-        if lacks_majority { (OUTDATED_LEADER_PEN, "leader-ink") } else { (look.pen(layout.small()), numeral_color) };
+        if lacks_majority { (OUTDATED_LEADER_PEN, "leader-ink") } else { (style.pen(layout.small()), numeral_color) };
 
     let mut shapes = vec![Shape::circle(pen, center, radius)];
-    if look == Look::Synchronizing {
+    if style == MonitorStyle::Synchronizing {
         shapes.push(lower_half_circle(Pen::fill("sync").opacity(0.28), center, radius));
     }
 
     let (x, y) = center;
     let font_size = (radius * 0.74).clamp(11.0, 28.0);
-    let font = Type::new(text_color, font_size.floor()).weight(700).anchor(Anchor::Middle);
+    let font = TextStyle::new(text_color, font_size.floor()).weight(700).anchor(Anchor::Middle);
     let baseline = y + font_size * 0.36;
     shapes.push(Shape::text(Line::plain(text_in_circle(mon, scene, layout.detail)), (x, baseline), font));
 
-    if look == Look::Leader {
+    if style == MonitorStyle::Leader {
         add_crown(&mut shapes, mon, center, scene, layout);
     }
     if let Some(badge) = state_badge(mon, center, radius) {
@@ -374,14 +380,14 @@ fn add_crown(shapes: &mut Vec<Shape>, leader: &MonScene, (x, y): Point, scene: &
     const STRIKE_PATH: &str = "M-17 2L17-16";
     let has_wide_timer_arc = leader.timer.is_some() && !layout.small();
     let gap = if has_wide_timer_arc { 10.0 } else { 4.0 };
-    let scale = (layout.disc / 34.0).clamp(0.55, 1.0);
-    let placement = [x, y - layout.disc - gap, 0.0, scale];
+    let scale = (layout.monitor_radius / 34.0).clamp(0.55, 1.0);
+    let placement = [x, y - layout.monitor_radius - gap, 0.0, scale];
 
     if scene.annotations.is_outdated(leader.id) {
-        shapes.push(Shape::path(Pen::fill("bg").edged("ink-3", 1.5).round(), glyph::CROWN, placement));
+        shapes.push(Shape::path(Pen::fill("bg").outlined("ink-3", 1.5).round(), glyph::CROWN, placement));
         shapes.push(Shape::path(Pen::line("fault", 3.0).round(), STRIKE_PATH, placement));
     } else {
-        shapes.push(Shape::path(Pen::fill("leader").edged("bg", 1.0), glyph::CROWN, placement));
+        shapes.push(Shape::path(Pen::fill("leader").outlined("bg", 1.0), glyph::CROWN, placement));
     }
 }
 
@@ -400,7 +406,7 @@ fn state_badge(mon: &MonScene, (x, y): Point, radius: f32) -> Option<[Shape; 2]>
 
     let center = (x + radius * 0.74, y - radius * 0.74);
     let badge_radius = (radius * 0.27).clamp(6.5, 9.0);
-    let background_pen = Pen::fill("bg").edged(edge_color, 1.25);
+    let background_pen = Pen::fill("bg").outlined(edge_color, 1.25);
     Some(icon_badge(icon_path, center, badge_radius, background_pen, Pen::line(icon_color, 1.75)))
 }
 

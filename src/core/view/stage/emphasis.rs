@@ -6,8 +6,8 @@ use crate::mon::Kind;
 use crate::player::Player;
 use crate::player::phases::{Focus, PhaseKind, Phases};
 use crate::view::draw::{Pen, glyph};
+use crate::view::image::{ImageOptions, Picture, Window, render_scene};
 use crate::view::phase_bar::PhaseBar;
-use crate::view::still::{Picture, Still, Window, render_scene};
 
 const DIMMED_OPACITY: f32 = 0.28;
 
@@ -76,7 +76,7 @@ impl Scene {
 
 /// Renders an image of the current instant. Its time axis is the phase bar, unless the options select a different
 /// scale or range.
-pub fn picture_with_phases(player: &Player, phases: &Phases, image_options: &Still) -> Picture {
+pub fn picture_with_phases(player: &Player, phases: &Phases, image_options: &ImageOptions) -> Picture {
     let phase_bar = (image_options.window == Window::default()).then(|| PhaseBar::new(player, phases));
     let caption = phases.caption(player, image_options.lang).text();
 

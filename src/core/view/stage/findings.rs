@@ -1,7 +1,7 @@
 //! Draws the findings about a real cluster: a badge on the monitor, lines in its label, and an icon on a link.
 
-use super::display::{Disc, Link, icon_badge};
-use super::label::{Around, Detail, Extent, Label};
+use super::display::{DrawnMonitor, Link, icon_badge};
+use super::label::{Detail, Extent, Label, LabelContext};
 use super::layout::Layout;
 use super::scene::Scene;
 use crate::mon::MonId;
@@ -54,7 +54,7 @@ pub(super) fn reserve_label_space(
     extent: &mut Extent,
     id: MonId,
     detail: Detail,
-    context: Around<'_>,
+    context: LabelContext<'_>,
     text_scale: f32,
 ) {
     if detail > Detail::Name {
@@ -75,7 +75,7 @@ pub(super) fn reserve_label_space(
 }
 
 /// Adds findings to a monitor's label and accessible name. The badge shows the most serious one.
-pub(super) fn add_monitor_findings(monitor: &mut Disc, scene: &Scene, layout: &Layout, lang: Lang) {
+pub(super) fn add_monitor_findings(monitor: &mut DrawnMonitor, scene: &Scene, layout: &Layout, lang: Lang) {
     let marks = dedup_by_label(marks_for_monitor(scene, monitor.id).filter(|mark| mark.is_active));
     for (line_number, mark) in (1..).zip(&marks) {
         let phrase = if mark.is_possible { Phrase::MarkPossibleInName } else { Phrase::OverlayInName };
@@ -112,7 +112,7 @@ pub(super) fn mark_suspected_link(link: &mut Link, scene: &Scene, lang: Lang) {
 }
 
 fn finding_icon(mark: &FindingMark, center: Point, radius: f32) -> [Shape; 2] {
-    let background_pen = Pen::fill("bg").edged("fault", 1.5);
+    let background_pen = Pen::fill("bg").outlined("fault", 1.5);
     let icon_pen = Pen::line("fault", 1.4);
     if mark.is_possible {
         return icon_badge(QUESTION_ICON_PATH, center, radius, background_pen.dashed(3.0, 3.0), icon_pen);

@@ -1,9 +1,9 @@
 //! Draws the gauges in a monitor's label: a bar for the lease, and a row of blocks for Paxos versions.
 
-use super::layout::Place;
+use super::layout::LabelPosition;
 use super::overlay::{LeaseStatus, PaxosVersions};
 use crate::mon::{Span, Time};
-use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
+use crate::view::draw::{Anchor, Form, Pen, Shape, TextStyle};
 use crate::view::wording::Line;
 
 /// The width of the lease bar in pixels, chosen to be no wider than the text above it.
@@ -32,7 +32,7 @@ impl Gauge {
     }
 
     /// Draws the gauge with its top edge at `position`.
-    pub(super) fn shapes(self, position: Place, now: Time) -> Vec<Shape> {
+    pub(super) fn shapes(self, position: LabelPosition, now: Time) -> Vec<Shape> {
         let draw_bar = |pen, width| {
             Shape::new(Form::Boxes(2.0), pen, vec![[position.left_edge(LEASE_BAR_WIDTH), position.y, width, 5.0]])
         };
@@ -55,7 +55,7 @@ impl Gauge {
 }
 
 /// Draws the latest Paxos versions as blocks, which are solid if committed and dashed otherwise.
-fn version_blocks(PaxosVersions { committed, accepted }: PaxosVersions, position: Place) -> Vec<Shape> {
+fn version_blocks(PaxosVersions { committed, accepted }: PaxosVersions, position: LabelPosition) -> Vec<Shape> {
     let last_version = accepted.unwrap_or(committed);
     let block_count = last_version.min(MAX_VERSION_BLOCKS);
     let left = position.left_edge(block_count as f32 * BLOCK_SPACING - BLOCK_GAP);
@@ -72,7 +72,7 @@ fn version_blocks(PaxosVersions { committed, accepted }: PaxosVersions, position
         };
         shapes.push(Shape::new(Form::Boxes(2.0), pen, vec![[x, position.y, width, 14.0]]));
         if last_version <= MAX_NUMBERED_VERSION {
-            let font = Type::new(text_color, 11.0).weight(600).anchor(Anchor::Middle);
+            let font = TextStyle::new(text_color, 11.0).weight(600).anchor(Anchor::Middle);
             shapes.push(Shape::text(Line::plain(version.to_string()), (x + width / 2.0, position.y + 11.0), font));
         }
     }

@@ -6,7 +6,7 @@ use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::fault::Fault;
 use crate::player::phases::PhaseKind;
 use crate::sim::limits::Limit;
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::episodes::{describe_faults, join_sentences};
 use crate::view::verdict::{Verdict, lacks_majority, leader_headline, membership_line, verdict};
 use crate::view::wording::{Line, Tone};
@@ -46,13 +46,16 @@ fn episode_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
 
     let faults = faults_line(scene, lang);
     if scene.focus.outcome == Outcome::RepeatedElections {
-        let headline = Said::from(Phrase::HeadlineRepeated).line(lang);
+        let headline = LocalizedText::from(Phrase::HeadlineRepeated).line(lang);
         return Verdict { headline, line: faults, ..Verdict::default() };
     }
     if scene.focus.outcome == Outcome::NoQuorum {
         // A filter can block updates without ending the quorum.
-        let headline =
-            if scene.filters.is_empty() { Said::from(Phrase::VerdictNoQuorum).line(lang) } else { verdict.headline };
+        let headline = if scene.filters.is_empty() {
+            LocalizedText::from(Phrase::VerdictNoQuorum).line(lang)
+        } else {
+            verdict.headline
+        };
         return Verdict { headline, count: verdict.count, line: faults, since: Line::default() };
     }
     if scene.annotations.working_leaders.len() > 1 {

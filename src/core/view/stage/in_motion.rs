@@ -84,7 +84,7 @@ impl MessageLabel {
         };
         let text_placement = [x + self.offset.0, y + self.offset.1 + 4.0, self.font_size, 0.0];
         let form = Form::Text(Line::plain(self.text()), 600, Anchor::Middle);
-        Shape::new(form, Pen::fill(color).edged("bg", 3.0).round(), vec![text_placement])
+        Shape::new(form, Pen::fill(color).outlined("bg", 3.0).round(), vec![text_placement])
     }
 }
 
@@ -111,7 +111,7 @@ impl QueueSize {
         }
 
         let text = Line::plain(format!("×{}{}", self.length, if self.has_more { "+" } else { "" }));
-        let pen = Pen::fill("ink").edged("bg", 4.0).round();
+        let pen = Pen::fill("ink").outlined("bg", 4.0).round();
         let text_placement = [x + 8.0 * scale, y + 4.0, 11.0, 0.0];
         Some(Shape::new(Form::Text(text, 600, Anchor::Start), pen, vec![text_placement]))
     }
@@ -217,7 +217,7 @@ impl Moving {
             21..=150 => Some((1.25, 0.26)),
             _ => None,
         };
-        self.scale = glyph_scale(layout.disc, message_count);
+        self.scale = glyph_scale(layout.monitor_radius, message_count);
 
         let show_epochs = message_count <= 20 && layout.detail <= Detail::Short;
         let placer = MessagePlacer { scene, layout, scale: self.scale, show_epochs };
@@ -267,10 +267,13 @@ impl Moving {
             let bounds = label.bounds((message.x, message.y), layout);
 
             let conflicts_with =
-                |(kind, other): &(Kind, Rect)| other.meets(bounds) || (is_crowded && *kind == message.kind);
+                |(kind, other): &(Kind, Rect)| other.intersects(bounds) || (is_crowded && *kind == message.kind);
             let must_omit = kept_labels.iter().any(conflicts_with)
-                || layout.spots.iter().any(|position| bounds.meets_disc((position.x, position.y), layout.disc))
-                || vote_card_area.is_some_and(|card| card.meets(bounds))
+                || layout
+                    .spots
+                    .iter()
+                    .any(|position| bounds.intersects_circle((position.x, position.y), layout.monitor_radius))
+                || vote_card_area.is_some_and(|card| card.intersects(bounds))
                 || (!is_crowded && self.covers_other_emphasized_message(bounds, message.id));
             if must_omit {
                 self.marks[index].label = None;
@@ -282,7 +285,9 @@ impl Moving {
 
     fn covers_other_emphasized_message(&self, bounds: Rect, own_id: u32) -> bool {
         self.marks.iter().any(|other| {
-            other.emphasis == Emphasis::Strong && other.id != own_id && bounds.meets_disc((other.x, other.y), 6.0)
+            other.emphasis == Emphasis::Strong
+                && other.id != own_id
+                && bounds.intersects_circle((other.x, other.y), 6.0)
         })
     }
 
@@ -296,8 +301,8 @@ impl Moving {
             }
 
             let link = link_of(oldest);
-            let has_more =
-                flights.len() >= MAX_HELD_PER_LINK && scene.more.iter().any(|omitted_count| *omitted_count > 0);
+            let has_more = flights.len() >= MAX_HELD_PER_LINK
+                && scene.omitted_flights.iter().any(|omitted_count| *omitted_count > 0);
             let size = QueueSize { length: flights.len() as u16, has_more };
             match self.held_queues.binary_search_by_key(&link, |queue| queue.link) {
                 Ok(index) => {
@@ -490,8 +495,8 @@ impl MessagePlacer<'_> {
         let layout = self.layout;
         // The glyph stays farther from the monitors than the ends of its trail do.
         let glyph_padding = if layout.small() { 9.0 } else { 14.0 };
-        let (start, end) = layout.way(flight.from, flight.to, layout.lane(), glyph_padding)?;
-        let (path_start, path_end) = layout.way(flight.from, flight.to, layout.lane(), 4.0)?;
+        let (start, end) = layout.path_between(flight.from, flight.to, layout.lane(), glyph_padding)?;
+        let (path_start, path_end) = layout.path_between(flight.from, flight.to, layout.lane(), 4.0)?;
 
         let (dx, dy) = (end.0 - start.0, end.1 - start.1);
         let path_length = vector_length(dx, dy).max(1.0);

@@ -74,9 +74,9 @@ pub struct Ballot {
     pub(crate) cell: u8,
     pub(crate) votes: Vec<Rank>,
     /// The number of monitors in the monmap.
-    pub(crate) all: u8,
+    pub(crate) monmap_size: u8,
     /// The number of votes needed for a majority.
-    pub(crate) need: u8,
+    pub(crate) votes_needed: u8,
 }
 
 impl Ballot {
@@ -95,17 +95,17 @@ impl Ballot {
 
     /// Returns the left edge of the box with index `cell`, relative to the first box.
     pub(crate) const fn left(&self, cell: u16) -> u16 {
-        let mark_width = if cell >= self.need as u16 { MAJORITY_MARK_WIDTH } else { 0 };
+        let mark_width = if cell >= self.votes_needed as u16 { MAJORITY_MARK_WIDTH } else { 0 };
         cell * (self.cell as u16 + self.gap()) + mark_width
     }
 
     /// Returns the x offset of the line that marks the majority threshold.
     pub(crate) const fn mark(&self) -> u16 {
-        self.need as u16 * (self.cell as u16 + self.gap()) - self.gap() + 3
+        self.votes_needed as u16 * (self.cell as u16 + self.gap()) - self.gap() + 3
     }
 
     pub(crate) const fn width(&self) -> u16 {
-        self.all as u16 * (self.cell as u16 + self.gap()) - self.gap() + MAJORITY_MARK_WIDTH
+        self.monmap_size as u16 * (self.cell as u16 + self.gap()) - self.gap() + MAJORITY_MARK_WIDTH
     }
 }
 
@@ -166,40 +166,40 @@ impl Label {
 
 /// The cluster-wide data that a monitor's label depends on.
 #[derive(Clone, Copy, Debug)]
-pub struct Around<'a> {
+pub struct LabelContext<'a> {
     pub scene: &'a Scene,
     /// The most common epoch. One-line labels show only epochs that differ from it.
     pub usual_epoch: u32,
     pub lang: Lang,
 }
 
-impl<'a> Around<'a> {
+impl<'a> LabelContext<'a> {
     /// Returns the context for [`extent`], in which the epoch of its samples is the usual one.
     pub(super) const fn for_measuring(scene: &'a Scene, lang: Lang) -> Self {
         Self { scene, usual_epoch: SAMPLE_EPOCH, lang }
     }
 
     /// Returns the number of votes that win at the timeout.
-    pub(crate) fn need(&self) -> usize {
+    pub(crate) fn votes_needed(&self) -> usize {
         self.scene.votes_needed()
     }
 
     /// Returns the number of monitors in the monmap, or 1 if there are none.
-    pub(crate) fn all(&self) -> usize {
+    pub(crate) fn monmap_size(&self) -> usize {
         self.scene.monitors.iter().filter(|mon| mon.rank.is_some()).count().max(1)
     }
 
     pub(super) fn is_small_cluster(&self) -> bool {
-        self.all() <= MAX_SMALL_CLUSTER_SIZE
+        self.monmap_size() <= MAX_SMALL_CLUSTER_SIZE
     }
 }
 
-pub fn label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
+pub fn label(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Label {
     with_overlays(base_label(mon, detail, context), mon, detail, context)
 }
 
 /// Builds the label shown while a question is open. It omits timers and hints, which would reveal the answer.
-pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
+pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Label {
     if mon.state == Some(State::Electing) {
         return label(&MonScene { timer: None, ..mon.clone() }, detail, context);
     }
@@ -216,7 +216,7 @@ pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: Around
     with_overlays(label, mon, detail, context)
 }
 
-fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
+fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Label {
     if detail <= Detail::Name {
         for (line, gauge) in overlay_lines(mon, detail, context) {
             label.add_line(false, line);
@@ -227,7 +227,7 @@ fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, context: Arou
 }
 
 /// Builds a label without the lines of the overlays.
-fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
+fn base_label(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Label {
     match detail {
         Detail::Full | Detail::Short => detailed_label(mon, detail, context),
         Detail::Tiny if context.is_small_cluster() => tiny_label(mon, context),
@@ -247,7 +247,7 @@ fn name_line(mon: &MonScene, lang: Lang) -> Line {
     Phrase::Mon.with("mon", &mon.name).line(lang)
 }
 
-fn detailed_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
+fn detailed_label(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Label {
     let mut label = label_with_heading(name_line(mon, context.lang));
     label.add_line(false, label_state_line(mon, detail, context));
     if shows_epoch(mon) {
@@ -261,7 +261,7 @@ fn detailed_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label 
 }
 
 /// Builds a tiny label with the state and the epoch on separate lines, because they do not fit side by side.
-fn tiny_label(mon: &MonScene, context: Around<'_>) -> Label {
+fn tiny_label(mon: &MonScene, context: LabelContext<'_>) -> Label {
     let mut label = label_with_heading(name_line(mon, context.lang));
     if let Some(line) = tiny_state_line(mon, context) {
         label.add_line(false, line);
@@ -274,7 +274,7 @@ fn tiny_label(mon: &MonScene, context: Around<'_>) -> Label {
 }
 
 /// Returns the second line of a tiny label: a voter's status, or else the state.
-fn tiny_state_line(mon: &MonScene, context: Around<'_>) -> Option<Line> {
+fn tiny_state_line(mon: &MonScene, context: LabelContext<'_>) -> Option<Line> {
     let detail = Detail::Tiny;
     // Omit the word "candidate" if an overlay needs its line. The vote boxes already show that state.
     if candidate_votes(mon).is_some() && !has_room_for_overlays(context) {
@@ -295,7 +295,7 @@ fn tiny_state_line(mon: &MonScene, context: Around<'_>) -> Option<Line> {
 }
 
 /// Builds a tiny label for a crowded ring, where only one line fits below the name: the votes, epoch or state.
-fn crowded_tiny_label(mon: &MonScene, context: Around<'_>) -> Label {
+fn crowded_tiny_label(mon: &MonScene, context: LabelContext<'_>) -> Label {
     let detail = Detail::Tiny;
     let mut label = label_with_heading(name_line(mon, context.lang));
     if candidate_votes(mon).is_some() {
@@ -309,7 +309,7 @@ fn crowded_tiny_label(mon: &MonScene, context: Around<'_>) -> Label {
 }
 
 /// Adds the vote boxes to a candidate's label. In a large cluster, only a leading candidate gets them.
-fn add_ballot(label: &mut Label, mon: &MonScene, detail: Detail, context: Around<'_>) {
+fn add_ballot(label: &mut Label, mon: &MonScene, detail: Detail, context: LabelContext<'_>) {
     let shown_votes = if context.is_small_cluster() { candidate_votes(mon) } else { votes_if_leading(mon, context) };
     let Some(votes) = shown_votes else { return };
 
@@ -323,8 +323,8 @@ fn add_ballot(label: &mut Label, mon: &MonScene, detail: Detail, context: Around
         top: label.height + top_margin,
         cell: cell_size,
         votes: votes.to_vec(),
-        all: context.all() as u8,
-        need: context.need() as u8,
+        monmap_size: context.monmap_size() as u8,
+        votes_needed: context.votes_needed() as u8,
     });
     label.height += row_height;
 }
@@ -335,7 +335,7 @@ fn candidate_votes(mon: &MonScene) -> Option<&[Rank]> {
 
 /// Returns a candidate's votes if it is ahead of every rival that it can reach. Unpaused candidates come first, then
 /// those with more votes, then those with a lower rank.
-pub(super) fn votes_if_leading<'a>(mon: &'a MonScene, context: Around<'_>) -> Option<&'a [Rank]> {
+pub(super) fn votes_if_leading<'a>(mon: &'a MonScene, context: LabelContext<'_>) -> Option<&'a [Rank]> {
     let votes = candidate_votes(mon)?;
 
     let ranking_key = |mon: &MonScene| Some((!mon.paused, candidate_votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
@@ -354,7 +354,7 @@ fn shows_epoch(mon: &MonScene) -> bool {
     !matches!(mon.state, None | Some(State::Down | State::Synchronizing)) && mon.epoch > Some(0)
 }
 
-fn label_state_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
+fn label_state_line(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Line {
     let annotations = &context.scene.annotations;
     let (full, tiny) = match mon.state {
         Some(State::Leader) if annotations.is_outdated(mon.id) => (Phrase::LabelOutdated, Phrase::TinyOutdated),
@@ -362,7 +362,7 @@ fn label_state_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line
         _ => return state_only_line(mon, detail, context.lang),
     };
     let phrase = if detail == Detail::Tiny { tiny } else { full };
-    Phrase::LabelStateAlone.with("state", context.lang.say(phrase)).toned_line(Tone::Fault, context.lang)
+    Phrase::LabelStateAlone.with("state", context.lang.text(phrase)).toned_line(Tone::Fault, context.lang)
 }
 
 fn state_only_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
@@ -373,9 +373,9 @@ fn state_only_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
 
 pub(crate) fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
     match mon.state {
-        None => lang.say(Phrase::StateUnknown),
-        Some(State::Electing) if !mon.participating => lang.say(Phrase::StateExited),
-        Some(State::Electing) if mon.electing_me => lang.say(Phrase::StateCandidate),
+        None => lang.text(Phrase::StateUnknown),
+        Some(State::Electing) if !mon.participating => lang.text(Phrase::StateExited),
+        Some(State::Electing) if mon.electing_me => lang.text(Phrase::StateCandidate),
         Some(state) => lang.state(state),
     }
 }
@@ -406,7 +406,7 @@ pub(in crate::view) fn state_line(mon: &MonScene, lang: Lang) -> Line {
         .toned_line(state_tone(mon), lang)
 }
 
-fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
+fn compact_name_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
     let lang = context.lang;
     let mut line = name_line(mon, lang);
     let time_left = time_left(mon, context);
@@ -415,7 +415,7 @@ fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
     let suffix = phrase
         .with("left", time_left.unwrap_or_default())
         .with("votes", mon.acked_me.len() as u64)
-        .with("all", context.all() as u64)
+        .with("all", context.monmap_size() as u64)
         .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
         .with("state", state_word(mon, lang))
         .text(lang);
@@ -424,7 +424,7 @@ fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
 }
 
 /// Chooses the one detail that follows the name in a one-line label.
-fn name_suffix_phrase(mon: &MonScene, has_timer: bool, context: Around<'_>) -> Option<Phrase> {
+fn name_suffix_phrase(mon: &MonScene, has_timer: bool, context: LabelContext<'_>) -> Option<Phrase> {
     // An unknown state gets no suffix, because the question mark in the monitor's circle already shows it.
     match mon.state? {
         State::Synchronizing => return Some(Phrase::NameSync),
@@ -441,7 +441,7 @@ fn name_suffix_phrase(mon: &MonScene, has_timer: bool, context: Around<'_>) -> O
 }
 
 /// Returns the maximum width of a monitor's label, with its typical and maximum heights.
-pub fn extent(id: MonId, detail: Detail, context: Around<'_>, text_scale: f32) -> Extent {
+pub fn extent(id: MonId, detail: Detail, context: LabelContext<'_>, text_scale: f32) -> Extent {
     let mut extent = Extent::default();
     let reserved_line = context.scene.annotations.reserved_role_line(id, detail, context.lang).unwrap_or_default();
     for (sample, state) in worst_case_samples(id, context) {
@@ -469,7 +469,7 @@ pub struct Extent {
 }
 
 /// Returns a copy of a monitor in each state, with the values that make its label largest.
-fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, State)> {
+fn worst_case_samples(id: MonId, context: LabelContext<'_>) -> Vec<(MonScene, State)> {
     const STATES: [State; 6] =
         [State::Down, State::Probing, State::Synchronizing, State::Electing, State::Leader, State::Peon];
     let scene = context.scene;

@@ -1,16 +1,16 @@
 //! Draws a monitor's label: its text, its epoch badge and its vote boxes.
 
-use super::display::Disc;
+use super::display::DrawnMonitor;
 use super::label::{Ballot, Detail, EPOCH_BADGE_GAP, Label, LabelLine, badge_width};
-use super::layout::{Layout, Place};
+use super::layout::{LabelPosition, Layout};
 use super::scene::Scene;
-use crate::view::draw::{Anchor, Form, Pen, Shape, Type, unit_vector};
+use crate::view::draw::{Anchor, Form, Pen, Shape, TextStyle, unit_vector};
 use crate::view::wording::{Line, Role, Tone};
 
 /// Draws a label at `position`. If the label has an epoch badge, the badge's background is the first shape returned.
-pub(super) fn label_shapes(label: &Label, position: Place, layout: &Layout, scene: &Scene) -> Vec<Shape> {
+pub(super) fn label_shapes(label: &Label, position: LabelPosition, layout: &Layout, scene: &Scene) -> Vec<Shape> {
     // Round to whole pixels, to keep the text sharp and exported files small.
-    let position = Place { x: position.x.round(), y: position.y.round(), ..position };
+    let position = LabelPosition { x: position.x.round(), y: position.y.round(), ..position };
     let mut shapes = Vec::new();
 
     let mut name_position = position;
@@ -25,7 +25,7 @@ pub(super) fn label_shapes(label: &Label, position: Place, layout: &Layout, scen
         let left = position.left_edge(badge_offset + width);
         // Align the name with the badge, so that an error in its estimated width does not change the gap between them.
         if is_beside_name && position.side != Anchor::Start {
-            name_position = Place { x: left + badge_offset - EPOCH_BADGE_GAP, side: Anchor::End, ..position };
+            name_position = LabelPosition { x: left + badge_offset - EPOCH_BADGE_GAP, side: Anchor::End, ..position };
         }
         shapes.extend(badge_shapes(badge, left + badge_offset, width, position.y, is_beside_name));
     }
@@ -54,16 +54,16 @@ fn badge_shapes(badge: &LabelLine, left: f32, width: f32, top: f32, is_beside_na
         Shape::text(
             badge.line.clone(),
             (left + width / 2.0, baseline),
-            Type::new("ink-2", 12.0).anchor(Anchor::Middle),
+            TextStyle::new("ink-2", 12.0).anchor(Anchor::Middle),
         ),
     ]
 }
 
-fn text_shape(line: &LabelLine, position: Place, detail: Detail) -> Shape {
+fn text_shape(line: &LabelLine, position: LabelPosition, detail: Detail) -> Shape {
     let font = match line.name {
-        true if detail > Detail::Short => Type::new("ink", 12.0).weight(600),
-        true => Type::new("ink", 14.0).weight(600),
-        false => Type::new("ink-2", 12.0),
+        true if detail > Detail::Short => TextStyle::new("ink", 12.0).weight(600),
+        true => TextStyle::new("ink", 14.0).weight(600),
+        false => TextStyle::new("ink-2", 12.0),
     };
     let font = font.anchor(position.side);
     if position.turn == 0.0 {
@@ -78,27 +78,27 @@ fn text_shape(line: &LabelLine, position: Place, detail: Detail) -> Shape {
     text
 }
 
-impl Disc {
+impl DrawnMonitor {
     /// Returns the left edge, top edge, width and height of a candidate's vote boxes.
     pub fn vote_box_bounds(&self) -> Option<[f32; 4]> {
-        self.label.ballot.as_ref().map(|ballot| ballot_bounds(ballot, self.place))
+        self.label.ballot.as_ref().map(|ballot| ballot_bounds(ballot, self.label_position))
     }
 }
 
-fn ballot_bounds(ballot: &Ballot, position: Place) -> [f32; 4] {
+fn ballot_bounds(ballot: &Ballot, position: LabelPosition) -> [f32; 4] {
     let width = f32::from(ballot.width());
     [position.left_edge(width), position.y + f32::from(ballot.top), width, f32::from(ballot.height())]
 }
 
-pub(super) fn vote_box_shapes(ballot: &Ballot, position: Place, scene: &Scene) -> Vec<Shape> {
+pub(super) fn vote_box_shapes(ballot: &Ballot, position: LabelPosition, scene: &Scene) -> Vec<Shape> {
     let [left, top, _, height] = ballot_bounds(ballot, position);
     let cell_width = f32::from(ballot.cell);
-    let cell_lefts = (0..u16::from(ballot.all)).map(|i| left + f32::from(ballot.left(i)));
+    let cell_lefts = (0..u16::from(ballot.monmap_size)).map(|i| left + f32::from(ballot.left(i)));
     let cells = cell_lefts.clone().map(|x| [x, top, cell_width, height]);
 
     let corner_radius = if ballot.cell > 6 { 2.0 } else { 0.5 };
     let vote_count = ballot.votes.len();
-    let filled_pen = Pen::fill("electing").edged("electing", 1.0);
+    let filled_pen = Pen::fill("electing").outlined("electing", 1.0);
     let mut shapes = vec![
         Shape::new(Form::Boxes(corner_radius), filled_pen, cells.clone().take(vote_count).collect()),
         Shape::new(Form::Boxes(corner_radius), Pen::line("electing", 1.0), cells.skip(vote_count).collect()),
@@ -106,7 +106,7 @@ pub(super) fn vote_box_shapes(ballot: &Ballot, position: Place, scene: &Scene) -
     shapes.retain(|shape| !shape.at.is_empty());
 
     if ballot.numbered() {
-        let font = Type::new("panel", 11.0).weight(700).anchor(Anchor::Middle);
+        let font = TextStyle::new("panel", 11.0).weight(700).anchor(Anchor::Middle);
         let names_fit = scene.monitors.iter().all(|mon| mon.name.chars().count() == 1);
         for (x, rank) in cell_lefts.zip(&ballot.votes) {
             let text = match scene.mon_with_rank(*rank) {

@@ -1,6 +1,6 @@
 //! Builds the status line of a monitor's label, which says what the monitor has or is waiting for.
 
-use super::label::{Around, Detail, state_tone};
+use super::label::{Detail, LabelContext, state_tone};
 use super::scene::{MonScene, Scene};
 use crate::mon::{State, Time};
 use crate::text::{Lang, Phrase};
@@ -11,7 +11,7 @@ use crate::view::wording::{Line, thousandths};
 const MAX_QUORUM_CHARS: usize = 20;
 
 /// Returns the last line of a label, such as the monitor's votes, quorum or pending timeout.
-pub(super) fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
+pub(super) fn status_line(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Line {
     let Some(state) = mon.state else {
         return Line::default();
     };
@@ -47,7 +47,7 @@ fn leader_phrase(mon: &MonScene, detail: Detail, scene: &Scene) -> Option<Phrase
     Some(if names_length <= MAX_QUORUM_CHARS { Phrase::LabelQuorum } else { Phrase::LabelQuorumOf })
 }
 
-fn electing_phrase(mon: &MonScene, detail: Detail, has_timer: bool, context: Around<'_>) -> Option<Phrase> {
+fn electing_phrase(mon: &MonScene, detail: Detail, has_timer: bool, context: LabelContext<'_>) -> Option<Phrase> {
     if !mon.participating {
         return Some(Phrase::LabelNoPart);
     }
@@ -66,7 +66,7 @@ fn electing_phrase(mon: &MonScene, detail: Detail, has_timer: bool, context: Aro
 }
 
 /// Fills in the placeholders of any status phrase.
-fn format_status(phrase: Phrase, mon: &MonScene, context: Around<'_>) -> Line {
+fn format_status(phrase: Phrase, mon: &MonScene, context: LabelContext<'_>) -> Line {
     let time_left = time_left(mon, context).unwrap_or_default();
     let quorum_names =
         if mon.state == Some(State::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
@@ -74,15 +74,15 @@ fn format_status(phrase: Phrase, mon: &MonScene, context: Around<'_>) -> Line {
     phrase
         .with("left", time_left.as_str())
         .with("votes", mon.acked_me.len() as u64)
-        .with("need", context.need() as u64)
-        .with("all", context.all() as u64)
+        .with("need", context.votes_needed() as u64)
+        .with("all", context.monmap_size() as u64)
         .with("n", mon.quorum.len() as u64)
         .with("quorum", &quorum_names)
         .with("mon", acked_name)
         .toned_line(state_tone(mon), context.lang)
 }
 
-pub(super) fn time_left(mon: &MonScene, context: Around<'_>) -> Option<String> {
+pub(super) fn time_left(mon: &MonScene, context: LabelContext<'_>) -> Option<String> {
     let deadline = mon.timer?.at?;
     Some(context.lang.span_left(deadline.since(context.scene.now)))
 }
@@ -99,8 +99,8 @@ const fn voter_phrase(detail: Detail, has_timer: bool) -> Phrase {
 }
 
 /// Says how many more monitors must answer a probe before this one can call an election.
-fn probing_line(mon: &MonScene, context: Around<'_>) -> Line {
-    match context.need().saturating_sub(mon.outside_quorum) {
+fn probing_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
+    match context.votes_needed().saturating_sub(mon.outside_quorum) {
         0 => Line::default(),
         1 => context.lang.plain(Phrase::LabelNeedsPeer),
         count => Phrase::LabelNeedsPeers.with("count", count as u64).line(context.lang),

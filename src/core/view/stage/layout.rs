@@ -3,7 +3,7 @@
 //! The layout is computed in CSS pixels for the available space and is never scaled. It uses the largest radius at
 //! which nothing is clipped and no labels overlap. If there is none, labels lose detail or the monitors shrink.
 
-use super::label::{Around, Detail, Extent, extent};
+use super::label::{Detail, Extent, LabelContext, extent};
 use super::overlay_drawing::FOOTER_ROW_HEIGHT;
 use super::partition_layout::{PartitionSide, layout_sides};
 use super::ring_layout::{Ring, SMALL_NODE_RADIUS, layout_candidates};
@@ -55,12 +55,12 @@ impl Rect {
     }
 
     /// Whether two rectangles overlap.
-    pub fn meets(self, other: Self) -> bool {
+    pub fn intersects(self, other: Self) -> bool {
         self.left < other.right && other.left < self.right && self.top < other.bottom && other.top < self.bottom
     }
 
     /// Whether the rectangle intersects a circle.
-    pub fn meets_disc(self, (x, y): Point, radius: f32) -> bool {
+    pub fn intersects_circle(self, (x, y): Point, radius: f32) -> bool {
         let nearest_x = x.min(self.right).max(self.left);
         let nearest_y = y.min(self.bottom).max(self.top);
         let (dx, dy) = (x - nearest_x, y - nearest_y);
@@ -68,7 +68,7 @@ impl Rect {
     }
 
     /// Whether the rectangle intersects the line segment from `a` to `b`.
-    pub fn meets_line(self, a: Point, b: Point) -> bool {
+    pub fn intersects_line(self, a: Point, b: Point) -> bool {
         // Liang-Barsky: clip the segment against each of the four edges.
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let edges = [(-dx, a.0 - self.left), (dx, self.right - a.0), (-dy, a.1 - self.top), (dy, self.bottom - a.1)];
@@ -94,25 +94,25 @@ impl Rect {
 
 /// The viewport that a layout must fit, in CSS pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Room {
+pub struct StageViewport {
     pub width: f32,
     pub height: f32,
     /// The font's width relative to the table in [`crate::view::draw::text_width`], typically 0.9.
-    pub text: f32,
+    pub text_scale: f32,
     /// Areas that other content occupies, and that the layout must avoid.
-    pub clear: Vec<Rect>,
+    pub reserved_areas: Vec<Rect>,
 }
 
-impl Room {
+impl StageViewport {
     /// Whether other content occupies any part of `area`.
     pub(super) fn is_obstructed(&self, area: Rect) -> bool {
-        self.clear.iter().any(|obstacle| obstacle.meets(area))
+        self.reserved_areas.iter().any(|obstacle| obstacle.intersects(area))
     }
 }
 
 /// The position of a label.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Place {
+pub struct LabelPosition {
     /// The x coordinate of the text's anchor.
     pub x: f32,
     /// The top of the text, or its vertical center if it is rotated.
@@ -123,7 +123,7 @@ pub struct Place {
     pub turn: f32,
 }
 
-impl Place {
+impl LabelPosition {
     pub(super) fn left_edge(self, width: f32) -> f32 {
         match self.side {
             Anchor::Start => self.x,
@@ -143,19 +143,19 @@ pub struct Spot {
     pub(crate) turn: f32,
     /// The unit vector that points away from the ring's center.
     pub(crate) away: Point,
-    pub(crate) label: Place,
+    pub(crate) label: LabelPosition,
     /// The position of the label while the outlines of sites or of a partition are drawn.
-    pub(crate) label_parted: Place,
+    pub(crate) partitioned_label: LabelPosition,
 }
 
 impl Spot {
     pub(super) fn translated(self, dx: f32, dy: f32) -> Self {
-        let translate = |label: Place| Place { x: label.x + dx, y: label.y + dy, ..label };
+        let translate = |label: LabelPosition| LabelPosition { x: label.x + dx, y: label.y + dy, ..label };
         Self {
             x: self.x + dx,
             y: self.y + dy,
             label: translate(self.label),
-            label_parted: translate(self.label_parted),
+            partitioned_label: translate(self.partitioned_label),
             ..self
         }
     }
@@ -166,10 +166,10 @@ pub struct Layout {
     pub width: f32,
     pub height: f32,
     /// The center of the ring.
-    pub(crate) middle: Point,
+    pub(crate) center: Point,
     pub(crate) radius: f32,
     /// The radius of each monitor's circle.
-    pub disc: f32,
+    pub monitor_radius: f32,
     pub detail: Detail,
     /// The monitors in rank order, followed by those outside the monmap.
     pub spots: Vec<Spot>,
@@ -178,19 +178,19 @@ pub struct Layout {
     /// The sides of a partition, if each is drawn as its own ring. Otherwise empty.
     pub(super) partition_sides: Vec<PartitionSide>,
     pub(super) sites: SiteShapes,
-    /// The font's relative width, from [`Room::text`].
+    /// The font's relative width, from [`StageViewport::text_scale`].
     pub(super) text_scale: f32,
 }
 
 impl Layout {
-    pub fn new(viewport: &Room, scene: &Scene, lang: Lang) -> Self {
+    pub fn new(viewport: &StageViewport, scene: &Scene, lang: Lang) -> Self {
         Self::with_aspect(viewport, scene, lang, 1.0)
     }
 
     /// Like [`Self::new`], but makes a single ring `aspect_ratio` times as wide as it is high.
-    pub(crate) fn with_aspect(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
+    pub(crate) fn with_aspect(viewport: &StageViewport, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
         let footer_height = f32::from(scene.overlay.footer_rows()) * FOOTER_ROW_HEIGHT;
-        let ring_viewport = Room { height: (viewport.height - footer_height).max(0.0), ..viewport.clone() };
+        let ring_viewport = StageViewport { height: (viewport.height - footer_height).max(0.0), ..viewport.clone() };
         let layout = layout_sides(&ring_viewport, scene, lang)
             .unwrap_or_else(|| Self::best_fit(&ring_viewport, scene, lang, aspect_ratio));
         Self { height: viewport.height, sites: SiteShapes::new(&ring_viewport, scene, &layout, lang), ..layout }
@@ -211,21 +211,21 @@ impl Layout {
     }
 
     /// Returns the position of a label. A tiny label does not move for a site, or it would be too far from its monitor.
-    pub(super) fn label_place(&self, spot: &Spot, scene: &Scene) -> Place {
+    pub(super) fn label_place(&self, spot: &Spot, scene: &Scene) -> LabelPosition {
         let moves_for_site = self.detail != Detail::Tiny && scene.annotations.has_sites();
         let is_outlined = !scene.groups.is_empty() || moves_for_site;
-        if is_outlined { spot.label_parted } else { spot.label }
+        if is_outlined { spot.partitioned_label } else { spot.label }
     }
 
     /// The center and the radius of the ring that a monitor is on.
     pub(super) fn ring_of(&self, id: MonId) -> (Point, f32) {
         let side = self.partition_sides.iter().find(|side| side.members.contains(&id));
-        side.map_or((self.middle, self.radius), |side| (side.center, side.radius))
+        side.map_or((self.center, self.radius), |side| (side.center, side.radius))
     }
 
-    fn best_fit(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
+    fn best_fit(viewport: &StageViewport, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
         let centered = Self::fit_centered(viewport, scene, lang, aspect_ratio);
-        if centered.detail <= Detail::Tiny || viewport.clear.is_empty() || centered.spots.len() > 9 {
+        if centered.detail <= Detail::Tiny || viewport.reserved_areas.is_empty() || centered.spots.len() > 9 {
             return centered;
         }
 
@@ -233,25 +233,26 @@ impl Layout {
         // viewport.
         let between = Self::fit_between_obstacles(viewport, scene, lang, aspect_ratio);
         let has_more_detail = between.detail < centered.detail;
-        let is_under_obstacle =
-            |spot: &Spot| viewport.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centered.disc));
-        let is_large_enough = between.radius > 4.0 * between.disc;
+        let is_under_obstacle = |spot: &Spot| {
+            viewport.reserved_areas.iter().any(|rect| rect.intersects_circle((spot.x, spot.y), centered.monitor_radius))
+        };
+        let is_large_enough = between.radius > 4.0 * between.monitor_radius;
         let avoids_overlap = centered.spots.iter().any(is_under_obstacle) && is_large_enough;
         if has_more_detail || avoids_overlap { between } else { centered }
     }
 
     /// Fits the ring into the free column between the obstacles on the left and those on the right.
-    fn fit_between_obstacles(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
+    fn fit_between_obstacles(viewport: &StageViewport, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
         let (left_obstacles, right_obstacles): (Vec<Rect>, _) =
-            viewport.clear.iter().partition(|rect| rect.left < viewport.width / 2.0);
+            viewport.reserved_areas.iter().partition(|rect| rect.left < viewport.width / 2.0);
         let left = left_obstacles.iter().map(|rect| rect.right).fold(0.0, f32::max);
         let right = right_obstacles.iter().map(|rect| rect.left).fold(viewport.width, f32::min);
-        let column = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*viewport };
+        let column = StageViewport { width: (right - left).max(0.0), reserved_areas: Vec::new(), ..*viewport };
         let mut layout = Self::fit_centered(&column, scene, lang, aspect_ratio);
 
         // Convert from the column's coordinates to the viewport's.
         layout.width = viewport.width;
-        layout.middle.0 += left;
+        layout.center.0 += left;
         for spot in &mut layout.spots {
             *spot = spot.translated(left, 0.0);
         }
@@ -259,16 +260,16 @@ impl Layout {
     }
 
     /// Returns the most detailed layout that fits, with the ring centered horizontally.
-    fn fit_centered(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
+    fn fit_centered(viewport: &StageViewport, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
         let order = rank_order(scene);
-        let context = Around::for_measuring(scene, lang);
+        let context = LabelContext::for_measuring(scene, lang);
         let has_outlines = !scene.groups.is_empty() || scene.annotations.has_sites();
 
         let mut label_sizes: Vec<Extent> = Vec::new();
         let mut measured_detail = None;
         for (detail, monitor_radius) in layout_candidates(order.len()) {
             if measured_detail != Some(detail) {
-                label_sizes = order.iter().map(|id| extent(*id, detail, context, viewport.text)).collect();
+                label_sizes = order.iter().map(|id| extent(*id, detail, context, viewport.text_scale)).collect();
                 measured_detail = Some(detail);
             }
             let ring = Ring {
@@ -287,11 +288,11 @@ impl Layout {
     }
 
     /// Draws the smallest circles, however short their links are. A few monitors keep their names if those fit.
-    fn fit_smallest(viewport: &Room, order: &[MonId], context: Around<'_>, aspect_ratio: f32) -> Self {
+    fn fit_smallest(viewport: &StageViewport, order: &[MonId], context: LabelContext<'_>, aspect_ratio: f32) -> Self {
         let center = (viewport.width / 2.0, viewport.height / 2.0);
         let radius = (center.0.min(center.1) - SMALLEST_RING_INSET).max(0.0);
         let name_sizes: Vec<Extent> =
-            order.iter().map(|id| extent(*id, Detail::Name, context, viewport.text)).collect();
+            order.iter().map(|id| extent(*id, Detail::Name, context, viewport.text_scale)).collect();
         let named_ring = Ring {
             viewport,
             clockwise_mons: order,
@@ -317,12 +318,12 @@ impl Layout {
 
     /// Whether the monitors are small enough to need thinner strokes and tighter timer arcs.
     pub(crate) fn small(&self) -> bool {
-        self.disc < SMALL_NODE_RADIUS
+        self.monitor_radius < SMALL_NODE_RADIUS
     }
 
     /// Returns the radius of the timer arc around a monitor.
     pub fn arc(&self) -> f32 {
-        self.disc + if self.small() { 4.0 } else { 7.0 }
+        self.monitor_radius + if self.small() { 4.0 } else { 7.0 }
     }
 
     /// Returns the sideways offset of messages from a link's center line, in pixels, which keeps the two directions
@@ -331,12 +332,18 @@ impl Layout {
         if self.spots.len() >= 16 {
             return 0.0;
         }
-        if self.disc < 26.0 { 5.0 } else { 7.0 }
+        if self.monitor_radius < 26.0 { 5.0 } else { 7.0 }
     }
 
     /// Returns the ends of the path between two monitors, `padding` pixels outside their circles and `side_offset`
     /// pixels to the right of the center line.
-    pub(crate) fn way(&self, from: MonId, to: MonId, side_offset: f32, padding: f32) -> Option<(Point, Point)> {
+    pub(crate) fn path_between(
+        &self,
+        from: MonId,
+        to: MonId,
+        side_offset: f32,
+        padding: f32,
+    ) -> Option<(Point, Point)> {
         let (a, b) = (self.spot(from)?, self.spot(to)?);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
         let length = vector_length(dx, dy);
@@ -345,7 +352,7 @@ impl Layout {
         }
 
         let (unit_x, unit_y) = (dx / length, dy / length);
-        let end_inset = self.disc + padding;
+        let end_inset = self.monitor_radius + padding;
         let (offset_x, offset_y) = (-unit_y * side_offset, unit_x * side_offset);
         let start = (a.x + unit_x * end_inset + offset_x, a.y + unit_y * end_inset + offset_y);
         let end = (b.x - unit_x * end_inset + offset_x, b.y - unit_y * end_inset + offset_y);

@@ -70,7 +70,8 @@ pub(in crate::view) fn lease_pulses(
 ) -> impl Iterator<Item = LeasePulse> {
     let renewals = scene.annotations.renewals.iter().filter(move |renewal| now.since(renewal.at) < PULSE_DURATION);
     renewals.filter_map(move |renewal| {
-        let (from, to) = layout.way(renewal.leader, renewal.peon, 0.0, layout.arc() - layout.disc + 4.0)?;
+        let (from, to) =
+            layout.path_between(renewal.leader, renewal.peon, 0.0, layout.arc() - layout.monitor_radius + 4.0)?;
 
         // Label the same link in every renewal, whichever lease arrives first.
         let leader = scene.mon(renewal.leader)?;
@@ -90,7 +91,7 @@ pub(in crate::view) fn lease_pulses(
 
 fn lease_label((x, y): Point, opacity: f32) -> Shape {
     let form = Form::Text(Line::plain(Kind::Lease.name()), 600, Anchor::Middle);
-    let pen = Pen::fill("leader-ink").edged("bg", 4.0).round().opacity(opacity);
+    let pen = Pen::fill("leader-ink").outlined("bg", 4.0).round().opacity(opacity);
     Shape::new(form, pen, vec![[x, y + 4.0, 12.0, 0.0]])
 }
 

@@ -17,7 +17,7 @@ pub(crate) fn counts(scene: &Scene) -> Counts {
         counts[row_index(flight.kind)] += 1;
     }
     for kind in Kind::ALL {
-        counts[row_index(kind)] += scene.more[kind as usize];
+        counts[row_index(kind)] += scene.omitted_flights[kind as usize];
     }
     counts
 }
@@ -48,7 +48,7 @@ const fn row_index(kind: Kind) -> usize {
 /// Returns the label of a legend row.
 pub(crate) fn word(row: Kind, lang: Lang) -> &'static str {
     match row {
-        Kind::Collect => lang.say(Phrase::KindPaxos),
+        Kind::Collect => lang.text(Phrase::KindPaxos),
         row => lang.kind(row),
     }
 }

@@ -21,7 +21,7 @@ const PARTITIONED_LINK_PEN: Pen = Pen::line("fault", 1.5).dashed(6.0, 5.0);
 const FILTERED_LINK_PEN: Pen = Pen::line("fault", 1.25);
 /// The pen for the icon on a filtered link.
 const FILTER_ICON_PEN: Pen = Pen::line("fault", 1.75).round();
-const FILTER_BACKGROUND_PEN: Pen = Pen::fill("bg").edged("fault", 1.5);
+const FILTER_BACKGROUND_PEN: Pen = Pen::fill("bg").outlined("fault", 1.5);
 /// The pen for the direction that still works when a link is cut one way.
 const WORKING_DIRECTION_PEN: Pen = Pen::line("edge", 1.5);
 
@@ -87,7 +87,7 @@ impl StagePainter<'_> {
         }
 
         let (sender, receiver) = fault.map_or((a, b), |fault| (fault.sender, fault.receiver));
-        let (from, to) = self.layout.way(sender, receiver, 0.0, 2.0)?;
+        let (from, to) = self.layout.path_between(sender, receiver, 0.0, 2.0)?;
         let shapes = match fault {
             None => vec![Shape::line(self.intact_link_pen(a, b), from, to)],
             Some(fault) => {
@@ -127,7 +127,7 @@ impl StagePainter<'_> {
                 if cut.is_one_way { (glyph::STOP, angle_degrees(from, to)) } else { (glyph::CROSS, 0.0) };
             let (x, y) = icon_position;
             let radius = self.layout.cut_icon_radius();
-            shapes.push(Shape::circle(Pen::fill("fault").edged("bg", 1.5), icon_position, radius));
+            shapes.push(Shape::circle(Pen::fill("fault").outlined("bg", 1.5), icon_position, radius));
             shapes.push(Shape::path(Pen::line("bg", 2.25).round(), path, [x, y, angle, radius / 11.5]));
         }
         Some(shapes)
@@ -136,7 +136,7 @@ impl StagePainter<'_> {
     /// Draws a one-way cut: a dashed line from the sender to the icon, beside a solid arrow in the working direction.
     fn draw_one_way_cut(&self, sender: MonId, receiver: MonId, blocked_path: (Point, Point)) -> Option<[Shape; 3]> {
         let (blocked_from, blocked_to) = blocked_path;
-        let (from, to) = self.layout.way(receiver, sender, self.layout.cut_icon_radius() + 2.0, 4.0)?;
+        let (from, to) = self.layout.path_between(receiver, sender, self.layout.cut_icon_radius() + 2.0, 4.0)?;
         Some([
             Shape::line(WORKING_DIRECTION_PEN, from, to),
             arrowhead(WORKING_DIRECTION_PEN.stroke, from, to),
@@ -226,13 +226,13 @@ impl Scene {
 
 impl Layout {
     fn cut_icon_radius(&self) -> f32 {
-        (self.disc * 0.42).clamp(8.0, 13.0)
+        (self.monitor_radius * 0.42).clamp(8.0, 13.0)
     }
 
     /// Returns the midpoint of a link, or a point nearer one end if the icon would cover the ring's center, where the
     /// long links cross.
     fn link_icon_position(&self, a: MonId, b: MonId) -> Option<Point> {
-        let (from, to) = self.way(a.min(b), a.max(b), 0.0, 2.0)?;
+        let (from, to) = self.path_between(a.min(b), a.max(b), 0.0, 2.0)?;
         let point_at = |fraction: f32| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
 
         let (mid_x, mid_y) = point_at(0.5);
@@ -267,7 +267,7 @@ impl Layout {
 
     /// Whether `area` covers the icon of any cut link, or the score below that icon.
     fn covers_cut_icon_or_score(&self, area: Rect, scene: &Scene) -> bool {
-        let covers = |point| area.meets_disc(point, self.cut_icon_radius());
+        let covers = |point| area.intersects_circle(point, self.cut_icon_radius());
         let has_scores = !scene.overlay.link_scores.is_empty();
         let mut icons = scene.cuts.iter().filter_map(|(a, b)| self.link_icon_position(*a, *b));
         icons.any(|(x, y)| covers((x, y)) || (has_scores && covers((x, y + SCORE_OFFSET))))

@@ -1,31 +1,31 @@
 //! Draws the overlays: lines in the labels of monitors, scores on links, and boxes below the ring.
 
 use super::gauge::Gauge;
-use super::label::{Around, Detail, Label};
-use super::layout::{Layout, Place};
+use super::label::{Detail, Label, LabelContext};
+use super::layout::{LabelPosition, Layout};
 use super::overlay::{LeaseStatus, MonitorOverlay, PaxosVersions};
 use super::scene::{MonScene, Scene};
 use crate::mon::{ClockOffset, RankSet, State};
 use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::text_width;
-use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
+use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
 use crate::view::wording::{Line, Tone, push_fixed};
 
 /// The height of each box below the ring, with its margins.
 pub(super) const FOOTER_ROW_HEIGHT: f32 = 28.0;
-const BOX_PEN: Pen = Pen::fill("panel").edged("edge", 1.0);
+const BOX_PEN: Pen = Pen::fill("panel").outlined("edge", 1.0);
 const FONT_SIZE: f32 = 12.0;
 /// The horizontal padding and the half-height of a footer box, in pixels.
 const FOOTER_PADDING: Point = (8.0, 11.0);
 
 /// Whether the cluster is small enough for unabbreviated overlay text to fit, even on a phone.
-pub(super) fn has_room_for_overlays(context: Around<'_>) -> bool {
-    context.all() <= 3
+pub(super) fn has_room_for_overlays(context: LabelContext<'_>) -> bool {
+    context.monmap_size() <= 3
 }
 
 /// Returns the lines that the monmap and overlays add to a monitor's label, each with the gauge below it, if any.
-pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
-    let Around { scene, lang, .. } = context;
+pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Vec<(Line, Option<Gauge>)> {
+    let LabelContext { scene, lang, .. } = context;
     let overlay = mon.overlay;
     let is_up = mon.state != Some(State::Down);
     let is_abbreviated = detail >= Detail::Tiny && !has_room_for_overlays(context);
@@ -66,7 +66,7 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>)
     lines
 }
 
-fn has_room_for_gauges(overlay: MonitorOverlay, detail: Detail, context: Around<'_>) -> bool {
+fn has_room_for_gauges(overlay: MonitorOverlay, detail: Detail, context: LabelContext<'_>) -> bool {
     // In a small label, draw a gauge only if at most one is enabled, because two do not fit.
     let has_at_most_one_gauge = overlay.lease.is_none() || overlay.paxos.is_none();
     match detail {
@@ -76,7 +76,7 @@ fn has_room_for_gauges(overlay: MonitorOverlay, detail: Detail, context: Around<
     }
 }
 
-fn lease_line(lease: LeaseStatus, detail: Detail, is_abbreviated: bool, context: Around<'_>) -> Line {
+fn lease_line(lease: LeaseStatus, detail: Detail, is_abbreviated: bool, context: LabelContext<'_>) -> Line {
     let text = match lease {
         LeaseStatus::Valid(Some(expiry)) if detail == Detail::Full => {
             Phrase::LeaseValidFor.with("left", context.lang.span_left(expiry.since(context.scene.now)))
@@ -108,14 +108,14 @@ fn version_lines(paxos: PaxosVersions, is_abbreviated: bool, lang: Lang) -> (Lin
 pub(super) fn gauge_shapes(
     mon: &MonScene,
     label: &Label,
-    label_position: Place,
+    label_position: LabelPosition,
     detail: Detail,
-    context: Around<'_>,
+    context: LabelContext<'_>,
 ) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for ((_, gauge), line) in overlay_lines(mon, detail, context).iter().rev().zip(label.lines.iter().rev()) {
         if let Some(gauge) = gauge {
-            let gauge_position = Place {
+            let gauge_position = LabelPosition {
                 x: label_position.x.round(),
                 y: label_position.y.round() + f32::from(line.baseline + 4),
                 ..label_position
@@ -135,7 +135,7 @@ pub(in crate::view) fn score_text(ten_thousandths: u32) -> String {
 
 pub(super) fn link_score_box(score: u32, center: Point) -> [Shape; 2] {
     let color = if score == 0 { "fault-ink" } else { "ink-2" };
-    boxed_text(Line::plain(score_text(score)), center, Type::new(color, 11.0).weight(600), (4.0, 8.0))
+    boxed_text(Line::plain(score_text(score)), center, TextStyle::new(color, 11.0).weight(600), (4.0, 8.0))
 }
 
 pub(super) fn footer_shapes(scene: &Scene, layout: &Layout, lang: Lang) -> impl Iterator<Item = Shape> {
@@ -160,7 +160,7 @@ fn clock_warning_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shap
     let line = if fits_in_footer(&full_line, layout) { full_line } else { Line::plain("MON_CLOCK_SKEW") };
 
     let center = footer_center(layout, scene.overlay.footer_rows());
-    Some(boxed_text(line, center, Type::new("fault-ink", FONT_SIZE), FOOTER_PADDING))
+    Some(boxed_text(line, center, TextStyle::new("fault-ink", FONT_SIZE), FOOTER_PADDING))
 }
 
 fn fits_in_footer(line: &Line, layout: &Layout) -> bool {
@@ -181,7 +181,7 @@ fn monmap_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> 
 
     let full_line = format_line(Phrase::MonmapMembers);
     let line = if fits_in_footer(&full_line, layout) { full_line } else { format_line(Phrase::MonmapCount) };
-    Some(boxed_text(line, footer_center(layout, 1), Type::new("ink", FONT_SIZE), FOOTER_PADDING))
+    Some(boxed_text(line, footer_center(layout, 1), TextStyle::new("ink", FONT_SIZE), FOOTER_PADDING))
 }
 
 /// Returns an upper bound on the width of a line in common fonts.
@@ -190,7 +190,7 @@ fn line_width(line: &Line, font_size: f32) -> f32 {
 }
 
 /// Draws text in a box that is centered on a point.
-fn boxed_text(line: Line, (x, y): Point, font: Type, (padding, half_height): Point) -> [Shape; 2] {
+fn boxed_text(line: Line, (x, y): Point, font: TextStyle, (padding, half_height): Point) -> [Shape; 2] {
     let half_width = line_width(&line, font.size) / 2.0 + padding;
     let box_rect = [x - half_width, y - half_height, 2.0 * half_width, 2.0 * half_height];
     [

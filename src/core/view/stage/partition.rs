@@ -1,14 +1,14 @@
 //! Draws the decorations of a network partition: a hatched divider ("wall") between sides, each side's caption, and the
 //! number of queued messages.
 
-use super::layout::{Layout, Rect, Room};
+use super::layout::{Layout, Rect, StageViewport};
 use super::partition_layout::{PartitionSide, walls};
 use super::scene::Scene;
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{MonId, State};
 use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::text_width;
-use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
+use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
 use crate::view::wording::{Line, Role, Tone};
 
 const HATCH_SPACING: f32 = 10.0;
@@ -67,7 +67,7 @@ const fn font_size(stage_width: f32) -> f32 {
     if stage_width < 640.0 { 12.0 } else { 16.0 }
 }
 
-pub(super) const fn caption_font_size(viewport: &Room) -> f32 {
+pub(super) const fn caption_font_size(viewport: &StageViewport) -> f32 {
     font_size(viewport.width)
 }
 
@@ -77,11 +77,11 @@ fn running_count_line(running_count: usize, member_count: usize, lang: Lang) -> 
 
 /// Returns the width and height to reserve for a caption. Captions wrap to two lines if they would together exceed 75%
 /// of the viewport's width.
-pub(super) fn max_caption_size(viewport: &Room, side_count: usize, monitor_count: usize, lang: Lang) -> Point {
+pub(super) fn max_caption_size(viewport: &StageViewport, side_count: usize, monitor_count: usize, lang: Lang) -> Point {
     let size = caption_font_size(viewport);
-    let width_of = |text: &str| text_width(text, size, true, viewport.text);
+    let width_of = |text: &str| text_width(text, size, true, viewport.text_scale);
     let statuses = [Phrase::SideQuorum, Phrase::SideNoQuorum, Phrase::SideNoMajority];
-    let status_width = statuses.map(|status| width_of(lang.say(status))).into_iter().fold(0.0, f32::max);
+    let status_width = statuses.map(|status| width_of(lang.text(status))).into_iter().fold(0.0, f32::max);
     let count_width = width_of(&running_count_line(monitor_count, monitor_count, lang).text());
 
     let line_height = size + 4.0;
@@ -108,7 +108,7 @@ fn caption_lines(side: &PartitionSide, scene: &Scene, lang: Lang) -> [Line; 2] {
         (Phrase::SideNoMajority, Tone::Fault)
     };
     let mut status_line = Line::default();
-    status_line.push(Role::Tone(tone), lang.say(status));
+    status_line.push(Role::Tone(tone), lang.text(status));
 
     [running_count_line(running_count, member_count, lang), status_line]
 }
@@ -125,7 +125,7 @@ pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, quorum_status: Qu
             (2, _) => (left, Anchor::Start),
             _ => (f32::midpoint(left, right), Anchor::Middle),
         };
-        let font = Type::new("ink", size).weight(600).anchor(anchor);
+        let font = TextStyle::new("ink", size).weight(600).anchor(anchor);
 
         let [mut count_text, status] = caption_lines(side, scene, lang);
         let status = if quorum_status == QuorumStatus::Hidden { Line::plain("?") } else { status };
@@ -148,7 +148,7 @@ pub(super) fn wall_shapes(Rect { left, top, right, bottom }: Rect) -> [Shape; 2]
     let hatching_path = ["M0 0", &"m12 0l-12 10".repeat(stripe_count.into())].concat();
     let inset = (height - f32::from(stripe_count) * HATCH_SPACING) / 2.0;
     [
-        Shape::new(Form::Boxes(3.0), Pen::fill("bg").edged("fault", 1.25), vec![[left, top, right - left, height]]),
+        Shape::new(Form::Boxes(3.0), Pen::fill("bg").outlined("fault", 1.25), vec![[left, top, right - left, height]]),
         Shape::path(Pen::line("fault", 2.0), hatching_path, [left, top + inset, 0.0, 1.0]),
     ]
 }
@@ -161,7 +161,7 @@ pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -
     // Center the text below the wall, but keep it inside the view.
     let half_width = text_width(&line.text(), 12.0, false, layout.text_scale) / 2.0 + 2.0;
     let x = f32::midpoint(wall.left, wall.right).min(layout.width - half_width).max(half_width);
-    Some(Shape::text(line, (x, wall.bottom + 13.0), Type::new("ink-2", 12.0).anchor(Anchor::Middle)))
+    Some(Shape::text(line, (x, wall.bottom + 13.0), TextStyle::new("ink-2", 12.0).anchor(Anchor::Middle)))
 }
 
 /// Says how many messages the partition is holding, or returns `None` if it holds none.
@@ -179,7 +179,7 @@ fn queued_count_line(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Line>
         }
     }
     if is_exact {
-        queued_count += scene.more.iter().copied().map(u64::from).sum::<u64>();
+        queued_count += scene.omitted_flights.iter().copied().map(u64::from).sum::<u64>();
     }
 
     let phrase = match (queued_count, is_exact) {

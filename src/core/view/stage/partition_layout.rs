@@ -1,7 +1,7 @@
 //! Lays out the sides of a partition as rings in a row, with a wall between neighbors.
 
-use super::label::{Around, Detail, Extent, extent};
-use super::layout::{Layout, Place, Rect, Room, Spot, rank_order};
+use super::label::{Detail, Extent, LabelContext, extent};
+use super::layout::{LabelPosition, Layout, Rect, Spot, StageViewport, rank_order};
 use super::partition::{caption_font_size, max_caption_size};
 use super::ring_layout::{MARGIN, Ring, layout_candidates, node_clearance};
 use super::scene::Scene;
@@ -63,21 +63,21 @@ impl Scene {
 
 /// Lays out each side of a partition as its own ring. Returns `None` if there is no partition or the rings do not fit
 /// in a row.
-pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option<Layout> {
+pub(super) fn layout_sides(viewport: &StageViewport, scene: &Scene, lang: Lang) -> Option<Layout> {
     let sides = scene.separated_sides();
     if sides.is_empty() {
         return None;
     }
 
     let monitor_count = sides.iter().map(Vec::len).sum();
-    let context = Around::for_measuring(scene, lang);
+    let context = LabelContext::for_measuring(scene, lang);
     let mut extents: Vec<Vec<Extent>> = Vec::new();
     let mut measured_detail = None;
     for (detail, node_radius) in layout_candidates(monitor_count) {
         // Consecutive candidates with the same detail share their measurements.
         if measured_detail != Some(detail) {
             let measure_labels =
-                |side: &Vec<MonId>| side.iter().map(|id| extent(*id, detail, context, viewport.text)).collect();
+                |side: &Vec<MonId>| side.iter().map(|id| extent(*id, detail, context, viewport.text_scale)).collect();
             extents = sides.iter().map(measure_labels).collect();
             measured_detail = Some(detail);
         }
@@ -106,7 +106,7 @@ pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option
 
 /// The rings of all sides at one level of detail, to be arranged from left to right.
 struct RingRow<'a> {
-    viewport: &'a Room,
+    viewport: &'a StageViewport,
     rings: Vec<Ring<'a>>,
     node_radius: f32,
     /// The width and height of the widest caption.
@@ -171,7 +171,7 @@ impl RingRow<'_> {
         if ring.detail != Detail::Radial {
             for (spot, extent) in layout.spots.iter_mut().zip(ring.label_extents) {
                 spot.label = self.label_place(index, spot, *extent, labels_below);
-                spot.label_parted = spot.label;
+                spot.partitioned_label = spot.label;
             }
         }
 
@@ -181,9 +181,9 @@ impl RingRow<'_> {
     }
 
     /// Returns the position of a monitor's label. Only sides of up to three monitors differ from a normal ring.
-    fn label_place(&self, side_index: usize, spot: &Spot, extent: Extent, labels_below: bool) -> Place {
+    fn label_place(&self, side_index: usize, spot: &Spot, extent: Extent, labels_below: bool) -> LabelPosition {
         let y_below = spot.y + node_clearance(self.node_radius).side;
-        let below = |x| Place { x, y: y_below, side: Anchor::Middle, turn: 0.0 };
+        let below = |x| LabelPosition { x, y: y_below, side: Anchor::Middle, turn: 0.0 };
 
         match self.rings[side_index].clockwise_mons.len() {
             1 if labels_below => below(0.0),
@@ -193,7 +193,7 @@ impl RingRow<'_> {
                 // Put the label on the outer side of the monitor, away from the dividing wall.
                 let distance = spot.label.x.abs();
                 let (side, x) = if side_index == 0 { (Anchor::End, -distance) } else { (Anchor::Start, distance) };
-                Place { x, y: spot.y - extent.usual / 2.0, side, turn: 0.0 }
+                LabelPosition { x, y: spot.y - extent.usual / 2.0, side, turn: 0.0 }
             }
             _ => spot.label,
         }
@@ -280,7 +280,7 @@ impl RingRow<'_> {
         if walls(&layout).any(|wall| self.viewport.is_obstructed(wall)) {
             return None;
         }
-        layout.middle = (self.viewport.width / 2.0, row.top + row.height / 2.0);
+        layout.center = (self.viewport.width / 2.0, row.top + row.height / 2.0);
         Some(layout)
     }
 }

@@ -1,6 +1,6 @@
 //! Shows whether each real monitor's state was observed or inferred. An inferred state gets a hatched outline.
 
-use super::display::{Disc, StagePainter, StagePicture};
+use super::display::{DrawnMonitor, StagePainter, StagePicture};
 use super::findings::{add_monitor_findings, mark_suspected_link};
 use super::label::{Detail, Label, state_word};
 use super::label_drawing::label_shapes;
@@ -11,7 +11,7 @@ use crate::mon::{MonId, State};
 use crate::text::{Lang, Phrase};
 use crate::view::draw::{Form, Pen, Shape};
 use crate::view::wording::{Line, Role};
-use crate::view::{Known, Provenance};
+use crate::view::{EvidenceLevel, Provenance};
 
 impl StagePicture {
     /// Like [`Self::new`], but also shows findings and how each state is known. `provenance` has one entry per monitor
@@ -22,7 +22,7 @@ impl StagePicture {
             return picture;
         }
 
-        for monitor in &mut picture.discs {
+        for monitor in &mut picture.monitors {
             let Some(mon) = scene.mon(monitor.id) else { continue };
             let Some(provenance) = provenance.get(monitor.id.index()) else { continue };
 
@@ -30,7 +30,7 @@ impl StagePicture {
             mark_provenance(monitor, mon, *provenance, &StagePainter { scene, layout, lang });
             add_monitor_findings(monitor, scene, layout, lang);
             if monitor.label != original_label {
-                monitor.words = label_shapes(&monitor.label, monitor.place, layout, scene);
+                monitor.label_shapes = label_shapes(&monitor.label, monitor.label_position, layout, scene);
             }
         }
 
@@ -63,15 +63,15 @@ fn is_link_confirmed(scene: &Scene, a: MonId, b: MonId) -> bool {
 }
 
 /// Updates a monitor's circle, label and accessible name to show how certain its state and rank are.
-fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, painter: &StagePainter<'_>) {
+fn mark_provenance(monitor: &mut DrawnMonitor, mon: &MonScene, provenance: Provenance, painter: &StagePainter<'_>) {
     let StagePainter { layout, lang, .. } = *painter;
     mark_circle(monitor, mon, provenance, layout);
 
     let partial_state = provenance.partial_state_label(mon.state);
-    let state_text = partial_state.map_or_else(|| state_word(mon, lang), |state| lang.say(state));
+    let state_text = partial_state.map_or_else(|| state_word(mon, lang), |state| lang.text(state));
     monitor.name = painter.accessible_name(mon, state_text, provenance.is_rank_known);
     if mon.state.is_some() {
-        let certainty = lang.say(provenance.known.phrase());
+        let certainty = lang.text(provenance.level.phrase());
         monitor.name = Phrase::RecordedKnownAs.with("what", &monitor.name).with("known", certainty).text(lang);
     }
 
@@ -83,7 +83,7 @@ fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, p
 }
 
 /// Removes an unknown rank from a monitor's circle, and hatches the outline if the state is inferred.
-fn mark_circle(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout) {
+fn mark_circle(monitor: &mut DrawnMonitor, mon: &MonScene, provenance: Provenance, layout: &Layout) {
     if !provenance.is_rank_known
         && let Some(rank) = mon.rank
     {
@@ -91,8 +91,8 @@ fn mark_circle(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, layou
         monitor.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == rank_text));
     }
 
-    if provenance.known == Known::Concluded {
-        let [outline_color, ..] = monitor.look.hues();
+    if provenance.level == EvidenceLevel::Inferred {
+        let [outline_color, ..] = monitor.style.hues();
         let outline_pen = inferred_outline_pen(outline_color, if layout.small() { 5.0 } else { 7.0 });
         // The first shape is the circle. Keep its fill, and replace its outline.
         monitor.shapes[0].pen.stroke = "";
@@ -120,7 +120,7 @@ fn recorded_label(original: &Label, mon: &MonScene, provenance: Provenance, layo
     let badge_takes_a_line = is_tiny && badge.is_some();
     if mon.state.is_some() && lines.len() == 2 && allows_third_line && !badge_takes_a_line {
         let mut certainty_line = Line::default();
-        certainty_line.push(Role::Dim, lang.say(provenance.known.phrase()));
+        certainty_line.push(Role::Dim, lang.text(provenance.level.phrase()));
         lines.push(certainty_line);
     }
 

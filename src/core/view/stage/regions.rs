@@ -49,7 +49,7 @@ pub(super) fn group_outlines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     if !layout.partition_sides.is_empty() {
         return Vec::new();
     }
-    let padding = layout.disc + OUTLINE_PADDING;
+    let padding = layout.monitor_radius + OUTLINE_PADDING;
     scene.groups.iter().filter_map(|group| hull_shape(group, layout, padding, GROUP_OUTLINE)).collect()
 }
 

@@ -1,7 +1,7 @@
 //! Fits one ring of monitors and their labels into the available space.
 
 use super::label::{Detail, Extent};
-use super::layout::{Layout, Place, Rect, Room, Spot};
+use super::layout::{LabelPosition, Layout, Rect, Spot, StageViewport};
 use super::sites::SiteShapes;
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point, unit_vector};
@@ -72,7 +72,7 @@ pub(super) fn node_clearance(node_radius: f32) -> Clearance {
 
 /// The inputs for laying out one ring of monitors.
 pub(super) struct Ring<'a> {
-    pub(crate) viewport: &'a Room,
+    pub(crate) viewport: &'a StageViewport,
     /// The monitors in clockwise order.
     pub(crate) clockwise_mons: &'a [MonId],
     pub(crate) detail: Detail,
@@ -182,15 +182,15 @@ impl Ring<'_> {
         let mut layout = Layout {
             width: self.viewport.width,
             height: self.viewport.height,
-            middle: center,
+            center,
             radius,
-            disc: node_radius,
+            monitor_radius: node_radius,
             detail: self.detail,
             spots: Vec::with_capacity(monitor_count),
             spot_index_by_id: Vec::new(),
             partition_sides: Vec::new(),
             sites: SiteShapes::default(),
-            text_scale: self.viewport.text,
+            text_scale: self.viewport.text_scale,
         };
 
         for (i, id) in self.clockwise_mons.iter().enumerate() {
@@ -207,8 +207,8 @@ impl Ring<'_> {
                 y: center.1 + radius * outward_direction.1,
                 turn: angle_in_turns,
                 away: outward_direction,
-                label: Place::default(),
-                label_parted: Place::default(),
+                label: LabelPosition::default(),
+                partitioned_label: LabelPosition::default(),
             });
         }
 
@@ -223,7 +223,7 @@ impl Ring<'_> {
         let mut placed_labels: Vec<Rect> = Vec::with_capacity(layout.spots.len());
         for i in 0..layout.spots.len() {
             let position = match self.detail {
-                Detail::Radial => place_radially(&layout.spots[i], layout.disc),
+                Detail::Radial => place_radially(&layout.spots[i], layout.monitor_radius),
                 _ => self
                     .place_outward(layout, i, is_outlined, &placed_labels)
                     .unwrap_or_else(|| self.place_beside(layout, i, is_outlined, &placed_labels)),
@@ -232,7 +232,7 @@ impl Ring<'_> {
 
             let spot = &mut layout.spots[i];
             if is_outlined {
-                spot.label_parted = position;
+                spot.partitioned_label = position;
             } else {
                 spot.label = position;
             }
@@ -242,17 +242,23 @@ impl Ring<'_> {
     /// Moves all labels back to their normal positions if outlines would push one out of the viewport. The two sets of
     /// positions can overlap, so they must not be mixed.
     fn keep_labels_inside(&self, layout: &mut Layout) {
-        let mut labels = layout.spots.iter().enumerate().map(|(i, spot)| self.label_bounds(spot.label_parted, i));
+        let mut labels = layout.spots.iter().enumerate().map(|(i, spot)| self.label_bounds(spot.partitioned_label, i));
         if labels.any(|bounds| self.is_clipped(bounds)) {
             for spot in &mut layout.spots {
-                spot.label_parted = spot.label;
+                spot.partitioned_label = spot.label;
             }
         }
     }
 
     /// Places a label of a crowded ring in line with its monitor and the center, if there is room. Beside the monitor,
     /// it would be directly above or below the next one.
-    fn place_outward(&self, layout: &Layout, i: usize, is_outlined: bool, placed_labels: &[Rect]) -> Option<Place> {
+    fn place_outward(
+        &self,
+        layout: &Layout,
+        i: usize,
+        is_outlined: bool,
+        placed_labels: &[Rect],
+    ) -> Option<LabelPosition> {
         if self.detail != Detail::Name || layout.spots.len() < CROWDED_RING_SIZE {
             return None;
         }
@@ -261,7 +267,8 @@ impl Ring<'_> {
         let (away_x, away_y) = spot.away;
         let half_height = self.label_extents[i].highest / 2.0;
         // In the upper half of the ring, the label must leave room for a crown.
-        let distance = if away_y < 0.0 { node_clearance(layout.disc).top } else { layout.disc + 12.0 };
+        let distance =
+            if away_y < 0.0 { node_clearance(layout.monitor_radius).top } else { layout.monitor_radius + 12.0 };
         let x = spot.x + away_x * distance;
         let y = spot.y + away_y * (distance + half_height) - half_height;
 
@@ -275,17 +282,17 @@ impl Ring<'_> {
         };
         (0..12_u8)
             .map(f32::from)
-            .map(|steps| Place { x: x + step_x * steps, y: y + step_y * steps, side, turn: 0.0 })
+            .map(|steps| LabelPosition { x: x + step_x * steps, y: y + step_y * steps, side, turn: 0.0 })
             .find(|place| self.is_area_free(layout, i, self.label_bounds(*place, i), is_outlined, placed_labels))
     }
 
     /// Places a label on the outer side of its monitor, and shifts it vertically until it is clear of monitors, links
     /// and other labels.
-    fn place_beside(&self, layout: &Layout, i: usize, is_outlined: bool, placed_labels: &[Rect]) -> Place {
+    fn place_beside(&self, layout: &Layout, i: usize, is_outlined: bool, placed_labels: &[Rect]) -> LabelPosition {
         let position = self.preferred_place_beside(layout, i);
         let is_in_lower_half = layout.spots[i].away.1 > 0.01;
         let outward_step = if is_in_lower_half { 2.0 } else { -2.0 };
-        let shifted = |steps: i16| Place { y: position.y + outward_step * f32::from(steps), ..position };
+        let shifted = |steps: i16| LabelPosition { y: position.y + outward_step * f32::from(steps), ..position };
         let bounds_at = |steps| self.label_bounds(shifted(steps), i);
         let is_free = |steps: &i16| self.is_area_free(layout, i, bounds_at(*steps), is_outlined, placed_labels);
         let outward_steps = (0..MAX_LABEL_STEPS).find(is_free).unwrap_or(MAX_LABEL_STEPS);
@@ -301,7 +308,7 @@ impl Ring<'_> {
     }
 
     /// Returns the position of a label on the outer side of its monitor, regardless of overlaps.
-    fn preferred_place_beside(&self, layout: &Layout, i: usize) -> Place {
+    fn preferred_place_beside(&self, layout: &Layout, i: usize) -> LabelPosition {
         let spot = &layout.spots[i];
         let (away_x, away_y) = spot.away;
         let gap = match self.detail {
@@ -309,7 +316,7 @@ impl Ring<'_> {
             Detail::Tiny => 12.0,
             _ => 16.0,
         };
-        let distance = layout.disc + gap;
+        let distance = layout.monitor_radius + gap;
         let (side, x) = if away_x > -VERTICAL_TOLERANCE {
             (Anchor::Start, spot.x + distance)
         } else {
@@ -321,13 +328,13 @@ impl Ring<'_> {
         let outward_fraction = if is_near_top_or_bottom { 0.375 } else { 0.175 };
         let height = self.label_extents[i].usual;
         let y = spot.y - height / 2.0 + height * outward_fraction * away_y;
-        Place { x, y, side, turn: 0.0 }
+        LabelPosition { x, y, side, turn: 0.0 }
     }
 
     /// Whether a label for monitor `i` at `bounds` avoids `placed_labels` and the nearby monitors and links.
     fn is_area_free(&self, layout: &Layout, i: usize, bounds: Rect, is_outlined: bool, placed_labels: &[Rect]) -> bool {
         let monitor_count = layout.spots.len();
-        if placed_labels.iter().any(|other| bounds.meets(other.expanded(LABEL_GAP))) {
+        if placed_labels.iter().any(|other| bounds.intersects(other.expanded(LABEL_GAP))) {
             return false;
         }
 
@@ -339,29 +346,29 @@ impl Ring<'_> {
             let spot = &layout.spots[neighbor];
             // A label may be close to its own monitor, but must leave room for other monitors' timer arcs.
             let halo_width = if neighbor == i { 9.0 } else { HALO_WIDTH - 2.0 };
-            if bounds.meets_disc((spot.x, spot.y), layout.disc + halo_width) {
+            if bounds.intersects_circle((spot.x, spot.y), layout.monitor_radius + halo_width) {
                 return false;
             }
         }
 
         // Keep clear of the links to both neighbors, or of the outline that runs outside them.
         let own_spot = &layout.spots[i];
-        let clearance = if is_outlined { layout.disc + OUTLINE_PADDING + 2.0 } else { 9.0 };
+        let clearance = if is_outlined { layout.monitor_radius + OUTLINE_PADDING + 2.0 } else { 9.0 };
         [previous, next].into_iter().filter(|neighbor| *neighbor != i).all(|neighbor| {
             let other = &layout.spots[neighbor];
             let (a, b) = shift_outward((own_spot.x, own_spot.y), (other.x, other.y), own_spot.away, clearance);
-            !bounds.meets_line(a, b)
+            !bounds.intersects_line(a, b)
         })
     }
 
     /// Returns the bounds of monitor `i`'s label at its maximum size.
-    fn label_bounds(&self, position: Place, i: usize) -> Rect {
+    fn label_bounds(&self, position: LabelPosition, i: usize) -> Rect {
         max_label_bounds(position, self.label_extents[i], self.detail, i as f32 / self.clockwise_mons.len() as f32)
     }
 
     /// Returns the bounding box of each monitor and each label.
     pub(super) fn bounding_boxes(&self, layout: &Layout) -> Vec<Rect> {
-        let clearance = node_clearance(layout.disc);
+        let clearance = node_clearance(layout.monitor_radius);
         let monitor_boxes = layout.spots.iter().map(|spot| Rect {
             left: spot.x - clearance.side,
             right: spot.x + clearance.side,
@@ -379,7 +386,7 @@ impl Ring<'_> {
         for (i, spot) in layout.spots.iter().enumerate() {
             boxes.push(self.label_bounds(spot.label, i));
             if include_shifted_labels {
-                boxes.push(self.label_bounds(spot.label_parted, i));
+                boxes.push(self.label_bounds(spot.partitioned_label, i));
             }
         }
         boxes
@@ -418,12 +425,12 @@ impl Ring<'_> {
 fn passes_label(start: Rect, end: Rect, other: Rect) -> bool {
     let starts_above = start.top < other.top;
     let ends_above = end.top < other.top;
-    start.union(end).meets(other.expanded(LABEL_GAP)) && starts_above != ends_above
+    start.union(end).intersects(other.expanded(LABEL_GAP)) && starts_above != ends_above
 }
 
 /// Returns the largest bounds of a label, for a monitor at `turn` on its ring.
-pub(super) fn max_label_bounds(position: Place, extent: Extent, detail: Detail, turn: f32) -> Rect {
-    let Place { x, y, .. } = position;
+pub(super) fn max_label_bounds(position: LabelPosition, extent: Extent, detail: Detail, turn: f32) -> Rect {
+    let LabelPosition { x, y, .. } = position;
     let Extent { width, highest: max_height, .. } = extent;
     if detail == Detail::Radial {
         let (outward_x, outward_y) = unit_vector(turn);
@@ -438,11 +445,11 @@ pub(super) fn max_label_bounds(position: Place, extent: Extent, detail: Detail, 
 }
 
 /// Places a label along the ring's radius, rotated so that it is never upside down.
-fn place_radially(spot: &Spot, node_radius: f32) -> Place {
+fn place_radially(spot: &Spot, node_radius: f32) -> LabelPosition {
     let label_distance = node_radius + if node_radius < SMALL_NODE_RADIUS { 10.0 } else { 14.0 };
     let is_left = spot.away.0 < -0.001;
     let rotation_degrees = spot.turn * 360.0 - 90.0 + if is_left { 180.0 } else { 0.0 };
-    Place {
+    LabelPosition {
         x: spot.x + label_distance * spot.away.0,
         y: spot.y + label_distance * spot.away.1,
         side: if is_left { Anchor::End } else { Anchor::Start },

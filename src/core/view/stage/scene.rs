@@ -15,7 +15,7 @@ pub struct Scene {
     /// The messages in flight. Messages that are waiting on the same blocked link are ordered oldest first.
     pub flights: Vec<FlightScene>,
     /// The number of messages of each kind that are omitted from `flights`, because too many are waiting on one link.
-    pub more: [u32; Kind::COUNT],
+    pub omitted_flights: [u32; Kind::COUNT],
     pub cuts: Vec<(MonId, MonId)>,
     /// The message filters, as (sender, receiver, bit mask of the message kinds that are dropped).
     pub filters: Vec<(MonId, MonId, u32)>,
@@ -26,11 +26,11 @@ pub struct Scene {
     /// The time at which map updates became blocked, if they are blocked.
     pub unwritable_since: Option<Time>,
     /// The action that caused map updates to be blocked.
-    pub because: Option<DeedScene>,
+    pub outage_cause: Option<ActionScene>,
     /// The pairs of monitors that cannot reach each other, as reported by `leader`.
     pub splits: Vec<(MonId, MonId)>,
     /// The most recent action applied to the cluster or its network.
-    pub last_deed: Option<DeedScene>,
+    pub last_action: Option<ActionScene>,
     pub overlay: ClusterOverlay,
     /// The current phase and its leading candidate. [`gather`](crate::view::gather) leaves it empty.
     pub focus: Focus,
@@ -70,7 +70,7 @@ impl Scene {
 
 /// An action applied to the cluster or its network, and the outage that followed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DeedScene {
+pub struct ActionScene {
     pub at: Time,
     pub action: Action,
     pub by: By,

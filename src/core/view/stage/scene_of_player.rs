@@ -2,7 +2,7 @@
 
 use super::annotations::Annotations;
 use super::overlay::{ClusterOverlay, MonitorOverlay};
-use super::scene::{DeedScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
+use super::scene::{ActionScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
 use crate::mon::paxos::Phase;
 use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Timer};
 use crate::player::Player;
@@ -16,7 +16,7 @@ pub(super) const MAX_HELD_PER_LINK: usize = 16;
 /// Returns the scene at the player's current time.
 pub fn gather(player: &Player) -> Scene {
     let world = player.world();
-    let to_action_scene = |(entry, outage_duration): (&Scripted, Span)| DeedScene {
+    let to_action_scene = |(entry, outage_duration): (&Scripted, Span)| ActionScene {
         at: entry.at,
         action: entry.action.clone(),
         by: entry.by,
@@ -28,15 +28,15 @@ pub fn gather(player: &Player) -> Scene {
         now: player.now(),
         monitors: world.monitors().iter().map(|monitor| mon_scene(player, monitor)).collect(),
         flights,
-        more: omitted_counts,
+        omitted_flights: omitted_counts,
         cuts: world.wire().cuts().collect(),
         filters: link_filters(world.wire(), world.monitors().len()),
         groups: world.partition().to_vec(),
         leader: world.serving(),
         unwritable_since: world.unwritable_since(),
-        because: player.unwritable_because().map(to_action_scene),
+        outage_cause: player.outage_cause().map(to_action_scene),
         splits: reported_netsplits(player),
-        last_deed: player.last_deed().map(to_action_scene),
+        last_action: player.last_action().map(to_action_scene),
         overlay: ClusterOverlay::from_player(player),
         focus: Focus::default(),
         annotations: Annotations::from_player(player),
@@ -92,9 +92,9 @@ fn flight_scene(flight: &Flight) -> FlightScene {
         to: flight.to,
         kind: flight.message.body.kind(),
         epoch: flight.message.body.epoch(),
-        sent: flight.left,
+        sent: flight.departure,
         due: flight.due,
-        held_at: flight.from_way,
+        held_at: flight.start_progress,
     }
 }
 
@@ -108,7 +108,7 @@ pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene
         id: monitor.id,
         name: monitor_name(player, monitor.id),
         // For a monitor that is down, use its rank in the monmap, of which it is still a member.
-        rank: if process.up { monitor.rank } else { player.world().seat_of(monitor.id) },
+        rank: if process.up { monitor.rank } else { player.world().monmap_rank(monitor.id) },
         state: Some(monitor.state),
         epoch: Some(monitor.elector.epoch()),
         electing_me: monitor.elector.electing_me(),

@@ -2,8 +2,8 @@
 //!
 //! Monitors stay in rank order, so a site has several regions if other monitors or a partition separate its members.
 
-use super::label::{Around, Detail, extent};
-use super::layout::{Layout, Rect, Room, Spot};
+use super::label::{Detail, LabelContext, extent};
+use super::layout::{Layout, Rect, Spot, StageViewport};
 use super::partition_layout::walls;
 use super::regions::hull_shape;
 use super::ring_layout::{OUTLINE_PADDING, max_label_bounds, node_clearance};
@@ -11,7 +11,7 @@ use super::scene::Scene;
 use crate::mon::MonId;
 use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::text_width;
-use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type, unit_vector};
+use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle, unit_vector};
 use crate::view::vector::vector_length;
 use crate::view::wording::Line;
 
@@ -27,13 +27,13 @@ pub(super) struct SiteShapes {
 }
 
 impl SiteShapes {
-    pub(super) fn new(viewport: &Room, scene: &Scene, layout: &Layout, lang: Lang) -> Self {
+    pub(super) fn new(viewport: &StageViewport, scene: &Scene, layout: &Layout, lang: Lang) -> Self {
         let mut shapes = Self::default();
         if !scene.annotations.has_sites() {
             return shapes;
         }
 
-        let mut obstacles = [&viewport.clear[..], &occupied_areas(scene, layout, lang)].concat();
+        let mut obstacles = [&viewport.reserved_areas[..], &occupied_areas(scene, layout, lang)].concat();
         let padding = region_padding(layout);
         for spots in neighbors_by_site(scene, layout) {
             let Some(site) = scene.annotations.site(spots[0].id).map(shorten) else { continue };
@@ -42,7 +42,7 @@ impl SiteShapes {
 
             let name =
                 if layout.detail == Detail::Full { Phrase::MemberSite.with("site", site).text(lang) } else { site };
-            let half_width = text_width(&name, FONT_SIZE, true, viewport.text) / 2.0 + 4.0;
+            let half_width = text_width(&name, FONT_SIZE, true, viewport.text_scale) / 2.0 + 4.0;
             let cost = |bounds: &Rect| name_cost(*bounds, &members, &obstacles, layout);
             if let Some(bounds) = name_positions(&spots, half_width, padding, layout).min_by_key(cost) {
                 obstacles.push(bounds);
@@ -56,15 +56,15 @@ impl SiteShapes {
 /// Returns the distance from a monitor's center to its region's edge, which keeps a gap between neighboring regions.
 fn region_padding(layout: &Layout) -> f32 {
     let limits = pairs(layout).map(|(a, b)| distance(a, (b.x, b.y)) / 2.0 - 1.0);
-    limits.fold(layout.disc + OUTLINE_PADDING, f32::min).max(layout.disc)
+    limits.fold(layout.monitor_radius + OUTLINE_PADDING, f32::min).max(layout.monitor_radius)
 }
 
 pub(super) fn region_shape(members: &[MonId], layout: &Layout, padding: f32) -> Option<Shape> {
-    hull_shape(members, layout, padding, Pen::fill("edge").edged("ink", 1.5).opacity(0.22))
+    hull_shape(members, layout, padding, Pen::fill("edge").outlined("ink", 1.5).opacity(0.22))
 }
 
 pub(super) fn name_shapes(name: Line, Rect { left, top, right, bottom }: Rect) -> [Shape; 2] {
-    let font = Type::new("panel", FONT_SIZE).weight(600).anchor(Anchor::Middle);
+    let font = TextStyle::new("panel", FONT_SIZE).weight(600).anchor(Anchor::Middle);
     [
         Shape::new(Form::Boxes(3.0), Pen::fill("ink-2"), vec![[left, top, right - left, bottom - top]]),
         Shape::text(name, (f32::midpoint(left, right), bottom - 4.0), font),
@@ -106,10 +106,11 @@ fn occupied_areas(scene: &Scene, layout: &Layout, lang: Lang) -> Vec<Rect> {
     let row_below = |wall: Rect| Rect { left: 0.0, right: layout.width, top: wall.bottom, bottom: layout.height };
     areas.extend(walls(layout).map(row_below));
 
-    let half_width = (layout.disc * 0.45).max(8.0);
-    let crown = Rect { left: -half_width, right: half_width, top: -node_clearance(layout.disc).top, bottom: 0.0 };
+    let half_width = (layout.monitor_radius * 0.45).max(8.0);
+    let crown =
+        Rect { left: -half_width, right: half_width, top: -node_clearance(layout.monitor_radius).top, bottom: 0.0 };
     for spot in &layout.spots {
-        let extent = extent(spot.id, layout.detail, Around::for_measuring(scene, lang), layout.text_scale);
+        let extent = extent(spot.id, layout.detail, LabelContext::for_measuring(scene, lang), layout.text_scale);
         let place = layout.label_place(spot, scene);
         areas.extend([max_label_bounds(place, extent, layout.detail, spot.turn), crown.translated(spot.x, spot.y)]);
     }
@@ -155,9 +156,10 @@ struct NameCost {
 }
 
 fn name_cost(bounds: Rect, members: &[MonId], obstacles: &[Rect], layout: &Layout) -> NameCost {
-    let covered_monitors = layout.spots.iter().filter(|spot| bounds.meets_disc((spot.x, spot.y), layout.arc() - 2.0));
-    let covered_obstacles = obstacles.iter().filter(|area| area.meets(bounds));
-    let covered_links = pairs(layout).filter(|(a, b)| bounds.meets_line((a.x, a.y), (b.x, b.y)));
+    let covered_monitors =
+        layout.spots.iter().filter(|spot| bounds.intersects_circle((spot.x, spot.y), layout.arc() - 2.0));
+    let covered_obstacles = obstacles.iter().filter(|area| area.intersects(bounds));
+    let covered_links = pairs(layout).filter(|(a, b)| bounds.intersects_line((a.x, a.y), (b.x, b.y)));
     let center = (f32::midpoint(bounds.left, bounds.right), f32::midpoint(bounds.top, bounds.bottom));
     let nearest = layout.spots.iter().min_by(|a, b| distance(a, center).total_cmp(&distance(b, center)));
 

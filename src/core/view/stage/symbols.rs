@@ -4,7 +4,7 @@ use super::display::StagePicture;
 use super::in_motion::Moving;
 use super::label::{Ballot, Detail, Extent};
 use super::label_drawing::vote_box_shapes;
-use super::layout::{Layout, Place, Rect, Room};
+use super::layout::{LabelPosition, Layout, Rect, StageViewport};
 use super::lease_pulse::LeaseRenewal;
 use super::overlay::MonitorOverlay;
 use super::partition::wall_shapes;
@@ -74,13 +74,16 @@ fn monitor_symbols(lang: Lang) -> Vec<Symbol> {
     ];
     let draw = |(label, state, edit)| {
         let (mut picture, moving) = draw_sample([state; 2], edit, 0.0, lang);
-        let left_monitor = picture.discs.swap_remove(0);
+        let left_monitor = picture.monitors.swap_remove(0);
         ([moving, left_monitor.shapes].concat(), lang.owned(label))
     };
 
-    let ballot = Ballot { top: 0, cell: 10, votes: vec![Rank(0), Rank(1)], all: 5, need: 3 };
-    let votes =
-        vote_box_shapes(&ballot, Place { y: -5.0, side: Anchor::Middle, ..Place::default() }, &Scene::default());
+    let ballot = Ballot { top: 0, cell: 10, votes: vec![Rank(0), Rank(1)], monmap_size: 5, votes_needed: 3 };
+    let votes = vote_box_shapes(
+        &ballot,
+        LabelPosition { y: -5.0, side: Anchor::Middle, ..LabelPosition::default() },
+        &Scene::default(),
+    );
     samples.into_iter().map(draw).chain([(votes, lang.owned(Phrase::LegendVotes))]).collect()
 }
 
@@ -137,7 +140,7 @@ fn message_symbol(kind: Kind, lang: Lang) -> Symbol {
         Kind::Ping => Phrase::LegendPing,
     };
     let glyph = glyph::of(kind);
-    let label = Phrase::LegendMessage.with("kind", lang.kind(kind)).with("meaning", lang.say(meaning));
+    let label = Phrase::LegendMessage.with("kind", lang.kind(kind)).with("meaning", lang.text(meaning));
     (vec![Shape::path(glyph.pen(), glyph.path, [0.0, 0.0, 0.0, 1.0])], label.text(lang))
 }
 
@@ -175,7 +178,7 @@ fn draw_sample(states: [State; 2], edit: SceneEdit, offset: f32, lang: Lang) -> 
 /// Places the monitors `offset` pixels to each side of the origin.
 fn sample_layout(offset: f32) -> Layout {
     let ring = Ring {
-        viewport: &Room::default(),
+        viewport: &StageViewport::default(),
         clockwise_mons: &[LEFT, RIGHT],
         detail: Detail::Name,
         label_extents: &[Extent::default(); 2],

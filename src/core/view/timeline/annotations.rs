@@ -1,10 +1,10 @@
 //! Draws the timeline elements specific to recordings: inferred and unknown periods, numbered elections, restarts, and
 //! the time of day.
 
-use super::{Strip, Style, WallClock};
+use super::{Style, TimelineView, WallClock};
 use crate::mon::{MonId, State, Time};
 use crate::view::draw::text_width::text_width;
-use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
+use crate::view::draw::{Anchor, Form, Pen, Shape, TextStyle};
 use crate::view::wording::Line;
 
 /// The distance between hatch lines, in pixels.
@@ -35,7 +35,7 @@ pub(in crate::view) struct LaneAnnotations {
     pub(crate) stop_times: Vec<Time>,
 }
 
-impl Strip<'_> {
+impl TimelineView<'_> {
     pub(super) fn draw_annotations(&self, annotations: &Annotations, out: &mut Vec<Shape>) {
         for (id, lane) in (0..).zip(&annotations.lanes) {
             self.draw_uncertain_periods(lane, self.heights.lane(MonId(id)), out);
@@ -63,7 +63,7 @@ impl Strip<'_> {
         out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), crosses));
 
         let dots = self.spaced_positions(&lane.start_times, radius).map(|(_, x)| [x, y, radius + 0.5, 1.0]).collect();
-        out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), dots));
+        out.push(Shape::new(Form::Circles, Pen::fill("ink").outlined("panel", 1.0), dots));
     }
 
     fn visible_range(&self) -> (Time, Time) {
@@ -123,7 +123,7 @@ impl Strip<'_> {
     }
 
     fn draw_elections(&self, election_times: &[Time], out: &mut Vec<Shape>) {
-        let font = Type::new("electing-ink", 12.0).weight(600).anchor(Anchor::Middle);
+        let font = TextStyle::new("electing-ink", 12.0).weight(600).anchor(Anchor::Middle);
         let (top, bottom) = (self.heights.top, self.heights.bottom);
         let mut lines = Vec::new();
         let mut next_free_x = 0.0;
@@ -131,7 +131,7 @@ impl Strip<'_> {
             lines.push([x, top - 3.0, x, bottom]);
 
             let number = (index + 1).to_string();
-            let half_width = text_width(&number, 12.0, true, self.viewport.text) / 2.0;
+            let half_width = text_width(&number, 12.0, true, self.viewport.text_scale) / 2.0;
             if x - half_width >= next_free_x && x + half_width <= self.viewport.width {
                 out.push(Shape::text(Line::plain(number), (x, top - 6.0), font));
                 next_free_x = x + half_width + MIN_ELECTION_LABEL_GAP;
@@ -143,14 +143,14 @@ impl Strip<'_> {
     fn draw_time_of_day(&self, clock: WallClock, out: &mut Vec<Shape>) {
         let y = self.heights.axis();
         let width = self.x(self.facts.until).clamp(1.0, self.viewport.width.max(1.0));
-        let font = Type::new("ink-2", 11.0).anchor(Anchor::Middle);
+        let font = TextStyle::new("ink-2", 11.0).anchor(Anchor::Middle);
 
         let mut lines = vec![[0.0, y, width, y]];
         for (x, at) in self.time_of_day_ticks(clock, width) {
             lines.push([x, y, x, y + 4.0]);
 
             let text = clock.format_time(at);
-            let half_width = text_width(&text, 11.0, false, self.viewport.text) / 2.0;
+            let half_width = text_width(&text, 11.0, false, self.viewport.text_scale) / 2.0;
             let label_x = x.min(self.viewport.width - half_width).max(half_width);
             out.push(Shape::text(Line::plain(text), (label_x, y + 15.0), font));
         }
@@ -160,7 +160,7 @@ impl Strip<'_> {
     /// Returns the x coordinate and the time of each tick on an axis that is `width` pixels wide. The ticks are evenly
     /// spaced on a compressed scale, and at round times on a linear one.
     fn time_of_day_ticks(&self, clock: WallClock, width: f32) -> Vec<(f32, Time)> {
-        let mut ticks: Vec<(f32, Time)> = if self.scale.is_squeezed() {
+        let mut ticks: Vec<(f32, Time)> = if self.scale.is_compressed() {
             let interval_count = ((width / MIN_TICK_SPACING / 1.3) as u16).max(1);
             (0..=interval_count)
                 .map(|index| f32::from(index) * width / f32::from(interval_count))
@@ -180,8 +180,8 @@ impl Strip<'_> {
 
 /// Returns a question mark that is centered on a point of a lane.
 fn question_mark(x: f32, y: f32) -> Shape {
-    let font = Type::new("ink-2", 12.0).weight(600).anchor(Anchor::Middle);
+    let font = TextStyle::new("ink-2", 12.0).weight(600).anchor(Anchor::Middle);
     let mut shape = Shape::text(Line::plain("?"), (x, y + 4.0), font);
-    shape.pen = shape.pen.edged("panel", 6.0);
+    shape.pen = shape.pen.outlined("panel", 6.0);
     shape
 }

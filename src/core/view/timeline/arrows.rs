@@ -1,7 +1,7 @@
 //! Draws messages as arrows between the timeline's lanes.
 
-use super::Strip;
-use super::facts::{Fate, Flight};
+use super::TimelineView;
+use super::facts::{Delivery, Flight};
 use super::picture::{Layer, Picture};
 use super::scale::SUB;
 use crate::mon::Time;
@@ -48,7 +48,7 @@ impl Arrow {
     }
 }
 
-impl Strip<'_> {
+impl TimelineView<'_> {
     pub(super) fn draw_arrows(&self, picture: &mut Picture, from_x: f32, to_x: f32) {
         let start = self.time(from_x - ARROW_MARGIN as f32);
         let end = self.time(to_x + ARROW_MARGIN as f32);
@@ -163,13 +163,13 @@ impl Strip<'_> {
         let y_at = |progress: f32| sender_y + (receiver_y - sender_y) * progress;
         let sent_x = self.x(flight.sent);
         // Draw an interrupted message as a short stub, as wide as a third of the typical latency.
-        let stub_width = (self.x(flight.sent + self.facts.folding().usual() / 3) - sent_x).max(5.0);
+        let stub_width = (self.x(flight.sent + self.facts.folding().typical_latency() / 3) - sent_x).max(5.0);
         let stub_end = (sent_x + stub_width, y_at(STUB_PROGRESS));
 
         let is_newly_blocked =
-            flight.fate == Fate::Flying && self.facts.newly_blocked.binary_search(&flight.send).is_ok();
+            flight.delivery == Delivery::InFlight && self.facts.newly_blocked.binary_search(&flight.send).is_ok();
         if self.facts.is_held(flight) || is_newly_blocked {
-            let arrival_line = (flight.fate == Fate::Landed).then(|| {
+            let arrival_line = (flight.delivery == Delivery::Delivered).then(|| {
                 let end_x = self.x(flight.end);
                 ((end_x - stub_width, y_at(RESUMED_PROGRESS)), (end_x, receiver_y))
             });
@@ -180,12 +180,12 @@ impl Strip<'_> {
             };
         }
 
-        let end = match flight.fate {
-            Fate::Unknown => stub_end,
-            Fate::Landed => (self.x(flight.end), receiver_y),
-            Fate::Lost if flight.end == flight.sent => stub_end,
-            Fate::Lost => (self.x(flight.end).max(sent_x + stub_width), y_at(LOST_PROGRESS)),
-            Fate::Flying => {
+        let end = match flight.delivery {
+            Delivery::Unknown => stub_end,
+            Delivery::Delivered => (self.x(flight.end), receiver_y),
+            Delivery::Lost if flight.end == flight.sent => stub_end,
+            Delivery::Lost => (self.x(flight.end).max(sent_x + stub_width), y_at(LOST_PROGRESS)),
+            Delivery::InFlight => {
                 let now = self.facts.until;
                 let duration_us = flight.end.since(flight.sent).as_micros().max(1);
                 let progress = now.since(flight.sent).as_micros() as f32 / duration_us as f32;
@@ -195,7 +195,7 @@ impl Strip<'_> {
         Arrow {
             departure_line: Some(((sent_x, sender_y), end)),
             arrival_line: None,
-            cross_center: (flight.fate == Fate::Lost).then_some(end),
+            cross_center: (flight.delivery == Delivery::Lost).then_some(end),
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Draws the time axis below the lanes. Active periods get ticks. Compressed idle periods (folds) get a zigzag that is
 //! labeled with their duration.
 
-use super::picture::{Layer, Picture, TextLook};
+use super::picture::{LabelStyle, Layer, Picture};
 use super::scale::{Part, SUB};
-use super::{Strip, XRange};
+use super::{TimelineView, XRange};
 use crate::mon::{Span, Time};
 use crate::text::Phrase;
 use crate::view::draw::Anchor;
@@ -17,7 +17,7 @@ const MIN_LABEL_SPACING: f32 = 84.0;
 const UNIFORM_TICK_SPACING: i64 = 120;
 
 /// The average width per active period, in pixels, below which the axis is too crowded.
-const MIN_WIDTH_PER_STRETCH: f32 = 16.0;
+const MIN_WIDTH_PER_PERIOD: f32 = 16.0;
 
 /// The minimum visible width of an axis segment that gets ticks, in pixels.
 const MIN_WIDTH_FOR_TICKS: f32 = 2.0;
@@ -36,7 +36,7 @@ struct AxisSegment {
     end_x: f32,
 }
 
-impl Strip<'_> {
+impl TimelineView<'_> {
     pub(super) fn draw_axis(&self, picture: &mut Picture, from_x: f32, to_x: f32) {
         let y = self.heights.axis();
         if self.is_crowded() {
@@ -52,7 +52,7 @@ impl Strip<'_> {
             }
 
             let (left, right) = (segment.start_x.max(from_x), segment.end_x.min(to_x));
-            let is_enlarged = self.scale.is_squeezed() && !part.waits;
+            let is_enlarged = self.scale.is_compressed() && !part.waits;
             let layer = if is_enlarged { Layer::Enlarged } else { Layer::Axis };
             picture.add_stroke(layer, [left, y, right, y]);
             if right - left < MIN_WIDTH_FOR_TICKS {
@@ -67,13 +67,13 @@ impl Strip<'_> {
 
     /// Whether too many periods of activity are visible to give each its own axis segment.
     fn is_crowded(&self) -> bool {
-        if !self.scale.is_squeezed() {
+        if !self.scale.is_compressed() {
             return false;
         }
 
-        let count_before = |at| self.facts.stretches().partition_point(|stretch| stretch.from < at);
+        let count_before = |at| self.facts.active_periods().partition_point(|period| period.from < at);
         let visible_count = count_before(self.time(self.viewport.width)) - count_before(self.time(0.0));
-        visible_count as f32 > self.viewport.width / MIN_WIDTH_PER_STRETCH
+        visible_count as f32 > self.viewport.width / MIN_WIDTH_PER_PERIOD
     }
 
     /// Draws an axis with evenly spaced ticks, each labeled with its time in whole seconds.
@@ -92,9 +92,9 @@ impl Strip<'_> {
 
             let seconds = self.scale.time(tick_index * tick_spacing).as_micros() / 1_000_000;
             let label = Phrase::Seconds.with("n", seconds).text(self.lang);
-            let half_width = text_width(&label, 11.0, false, self.viewport.text) / 2.0;
+            let half_width = text_width(&label, 11.0, false, self.viewport.text_scale) / 2.0;
             if self.is_visible(x - half_width, x + half_width) {
-                picture.add_text((x, y + 15.0), Anchor::Middle, TextLook::Tick, label);
+                picture.add_text((x, y + 15.0), Anchor::Middle, LabelStyle::Tick, label);
             }
         }
     }
@@ -124,7 +124,7 @@ impl Strip<'_> {
         let Some((label, label_width)) = self.fold_label(segment.part, width) else { return };
         let center_x = (segment.start_x + segment.end_x) / 2.0;
         if self.is_visible(center_x - label_width / 2.0, center_x + label_width / 2.0) {
-            picture.add_text((center_x, y + 15.0), Anchor::Middle, TextLook::Fold, label);
+            picture.add_text((center_x, y + 15.0), Anchor::Middle, LabelStyle::Fold, label);
         }
     }
 
@@ -184,7 +184,7 @@ impl Strip<'_> {
     fn draw_labeled_tick(&self, picture: &mut Picture, at: Time, step: Span, (min_x, max_x): XRange) {
         let (x, y) = (self.x(at), self.heights.axis());
         let label = Phrase::Seconds.with("n", format_seconds(at, step)).text(self.lang);
-        let half_width = text_width(&label, 11.0, false, self.viewport.text) / 2.0 + 3.0;
+        let half_width = text_width(&label, 11.0, false, self.viewport.text_scale) / 2.0 + 3.0;
         // Shift the label at time zero to the right, so that the left edge does not cut it off.
         let center_x = if at == Time::ZERO { x + half_width } else { x };
         let (left, right) = (center_x - half_width, center_x + half_width);
@@ -192,7 +192,7 @@ impl Strip<'_> {
         if left >= min_x && right <= max_x {
             picture.add_stroke(Layer::Axis, [x, y, x, y + 5.0]);
             if self.is_visible(left, right) {
-                picture.add_text((center_x, y + 15.0), Anchor::Middle, TextLook::Tick, label);
+                picture.add_text((center_x, y + 15.0), Anchor::Middle, LabelStyle::Tick, label);
             }
         }
     }
@@ -224,7 +224,7 @@ impl Strip<'_> {
 
         let duration_text = self.lang.span_left(part.to.since(part.from));
         let label = Phrase::StripLater.with("span", &duration_text).text(self.lang);
-        let label_width = text_width(&label, 11.0, false, self.viewport.text) + 6.0;
+        let label_width = text_width(&label, 11.0, false, self.viewport.text_scale) + 6.0;
         (label_width < width).then_some((label, label_width))
     }
 }

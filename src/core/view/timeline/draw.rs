@@ -1,8 +1,8 @@
 //! Draws the outages and lanes in a horizontal range of the timeline.
 
 use super::facts::Step;
-use super::picture::{Layer, Picture, TextLook};
-use super::{FOOTER_HEIGHT, Family, Strip, Style, XRange};
+use super::picture::{LabelStyle, Layer, Picture};
+use super::{FOOTER_HEIGHT, RelatedEvents, Style, TimelineView, XRange};
 use crate::mon::{MonId, Span, State, Time};
 use crate::text::Phrase;
 use crate::view::draw::Anchor;
@@ -28,7 +28,7 @@ struct PixelTimeCache {
 
 impl PixelTimeCache {
     /// Returns the time and the position of the right edge of the pixel that contains `x`.
-    fn pixel_end(&mut self, timeline: &Strip<'_>, x: f32) -> (Time, f32) {
+    fn pixel_end(&mut self, timeline: &TimelineView<'_>, x: f32) -> (Time, f32) {
         let index = (x - self.start_x).max(0.0) as usize;
         let right_edge_of = |index: usize| self.start_x + (index + 1) as f32;
         for uncached_index in self.end_times.len()..=index {
@@ -38,7 +38,7 @@ impl PixelTimeCache {
     }
 }
 
-impl Strip<'_> {
+impl TimelineView<'_> {
     /// Draws the range `from..to`, given in pixels from the left edge.
     pub fn picture(&self, from: f32, to: f32) -> Picture {
         let mut picture = Picture::default();
@@ -80,11 +80,11 @@ impl Strip<'_> {
     }
 
     /// Draws only the messages in `family`, which holds the causes and effects of a selected event.
-    pub fn family(&self, family: &Family, from: f32, to: f32) -> Picture {
+    pub fn family(&self, family: &RelatedEvents, from: f32, to: f32) -> Picture {
         let mut picture = Picture::default();
         let (start, end) = (self.time(from), self.time(to));
         for flight in self.facts.flights_in(start, end) {
-            if family.has(flight.send) && family.has(flight.last) {
+            if family.contains(flight.send) && family.contains(flight.last) {
                 self.draw_message(&mut picture, flight);
             }
         }
@@ -164,9 +164,9 @@ impl Strip<'_> {
 
             let Some(name) = self.leader_name(term_start) else { continue };
             let label = Phrase::RecordedLeader.with("mon", name).text(self.lang);
-            if text_width(&label, 11.0, true, self.viewport.text) + 10.0 < right - left {
+            if text_width(&label, 11.0, true, self.viewport.text_scale) + 10.0 < right - left {
                 let position = (left + 5.0, heights.lane(MonId(0)) + 4.0);
-                picture.add_text(position, Anchor::Start, TextLook::EpochLeader, label);
+                picture.add_text(position, Anchor::Start, LabelStyle::EpochLeader, label);
             }
         }
     }
@@ -218,11 +218,11 @@ impl Strip<'_> {
 
         let (left, right) = self.clip_to_viewport(x_range);
         let fits = |label: &String| {
-            !label.is_empty() && text_width(label, 12.0, true, self.viewport.text) + 8.0 < right - left
+            !label.is_empty() && text_width(label, 12.0, true, self.viewport.text_scale) + 8.0 < right - left
         };
         if let Some(label) = labels.into_iter().find(fits) {
             let position = ((left + right) / 2.0, self.heights.bottom + 19.0);
-            picture.add_text(position, Anchor::Middle, TextLook::Outage, label);
+            picture.add_text(position, Anchor::Middle, LabelStyle::Outage, label);
         }
     }
 
@@ -303,10 +303,10 @@ impl Strip<'_> {
     /// Draws the epoch at the visible start of a state's bar, if it fits.
     fn draw_epoch(&self, picture: &mut Picture, mon: MonId, step: &Step, start_x: f32, end_x: f32) {
         let (style, label) = match (step.state, step.epoch) {
-            (Some(State::Leader), Some(epoch)) => (TextLook::EpochLeader, epoch.to_string()),
-            (Some(State::Peon), Some(epoch)) => (TextLook::EpochPeon, epoch.to_string()),
-            (Some(State::Electing), Some(epoch)) => (TextLook::EpochElecting, epoch.to_string()),
-            (None, _) => (TextLook::Note, String::from("?")),
+            (Some(State::Leader), Some(epoch)) => (LabelStyle::EpochLeader, epoch.to_string()),
+            (Some(State::Peon), Some(epoch)) => (LabelStyle::EpochPeon, epoch.to_string()),
+            (Some(State::Electing), Some(epoch)) => (LabelStyle::EpochElecting, epoch.to_string()),
+            (None, _) => (LabelStyle::Note, String::from("?")),
             _ => return,
         };
         if !self.is_detailed() || self.heights.bar < MIN_LABELED_BAR_HEIGHT {
@@ -314,14 +314,14 @@ impl Strip<'_> {
         }
 
         let (left, end) = self.clip_to_viewport((start_x, end_x));
-        let width = text_width(&label, 11.0, true, self.viewport.text) + 8.0;
+        let width = text_width(&label, 11.0, true, self.viewport.text_scale) + 8.0;
         let height = self.heights.bar;
         if left + width <= end + 1.0 {
             // Only the leader's bar is tall and filled. The other bars need a background for the text.
             let badge_rect = [left, self.heights.lane(mon) - height / 2.0, width, height];
             match style {
-                TextLook::EpochPeon => picture.add_stroke(Layer::Peon, badge_rect),
-                TextLook::EpochElecting => picture.add_stroke(Layer::ElectingThin, badge_rect),
+                LabelStyle::EpochPeon => picture.add_stroke(Layer::Peon, badge_rect),
+                LabelStyle::EpochElecting => picture.add_stroke(Layer::ElectingThin, badge_rect),
                 _ => {}
             }
             let position = (left + 4.0, self.heights.lane(mon) + 4.0);

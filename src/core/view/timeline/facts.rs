@@ -5,7 +5,7 @@
 //! States, victories and actions cover the whole run.
 
 use super::Annotations;
-use super::scale::{Folding, Stretch};
+use super::scale::{ActivePeriod, Folding};
 use super::waits::Wait;
 use crate::mon::{Kind, MonId, State, Time};
 use crate::sim::EventId;
@@ -30,9 +30,9 @@ pub struct Step {
 
 /// The delivery status of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
-    Flying,
-    Landed,
+pub enum Delivery {
+    InFlight,
+    Delivered,
     Lost,
     /// The evidence does not show whether the message arrived.
     Unknown,
@@ -50,14 +50,14 @@ pub struct Flight {
     pub kind: Kind,
     pub from: MonId,
     pub to: MonId,
-    pub fate: Fate,
+    pub delivery: Delivery,
 }
 
 /// The kind of event that a [`Landmark`] marks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
     /// An action by the user or the script.
-    Deed,
+    Action,
     Victory,
     /// An invariant was violated.
     Violation,
@@ -155,8 +155,8 @@ impl Facts {
             return None;
         }
 
-        let election_stretch = self.stretches().iter().take_while(|stretch| stretch.from <= elected_at).last()?;
-        Some(election_stretch.to)
+        let election_period = self.active_periods().iter().take_while(|period| period.from <= elected_at).last()?;
+        Some(election_period.to)
     }
 
     /// Returns the id of the last event that was read.
@@ -222,7 +222,7 @@ impl Facts {
     }
 
     /// Returns the messages in flight at any time from `from` to `to`, in send order. A message that is still blocked
-    /// is treated as ending [`Folding::held`] after it was sent.
+    /// is treated as ending [`Folding::blocked_threshold`] after it was sent.
     pub fn flights_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Flight> {
         let sent_count = self.flights.partition_point(|flight| flight.sent <= to);
         let blocks = self.flights[..sent_count].chunks(FLIGHTS_PER_BLOCK).zip(&self.latest_end_by_block);
@@ -235,11 +235,11 @@ impl Facts {
 
     /// Returns the last time at which a message's arrow is visible.
     pub(super) fn visible_until(&self, flight: &Flight) -> Time {
-        match flight.fate {
-            Fate::Unknown => flight.sent + self.folding.held(),
-            Fate::Flying if self.is_held(flight) => flight.sent + self.folding.held(),
-            Fate::Flying => Time::MAX,
-            Fate::Landed | Fate::Lost => flight.end,
+        match flight.delivery {
+            Delivery::Unknown => flight.sent + self.folding.blocked_threshold(),
+            Delivery::InFlight if self.is_held(flight) => flight.sent + self.folding.blocked_threshold(),
+            Delivery::InFlight => Time::MAX,
+            Delivery::Delivered | Delivery::Lost => flight.end,
         }
     }
 
@@ -261,25 +261,25 @@ impl Facts {
 
     /// Whether a message has taken so long that a cut link or a paused monitor must have blocked it.
     pub fn is_held(&self, flight: &Flight) -> bool {
-        let end = match flight.fate {
-            Fate::Unknown => return false,
-            Fate::Flying => self.last_event_time,
-            Fate::Landed | Fate::Lost => flight.end,
+        let end = match flight.delivery {
+            Delivery::Unknown => return false,
+            Delivery::InFlight => self.last_event_time,
+            Delivery::Delivered | Delivery::Lost => flight.end,
         };
-        end.since(flight.sent) > self.folding.held()
+        end.since(flight.sent) > self.folding.blocked_threshold()
     }
 
     /// Returns the number of stored entries other than messages: state changes, marks, active periods and waits.
     pub(super) fn history_len(&self) -> usize {
         let state_change_count: usize = self.lanes.iter().map(Vec::len).sum();
-        state_change_count + self.marks.len() + self.stretches().len() + self.waits.len()
+        state_change_count + self.marks.len() + self.active_periods().len() + self.waits.len()
     }
 
     /// Sets the end time of each full block whose messages have all ended or are stuck, for example on a cut link. A
     /// stuck message may never arrive, and every query would otherwise have to scan its block.
     pub(super) fn settle_blocks(&mut self) {
         while let Some(last_in_block) = self.flights.get((self.settled_block_count + 1) * FLIGHTS_PER_BLOCK - 1) {
-            if last_in_block.fate == Fate::Flying && !self.is_held(last_in_block) {
+            if last_in_block.delivery == Delivery::InFlight && !self.is_held(last_in_block) {
                 return;
             }
 
@@ -361,20 +361,20 @@ impl Facts {
     pub(super) fn set_arrival_time(&mut self, send_id: EventId, arrival_time: Time) {
         if let Some(index) = self.flight_index(send_id) {
             let flight = &mut self.flights[index];
-            if flight.fate == Fate::Flying {
+            if flight.delivery == Delivery::InFlight {
                 flight.end = arrival_time;
             }
         }
     }
 
     /// Records that the event `last` delivered or dropped a message.
-    pub(crate) fn land(&mut self, send_id: EventId, fate: Fate, end: Time, last: EventId) {
+    pub(crate) fn record_arrival(&mut self, send_id: EventId, delivery: Delivery, end: Time, last: EventId) {
         let Some(index) = self.flight_index(send_id) else {
             return;
         };
         let flight = &mut self.flights[index];
-        let finished_flight = Flight { end, last, fate, ..*flight };
-        if flight.fate != Fate::Flying {
+        let finished_flight = Flight { end, last, delivery, ..*flight };
+        if flight.delivery != Delivery::InFlight {
             self.duplicates.push(finished_flight);
             return;
         }
@@ -384,7 +384,7 @@ impl Facts {
 
         if expands_scale(finished_flight.kind) {
             // The time that a message spent blocked is idle time.
-            let was_held = end.since(finished_flight.sent) > self.folding.held();
+            let was_held = end.since(finished_flight.sent) > self.folding.blocked_threshold();
             let active_from = if was_held { end } else { finished_flight.sent };
             self.open(active_from, end);
         }
@@ -398,8 +398,8 @@ impl Facts {
     }
 
     /// Returns the periods of activity, which the timeline does not compress.
-    pub fn stretches(&self) -> &[Stretch] {
-        self.folding.stretches()
+    pub fn active_periods(&self) -> &[ActivePeriod] {
+        self.folding.active_periods()
     }
 }
 

@@ -1,14 +1,14 @@
 //! Reads the timeline's [`Facts`] from a player's trace.
 
 use super::Notes;
-use super::facts::{Facts, Fate, Flight, Landmark, MarkKind, Step};
+use super::facts::{Delivery, Facts, Flight, Landmark, MarkKind, Step};
 use super::scale::Folding;
 use crate::mon::{ElectionRule, MonId, Rank, Span, State, Time};
-use crate::player::{Player, Reign, is_mark};
+use crate::player::{LeaderTerm, Player, is_mark};
 use crate::scenario::By;
 use crate::sim::{Action, Event, EventId, EventKind, MARKS_KEPT, Property, World};
 use crate::text::{Lang, Phrase};
-use crate::view::action_text::{Telling, action};
+use crate::view::action_text::{ActionForm, describe_action};
 use crate::view::narration::lane_count;
 use crate::view::verdict::STARTUP_DEADLINE;
 
@@ -25,7 +25,8 @@ pub fn facts_of(player: &Player) -> Facts {
 
     let names = scenario.monitors.iter().map(|spec| spec.name.clone()).collect();
     let mut facts = Facts::new(names, folding);
-    facts.mons_created_later = (scenario.seats()..scenario.monitors.len()).map(|index| MonId(index as u8)).collect();
+    facts.mons_created_later =
+        (scenario.monmap_size()..scenario.monitors.len()).map(|index| MonId(index as u8)).collect();
     facts.allows_several_leaders = scenario.rules_off.contains(ElectionRule::Majority);
     facts
 }
@@ -45,7 +46,7 @@ impl Facts {
             self.clear();
         }
 
-        let outages_changed = self.read_outages(player.reigns());
+        let outages_changed = self.read_outages(player.leader_terms());
         self.startup_deadline = startup_deadline(player);
 
         let previously_read_id = self.last_read_id;
@@ -69,8 +70,8 @@ impl Facts {
     }
 
     /// Updates the times at which outages start and end. Returns whether they changed.
-    fn read_outages(&mut self, leader_changes: &[Reign]) -> bool {
-        let to_boundary = |change: &Reign| (change.at, change.leader.is_some());
+    fn read_outages(&mut self, leader_changes: &[LeaderTerm]) -> bool {
+        let to_boundary = |change: &LeaderTerm| (change.at, change.leader.is_some());
         let boundaries = self.writable();
         let has_changed = boundaries.len() != leader_changes.len()
             || boundaries.last().copied() != leader_changes.last().map(to_boundary);
@@ -116,7 +117,7 @@ impl Facts {
     }
 
     fn find_newly_blocked(&self, world: &World) -> Vec<EventId> {
-        let start = self.last_event_time - self.folding().held();
+        let start = self.last_event_time - self.folding().blocked_threshold();
         // A link delivers in order, so it also holds everything that was sent after its oldest held message.
         let is_blocked = |flight: &&Flight| {
             let oldest = world.wire().held(flight.from, flight.to).flatten().next();
@@ -146,20 +147,20 @@ impl Facts {
                     self.send(Flight {
                         sent: event.at,
                         // An estimate, until `read_wire` or the delivery supplies the real time.
-                        end: event.at + self.folding().usual() * 2,
+                        end: event.at + self.folding().typical_latency() * 2,
                         send: event.id,
                         last: event.id,
                         kind,
                         from,
                         to,
-                        fate: Fate::Flying,
+                        delivery: Delivery::InFlight,
                     });
                 }
             }
             EventKind::Deliver | EventKind::Drop => {
-                let fate = if event.kind == EventKind::Drop { Fate::Lost } else { Fate::Landed };
+                let delivery = if event.kind == EventKind::Drop { Delivery::Lost } else { Delivery::Delivered };
                 if let Some(send_id) = event.cause {
-                    self.land(send_id, fate, event.at, event.id);
+                    self.record_arrival(send_id, delivery, event.at, event.id);
                 }
             }
             EventKind::User => self.open(event.at, event.at),
@@ -184,7 +185,7 @@ impl Facts {
                 }
                 return;
             }
-            EventKind::User => MarkKind::Deed,
+            EventKind::User => MarkKind::Action,
             EventKind::Victory => MarkKind::Victory,
             EventKind::Violation => MarkKind::Violation,
             EventKind::Abort | EventKind::Exit => MarkKind::End,
@@ -235,11 +236,11 @@ fn action_label(player: &Player, event: &Event, lang: Lang) -> String {
     let Some(entry) = player.script().get(event.index as usize) else {
         return String::new();
     };
-    let actor = lang.say(match entry.by {
+    let actor = lang.text(match entry.by {
         By::User => Phrase::WhoYou,
         By::Author => Phrase::WhoScript,
     });
-    action(&entry.action, &|mon| monitor_name(player, *mon), Telling::Past { who: actor }, lang)
+    describe_action(&entry.action, &|mon| monitor_name(player, *mon), ActionForm::Past { who: actor }, lang)
 }
 
 impl Notes for Player {
@@ -249,7 +250,7 @@ impl Notes for Player {
         };
         match mark.kind {
             MarkKind::Victory => victory_label(self, event, lang),
-            MarkKind::Deed => action_label(self, event, lang),
+            MarkKind::Action => action_label(self, event, lang),
             MarkKind::Violation => {
                 let property = Property::ALL.get(event.index as usize);
                 let id = property.map_or("?", |property| property.id());

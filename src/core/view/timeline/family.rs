@@ -9,11 +9,11 @@ const MAX_EFFECT_SEARCH_EVENTS: usize = 100_000;
 
 /// The events causally related to one event: its chain of causes, and its direct and indirect effects.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Family {
+pub struct RelatedEvents {
     pub members: Vec<EventId>,
 }
 
-impl Family {
+impl RelatedEvents {
     /// Collects an event's causes and effects from the retained trace. The search for effects stops at periodic
     /// messages and at all timers except the election timer, because it would otherwise reach nearly every later event.
     pub fn of(player: &Player, id: EventId) -> Self {
@@ -38,7 +38,7 @@ impl Family {
         Self { members }
     }
 
-    pub fn has(&self, id: EventId) -> bool {
+    pub fn contains(&self, id: EventId) -> bool {
         self.members.binary_search(&id).is_ok()
     }
 }

@@ -1,8 +1,8 @@
 //! Draws the timeline's marks for actions, victories and violations, and places their labels.
 
-use super::Strip;
+use super::TimelineView;
 use super::facts::{Landmark, MarkKind};
-use super::picture::{Layer, Picture, TextLook};
+use super::picture::{LabelStyle, Layer, Picture};
 use super::scale::SUB;
 use crate::mon::{State, Time};
 use crate::view::draw::Anchor;
@@ -20,7 +20,7 @@ const MIN_LABEL_GAP: f32 = 6.0;
 /// The minimum distance between lanes at which a label fits into a lane, in pixels.
 const MIN_LABELED_LANE_HEIGHT: f32 = 12.0;
 
-impl Strip<'_> {
+impl TimelineView<'_> {
     fn marks_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Landmark> {
         let marks = self.facts.marks();
         let first_index = marks.partition_point(|mark| mark.at < from);
@@ -56,7 +56,7 @@ impl Strip<'_> {
                 MarkKind::Violation => true,
                 // The phase bar already shows the victories.
                 MarkKind::Victory => is_first && self.scale.phase_axis.is_none(),
-                MarkKind::Deed | MarkKind::End => is_first,
+                MarkKind::Action | MarkKind::End => is_first,
             }
         })
     }
@@ -73,12 +73,12 @@ impl Strip<'_> {
         let (top, bottom) = (self.heights.top, self.heights.bottom);
         match mark.kind {
             MarkKind::Victory => picture.crowns.push((x + 7.0, top - 4.0)),
-            MarkKind::Deed if mark.mon.is_none() => picture.add_stroke(Layer::Deed, [x, top - 18.0, x, bottom]),
+            MarkKind::Action if mark.mon.is_none() => picture.add_stroke(Layer::Action, [x, top - 18.0, x, bottom]),
             // Draw a tick instead of a cross if the action leaves the monitor running.
-            MarkKind::Deed if !self.is_monitor_down_after(mark) => {
+            MarkKind::Action if !self.is_monitor_down_after(mark) => {
                 picture.add_stroke(Layer::Tick, [x, y - 5.0, x, y + 5.0])
             }
-            MarkKind::Deed | MarkKind::End => picture.add_cross(Layer::Broken, (x, y), 4.0),
+            MarkKind::Action | MarkKind::End => picture.add_cross(Layer::Broken, (x, y), 4.0),
             MarkKind::Violation => picture.add_stroke(Layer::Broken, [x, top, x, bottom]),
         }
     }
@@ -89,7 +89,7 @@ impl Strip<'_> {
         let row_y = self.label_row_y(mark);
         let in_lane = row_y > self.heights.top;
         let baseline_y = if in_lane { row_y + 4.0 } else { row_y + 3.0 };
-        let style = if mark.kind == MarkKind::Violation { TextLook::Alarm } else { TextLook::Note };
+        let style = if mark.kind == MarkKind::Violation { LabelStyle::Alarm } else { LabelStyle::Note };
         picture.add_text((left, baseline_y), Anchor::Start, style, label);
     }
 
@@ -158,12 +158,12 @@ impl Strip<'_> {
         let x = self.x(mark.at);
         let gap = match mark.kind {
             MarkKind::Victory => 19.0,
-            MarkKind::Deed if mark.mon.is_none() => 5.0,
-            MarkKind::Deed | MarkKind::End => 9.0,
+            MarkKind::Action if mark.mon.is_none() => 5.0,
+            MarkKind::Action | MarkKind::End => 9.0,
             MarkKind::Violation => 5.0,
         };
         let label = self.mark_labels.note(mark, self.lang);
-        let width = text_width(&label, 11.0, false, self.viewport.text);
+        let width = text_width(&label, 11.0, false, self.viewport.text_scale);
         (label, x + gap, x + gap + width)
     }
 

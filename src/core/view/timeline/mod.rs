@@ -19,10 +19,10 @@ mod waits;
 mod wall_clock;
 
 pub(super) use annotations::{Annotations, LaneAnnotations};
-pub use facts::{Facts, Fate, Flight, Landmark, MarkKind, Step};
+pub use facts::{Delivery, Facts, Flight, Landmark, MarkKind, Step};
 pub use facts_of_player::facts_of;
-pub use family::Family;
-pub use picture::{GUTTER, Layer, Picture, TextLook};
+pub use family::RelatedEvents;
+pub use picture::{GUTTER, LabelStyle, Layer, Picture};
 pub use scale::{Folding, SUB, Scale, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
 pub(super) use wall_clock::WallClock;
 
@@ -37,12 +37,12 @@ type XRange = (f32, f32);
 
 /// The size and level of detail of a timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Room {
+pub struct TimelineViewport {
     /// The width in CSS pixels.
     pub width: f32,
     pub height: f32,
     /// The factor applied to the estimates of [`super::draw::text_width`] to match the page's font.
-    pub text: f32,
+    pub text_scale: f32,
     /// Whether to draw only the lanes, without arrows or text.
     pub bare: bool,
 }
@@ -109,7 +109,7 @@ const fn foot(height: f32) -> f32 {
 }
 
 /// Returns the space above and below the lanes.
-fn vertical_margins(viewport: Room, style: Style, facts: &Facts, scale: &Scale<'_>) -> (f32, f32) {
+fn vertical_margins(viewport: TimelineViewport, style: Style, facts: &Facts, scale: &Scale<'_>) -> (f32, f32) {
     if viewport.bare {
         return (2.0, 2.0);
     }
@@ -130,7 +130,7 @@ fn vertical_margins(viewport: Room, style: Style, facts: &Facts, scale: &Scale<'
 }
 
 impl Heights {
-    fn new(viewport: Room, style: Style, facts: &Facts, scale: &Scale<'_>) -> Self {
+    fn new(viewport: TimelineViewport, style: Style, facts: &Facts, scale: &Scale<'_>) -> Self {
         let (header_height, footer_height) = vertical_margins(viewport, style, facts, scale);
         let lane_count = if style == Style::Bar { 1 } else { facts.monitors() };
         let mut pitch = ((viewport.height - header_height - footer_height) / lane_count.max(1) as f32).max(1.0);
@@ -169,13 +169,13 @@ pub trait Notes {
 
 /// A view of the timeline at one scroll position and scale.
 #[derive(Clone, Copy)]
-pub struct Strip<'a> {
+pub struct TimelineView<'a> {
     mark_labels: &'a dyn Notes,
     facts: &'a Facts,
     scale: Scale<'a>,
     /// The scroll position of the left edge, in 256ths of a pixel from time zero.
     scroll_offset: i64,
-    viewport: Room,
+    viewport: TimelineViewport,
     heights: Heights,
     lang: Lang,
     style: Style,
@@ -183,7 +183,7 @@ pub struct Strip<'a> {
 
 /// The result of a hit test on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct Hit {
     /// The event under the pointer. For a message, this is its latest event: send, delivery or loss. For a monitor's
     /// state, it is the event that caused the state.
     pub event: EventId,
@@ -194,13 +194,13 @@ pub struct Found {
 /// The maximum distance from the pointer to an arrow or a mark, in pixels.
 const HIT_TOLERANCE: f32 = 6.0;
 
-impl<'a> Strip<'a> {
+impl<'a> TimelineView<'a> {
     pub fn new(
         mark_labels: &'a dyn Notes,
         facts: &'a Facts,
         scale: Scale<'a>,
         scroll_offset: i64,
-        viewport: Room,
+        viewport: TimelineViewport,
         lang: Lang,
     ) -> Self {
         let heights = Heights::new(viewport, Style::Full, facts, &scale);
@@ -237,18 +237,18 @@ impl<'a> Strip<'a> {
     /// Returns the leftmost x that may need repainting once the run extends beyond `known_until`: the start of the last
     /// idle period or of the last outage, whichever is earlier.
     pub fn live_from(&self, known_until: Time) -> f32 {
-        let last_stretch = self.facts.stretches().iter().rev().find(|stretch| stretch.from <= known_until);
-        let idle_start = last_stretch.map_or(Time::ZERO, |stretch| stretch.to).min(known_until);
+        let last_period = self.facts.active_periods().iter().rev().find(|period| period.from <= known_until);
+        let idle_start = last_period.map_or(Time::ZERO, |period| period.to).min(known_until);
         // An ongoing outage starts at the last boundary, and one that has just ended starts at the one before.
         let last_outage = self.facts.writable().iter().rev().take(2).find(|(_, is_writable)| !is_writable);
         self.x(last_outage.map_or(idle_start, |(at, _)| idle_start.min(*at)))
     }
 
     /// Returns the mark or message that is drawn at a point.
-    pub fn hit_mark(&self, x: f32, y: f32) -> Option<Found> {
+    pub fn hit_mark(&self, x: f32, y: f32) -> Option<Hit> {
         let is_near = |mark: &&Landmark| vector_length(self.x(mark.at) - x, self.mark_y(mark) - y) <= HIT_TOLERANCE;
         if let Some(mark) = self.visible_marks(x, x).find(is_near) {
-            return Some(Found { event: mark.event, message: false });
+            return Some(Hit { event: mark.event, message: false });
         }
 
         let flights = self.facts.flights_in(self.time(x - HIT_TOLERANCE), self.time(x + HIT_TOLERANCE));
@@ -256,7 +256,7 @@ impl<'a> Strip<'a> {
             self.arrow(flight).lines().map(move |(a, b)| (distance_to_segment((x, y), a, b), flight.last))
         });
         let (distance, event) = distances.min_by(|(a, _), (b, _)| a.total_cmp(b))?;
-        (distance < HIT_TOLERANCE).then_some(Found { event, message: true })
+        (distance < HIT_TOLERANCE).then_some(Hit { event, message: true })
     }
 
     /// Whether a message is drawn as an arrow, which can be selected.
@@ -271,11 +271,11 @@ impl<'a> Strip<'a> {
     }
 
     /// Returns the mark, message or monitor state at a point.
-    pub fn hit(&self, x: f32, y: f32) -> Option<Found> {
+    pub fn hit(&self, x: f32, y: f32) -> Option<Hit> {
         self.hit_mark(x, y).or_else(|| self.hit_state(x, y))
     }
 
-    fn hit_state(&self, x: f32, y: f32) -> Option<Found> {
+    fn hit_state(&self, x: f32, y: f32) -> Option<Hit> {
         let lane_index = (y - self.heights.top) / self.heights.pitch;
         let is_within_run = x <= self.x(self.facts.until) + HIT_TOLERANCE;
         if !is_within_run || lane_index < 0.0 || lane_index >= self.facts.monitors() as f32 {
@@ -283,7 +283,7 @@ impl<'a> Strip<'a> {
         }
 
         let step = self.facts.step_at(MonId(lane_index as u8), self.time(x))?;
-        Some(Found { event: step.event, message: false })
+        Some(Hit { event: step.event, message: false })
     }
 }
 

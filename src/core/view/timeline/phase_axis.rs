@@ -5,11 +5,11 @@ use std::cmp::Ordering;
 use super::facts::Flight;
 use super::picture::GUTTER;
 use super::scale::{SUB, Scale, ZOOM_ONE};
-use super::{Folding, Room};
+use super::{Folding, TimelineViewport};
 use crate::mon::{Kind, Span, Time};
 use crate::text::Lang;
 use crate::view::draw::text_width::text_width;
-use crate::view::draw::{Form, Pen, Shape, Type};
+use crate::view::draw::{Form, Pen, Shape, TextStyle};
 use crate::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
 use crate::view::wording::Line;
 
@@ -37,7 +37,7 @@ impl PhaseBar {
 
     /// Draws the phase bar across the width of `viewport`, for exported images. The web page renders it as buttons
     /// instead.
-    pub(in crate::view) fn shapes(&self, viewport: Room, lang: Lang) -> Vec<Shape> {
+    pub(in crate::view) fn shapes(&self, viewport: TimelineViewport, lang: Lang) -> Vec<Shape> {
         let mut shapes = Vec::new();
         let mut left = GUTTER;
         for (index, segment) in self.segments.iter().enumerate() {
@@ -51,9 +51,9 @@ impl PhaseBar {
 
             let name = segment.kind.label(lang);
             let name_with_duration = self.duration(index).map(|span| format!("{name} {}", lang.span_fine(span)));
-            let fits = |label: &String| text_width(label, 12.0, false, viewport.text) + 7.0 <= width;
+            let fits = |label: &String| text_width(label, 12.0, false, viewport.text_scale) + 7.0 <= width;
             if let Some(label) = name_with_duration.into_iter().chain([name]).find(fits) {
-                shapes.push(Shape::text(Line::plain(label), (left + 4.0, 18.0), Type::new(text_color, 12.0)));
+                shapes.push(Shape::text(Line::plain(label), (left + 4.0, 18.0), TextStyle::new(text_color, 12.0)));
             }
             left += width;
         }

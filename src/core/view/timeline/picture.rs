@@ -1,11 +1,11 @@
 //! The timeline's geometry, grouped by layer so that the painter sets up each pen only once.
 
-use super::Strip;
+use super::TimelineView;
 use crate::mon::{Kind, MonId, State};
 use crate::text::Phrase;
 use crate::view::draw::glyph::CROWN;
 use crate::view::draw::svg::tenths;
-use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
+use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
 use crate::view::wording::Line;
 
 /// A group of shapes that share a pen. The variants are in drawing order.
@@ -39,10 +39,10 @@ pub enum Layer {
     Bracket,
     Wait,
     /// The remaining time of a timeout that has not fired yet.
-    WaitToCome,
+    RemainingWait,
     Axis,
     Enlarged,
-    Deed,
+    Action,
     Tick,
     /// The marks for stopped monitors and invariant violations.
     Broken,
@@ -57,7 +57,7 @@ const LAYER_PENS: [Pen; 30] = [
     Pen::fill("peon"),
     Pen::fill("leader"),
     Pen::fill("sync").opacity(0.5),
-    Pen::fill("panel").edged("electing", 1.25),
+    Pen::fill("panel").outlined("electing", 1.25),
     Pen::fill("electing"),
     Pen::line("probing", 3.5).dotted(6.0),
     Pen::line("paxos", 1.0).opacity(0.3),
@@ -138,7 +138,7 @@ impl Layer {
 
 /// A text style. Styles that share a font are adjacent, because switching fonts costs more than drawing text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum TextLook {
+pub enum LabelStyle {
     EpochLeader,
     EpochPeon,
     EpochElecting,
@@ -150,17 +150,17 @@ pub enum TextLook {
     Fold,
 }
 
-impl TextLook {
+impl LabelStyle {
     /// Returns the font and color of this style.
-    pub const fn of(self) -> Type {
+    pub const fn of(self) -> TextStyle {
         match self {
-            Self::EpochLeader => Type::new("on-leader", 11.0).weight(600),
-            Self::EpochPeon | Self::EpochElecting => Type::new("panel", 11.0).weight(600),
-            Self::Alarm => Type::new("fault-ink", 11.0).weight(600),
-            Self::Outage => Type::new("fault-ink", 12.0).weight(600),
-            Self::Wait => Type::new("ink", 12.0),
-            Self::Note | Self::Fold => Type::new("ink-2", 11.0),
-            Self::Tick => Type::new("ink-3", 11.0),
+            Self::EpochLeader => TextStyle::new("on-leader", 11.0).weight(600),
+            Self::EpochPeon | Self::EpochElecting => TextStyle::new("panel", 11.0).weight(600),
+            Self::Alarm => TextStyle::new("fault-ink", 11.0).weight(600),
+            Self::Outage => TextStyle::new("fault-ink", 12.0).weight(600),
+            Self::Wait => TextStyle::new("ink", 12.0),
+            Self::Note | Self::Fold => TextStyle::new("ink-2", 11.0),
+            Self::Tick => TextStyle::new("ink-3", 11.0),
         }
     }
 
@@ -178,16 +178,16 @@ impl TextLook {
 pub struct Text {
     pub at: Point,
     pub anchor: Anchor,
-    pub look: TextLook,
-    pub words: String,
+    pub style: LabelStyle,
+    pub text: String,
 }
 
 impl Text {
     fn into_shape(self) -> Shape {
-        let font = self.look.of().anchor(self.anchor);
-        let mut shape = Shape::text(Line::plain(self.words), self.at, font);
-        if self.look.halo_width() > 0.0 {
-            shape.pen = shape.pen.edged("panel", self.look.halo_width()).round();
+        let font = self.style.of().anchor(self.anchor);
+        let mut shape = Shape::text(Line::plain(self.text), self.at, font);
+        if self.style.halo_width() > 0.0 {
+            shape.pen = shape.pen.outlined("panel", self.style.halo_width()).round();
         }
         shape
     }
@@ -208,8 +208,8 @@ impl Picture {
         self.strokes[layer as usize].push(coordinates);
     }
 
-    pub(super) fn add_text(&mut self, position: Point, anchor: Anchor, style: TextLook, text: String) {
-        self.texts.push(Text { at: position, anchor, look: style, words: text });
+    pub(super) fn add_text(&mut self, position: Point, anchor: Anchor, style: LabelStyle, text: String) {
+        self.texts.push(Text { at: position, anchor, style, text });
     }
 
     pub(super) fn add_cross(&mut self, layer: Layer, (x, y): Point, radius: f32) {
@@ -233,7 +233,7 @@ impl Picture {
         shapes.push(Shape::new(Form::Path(CROWN.into()), Pen::fill("leader"), crowns));
         shapes.retain(|shape| !shape.at.is_empty());
 
-        self.texts.sort_by_cached_key(|text| text.look as u64);
+        self.texts.sort_by_cached_key(|text| text.style as u64);
         shapes.extend(self.texts.into_iter().map(Text::into_shape));
         shapes
     }
@@ -245,7 +245,7 @@ pub const GUTTER: f32 = 80.0;
 /// The minimum distance between lanes at which monitor names are drawn, in pixels.
 const MIN_NAMED_LANE_HEIGHT: f32 = 11.0;
 
-impl Strip<'_> {
+impl TimelineView<'_> {
     /// Returns the display list for the range `from..to`, in pixels.
     pub fn draw(&self, from: f32, to: f32, fade_messages: bool) -> Vec<Shape> {
         let mut shapes = self.picture(from, to).shapes(fade_messages);
@@ -287,7 +287,7 @@ impl Strip<'_> {
         }
 
         if heights.pitch >= MIN_NAMED_LANE_HEIGHT {
-            let font = Type::new("ink-2", 12.0).anchor(Anchor::End);
+            let font = TextStyle::new("ink-2", 12.0).anchor(Anchor::End);
             for (name, id) in self.facts.names.iter().zip(0..) {
                 let mon = MonId(id);
                 let exists = !self.facts.mons_created_later.contains(&mon) || !self.facts.lane(mon).is_empty();

@@ -2,8 +2,8 @@
 //!
 //! The real-time scale is linear. The compressed scale alternates between two kinds of periods:
 //!
-//! - A *stretch* is a period with messages in flight. It is widened so that their arrows are readable.
-//! - A *fold* is the idle time between stretches. Its width grows only logarithmically with its duration.
+//! - An *active period* has messages in flight. It is widened so that their arrows are readable.
+//! - A *fold* is the idle time between active periods. Its width grows only logarithmically with its duration.
 //!
 //! A fold during an outage is called a *wait*. It is drawn wider, to show the time spent waiting for a timeout.
 
@@ -35,7 +35,7 @@ const MAX_TYPICAL_LATENCY: Span = Span::from_secs(2);
 
 /// A period of activity, which the timeline widens so that its messages are readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stretch {
+pub struct ActivePeriod {
     pub(crate) from: Time,
     pub(crate) to: Time,
     /// The total duration of all earlier active periods.
@@ -44,13 +44,13 @@ pub struct Stretch {
     fold_width_before: u64,
 }
 
-/// The division of a run into active periods (stretches), which are widened, and idle periods (folds), which are
+/// The division of a run into active periods, which are widened, and idle periods (folds), which are
 /// compressed.
 #[derive(Clone, Debug, Default)]
 pub struct Folding {
     typical_latency: Span,
     max_latency: Span,
-    stretches: Vec<Stretch>,
+    periods: Vec<ActivePeriod>,
     /// The times at which map updates became possible (`true`) or blocked (`false`).
     outage_boundaries: Vec<(Time, bool)>,
 }
@@ -64,21 +64,21 @@ impl Folding {
 
     /// Returns a copy that keeps only the latencies.
     pub(super) fn cleared(&self) -> Self {
-        Self { stretches: Vec::new(), outage_boundaries: Vec::new(), ..*self }
+        Self { periods: Vec::new(), outage_boundaries: Vec::new(), ..*self }
     }
 
     /// Returns the typical message latency.
-    pub(crate) const fn usual(&self) -> Span {
+    pub(crate) const fn typical_latency(&self) -> Span {
         self.typical_latency
     }
 
     /// Returns the delay above which a message is assumed to be blocked by a cut link or a paused monitor.
-    pub const fn held(&self) -> Span {
+    pub const fn blocked_threshold(&self) -> Span {
         Span(self.max_latency.as_micros() * 3 + 20_000)
     }
 
-    pub(crate) fn stretches(&self) -> &[Stretch] {
-        &self.stretches
+    pub(crate) fn active_periods(&self) -> &[ActivePeriod] {
+        &self.periods
     }
 
     pub(super) fn outage_boundaries(&self) -> &[(Time, bool)] {
@@ -95,10 +95,10 @@ impl Folding {
 
         // Skip idle periods that start before the change, because an outage affects the width of only those periods
         // that start during it.
-        let first_index = self.stretches.partition_point(|stretch| stretch.to < changed_at) + 1;
-        let old_last_stretch = self.stretches.last().copied();
-        self.update_offsets(first_index.min(self.stretches.len()));
-        self.stretches.last().copied() != old_last_stretch
+        let first_index = self.periods.partition_point(|period| period.to < changed_at) + 1;
+        let old_last_period = self.periods.last().copied();
+        self.update_offsets(first_index.min(self.periods.len()));
+        self.periods.last().copied() != old_last_period
     }
 
     /// Whether map updates are blocked at the given time.
@@ -128,8 +128,8 @@ impl Folding {
         let merge_gap = self.typical_latency * 5;
         let (mut from, mut to) = (from - padding, to + padding);
 
-        // Fast path: the period nearly always extends the last stretch.
-        if let Some(last) = self.stretches.last_mut()
+        // Fast path: the new period nearly always extends the last one.
+        if let Some(last) = self.periods.last_mut()
             && last.from <= from
             && from <= last.to + merge_gap
         {
@@ -137,10 +137,10 @@ impl Folding {
             return false;
         }
 
-        // Replace the stretches within `merge_gap` of the period by one that covers them all.
-        let first_index = self.stretches.partition_point(|stretch| stretch.to + merge_gap < from);
-        let end_index = self.stretches.partition_point(|stretch| stretch.from <= to + merge_gap);
-        for neighbor in &self.stretches[first_index..end_index] {
+        // Replace the periods within `merge_gap` of the new one by one that covers them all.
+        let first_index = self.periods.partition_point(|period| period.to + merge_gap < from);
+        let end_index = self.periods.partition_point(|period| period.from <= to + merge_gap);
+        for neighbor in &self.periods[first_index..end_index] {
             if neighbor.from <= from && to <= neighbor.to {
                 return false;
             }
@@ -148,32 +148,32 @@ impl Folding {
             to = to.max(neighbor.to);
         }
 
-        let has_moved = first_index < self.stretches.len();
-        self.stretches.drain(first_index..end_index);
-        let merged_stretch = Stretch { from, to, active_time_before: Span::ZERO, fold_width_before: 0 };
-        self.stretches.insert(first_index, merged_stretch);
+        let has_moved = first_index < self.periods.len();
+        self.periods.drain(first_index..end_index);
+        let merged_period = ActivePeriod { from, to, active_time_before: Span::ZERO, fold_width_before: 0 };
+        self.periods.insert(first_index, merged_period);
         self.update_offsets(first_index);
         has_moved
     }
 
-    /// Recomputes the cumulative offsets in `stretches`, starting at `first_index`.
+    /// Recomputes the cumulative offsets in `periods`, starting at `first_index`.
     fn update_offsets(&mut self, first_index: usize) {
         let mut active_time = Span::ZERO;
         let mut fold_width = 0;
         let mut previous_end = Time::ZERO;
-        if let Some(previous) = self.stretches[..first_index].last() {
+        if let Some(previous) = self.periods[..first_index].last() {
             active_time = previous.active_time_before + previous.to.since(previous.from);
             fold_width = previous.fold_width_before;
             previous_end = previous.to;
         }
 
-        for index in first_index..self.stretches.len() {
-            let Stretch { from, to, .. } = self.stretches[index];
+        for index in first_index..self.periods.len() {
+            let ActivePeriod { from, to, .. } = self.periods[index];
             if from > previous_end {
                 fold_width += self.fold_width(previous_end, from);
             }
-            self.stretches[index].active_time_before = active_time;
-            self.stretches[index].fold_width_before = fold_width;
+            self.periods[index].active_time_before = active_time;
+            self.periods[index].fold_width_before = fold_width;
 
             active_time = active_time + to.since(from);
             previous_end = to;
@@ -206,7 +206,7 @@ fn idle_fold_width(duration: Span) -> u64 {
 #[derive(Clone, Copy, Debug)]
 pub struct Scale<'a> {
     folding: &'a Folding,
-    stretches: &'a [Stretch],
+    periods: &'a [ActivePeriod],
     is_compressed: bool,
     /// The width of `unit_us` microseconds of uncompressed time, in 256ths of a pixel.
     unit_width: u64,
@@ -266,7 +266,7 @@ impl<'a> Scale<'a> {
         let seconds_per_unit = if width_per_second * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
         Self {
             folding,
-            stretches: &folding.stretches,
+            periods: &folding.periods,
             is_compressed,
             unit_width: (width_per_second * zoom * seconds_per_unit / ZOOM_ONE).max(1),
             unit_us: seconds_per_unit * 1_000_000,
@@ -306,7 +306,7 @@ impl<'a> Scale<'a> {
     }
 
     /// Whether this is the compressed scale, rather than the real-time scale.
-    pub(crate) const fn is_squeezed(&self) -> bool {
+    pub(crate) const fn is_compressed(&self) -> bool {
         self.is_compressed
     }
 
@@ -318,8 +318,8 @@ impl<'a> Scale<'a> {
         (subpixels * self.fold_zoom / ZOOM_ONE) as i64
     }
 
-    fn stretch_start_x(&self, stretch: &Stretch) -> i64 {
-        self.expanded_width(stretch.active_time_before) + self.zoomed_fold_width(stretch.fold_width_before)
+    fn period_start_x(&self, period: &ActivePeriod) -> i64 {
+        self.expanded_width(period.active_time_before) + self.zoomed_fold_width(period.fold_width_before)
     }
 
     /// Returns the active or idle period that contains `at`, with its start and end positions.
@@ -330,9 +330,9 @@ impl<'a> Scale<'a> {
             return (part, 0, self.expanded_width(to.since(Time::ZERO)));
         }
 
-        let next_index = self.stretches.partition_point(|stretch| stretch.from <= at);
-        match self.stretches[..next_index].last() {
-            Some(stretch) if at <= stretch.to => self.expanded_part(stretch),
+        let next_index = self.periods.partition_point(|period| period.from <= at);
+        match self.periods[..next_index].last() {
+            Some(period) if at <= period.to => self.expanded_part(period),
             _ => self.folded_part(next_index, at),
         }
     }
@@ -343,9 +343,9 @@ impl<'a> Scale<'a> {
             return self.part_at(self.end);
         }
 
-        let next_index = self.stretches.partition_point(|stretch| self.stretch_start_x(stretch) <= x);
-        if let Some(stretch) = self.stretches[..next_index].last() {
-            let (part, start_x, end_x) = self.expanded_part(stretch);
+        let next_index = self.periods.partition_point(|period| self.period_start_x(period) <= x);
+        if let Some(period) = self.periods[..next_index].last() {
+            let (part, start_x, end_x) = self.expanded_part(period);
             if x <= end_x {
                 return (part, start_x, end_x);
             }
@@ -353,19 +353,19 @@ impl<'a> Scale<'a> {
         self.folded_part(next_index, self.end)
     }
 
-    fn expanded_part(&self, stretch: &Stretch) -> (Part, i64, i64) {
-        let start_x = self.stretch_start_x(stretch);
-        let part = Part { from: stretch.from, to: stretch.to, folded: false, waits: false };
-        (part, start_x, start_x + self.expanded_width(stretch.to.since(stretch.from)))
+    fn expanded_part(&self, period: &ActivePeriod) -> (Part, i64, i64) {
+        let start_x = self.period_start_x(period);
+        let part = Part { from: period.from, to: period.to, folded: false, waits: false };
+        (part, start_x, start_x + self.expanded_width(period.to.since(period.from)))
     }
 
-    /// Returns the idle period before `stretches[next_index]`. The final idle period extends to the end of the run, or
+    /// Returns the idle period before `periods[next_index]`. The final idle period extends to the end of the run, or
     /// to `at` if that is later.
     fn folded_part(&self, next_index: usize, at: Time) -> (Part, i64, i64) {
-        let previous = self.stretches[..next_index].last().map(|stretch| self.expanded_part(stretch));
+        let previous = self.periods[..next_index].last().map(|period| self.expanded_part(period));
         let (from, start_x) = previous.map_or((Time::ZERO, 0), |(part, _, end_x)| (part.to, end_x));
-        let (to, end_x) = match self.stretches.get(next_index) {
-            Some(stretch) => (stretch.from, self.stretch_start_x(stretch)),
+        let (to, end_x) = match self.periods.get(next_index) {
+            Some(period) => (period.from, self.period_start_x(period)),
             None => {
                 let to = self.end.max(at).max(from);
                 (to, start_x + self.zoomed_fold_width(self.folding.fold_width(from, to)))

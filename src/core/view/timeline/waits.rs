@@ -3,8 +3,8 @@
 
 use std::cmp::Reverse;
 
-use super::picture::{Layer, Picture, TextLook};
-use super::{FOOTER_HEIGHT, Facts, Strip, Style, TWO_LINE_FOOTER_HEIGHT, XRange};
+use super::picture::{LabelStyle, Layer, Picture};
+use super::{FOOTER_HEIGHT, Facts, Style, TWO_LINE_FOOTER_HEIGHT, TimelineView, XRange};
 use crate::mon::{Kind, MonId, Monitor, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventKind, World};
@@ -171,7 +171,7 @@ fn unresponsive_peers(player: &Player, Timeout { mon, timer, armed_at, fires_at 
     pending_peers
 }
 
-impl Strip<'_> {
+impl TimelineView<'_> {
     /// Returns the waits that overlap the range `from..to`.
     pub(super) fn waits_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Wait> {
         let waits = self.facts.waits();
@@ -194,7 +194,7 @@ impl Strip<'_> {
             picture.add_stroke(Layer::Wait, [start_x, y, now_x, y]);
             picture.add_stroke(Layer::Wait, [start_x, y - 4.0, start_x, y + 0.6]);
             if now_x < end_x {
-                picture.add_stroke(Layer::WaitToCome, [now_x, y, end_x, y]);
+                picture.add_stroke(Layer::RemainingWait, [now_x, y, end_x, y]);
             }
             picture.add_stroke(Layer::Wait, [end_x, y - 4.0, end_x, y + 0.6]);
 
@@ -206,17 +206,17 @@ impl Strip<'_> {
     fn draw_wait_label(&self, picture: &mut Picture, wait: &Wait, x_range: XRange, y: f32) {
         let (left, right) = self.clip_to_viewport(x_range);
         let center_x = (left + right) / 2.0;
-        let fits = |label: &String| text_width(label, 12.0, false, self.viewport.text) + 8.0 < right - left;
+        let fits = |label: &String| text_width(label, 12.0, false, self.viewport.text_scale) + 8.0 < right - left;
         let duration_text = self.lang.span_whole(wait.to.since(wait.from));
         let reasons = self.wait_reasons(wait);
 
         let has_two_lines = self.style != Style::Full && self.heights.footer_height >= TWO_LINE_FOOTER_HEIGHT;
         if has_two_lines {
             if fits(&duration_text) {
-                picture.add_text((center_x, y + 14.0), Anchor::Middle, TextLook::Wait, duration_text);
+                picture.add_text((center_x, y + 14.0), Anchor::Middle, LabelStyle::Wait, duration_text);
             }
             if let Some(reason) = reasons.into_iter().find(fits) {
-                picture.add_text((center_x, y + 29.0), Anchor::Middle, TextLook::Wait, reason);
+                picture.add_text((center_x, y + 29.0), Anchor::Middle, LabelStyle::Wait, reason);
             }
             return;
         }
@@ -224,7 +224,7 @@ impl Strip<'_> {
         let prefix_duration =
             |reason: &String| Phrase::WaitLabel.with("span", &duration_text).with("reason", reason).text(self.lang);
         if let Some(label) = reasons.iter().map(prefix_duration).chain([duration_text.clone()]).find(fits) {
-            picture.add_text((center_x, y + 14.0), Anchor::Middle, TextLook::Wait, label);
+            picture.add_text((center_x, y + 14.0), Anchor::Middle, LabelStyle::Wait, label);
         }
     }
 

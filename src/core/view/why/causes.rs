@@ -27,12 +27,12 @@ pub struct Cause {
     pub at: String,
     pub icon: Option<Glyph>,
     /// The description of the event.
-    pub words: String,
+    pub text: String,
     pub branch: Option<Branch>,
     /// Whether this event caused a timeout by preventing an expected message.
     pub missing: bool,
     /// Whether the event is an action by the user or the script.
-    pub by_hand: bool,
+    pub is_action: bool,
     /// The number of similar events that were merged into this entry, including this one.
     pub times: u32,
 }
@@ -197,10 +197,10 @@ fn cause_entry(names: Names<'_>, event: &Event, prevented_message: bool) -> Caus
         event: event.id,
         at: Phrase::LogAt.with("at", thousandths(event.at.as_micros())).text(lang),
         icon: log::icon(event),
-        words: describe_cause(names, event, prevented_message),
+        text: describe_cause(names, event, prevented_message),
         branch: event.branch(),
         missing: prevented_message,
-        by_hand: event.kind == EventKind::User,
+        is_action: event.kind == EventKind::User,
         times: 1,
     }
 }
@@ -208,7 +208,7 @@ fn cause_entry(names: Names<'_>, event: &Event, prevented_message: bool) -> Caus
 fn describe_cause(names: Names<'_>, event: &Event, prevented_message: bool) -> String {
     let lang = names.lang;
     let phrase = match (event.kind, event.timer) {
-        (EventKind::User, _) => return names.deed(event),
+        (EventKind::User, _) => return names.describe_action_event(event),
         (EventKind::Deliver, _) if prevented_message => Phrase::WhyThrewAway,
         (EventKind::Deliver, _) => Phrase::WhyGot,
         (EventKind::Drop, _) => Phrase::WhyWasLost,

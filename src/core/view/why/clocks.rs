@@ -4,18 +4,22 @@ use std::cmp::Ordering;
 
 use crate::mon::message::{Body, Paxos, PaxosOp};
 use crate::mon::{Branch, Span, State};
-use crate::sim::{Action, Event, EventKind, Watched};
-use crate::text::{Phrase, Said};
+use crate::sim::{Action, Event, EventDetail, EventKind};
+use crate::text::{LocalizedText, Phrase};
 use crate::view::inspect::names::Names;
 
 /// Returns a sentence or two to append to the event's description, or `None` if clocks had no effect.
-pub(super) fn explain_clock_effect(names: Names<'_>, event: &Event, transition: Option<&Watched>) -> Option<Said> {
+pub(super) fn explain_clock_effect(
+    names: Names<'_>,
+    event: &Event,
+    transition: Option<&EventDetail>,
+) -> Option<LocalizedText> {
     match event.kind {
         EventKind::Timecheck => Some(explain_timecheck(names, event)),
         EventKind::Timer => explain_clock_jump(names, event),
         EventKind::Deliver => explain_lease_skew(names, event, transition?),
         EventKind::Command => {
-            let Watched { before, after, .. } = transition?;
+            let EventDetail { before, after, .. } = transition?;
             let is_command_queued = after.state == State::Peon && after.waiting.len() > before.waiting.len();
             is_command_queued.then(|| Phrase::WhyCommandHeld.with("mon", names.mon(after.id)))
         }
@@ -23,22 +27,23 @@ pub(super) fn explain_clock_effect(names: Names<'_>, event: &Event, transition: 
     }
 }
 
-fn explain_timecheck(names: Names<'_>, event: &Event) -> Said {
+fn explain_timecheck(names: Names<'_>, event: &Event) -> LocalizedText {
     let skewed_names: Vec<String> = event.skewed().map(|mon| names.mon(mon)).collect();
     let allowed_drift = names.player.scenario().options.mon_clock_drift_allowed;
     let phrase = if skewed_names.is_empty() { Phrase::WhySkewNone } else { Phrase::WhySkewFound };
     phrase.with("mons", names.lang.list(&skewed_names)).with("limit", names.lang.span_fine(allowed_drift))
 }
 
-fn explain_clock_jump(names: Names<'_>, event: &Event) -> Option<Said> {
+fn explain_clock_jump(names: Names<'_>, event: &Event) -> Option<LocalizedText> {
     let cause = names.player.known_event(event.missing?)?;
     let Action::Clock { mon, .. } = names.player.action(cause)?.action else { return None };
     let phrase = if event.mon == Some(mon) { Phrase::WhyJumpForward } else { Phrase::WhyJumpBack };
     Some(phrase.with("mon", names.mon(mon)))
 }
 
-fn explain_lease_skew(names: Names<'_>, event: &Event, transition: &Watched) -> Option<Said> {
-    let Some(Body::Paxos(Paxos { op: PaxosOp::Lease { until: lease_end, clock: leader_clock }, .. })) = transition.said
+fn explain_lease_skew(names: Names<'_>, event: &Event, transition: &EventDetail) -> Option<LocalizedText> {
+    let Some(Body::Paxos(Paxos { op: PaxosOp::Lease { until: lease_end, clock: leader_clock }, .. })) =
+        transition.message
     else {
         return None;
     };

@@ -20,7 +20,7 @@ pub(super) use decision_list::{build_list_of, build_lists};
 
 use super::draw::glyph;
 use super::draw::glyph::Glyph;
-use super::inspect::fields::{Story, changes};
+use super::inspect::fields::{FieldChange, changes};
 use super::inspect::names::Names;
 use super::log;
 use super::wording::{Line, Role, thousandths};
@@ -28,7 +28,7 @@ use crate::mon::Branch;
 use crate::mon::branches::Level;
 use crate::mon::decision::Step;
 use crate::player::Player;
-use crate::sim::{Event, EventId, EventKind, Loss, Watched};
+use crate::sim::{Event, EventDetail, EventId, EventKind, Loss};
 use crate::text::{Lang, Phrase};
 use values::EventValues;
 
@@ -42,12 +42,12 @@ pub struct Why {
     /// The event's time, and the delay since the message was sent or the timer was armed.
     pub when: String,
     /// A description of the event in one or two sentences.
-    pub story: Line,
+    pub description: Line,
     /// The decision list of each handler that made a decision, in order.
     pub lists: Vec<List>,
     pub steps: Vec<StepLine>,
     /// The monitor's name and its changed fields, or `None` if no monitor handled the event.
-    pub changes: Option<(String, Vec<Story>)>,
+    pub changes: Option<(String, Vec<FieldChange>)>,
     /// The chain of causes, latest first.
     pub causes: Vec<Cause>,
 }
@@ -92,7 +92,7 @@ pub fn subject<'p>(player: &'p Player, event: &'p Event) -> &'p Event {
 pub fn explain(player: &Player, id: EventId, lang: Lang) -> Option<Why> {
     let event = subject(player, player.known_event(id)?);
     let names = Names { player, lang };
-    let transition = player.look(event.id);
+    let transition = player.replay_event(event.id);
     let values = transition.as_ref().map(|transition| EventValues { names, event, transition });
     let (lists, steps) = match &values {
         Some(values) => (build_lists(values), step_lines(values)),
@@ -103,7 +103,7 @@ pub fn explain(player: &Player, id: EventId, lang: Lang) -> Option<Why> {
         event: event.id,
         head: headline(names, event),
         when: describe_time(names, event),
-        story: describe(names, event, values.as_ref()),
+        description: describe(names, event, values.as_ref()),
         lists,
         steps,
         changes: transition.as_ref().map(|transition| describe_changes(names, event, transition)),
@@ -126,7 +126,7 @@ pub(super) fn headline(names: Names<'_>, event: &Event) -> Head {
         EventKind::Drop => Phrase::WhyLost,
         EventKind::Send => Phrase::WhySent,
         EventKind::User => {
-            return Head { before: names.deed(event), ..Head::default() };
+            return Head { before: names.describe_action_event(event), ..Head::default() };
         }
         EventKind::Timer if causes::is_timeout_victory(event) => {
             let before = Phrase::WhyWon.with("mon", &mon_name).with("epoch", u64::from(event.epoch)).text(lang);
@@ -242,7 +242,7 @@ fn step_lines(values: &EventValues<'_>) -> Vec<StepLine> {
     values.transition.steps.iter().map(describe_step).collect()
 }
 
-fn describe_changes(names: Names<'_>, event: &Event, transition: &Watched) -> (String, Vec<Story>) {
+fn describe_changes(names: Names<'_>, event: &Event, transition: &EventDetail) -> (String, Vec<FieldChange>) {
     let mon_name = names.mon(transition.after.id);
     (mon_name, changes(names, &transition.before, &transition.after, event.at))
 }

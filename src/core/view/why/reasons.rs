@@ -4,7 +4,7 @@ use super::values::{EventValues, format_score};
 use crate::mon::decision::Step;
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, Monitor, Rank, Strategy};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 use crate::view::code::variables::{format_scores, sender_rank};
 
 struct Candidate {
@@ -13,7 +13,7 @@ struct Candidate {
 }
 
 /// Returns the one reason that applied in `step`, with its numbers.
-pub(super) fn find_reason(values: &EventValues<'_>, step: &Step) -> Option<Said> {
+pub(super) fn find_reason(values: &EventValues<'_>, step: &Step) -> Option<LocalizedText> {
     use Branch::*;
 
     let monitor = &values.transition.before;
@@ -45,14 +45,14 @@ fn find_number(values: &EventValues<'_>, step: &Step, name: &str) -> Option<i64>
 }
 
 /// Says what a candidate's number of votes means, after it has counted an ack.
-fn judge_votes(candidate: &Monitor, branch: Branch, votes: usize) -> Said {
+fn judge_votes(candidate: &Monitor, branch: Branch, votes: usize) -> LocalizedText {
     let majority = candidate.monmap.majority();
     let waits_for_all = branch != Branch::Hack6Off;
 
     if votes == candidate.monmap.len() {
         Phrase::ReasonAllVotes.into()
     } else if votes >= majority {
-        Said::from(if waits_for_all { Phrase::ReasonMajority } else { Phrase::ReasonMajorityWins })
+        LocalizedText::from(if waits_for_all { Phrase::ReasonMajority } else { Phrase::ReasonMajorityWins })
     } else if votes >= candidate.votes_needed() {
         Phrase::ReasonAnyVotes.into()
     } else {
@@ -62,7 +62,7 @@ fn judge_votes(candidate: &Monitor, branch: Branch, votes: usize) -> Said {
 }
 
 /// Explains a branch that compares the sender of a proposal with the monitor, or with the candidate that it has acked.
-fn explain_preference(values: &EventValues<'_>, step: &Step) -> Option<Said> {
+fn explain_preference(values: &EventValues<'_>, step: &Step) -> Option<LocalizedText> {
     use Branch::*;
 
     let me = Candidate { name: values.resolve_monitor("me")?, rank: values.transition.before.rank? };
@@ -80,7 +80,7 @@ fn explain_preference(values: &EventValues<'_>, step: &Step) -> Option<Said> {
 }
 
 /// Says why the monitor prefers `winner`.
-fn compare(values: &EventValues<'_>, branch: Branch, winner: Candidate, loser: Candidate) -> Option<Said> {
+fn compare(values: &EventValues<'_>, branch: Branch, winner: Candidate, loser: Candidate) -> Option<LocalizedText> {
     let elector = values.transition.before.elector.modern()?;
     if elector.disallowed.contains(loser.rank) {
         return Some(Phrase::ReasonDisallowed.with("mon", loser.name));

@@ -5,7 +5,7 @@ use crate::mon::branches::ValueKind;
 use crate::mon::decision::{Step, Value};
 use crate::mon::message::{Body, ProbeOp};
 use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, Strategy};
-use crate::sim::{Event, EventKind, Watched};
+use crate::sim::{Event, EventDetail, EventKind};
 use crate::text::{Phrase, decimal, push_decimal};
 use crate::view::inspect::names::Names;
 use crate::view::wording::{Line, Role, fill_by, push_fixed};
@@ -18,7 +18,7 @@ const DISALLOWED_SCORE: i64 = -1_000_000_000;
 pub(in crate::view) struct EventValues<'a> {
     pub(in crate::view) names: Names<'a>,
     pub(in crate::view) event: &'a Event,
-    pub(in crate::view) transition: &'a Watched,
+    pub(in crate::view) transition: &'a EventDetail,
 }
 
 /// A value as the trace stores it: a number, a score in billionths, or the bits of a set.
@@ -141,7 +141,7 @@ impl EventValues<'_> {
     }
 
     fn message_value(&self, name: &str) -> Option<u64> {
-        match (name, self.transition.said.as_ref()?) {
+        match (name, self.transition.message.as_ref()?) {
             ("message_first_committed", Body::Paxos(paxos)) => Some(paxos.first_committed),
             ("message_last_committed", Body::Paxos(paxos)) => Some(paxos.last_committed),
             ("message_pn", Body::Paxos(paxos)) => Some(paxos.pn),

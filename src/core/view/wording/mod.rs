@@ -25,16 +25,16 @@ pub(crate) fn rounded_seconds(span: Span) -> String {
 impl Lang {
     /// Translates a phrase without placeholders into an owned string.
     pub fn owned(self, phrase: Phrase) -> String {
-        self.say(phrase).to_owned()
+        self.text(phrase).to_owned()
     }
 
     /// Translates a phrase without placeholders into an unstyled line.
     pub fn plain(self, phrase: Phrase) -> Line {
-        Line::plain(self.say(phrase))
+        Line::plain(self.text(phrase))
     }
 
     pub fn kind(self, kind: Kind) -> &'static str {
-        self.say(match kind {
+        self.text(match kind {
             Kind::ProbeReply => Phrase::KindProbeReply,
             Kind::LeaseAck => Phrase::KindLeaseAck,
             Kind::Sync => Phrase::KindSync,
@@ -67,8 +67,8 @@ impl Lang {
     }
 
     /// Describes a violation of the given invariant.
-    pub fn broken(self, property: Property) -> &'static str {
-        self.say(match property {
+    pub fn violation(self, property: Property) -> &'static str {
+        self.text(match property {
             Property::EpochMonotone => Phrase::BrokenEpochMonotone,
             Property::Parity => Phrase::BrokenParity,
             Property::Majority => Phrase::BrokenMajority,
@@ -112,7 +112,7 @@ impl Lang {
         for (i, item) in items.iter().enumerate() {
             if i > 0 {
                 let is_last = i + 1 == items.len();
-                out.push_str(self.say(if is_last { Phrase::ListAnd } else { Phrase::ListComma }));
+                out.push_str(self.text(if is_last { Phrase::ListAnd } else { Phrase::ListComma }));
             }
             out.push_str(item.as_ref());
         }

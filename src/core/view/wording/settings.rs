@@ -2,7 +2,7 @@
 
 use crate::mon::ElectionRule;
 use crate::mon::release::options::Unit;
-use crate::scenario::settings::{Group, Setting, Wrong};
+use crate::scenario::settings::{Group, Setting, SettingError};
 use crate::text::{Lang, Phrase};
 
 impl Lang {
@@ -11,13 +11,13 @@ impl Lang {
         match (setting, setting.option()) {
             (Setting::Rule(rule), _) => rule.name(),
             (_, Some(option)) => option.name,
-            _ => self.say(setting_label(setting)),
+            _ => self.text(setting_label(setting)),
         }
     }
 
     /// Returns a description of what a setting does.
-    pub fn setting_does(self, setting: Setting) -> &'static str {
-        self.say(match setting.option() {
+    pub fn setting_description(self, setting: Setting) -> &'static str {
+        self.text(match setting.option() {
             Some(option) => option_description(option.name),
             None => setting_description(setting),
         })
@@ -25,9 +25,9 @@ impl Lang {
 
     pub fn setting_unit(self, setting: Setting) -> &'static str {
         match (setting, setting.option().map(|option| option.unit)) {
-            (Setting::Shortest | Setting::Longest, _) => self.say(Phrase::SetMillis),
+            (Setting::MinLatency | Setting::MaxLatency, _) => self.text(Phrase::SetMillis),
             (Setting::Loss | Setting::Duplicate, _) => "%",
-            (_, Some(Unit::Seconds)) => self.say(Phrase::SetSeconds),
+            (_, Some(Unit::Seconds)) => self.text(Phrase::SetSeconds),
             // Show `×` only for the `_factor` options, which are multiples of `mon_lease`.
             (_, Some(Unit::Factor)) if self.setting(setting).ends_with("_factor") => "×",
             _ => "",
@@ -36,25 +36,25 @@ impl Lang {
 
     /// Returns the heading of a group of settings.
     pub fn settings_group(self, group: Group) -> &'static str {
-        self.say(group_heading(group))
+        self.text(group_heading(group))
     }
 
     /// Returns the error message for an invalid setting.
-    pub fn setting_wrong(self, error: &Wrong) -> String {
+    pub fn setting_error(self, error: &SettingError) -> String {
         let format_with_name = |phrase: Phrase, name: &str| phrase.with("name", name).text(self);
         match error {
-            Wrong::Number(lowest, highest, decimals) => {
+            SettingError::InvalidNumber(lowest, highest, decimals) => {
                 let phrase = if *decimals == 0 { Phrase::SetWrongWhole } else { Phrase::SetWrongNumber };
                 phrase.with("lowest", lowest).with("highest", highest).text(self)
             }
-            Wrong::Order => self.say(Phrase::SetWrongOrder).to_owned(),
-            Wrong::LosesNothing => self.say(Phrase::SetWrongLoss).to_owned(),
-            Wrong::ComesOnce => self.say(Phrase::SetWrongDuplicate).to_owned(),
-            Wrong::Name(name) if name.is_empty() => self.say(Phrase::SetWrongNoName).to_owned(),
-            Wrong::Name(name) => format_with_name(Phrase::SetWrongName, name),
-            Wrong::Twice(name) => format_with_name(Phrase::SetWrongTwice, name),
-            Wrong::TooMany => self.say(Phrase::SetWrongMany).to_owned(),
-            Wrong::Nobody(name) => format_with_name(Phrase::SetWrongNobody, name),
+            SettingError::LatencyOrder => self.text(Phrase::SetWrongOrder).to_owned(),
+            SettingError::LossUnsupported => self.text(Phrase::SetWrongLoss).to_owned(),
+            SettingError::DuplicatesUnsupported => self.text(Phrase::SetWrongDuplicate).to_owned(),
+            SettingError::InvalidName(name) if name.is_empty() => self.text(Phrase::SetWrongNoName).to_owned(),
+            SettingError::InvalidName(name) => format_with_name(Phrase::SetWrongName, name),
+            SettingError::DuplicateName(name) => format_with_name(Phrase::SetWrongTwice, name),
+            SettingError::TooManyMonitors => self.text(Phrase::SetWrongMany).to_owned(),
+            SettingError::UnknownMonitor(name) => format_with_name(Phrase::SetWrongNobody, name),
         }
     }
 }
@@ -81,8 +81,8 @@ const fn setting_label(setting: Setting) -> Phrase {
         Setting::Edition => Phrase::SetNameEdition,
         Setting::Strategy => Phrase::SetNameStrategy,
         Setting::Seed => Phrase::SetNameSeed,
-        Setting::Shortest => Phrase::SetNameShortest,
-        Setting::Longest => Phrase::SetNameLongest,
+        Setting::MinLatency => Phrase::SetNameShortest,
+        Setting::MaxLatency => Phrase::SetNameLongest,
         Setting::Session => Phrase::SetNameSession,
         Setting::Loss => Phrase::SetNameLoss,
         Setting::Duplicate => Phrase::SetNameDuplicate,
@@ -97,8 +97,8 @@ const fn setting_description(setting: Setting) -> Phrase {
         Setting::Edition => Phrase::SetDoesEdition,
         Setting::Strategy => Phrase::SetDoesStrategy,
         Setting::Seed => Phrase::SetDoesSeed,
-        Setting::Shortest => Phrase::SetDoesShortest,
-        Setting::Longest => Phrase::SetDoesLongest,
+        Setting::MinLatency => Phrase::SetDoesShortest,
+        Setting::MaxLatency => Phrase::SetDoesLongest,
         Setting::Session => Phrase::SetDoesSession,
         Setting::Loss => Phrase::SetDoesLoss,
         Setting::Duplicate => Phrase::SetDoesDuplicate,

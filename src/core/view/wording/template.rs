@@ -6,7 +6,7 @@
 use crate::text::push_decimal;
 
 use crate::mon::{State, named};
-use crate::text::{Lang, Said, TemplatePiece, parse_template};
+use crate::text::{Lang, LocalizedText, TemplatePiece, parse_template};
 
 named! {
     /// A semantic color: a monitor state, or a fault.
@@ -125,7 +125,7 @@ pub(crate) fn push_fixed(out: &mut String, n: u64, digits: u32) {
     }
 }
 
-impl Said {
+impl LocalizedText {
     /// Renders styled text.
     pub fn line(&self, lang: Lang) -> Line {
         collect_styled_line(None, |emit| self.render(lang, emit))
@@ -233,7 +233,7 @@ mod tests {
 
     #[test]
     fn malformed_template_renders_as_text() {
-        let render = |template| Said::from(Phrase::verbatim(template)).line(Lang::En);
+        let render = |template| LocalizedText::from(Phrase::verbatim(template)).line(Lang::En);
         assert_eq!(render("at {time").text(), "at time");
         assert!(render("").is_empty());
     }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::{ElectionLogic, LogicEffect, LogicView, Out as LogicOut, Pings};
 use crate::elector::{
-    Arrival, DEFER_EXTRA_TIMEOUT, ElectorEffect, ElectorResult, Out, Surroundings, admit_message, arm_timer,
+    Arrival, DEFER_EXTRA_TIMEOUT, ElectorContext, ElectorEffect, ElectorResult, Out, admit_message, arm_timer,
     assert_that, cancel_timer, is_stale_message, lacks_features, reject_incompatible_peer,
 };
 use crate::message::{Election, ElectionOp, Scoring};
@@ -62,19 +62,19 @@ impl Owner {
     // -- Entry points
 
     /// Starts an election. (`Elector::call_election`)
-    pub(crate) fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    pub(crate) fn start(&mut self, view: &ElectorContext<'_>, out: &mut Out<'_>) {
         self.run_election_logic(view, &mut ElectionLogic::start, out);
     }
 
     /// Handles the election timeout. Wins with a majority, and otherwise starts over.
-    pub(crate) fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    pub(crate) fn expire(&mut self, view: &ElectorContext<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
         self.run_election_logic(view, &mut ElectionLogic::end_election_period, out);
     }
 
     /// Makes the only monitor in the monmap the leader. (`Elector::declare_standalone_victory`)
-    pub(crate) fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    pub(crate) fn win_standalone(&mut self, view: &ElectorContext<'_>, out: &mut Out<'_>) {
         self.run_election_logic(view, &mut ElectionLogic::declare_standalone_victory, out);
         if !matches!(out.effects.last(), Some(ElectorEffect::Abort(_))) {
             self.quorum_release = Some(self.release);
@@ -92,14 +92,14 @@ impl Owner {
 
     /// Validates an election message, merges its connectivity scores, and passes it to its handler.
     /// (`Elector::dispatch`)
-    pub(crate) fn dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
+    pub(crate) fn dispatch(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
         let _result = self.try_dispatch(view, message, out);
     }
 
     // -- Calls into the election logic
 
     /// Runs `logic_call` on the election logic, and translates the effects that it requests.
-    fn run_election_logic(&mut self, view: &Surroundings<'_>, logic_call: LogicCall<'_>, out: &mut Out<'_>) {
+    fn run_election_logic(&mut self, view: &ElectorContext<'_>, logic_call: LogicCall<'_>, out: &mut Out<'_>) {
         let rules = &view.monmap.rules;
         let is_stretch_mode = rules.tiebreaker.is_some();
         let logic_view = LogicView {
@@ -121,7 +121,7 @@ impl Owner {
     }
 
     /// Converts an effect of the election logic into effects for the monitor, such as messages and timers.
-    fn translate_effect(&mut self, view: &Surroundings<'_>, effect: LogicEffect, out: &mut Out<'_>) {
+    fn translate_effect(&mut self, view: &ElectorContext<'_>, effect: LogicEffect, out: &mut Out<'_>) {
         match effect {
             LogicEffect::PersistEpoch(epoch) => out.push_effect(ElectorEffect::PersistEpoch(epoch)),
             LogicEffect::ValidateStore => out.push_effect(ElectorEffect::ValidateStore),
@@ -155,7 +155,7 @@ impl Owner {
     /// Sends a victory message to each peon, and makes this monitor the leader. (`Elector::message_victory`)
     fn announce_victory(
         &mut self,
-        view: &Surroundings<'_>,
+        view: &ElectorContext<'_>,
         epoch: u32,
         quorum: RankSet,
         out: &mut Out<'_>,
@@ -203,7 +203,7 @@ impl Owner {
         epoch: u32,
         mon_features: u64,
         scoring: Scoring,
-        view: &Surroundings<'_>,
+        view: &ElectorContext<'_>,
         out: &mut Out<'_>,
     ) {
         let election = Election { op, epoch, mon_features, monmap: Arc::clone(view.monmap), scoring: Some(scoring) };
@@ -211,14 +211,14 @@ impl Owner {
     }
 
     /// Rejects a proposal, and tells its sender which features and release are required.
-    fn reject_proposal(&self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
+    fn reject_proposal(&self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
         let scoring = self.build_scoring(view.monmap.rules.min_release, None, out);
         reject_incompatible_peer(view, message, Some(scoring), out);
     }
 
     // -- Message handlers
 
-    fn try_dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn try_dispatch(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
         if !admit_message(self.logic.participating, &mut self.timer_armed, view, message, out) {
             return Ok(());
         }
@@ -262,7 +262,7 @@ impl Owner {
         }
     }
 
-    fn handle_propose(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn handle_propose(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
         let Election { epoch, mon_features, .. } = *message.election;
         out.path.take1(Branch::B3Epoch, epoch);
         assert_that(epoch % 2 == 1, Branch::B3Epoch, out)?;
@@ -298,7 +298,7 @@ impl Owner {
         Ok(())
     }
 
-    fn handle_ack(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn handle_ack(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
         let epoch = message.election.epoch;
         let own_epoch = self.logic.epoch;
         out.path.take2(Branch::B5Epoch, epoch, own_epoch);
@@ -327,7 +327,7 @@ impl Owner {
         Ok(())
     }
 
-    fn handle_victory(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn handle_victory(&mut self, view: &ElectorContext<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
         let ElectionOp::Victory { quorum, quorum_features, commands: has_commands } = message.election.op else {
             return Ok(());
         };

@@ -21,7 +21,7 @@ mod unreachable_test;
 
 pub use actions::Owner;
 pub use logic::{ElectionLogic, Store};
-pub use ping::Watch;
+pub use ping::PingContext;
 pub(crate) use ping::{PingCall, Pings};
 
 use super::{Aborted, ElectorResult};

@@ -16,7 +16,7 @@ const MIN_PING_INTERVAL: Span = Span::from_ms(10);
 
 /// The current time, monitor state and options that the ping handlers need.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Watch {
+pub struct PingContext {
     now: Time,
     /// The number of monitors in the monmap.
     monitors: usize,
@@ -27,7 +27,7 @@ pub struct Watch {
     interval: Span,
 }
 
-impl Watch {
+impl PingContext {
     /// Creates the ping handlers' context from the monitor's state at `now`.
     pub(crate) fn new(now: Time, monmap: &MonMap, in_quorum: bool, options: &Options) -> Self {
         let timeout = options.mon_elector_ping_timeout;
@@ -110,7 +110,7 @@ impl Pings {
 
 impl Owner {
     /// Handles one ping event, and then reschedules the ping timer.
-    pub(crate) fn ping(&mut self, context: &Watch, call: &PingCall<'_>, out: &mut Out<'_>) {
+    pub(crate) fn ping(&mut self, context: &PingContext, call: &PingCall<'_>, out: &mut Out<'_>) {
         match *call {
             PingCall::Begin(peer) => self.begin_peer_ping(context, peer, out),
             PingCall::Timer => self.run_due_checks(context, out),
@@ -143,7 +143,7 @@ impl Owner {
     }
 
     /// Sets the monitor's ping timer to the earliest scheduled check.
-    pub(super) fn arm_ping_timer(&mut self, context: &Watch, out: &mut Out<'_>) {
+    pub(super) fn arm_ping_timer(&mut self, context: &PingContext, out: &mut Out<'_>) {
         let earliest_deadline = self.pings.checks.iter().map(|check| check.deadline).min();
         if earliest_deadline == self.pings.timer_deadline {
             return;
@@ -211,7 +211,7 @@ impl Owner {
         tracker.decoded()
     }
 
-    pub(super) fn begin_peer_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
+    pub(super) fn begin_peer_ping(&mut self, context: &PingContext, peer: Rank, out: &mut Out<'_>) {
         if self.pings.live.contains(peer) {
             out.path.take1(Branch::B9Already, peer);
             return;
@@ -248,7 +248,7 @@ impl Owner {
     }
 
     /// Pings `peer`. Returns false, and stops pinging it, if its rank is no longer in the monmap.
-    fn send_peer_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) -> bool {
+    fn send_peer_ping(&mut self, context: &PingContext, peer: Rank, out: &mut Out<'_>) -> bool {
         if peer.index() >= context.monitors {
             out.path.take1(Branch::B9Gone, peer);
             self.pings.live.remove(peer);
@@ -266,7 +266,7 @@ impl Owner {
         out.push_effect(ElectorEffect::Ping { to, ping });
     }
 
-    fn run_due_checks(&mut self, context: &Watch, out: &mut Out<'_>) {
+    fn run_due_checks(&mut self, context: &PingContext, out: &mut Out<'_>) {
         self.pings.timer_deadline = None;
         let (due_checks, future_checks) = std::mem::take(&mut self.pings.checks)
             .into_iter()
@@ -283,7 +283,7 @@ impl Owner {
     }
 
     /// Marks `peer` as dead if it has timed out, or pings it again if it has replied. (`Elector::ping_check`)
-    fn check_live_peer(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
+    fn check_live_peer(&mut self, context: &PingContext, peer: Rank, out: &mut Out<'_>) {
         if !self.pings.live.contains(peer) && !self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9CheckStop, peer);
             return;
@@ -312,7 +312,7 @@ impl Owner {
     }
 
     /// Stops pinging `peer`, and schedules the check that lowers its score. (`Elector::begin_dead_ping`)
-    fn mark_peer_dead(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
+    fn mark_peer_dead(&mut self, context: &PingContext, peer: Rank, out: &mut Out<'_>) {
         if self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9StillDead, peer);
             return;
@@ -325,7 +325,7 @@ impl Owner {
     }
 
     /// Lowers a dead peer's score. The peer is not pinged again until a message arrives from it. (`Elector::dead_ping`)
-    fn check_dead_peer(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
+    fn check_dead_peer(&mut self, context: &PingContext, peer: Rank, out: &mut Out<'_>) {
         if !self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9DeadStop, peer);
             return;
@@ -343,7 +343,7 @@ impl Owner {
         self.pings.schedule_check(context.now + context.timeout, peer, true);
     }
 
-    fn handle_ping(&mut self, context: &Watch, from: Option<Rank>, ping: &Ping, out: &mut Out<'_>) {
+    fn handle_ping(&mut self, context: &PingContext, from: Option<Rank>, ping: &Ping, out: &mut Out<'_>) {
         let Some(from) = from else {
             out.path.take(Branch::B9Unknown);
             return;
@@ -384,7 +384,7 @@ impl Owner {
 
     /// Removes `ranks` from the scores and the ping state. Starts with the highest, because each removal renumbers the
     /// ranks above it.
-    fn remove_ranks(&mut self, context: &Watch, ranks: RankSet, new_rank: Option<Rank>, out: &mut Out<'_>) {
+    fn remove_ranks(&mut self, context: &PingContext, ranks: RankSet, new_rank: Option<Rank>, out: &mut Out<'_>) {
         let Some(new_rank) = new_rank else { return };
         let is_before_tentacle = self.release < Release::TENTACLE;
         let old_rank = self.logic.peer_tracker.rank;
@@ -421,7 +421,7 @@ impl Owner {
 
     /// Renumbers the live and dead peers above `removed_rank` to close the gap. Scheduled checks and ping timestamps
     /// are not renumbered, so a peer can inherit those of its new rank.
-    fn shift_ranks_down(&mut self, context: &Watch, removed_rank: Rank, out: &mut Out<'_>) {
+    fn shift_ranks_down(&mut self, context: &PingContext, removed_rank: Rank, out: &mut Out<'_>) {
         let old_highest_rank = context.monitors as u8;
         for old_rank in (removed_rank.0 + 1..=old_highest_rank).map(Rank) {
             let shifted_rank = Rank(old_rank.0 - 1);

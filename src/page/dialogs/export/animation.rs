@@ -39,7 +39,7 @@ pub(super) async fn save(run: &RunHandle, ui: &UiHandle, format: Format, page_ro
             (Job::Animation { run: drawing, light, dark }, "svg", "image/svg+xml")
         }
         Format::Slides => {
-            let job = Job::Slides { run: drawing, colours: palette.colours, name: file_stem.clone() };
+            let job = Job::Slides { run: drawing, colors: palette.colors, name: file_stem.clone() };
             (job, "zip", "application/zip")
         }
     };
@@ -74,5 +74,5 @@ fn read_scheme_colors(page_root: &Element, scheme: &str) -> Option<Vec<String>> 
     page_root.append_child(&temp_element).ok()?;
     let palette = read_palette(&temp_element);
     temp_element.remove();
-    Some(palette?.colours)
+    Some(palette?.colors)
 }

@@ -10,9 +10,9 @@ use monscope_core::share::Opening;
 use monscope_core::text::Phrase;
 use monscope_core::view::caption::{file_name_at, run_name, title};
 use monscope_core::view::draw::{Palette, svg};
+use monscope_core::view::image::{ImageOptions, Picture, Window, picture_of};
 use monscope_core::view::sequence::{SequenceLayout, SequenceOptions};
 use monscope_core::view::stage::emphasis::picture_with_phases;
-use monscope_core::view::still::{Picture, Still, Window, picture_of};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
@@ -81,7 +81,7 @@ fn export_button(run: &RunHandle, ui: &UiHandle, action: ExportAction, label: Ph
             ui.dispatch(Change::CloseDialog);
         })
     };
-    html! { <button type="button" class="line" {onclick}>{ ui.lang.say(label) }</button> }
+    html! { <button type="button" class="line" {onclick}>{ ui.lang.text(label) }</button> }
 }
 
 /// Runs an export, and reports its outcome in a notification if necessary.
@@ -187,18 +187,18 @@ const PNG_PIXEL_RATIO: f32 = 2.0;
 fn current_picture(run: &RunHandle, ui: &UiHandle, page_root: &Element) -> (Picture, Palette) {
     let palette = read_palette(page_root).unwrap_or_default();
     let (timeline_window, width) = run.timeline_view().unwrap_or((Window::default(), DEFAULT_WIDTH_PX));
-    let options = Still {
+    let options = ImageOptions {
         width,
         height: (width * STAGE_HEIGHT_RATIO).min(MAX_STAGE_HEIGHT_PX).floor(),
-        text: measure_text_scale(&palette.font),
+        text_scale: measure_text_scale(&palette.font),
         window: timeline_window,
-        calm: prefers_reduced_motion(),
+        reduced_motion: prefers_reduced_motion(),
         lang: ui.lang,
     };
     (render_picture(run, &options), palette)
 }
 
-fn render_picture(run: &RunHandle, options: &Still) -> Picture {
+fn render_picture(run: &RunHandle, options: &ImageOptions) -> Picture {
     if run.is_recorded() {
         return run.with_source(|source| picture_of(source, options));
     }

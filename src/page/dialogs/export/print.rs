@@ -1,7 +1,7 @@
 //! The print layout: a handout that shows the run at the current playback position.
 
 use monscope_core::text::{Lang, Phrase, escape_xml};
-use monscope_core::view::still::{Still, Window};
+use monscope_core::view::image::{ImageOptions, Window};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -49,7 +49,7 @@ fn sheet_markup(page: &PageHandle, element: &Element, standalone: bool) -> Strin
 }
 
 fn link_markup(url: &str, lang: Lang) -> String {
-    let warning = if share::is_local_url(url) { lang.say(Phrase::ShareLocal) } else { "" };
+    let warning = if share::is_local_url(url) { lang.text(Phrase::ShareLocal) } else { "" };
     format!(r#"<p><a href="{0}">{0}</a> <small>{1}</small></p>"#, escape_xml(url), escape_xml(warning))
 }
 
@@ -57,8 +57,14 @@ fn link_markup(url: &str, lang: Lang) -> String {
 fn images_markup(page: &PageHandle, element: &Element) -> String {
     let font_scale = read_palette(element).map_or(1.0, |palette| measure_text_scale(&palette.font));
     let render_image = |(class, width, height): (&'static str, f32, f32)| {
-        let options =
-            Still { width, height, text: font_scale, window: Window::default(), calm: false, lang: page.lang };
+        let options = ImageOptions {
+            width,
+            height,
+            text_scale: font_scale,
+            window: Window::default(),
+            reduced_motion: false,
+            lang: page.lang,
+        };
         let picture = super::render_picture(&page.run, &options);
         scalable_svg(class, &picture.shapes, picture.size)
     };

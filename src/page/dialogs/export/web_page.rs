@@ -4,7 +4,7 @@ use js_sys::encode_uri_component;
 use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::share::{Opening, Shared};
-use monscope_core::text::{Lang, Phrase, Said, escape_xml};
+use monscope_core::text::{Lang, LocalizedText, Phrase, escape_xml};
 use monscope_core::view::caption::{scenario_name, title};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ const SCENARIO_FILE: &str = "scenario.txt";
 
 /// Renders the button for the Export dialog.
 pub(super) fn button(page: &PageHandle) -> Html {
-    let label = page.lang.say(if site::IS_PACKED { Phrase::ExportWebPage } else { Phrase::ExportWebPageDebug });
+    let label = page.lang.text(if site::IS_PACKED { Phrase::ExportWebPage } else { Phrase::ExportWebPageDebug });
     let onclick = page.callback(|page, _| save_web_page(page));
     html! {
         if share::can_share(page) {
@@ -40,7 +40,7 @@ struct Content {
     scenario: String,
     /// The URL with which the file opens.
     start: PageUrl,
-    omissions: Vec<Said>,
+    omissions: Vec<LocalizedText>,
 }
 
 /// Closes the menu and dialog, and downloads the current view as a web page.
@@ -157,8 +157,8 @@ async fn render(Content { title, scenario, start, .. }: &Content, lang: Lang) ->
         start = escape_xml(start.to_fragment(None).trim_start_matches('#')),
         scenario = String::from(encode_uri_component(scenario)),
         loader = loader,
-        about = lang.say(Phrase::ExportWebPageAbout),
-        licenses_label = lang.say(Phrase::ExportWebPageLicenses),
+        about = lang.text(Phrase::ExportWebPageAbout),
+        licenses_label = lang.text(Phrase::ExportWebPageLicenses),
         licenses = Vec::from_iter(licenses.lines().map(escape_xml)).join("\n"),
         pack = pack,
     ))

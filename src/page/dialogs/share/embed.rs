@@ -49,7 +49,7 @@ fn element_options(page: &PageHandle, shared: &Shared) -> PageUrl {
 /// cannot rewind past its start and would never show the election.
 fn figure_options(page: &PageHandle, shared: &Shared) -> PageUrl {
     let is_election_over = page.run.phases(|phases, player| {
-        phases.all()[phases.current_index(player)].kind.is_steady() && player.last_deed().is_some()
+        phases.all()[phases.current_index(player)].kind.is_steady() && player.last_action().is_some()
     });
 
     let mut options = element_options(page, shared);
@@ -68,7 +68,7 @@ fn frame_url(options: &PageUrl) -> PageUrl {
 fn supports_figure(page: &PageHandle, shared: &Shared, host: Host) -> bool {
     host != Host::Frame
         && page.view == View::Run
-        && shared.scenario.asks.is_empty()
+        && shared.scenario.questions.is_empty()
         && shared.scenario.compare.is_empty()
 }
 
@@ -116,7 +116,7 @@ fn use_event_isolation(node: &NodeRef) {
 
 fn render_preview(options: &PageUrl, is_figure: bool, lang: Lang) -> Html {
     let (tag_name, attributes) =
-        if is_figure { ("mon-figure", options.figure_attributes()) } else { ("mon-scope", options.told()) };
+        if is_figure { ("mon-figure", options.figure_attributes()) } else { ("mon-scope", options.to_pairs()) };
 
     let mut tag = VTag::new(tag_name);
     tag.add_attribute("lang", lang.tag());
@@ -173,8 +173,8 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
     let preview_node = use_node_ref();
     use_event_isolation(&preview_node);
 
-    let host_choices = HOSTS.map(|(host, name, _)| (host, lang.say(name)));
-    let element_choices = [(true, lang.say(Phrase::EmbedFigure)), (false, lang.say(Phrase::EmbedApplication))];
+    let host_choices = HOSTS.map(|(host, name, _)| (host, lang.text(name)));
+    let element_choices = [(true, lang.text(Phrase::EmbedFigure)), (false, lang.text(Phrase::EmbedApplication))];
 
     let on_choose_host = {
         let host = host.setter();
@@ -194,16 +194,16 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
             { render_instructions(*host, is_figure, urls.is_local, lang) }
             { omissions(page, &shared, None) }
             <textarea rows="6" readonly=true spellcheck="false" autofocus=true
-                aria-label={lang.say(Phrase::EmbedLines)} value={embed_code}
+                aria-label={lang.text(Phrase::EmbedLines)} value={embed_code}
                 onfocus={Callback::from(select_on_focus)} />
             { copy_button }
             if page.view != View::Troubleshoot {
                 { anonymize_button(page, Dialog::Embed) }
             }
-            <div role="group" aria-label={lang.say(Phrase::EmbedPreview)} ref={preview_node}>
+            <div role="group" aria-label={lang.text(Phrase::EmbedPreview)} ref={preview_node}>
                 <div key={load_count}>{ render_preview(&options, is_figure, lang) }</div>
             </div>
         </div>
     };
-    html! { <Modal title={lang.say(Phrase::EmbedTitle)} is_sticky=false>{ children }</Modal> }
+    html! { <Modal title={lang.text(Phrase::EmbedTitle)} is_sticky=false>{ children }</Modal> }
 }

@@ -6,7 +6,7 @@ use monscope_core::mon::MonId;
 use monscope_core::page_url::PageUrl;
 use monscope_core::player::Player;
 use monscope_core::scenario::links::hosting::is_local_hostname;
-use monscope_core::scenario::links::page_options::{Named, PANELS};
+use monscope_core::scenario::links::page_options::{MonRef, PANELS};
 use monscope_core::share::{Opening, Shared};
 use monscope_core::sim::EventId;
 use monscope_core::view::wording::Line;
@@ -24,7 +24,7 @@ pub(crate) fn reload_url(page: &PageHandle) -> PageUrl {
     let mut url = practice_url(page).unwrap_or_else(|| link_options(page, &shared(page, Opening::Now)).into());
     if url.text.is_some() && !page.is_editing() {
         // Unlike a recipient, the user keeps the story. The lesson's bookmark restores their answers.
-        let read_scenario = if page.run.story().is_shown() { Player::as_made } else { Player::document };
+        let read_scenario = if page.run.story().is_shown() { Player::replay_scenario } else { Player::document };
         let scenario = page.run.with_player(read_scenario);
         url.text = Some(scenario.to_text());
     }
@@ -86,8 +86,8 @@ fn selection(page: &PageHandle, player: &Player) -> (Option<MonId>, Option<Event
 }
 
 /// A link refers to a monitor by its starting rank, which never changes.
-fn name_in_link(player: &Player, mon: MonId) -> Named {
-    Named::Rank(player.starting_rank(mon).0)
+fn name_in_link(player: &Player, mon: MonId) -> MonRef {
+    MonRef::Rank(player.starting_rank(mon).0)
 }
 
 /// Opens the panel and selects the monitor and event that a link names. Shows an error for an unknown monitor.
@@ -127,12 +127,13 @@ pub(crate) fn short_link(page: &PageHandle, standalone: bool) -> Option<String> 
     let PageUrl { text, scenario, seed, at, .. } = shared.options();
     let mut url = PageUrl { text, scenario, seed, at, ..PageUrl::default() };
 
-    let is_unchanged_file = standalone && page.run.src().is_some() && page.run.with_player(Player::by_hand) == 0;
+    let is_unchanged_file =
+        standalone && page.run.src().is_some() && page.run.with_player(Player::user_action_count) == 0;
     if is_unchanged_file {
         url.src = page.run.src().map(|src| src.to_string());
         url.text = None;
         url.scenario = None;
-    } else if !shared.scenario.asks.is_empty() {
+    } else if !shared.scenario.questions.is_empty() {
         // Print no link for a quiz, because the scenario text in the URL would reveal the answers.
         return None;
     }

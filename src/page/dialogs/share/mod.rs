@@ -9,7 +9,7 @@ use monscope_core::mon::Time;
 use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::Origin;
 use monscope_core::share::{Opening, Sender, Shared};
-use monscope_core::text::{Phrase, Said};
+use monscope_core::text::{LocalizedText, Phrase};
 use monscope_core::view::wording::thousandths;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
@@ -46,7 +46,7 @@ pub(crate) fn shared(page: &PageHandle, opening: Opening) -> Shared {
 
 /// Renders what a shared copy leaves out, after `lead_in`, unless the page shows no run.
 fn omissions(page: &PageHandle, shared: &Shared, lead_in: Option<Phrase>) -> Html {
-    let sentences = lead_in.map(Said::from).into_iter().chain(shared.omissions.iter().cloned());
+    let sentences = lead_in.map(LocalizedText::from).into_iter().chain(shared.omissions.iter().cloned());
     html! {
         if page.view == View::Run && !shared.omissions.is_empty() {
             <p role="note">{ Vec::from_iter(sentences.map(|sentence| sentence.text(page.lang))).join(" ") }</p>
@@ -57,7 +57,7 @@ fn omissions(page: &PageHandle, shared: &Shared, lead_in: Option<Phrase>) -> Htm
 /// The Share menu: Link, Embed and Export. On disk, Web page replaces the first two.
 pub(crate) fn menu(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let render_item = |label: Phrase, change: Change| menu_item(lang.say(label), page.on_click(change));
+    let render_item = |label: Phrase, change: Change| menu_item(lang.text(label), page.on_click(change));
     let is_troubleshooting = page.view == View::Troubleshoot;
     let has_run = !is_troubleshooting || page.case.has_cluster();
     // On disk, a link would be a local path.
@@ -68,12 +68,12 @@ pub(crate) fn menu(page: &PageHandle) -> Html {
     };
 
     html! {
-        <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
+        <MenuButton menu={Menu::Share} name={lang.text(Phrase::ShareTitle)} icon={icon::OPEN}>
             if page.menu == Some(Menu::Share) {
                 if can_share(page) {
                     { render_item(label, Change::Dialog(dialog)) }
                 } else if is_troubleshooting {
-                    <span class="reason">{ lang.say(Phrase::ShareNoLink) }</span>
+                    <span class="reason">{ lang.text(Phrase::ShareNoLink) }</span>
                 }
                 if site::can_embed() && has_scenario(page) && has_run {
                     { render_item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
@@ -125,7 +125,7 @@ pub(crate) fn SaveWebPage() -> Html {
 
 pub(crate) fn export_dialog(page: &PageHandle) -> Html {
     html! {
-        <Modal title={page.lang.say(Phrase::ExportTitle)} is_sticky=false>
+        <Modal title={page.lang.text(Phrase::ExportTitle)} is_sticky=false>
             <div class="paste">
                 { omissions(page, &shared(page, Opening::FirstStep), Some(Phrase::ExportOmissions)) }
                 <div class="exports">{ export::buttons(&page.run, &page.ui) }</div>
@@ -169,15 +169,15 @@ fn use_copy_button(page: &PageHandle, text: &str) -> Html {
 
     let onclick = handle.copy.reform(|_| ());
     let status = match handle.was_copied {
-        Some(true) => page.lang.say(Phrase::ExportCopied),
-        Some(false) => page.lang.say(Phrase::ExportFailed),
+        Some(true) => page.lang.text(Phrase::ExportCopied),
+        Some(false) => page.lang.text(Phrase::ExportFailed),
         None => "",
     };
 
     html! {
         <div class="row">
             <span class="grow" role="status">{ status }</span>
-            <button type="button" class="solid" {onclick}>{ page.lang.say(Phrase::ShareCopy) }</button>
+            <button type="button" class="solid" {onclick}>{ page.lang.text(Phrase::ShareCopy) }</button>
         </div>
     }
 }
@@ -231,8 +231,8 @@ fn anonymize_button(page: &PageHandle, dialog: Dialog) -> Html {
     let on_anonymize = page.callback(move |page, _: MouseEvent| anonymize(page, dialog.clone()));
     html! {
         <>
-            <button type="button" class="line" onclick={on_anonymize}>{ page.lang.say(Phrase::ShareNameless) }</button>
-            <span class="reason">{ page.lang.say(Phrase::ShareNamelessRemoves) }</span>
+            <button type="button" class="line" onclick={on_anonymize}>{ page.lang.text(Phrase::ShareNameless) }</button>
+            <span class="reason">{ page.lang.text(Phrase::ShareNamelessRemoves) }</span>
         </>
     }
 }
@@ -266,25 +266,25 @@ pub(crate) fn ShareDialog(props: &ShareProps) -> Html {
     let children = html! {
         <div class="paste">
             if is_real_cluster {
-                <p>{ lang.say(Phrase::ShareCluster) }</p>
+                <p>{ lang.text(Phrase::ShareCluster) }</p>
             } else if shares_run && is_practicing {
-                <p>{ lang.say(Phrase::PracticeLink) }</p>
+                <p>{ lang.text(Phrase::PracticeLink) }</p>
             } else if shares_run && shared.moment.is_none() && page.is_previewing_draft() {
-                <p>{ lang.say(Phrase::ShareFirstStep) }</p>
+                <p>{ lang.text(Phrase::ShareFirstStep) }</p>
             } else if shares_run {
                 <p>{ Phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
             }
             { omissions(page, &shared, None) }
             if site::is_single_file() && address::has_host_params() {
-                <p role="note">{ lang.say(Phrase::ShareOmitsQuery) }</p>
+                <p role="note">{ lang.text(Phrase::ShareOmitsQuery) }</p>
             }
             if is_local_url(&link) {
                 <p role="note">
-                    <strong>{ lang.say(Phrase::ShareLocal) }</strong>
-                    if page.view == View::Run { { " " }{ lang.say(Phrase::ShareLocalHint) } }
+                    <strong>{ lang.text(Phrase::ShareLocal) }</strong>
+                    if page.view == View::Run { { " " }{ lang.text(Phrase::ShareLocalHint) } }
                 </p>
             }
-            <input type="text" readonly=true autofocus=true aria-label={lang.say(Phrase::ShareLink)} ref={input_ref}
+            <input type="text" readonly=true autofocus=true aria-label={lang.text(Phrase::ShareLink)} ref={input_ref}
                 value={link} onfocus={Callback::from(select_on_focus)} />
             { copy_button }
             if shares_run {
@@ -292,5 +292,5 @@ pub(crate) fn ShareDialog(props: &ShareProps) -> Html {
             }
         </div>
     };
-    html! { <Modal title={lang.say(Phrase::ShareTitle)} is_sticky=false>{ children }</Modal> }
+    html! { <Modal title={lang.text(Phrase::ShareTitle)} is_sticky=false>{ children }</Modal> }
 }

@@ -5,7 +5,7 @@ use monscope_core::mon::release::options::OPTIONS;
 use monscope_core::mon::{Edition, ElectionRule, Strategy};
 use monscope_core::scenario::{Change, Scenario, Scripted, read_change};
 use monscope_core::sim::Action;
-use monscope_core::text::{Phrase, Said};
+use monscope_core::text::{LocalizedText, Phrase};
 
 use crate::page::experiments::subject::Subject;
 
@@ -129,7 +129,7 @@ impl Draft {
             ChangeKind::Strategy => Strategy::Connectivity.name().to_owned(),
             ChangeKind::Edition if scenario.edition == Edition::Modern => Edition::Luminous.name().to_owned(),
             ChangeKind::Edition => Edition::Modern.name().to_owned(),
-            ChangeKind::Monitors => (scenario.seats() + 2).to_string(),
+            ChangeKind::Monitors => (scenario.monmap_size() + 2).to_string(),
             ChangeKind::Option => "2s".to_owned(),
             ChangeKind::Rule => return draft.with_rule(draft.rule, scenario),
             ChangeKind::Action => {
@@ -169,19 +169,19 @@ impl Draft {
         let current_setting = match self.kind {
             ChangeKind::Strategy => Change::Strategy(scenario.strategy),
             ChangeKind::Edition => return Some(scenario.release_name()),
-            ChangeKind::Monitors => Change::Monitors(scenario.seats()),
+            ChangeKind::Monitors => Change::Monitors(scenario.monmap_size()),
             ChangeKind::Option => Change::Option(self.option_index, OPTIONS[self.option_index].get(&scenario.options)),
             ChangeKind::Rule => Change::RuleOff(self.rule, scenario.rules_off.contains(self.rule)),
             ChangeKind::Action => return None,
         };
 
         // The value is the last word, as in `strategy classic`.
-        scenario.change_words(&current_setting).rsplit(' ').next().map(str::to_owned)
+        scenario.change_text(&current_setting).rsplit(' ').next().map(str::to_owned)
     }
 
     /// Returns `scenario` with the second run's changes attached. `scenario` must come from [`Scenario::plain`]. Fails
     /// if the input is invalid or the two runs would be identical.
-    pub(super) fn build_comparison(&self, scenario: &Scenario) -> Result<Scenario, Said> {
+    pub(super) fn build_comparison(&self, scenario: &Scenario) -> Result<Scenario, LocalizedText> {
         let compare = self.parse_changes(scenario)?;
         let base_scenario = scenario.prepared_for(&compare)?;
         let first_run = Scenario { compare, ..base_scenario };
@@ -193,8 +193,8 @@ impl Draft {
         Ok(first_run)
     }
 
-    fn parse_changes(&self, scenario: &Scenario) -> Result<Vec<Change>, Said> {
-        let parse_line = |line: String| read_change(&line, scenario).map_err(|error| error.said.clone());
+    fn parse_changes(&self, scenario: &Scenario) -> Result<Vec<Change>, LocalizedText> {
+        let parse_line = |line: String| read_change(&line, scenario).map_err(|error| error.message.clone());
         let value = self.value.trim();
         let line = match (self.kind, &self.replaced_action) {
             (ChangeKind::Strategy, _) => format!("strategy {value}"),

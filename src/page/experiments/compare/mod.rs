@@ -9,7 +9,7 @@ use monscope_core::mon::{Edition, ElectionRule, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::settings::Setting;
 use monscope_core::scenario::{Scenario, Scripted};
-use monscope_core::text::{Phrase, Said};
+use monscope_core::text::{LocalizedText, Phrase};
 use yew::prelude::*;
 
 use super::form::text_field;
@@ -30,7 +30,7 @@ pub(super) struct CompareProps {
 pub(super) fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     let page = &use_page();
     let draft = use_state(|| Draft::new(subject));
-    let error = use_state(|| None::<Said>);
+    let error = use_state(|| None::<LocalizedText>);
 
     let lang = page.lang;
     let scenario = Rc::new(subject.scenario_with_fault(draft.fault_kind).plain());
@@ -65,7 +65,7 @@ pub(super) fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
                 { form.kind_field() }
                 if draft.kind == ChangeKind::Action { { form.action_fields() } } else { { form.setting_fields() } }
                 <div class="actions">
-                    <button type="submit" class="solid">{ lang.say(Phrase::CompareStart) }</button>
+                    <button type="submit" class="solid">{ lang.text(Phrase::CompareStart) }</button>
                 </div>
                 if let Some(reason) = &*error {
                     <p class="bad" role="alert">
@@ -88,7 +88,7 @@ fn open_run_buttons(page: &PageHandle) -> Html {
         let label = Phrase::CompareOpenAlone.with("run", run_page.run_label().unwrap_or_default()).text(page.lang);
         let run = run_page.run.clone();
         let onclick = page.callback(move |page, _| {
-            let scenario = run.with_player(Player::as_made).plain();
+            let scenario = run.with_player(Player::replay_scenario).plain();
             page.open_playing(scenario, page.run.now());
         });
         html! { <button type="button" class="line" {onclick}>{ label }</button> }
@@ -96,7 +96,7 @@ fn open_run_buttons(page: &PageHandle) -> Html {
 
     html! {
         <section>
-            <h3>{ page.lang.say(Phrase::CompareCurrent) }</h3>
+            <h3>{ page.lang.text(Phrase::CompareCurrent) }</h3>
             <div class="actions">
                 { render_button(page) }{ (!second_page.run.is_recorded()).then(|| render_button(&second_page)) }
             </div>
@@ -127,7 +127,7 @@ impl Form<'_> {
         selected_index: usize,
         on_select: Callback<usize>,
     ) -> Html {
-        let label = self.page.lang.say(label);
+        let label = self.page.lang.text(label);
         html! {
             <label class="field"><span>{ label }</span>{ select("", label, items, selected_index, on_select) }</label>
         }
@@ -135,7 +135,7 @@ impl Form<'_> {
 
     fn value_field(&self, label: Phrase) -> Html {
         let set_value = self.on_edit(|draft, _, value| Draft { value, ..draft.clone() });
-        text_field(self.page.lang.say(label), &self.draft.value, None, set_value)
+        text_field(self.page.lang.text(label), &self.draft.value, None, set_value)
     }
 
     fn fault_field(&self) -> Html {
@@ -189,7 +189,7 @@ impl Form<'_> {
                     { self.option_field() }
                 } else if draft.kind == ChangeKind::Rule {
                     { self.rule_field() }
-                    <p>{ lang.setting_does(Setting::Rule(draft.rule)) }</p>
+                    <p>{ lang.setting_description(Setting::Rule(draft.rule)) }</p>
                 }
                 <p>{ Phrase::CompareFirstValue.with("value", first_value).text(lang) }</p>
                 <key={format!("{} {}", draft.kind as u8, draft.rule.name())}>{ self.second_value_field() }</>
@@ -197,7 +197,7 @@ impl Form<'_> {
                     <p>{ Phrase::CompareUsesModern.with("release", self.scenario.release_for_strategies().title())
                         .text(lang) }</p>
                 } else if draft.kind == ChangeKind::Edition {
-                    <p>{ lang.say(Phrase::CompareOtherRelease) }</p>
+                    <p>{ lang.text(Phrase::CompareOtherRelease) }</p>
                 }
             </>
         }
@@ -233,10 +233,10 @@ impl Form<'_> {
                 <div class="fields">
                     { self.value_field(Phrase::CompareSecondAction) }
                     if draft.replaced_action.is_none() {
-                        { text_field(lang.say(Phrase::CompareActionTime), &draft.time, None, set_time) }
+                        { text_field(lang.text(Phrase::CompareActionTime), &draft.time, None, set_time) }
                     }
                 </div>
-                <p>{ with_code(lang.say(Phrase::CompareActionHint)) }</p>
+                <p>{ with_code(lang.text(Phrase::CompareActionHint)) }</p>
             </>
         }
     }

@@ -2,7 +2,7 @@
 
 use monscope_core::experiment::{Bin, Distribution, Tally};
 use monscope_core::mon::{Span, Time};
-use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::text::{Lang, LocalizedText, Phrase};
 use monscope_core::view::histogram::HistogramAxis;
 use yew::prelude::*;
 
@@ -50,7 +50,7 @@ impl Metric {
         }
     }
 
-    fn describe_bin(self, bin_start: u64, bin_width: u64) -> Said {
+    fn describe_bin(self, bin_start: u64, bin_width: u64) -> LocalizedText {
         let format_range_to =
             |to| Phrase::SweepBarRange.with("from", self.format(bin_start)).with("to", self.format(to));
         match self {
@@ -77,7 +77,7 @@ pub(super) fn view(metric: Metric, series: &[(String, &Tally)], open_run: &Callb
 
     html! {
         <div class="histograms">
-            <h3>{ lang.say(metric.title()) }</h3>
+            <h3>{ lang.text(metric.title()) }</h3>
             <>{ for histograms }</>
             <div class={classes!("bin-labels", is_discrete.then_some("discrete"))} aria-hidden="true">
                 { for bin_starts(&axis).map(render_tick) }
@@ -117,7 +117,7 @@ impl Histogram<'_> {
             }
             None => html! { <span key={bin_start} /> },
         };
-        let title = self.lang.say(self.metric.title());
+        let title = self.lang.text(self.metric.title());
         let name = Phrase::SweepChartName.with("variant", self.label).with("measure", title).text(self.lang);
 
         html! {

@@ -8,7 +8,7 @@ use monscope_core::experiment::opening::opening_time;
 use monscope_core::experiment::question::FaultQuestionKind;
 use monscope_core::experiment::{Sweep, SweepSpec, shorter_lease};
 use monscope_core::scenario::Scenario;
-use monscope_core::text::{Phrase, Said};
+use monscope_core::text::{LocalizedText, Phrase};
 use monscope_core::view::job::Job;
 use yew::prelude::*;
 
@@ -76,7 +76,7 @@ impl SweepForm {
         if has_setting { &self.axes } else { &self.axes[..1] }
     }
 
-    fn parse_spec(&self) -> Result<SweepSpec, Said> {
+    fn parse_spec(&self) -> Result<SweepSpec, LocalizedText> {
         let used_axes = self.axes.iter().filter(|axis| !axis.name.is_empty());
         Ok(SweepSpec {
             vary: used_axes.map(|Axis { name, values }| format!("{name}={values}")).collect(),
@@ -90,7 +90,7 @@ fn swept_scenario(handle: &SweepHandle) -> Scenario {
     Subject::from_page(&handle.page).scenario_with_fault(handle.state().form.fault_kind)
 }
 
-fn start_sweep(handle: &SweepHandle) -> Result<(), Said> {
+fn start_sweep(handle: &SweepHandle) -> Result<(), LocalizedText> {
     let scenario = swept_scenario(handle);
     let spec = handle.state().form.parse_spec()?;
     let is_preset = {
@@ -125,16 +125,16 @@ pub(super) fn view(handle: &SweepHandle, subject: &Subject) -> Html {
             { subject.view(form.fault_kind, &handle.edit(|form, kind| form.fault_kind = kind)) }
             <>{ for form.shown_axes().iter().enumerate().map(|(index, axis)| axis_fields(handle, index, axis)) }</>
             <div class="fields">
-                { text_field(lang.say(Phrase::SweepRuns), &form.run_count, None,
+                { text_field(lang.text(Phrase::SweepRuns), &form.run_count, None,
                     handle.edit(|form, text| form.run_count = text)) }
-                { text_field(lang.say(Phrase::ExperimentEnd), &form.end_time, Some(lang.say(Phrase::SweepEndDefault)),
+                { text_field(lang.text(Phrase::ExperimentEnd), &form.end_time, Some(lang.text(Phrase::SweepEndDefault)),
                     handle.edit(|form, text| form.end_time = text)) }
             </div>
         </>
     };
     let extra_buttons = html! {
         <button type="button" class="line" onclick={handle.callback(|handle, _| start_preset(handle))}>
-            { lang.say(Phrase::SweepPreset) }
+            { lang.text(Phrase::SweepPreset) }
         </button>
     };
     let results = state.job.as_ref().and_then(|job| results::view(handle, job));
@@ -163,11 +163,11 @@ fn axis_fields(handle: &SweepHandle, index: usize, axis: &Axis) -> Html {
     html! {
         <div class="fields" key={format!("{index} {}", handle.state().form.preset_fill_count)}>
             <label class="field">
-                <span>{ lang.say(setting_label) }</span>
-                { select(Classes::new(), lang.say(setting_label), options, selected_index, on_select) }
+                <span>{ lang.text(setting_label) }</span>
+                { select(Classes::new(), lang.text(setting_label), options, selected_index, on_select) }
             </label>
             if !axis.name.is_empty() {
-                { text_field(lang.say(values_label), &axis.values, None,
+                { text_field(lang.text(values_label), &axis.values, None,
                     handle.edit(move |form, text| form.axes[index].values = text)) }
             }
         </div>

@@ -4,7 +4,7 @@ use monscope_core::experiment::opening::opening_time;
 use monscope_core::experiment::{Sweep, Tally, Variant};
 use monscope_core::mon::{Edition, MonId, Time};
 use monscope_core::scenario::Scenario;
-use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::text::{Lang, LocalizedText, Phrase};
 use monscope_core::view::job::Response;
 use monscope_core::view::wording::tenths;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub(crate) struct SweepResults {
     sweep: Sweep,
     /// The accumulated statistics for each variant (combination of settings), in the order of `sweep.variants()`.
     tallies: Vec<Tally>,
-    notes: Vec<Said>,
+    notes: Vec<LocalizedText>,
 }
 
 impl SweepResults {
@@ -38,7 +38,7 @@ impl SweepResults {
 }
 
 /// Returns the notes that follow from how the sweep is set up, and not from its results.
-fn setup_notes(sweep: &Sweep, original: &Scenario, is_preset: bool) -> Vec<Said> {
+fn setup_notes(sweep: &Sweep, original: &Scenario, is_preset: bool) -> Vec<LocalizedText> {
     let variants = sweep.variants();
     let varies_strategy = variants.iter().flat_map(|variant| &variant.values).any(|(name, _)| name == "strategy");
     let changes_session = variants.iter().any(|variant| variant.scenario.network.session != original.network.session);
@@ -52,7 +52,7 @@ fn setup_notes(sweep: &Sweep, original: &Scenario, is_preset: bool) -> Vec<Said>
         (sweep.ends_early(), Phrase::SweepEndsEarly),
         (sweep.omits_compared_changes(), Phrase::SweepFirstRunOnly),
     ];
-    let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| Said::from(note));
+    let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| LocalizedText::from(note));
     notes.chain([sweep.release_note()]).chain(sweep.warnings().iter().cloned()).collect()
 }
 
@@ -147,9 +147,9 @@ pub(super) fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Opti
         <>
             <>{ for notes }</>
             if has_lower_bounds {
-                <p class="aside">{ lang.say(Phrase::SweepLowerBound) }{ " " }{ lang.say(Phrase::SweepHollowBars) }</p>
+                <p class="aside">{ lang.text(Phrase::SweepLowerBound) }{ " " }{ lang.text(Phrase::SweepHollowBars) }</p>
             }
-            <p class="aside">{ lang.say(Phrase::SweepChartHint) }</p>
+            <p class="aside">{ lang.text(Phrase::SweepChartHint) }</p>
             <div class="pair">
                 { for [Metric::BlockedTime, Metric::ElectionCount]
                     .map(|metric| chart::view(metric, &series, &on_open_run, lang)) }
@@ -210,8 +210,8 @@ fn render_table(
 
     html! {
         <table>
-            <caption>{ lang.say(caption) }</caption>
-            <thead><tr>{ for columns.map(|column| html! { <th scope="col">{ lang.say(*column) }</th> }) }</tr></thead>
+            <caption>{ lang.text(caption) }</caption>
+            <thead><tr>{ for columns.map(|column| html! { <th scope="col">{ lang.text(*column) }</th> }) }</tr></thead>
             <tbody>{ for results.rows().filter_map(render_row) }</tbody>
         </table>
     }

@@ -8,9 +8,9 @@ use std::rc::Rc;
 use monscope_core::experiment::opening::opening_time;
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Scenario;
-use monscope_core::scenario::settings::{Left, Setting, Settings};
+use monscope_core::scenario::settings::{DroppedParts, Setting, Settings};
 use monscope_core::text::Phrase;
-use monscope_core::view::action_text::{Telling, action as describe_action};
+use monscope_core::view::action_text::{ActionForm, describe_action};
 use monscope_core::view::wording::Line;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
@@ -68,7 +68,7 @@ impl SettingsDraft {
 pub(crate) fn SettingsView() -> Html {
     let page = &use_page();
     let (load_count, user_action_count) =
-        use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.by_hand())));
+        use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.user_action_count())));
     let draft = use_mut_ref(|| SettingsDraft::new(page, None));
     let rerender = use_force_update();
 
@@ -107,7 +107,7 @@ fn SettingsSheet(props: &SettingsSheetProps) -> Html {
     });
 
     html! {
-        <section class="settings" aria-label={page.lang.say(Phrase::SetTitle)} ref={node} {onkeydown}>
+        <section class="settings" aria-label={page.lang.text(Phrase::SetTitle)} ref={node} {onkeydown}>
             { props.children.clone() }
         </section>
     }
@@ -183,7 +183,7 @@ fn focus_invalid_field(sheet: &Element) {
 
 /// Restarts the run with these settings, and reports what had to be left out. Returns false if they are invalid.
 fn apply_settings(page: &PageHandle, settings: &Settings, keeps_actions: bool) -> bool {
-    let result = page.run.with_player(|player| player.again(settings, keeps_actions));
+    let result = page.run.with_player(|player| player.rerun_with(settings, keeps_actions));
     let Some((scenario, dropped_parts)) = result else {
         return false;
     };
@@ -212,15 +212,16 @@ fn restart(page: &PageHandle, scenario: Scenario) {
 }
 
 /// Describes the parts of the scenario that were dropped because of the new settings.
-fn describe_dropped(page: &PageHandle, dropped_parts: &Left) -> Vec<Line> {
+fn describe_dropped(page: &PageHandle, dropped_parts: &DroppedParts) -> Vec<Line> {
     let lang = page.lang;
     let mut lines = Vec::new();
     if !dropped_parts.script.is_empty() {
         let scene = page.run.scene();
         let monitor_name = |mon: &MonId| scene.mon(*mon).map_or("?", |mon| mon.name.as_str());
         let listed_actions = dropped_parts.script.iter().take(MAX_LISTED_ACTIONS);
-        let mut actions: Vec<String> =
-            listed_actions.map(|step| describe_action(&step.action, &monitor_name, Telling::Command, lang)).collect();
+        let mut actions: Vec<String> = listed_actions
+            .map(|step| describe_action(&step.action, &monitor_name, ActionForm::Command, lang))
+            .collect();
 
         let hidden_count = dropped_parts.script.len() - actions.len();
         if hidden_count > 0 {

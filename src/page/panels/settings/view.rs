@@ -1,7 +1,7 @@
 //! Renders the settings form: groups of fields, followed by the buttons that restart the run.
 
 use monscope_core::mon::Edition;
-use monscope_core::scenario::settings::{Group, Kind, Setting, Wrong};
+use monscope_core::scenario::settings::{Group, Kind, Setting, SettingError};
 use monscope_core::sim::Session;
 use monscope_core::text::{Lang, Phrase, decimal};
 use web_sys::HtmlInputElement;
@@ -14,7 +14,7 @@ use crate::page::widgets::{icon_button, select};
 
 /// Returns the DOM id of a setting's field or, with a `suffix`, of its description or error.
 fn id(setting: Setting, suffix: &str) -> String {
-    ["set-", &decimal(setting.place() as u64), suffix].concat()
+    ["set-", &decimal(setting.index() as u64), suffix].concat()
 }
 
 pub(super) struct SettingsForm<'a> {
@@ -41,14 +41,14 @@ impl SettingsForm<'_> {
         html! {
             <form {oninput} {onsubmit} novalidate=true>
                 <div class="head">
-                    <h2 tabindex="-1">{ lang.say(Phrase::SetTitle) }</h2>
+                    <h2 tabindex="-1">{ lang.text(Phrase::SetTitle) }</h2>
                     { self.revert_button() }
-                    { icon_button(icon::CROSS, lang.say(Phrase::PageClose), on_close) }
+                    { icon_button(icon::CROSS, lang.text(Phrase::PageClose), on_close) }
                 </div>
                 <div class="sets">{ for groups_in_order().map(|group| self.render_group(group)) }</div>
                 <div class="start">
                     if user_action_count > 0 { { self.keep_actions_checkbox(user_action_count) } }
-                    <button class="solid">{ lang.say(Phrase::SetStart) }</button>
+                    <button class="solid">{ lang.text(Phrase::SetStart) }</button>
                     { self.new_seed_button() }
                 </div>
             </form>
@@ -60,7 +60,7 @@ impl SettingsForm<'_> {
     }
 
     fn text_button(&self, label: Phrase, onclick: Callback<MouseEvent>) -> Html {
-        html! { <button type="button" class="quiet" {onclick}>{ self.lang.say(label) }</button> }
+        html! { <button type="button" class="quiet" {onclick}>{ self.lang.text(label) }</button> }
     }
 
     /// Renders a button that discards the edits or, if there are none, restores the previous run.
@@ -77,17 +77,17 @@ impl SettingsForm<'_> {
 
     fn new_seed_button(&self) -> Html {
         let mut reseeded_settings = self.draft.settings.clone();
-        reseeded_settings.another_seed();
+        reseeded_settings.increment_seed();
         let title = Phrase::SetAnother.with("seed", reseeded_settings.text(Setting::Seed)).text(self.lang);
 
         let onclick = self.controller.callback(|controller, event: MouseEvent| {
-            controller.update_draft(|draft| draft.settings.another_seed());
+            controller.update_draft(|draft| draft.settings.increment_seed());
             controller.submit(event.target_dyn_into());
         });
 
         html! {
             <button type="button" class="line" title={title.clone()} aria-label={title} {onclick}>
-                { icon::DICE.view() }{ self.lang.say(Phrase::SetAnotherShort) }</button>
+                { icon::DICE.view() }{ self.lang.text(Phrase::SetAnotherShort) }</button>
         }
     }
 
@@ -111,9 +111,9 @@ impl SettingsForm<'_> {
         let is_open = is_main_group || settings.iter().any(|setting| self.has_custom_value(*setting));
         // The hint says that the group does not apply to the chosen release.
         let hint = if self.is_luminous() && group.is_modern() {
-            self.lang.say(Phrase::SetModern)
+            self.lang.text(Phrase::SetModern)
         } else if !self.is_luminous() && group == Group::Rules {
-            self.lang.say(Phrase::SetLuminousOnly)
+            self.lang.text(Phrase::SetLuminousOnly)
         } else {
             ""
         };
@@ -128,21 +128,21 @@ impl SettingsForm<'_> {
 
     /// Whether the current run's value of `setting` differs from the default.
     fn has_custom_value(&self, setting: Setting) -> bool {
-        setting.usual().is_some_and(|default_value| default_value != self.draft.applied_settings.text(setting))
+        setting.default_text().is_some_and(|default_value| default_value != self.draft.applied_settings.text(setting))
     }
 
     fn setting_row(&self, setting: Setting) -> Html {
         let lang = self.lang;
         // The minimum and maximum latency share a row.
         let paired_setting = match setting {
-            Setting::Shortest => Some(Setting::Longest),
-            Setting::Longest => return Html::default(),
+            Setting::MinLatency => Some(Setting::MaxLatency),
+            Setting::MaxLatency => return Html::default(),
             Setting::Edition => return self.release_row(),
             _ => None,
         };
         let class = if setting == Setting::Seed {
             "set long"
-        } else if setting.kind() == Kind::Words {
+        } else if setting.kind() == Kind::Names {
             "set wide"
         } else {
             "set"
@@ -159,7 +159,7 @@ impl SettingsForm<'_> {
                     }
                 </div>
                 <div>
-                    <p id={id(setting, "does")}>{ lang.setting_does(setting) }</p>
+                    <p id={id(setting, "does")}>{ lang.setting_description(setting) }</p>
                     { self.default_hint(setting, paired_setting) }
                 </div>
                 { for row_settings(setting, paired_setting).map(|setting| self.error_message(setting)) }
@@ -195,28 +195,28 @@ impl SettingsForm<'_> {
         html! {
             <div class="set">
                 <div><span>{ label }</span>{ select("", label, names, selected_index, on_select) }</div>
-                <div><p>{ self.lang.setting_does(Setting::Edition) }</p></div>
-                if let Some(caveat) = settings.release_caveat() { <div><p>{ self.lang.say(caveat) }</p></div> }
+                <div><p>{ self.lang.setting_description(Setting::Edition) }</p></div>
+                if let Some(caveat) = settings.release_caveat() { <div><p>{ self.lang.text(caveat) }</p></div> }
                 if settings.restores_rules() {
-                    <div><p role="status">{ self.lang.say(Phrase::SetRulesRestored) }</p></div>
+                    <div><p role="status">{ self.lang.text(Phrase::SetRulesRestored) }</p></div>
                 }
             </div>
         }
     }
 
     fn error_message(&self, setting: Setting) -> Html {
-        let Some(error) = self.draft.settings.wrong(setting) else {
+        let Some(error) = self.draft.settings.error(setting) else {
             return Html::default();
         };
         html! {
-            <p class="bad" id={id(setting, "wrong")}>{ self.lang.setting_wrong(&error) }{ self.fix_buttons(&error) }</p>
+            <p class="bad" id={id(setting, "wrong")}>{ self.lang.setting_error(&error) }{ self.fix_buttons(&error) }</p>
         }
     }
 
     fn render_field(&self, setting: Setting) -> Html {
         let text = self.draft.settings.text(setting).to_owned();
-        let name = decimal(setting.place() as u64);
-        let is_invalid = self.draft.settings.wrong(setting).is_some();
+        let name = decimal(setting.index() as u64);
+        let is_invalid = self.draft.settings.error(setting).is_some();
         let described_by = description_ids(setting, is_invalid);
         let field_id = id(setting, "");
 
@@ -243,7 +243,8 @@ impl SettingsForm<'_> {
                     <input type="text" id={field_id} {name} value={text} aria-describedby={described_by}
                         aria-invalid={is_invalid.then_some("true")}
                         inputmode={(kind == Kind::Number).then_some("decimal")}
-                        placeholder={setting.usual()} autocomplete="off" autocapitalize="off" spellcheck="false" />
+                        placeholder={setting.default_text()}
+                        autocomplete="off" autocapitalize="off" spellcheck="false" />
                     <i>{ self.lang.setting_unit(setting) }</i>
                 </span>
             },
@@ -259,7 +260,7 @@ impl SettingsForm<'_> {
         }
 
         // A number shows its default even while it has that value.
-        let is_number_with_default = setting.kind() == Kind::Number && setting.usual().is_some();
+        let is_number_with_default = setting.kind() == Kind::Number && setting.default_text().is_some();
         let is_unchanged = row_settings(setting, paired_setting)
             .all(|setting| self.reset_value(setting) == self.draft.settings.text(setting));
         if is_unchanged && !is_number_with_default {
@@ -268,7 +269,7 @@ impl SettingsForm<'_> {
 
         let values: Vec<String> =
             row_settings(setting, paired_setting).map(|setting| self.reset_value(setting)).collect();
-        let label = if setting.usual().is_some_and(|default_value| !default_value.is_empty()) {
+        let label = if setting.default_text().is_some_and(|default_value| !default_value.is_empty()) {
             let value = [&values.join("–"), " ", lang.setting_unit(setting)].concat();
             Phrase::SetUsual.with("value", value.trim()).text(lang)
         } else {
@@ -289,11 +290,11 @@ impl SettingsForm<'_> {
     }
 
     fn reset_value(&self, setting: Setting) -> String {
-        setting.usual().unwrap_or_else(|| self.draft.applied_settings.text(setting).to_owned())
+        setting.default_text().unwrap_or_else(|| self.draft.applied_settings.text(setting).to_owned())
     }
 
     /// Renders buttons that switch to a session model in which the rejected value is valid.
-    fn fix_buttons(&self, error: &Wrong) -> Html {
+    fn fix_buttons(&self, error: &SettingError) -> Html {
         let session_button = |session: Session, phrase| {
             let apply = move |draft: &mut SettingsDraft| draft.settings.set(Setting::Session, session.name());
             self.text_button(phrase, self.controller.change_callback(apply))
@@ -301,10 +302,10 @@ impl SettingsForm<'_> {
         let lossy_button = || session_button(Session::Lossy, Phrase::SetUseLossy);
 
         match error {
-            Wrong::LosesNothing => {
+            SettingError::LossUnsupported => {
                 html! { <>{ session_button(Session::Messenger, Phrase::SetUseMessenger) }{ lossy_button() }</> }
             }
-            Wrong::ComesOnce => lossy_button(),
+            SettingError::DuplicatesUnsupported => lossy_button(),
             _ => Html::default(),
         }
     }
@@ -318,7 +319,7 @@ fn row_settings(setting: Setting, paired_setting: Option<Setting>) -> impl Itera
 /// Returns a field's `aria-describedby`: the id of its error message, if any, and that of its row's description.
 fn description_ids(setting: Setting, is_invalid: bool) -> String {
     // The maximum latency is in the row of the minimum.
-    let row_setting = if setting == Setting::Longest { Setting::Shortest } else { setting };
+    let row_setting = if setting == Setting::MaxLatency { Setting::MinLatency } else { setting };
     let description_id = id(row_setting, "does");
     if is_invalid { [&id(setting, "wrong"), " ", &description_id].concat() } else { description_id }
 }

@@ -13,14 +13,14 @@ use monscope_core::figure::layout::figure_layout;
 use monscope_core::mon::{MonId, Rank, Time};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::svg::tenths;
+use monscope_core::view::image::{OVERLAYS_FROM, overlay_of_story, overlays};
 use monscope_core::view::stage::annotations::MemberAnnotation;
-use monscope_core::view::stage::display::{Disc, Look, StagePicture};
+use monscope_core::view::stage::display::{DrawnMonitor, MonitorStyle, StagePicture};
 use monscope_core::view::stage::in_motion::{FlyingMessage, Moving};
-use monscope_core::view::stage::layout::{Layout, Rect, Room};
+use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_core::view::stage::overlay::MonitorOverlay;
 use monscope_core::view::stage::partition::PartitionControls;
 use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::still::{OVERLAYS_FROM, overlay_of_story, overlays};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use yew::Callback;
@@ -103,7 +103,7 @@ struct DrawState {
 /// The inputs of the layout. It is recomputed only when they change.
 #[derive(Clone, PartialEq)]
 struct LayoutKey {
-    available_space: Room,
+    available_space: StageViewport,
     monitors: Vec<(MonId, Option<Rank>, String, MonitorOverlay)>,
     members: Vec<MemberAnnotation>,
     footer_rows: u8,
@@ -231,7 +231,7 @@ impl Ring {
         let state = self.0.state.borrow();
         let (_, layout) = state.cached_layout.as_ref()?;
         let position = layout.spot(mon)?;
-        Some((position.x, position.y, layout.disc))
+        Some((position.x, position.y, layout.monitor_radius))
     }
 }
 
@@ -239,8 +239,8 @@ impl RingInner {
     /// Sets the accessible names of both SVG layers.
     fn set_aria_labels(&self, lang: Lang) {
         let link_layer = &self.link_layer.borrow().element;
-        set_attr(link_layer, "aria-label", lang.say(Phrase::PageLinks));
-        set_attr(&self.monitor_layer, "aria-label", lang.say(Phrase::PageStage));
+        set_attr(link_layer, "aria-label", lang.text(Phrase::PageLinks));
+        set_attr(&self.monitor_layer, "aria-label", lang.text(Phrase::PageStage));
     }
 
     fn is_laid_out(&self) -> bool {
@@ -340,7 +340,7 @@ impl RingInner {
         // During a story, links are not announced as buttons, to shorten screen reader navigation. They stay clickable.
         let has_link_buttons = click_action == ClickAction::OpenMenu && !self.run.story().is_followed();
         link_layer.update(picture.links, if has_link_buttons { "button" } else { "img" });
-        state.update_monitors(picture.discs, scene, &self.monitor_layer, click_action);
+        state.update_monitors(picture.monitors, scene, &self.monitor_layer, click_action);
     }
 
     fn click_action(&self) -> ClickAction {
@@ -394,7 +394,12 @@ impl RingInner {
         let monitors = scene.monitors.iter().filter(|mon| mon.exists());
         let findings = scene.focus.findings.iter();
         LayoutKey {
-            available_space: Room { width, height, text: state.text_scale, clear: self.covered_areas(width) },
+            available_space: StageViewport {
+                width,
+                height,
+                text_scale: state.text_scale,
+                reserved_areas: self.covered_areas(width),
+            },
             monitors: monitors.map(|mon| (mon.id, mon.rank, mon.name.clone(), mon.overlay.widest())).collect(),
             members: scene.annotations.members.clone(),
             footer_rows: scene.overlay.footer_rows(),
@@ -473,7 +478,13 @@ impl DrawState {
         }
     }
 
-    fn update_monitors(&mut self, views: Vec<Disc>, scene: &Scene, monitor_layer: &Element, click_action: ClickAction) {
+    fn update_monitors(
+        &mut self,
+        views: Vec<DrawnMonitor>,
+        scene: &Scene,
+        monitor_layer: &Element,
+        click_action: ClickAction,
+    ) {
         let exists = |id: &MonId| views.iter().any(|view| view.id == *id);
         self.monitors.retain(|(id, monitor)| {
             let is_kept = exists(id);
@@ -501,7 +512,7 @@ impl DrawState {
     }
 
     /// Creates or updates a monitor's element. A change of its state or epoch starts a pulse on the canvas.
-    fn update_monitor(&mut self, view: Disc, epoch: Option<u32>, flags: MonitorFlags, monitor_layer: &Element) {
+    fn update_monitor(&mut self, view: DrawnMonitor, epoch: Option<u32>, flags: MonitorFlags, monitor_layer: &Element) {
         let id = view.id;
         let Some((_, monitor)) = self.monitors.iter_mut().find(|(other_id, _)| *other_id == id) else {
             if let Some(mut monitor) = MonitorElement::new(monitor_layer, id) {
@@ -512,8 +523,8 @@ impl DrawState {
         };
 
         if monitor.has_state_changed(&view) && !prefers_reduced_motion() {
-            let [outline_color, ..] = view.look.hues();
-            let duration_ms = if view.look == Look::Leader { LEADER_PULSE_MS } else { STATE_PULSE_MS };
+            let [outline_color, ..] = view.style.hues();
+            let duration_ms = if view.style == MonitorStyle::Leader { LEADER_PULSE_MS } else { STATE_PULSE_MS };
             self.canvas.pulse(view.at, view.r, outline_color, duration_ms);
             self.painted_frame = None;
         }

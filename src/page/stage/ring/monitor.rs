@@ -3,7 +3,7 @@
 use monscope_core::mon::MonId;
 use monscope_core::view::draw::Point;
 use monscope_core::view::draw::svg::tenths;
-use monscope_core::view::stage::display::Disc;
+use monscope_core::view::stage::display::DrawnMonitor;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
@@ -27,7 +27,7 @@ pub(super) enum ClickAction {
 }
 
 pub(super) struct MonitorElement {
-    last_rendered: Option<(Disc, MonitorFlags)>,
+    last_rendered: Option<(DrawnMonitor, MonitorFlags)>,
     epoch: Option<u32>,
     pub(super) element: Element,
     button: Element,
@@ -65,19 +65,19 @@ impl MonitorElement {
     }
 
     /// Whether `view` has a different state from the one last rendered.
-    pub(super) fn has_state_changed(&self, view: &Disc) -> bool {
+    pub(super) fn has_state_changed(&self, view: &DrawnMonitor) -> bool {
         let previous = self.last_rendered.as_ref();
-        previous.is_some_and(|(old_view, _)| old_view.look != view.look)
+        previous.is_some_and(|(old_view, _)| old_view.style != view.style)
     }
 
     /// If the epoch has changed, returns the position of the number in the epoch badge, and the badge's color.
-    pub(super) fn epoch_change_marker(&self, view: &Disc, epoch: Option<u32>) -> Option<(Point, &'static str)> {
+    pub(super) fn epoch_change_marker(&self, view: &DrawnMonitor, epoch: Option<u32>) -> Option<(Point, &'static str)> {
         let (old_view, _) = self.last_rendered.as_ref()?;
         if self.epoch == epoch || !has_epoch_badge(old_view) || !has_epoch_badge(view) {
             return None;
         }
 
-        let background = view.words.first()?;
+        let background = view.label_shapes.first()?;
         let [left, top, width, height] = *background.at.first()?;
         let right_end_center = (left + width - height / 2.0, top + height / 2.0);
         Some((right_end_center, background.pen.fill))
@@ -92,7 +92,7 @@ impl MonitorElement {
         let _ = self.element.unchecked_ref::<HtmlElement>().style().set_property("--slide-from", &offset);
     }
 
-    pub(super) fn update(&mut self, view: Disc, epoch: Option<u32>, flags: MonitorFlags) {
+    pub(super) fn update(&mut self, view: DrawnMonitor, epoch: Option<u32>, flags: MonitorFlags) {
         self.epoch = epoch;
         let previous = self.last_rendered.as_ref();
         if previous.is_some_and(|(old_view, old_flags)| *old_view == view && *old_flags == flags) {
@@ -114,11 +114,11 @@ impl MonitorElement {
         }
 
         self.body.update(view.shapes.clone());
-        self.label.update(view.words.clone());
+        self.label.update(view.label_shapes.clone());
         self.last_rendered = Some((view, flags));
     }
 
-    fn place_outer_circles(&self, view: &Disc) {
+    fn place_outer_circles(&self, view: &DrawnMonitor) {
         let (x, y) = view.at;
         let radius = view.r + halo_gap(view.r);
         for circle in &self.outer_circles {
@@ -128,7 +128,7 @@ impl MonitorElement {
         }
     }
 
-    fn place_vote_boxes(&self, view: &Disc) {
+    fn place_vote_boxes(&self, view: &DrawnMonitor) {
         let bounds = view.vote_box_bounds().unwrap_or_default();
         for (name, value) in ["x", "y", "width", "height"].iter().zip(bounds) {
             set_attr(&self.vote_boxes, name, &tenths(value));
@@ -162,7 +162,7 @@ impl MonitorElement {
     }
 }
 
-fn has_epoch_badge(view: &Disc) -> bool {
+fn has_epoch_badge(view: &DrawnMonitor) -> bool {
     view.label.lines.iter().skip(1).any(|line| line.name)
 }
 

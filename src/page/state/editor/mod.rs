@@ -253,7 +253,9 @@ impl PageHandle {
         self.editor.with_session(|session| session.resume_at = target_time);
 
         let has_changes = |draft: &Draft| {
-            run.with_player(|player| player.by_hand() > 0 || player.scenario().overlays != draft.run().overlays)
+            run.with_player(|player| {
+                player.user_action_count() > 0 || player.scenario().overlays != draft.run().overlays
+            })
         };
         if self.with_draft(has_changes) != Some(true) {
             return;
@@ -309,5 +311,5 @@ impl PageHandle {
 
 /// Whether `player` is running `scenario`, with no actions by the user.
 fn is_unchanged_run_of(player: &Player, scenario: &Scenario) -> bool {
-    player.by_hand() == 0 && player.scenario() == scenario
+    player.user_action_count() == 0 && player.scenario() == scenario
 }

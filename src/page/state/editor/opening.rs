@@ -77,7 +77,7 @@ impl PageHandle {
         }
 
         // Save now: the editor's run omits questions, so after a reload only the saved draft can restore them.
-        if run.story().has_questions() || run.with_player(Player::by_hand) > 0 {
+        if run.story().has_questions() || run.with_player(Player::user_action_count) > 0 {
             self.save_draft();
         }
         self.show_draft(at);
@@ -170,7 +170,7 @@ impl PageHandle {
         let run = self.run.first();
         // An overlay that was turned on in the preview is not part of the draft.
         let overlays = session.draft.run().overlays;
-        let story = Scenario { overlays, ..run.with_player(|player| player.begun_anew(false)) };
+        let story = Scenario { overlays, ..run.with_player(|player| player.rerun_scenario(false)) };
 
         // A built-in story or lesson stays one after the user has viewed its text.
         run.story().is_shown()
@@ -209,7 +209,7 @@ impl PageHandle {
     /// Opens the draft that describes the run, if there is one.
     fn open_matching_draft(&self) -> bool {
         self.finish_typing();
-        let scenario = self.run.first().with_player(|player| player.begun_anew(false));
+        let scenario = self.run.first().with_player(|player| player.rerun_scenario(false));
         if self.is_previewing_draft()
             || self.editor.with_session(|session| session.matches_scenario(&scenario)) == Some(true)
         {
@@ -250,7 +250,7 @@ impl PageHandle {
     }
 
     fn is_default_sandbox(&self) -> bool {
-        self.run.with_player(|player| player.by_hand() == 0 && *player.scenario() == sandbox_scenario())
+        self.run.with_player(|player| player.user_action_count() == 0 && *player.scenario() == sandbox_scenario())
     }
 
     fn show_draft(&self, at: Time) {

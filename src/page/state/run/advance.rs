@@ -23,7 +23,7 @@ impl PlaybackTarget for RunState {
         let start_version = self.player.borrow().version();
         let has_moved = {
             let mut clock = self.playback.clock.borrow_mut();
-            clock.hurries = speedup.is_some();
+            clock.skips_idle_time = speedup.is_some();
             self.play(&mut clock, frame.elapsed_us() * speedup.unwrap_or(1), is_stepped)
         };
         if !has_moved {

@@ -6,7 +6,7 @@ use monscope_core::player::Player;
 use monscope_core::player::phases::Phases;
 use monscope_core::text::Lang;
 use monscope_core::view::episodes::EpisodeView;
-use monscope_core::view::{Direction, Stride};
+use monscope_core::view::{Direction, SkipUnit};
 
 use super::{RunHandle, RunState};
 use crate::page::browser::prefers_reduced_motion;
@@ -36,7 +36,7 @@ impl RunHandle {
     pub(crate) fn skip_step(&self, direction: Direction) {
         if self.is_recorded() {
             // A recording has no episodes.
-            self.skip(Stride::Election, direction);
+            self.skip(SkipUnit::Election, direction);
         } else if direction == Direction::Back {
             self.pause_at(self.phases(|phases, player| phases.episodes.previous_stop(player)));
         } else {

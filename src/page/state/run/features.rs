@@ -29,7 +29,7 @@ pub(super) trait Features {
 
     /// Returns the state of the story or lesson.
     fn story_phase(&self, _: &RunState) -> Phase {
-        Phase::Left
+        Phase::OffScript
     }
 
     fn skip_questions_before(&self, _: &RunHandle, _: Time) {}

@@ -30,10 +30,10 @@ use monscope_core::scenario::syntax::DocError;
 use monscope_core::scenario::{Overlay, Scenario};
 use monscope_core::sim::{Action, BadAction, EventId};
 use monscope_core::view::Source;
+use monscope_core::view::image::Window;
 use monscope_core::view::practice::Practice;
 use monscope_core::view::recording::Recording;
 use monscope_core::view::stage::scene::Scene;
-use monscope_core::view::still::Window;
 
 use comparison::ComparisonRole;
 use features::{AppFeatures, Features, FigureFeatures};
@@ -301,13 +301,13 @@ impl RunHandle {
     /// Adds a breakpoint that pauses when `condition` becomes true. Accepts `expect` syntax, or a form like
     /// `outage >= 10s`.
     pub(crate) fn add_breakpoint(&self, condition: &str) -> Result<(), DocError> {
-        let result = self.0.player.borrow_mut().stop_when(condition);
+        let result = self.0.player.borrow_mut().add_breakpoint(condition);
         self.0.after_command();
         result
     }
 
     pub(crate) fn remove_breakpoint(&self, index: usize) {
-        self.0.player.borrow_mut().remove_stop(index);
+        self.0.player.borrow_mut().remove_breakpoint(index);
         self.0.after_command();
     }
 
@@ -337,11 +337,11 @@ impl RunHandle {
     /// Executes a call of the JavaScript API.
     pub(crate) fn handle_call(&self, call: Call) -> Result<Answer, DocError> {
         self.finish_seek();
-        if call.looks() {
+        if call.is_read_only() {
             return self.0.answer(&mut self.0.player.borrow_mut(), call);
         }
 
-        let is_seek = call.travels();
+        let is_seek = call.is_seek();
         let is_action = matches!(call, Call::Apply(_));
         let answer = self.0.answer_past_questions(call)?;
         if is_seek {
@@ -405,7 +405,7 @@ impl RunHandle {
 /// Creates a player that stops at the first question.
 fn new_player(scenario: Scenario) -> Player {
     let mut player = Player::new(scenario);
-    player.ask_from(Time::ZERO);
+    player.hold_at_question_from(Time::ZERO);
     player
 }
 
@@ -429,10 +429,10 @@ impl RunState {
     /// Answers a call that may advance the run. Unlike playback, it does not stop at questions.
     fn answer_past_questions(&self, call: Call) -> Result<Answer, DocError> {
         let mut player = self.player.borrow_mut();
-        player.ask_from(Time::MAX);
+        player.hold_at_question_from(Time::MAX);
         let answer = self.answer(&mut player, call);
         let now = player.now();
-        player.ask_from(now);
+        player.hold_at_question_from(now);
         answer
     }
 
@@ -506,7 +506,7 @@ impl RunState {
     /// Makes the latest election event the one to explain.
     fn update_explained_event(&self) {
         let player = self.player.borrow();
-        let latest_event_id = player.latest_of_interest().map(|event| event.id);
+        let latest_event_id = player.latest_election_event().map(|event| event.id);
         self.update_revision(|revision| revision.explained_event = latest_event_id);
     }
 

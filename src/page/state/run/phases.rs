@@ -88,7 +88,7 @@ impl RunState {
     /// Plays for `real_us` microseconds of wall-clock time, paced by phase. Returns whether the view needs redrawing.
     pub(super) fn play_phases(&self, clock: &Clock, real_us: u64, is_stepped: bool) -> bool {
         let mut phase_clock = self.playback.phase_clock.borrow_mut();
-        phase_clock.fast_forward = clock.hurries;
+        phase_clock.fast_forward = clock.skips_idle_time;
         let mut play = |player: &mut Player, phases: &mut Phases, second: Option<(&mut Player, &mut Phases)>| {
             if is_stepped {
                 return phase_clock.play_in_steps(real_us, clock.speed_milli(), (player, phases), second);

@@ -81,7 +81,7 @@ impl RunHandle {
 
     pub(super) fn snapshot(&self) -> PreviousRun {
         PreviousRun {
-            scenario: self.with_player(Player::as_made),
+            scenario: self.with_player(Player::replay_scenario),
             held_story: self.with_player(Player::held_story),
             moment: self.target_moment(),
             loop_range: self.loop_range(),

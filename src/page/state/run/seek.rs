@@ -94,7 +94,7 @@ impl RunHandle {
 
 /// Seeks for at most `MAX_BLOCKING_MS`. Returns whether the player reached `to`.
 pub(super) fn seek_blocking(player: &mut Player, to: Time) -> bool {
-    repeat_within_budget(MAX_BLOCKING_MS, || player.seek_on(to, STEPS_PER_BATCH))
+    repeat_within_budget(MAX_BLOCKING_MS, || player.seek_incrementally(to, STEPS_PER_BATCH))
 }
 
 /// Calls `step` until it returns `true` or the time is up.
@@ -126,12 +126,13 @@ impl RunState {
         repeat_within_budget(budget_ms, || {
             // The second run catches up first, because it can need many more steps for the same time.
             if let Some(second) = &second {
-                let has_caught_up = second.0.player.borrow_mut().seek_on(player.now().min(to), STEPS_PER_BATCH);
+                let has_caught_up =
+                    second.0.player.borrow_mut().seek_incrementally(player.now().min(to), STEPS_PER_BATCH);
                 if !has_caught_up {
                     return false;
                 }
             }
-            player.seek_on(to, STEPS_PER_BATCH)
+            player.seek_incrementally(to, STEPS_PER_BATCH)
         })
     }
 

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use monscope_core::mon::Time;
 use monscope_core::view::Source;
+use monscope_core::view::image::Window;
 use monscope_core::view::recording::{Recording, Replay};
-use monscope_core::view::still::Window;
 
 use super::{RunHandle, RunState};
 

@@ -2,7 +2,7 @@
 
 use monscope_core::mon::Time;
 use monscope_core::sim::{Event, EventId};
-use monscope_core::view::{Direction, Stride};
+use monscope_core::view::{Direction, SkipUnit};
 
 use super::{RunHandle, reschedule_frames};
 
@@ -32,7 +32,7 @@ impl RunHandle {
     }
 
     /// Pauses and moves to the next or previous event, election event or mark.
-    pub(crate) fn skip(&self, stride: Stride, direction: Direction) {
+    pub(crate) fn skip(&self, stride: SkipUnit, direction: Direction) {
         self.pause_for_step();
         self.0.with_source_mut(|source| source.skip(stride, direction));
         match direction {
@@ -51,7 +51,7 @@ impl RunHandle {
     /// Restores the run that was discarded when the user rewound and applied a new action.
     pub(crate) fn return_to_abandoned_run(&self) {
         self.0.playback.is_playing.set(false);
-        let abandoned_end = self.player_mut().turn_to_left();
+        let abandoned_end = self.player_mut().switch_to_abandoned_run();
         if let Some(abandoned_end) = abandoned_end {
             self.go_to(abandoned_end);
         }

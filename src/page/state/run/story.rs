@@ -80,8 +80,8 @@ impl StoryHandle<'_> {
             return None;
         }
         self.with_lesson(|lesson, player| match lesson.phase(player) {
-            Phase::Left => None,
-            Phase::Task(task_index, _) => Some(player.scenario().asks[task_index].at),
+            Phase::OffScript => None,
+            Phase::Task(task_index, _) => Some(player.scenario().questions[task_index].at),
             _ => lesson.step_index(player).map(|index| lesson.steps()[index].at),
         })
     }
@@ -171,7 +171,7 @@ impl StoryHandle<'_> {
 
         let is_playing = self.run.is_playing();
         // Save the run for Undo only if it has user actions. Do so first, because the command may end the task.
-        let snapshot = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
+        let snapshot = (self.run.with_player(Player::user_action_count) > 0).then(|| self.run.snapshot());
         let plan = self.run.0.with_lesson_mut(|lesson, player| lesson.handle_on_screen(command, player, is_playing));
         let Some(plan) = plan else { return };
 
@@ -186,7 +186,7 @@ impl StoryHandle<'_> {
 
     /// Loads the story again without the user's actions, and keeps the learner's progress. Undo restores `snapshot`.
     fn restart(&self, snapshot: Option<PreviousRun>) {
-        let scenario = self.run.with_player(|player| player.begun_anew(false));
+        let scenario = self.run.with_player(|player| player.rerun_scenario(false));
         let src = self.run.src();
         self.run.0.story.is_restarting.set(true);
         if let Some(snapshot) = snapshot {
@@ -208,7 +208,7 @@ impl RunHandle {
 
     /// Starts playback after the first action in a story, so that the user sees its effect.
     pub(super) fn on_story_action(&self) {
-        if self.0.has_story() && self.with_player(Player::by_hand) == 1 {
+        if self.0.has_story() && self.with_player(Player::user_action_count) == 1 {
             self.set_playing(true);
         }
     }
@@ -325,7 +325,7 @@ impl RunState {
     fn is_story_followed(&self) -> bool {
         self.practice.borrow().is_none()
             && self.has_story()
-            && !matches!(self.features.story_phase(self), Phase::Left | Phase::Task(..))
+            && !matches!(self.features.story_phase(self), Phase::OffScript | Phase::Task(..))
     }
 
     fn pause_at_notes_after(&self) -> Option<Time> {
@@ -333,7 +333,7 @@ impl RunState {
     }
 
     fn has_questions(&self) -> bool {
-        !self.player.borrow().scenario().asks.is_empty()
+        !self.player.borrow().scenario().questions.is_empty()
     }
 }
 

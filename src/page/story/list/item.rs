@@ -70,7 +70,7 @@ fn has_questions(entry: &LearnEntry) -> bool {
     match entry {
         LearnEntry::Lesson(_) => true,
         LearnEntry::Story(_) | LearnEntry::Exercise => false,
-        LearnEntry::Exported { scenario, .. } => !scenario.asks.is_empty(),
+        LearnEntry::Exported { scenario, .. } => !scenario.questions.is_empty(),
     }
 }
 
@@ -91,7 +91,7 @@ fn entry_title(entry: &LearnEntry, lang: Lang) -> String {
             // The script has not been loaded.
             None => "…".to_owned(),
         },
-        LearnEntry::Story(story) => lang.told(story.headline()).to_owned(),
+        LearnEntry::Story(story) => lang.translate_built_in(story.headline()).to_owned(),
         LearnEntry::Exercise => lang.owned(Phrase::PracticeExercise),
         LearnEntry::Exported { scenario, .. } => title(scenario, lang).to_owned(),
     }
@@ -153,7 +153,7 @@ pub(super) fn article_link((article, href): (Article, String), lang: Lang) -> Ht
                     <circle cx="24" cy="20" r="3" /><circle cx="18" cy="29" r="3" /><circle cx="30" cy="29" r="3" />
                 </svg>
                 <span>
-                    <b>{ lang.say(article.title) }</b>{ " " }<small>{ lang.say(article.summary) }</small>
+                    <b>{ lang.text(article.title) }</b>{ " " }<small>{ lang.text(article.summary) }</small>
                 </span>
             </a>
         </li>

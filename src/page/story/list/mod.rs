@@ -76,38 +76,38 @@ pub(crate) fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
     let onsubmit = open_first_result(page, first_entry, first_article_url, on_home.clone());
 
     html! {
-        <section class="learn" aria-label={lang.say(Phrase::NavLearn)} onkeydown={on_key}>
+        <section class="learn" aria-label={lang.text(Phrase::NavLearn)} onkeydown={on_key}>
             <form {onsubmit}>
-                <h1 tabindex="-1" ref={heading}>{ lang.say(Phrase::NavLearn) }</h1>
-                <input type="search" ref={search_field} aria-label={lang.say(Phrase::PickSearch)} {oninput}
-                    placeholder={lang.say(Phrase::LearnSearchHint)} />
+                <h1 tabindex="-1" ref={heading}>{ lang.text(Phrase::NavLearn) }</h1>
+                <input type="search" ref={search_field} aria-label={lang.text(Phrase::PickSearch)} {oninput}
+                    placeholder={lang.text(Phrase::LearnSearchHint)} />
                 if page.run.story().has_questions() || !page.parts.has_top_bar() {
                     <button type="button" class="line" onclick={page.on_click(Change::View(View::Run))}>
-                        { lang.say(Phrase::TaskLeave) }
+                        { lang.text(Phrase::TaskLeave) }
                     </button>
                 }
             </form>
             if page.query.is_empty() {
                 { article_list.clone() }
                 if !course.lessons.is_empty() {
-                    <p>{ lang.say(Phrase::LearnIntro) }</p>
+                    <p>{ lang.text(Phrase::LearnIntro) }</p>
                 }
             }
             if let Some(error) = &course.error {
                 <p>
                     <span role="alert">{ Phrase::CourseFailed.with("error", error).text(lang) }</span>
-                    <button type="button" class="line" onclick={on_retry}>{ lang.say(Phrase::TaskRetry) }</button>
+                    <button type="button" class="line" onclick={on_retry}>{ lang.text(Phrase::TaskRetry) }</button>
                 </p>
             }
-            <p role="status">{ status.map(|status| lang.say(status)) }</p>
+            <p role="status">{ status.map(|status| lang.text(status)) }</p>
             <div>{ for topics.iter().map(|(title, entries)| render_topic(&context, *title, entries)) }</div>
             // A search lists articles last, because many common words are part of a function's name.
             if !page.query.is_empty() { { article_list } }
             if !progress.is_empty() && !topics.is_empty() {
                 <p>
-                    { lang.say(Phrase::CourseStored) }
+                    { lang.text(Phrase::CourseStored) }
                     <button type="button" class="line" onclick={on_clear_progress}>
-                        { lang.say(Phrase::CourseForget) }
+                        { lang.text(Phrase::CourseForget) }
                     </button>
                 </p>
             }
@@ -175,7 +175,7 @@ fn render_topic(context: &ItemContext<'_>, title: Phrase, entries: &[LearnEntry]
 
     html! {
         <div key={title.id()}>
-            <h2>{ lang.say(title) }{ " " }<small>{ (finished_count > 0).then(|| count_label.text(lang)) }</small></h2>
+            <h2>{ lang.text(title) }{ " " }<small>{ (finished_count > 0).then(|| count_label.text(lang)) }</small></h2>
             <ul>{ for entries.iter().map(|entry| item::view(context, entry, Level::Top)) }</ul>
         </div>
     }

@@ -1,6 +1,6 @@
 //! The timeline's keyboard controls: the standard slider keys, plus zooming and panning.
 
-use monscope_core::view::{Direction, Stride};
+use monscope_core::view::{Direction, SkipUnit};
 use web_sys::KeyboardEvent;
 
 use super::TimelineController;
@@ -36,8 +36,8 @@ impl TimelineController {
         match key {
             "ArrowLeft" if has_shift => self.pan_by(-PAN_FRACTION),
             "ArrowRight" if has_shift => self.pan_by(PAN_FRACTION),
-            "ArrowLeft" | "ArrowDown" => run.skip(Stride::Event, Direction::Back),
-            "ArrowRight" | "ArrowUp" => run.skip(Stride::Event, Direction::Forward),
+            "ArrowLeft" | "ArrowDown" => run.skip(SkipUnit::Event, Direction::Back),
+            "ArrowRight" | "ArrowUp" => run.skip(SkipUnit::Event, Direction::Forward),
             "PageDown" => run.skip_step(Direction::Back),
             "PageUp" => run.skip_step(Direction::Forward),
             "Home" => run.restart(),

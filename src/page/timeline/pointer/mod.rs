@@ -13,7 +13,7 @@ use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase, decimal};
 use monscope_core::view::Source;
 use monscope_core::view::log::line as log_line;
-use monscope_core::view::timeline::{Found, Strip};
+use monscope_core::view::timeline::{Hit, TimelineView};
 use monscope_core::view::why::subject;
 use monscope_core::view::wording::thousandths;
 use wasm_bindgen::JsCast;
@@ -60,7 +60,7 @@ pub(super) struct TimelineController {
     run: RunHandle,
     ui: RefCell<UiHandle>,
     renderer: RefCell<TimelineRenderer>,
-    hovered_event: Cell<Option<Found>>,
+    hovered_event: Cell<Option<Hit>>,
     gesture: Cell<Option<Gesture>>,
     pinch_tracker: Cell<PinchTracker>,
     /// The theme and color revision of the last paint. They cannot be read from the previous `UiHandle`, because a
@@ -336,7 +336,7 @@ impl TimelineController {
         self.run.with_source(|source| self.renderer.borrow().seek_time(source, x))
     }
 
-    fn hit_test(&self, test: impl FnOnce(Strip<'_>) -> Option<Found>) -> Option<Found> {
+    fn hit_test(&self, test: impl FnOnce(TimelineView<'_>) -> Option<Hit>) -> Option<Hit> {
         let renderer = self.renderer.borrow();
         if !renderer.has_selectable_events() {
             return None;
@@ -369,7 +369,7 @@ impl TimelineController {
     }
 
     /// Shows a tooltip for the hovered event, and highlights its causes and effects.
-    fn set_hover(&self, hit: Option<Found>, x: f32, y: f32) {
+    fn set_hover(&self, hit: Option<Hit>, x: f32, y: f32) {
         if self.hovered_event.get() == hit {
             return;
         }
@@ -394,12 +394,12 @@ impl TimelineController {
         set_position(&self.tooltip, lanes_left + x + offset, y - TOOLTIP_RISE_PX);
     }
 
-    fn tooltip_text(&self, player: &Player, hit: Found) -> Option<String> {
+    fn tooltip_text(&self, player: &Player, hit: Hit) -> Option<String> {
         // Describe a state change by the input that caused it.
         let event = subject(player, player.known_event(hit.event)?);
         let line = log_line(player, event, self.ui.borrow().lang);
         let mon_name = line.mon.map_or_else(String::new, |(name, _)| name);
-        let parts = [&line.at, " s  ", &mon_name, "  ", &line.words.text()];
+        let parts = [&line.at, " s  ", &mon_name, "  ", &line.text.text()];
         Some(parts.concat())
     }
 

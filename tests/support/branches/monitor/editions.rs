@@ -40,7 +40,7 @@ fn a_changed_address_restarts_the_process() {
     let newer = map(2, |map| map.members[2].protocols = Protocols::V2);
     let result = harness.receive_reply(0, ProbeReply { map: Some(Arc::clone(&newer)), ..DEFAULT_REPLY });
     assert!(result.took(Branch::Reply2) && result.took(Branch::Boot5b));
-    assert_eq!(result.effects.last(), Some(&Effect::StartAgain));
+    assert_eq!(result.effects.last(), Some(&Effect::Respawn));
     assert_eq!(result.sent(), []);
     harness.mon.end();
     assert_eq!(harness.mon.monmap, newer, "the new monmap should survive the restart");

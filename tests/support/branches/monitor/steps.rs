@@ -7,8 +7,8 @@ use super::taken::{record_path, tests};
 use monscope_core::mon::decision::Path;
 use monscope_core::mon::effect::{Effect, Write};
 use monscope_core::mon::elector::luminous::Elector;
-use monscope_core::mon::elector::modern::Watch;
-use monscope_core::mon::elector::{Arrival, ElectorEffect, Out, Surroundings};
+use monscope_core::mon::elector::modern::PingContext;
+use monscope_core::mon::elector::{Arrival, ElectorContext, ElectorEffect, Out};
 use monscope_core::mon::message::{Body, Election, ElectionOp, Features, Message, Paxos, PaxosOp};
 use monscope_core::mon::monmap::{Addr, MonMap};
 use monscope_core::mon::{Branch, Input, Kind, MonId, Rank, RankSet, RulesOff, Span, State, Timer};
@@ -35,9 +35,9 @@ impl ElectorHarness {
     }
 
     /// Returns the call's effects and the ids of the choices that it took.
-    fn call(&mut self, call: impl FnOnce(&mut Elector, &Surroundings<'_>, &mut Out<'_>)) -> CallResult {
+    fn call(&mut self, call: impl FnOnce(&mut Elector, &ElectorContext<'_>, &mut Out<'_>)) -> CallResult {
         let (mut effects, mut path) = (Vec::new(), Path::default());
-        let view = Surroundings {
+        let view = ElectorContext {
             me: Rank(self.me),
             monmap: &self.map,
             quorum: self.quorum,
@@ -46,7 +46,7 @@ impl ElectorHarness {
             required: ALL_FEATURES,
             rules_off: RulesOff::NONE,
             election_timeout: TIMEOUT,
-            watch: Watch::default(),
+            watch: PingContext::default(),
         };
         call(&mut self.elector, &view, &mut Out { effects: &mut effects, path: &mut path });
         record_path(&path);

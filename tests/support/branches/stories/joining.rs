@@ -3,7 +3,7 @@
 use super::taken::{record_run, tests};
 use monscope_core::input;
 use monscope_core::mon::{Branch, Kind, MonId, State, Time};
-use monscope_core::player::{Met, Player};
+use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::sim::{Event, EventKind};
 
 const A: MonId = MonId(0);
@@ -24,10 +24,10 @@ fn play(document: &str, seconds: u64) -> Player {
 fn advance(player: &mut Player, seconds: u64) {
     player.advance_to(Time::from_ms(seconds * 1_000));
     record_run(player);
-    for (expect, met) in player.score().rows() {
+    for (expect, met) in player.expectations().rows() {
         let line = player.scenario().expect_line(expect);
         let due = expect.when.time() < player.now();
-        assert!(*met == Met::Yes || !due, "{line}: {met:?}");
+        assert!(*met == ExpectationStatus::Passed || !due, "{line}: {met:?}");
     }
     assert_eq!(player.world().violations(), []);
     let aborted = player.events().iter().find(|event| event.kind == EventKind::Abort);

@@ -5,7 +5,7 @@ use monscope_core::input;
 use monscope_core::mon::monmap::NameSet;
 use monscope_core::mon::release::feature::Release;
 use monscope_core::mon::{Branch, Kind, MonId, Rank, State, Time};
-use monscope_core::player::{Met, Player};
+use monscope_core::player::{ExpectationStatus, Player};
 use monscope_core::sim::EventKind;
 
 /// Runs a scenario for `seconds`. Panics on a property violation, an abort or an unmet expectation.
@@ -18,9 +18,9 @@ fn play(document: &str, seconds: u64) -> Player {
     let mut player = Player::new(scenario);
     player.advance_to(Time::from_ms(seconds * 1_000));
     record_run(&player);
-    for (expect, met) in player.score().rows() {
+    for (expect, met) in player.expectations().rows() {
         let line = player.scenario().expect_line(expect);
-        assert_eq!(*met, Met::Yes, "{line}\n{document}");
+        assert_eq!(*met, ExpectationStatus::Passed, "{line}\n{document}");
     }
     assert_eq!(player.world().violations(), []);
     let aborted = player.events().iter().find(|event| event.kind == EventKind::Abort);
@@ -134,7 +134,7 @@ fn a_monitor_that_missed_a_removal_may_abort() {
         let mut player = Player::new(scenario);
         player.advance_to(Time::from_ms(171_000));
         record_run(&player);
-        assert!(player.score().rows().iter().all(|(_, met)| *met == Met::Yes), "{seed}");
+        assert!(player.expectations().rows().iter().all(|(_, met)| *met == ExpectationStatus::Passed), "{seed}");
         assert_eq!(player.world().violations(), []);
         let events = player.events().iter();
         let aborts: Vec<_> = events.filter(|event| event.kind == EventKind::Abort).collect();
@@ -236,7 +236,7 @@ fn a_new_tiebreaker_must_be_outside_the_data_sites() {
     player.advance_to(Time::from_ms(120_000));
     record_run(&player);
     let world = player.world();
-    assert_eq!(rules(&player).barred(), NameSet::EMPTY);
+    assert_eq!(rules(&player).disallowed_and_tiebreaker(), NameSet::EMPTY);
     for refusal in [Branch::RequestDataSite, Branch::RequestNoStretch, Branch::RequestUnknown] {
         assert!(world.has_taken(refusal, None), "{refusal:?}");
     }

@@ -6,9 +6,9 @@ use crate::input::cluster::known_to_differ;
 use crate::input::observation::{Answer, Monmap};
 use crate::mon::MonId;
 use crate::scenario::format::read::check_name;
-use crate::scenario::{Led, Origin, Scenario, addr_key, limits};
+use crate::scenario::{Origin, ReportedLeader, Scenario, addr_key, limits};
 use crate::sim::{MonSpec, Starts, default_addr};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Applies each `mon_status` answer to `scenario`. `monmap` is the scenario's monmap, without placeholder addresses.
 pub(super) fn apply_mon_statuses(cluster: &ObservedCluster<'_>, monmap: &Monmap, scenario: &mut Scenario) {
@@ -39,11 +39,11 @@ fn add_next_missing_monitor(cluster: &ObservedCluster<'_>, scenario: &mut Scenar
 fn apply_mon_status(scenario: &mut Scenario, index: usize, answer: &Answer, cluster_monmap: &Monmap) {
     let own_monmap = &answer.monmap;
     let mon = &scenario.monitors[index];
-    let is_member = mon.seat;
+    let is_member = mon.is_member;
     let expected_addr = member_address(cluster_monmap, &mon.name).unwrap_or(&mon.addr);
     let new_addr = member_address(own_monmap, &mon.name).filter(|addr| *addr != expected_addr).cloned();
     let has_foreign_fsid = known_to_differ(&own_monmap.fsid, &scenario.fsid);
-    let has_solo_monmap = own_monmap.members.len() == 1 && scenario.seats() > 1;
+    let has_solo_monmap = own_monmap.members.len() == 1 && scenario.monmap_size() > 1;
     if is_member && (has_foreign_fsid || has_solo_monmap || new_addr.is_some()) {
         start_out_of_quorum(scenario, MonId(index as u8));
     }
@@ -78,12 +78,12 @@ fn has_same_ranks(a: &Monmap, b: &Monmap) -> bool {
 /// prevents it from joining.
 fn start_out_of_quorum(scenario: &mut Scenario, mon: MonId) {
     scenario.monitors[mon.index()].starts = Starts::Up;
-    if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
+    if let Origin::Ceph { down, leader, .. } = &mut scenario.origin {
         if let Err(index) = down.binary_search(&mon) {
             down.insert(index, mon);
         }
-        if *led == Led::Mon(mon) {
-            *led = Led::Nobody;
+        if *leader == ReportedLeader::Mon(mon) {
+            *leader = ReportedLeader::OutOfQuorum;
         }
     }
 }
@@ -113,7 +113,7 @@ fn find_or_add_monitor(scenario: &mut Scenario, name: &str, monmap: &Monmap) -> 
         Some(addr) if is_free(addr) => addr.clone(),
         _ => (new_index..).map(default_addr).find(is_free)?,
     };
-    scenario.monitors.push(MonSpec { name: name.to_owned(), addr, seat: false, ..MonSpec::nth(new_index) });
+    scenario.monitors.push(MonSpec { name: name.to_owned(), addr, is_member: false, ..MonSpec::nth(new_index) });
     Some(MonId(new_index as u8))
 }
 
@@ -144,7 +144,7 @@ fn add_remarks(cluster: &ObservedCluster<'_>, scenario: &mut Scenario) {
 }
 
 /// Returns a remark if the probing monitors form two disjoint groups.
-fn partition_remark(cluster: &ObservedCluster<'_>) -> Option<Said> {
+fn partition_remark(cluster: &ObservedCluster<'_>) -> Option<LocalizedText> {
     let is_in_group = |status: &&MonStatus<'_>| {
         let reached_mons = &status.answer.reached_mons;
         reached_mons.len() > 1 && reached_mons.iter().any(|peer| peer == status.name)

@@ -2,7 +2,7 @@
 
 use crate::input::status::Listing;
 use crate::mon::{Edition, MonId, Release};
-use crate::scenario::{Led, Origin, RankOrder, Scenario, limits, rank_order};
+use crate::scenario::{Origin, RankOrder, ReportedLeader, Scenario, limits, rank_order};
 use crate::sim::{MonSpec, Session};
 use crate::text::Phrase;
 
@@ -15,7 +15,7 @@ pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
     }
 
     let mut scenario = Scenario::of(0);
-    scenario.origin = Origin::Ceph { command: listing.command, down: Vec::new(), led: Led::Unsaid };
+    scenario.origin = Origin::Ceph { command: listing.command, down: Vec::new(), leader: ReportedLeader::Unknown };
     scenario.edition = listing.edition;
     scenario.strategy = listing.strategy;
     scenario.network.session = Session::Messenger;
@@ -39,7 +39,7 @@ pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
     }
 
     // Use the usual rank order, unless it would change the listed ranks.
-    scenario.rank_order = scenario.usual_rank_order();
+    scenario.rank_order = scenario.default_rank_order();
     if scenario.by_rank() != rank_order(&scenario.monitors, RankOrder::AsListed) {
         scenario.rank_order = RankOrder::AsListed;
     }

@@ -13,7 +13,7 @@ use crate::input::observation::{Answer, Fact, Member, Monmap, Observation};
 use crate::input::status::Listing;
 use crate::mon::{Edition, Release, Strategy};
 use crate::scenario::{Scenario, limits};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Maximum number of `mon_status` answers to use. Damaged input can name any number of monitors.
 const MAX_MON_STATUSES: usize = 64;
@@ -150,7 +150,7 @@ impl<'a> ObservedCluster<'a> {
 
         if chosen_monmap.is_in_rank_order {
             listing.mons.sort_by_key(|mon| chosen_monmap.members.iter().position(|member| member.name == mon.name));
-            let guessed_rank_remarks = [Phrase::GivenRanks, Phrase::PrintedRanksGuessed].map(Said::from);
+            let guessed_rank_remarks = [Phrase::GivenRanks, Phrase::PrintedRanksGuessed].map(LocalizedText::from);
             listing.remarks.retain(|remark| !guessed_rank_remarks.contains(remark));
         }
 
@@ -179,7 +179,7 @@ impl<'a> ObservedCluster<'a> {
     }
 
     /// Returns a warning if the input contains monmaps of this cluster that the scenario ignores.
-    fn unused_monmaps_remark(&self) -> Option<Said> {
+    fn unused_monmaps_remark(&self) -> Option<LocalizedText> {
         let chosen_monmap = self.monmap?;
         let Some(epoch) = chosen_monmap.epoch else {
             let has_other_members = self.monmaps().any(|monmap| !has_same_members(monmap, chosen_monmap));
@@ -205,7 +205,7 @@ impl<'a> ObservedCluster<'a> {
     }
 
     /// Returns a warning if the input describes other clusters that the scenario ignores.
-    fn unused_clusters_remark(&self, scenario: &Scenario) -> Option<Said> {
+    fn unused_clusters_remark(&self, scenario: &Scenario) -> Option<LocalizedText> {
         let fsids: BTreeSet<&String> =
             self.observations.iter().filter_map(|observation| observation.monmap()?.fsid.as_ref()).collect();
         let is_used = |fsid: &String| {

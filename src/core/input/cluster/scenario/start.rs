@@ -6,21 +6,21 @@ use crate::input::observation::{Fact, Observation};
 use crate::input::status::Listing;
 use crate::mon::MonId;
 use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
-use crate::scenario::{Led, Origin, Scenario, limits};
+use crate::scenario::{Origin, ReportedLeader, Scenario, limits};
 use crate::sim::Starts;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The observed state in which the simulated cluster starts.
 struct InitialState<'a> {
     source_command: &'static str,
     election_epoch: Option<u64>,
     running_names: Vec<&'a str>,
-    leader_status: Led,
+    leader_status: ReportedLeader,
 }
 
 impl InitialState<'_> {
     fn is_running(&self, name: &str, cluster: &ObservedCluster<'_>) -> bool {
-        let has_no_quorum = self.leader_status == Led::Nobody;
+        let has_no_quorum = self.leader_status == ReportedLeader::OutOfQuorum;
         match cluster.mon_status(name) {
             // The monitor answered, so it is running.
             Some(_) if has_no_quorum => true,
@@ -40,7 +40,8 @@ pub(super) fn apply_initial_state(cluster: &ObservedCluster<'_>, scenario: &mut 
     let quorum_state = state_from_quorum(cluster, scenario);
     let has_reported_quorum = quorum_state.is_some();
     let state = quorum_state.or_else(|| state_without_quorum(cluster, scenario));
-    let is_quorum_known = has_reported_quorum || state.as_ref().is_some_and(|state| state.leader_status == Led::Nobody);
+    let is_quorum_known =
+        has_reported_quorum || state.as_ref().is_some_and(|state| state.leader_status == ReportedLeader::OutOfQuorum);
     update_assumption_remarks(&mut scenario.import_remarks, is_quorum_known);
 
     let Some(state) = state else { return };
@@ -57,7 +58,7 @@ pub(super) fn apply_initial_state(cluster: &ObservedCluster<'_>, scenario: &mut 
             down_mons.push(MonId(index as u8));
         }
     }
-    scenario.origin = Origin::Ceph { command: state.source_command, down: down_mons, led: state.leader_status };
+    scenario.origin = Origin::Ceph { command: state.source_command, down: down_mons, leader: state.leader_status };
 }
 
 fn state_from_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &mut Scenario) -> Option<InitialState<'a>> {
@@ -77,23 +78,23 @@ fn state_from_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &mut Scenario)
         source_command: listing.map_or_else(|| command_of(source), |listing| listing.command),
         election_epoch: newest_claim.epoch,
         running_names: newest_claim.members.iter().map(String::as_str).collect(),
-        leader_status: leader.map_or(Led::Unnamed, Led::Mon),
+        leader_status: leader.map_or(ReportedLeader::Unnamed, ReportedLeader::Mon),
     };
 
     let has_left_quorum =
         |status: &MonStatus<'_>| newest_claim.contains(status.name) && newest_claim.is_ended_by(status.observation);
     if cluster.mon_statuses.iter().any(has_left_quorum) {
-        state.leader_status = Led::Nobody;
+        state.leader_status = ReportedLeader::OutOfQuorum;
     } else if is_monmap_outdated(newest_claim.observation, cluster.observations) {
         // The quorum was reported for another monmap, so the scenario must not present it as observed.
-        state.leader_status = Led::Unsaid;
+        state.leader_status = ReportedLeader::Unknown;
     } else if let Some(listing) = listing
         && listing.running_names().len() > newest_claim.members.len()
     {
         // The input asks to start more monitors than were in quorum (`"as_now": false`), so leave the leader
         // unspecified.
         state.running_names = listing.running_names();
-        state.leader_status = Led::Unsaid;
+        state.leader_status = ReportedLeader::Unknown;
     }
     Some(state)
 }
@@ -129,7 +130,7 @@ fn state_without_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &Scenario) 
 
     let (listing, has_no_quorum) =
         candidates.into_iter().max_by_key(|(listing, has_no_quorum)| (*has_no_quorum, listing.election_epoch))?;
-    let leader_status = if has_no_quorum { Led::Nobody } else { Led::Unsaid };
+    let leader_status = if has_no_quorum { ReportedLeader::OutOfQuorum } else { ReportedLeader::Unknown };
     Some(InitialState {
         source_command: listing.command,
         election_epoch: listing.election_epoch,
@@ -139,8 +140,8 @@ fn state_without_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &Scenario) 
 }
 
 /// Updates the import warnings to say whether the ranks, the quorum, or both had to be guessed.
-fn update_assumption_remarks(remarks: &mut Vec<Said>, is_quorum_known: bool) {
-    let both_guessed_remark = Said::from(Phrase::PrintedRanksGuessed);
+fn update_assumption_remarks(remarks: &mut Vec<LocalizedText>, is_quorum_known: bool) {
+    let both_guessed_remark = LocalizedText::from(Phrase::PrintedRanksGuessed);
     match remarks.iter_mut().find(|remark| **remark == both_guessed_remark) {
         Some(remark) if is_quorum_known => *remark = Phrase::GivenRanks.into(),
         None if !is_quorum_known => remarks.push(Phrase::GivenQuorum.into()),

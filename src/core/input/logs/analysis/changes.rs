@@ -7,7 +7,7 @@ use super::incidents::{Incident, JOINED_MONMAP, MIN_FAILED_ELECTION_US, STARTED_
 use super::merge::{MergedEvent, MergedLog};
 use super::stalls::{self, Stall};
 use super::victories::started_round;
-use crate::input::logs::model::{Election, Kind, Outage, Sure};
+use crate::input::logs::model::{Certainty, Election, Kind, Outage};
 use crate::input::logs::parse::commands::MONMAP_COMMANDS;
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::{Instant, SECOND};
@@ -33,7 +33,7 @@ pub(in crate::input) fn find(
         let last_victory_at = elections
             .iter()
             .rfind(|election| election.is_decided())
-            .map(|election| election.won_at.unwrap_or(election.tried_at));
+            .map(|election| election.won_at.unwrap_or(election.last_called_at));
         let search_start = last_victory_at.map_or(outage.from, |won_at| won_at.plus(1).max(outage.from));
         let events = merged_log.between(search_start, Instant(i64::MAX));
         records.extend((0..merged_log.mons.len()).filter_map(|monitor| ongoing_outage(merged_log, events, monitor)));
@@ -46,7 +46,7 @@ fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
         return None;
     }
     // Skip a command that had no visible effect, and a start that only shows an earlier removal.
-    if incident.certainty == Sure::Unknown || incident.number == STARTED_AFTER_REMOVAL {
+    if incident.certainty == Certainty::Unknown || incident.number == STARTED_AFTER_REMOVAL {
         return None;
     }
 
@@ -81,7 +81,7 @@ fn change_by_command(command: &str) -> Option<ClusterChange> {
 fn past_outage(merged_log: &MergedLog, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
     let decided_at = match election.won_at {
         Some(won_at) => won_at,
-        None if election.is_decided() => election.tried_at,
+        None if election.is_decided() => election.last_called_at,
         None => return None,
     };
     let has_no_gap = are_rounds_continuous(merged_log.between(election.at, decided_at), decided_at);

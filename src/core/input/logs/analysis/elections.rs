@@ -2,7 +2,7 @@
 
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories::{Victory, started_round};
-use crate::input::logs::model::{Election, Reason, Sure};
+use crate::input::logs::model::{Certainty, Election, Reason};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
@@ -72,7 +72,7 @@ fn can_cause_election(event: &MergedEvent) -> bool {
     event.kind.is_timeout() || matches!(event.kind, EventKind::QuorumExit | EventKind::QuorumEnter | EventKind::Started)
 }
 
-const UNKNOWN_REASON: (Reason, Sure) = (Reason::Unknown, Sure::Unknown);
+const UNKNOWN_REASON: (Reason, Certainty) = (Reason::Unknown, Certainty::Unknown);
 
 /// The events of one election.
 struct ElectionEvents<'a> {
@@ -102,9 +102,9 @@ impl ElectionEvents<'_> {
             at: first_call.at,
             called_by: self.independent_callers(first_call),
             reason,
-            reason_is: certainty,
+            reason_certainty: certainty,
             epoch: rounds.last().copied(),
-            tried_at: self.calls_from(first_call).map(|call| call.at).max().unwrap_or(first_call.at),
+            last_called_at: self.calls_from(first_call).map(|call| call.at).max().unwrap_or(first_call.at),
             rounds: rounds.len().max(1) as u32,
             lines: vec![first_call.line],
             ..Election::default()
@@ -134,7 +134,7 @@ impl ElectionEvents<'_> {
     /// during the election.
     fn election_without_call(&self, previous_election: Option<&Election>) -> Election {
         let Some(victory) = self.victory else { return Election::default() };
-        let mut election = Election { at: victory.at, tried_at: victory.at, rounds: 1, ..Election::default() };
+        let mut election = Election { at: victory.at, last_called_at: victory.at, rounds: 1, ..Election::default() };
         election.record_victory(victory);
 
         if let Some(previous) = previous_election
@@ -146,7 +146,7 @@ impl ElectionEvents<'_> {
             election.at = previous.at;
             election.called_by = previous.called_by.clone();
             election.reason = previous.reason;
-            election.reason_is = previous.reason_is;
+            election.reason_certainty = previous.reason_certainty;
         }
         election
     }
@@ -201,7 +201,7 @@ impl ElectionEvents<'_> {
         })
     }
 
-    fn find_reason(&self, first_call: &MergedEvent) -> (Reason, Sure) {
+    fn find_reason(&self, first_call: &MergedEvent) -> (Reason, Certainty) {
         if let Some(cause) = self.find_cause(first_call) {
             return self.reason_from_cause(cause);
         }
@@ -211,38 +211,38 @@ impl ElectionEvents<'_> {
         if recent_events()
             .any(|event| matches!(event.kind, EventKind::Command | EventKind::Joined | EventKind::Removed))
         {
-            return (Reason::Monmap, Sure::InLog);
+            return (Reason::Monmap, Certainty::Observed);
         }
         if self.has_monmap_changed() {
-            return (Reason::Monmap, Sure::Concluded);
+            return (Reason::Monmap, Certainty::Inferred);
         }
         let has_old_proposal =
             recent_events().any(|event| event.kind == EventKind::OldProposal && event.mon == first_call.mon);
         if has_old_proposal || !self.was_in_quorum(first_call.mon) {
-            return (Reason::Outsider, Sure::InLog);
+            return (Reason::Outsider, Certainty::Observed);
         }
 
         self.infer_reason(first_call)
     }
 
-    fn reason_from_cause(&self, cause: &MergedEvent) -> (Reason, Sure) {
+    fn reason_from_cause(&self, cause: &MergedEvent) -> (Reason, Certainty) {
         match cause.kind {
-            EventKind::LeaseTimeout if self.was_leader_busy() => (Reason::SlowStore, Sure::Concluded),
+            EventKind::LeaseTimeout if self.was_leader_busy() => (Reason::SlowStore, Certainty::Inferred),
             EventKind::LeaseTimeout if cause.is_writing && self.lost_other_peon(cause.mon) => {
-                (Reason::PeonLost, Sure::Concluded)
+                (Reason::PeonLost, Certainty::Inferred)
             }
-            EventKind::LeaseTimeout => (Reason::Lease, Sure::InLog),
-            EventKind::LeaseAckTimeout => (Reason::PeonLost, Sure::InLog),
-            EventKind::CollectTimeout => (Reason::CollectTimeout, Sure::InLog),
-            EventKind::AcceptTimeout => (Reason::AcceptTimeout, Sure::InLog),
-            EventKind::QuorumExit => (Reason::QuorumExit, Sure::InLog),
-            EventKind::QuorumEnter => (Reason::QuorumEnter, Sure::InLog),
-            _ => (Reason::Restart, Sure::InLog),
+            EventKind::LeaseTimeout => (Reason::Lease, Certainty::Observed),
+            EventKind::LeaseAckTimeout => (Reason::PeonLost, Certainty::Observed),
+            EventKind::CollectTimeout => (Reason::CollectTimeout, Certainty::Observed),
+            EventKind::AcceptTimeout => (Reason::AcceptTimeout, Certainty::Observed),
+            EventKind::QuorumExit => (Reason::QuorumExit, Certainty::Observed),
+            EventKind::QuorumEnter => (Reason::QuorumEnter, Certainty::Observed),
+            _ => (Reason::Restart, Certainty::Observed),
         }
     }
 
     /// Infers the reason for a call that no log line explains.
-    fn infer_reason(&self, first_call: &MergedEvent) -> (Reason, Sure) {
+    fn infer_reason(&self, first_call: &MergedEvent) -> (Reason, Certainty) {
         if !self.has_logged_epoch(first_call) {
             return self.reason_from_quorums(first_call);
         }
@@ -250,11 +250,11 @@ impl ElectionEvents<'_> {
         // Blame a monmap change: a new cluster's first leader commits the initial monmap, which causes another
         // election.
         if self.previous_victory.is_some_and(|previous| previous.epoch == Some(FIRST_VICTORY_EPOCH)) {
-            return (Reason::Monmap, Sure::Concluded);
+            return (Reason::Monmap, Certainty::Inferred);
         }
         // The calling monitor is retrying the previous election, so it missed that victory and is out of quorum.
         if first_call.kind != EventKind::ElectionCall && self.is_retry(first_call) {
-            return (Reason::Outsider, Sure::Concluded);
+            return (Reason::Outsider, Certainty::Inferred);
         }
         // The calling monitor's own log is available and shows no timeout, so a timeout cannot be the reason.
         match self.reason_from_quorums(first_call) {
@@ -312,7 +312,7 @@ impl ElectionEvents<'_> {
     }
 
     /// Infers the election's reason by comparing the old and new quorums, for logs that state no reason.
-    fn reason_from_quorums(&self, first_call: &MergedEvent) -> (Reason, Sure) {
+    fn reason_from_quorums(&self, first_call: &MergedEvent) -> (Reason, Certainty) {
         let (Some(previous), Some(victory)) = (self.previous_victory, self.victory) else { return UNKNOWN_REASON };
         if previous.quorum.is_empty() || victory.quorum.is_empty() {
             return UNKNOWN_REASON;
@@ -320,18 +320,18 @@ impl ElectionEvents<'_> {
 
         let has_left_quorum = |mon: usize| !victory.quorum.contains(&mon);
         if previous.winner.is_some_and(|leader| has_left_quorum(leader) && first_call.mon != leader) {
-            return (Reason::Lease, Sure::Concluded);
+            return (Reason::Lease, Certainty::Inferred);
         }
         let has_new_member = victory.quorum.iter().any(|mon| !previous.quorum.contains(mon));
         if has_new_member {
-            return (Reason::Outsider, Sure::Concluded);
+            return (Reason::Outsider, Certainty::Inferred);
         }
 
         // Do not treat a peon as lost if it joined the election at once, because it was still responding.
         let first_events = self.merged_log.between(first_call.at, first_call.at.plus(MAX_REACTION_US));
         let has_reacted = |mon: usize| first_events.iter().any(|event| event.mon == mon && is_call(event));
         if previous.quorum.iter().any(|mon| has_left_quorum(*mon) && !has_reacted(*mon)) {
-            return (Reason::PeonLost, Sure::Concluded);
+            return (Reason::PeonLost, Certainty::Inferred);
         }
         UNKNOWN_REASON
     }
@@ -372,12 +372,12 @@ impl Default for Election {
             at: Instant::default(),
             called_by: Vec::new(),
             reason: Reason::Unknown,
-            reason_is: Sure::Unknown,
+            reason_certainty: Certainty::Unknown,
             won_by: None,
             quorum: None,
             epoch: None,
             won_at: None,
-            tried_at: Instant::default(),
+            last_called_at: Instant::default(),
             rounds: 0,
             lines: Vec::new(),
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::clocks::Clock;
 use super::incidents::{Incident, IncidentIndex, JOINED_MONMAP, REMOVED_FROM_MONMAP, STARTED_AFTER_REMOVAL};
-use crate::input::logs::model::{Election, Kind, Reason, Sure, When};
+use crate::input::logs::model::{Certainty, Election, Kind, Reason, TimeBounds};
 use crate::input::logs::parse::commands::MONMAP_COMMANDS;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::Run;
@@ -23,8 +23,8 @@ pub struct Episode {
     pub kind: Kind,
     pub monitors: Vec<usize>,
     /// The period from the first occurrence to the last.
-    pub when: When,
-    pub(crate) certainty: Sure,
+    pub when: TimeBounds,
+    pub(crate) certainty: Certainty,
     /// The log lines that show the incidents, limited to [`MAX_EVIDENCE_LINES`]. `line_count` is the full number.
     pub lines: Vec<u32>,
     pub(crate) line_count: usize,
@@ -32,7 +32,7 @@ pub struct Episode {
     /// The time between occurrences, if it is regular.
     pub(crate) interval_us: Option<i64>,
     /// The time of the last incident. `count` and `detail` describe only that incident.
-    pub(crate) last_occurrence: When,
+    pub(crate) last_occurrence: TimeBounds,
     /// The number of starts, rounds, elections or commands, depending on the kind.
     pub(crate) count: u32,
     pub(crate) detail: Option<EpisodeDetail>,
@@ -101,7 +101,7 @@ impl Episode {
         let from = incidents.first()?.when.from;
         let to = incidents.iter().map(|incident| incident.when.to).max()?;
         Some(Self {
-            when: When { from, to },
+            when: TimeBounds { from, to },
             // The maximum is the least certain.
             certainty: incidents.iter().map(|incident| incident.certainty).max()?,
             lines: evidence_lines(incidents.iter().rev().flat_map(|incident| &incident.lines)),
@@ -135,12 +135,12 @@ impl Run {
             count: self.elections.len() as u32,
             lines: evidence_lines(self.elections.iter().flat_map(|election| &election.lines)),
             line_count: self.elections.iter().map(|election| election.lines.len()).sum(),
-            ..Episode::new(&Incident::new(Kind::Elections, Vec::new(), self.period(), Sure::InLog))
+            ..Episode::new(&Incident::new(Kind::Elections, Vec::new(), self.period(), Certainty::Observed))
         }
     }
 
-    pub(crate) fn period(&self) -> When {
-        When { from: self.from.unwrap_or_default(), to: self.to.unwrap_or_default() }
+    pub(crate) fn period(&self) -> TimeBounds {
+        TimeBounds { from: self.from.unwrap_or_default(), to: self.to.unwrap_or_default() }
     }
 
     /// Returns an episode for clock skew that Ceph did not report. The only accepted proof is a message logged as
@@ -153,7 +153,7 @@ impl Run {
 
         let reference_mon = Some(self.clocks.first()?.monitor);
         let detail = EpisodeDetail::Skew { ahead_us, has_direction: true, reference_mon, is_reported_by_ceph: false };
-        let incident = Incident::new(Kind::ClockSkew, vec![clock.monitor], self.period(), Sure::Concluded);
+        let incident = Incident::new(Kind::ClockSkew, vec![clock.monitor], self.period(), Certainty::Inferred);
         Some(Episode { count: 1, detail: Some(detail), ..Episode::new(&incident) })
     }
 

@@ -7,7 +7,7 @@ use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::skew::Skew;
 use crate::input::logs::analysis::stalls::{MIN_STALL_US, Stall};
 use crate::input::logs::analysis::{links, losses, probing};
-use crate::input::logs::model::{Election, Kind, Reason, Sure, When};
+use crate::input::logs::model::{Certainty, Election, Kind, Reason, TimeBounds};
 use crate::input::logs::parse::commands::REMOVAL_COMMAND_INDEXES;
 use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::parse::instant::Instant;
@@ -48,8 +48,8 @@ const MAX_MONMAP_DELAY_US: i64 = 30 * SECOND;
 pub(in crate::input) struct Incident {
     pub(in crate::input) kind: Kind,
     pub(in crate::input) monitors: Vec<usize>,
-    pub(in crate::input) when: When,
-    pub(in crate::input) certainty: Sure,
+    pub(in crate::input) when: TimeBounds,
+    pub(in crate::input) certainty: Certainty,
     pub(in crate::input) lines: Vec<u32>,
     /// A count, an index into `MONMAP_COMMANDS`, or a marker such as `JOINED_MONMAP`, depending on `kind`.
     pub(in crate::input) number: u32,
@@ -84,18 +84,22 @@ impl<'a> IncidentIndex<'a> {
 }
 
 impl Incident {
-    pub(in crate::input) fn new(kind: Kind, monitors: Vec<usize>, when: When, certainty: Sure) -> Self {
+    pub(in crate::input) fn new(kind: Kind, monitors: Vec<usize>, when: TimeBounds, certainty: Certainty) -> Self {
         Self { kind, monitors, when, certainty, lines: Vec::new(), number: 0, resolved_at: None, skew: None }
     }
 
     pub(in crate::input) fn is_removal(&self) -> bool {
-        let is_command = REMOVAL_COMMAND_INDEXES.contains(&self.number) && self.certainty != Sure::Unknown;
+        let is_command = REMOVAL_COMMAND_INDEXES.contains(&self.number) && self.certainty != Certainty::Unknown;
         self.kind == Kind::Monmap && (is_command || matches!(self.number, REMOVED_FROM_MONMAP | STARTED_AFTER_REMOVAL))
     }
 
     fn from_event(kind: Kind, event: &MergedEvent) -> Self {
         let lines = vec![event.line];
-        Self { lines, number: event.number, ..Self::new(kind, vec![event.mon], When::at(event.at), Sure::InLog) }
+        Self {
+            lines,
+            number: event.number,
+            ..Self::new(kind, vec![event.mon], TimeBounds::at(event.at), Certainty::Observed)
+        }
     }
 }
 
@@ -128,14 +132,15 @@ pub(in crate::input) fn find(
     if let Some(stall) = last_stall
         && logs_end.since(stall.from) >= MIN_STALL_US
     {
-        let incident = Incident::new(Kind::NoMajority, vec![stall.monitor], When::at(stall.from), Sure::Concluded);
+        let incident =
+            Incident::new(Kind::NoMajority, vec![stall.monitor], TimeBounds::at(stall.from), Certainty::Inferred);
         incidents.push(Incident { lines: vec![stall.line], ..incident });
     }
     incidents.extend(probing::find(merged_log, &incidents));
     incidents
 }
 
-fn are_near(a: When, b: When) -> bool {
+fn are_near(a: TimeBounds, b: TimeBounds) -> bool {
     a.from <= b.to.plus(MAX_INCIDENT_GAP_US) && b.from <= a.to.plus(MAX_INCIDENT_GAP_US)
 }
 
@@ -187,7 +192,7 @@ fn changes_monmap(merged_log: &MergedLog, index: usize) -> bool {
 /// Infers unlogged additions and removals of monitors by comparing consecutive monmaps.
 fn membership_changes(merged_log: &MergedLog, known_changes: &[Incident]) -> Vec<Incident> {
     let known_changes = IncidentIndex::new(known_changes, |incident| {
-        incident.kind == Kind::Monmap && incident.certainty != Sure::Unknown
+        incident.kind == Kind::Monmap && incident.certainty != Certainty::Unknown
     });
     // Skip monmaps with `mon_host` placeholders: replacing those by names is not a membership change.
     let has_real_names = |event: &&MergedEvent| {
@@ -211,8 +216,8 @@ fn membership_changes(merged_log: &MergedLog, known_changes: &[Incident]) -> Vec
             // Accept a difference of exactly one monitor, as one epoch allows. A larger one may come from a truncated
             // line.
             if changed_mons.len() == 1 && !logged_changes.iter().any(|incident| incident.monitors == changed_mons) {
-                let when = When { from: old.at, to: new.at };
-                let incident = Incident::new(Kind::Monmap, changed_mons, when, Sure::Concluded);
+                let when = TimeBounds { from: old.at, to: new.at };
+                let incident = Incident::new(Kind::Monmap, changed_mons, when, Certainty::Inferred);
                 incidents.push(Incident { number, lines: vec![new.line], ..incident });
             }
         }
@@ -253,7 +258,7 @@ fn logged_incident(merged_log: &MergedLog, index: usize) -> Option<Incident> {
         EventKind::QuorumEnter => of_kind(Kind::QuorumEnter),
         EventKind::Command => Incident {
             monitors: event.peer.into_iter().collect(),
-            certainty: if changes_monmap(merged_log, index) { Sure::InLog } else { Sure::Unknown },
+            certainty: if changes_monmap(merged_log, index) { Certainty::Observed } else { Certainty::Unknown },
             ..of_kind(Kind::Monmap)
         },
         EventKind::Joined => {
@@ -348,7 +353,12 @@ fn infer_from_elections(elections: &[Election]) -> Vec<Incident> {
     if let Some(election) = elections.last()
         && has_failed(election)
     {
-        let incident = Incident::new(Kind::NoMajority, election.called_by.clone(), When::at(election.at), Sure::InLog);
+        let incident = Incident::new(
+            Kind::NoMajority,
+            election.called_by.clone(),
+            TimeBounds::at(election.at),
+            Certainty::Observed,
+        );
         incidents.push(Incident { lines: election.lines.clone(), number: election.rounds, ..incident });
     }
     incidents
@@ -358,15 +368,15 @@ fn infer_from_elections(elections: &[Election]) -> Vec<Incident> {
 fn incident_from_reason(election: &Election) -> Option<Incident> {
     let incident = match election.reason {
         Reason::SlowStore => {
-            Incident::new(Kind::SlowStore, vec![election.won_by?], When::at(election.at), Sure::Concluded)
+            Incident::new(Kind::SlowStore, vec![election.won_by?], TimeBounds::at(election.at), Certainty::Inferred)
         }
         Reason::Outsider => {
             let excluded_callers = difference(&election.called_by, election.quorum.as_ref()?);
             if excluded_callers.is_empty() {
                 return None;
             }
-            let when = When { from: election.at, to: election.victory_or_start() };
-            Incident::new(Kind::LeftOut, excluded_callers, when, Sure::Concluded)
+            let when = TimeBounds { from: election.at, to: election.victory_or_start() };
+            Incident::new(Kind::LeftOut, excluded_callers, when, Certainty::Inferred)
         }
         _ => return None,
     };
@@ -378,7 +388,7 @@ fn has_failed(election: &Election) -> bool {
     !election.is_decided()
         && election.quorum.is_none()
         && election.rounds > 2
-        && election.tried_at.since(election.at) >= MIN_FAILED_ELECTION_US
+        && election.last_called_at.since(election.at) >= MIN_FAILED_ELECTION_US
 }
 
 /// Replaces each series of rapid restarts by one crash loop incident. `incidents` must be in chronological order.
@@ -406,9 +416,9 @@ fn find_crash_loops(incidents: &[Incident]) -> BTreeMap<(&[usize], Instant), Inc
     for (monitors, starts) in starts_by_monitor {
         let bursts = starts.chunk_by(|start, next| next.when.from.since(start.when.from) <= MAX_CRASH_LOOP_GAP_US);
         for burst in bursts.filter(|burst| burst.len() >= MIN_CRASH_LOOP_STARTS) {
-            let when = When { from: burst[0].when.from, to: burst[burst.len() - 1].when.from };
+            let when = TimeBounds { from: burst[0].when.from, to: burst[burst.len() - 1].when.from };
             let lines = burst.iter().flat_map(|start| start.lines.iter().copied()).collect();
-            let incident = Incident::new(Kind::CrashLoop, monitors.to_vec(), when, Sure::InLog);
+            let incident = Incident::new(Kind::CrashLoop, monitors.to_vec(), when, Certainty::Observed);
             crash_loops.insert((monitors, when.to), Incident { lines, number: burst.len() as u32, ..incident });
         }
     }
@@ -427,12 +437,12 @@ fn merge_flapping(merged_log: &MergedLog, incidents: &mut Vec<Incident>) {
         }
 
         let flaps: Vec<Incident> = incidents.extract_if(.., |incident| is_loss_or_return(incident)).collect();
-        let when = When {
+        let when = TimeBounds {
             from: flaps.iter().map(|flap| flap.when.from).min().unwrap_or_default(),
             to: flaps.iter().map(|flap| flap.when.to).max().unwrap_or_default(),
         };
         let lines = flaps.into_iter().flat_map(|flap| flap.lines).collect();
-        let incident = Incident::new(Kind::ComesAndGoes, vec![mon], when, Sure::Concluded);
+        let incident = Incident::new(Kind::ComesAndGoes, vec![mon], when, Certainty::Inferred);
         incidents.push(Incident { lines, number: loss_count as u32, ..incident });
     }
 }

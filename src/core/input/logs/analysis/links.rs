@@ -4,7 +4,7 @@ use crate::input::logs::analysis::incidents::{Incident, SECOND, shows_mon_runnin
 use crate::input::logs::analysis::losses::{DetectionDelay, MAX_RECONNECT_DELAY_US};
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories::started_round;
-use crate::input::logs::model::{Election, Kind, Reason, Sure, When};
+use crate::input::logs::model::{Certainty, Election, Kind, Reason, TimeBounds};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
@@ -45,7 +45,7 @@ pub(in crate::input) fn find(merged_log: &MergedLog, elections: &[Election]) -> 
             lines: previous.lines.iter().chain(&election.lines).copied().collect(),
             number: 1,
             resolved_at: recovery.map(|recovery| recovery.victory_or_start()),
-            ..Incident::new(Kind::BrokenLink, link.endpoints.clone(), when, Sure::Concluded)
+            ..Incident::new(Kind::BrokenLink, link.endpoints.clone(), when, Certainty::Inferred)
         });
         if let Some(recovery) = recovery {
             incidents.push(recovery_incident(link.endpoints, when.to, recovery));
@@ -90,17 +90,17 @@ fn storm_start<'a>(elections: &[&'a Election], endpoints: &[usize]) -> Option<&'
 }
 
 /// Returns the period in which the link must have failed.
-fn failure_window(merged_log: &MergedLog, first_affected: &Election) -> When {
+fn failure_window(merged_log: &MergedLog, first_affected: &Election) -> TimeBounds {
     let detected_at = first_timeout(merged_log, first_affected).unwrap_or(first_affected.at);
     let window = DETECTION_DELAY.failure_window(detected_at);
     // Without a timeout, the link may have worked until the election began.
-    if is_after_timeout(first_affected) { window } else { When { to: detected_at, ..window } }
+    if is_after_timeout(first_affected) { window } else { TimeBounds { to: detected_at, ..window } }
 }
 
 fn recovery_incident(endpoints: Vec<usize>, broken_at: Instant, recovery: &Election) -> Incident {
     let recovered_at = recovery.victory_or_start();
-    let when = When { from: recovered_at.plus(-MAX_RECONNECT_DELAY_US).max(broken_at), to: recovered_at };
-    Incident { lines: recovery.lines.clone(), ..Incident::new(Kind::Back, endpoints, when, Sure::Concluded) }
+    let when = TimeBounds { from: recovered_at.plus(-MAX_RECONNECT_DELAY_US).max(broken_at), to: recovered_at };
+    Incident { lines: recovery.lines.clone(), ..Incident::new(Kind::Back, endpoints, when, Certainty::Inferred) }
 }
 
 /// Whether one of `endpoints` just started. Peers may refuse a new process for a while, which is not a broken link.

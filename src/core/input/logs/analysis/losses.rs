@@ -7,7 +7,7 @@ use crate::input::logs::analysis::elections::is_call;
 use crate::input::logs::analysis::incidents::{Incident, IncidentIndex, SECOND, shows_mon_running};
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories;
-use crate::input::logs::model::{Election, Kind, Reason, Sure, When};
+use crate::input::logs::model::{Certainty, Election, Kind, Reason, TimeBounds};
 use crate::input::logs::parse::commands::REMOVAL_COMMAND_INDEXES;
 use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::parse::instant::Instant;
@@ -40,15 +40,15 @@ pub(super) struct DetectionDelay {
 
 impl DetectionDelay {
     /// Returns the period in which a failure occurred, given when it was detected.
-    pub(super) const fn failure_window(self, detected_at: Instant) -> When {
-        When { from: detected_at.plus(-self.longest_us), to: detected_at.plus(-self.shortest_us) }
+    pub(super) const fn failure_window(self, detected_at: Instant) -> TimeBounds {
+        TimeBounds { from: detected_at.plus(-self.longest_us), to: detected_at.plus(-self.shortest_us) }
     }
 }
 
 /// A monitor that has been out of quorum since an election.
 struct Absence {
     mon: usize,
-    failure_window: When,
+    failure_window: TimeBounds,
     /// When the remaining quorum members detected the failure.
     detected_at: Instant,
     /// Whether a failure was detected. If not, the monitor may be healthy and have only missed the election.
@@ -57,17 +57,17 @@ struct Absence {
 }
 
 impl Absence {
-    fn to_incident(&self, kind: Kind, when: When, resolved_at: Option<Instant>) -> Incident {
-        let incident = Incident::new(kind, vec![self.mon], when, Sure::Concluded);
+    fn to_incident(&self, kind: Kind, when: TimeBounds, resolved_at: Option<Instant>) -> Incident {
+        let incident = Incident::new(kind, vec![self.mon], when, Certainty::Inferred);
         Incident { lines: self.lines.clone(), resolved_at, ..incident }
     }
 
     /// Narrows the failure window for a process that was running at `last_seen_at` and had stopped by `stopped_by`.
-    fn stop_window(&self, last_seen_at: Option<Instant>, stopped_by: Instant) -> When {
-        let When { from, to } = self.failure_window;
+    fn stop_window(&self, last_seen_at: Option<Instant>, stopped_by: Instant) -> TimeBounds {
+        let TimeBounds { from, to } = self.failure_window;
         let from = from.max(last_seen_at.unwrap_or(from));
         let to = to.min(stopped_by);
-        When { from: from.min(to), to }
+        TimeBounds { from: from.min(to), to }
     }
 }
 
@@ -92,7 +92,7 @@ pub(in crate::input) fn find(
 }
 
 /// Whether a link may have been broken at any time in `when`.
-fn overlaps_broken_link(when: When, broken_links: &IncidentIndex<'_>) -> bool {
+fn overlaps_broken_link(when: TimeBounds, broken_links: &IncidentIndex<'_>) -> bool {
     // A link counts as broken from the start of its failure window, but is indexed by the end. Search beyond `when` to
     // include the windows that end shortly after it.
     let search_end = when.to.plus(MAX_TIMEOUT_SPREAD_US);
@@ -107,8 +107,8 @@ fn is_missing_from_quorum(mon: usize, election: &Election, monmap: Option<&[usiz
     !election.known_members().contains(&mon) && !is_removed
 }
 
-fn no_earlier_than(window: When, earliest: Instant) -> When {
-    When { from: window.from.max(earliest), to: window.to.max(earliest) }
+fn no_earlier_than(window: TimeBounds, earliest: Instant) -> TimeBounds {
+    TimeBounds { from: window.from.max(earliest), to: window.to.max(earliest) }
 }
 
 /// Converts monitors' absences from the quorum into incidents.
@@ -288,7 +288,7 @@ impl<'a> AbsenceTracker<'a> {
 
         let failure_window = if election.called_by == [mon] {
             // The monitor was running until it called the election.
-            When::at(election.at)
+            TimeBounds::at(election.at)
         } else {
             // If the previous leader is unknown, it may be any monitor that would have beaten the winner by rank.
             let outranks_winner = previous.is_none() && self.has_lower_rank_than_winner(mon, election);
@@ -388,7 +388,7 @@ impl<'a> AbsenceTracker<'a> {
 
             let (kind, return_window) = self.classify_return(absence, election, was_partitioned || is_isolated);
             self.incidents.push(absence.to_incident(kind, absence.failure_window, Some(return_window.to)));
-            let back = Incident::new(Kind::Back, vec![absence.mon], return_window, Sure::Concluded);
+            let back = Incident::new(Kind::Back, vec![absence.mon], return_window, Certainty::Inferred);
             self.incidents.push(Incident { lines: election.lines.clone(), ..back });
         }
     }
@@ -401,10 +401,12 @@ impl<'a> AbsenceTracker<'a> {
     }
 
     /// Returns the kind of fault that kept the monitor out of quorum until `election`, and when that fault ended.
-    fn classify_return(&self, absence: &Absence, election: &Election, seems_cut_off: bool) -> (Kind, When) {
+    fn classify_return(&self, absence: &Absence, election: &Election, seems_cut_off: bool) -> (Kind, TimeBounds) {
         let returned_at = election.victory_or_start();
-        let reconnect_window =
-            When { from: absence.failure_window.to.max(election.at.plus(-MAX_RECONNECT_DELAY_US)), to: returned_at };
+        let reconnect_window = TimeBounds {
+            from: absence.failure_window.to.max(election.at.plus(-MAX_RECONNECT_DELAY_US)),
+            to: returned_at,
+        };
         // Leave the cause unknown if the logs have too little detail, or if the process may have exited.
         if !self.are_rounds_logged || self.may_have_exited(absence, returned_at) {
             return (Kind::Lost, reconnect_window);
@@ -419,7 +421,7 @@ impl<'a> AbsenceTracker<'a> {
             .events_of(absence.mon, absence.detected_at, returned_at)
             .find(|event| shows_mon_running(event) && event.provenance == Provenance::Own);
         match first_activity {
-            Some(first_activity) if has_log => (Kind::Freeze, When::at(first_activity.at)),
+            Some(first_activity) if has_log => (Kind::Freeze, TimeBounds::at(first_activity.at)),
             _ => (Kind::Lost, reconnect_window),
         }
     }
@@ -431,12 +433,12 @@ impl<'a> AbsenceTracker<'a> {
             return;
         }
 
-        let when = When { from: initial_quorum.at, to: election.victory_or_start() };
+        let when = TimeBounds { from: initial_quorum.at, to: election.victory_or_start() };
         let explains_return =
             |event: &MergedEvent| matches!(event.kind, EventKind::Started | EventKind::QuorumEnter | EventKind::Joined);
         for &mon in election.known_members() {
             if !initial_members.contains(&mon) && !self.events_of(mon, when.from, when.to).any(explains_return) {
-                let incident = Incident::new(Kind::Back, vec![mon], when, Sure::Concluded);
+                let incident = Incident::new(Kind::Back, vec![mon], when, Certainty::Inferred);
                 self.incidents.push(Incident { lines: election.lines.clone(), ..incident });
             }
         }
@@ -524,8 +526,8 @@ impl<'a> AbsenceTracker<'a> {
         {
             from = from.max(logged_at);
         }
-        let when = When { from, to: self.latest_stop_time(from, start.at) };
-        let incident = Incident::new(Kind::Stop, vec![start.mon], when, Sure::Concluded);
+        let when = TimeBounds { from, to: self.latest_stop_time(from, start.at) };
+        let incident = Incident::new(Kind::Stop, vec![start.mon], when, Certainty::Inferred);
         Some(Incident { lines: vec![start.line], resolved_at: Some(start.at), ..incident })
     }
 

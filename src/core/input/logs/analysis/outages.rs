@@ -31,7 +31,7 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
         let from = earliest_sign.unwrap_or(election.at).max(previous_end).min(election.at);
 
         // Peons do not log the victory, so the end falls back to the last election call as a lower bound.
-        let end = election.won_at.unwrap_or(election.tried_at);
+        let end = election.won_at.unwrap_or(election.last_called_at);
         previous_end = end;
         previous_leader = election.won_by;
 

@@ -2,7 +2,7 @@
 
 use crate::input::logs::analysis::incidents::{Incident, SECOND};
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
-use crate::input::logs::model::{Kind, Sure, When};
+use crate::input::logs::model::{Certainty, Kind, TimeBounds};
 use crate::input::logs::parse::event::{EventKind, Provenance};
 
 /// Minimum time that a monitor must search for a quorum to be reported. Shorter searches are normal after a start.
@@ -20,18 +20,19 @@ pub(in crate::input) fn find(merged_log: &MergedLog, known_incidents: &[Incident
 
         for search in own_events.split(|event| !is_seeking(event)) {
             let [first, .., last] = search else { continue };
-            let when = When { from: first.at, to: last.at };
+            let when = TimeBounds { from: first.at, to: last.at };
             let is_long = when.to.since(when.from) >= MIN_PROBING_US;
             if is_long && !known_incidents.iter().any(|incident| affects_during(incident, mon, when)) {
                 let lines = search.iter().map(|event| event.line).collect();
-                incidents.push(Incident { lines, ..Incident::new(Kind::Outside, vec![mon], when, Sure::InLog) });
+                incidents
+                    .push(Incident { lines, ..Incident::new(Kind::Outside, vec![mon], when, Certainty::Observed) });
             }
         }
     }
     incidents
 }
 
-fn affects_during(incident: &Incident, mon: usize, period: When) -> bool {
+fn affects_during(incident: &Incident, mon: usize, period: TimeBounds) -> bool {
     incident.monitors.contains(&mon)
         && incident.when.from <= period.to
         && incident.resolved_at.is_none_or(|until| until >= period.from)

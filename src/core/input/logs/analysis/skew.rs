@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::incidents::Incident;
 use super::merge::{MergedEvent, MergedLog};
-use crate::input::logs::model::{Kind, Sure, When};
+use crate::input::logs::model::{Certainty, Kind, TimeBounds};
 use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::parse::instant::{MINUTE, SECOND};
 
@@ -106,8 +106,8 @@ fn skew_incident(
         monitors.contains(&warning.mon) || mentioned_mons(merged_log, warning).any(|mon| monitors.contains(&mon))
     };
     let lines = warnings.iter().filter(|warning| is_relevant(warning)).map(|warning| warning.line).collect();
-    let when = When { from: warnings[0].at, to: warnings[warnings.len() - 1].at };
-    Incident { lines, skew, ..Incident::new(Kind::ClockSkew, monitors, when, Sure::InLog) }
+    let when = TimeBounds { from: warnings[0].at, to: warnings[warnings.len() - 1].at };
+    Incident { lines, skew, ..Incident::new(Kind::ClockSkew, monitors, when, Certainty::Observed) }
 }
 
 /// Returns the median skew, keyed by the reporting monitor and then by the peer that it measured.
@@ -152,7 +152,7 @@ pub(in crate::input) fn compensate(merged_log: &mut MergedLog) -> BTreeMap<usize
         // Convert the period from the reporting monitor's clock to the skewed clock. If `reference` is `None`, the
         // reporting monitor is itself the skewed one.
         let clock_offset = if skew.reference.is_some() { skew.offset_us } else { 0 };
-        let period = When {
+        let period = TimeBounds {
             from: incident.when.from.plus(clock_offset - MAX_FIRST_CHECK_DELAY_US),
             to: incident.when.to.plus(clock_offset).plus(MINUTE),
         };
@@ -179,7 +179,7 @@ pub(in crate::input) fn compensate(merged_log: &mut MergedLog) -> BTreeMap<usize
 }
 
 /// Returns the indexes of the events that `monitor` logged with a skewed clock during `period`.
-fn skewed_event_indexes(events: &[MergedEvent], monitor: usize, period: When) -> impl Iterator<Item = usize> {
+fn skewed_event_indexes(events: &[MergedEvent], monitor: usize, period: TimeBounds) -> impl Iterator<Item = usize> {
     let start = events.partition_point(|event| event.at < period.from);
     let end = events.partition_point(|event| event.at <= period.to);
     let indexes = (start..end).filter(move |index| events[*index].mon == monitor);

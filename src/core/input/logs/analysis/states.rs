@@ -3,11 +3,11 @@
 use super::incidents::Incident;
 use super::merge::MergedLog;
 use super::stalls::{self, Stall};
-use crate::input::logs::model::{Election, Kind, State, Stretch, Sure, When};
+use crate::input::logs::model::{Certainty, Election, Kind, State, StatePeriod, TimeBounds};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
-const UNKNOWN_STATE: (State, Sure) = (State::Unknown, Sure::Unknown);
+const UNKNOWN_STATE: (State, Certainty) = (State::Unknown, Certainty::Unknown);
 
 /// Returns each monitor's states over `period`. Takes the log by value to free its events first, which lowers peak
 /// memory use.
@@ -16,8 +16,8 @@ pub(in crate::input) fn find(
     elections: &[Election],
     incidents: &[Incident],
     stalls: &[Stall],
-    period: When,
-) -> Vec<Vec<Stretch>> {
+    period: TimeBounds,
+) -> Vec<Vec<StatePeriod>> {
     let mut elections_by_mon: Vec<Vec<usize>> = vec![Vec::new(); merged_log.mons.len()];
     for (index, election) in elections.iter().enumerate() {
         for mon in participants(&merged_log, election).into_iter().filter(|mon| *mon < merged_log.mons.len()) {
@@ -28,7 +28,7 @@ pub(in crate::input) fn find(
 
     let mut states_by_mon = Vec::new();
     for (mon, election_indexes) in elections_by_mon.into_iter().enumerate() {
-        let certainty = if merged_log.mons[mon].log.is_some() { Sure::InLog } else { Sure::Concluded };
+        let certainty = if merged_log.mons[mon].log.is_some() { Certainty::Observed } else { Certainty::Inferred };
         let roles = infer_roles(mon, certainty, elections, &election_indexes, stalls, period);
         let absences = absence_times(mon, elections, &election_indexes, incidents);
         states_by_mon.push(overlay_downtimes(end_roles(roles, &absences), &downtimes(mon, incidents, period.to)));
@@ -43,7 +43,7 @@ fn participants(merged_log: &MergedLog, election: &Election) -> Vec<usize> {
     }
 
     let mut mons = [&election.called_by, election.known_members()].concat();
-    for event in merged_log.between(election.at, election.won_at.unwrap_or(election.tried_at)) {
+    for event in merged_log.between(election.at, election.won_at.unwrap_or(election.last_called_at)) {
         match event.kind {
             EventKind::ElectionCall | EventKind::RoundStarted | EventKind::Deferred => mons.push(event.mon),
             EventKind::AckReceived => {
@@ -82,21 +82,23 @@ fn absence_times(
 }
 
 /// Ends each period as leader or peon at the first of `times` within it. The rest of that period is unknown.
-fn end_roles(states: Vec<Stretch>, times: &[Instant]) -> impl Iterator<Item = Stretch> {
+fn end_roles(states: Vec<StatePeriod>, times: &[Instant]) -> impl Iterator<Item = StatePeriod> {
     states.into_iter().flat_map(|span| {
         let has_role = matches!(span.state, State::Leader | State::Peon);
         let end = match times.get(times.partition_point(|at| *at < span.from)) {
             Some(absent_at) if has_role => span.to.min(*absent_at),
             _ => span.to,
         };
-        let parts =
-            [Stretch { to: end, ..span }, Stretch { from: end, to: span.to, state: State::Unknown, is: Sure::Unknown }];
+        let parts = [
+            StatePeriod { to: end, ..span },
+            StatePeriod { from: end, to: span.to, state: State::Unknown, certainty: Certainty::Unknown },
+        ];
         parts.into_iter().filter(|part| part.from < part.to)
     })
 }
 
 /// Returns the periods in which a monitor was not running, in order.
-fn downtimes(mon: usize, incidents: &[Incident], logs_end: Instant) -> Vec<When> {
+fn downtimes(mon: usize, incidents: &[Incident], logs_end: Instant) -> Vec<TimeBounds> {
     let mut starts_and_stops: Vec<(Instant, bool)> = Vec::new();
     for incident in incidents.iter().filter(|incident| incident.monitors.contains(&mon)) {
         match incident.kind {
@@ -112,7 +114,7 @@ fn downtimes(mon: usize, incidents: &[Incident], logs_end: Instant) -> Vec<When>
     for (at, is_running) in starts_and_stops {
         match down_since {
             Some(from) if is_running => {
-                periods.push(When { from, to: at });
+                periods.push(TimeBounds { from, to: at });
                 down_since = None;
             }
             None if !is_running => down_since = Some(at),
@@ -120,14 +122,14 @@ fn downtimes(mon: usize, incidents: &[Incident], logs_end: Instant) -> Vec<When>
         }
     }
     if let Some(from) = down_since {
-        periods.push(When { from, to: logs_end });
+        periods.push(TimeBounds { from, to: logs_end });
     }
     periods
 }
 
 /// Returns `states` with every period in `down_periods` overwritten by `State::Down`.
-fn overlay_downtimes(states: impl Iterator<Item = Stretch>, down_periods: &[When]) -> Vec<Stretch> {
-    let mut spans: Vec<Stretch> = Vec::new();
+fn overlay_downtimes(states: impl Iterator<Item = StatePeriod>, down_periods: &[TimeBounds]) -> Vec<StatePeriod> {
+    let mut spans: Vec<StatePeriod> = Vec::new();
     let mut downtime_index = 0;
     for mut span in states {
         let mut from = span.from;
@@ -136,8 +138,11 @@ fn overlay_downtimes(states: impl Iterator<Item = Stretch>, down_periods: &[When
         {
             let down_from = downtime.from.max(from);
             let down_until = downtime.to.clamp(from, span.to);
-            push_span(&mut spans, Stretch { from, to: down_from, ..span });
-            push_span(&mut spans, Stretch { from: down_from, to: down_until, state: State::Down, is: Sure::Concluded });
+            push_span(&mut spans, StatePeriod { from, to: down_from, ..span });
+            push_span(
+                &mut spans,
+                StatePeriod { from: down_from, to: down_until, state: State::Down, certainty: Certainty::Inferred },
+            );
             from = down_until.max(down_from);
             if downtime.to > span.to {
                 break;
@@ -145,22 +150,22 @@ fn overlay_downtimes(states: impl Iterator<Item = Stretch>, down_periods: &[When
 
             // Clear the role after a restart, because a new process needs an election to rejoin the quorum.
             if span.from < downtime.to && matches!(span.state, State::Leader | State::Peon) {
-                (span.state, span.is) = UNKNOWN_STATE;
+                (span.state, span.certainty) = UNKNOWN_STATE;
             }
             downtime_index += 1;
         }
-        push_span(&mut spans, Stretch { from, ..span });
+        push_span(&mut spans, StatePeriod { from, ..span });
     }
     spans
 }
 
 /// Appends `span` unless it is empty, and merges it into the last one if both have the same state.
-fn push_span(spans: &mut Vec<Stretch>, span: Stretch) {
+fn push_span(spans: &mut Vec<StatePeriod>, span: StatePeriod) {
     if span.to <= span.from {
         return;
     }
     match spans.last_mut() {
-        Some(last) if last.state == span.state && last.is == span.is => last.to = span.to,
+        Some(last) if last.state == span.state && last.certainty == span.certainty => last.to = span.to,
         _ => spans.push(span),
     }
 }
@@ -169,15 +174,15 @@ fn push_span(spans: &mut Vec<Stretch>, span: Stretch) {
 /// `certainty` applies to a state that only the monitor's own log can confirm.
 fn infer_roles(
     mon: usize,
-    certainty: Sure,
+    certainty: Certainty,
     elections: &[Election],
     election_indexes: &[usize],
     stalls: &[Stall],
-    period: When,
-) -> Vec<Stretch> {
+    period: TimeBounds,
+) -> Vec<StatePeriod> {
     let mut history = StateHistory { finished: Vec::new(), current: UNKNOWN_STATE, entered_at: period.from };
     let stall_state =
-        |stall: &Stall| if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { UNKNOWN_STATE };
+        |stall: &Stall| if stall.monitor == mon { (State::Outside, Certainty::Inferred) } else { UNKNOWN_STATE };
 
     for (index, election) in elections.iter().enumerate() {
         if let Some(stall) = stalls::ended_by(stalls, election)
@@ -203,10 +208,10 @@ fn infer_roles(
     history.finished
 }
 
-fn role_after(election: &Election, mon: usize, takes_part: bool, certainty: Sure) -> (State, Sure) {
+fn role_after(election: &Election, mon: usize, takes_part: bool, certainty: Certainty) -> (State, Certainty) {
     let quorum = election.known_members();
     let (role, certainty) = if election.won_by == Some(mon) {
-        (State::Leader, Sure::InLog)
+        (State::Leader, Certainty::Observed)
     } else if quorum.contains(&mon) {
         (State::Peon, certainty)
     } else if takes_part && !quorum.is_empty() {
@@ -214,18 +219,18 @@ fn role_after(election: &Election, mon: usize, takes_part: bool, certainty: Sure
     } else {
         return UNKNOWN_STATE;
     };
-    if election.is_initial_quorum() { (role, Sure::Concluded) } else { (role, certainty) }
+    if election.is_initial_quorum() { (role, Certainty::Inferred) } else { (role, certainty) }
 }
 
 /// Converts a monitor's state changes into periods.
 struct StateHistory {
-    finished: Vec<Stretch>,
-    current: (State, Sure),
+    finished: Vec<StatePeriod>,
+    current: (State, Certainty),
     entered_at: Instant,
 }
 
 impl StateHistory {
-    fn enter(&mut self, next: (State, Sure), at: Instant) {
+    fn enter(&mut self, next: (State, Certainty), at: Instant) {
         if next != self.current {
             self.finish_current(at);
             self.current = next;
@@ -234,8 +239,8 @@ impl StateHistory {
 
     fn finish_current(&mut self, at: Instant) {
         if at > self.entered_at {
-            let (state, is) = self.current;
-            self.finished.push(Stretch { from: self.entered_at, to: at, state, is });
+            let (state, certainty) = self.current;
+            self.finished.push(StatePeriod { from: self.entered_at, to: at, state, certainty });
             self.entered_at = at;
         }
     }

@@ -7,7 +7,7 @@ use jiff::civil::Weekday;
 
 use super::instant::{DAY, HOUR, Instant, MINUTE};
 use super::timestamp::LogTimestamp;
-use crate::input::logs::reader::Assumed;
+use crate::input::logs::reader::TimeDefaults;
 
 /// Maximum number of segments. Bounds memory for input whose timestamp format changes on every line.
 const MAX_SEGMENTS: usize = 100_000;
@@ -55,7 +55,7 @@ pub(in crate::input) struct Timebase {
 pub(in crate::input) struct FileClock {
     file: usize,
     first_segment_index: usize,
-    time_defaults: Assumed,
+    time_defaults: TimeDefaults,
     /// The file's zone in minutes east of UTC, inferred from a line with both a local and a zoned timestamp.
     zone_minutes: Option<i64>,
     has_year: bool,
@@ -69,7 +69,7 @@ pub(in crate::input) struct FileClock {
 }
 
 impl FileClock {
-    pub(crate) fn new(file: usize, time_defaults: Assumed, timebase: &Timebase) -> Self {
+    pub(crate) fn new(file: usize, time_defaults: TimeDefaults, timebase: &Timebase) -> Self {
         Self {
             file,
             first_segment_index: timebase.segments.len(),
@@ -231,7 +231,7 @@ impl FileClock {
 
 impl Timebase {
     /// Assigns a year to every segment that still lacks one. Call once, after the last file.
-    pub(crate) fn finish(&mut self, assumed: Assumed) {
+    pub(crate) fn finish(&mut self, assumed: TimeDefaults) {
         let dated_segments = self.segments.iter().filter(|segment| segment.correction_years.is_some());
         let undated_segments = self.segments.iter().filter(|segment| segment.correction_years.is_none());
         if let Some((_, undated_end)) = enclosing_range(undated_segments.map(|segment| segment.range)) {

@@ -23,7 +23,7 @@ use super::import::{self, Listing};
 use super::summary::ListedMon;
 use crate::input::excerpt::excerpt;
 use crate::input::observation::{Observation, Source};
-use crate::scenario::syntax::{DocError, Node, Place};
+use crate::scenario::syntax::{DocError, Node, Position};
 use crate::text::Phrase;
 
 /// The parsed output of one command.
@@ -41,7 +41,7 @@ pub(super) struct ParsedOutput {
 impl ParsedOutput {
     /// Validates a listing and derives its observations. `locate` adds the position to an error.
     pub(super) fn from_listing(listing: Listing, locate: impl Fn(DocError) -> DocError) -> ParseResult {
-        let make_error = |message| locate(DocError::new(Place::NOWHERE, message));
+        let make_error = |message| locate(DocError::new(Position::NOWHERE, message));
         listing.validate().map_err(make_error)?;
         let import_error = listing.import_error.clone().map(make_error);
         Ok(Self {
@@ -153,8 +153,8 @@ impl<'a> LineCursor<'a> {
         if mons.is_empty() { None } else { Some(mons) }
     }
 
-    fn position(&self) -> Place {
-        Place { line: self.index as u32 + 1, column: 1 }
+    fn position(&self) -> Position {
+        Position { line: self.index as u32 + 1, column: 1 }
     }
 }
 

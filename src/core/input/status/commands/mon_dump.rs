@@ -3,7 +3,7 @@
 use super::{LineCursor, ParseResult, ParsedOutput, parse_monmap};
 use crate::input::status::import::parse_dump;
 use crate::scenario::format::keywords::STORED_MAP_COMMANDS;
-use crate::scenario::syntax::{Data, DocError, Field, Node, Place};
+use crate::scenario::syntax::{Data, DocError, Field, Node, Position};
 use crate::text::Phrase;
 
 /// Maximum lines of one dump: enough for the header and every monitor, even if pasting added blank lines.
@@ -98,7 +98,7 @@ fn parse_dump_at(lines: &LineCursor<'_>, offset: usize) -> Option<ParseResult> {
     let remaining_lines = &lines.lines_ahead(offset + MAX_DUMP_LINES)[offset..];
     let mut dump_lines = clean_lines(until_next_dump(remaining_lines));
     let first_member_index = dump_lines.iter().position(|line| parse_rank(line).is_some())?;
-    let position = Place { line: (lines.index + offset + first_member_index) as u32 + 1, column: 1 };
+    let position = Position { line: (lines.index + offset + first_member_index) as u32 + 1, column: 1 };
 
     // Restore rank order and remove duplicates, because pasted lines may be sorted by name or repeated.
     dump_lines.sort_by_key(|line| parse_rank(line));

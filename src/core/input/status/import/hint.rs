@@ -1,15 +1,15 @@
 //! Identifies Ceph output that lists no monitors, and suggests what to paste instead.
 
 use crate::scenario::syntax::{Node, quoted};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Adds advice to `message` on which command's output to paste instead.
-pub(crate) fn with_advice(message: Said) -> Said {
+pub(crate) fn with_advice(message: LocalizedText) -> LocalizedText {
     message.with("instead", Phrase::PrintedInstead)
 }
 
 /// Returns a message that identifies JSON output without monitors, and suggests another command.
-pub(crate) fn for_json(doc: &Node<'_>) -> Said {
+pub(crate) fn for_json(doc: &Node<'_>) -> LocalizedText {
     let has_field = |name: &str| doc.get(name).is_some();
     if has_field("num_mons") {
         return with_advice(Phrase::PrintedMonStat.into());
@@ -39,7 +39,7 @@ pub(crate) fn is_truncated(text: &str) -> bool {
 }
 
 /// Returns a hint for text output without usable monitors, or `None` if it does not look like Ceph output.
-pub(crate) fn for_text(text: &str) -> Option<Said> {
+pub(crate) fn for_text(text: &str) -> Option<LocalizedText> {
     let contains = |part: &str| text.contains(part);
     if contains("\"monmap\"") || contains("\"mons\"") {
         return Some(Phrase::PrintedBetween.into());
@@ -59,6 +59,6 @@ pub(crate) fn for_text(text: &str) -> Option<Said> {
     Some(no_monitors_hint(description))
 }
 
-fn no_monitors_hint(description: Said) -> Said {
+fn no_monitors_hint(description: LocalizedText) -> LocalizedText {
     with_advice(Phrase::PrintedNoMons.with("what", description))
 }

@@ -15,7 +15,7 @@ pub(crate) use text::parse_dump;
 use crate::mon::{Edition, Rank, RankSet, Release, Strategy};
 use crate::scenario::format::read::check_name;
 use crate::scenario::{addr_key, limits};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The monitors and settings from one command's output. Fields that the output omits are `None` or empty.
 #[derive(Clone, Default)]
@@ -48,9 +48,9 @@ pub(crate) struct Listing {
     /// The name of the command, if its output omits any monitor's address.
     pub(crate) command_without_addrs: Option<&'static str>,
     /// The reason that the output cannot be simulated, even though it is valid.
-    pub(crate) import_error: Option<Said>,
+    pub(crate) import_error: Option<LocalizedText>,
     pub(crate) mons: Vec<Member>,
-    pub(crate) remarks: Vec<Said>,
+    pub(crate) remarks: Vec<LocalizedText>,
 }
 
 impl Listing {
@@ -62,7 +62,7 @@ impl Listing {
         running_mons.map(|(_, mon)| mon.name.as_str()).collect()
     }
 
-    pub(super) fn validate(&self) -> Result<(), Said> {
+    pub(super) fn validate(&self) -> Result<(), LocalizedText> {
         let mon_count = self.mons.len() as u64;
         if !(1..=limits::MONS_MAX).contains(&mon_count) {
             return Err(Phrase::PrintedCount.with("count", mon_count).with("most", limits::MONS_MAX));
@@ -127,7 +127,7 @@ impl Member {
     }
 }
 
-fn strategy_from_number(number: u64) -> Result<Strategy, Said> {
+fn strategy_from_number(number: u64) -> Result<Strategy, LocalizedText> {
     let matching_strategy = Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == number);
     matching_strategy.ok_or_else(|| Phrase::PrintedNoStrategy.with("number", number))
 }

@@ -7,7 +7,7 @@ use super::hint::with_advice;
 use super::{Listing, Member};
 use crate::mon::{Edition, Rank};
 use crate::scenario::{addr_key, limits};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Maximum length of the text before the opening brace: enough for `monmap e1000000000: 31 mons at`.
 const MAX_HEADER_CHARS: usize = 32;
@@ -115,7 +115,7 @@ fn strip_quote_markers(line: &str) -> &str {
 }
 
 /// Parses the output whose opening brace is in `lines[index]`.
-pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<Listing, Said>> {
+pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<Listing, LocalizedText>> {
     let line = lines[index];
     let brace_offset = match line.find("mons at {") {
         Some(start) => start + "mons at ".len(),

@@ -2,10 +2,10 @@
 
 use super::{CrushLocation, Listing, Member, strategy_from_number};
 use crate::mon::Edition;
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// The result of parsing a dump, or `None` if the text lists no monitors.
-type DumpResult = Option<Result<Listing, Said>>;
+type DumpResult = Option<Result<Listing, LocalizedText>>;
 
 /// Parses one dump: its header, and monitor lines such as `0: 10.0.0.1:6789/0 mon.a`.
 pub(crate) fn parse_dump(text: &str) -> DumpResult {

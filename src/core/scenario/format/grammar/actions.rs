@@ -13,7 +13,7 @@ use crate::scenario::format::print::Names;
 use crate::scenario::format::read::MonResolver;
 use crate::scenario::format::text::Line;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
-use crate::sim::{Action, Deed, HealLink};
+use crate::sim::{Action, HealLink, MessageOp};
 use crate::text::Phrase;
 
 /// Defines the action table. Each row gives the action's name, its text template, its fields in validation order, the
@@ -62,7 +62,7 @@ macro_rules! actions {
 
             /// Returns the action's phrases: in the past tense, as a command, and as a menu label. The label omits the
             /// target and amount, which the menu shows next to it.
-            pub fn told(&self) -> [Phrase; 3] {
+            pub fn phrases(&self) -> [Phrase; 3] {
                 match self.clone() {
                     $($($action)+ => $phrases,)*
                 }
@@ -164,16 +164,16 @@ actions! {
             Some(_) => [Phrase::DidLossOf, Phrase::UndoLossOf, Phrase::MenuLoss],
         };
     Drop drop "{which}" { which = MESSAGE => { message } }
-        => { Action::Message { message, deed: Deed::Drop } }
+        => { Action::Message { message, op: MessageOp::Drop } }
         phrases [Phrase::DidDrop, Phrase::UndoDrop, Phrase::MenuDrop];
     Delay delay "{which} {delay_ms}" { which = MESSAGE => { message }, delay_ms = DELAY => { span } }
-        => { Action::Message { message, deed: Deed::Delay(span) } }
+        => { Action::Message { message, op: MessageOp::Delay(span) } }
         phrases [Phrase::DidDelay, Phrase::UndoDelay, Phrase::MenuDelay];
     Duplicate duplicate "{which}" { which = MESSAGE => { message } }
-        => { Action::Message { message, deed: Deed::Duplicate } }
+        => { Action::Message { message, op: MessageOp::Duplicate } }
         phrases [Phrase::DidDuplicate, Phrase::UndoDuplicate, Phrase::MenuDuplicate];
     Deliver deliver "{which}" { which = MESSAGE => { message } }
-        => { Action::Message { message, deed: Deed::Deliver } }
+        => { Action::Message { message, op: MessageOp::Deliver } }
         phrases [Phrase::DidDeliver, Phrase::UndoDeliver, Phrase::MenuDeliver];
 }
 

@@ -65,7 +65,7 @@ conditions! {
         count: count = ELECTIONS, from: from_ms = INSTANT, to: to_ms = INSTANT
     };
     Objects messages "{message} <= {count} from {from_ms} to {to_ms}" => Messages {
-        kind: message = KIND, most: count = MESSAGES, from: from_ms = INSTANT, to: to_ms = INSTANT
+        kind: message = KIND, max_count: count = MESSAGES, from: from_ms = INSTANT, to: to_ms = INSTANT
     };
     Values violation "{violation}" => Violation { 0: violation = INVARIANT };
     Objects monmap_epoch "{mon} {epoch}" => MonmapEpoch { 1: epoch = MONMAP_EPOCH, 0: mon = MON };

@@ -8,7 +8,7 @@ use crate::scenario::format::read::MonResolver;
 use crate::scenario::format::text::Line;
 use crate::scenario::limits;
 use crate::scenario::syntax::{Data, DocError, Field, Node};
-use crate::sim::{Address, HealLink};
+use crate::sim::{HealLink, MessageRef};
 use crate::text::Phrase;
 
 /// A link: `0 -> 1` for one direction, or `0 - 1` for both.
@@ -89,7 +89,7 @@ fn read_two_way_link(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Option<(
 }
 
 /// A reference to one message. For example, `propose 2 -> 4 #3` is the third proposal from monitor 2 to monitor 4.
-pub(crate) const MESSAGE: Term<Address> = Term::new(
+pub(crate) const MESSAGE: Term<MessageRef> = Term::new(
     Form::Fields { names: &["message", "from", "to", "ordinal"], parse: parse_message, format: format_message },
     read_message,
     |message, names| {
@@ -125,10 +125,10 @@ fn format_message(fields: &[Field]) -> Option<String> {
     Some(format!("{kind} {from} -> {to} #{ordinal}"))
 }
 
-fn read_message(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Address, DocError> {
+fn read_message(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<MessageRef, DocError> {
     let kind = KIND.field(node, "message", mons)?;
     // A link spans several fields of `node`, so it needs no field name.
     let HealLink { from, to, .. } = LINK.field(node, "", mons)?;
     let ordinal = node.require_field("ordinal")?.read_integer(Phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
-    Ok(Address { kind, from, to, ordinal })
+    Ok(MessageRef { kind, from, to, ordinal })
 }

@@ -37,7 +37,7 @@ impl Scenario {
 
     /// Formats an action without its time, such as `kill 0`.
     #[doc(hidden)]
-    pub fn action_words(&self, action: &Action) -> String {
+    pub fn action_text(&self, action: &Action) -> String {
         actions::format(&actions::to_fields(action, &Names::new(self))).unwrap_or_default()
     }
 
@@ -50,7 +50,7 @@ impl Scenario {
     /// Formats an action as a line of the text format, such as `at 12s kill 0`.
     #[doc(hidden)]
     pub(crate) fn action_line(&self, at: Time, action: &Action) -> String {
-        format!("at {} {}", format_duration(at.as_micros()), self.action_words(action))
+        format!("at {} {}", format_duration(at.as_micros()), self.action_text(action))
     }
 
     /// Like [`Self::action_line`], but refers to monitors by name.
@@ -60,7 +60,7 @@ impl Scenario {
 
     /// Formats the arguments of a `compare` line, such as `option mon_lease 2s`.
     #[doc(hidden)]
-    pub fn change_words(&self, change: &Change) -> String {
+    pub fn change_text(&self, change: &Change) -> String {
         changes::format(&changes::to_fields(change, &Names::new(self))).unwrap_or_default()
     }
 
@@ -87,7 +87,7 @@ pub(crate) struct Names<'a> {
 
 impl<'a> Names<'a> {
     fn new(scenario: &'a Scenario) -> Self {
-        let has_default_name = |(index, mon): (usize, &MonSpec)| !mon.seat || mon.name == default_name(index);
+        let has_default_name = |(index, mon): (usize, &MonSpec)| !mon.is_member || mon.name == default_name(index);
         Self {
             scenario,
             mons_by_rank: scenario.by_rank(),
@@ -221,7 +221,7 @@ impl<'a> Names<'a> {
             fields.push(Field::new("never", true));
         }
 
-        for condition in &expectation.what {
+        for condition in &expectation.conditions {
             let field = conditions::to_field(condition, self);
             match fields.iter_mut().find(|other| other.name == field.name) {
                 None => fields.push(field),

@@ -6,7 +6,7 @@ use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{FORMAT_VERSION, NO_FEATURES, command_shows_quorum, escape_mon_prefix};
 use crate::scenario::lesson::{QuestionKind, Translations};
 use crate::scenario::syntax::{Data, Field, Number, Value};
-use crate::scenario::{Answer, Ask, By, Every, Led, Note, Origin, Overlay, Scripted, When};
+use crate::scenario::{Answer, By, Every, Note, Origin, Overlay, Question, ReportedLeader, Scripted, When};
 use crate::sim::{MonSpec, Network, Share, Starts};
 
 #[derive(Default)]
@@ -65,7 +65,7 @@ fn push_cluster(names: &Names<'_>, doc: &mut ObjectBuilder) {
     let scenario = names.scenario;
     doc.push("monitors", encode_members(names));
     doc.push_non_empty("mon", encode_non_members(names));
-    if scenario.rank_order != scenario.usual_rank_order() {
+    if scenario.rank_order != scenario.default_rank_order() {
         doc.push("ranks", scenario.rank_order.name());
     }
     if scenario.is_new() {
@@ -116,7 +116,7 @@ fn push_timed_statements(names: &Names<'_>, doc: &mut ObjectBuilder) {
     let expectations: Value = scenario.expects.iter().map(|expect| names.expectation_fields(expect)).collect();
     doc.push_non_empty("expect", expectations);
 
-    let questions = scenario.asks.iter().map(|ask| encode_question(names, ask));
+    let questions = scenario.questions.iter().map(|question| encode_question(names, question));
     doc.push_non_empty("ask", questions.collect::<Value>());
 
     let loops =
@@ -182,7 +182,7 @@ fn network_fields(network: &Network) -> ObjectBuilder {
 }
 
 fn encode_origin(names: &Names<'_>) -> Option<ObjectBuilder> {
-    let Origin::Ceph { command, down: out_of_quorum, led: reported_leader } = &names.scenario.origin else {
+    let Origin::Ceph { command, down: out_of_quorum, leader: reported_leader } = &names.scenario.origin else {
         return None;
     };
 
@@ -191,11 +191,11 @@ fn encode_origin(names: &Names<'_>) -> Option<ObjectBuilder> {
     // Write `quorum`, which says whether the output showed a quorum, only if the reader would assume the opposite.
     let is_quorum_implied = command_shows_quorum(command, !out_of_quorum.is_empty());
     match reported_leader {
-        Led::Unsaid if is_quorum_implied => import_fields.push("quorum", false),
-        Led::Unnamed if !is_quorum_implied => import_fields.push("quorum", true),
-        Led::Unsaid | Led::Unnamed => {}
-        Led::Nobody => import_fields.push("leader", Data::Null),
-        Led::Mon(mon) => import_fields.push("leader", names.mon_value(*mon)),
+        ReportedLeader::Unknown if is_quorum_implied => import_fields.push("quorum", false),
+        ReportedLeader::Unnamed if !is_quorum_implied => import_fields.push("quorum", true),
+        ReportedLeader::Unknown | ReportedLeader::Unnamed => {}
+        ReportedLeader::OutOfQuorum => import_fields.push("leader", Data::Null),
+        ReportedLeader::Mon(mon) => import_fields.push("leader", names.mon_value(*mon)),
     }
     import_fields.push_non_empty("outside", names.mon_values(out_of_quorum));
     Some(import_fields)
@@ -203,7 +203,7 @@ fn encode_origin(names: &Names<'_>) -> Option<ObjectBuilder> {
 
 /// Encodes the monitors of the initial monmap: as a count if they all have default settings, or else as a list.
 fn encode_members(names: &Names<'_>) -> Value {
-    let members = &names.scenario.monitors[..names.scenario.seats()];
+    let members = &names.scenario.monitors[..names.scenario.monmap_size()];
     let is_default = |(index, mon): (usize, &MonSpec)| *mon == MonSpec::nth(index);
     if names.prefers_ranks && members.iter().enumerate().all(is_default) {
         return (members.len() as u64).into();
@@ -217,7 +217,7 @@ fn encode_members(names: &Names<'_>) -> Value {
 
 /// Encodes the monitors outside the initial monmap, omitting those that have only default settings.
 fn encode_non_members(names: &Names<'_>) -> Value {
-    let non_member_specs = names.scenario.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat);
+    let non_member_specs = names.scenario.monitors.iter().enumerate().filter(|(_, mon)| !mon.is_member);
     let entries = non_member_specs.map(|(index, mon)| {
         let name = names.mon_value(MonId(index as u8));
         encode_monitor(names, mon, index, Field::new("mon", name))
@@ -267,19 +267,19 @@ fn encode_features(features: Features) -> Value {
     if features == Features::NONE { Value::from_iter([NO_FEATURES]) } else { features.names().collect() }
 }
 
-fn encode_question(names: &Names<'_>, ask: &Ask) -> ObjectBuilder {
+fn encode_question(names: &Names<'_>, question: &Question) -> ObjectBuilder {
     let mut object = ObjectBuilder::default();
-    object.push("at_ms", ask.at);
-    object.push_if_some("id", ask.id.as_deref());
-    object.push_if_some("kind", ask.kind.map(QuestionKind::name));
-    object.push("question", ask.question.as_str());
-    object.push_translations("question_in", &ask.translations);
+    object.push("at_ms", question.at);
+    object.push_if_some("id", question.id.as_deref());
+    object.push_if_some("kind", question.kind.map(QuestionKind::name));
+    object.push("question", question.prompt.as_str());
+    object.push_translations("question_in", &question.translations);
 
-    let answers = ask.answers.iter().map(|answer| encode_answer(names, answer));
+    let answers = question.answers.iter().map(|answer| encode_answer(names, answer));
     object.push("answers", answers.collect::<Value>());
-    object.push_if_some("replay_ms", ask.replay);
+    object.push_if_some("replay_ms", question.replay);
 
-    let rules = &ask.rules;
+    let rules = &question.rules;
     object.push_non_empty("forbid", rules.forbid.iter().copied().collect::<Value>());
     object.push_non_empty("only", rules.only.iter().copied().collect::<Value>());
     object.push_if_some("limit", rules.limit);
@@ -292,11 +292,11 @@ fn encode_answer(names: &Names<'_>, answer: &Answer) -> ObjectBuilder {
     let mut object = ObjectBuilder::default();
     object.push("text", answer.text.as_str());
     object.push_translations("text_in", &answer.text_translations);
-    if answer.right {
+    if answer.is_correct {
         object.push("right", true);
     }
-    object.push_if_some("because", answer.because.as_deref());
-    object.push_translations("because_in", &answer.because_translations);
+    object.push_if_some("because", answer.explanation.as_deref());
+    object.push_translations("because_in", &answer.explanation_translations);
 
     let script = answer.script.iter().map(|entry| actions::to_timed_fields("at_ms", entry.at, &entry.action, names));
     object.push_non_empty("script", script.collect::<Value>());

@@ -4,7 +4,7 @@ use super::{MonResolver, read_list, read_text, read_time};
 use crate::scenario::format::grammar::actions;
 use crate::scenario::lesson::{QuestionKind, TaskRules, Translations};
 use crate::scenario::syntax::{DocError, Node};
-use crate::scenario::{Answer, Ask, By, Note, Scenario, Scripted, limits, read_conditions};
+use crate::scenario::{Answer, By, Note, Question, Scenario, Scripted, limits, read_conditions};
 use crate::text::Phrase;
 
 /// The fields that restrict which actions may be used to solve a task.
@@ -26,10 +26,10 @@ pub(super) fn read_questions(
     doc: &Node<'_>,
     mons: &MonResolver<'_>,
     scenario: &Scenario,
-) -> Result<Vec<Ask>, DocError> {
+) -> Result<Vec<Question>, DocError> {
     let mut reader = QuestionReader { mons, scenario, seen_ids: Vec::new() };
     let mut questions = read_list(doc, "ask", |node| reader.read_question(node))?;
-    questions.sort_by_cached_key(|ask| ask.at.as_micros());
+    questions.sort_by_cached_key(|question| question.at.as_micros());
     Ok(questions)
 }
 
@@ -86,7 +86,7 @@ struct QuestionReader<'a> {
 }
 
 impl QuestionReader<'_> {
-    fn read_question(&mut self, node: &Node<'_>) -> Result<Ask, DocError> {
+    fn read_question(&mut self, node: &Node<'_>) -> Result<Question, DocError> {
         let fields = ["at_ms", "question", "answers", "id", "kind", "question_in", "replay_ms"];
         node.check_fields(Phrase::DocQuestionField, &[&fields[..], &TASK_RULE_FIELDS].concat())?;
 
@@ -95,24 +95,24 @@ impl QuestionReader<'_> {
             return Err(node.error(Phrase::DocNoAnswers));
         }
         let at = read_time(node, "at_ms")?;
-        let question = read_text(&node.require_field("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?;
+        let prompt = read_text(&node.require_field("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?;
 
-        let ask = Ask {
+        let question = Question {
             at,
             id: node.get("id").map(|id| self.read_id(&id)).transpose()?,
             kind: node.get("kind").map(|kind| read_question_kind(&kind)).transpose()?,
-            question,
+            prompt,
             translations: read_translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
             answers,
             replay: node.get("replay_ms").map(|_| read_time(node, "replay_ms")).transpose()?,
             rules: self.read_rules(node)?,
         };
 
-        if ask.replay.is_some_and(|from| from < at) {
+        if question.replay.is_some_and(|from| from < at) {
             return Err(node.require_field("replay_ms")?.error(Phrase::DocReplayTooEarly));
         }
-        self.check_fields_match_kind(node, &ask)?;
-        Ok(ask)
+        self.check_fields_match_kind(node, &question)?;
+        Ok(question)
     }
 
     fn read_id(&mut self, node: &Node<'_>) -> Result<String, DocError> {
@@ -133,16 +133,16 @@ impl QuestionReader<'_> {
         node.check_fields(Phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
 
         let text = read_text(&node.require_field("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?;
-        let right = node.read_flag("right")?;
-        let because =
+        let is_correct = node.read_flag("right")?;
+        let explanation =
             node.get("because").map(|node| read_text(&node, Phrase::DocNote, limits::NOTE_MAX)).transpose()?;
 
         let mut script = read_list(node, "script", |entry| self.read_answer_action(entry, question))?;
         script.sort_by_cached_key(|scripted| scripted.at.as_micros());
 
         let text_translations = read_translations(node, "text", Phrase::DocAnswer, limits::NOTE_MAX)?;
-        let because_translations = read_translations(node, "because", Phrase::DocNote, limits::NOTE_MAX)?;
-        Ok(Answer { text, text_translations, right, because, because_translations, script })
+        let explanation_translations = read_translations(node, "because", Phrase::DocNote, limits::NOTE_MAX)?;
+        Ok(Answer { text, text_translations, is_correct, explanation, explanation_translations, script })
     }
 
     fn read_answer_action(&self, node: &Node<'_>, question: &Node<'_>) -> Result<Scripted, DocError> {
@@ -167,8 +167,8 @@ impl QuestionReader<'_> {
     }
 
     /// Checks that a multiple-choice question has no task rules, and that a task has exactly one answer: its goal.
-    fn check_fields_match_kind(&self, node: &Node<'_>, ask: &Ask) -> Result<(), DocError> {
-        if !ask.is_task() {
+    fn check_fields_match_kind(&self, node: &Node<'_>, question: &Question) -> Result<(), DocError> {
+        if !question.is_task() {
             for name in TASK_RULE_FIELDS {
                 if let Some(rule) = node.get(name) {
                     return Err(rule.error(Phrase::DocRuleOfChoice.with("name", name)));
@@ -176,14 +176,14 @@ impl QuestionReader<'_> {
             }
             return Ok(());
         }
-        self.check_task_goal(node, ask)
+        self.check_task_goal(node, question)
     }
 
     /// Checks that a task's only answer is marked as correct, has no script, and consists of valid conditions.
-    fn check_task_goal(&self, node: &Node<'_>, ask: &Ask) -> Result<(), DocError> {
+    fn check_task_goal(&self, node: &Node<'_>, question: &Question) -> Result<(), DocError> {
         let answers = node.require_field("answers")?;
-        let goal = match &ask.answers[..] {
-            [goal] if goal.right => goal,
+        let goal = match &question.answers[..] {
+            [goal] if goal.is_correct => goal,
             _ => return Err(answers.error(Phrase::DocTaskAnswers)),
         };
         let Some(answer) = answers.items()?.next() else {
@@ -197,8 +197,8 @@ impl QuestionReader<'_> {
         // such as `outage >= 10s`, which only the player's breakpoint parser accepts.
         let is_breakpoint_syntax =
             ["outage", "unwritable", "branch any"].iter().any(|prefix| goal.text.starts_with(prefix));
-        if ask.kind.is_some() && !is_breakpoint_syntax {
-            read_conditions(&goal.text, self.scenario).map_err(|error| answer.error(error.said.clone()))?;
+        if question.kind.is_some() && !is_breakpoint_syntax {
+            read_conditions(&goal.text, self.scenario).map_err(|error| answer.error(error.message.clone()))?;
         }
         Ok(())
     }

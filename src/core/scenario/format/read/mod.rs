@@ -12,7 +12,8 @@ use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{Edition, ElectionRule, MonId, Options, Span, Strategy, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
 use crate::scenario::{
-    By, Change, Condition, Every, Expect, Led, Loop, Origin, Overlay, RankOrder, Scenario, Scripted, Then, When, limits,
+    By, Change, Condition, Every, Expect, Loop, Origin, Overlay, RankOrder, ReportedLeader, Scenario, Scripted, Then,
+    When, limits,
 };
 use crate::sim::{Action, Network, Session, Share, Starts};
 use crate::text::Phrase;
@@ -25,7 +26,7 @@ pub(crate) fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
     let doc = Node::root(value);
     let mons_by_rank = scenario.by_rank();
     let mons = MonResolver::new(&scenario.monitors, &mons_by_rank);
-    scenario.asks = lesson::read_questions(&doc, &mons, &scenario)?;
+    scenario.questions = lesson::read_questions(&doc, &mons, &scenario)?;
 
     if let Some(node) = doc.get("compare") {
         read_comparison(&node, &mut scenario)?;
@@ -114,7 +115,7 @@ fn read_cluster_settings(doc: &Node<'_>, scenario: &mut Scenario) -> Result<(), 
     }
     scenario.rank_order = match doc.get("ranks") {
         Some(node) => RankOrder::ALL[node.choice_index(Phrase::DocRankOrder, &RankOrder::NAMES)?],
-        None => scenario.usual_rank_order(),
+        None => scenario.default_rank_order(),
     };
     if let Some(node) = doc.get("fsid") {
         scenario.fsid = Some(read_text(&node, Phrase::DocFsid, limits::NAME_MAX)?);
@@ -230,7 +231,7 @@ pub(crate) fn read_first_expectation(value: &Value, scenario: &Scenario) -> Resu
     let list = doc.get("expect").ok_or_else(no_condition_error)?;
     let node = list.items_or_self().next().ok_or_else(no_condition_error)?;
     let expect = read_expectation(&node, &MonResolver::new(&scenario.monitors, &scenario.by_rank()))?;
-    Ok((expect.never, expect.what))
+    Ok((expect.never, expect.conditions))
 }
 
 pub(crate) fn read_strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
@@ -323,7 +324,7 @@ pub(super) fn check_loss(loss_node: &Node<'_>, session: Session) -> Result<(), D
 /// Applies the `as_now` field, which sets whether the monitors that were out of quorum in an imported cluster start
 /// down. Has no effect on a scenario that was not imported.
 fn set_out_of_quorum_start_state(starts_down: bool, scenario: &mut Scenario) {
-    let Origin::Ceph { down: out_of_quorum, led: reported_leader, .. } = &mut scenario.origin else {
+    let Origin::Ceph { down: out_of_quorum, leader: reported_leader, .. } = &mut scenario.origin else {
         return;
     };
     for id in out_of_quorum.iter() {
@@ -332,7 +333,7 @@ fn set_out_of_quorum_start_state(starts_down: bool, scenario: &mut Scenario) {
     if !starts_down && !out_of_quorum.is_empty() {
         out_of_quorum.clear();
         // Mark the quorum as unknown, because an empty list would otherwise mean that every monitor was in quorum.
-        *reported_leader = Led::Unsaid;
+        *reported_leader = ReportedLeader::Unknown;
     }
 }
 
@@ -516,12 +517,12 @@ fn read_origin(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Origin, DocErr
         None => command_shows_quorum(command, !out_of_quorum.is_empty()),
     };
     let reported_leader = match node.get_including_null("leader") {
-        None if shows_quorum => Led::Unnamed,
-        None => Led::Unsaid,
-        Some(leader) if is_null_or_none(&leader) => Led::Nobody,
-        Some(leader) => Led::Mon(mons.resolve(&leader)?),
+        None if shows_quorum => ReportedLeader::Unnamed,
+        None => ReportedLeader::Unknown,
+        Some(leader) if is_null_or_none(&leader) => ReportedLeader::OutOfQuorum,
+        Some(leader) => ReportedLeader::Mon(mons.resolve(&leader)?),
     };
-    Ok(Origin::Ceph { command, down: out_of_quorum, led: reported_leader })
+    Ok(Origin::Ceph { command, down: out_of_quorum, leader: reported_leader })
 }
 
 fn read_list<T>(
@@ -578,7 +579,7 @@ pub(crate) fn read_expectation(node: &Node<'_>, mons: &MonResolver<'_>) -> Resul
     if conditions.is_empty() {
         return Err(node.error(Phrase::DocNoCondition));
     }
-    Ok(Expect { when, never: is_negated, what: conditions })
+    Ok(Expect { when, never: is_negated, conditions })
 }
 
 pub(crate) fn is_null_or_none(node: &Node<'_>) -> bool {

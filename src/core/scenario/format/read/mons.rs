@@ -7,7 +7,7 @@ use crate::scenario::format::keywords::{MON_FIELDS, MON_INTRODUCING_ACTIONS, NO_
 use crate::scenario::syntax::{DocError, Node, Number, Value, shorten};
 use crate::scenario::{RankOrder, addr_key, limits, rank_order};
 use crate::sim::{MonSpec, Starts};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// Resolves monitor names and initial ranks to ids.
 pub(crate) struct MonResolver<'a> {
@@ -114,11 +114,11 @@ impl<'a> MonResolver<'a> {
 }
 
 /// Validates a monitor's name, given without the `mon.` prefix.
-pub(crate) fn check_name(name: &str) -> Result<(), Said> {
+pub(crate) fn check_name(name: &str) -> Result<(), LocalizedText> {
     check_identifier(name, Phrase::DocMonName)
 }
 
-fn check_identifier(name: &str, label: Phrase) -> Result<(), Said> {
+fn check_identifier(name: &str, label: Phrase) -> Result<(), LocalizedText> {
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.' | '+');
     let truncated_name = shorten(name);
     if name.is_empty() || !name.chars().all(is_allowed) {
@@ -131,7 +131,7 @@ fn check_identifier(name: &str, label: Phrase) -> Result<(), Said> {
 }
 
 /// Validates a location. Rejects a number or a `mon.` prefix, which would parse as a reference to a monitor.
-pub(crate) fn check_location(location: &str) -> Result<(), Said> {
+pub(crate) fn check_location(location: &str) -> Result<(), LocalizedText> {
     if Number::parse(location).is_some() || strip_mon_prefix(location) != location {
         return Err(Phrase::DocMonAsLocation.with("name", shorten(location)));
     }
@@ -256,7 +256,7 @@ fn add_unknown_monitors(mons: Option<Node<'_>>, specs: &mut Vec<MonSpec>) -> Res
         if specs.len() as u64 >= limits::MONS_MAX {
             return Err(mon.error(Phrase::DocManyWith.with("name", name).with("most", limits::MONS_MAX)));
         }
-        specs.push(MonSpec { name, seat: false, ..MonSpec::nth(specs.len()) });
+        specs.push(MonSpec { name, is_member: false, ..MonSpec::nth(specs.len()) });
     }
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use super::{fields_of, format_statement, items_of, object, push_field, quote};
 use crate::scenario::format::grammar::{Form, find_field};
-use crate::scenario::syntax::{Data, DocError, Field, Place, Value};
+use crate::scenario::syntax::{Data, DocError, Field, Position, Value};
 use crate::text::Phrase;
 
 /// Identifies which preceding text a translation line, such as `in zh "…"`, applies to.
@@ -20,7 +20,7 @@ pub(super) enum TranslationTarget {
 pub(super) fn attach_to_statement(
     document: &mut Vec<Field>,
     keyword: &str,
-    position: Place,
+    position: Position,
     fields: Vec<Field>,
     last_target: Option<TranslationTarget>,
 ) -> Result<Option<TranslationTarget>, DocError> {
@@ -43,7 +43,7 @@ pub(super) fn attach_to_statement(
 fn attach_to_question(
     document: &mut [Field],
     keyword: &str,
-    position: Place,
+    position: Position,
     fields: Vec<Field>,
 ) -> Result<(), DocError> {
     let Some(question) = last_item_fields_mut(document, "ask") else {
@@ -60,7 +60,7 @@ fn attach_to_question(
 fn attach_to_answer(
     document: &mut [Field],
     keyword: &str,
-    position: Place,
+    position: Position,
     mut fields: Vec<Field>,
 ) -> Result<Option<TranslationTarget>, DocError> {
     let answer_text = fields.remove(0).value.data;
@@ -93,7 +93,7 @@ fn find_translation_target(
     })
 }
 
-fn add_translation(parent_fields: &mut Vec<Field>, name: &str, position: Place, line_fields: &[Field]) {
+fn add_translation(parent_fields: &mut Vec<Field>, name: &str, position: Position, line_fields: &[Field]) {
     let Some(language) = find_field(line_fields, "language") else { return };
     let Some(text) = find_field(line_fields, "translation") else { return };
 

@@ -6,8 +6,8 @@
 use super::token::{Token, TokenKind, is_separator};
 use crate::scenario::format::keywords::{NEWER_CONDITIONS, strip_mon_prefix};
 use crate::scenario::syntax::characters::{is_blank, to_plain};
-use crate::scenario::syntax::{Cursor, DocError, Place, Value, quoted};
-use crate::text::{Phrase, Said};
+use crate::scenario::syntax::{Cursor, DocError, Position, Value, quoted};
+use crate::text::{LocalizedText, Phrase};
 
 /// The token that the parser expects at a position in a line.
 #[derive(Clone, Copy)]
@@ -38,7 +38,7 @@ pub(crate) struct Line<'a> {
 
 impl<'a> Line<'a> {
     pub(super) fn new(text: &'a str, number: u32, names: &'a [String]) -> Self {
-        let mut cursor = Cursor { rest: text, position: Place { line: number, column: 1 } };
+        let mut cursor = Cursor { rest: text, position: Position { line: number, column: 1 } };
         // Leading punctuation is not a separator: `; at 10s kill a` is probably meant as a comment.
         cursor.take_while(is_blank);
         let mut line = Self { cursor, next: None, quote_error: None, names, recording: None };
@@ -133,9 +133,9 @@ impl<'a> Line<'a> {
     }
 
     /// Returns the position of the next token or, if there is none, of the end of the line, after any comment.
-    pub(crate) fn position(&self) -> Place {
+    pub(crate) fn position(&self) -> Position {
         let comment_len = if self.at_end() { self.cursor.rest.chars().count() as u32 } else { 0 };
-        Place { column: self.cursor.position.column + comment_len, ..self.cursor.position }
+        Position { column: self.cursor.position.column + comment_len, ..self.cursor.position }
     }
 
     pub(crate) const fn peek(&self) -> Option<&Token<'a>> {
@@ -203,7 +203,7 @@ impl<'a> Line<'a> {
     }
 
     /// Returns an error saying that `label` was expected at the current position.
-    pub(crate) fn expected_error(&self, label: impl Into<Said>) -> DocError {
+    pub(crate) fn expected_error(&self, label: impl Into<LocalizedText>) -> DocError {
         // If an invalid quoted text is still ahead, report that instead.
         if let Some(error) = &self.quote_error
             && error.column >= self.cursor.position.column

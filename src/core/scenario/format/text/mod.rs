@@ -25,7 +25,7 @@ use super::grammar::{Form, Syntax, actions, changes, conditions, find_field};
 use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::syntax::characters::split_lines;
-use crate::scenario::syntax::{Cursor, Data, DocError, Field, Node, Place, Value};
+use crate::scenario::syntax::{Cursor, Data, DocError, Field, Node, Position, Value};
 use crate::text::Phrase;
 use continuation::{TranslationTarget, attach_to_statement};
 use names::declared_names;
@@ -300,7 +300,7 @@ impl Parser {
     }
 
     fn finish(self) -> Value {
-        object(Place { line: 1, column: 1 }, self.document)
+        object(Position { line: 1, column: 1 }, self.document)
     }
 }
 
@@ -332,7 +332,7 @@ fn parse_arguments<'a>(statement: &Statement, line: &mut Line<'a>, start: Cursor
 /// Adds a statement to the document. Returns the text that a translation on the next line would apply to.
 fn add_statement(
     statement: &Statement,
-    position: Place,
+    position: Position,
     mut fields: Vec<Field>,
     document: &mut Vec<Field>,
     translation_target: Option<TranslationTarget>,
@@ -361,7 +361,7 @@ fn add_statement(
 }
 
 /// Adds `fields` to the object called `name`, creating it if necessary.
-fn extend_object(document: &mut Vec<Field>, name: &str, position: Place, fields: Vec<Field>) {
+fn extend_object(document: &mut Vec<Field>, name: &str, position: Position, fields: Vec<Field>) {
     let object_field = document.iter_mut().find(|field| field.name == name);
     match object_field.map(|field| &mut field.value.data) {
         Some(Data::Object(existing_fields)) => existing_fields.extend(fields),
@@ -369,7 +369,7 @@ fn extend_object(document: &mut Vec<Field>, name: &str, position: Place, fields:
     }
 }
 
-pub(crate) fn push_field(fields: &mut Vec<Field>, name: &str, position: Place, value: Value) {
+pub(crate) fn push_field(fields: &mut Vec<Field>, name: &str, position: Position, value: Value) {
     fields.push(Field { name: name.to_owned(), at: position, value });
 }
 
@@ -383,6 +383,6 @@ fn fields_of<'a>(fields: &'a [Field], name: &str) -> &'a [Field] {
     find_field(fields, name).map(Value::fields).unwrap_or_default()
 }
 
-pub(crate) const fn object(position: Place, fields: Vec<Field>) -> Value {
+pub(crate) const fn object(position: Position, fields: Vec<Field>) -> Value {
     Value::new(position, Data::Object(fields))
 }

@@ -190,8 +190,9 @@ impl LineClassifier {
         let mut classifier = Self { keywords, grammar_words, monitor_names: Vec::new(), has_question: false };
 
         let lines: Vec<LineFeatures> = lines.iter().filter_map(|line| classifier.extract_features(line)).collect();
-        classifier.has_question =
-            lines.iter().any(|line| matches!(&line.words[..], [ask, time, ..] if ask == "ask" && is_time(time)));
+        classifier.has_question = lines
+            .iter()
+            .any(|line| matches!(&line.words[..], [question, time, ..] if question == "ask" && is_time(time)));
         if let Some(line) = classifier.likeliest_monitors_line(&lines) {
             classifier.monitor_names = line.arguments().to_vec();
         }
@@ -501,16 +502,16 @@ fn is_option_with_spaces(line: &LineFeatures) -> bool {
 /// `at 12s kill the leader`.
 fn has_timed_action(line: &LineFeatures) -> bool {
     let Some(time_index) = line.words.iter().take(3).position(|word| is_time(word)) else { return false };
-    let action_words = &line.words[time_index + 1..];
+    let action_text = &line.words[time_index + 1..];
     // `argument_classes` starts at the second word, so this is the word after the action's name.
     let is_followed_by_value = line.argument_classes.get(time_index + 1) == Some(&WordClass::Value);
     if is_followed_by_value {
         // The value is evidence enough to accept a misspelled name.
-        return starts_with_action_name(action_words) || intended_action_name(&action_words[0]).is_some();
+        return starts_with_action_name(action_text) || intended_action_name(&action_text[0]).is_some();
     }
 
     let begins_like_statement = time_index == 0 || line.first_word() == "at";
-    starts_with_action_name(action_words) && (!line.is_sentence || begins_like_statement)
+    starts_with_action_name(action_text) && (!line.is_sentence || begins_like_statement)
 }
 
 /// Whether the line looks like a statement without its keyword: `Step 2: kill 0`, `leader 1`, `mon_lease 2s`, `stop 0`,

@@ -8,7 +8,7 @@ use crate::scenario::format::grammar::{Form, actions};
 use crate::scenario::format::keywords::all_keywords;
 use crate::scenario::syntax::characters::plain_chars;
 use crate::scenario::syntax::{DocError, closest_match, intended_word, parse_time, shorten};
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 /// What begins a comment in other languages.
 const COMMENT_MARKERS: [&str; 8] = ["//", "REM ", "--", "/*", "<!--", ";", "%", "~~"];
@@ -48,7 +48,7 @@ fn is_at_time(line: &Line<'_>) -> bool {
 
 /// Builds a "did you mean" message that suggests `replacement`. The message's `near` placeholder gets a shortened copy
 /// for display. If `replacement` is a whole line, `statement` also gets the full text.
-fn suggestion_message(phrase: Phrase, replacement: String) -> Said {
+fn suggestion_message(phrase: Phrase, replacement: String) -> LocalizedText {
     let message = phrase.with("near", shorten(&replacement));
     if replacement.contains(' ') { message.with("statement", replacement) } else { message }
 }

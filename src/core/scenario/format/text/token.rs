@@ -1,8 +1,8 @@
 //! The tokens of the text format: words, operators and quoted text.
 
 use crate::scenario::syntax::characters::{is_blank, plain_chars, to_plain};
-use crate::scenario::syntax::{Cursor, Data, DocError, Number, Place, Value, quoted};
-use crate::text::{Phrase, Said};
+use crate::scenario::syntax::{Cursor, Data, DocError, Number, Position, Value, quoted};
+use crate::text::{LocalizedText, Phrase};
 
 pub(super) const OPERATORS: [&str; 7] = ["->", ">=", "<=", "==", "|", "*", "→"];
 
@@ -23,7 +23,7 @@ pub(crate) enum TokenKind {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Token<'a> {
-    pub(crate) position: Place,
+    pub(crate) position: Position,
     pub(crate) kind: TokenKind,
     /// A word in plain characters, or the content of a quoted text.
     pub(crate) text: String,
@@ -42,7 +42,7 @@ impl<'a> Token<'a> {
         Self::from_source(start.position, cursor.since(start))
     }
 
-    pub(super) fn from_source(position: Place, source: &'a str) -> Self {
+    pub(super) fn from_source(position: Position, source: &'a str) -> Self {
         let text: String = if source == "→" { "->".to_owned() } else { plain_chars(source).collect() };
         let is_operator = text == "-" || OPERATORS.contains(&text.as_str());
         let kind = if is_operator { TokenKind::Operator } else { TokenKind::Unquoted };
@@ -74,7 +74,7 @@ impl<'a> Token<'a> {
         if self.kind == TokenKind::Quoted { &self.text } else { self.source }
     }
 
-    pub(crate) fn expected_error(&self, label: impl Into<Said>) -> DocError {
+    pub(crate) fn expected_error(&self, label: impl Into<LocalizedText>) -> DocError {
         DocError::expected(self.position, quoted(self.typed()), label)
     }
 
@@ -134,7 +134,7 @@ pub(super) fn closing_quotes(opening: char) -> Option<&'static str> {
 }
 
 /// Consumes a text from after its opening `"`. Every backslash must begin an escape.
-fn take_strict_text(cursor: &mut Cursor<'_>, start: Place) -> Result<String, DocError> {
+fn take_strict_text(cursor: &mut Cursor<'_>, start: Position) -> Result<String, DocError> {
     let mut text = String::new();
     loop {
         let position = cursor.position;
@@ -152,7 +152,7 @@ fn take_strict_text(cursor: &mut Cursor<'_>, start: Place) -> Result<String, Doc
 
 /// Consumes a text from after any other opening quote. It can contain stray backslashes, apostrophes and inner
 /// quotations.
-fn take_lenient_text(cursor: &mut Cursor<'_>, closings: &str, start: Place) -> Result<String, DocError> {
+fn take_lenient_text(cursor: &mut Cursor<'_>, closings: &str, start: Position) -> Result<String, DocError> {
     let is_single_quoted = closings.contains('\'');
     let mut text = String::new();
     let mut is_in_inner_quote = false;

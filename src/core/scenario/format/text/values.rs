@@ -6,7 +6,7 @@ use crate::scenario::syntax::characters::{is_invisible, plain_chars, to_plain};
 use crate::scenario::syntax::{
     Cursor, Data, DocError, Number, Value, format_duration, has_ambiguous_comma, shorten, take_range_start, take_time,
 };
-use crate::text::{Phrase, Said};
+use crate::text::{LocalizedText, Phrase};
 
 impl<'a> Line<'a> {
     /// Parses a time into a value in milliseconds.
@@ -65,7 +65,7 @@ impl<'a> Line<'a> {
         Some(time_value(&start, micros, source))
     }
 
-    fn time_error(&self, expected: impl Into<Said>) -> DocError {
+    fn time_error(&self, expected: impl Into<LocalizedText>) -> DocError {
         match self.check_comma() {
             Err(error) => error,
             Ok(()) => self.expected_error(expected),

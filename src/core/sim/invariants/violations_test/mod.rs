@@ -9,7 +9,7 @@ mod votes;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-use super::Broken;
+use super::Violation;
 use crate::mon::decision::Path;
 use crate::mon::effect::{Effect, Outcome, Write};
 use crate::mon::elector::AnyElector;
@@ -18,7 +18,7 @@ use crate::mon::elector::modern::ElectionLogic;
 use crate::mon::message::{Body, Election, ElectionOp};
 use crate::mon::monmap::{NameSet, Rules};
 use crate::mon::paxos::{Phase, Value};
-use crate::mon::tracker::{ConnectionReport, ConnectionTracker, Held, Real};
+use crate::mon::tracker::{ConnectionReport, ConnectionTracker, Real, TrackerState};
 use crate::mon::{
     Branch, Edition, Input, Kind, MonId, MonMap, Monitor, Name, Rank, RankSet, Span, State, Strategy, Time, Timer,
 };
@@ -149,7 +149,7 @@ impl Run {
         self.last_event(|event| event.mon == Some(mon) && event.kind.is_handled() && event.epoch != event.epoch_before)
     }
 
-    fn violations(&mut self) -> Vec<Broken> {
+    fn violations(&mut self) -> Vec<Violation> {
         let epoch = self.monitor.elector.epoch();
         self.event.epoch = epoch;
         self.event.state = self.monitor.state;
@@ -163,7 +163,7 @@ impl Run {
         let violations = self.violations();
         assert!(!violations.is_empty(), "expected a violation of {}", property.id());
         assert!(
-            violations.iter().all(|violation| *violation == Broken { property, against: conflicting_event }),
+            violations.iter().all(|violation| *violation == Violation { property, conflicts_with: conflicting_event }),
             "expected only violations of {} against {conflicting_event:?}, found {violations:?}",
             property.id()
         );
@@ -191,10 +191,10 @@ fn an_unexpected_abort_is_a_violation() {
     run.elector().epoch -= 1;
     run.effect(Effect::Abort(Branch::Bump1));
     let violations = run.violations();
-    assert!(violations.contains(&Broken { property: Property::Assertion, against: None }));
+    assert!(violations.contains(&Violation { property: Property::Assertion, conflicts_with: None }));
     run.world.checker.distrust_sessions();
     let violations = run.violations();
-    let is_assertion = |violation: &Broken| violation.property == Property::Assertion;
+    let is_assertion = |violation: &Violation| violation.property == Property::Assertion;
     assert!(!violations.iter().any(is_assertion), "an abort should be allowed if sessions are unreliable");
     run = simulate_monitor(STABLE_QUORUM, 9_000, MON_C);
     run.effect(Effect::Abort(Branch::C3));

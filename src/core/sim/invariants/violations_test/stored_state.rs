@@ -23,7 +23,7 @@ fn safe_8_detects_unaccepted_changed_and_lost_commits() {
     let (commit_on_b, commit_on_c) =
         (find_last_commit(&unaccepted_run, MON_B), find_last_commit(&unaccepted_run, MON_C));
     push_commit(&mut unaccepted_run, last_committed + 1, Value::Plain(7));
-    let violation_against = |against| Broken { property: Property::Committed, against };
+    let violation_against = |conflicts_with| Violation { property: Property::Committed, conflicts_with };
     assert_eq!(unaccepted_run.violations(), [violation_against(commit_on_b), violation_against(commit_on_c)]);
     let mut changed_value_run = simulate_monitor(setup, 9_000, MON_A);
     let original_commit = changed_value_run.last_event(|event| event.kind == EventKind::Write);
@@ -74,7 +74,7 @@ fn safe_10_detects_disjoint_quorums() {
     let first_victory = run.last_event(|event| event.kind == EventKind::Victory);
     let cause = first_victory.and_then(|id| run.trace.get(id)).and_then(|event| event.cause);
     run.push_victory(run.monitor.elector.epoch() + 1, &[3, 4]);
-    assert!(run.violations().contains(&Broken { property: Property::QuorumsMeet, against: cause }));
+    assert!(run.violations().contains(&Violation { property: Property::QuorumsMeet, conflicts_with: cause }));
 }
 
 /// Returns a copy of the tracker with `change` applied to the report for `rank`.
@@ -83,7 +83,7 @@ fn with_modified_report(
     rank: u8,
     change: impl Fn(&mut ConnectionReport),
 ) -> ConnectionTracker {
-    let mut state: Held = (**tracker).clone();
+    let mut state: TrackerState = (**tracker).clone();
     let mut report = ConnectionReport::clone(state.peer_reports.get(Rank(rank)).expect("a report"));
     change(&mut report);
     state.peer_reports.insert(Rank(rank), Arc::new(report));

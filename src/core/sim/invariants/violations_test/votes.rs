@@ -40,7 +40,10 @@ fn safe_2_detects_a_victory_in_the_wrong_round() {
     let mut run = declare_victory(2, &[0, 1, 2]);
     let epoch_event = run.last_epoch_change(MON_A);
     let violations = run.violations();
-    assert!(violations.contains(&Broken { property: Property::Parity, against: epoch_event }), "{violations:?}");
+    assert!(
+        violations.contains(&Violation { property: Property::Parity, conflicts_with: epoch_event }),
+        "{violations:?}"
+    );
 }
 
 fn victory_op() -> ElectionOp {
@@ -189,7 +192,7 @@ fn safe_6c_detects_two_victories_on_a_healthy_network() {
             && event.epoch_before < event.epoch
     });
     run.push_victory(epoch, &[1, 2]);
-    let expected_violation = Broken { property: Property::OneVictory, against: first_victory };
+    let expected_violation = Violation { property: Property::OneVictory, conflicts_with: first_victory };
     assert!(run.violations().contains(&expected_violation));
     // Once the checker is told that a message may have been lost, two victories are no longer a violation.
     let mut checker = run.world.checker.clone();

@@ -19,7 +19,7 @@ use super::timebase::{FileClock, LineTime};
 use super::{mentions, pattern, wrapping};
 use crate::input::file_names;
 use crate::input::logs::model::File;
-use crate::input::logs::reader::{Assumed, LogLine};
+use crate::input::logs::reader::{LogLine, TimeDefaults};
 use crate::input::observation::Observation;
 use crate::input::watch::{Watch, WatchFinder};
 
@@ -74,7 +74,7 @@ pub(in crate::input::logs) struct FileParser {
 }
 
 impl FileParser {
-    pub(crate) fn new(file_index: usize, name: &str, assumptions: Assumed, store: &mut EventStore) -> Self {
+    pub(crate) fn new(file_index: usize, name: &str, assumptions: TimeDefaults, store: &mut EventStore) -> Self {
         let file_name = file_names::parse(name).filter(|file_name| file_name.is_explicit_monitor);
         let log_owner = file_name.as_ref().filter(|file_name| file_name.is_log).map(|file_name| file_name.monitor);
         Self {
@@ -386,7 +386,7 @@ impl FileParser {
         file.lines = self.line_count;
         file.entries = self.entry_count;
         file.level = self.recorder.max_debug_level;
-        file.since = self.recorder.min_release;
+        file.oldest_release = self.recorder.min_release;
 
         let file_writer = self.blocks.finish(self.name_from_path.as_deref());
         let mut observations: Vec<Observation> = self.blocks.attributed.drain().collect();

@@ -9,10 +9,10 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
 use monscope_core::text::Lang;
+use monscope_core::view::animation::busiest;
 use monscope_core::view::draw::svg;
-use monscope_core::view::film::busiest;
+use monscope_core::view::image::{ImageOptions, Window, ring};
 use monscope_core::view::stage::scene_of_player::gather;
-use monscope_core::view::still::{Still, Window, ring};
 use monscope_core::view::thumbnail::entry_thumbnail;
 
 fn render_svg(text: &str, dark: bool) -> String {
@@ -20,9 +20,15 @@ fn render_svg(text: &str, dark: bool) -> String {
     let at = busiest(&scenario);
     let mut player = Player::new(scenario);
     player.advance_to(at);
-    let still =
-        Still { width: 864.0, height: 564.0, text: 0.9, window: Window::default(), calm: false, lang: Lang::En };
-    let ring = ring(&gather(&player), &still);
+    let options = ImageOptions {
+        width: 864.0,
+        height: 564.0,
+        text_scale: 0.9,
+        window: Window::default(),
+        reduced_motion: false,
+        lang: Lang::En,
+    };
+    let ring = ring(&gather(&player), &options);
     svg::file(&ring.shapes, ring.size, "", &theme::palette(dark))
 }
 

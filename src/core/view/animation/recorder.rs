@@ -2,28 +2,28 @@
 
 use std::collections::BTreeMap;
 
-use super::Shot;
+use super::AnimationOptions;
 use super::layers::Layers;
 use super::playback::{Playback, StepRanges, StepSamples, consecutive_runs};
 use crate::mon::{Kind, Time};
 use crate::player::Player;
 use crate::player::phases::{Focus, Phases};
 use crate::view::caption::title;
-use crate::view::draw::film::{Act, Film, Track};
+use crate::view::draw::animation::{AnimatedElement, Animation, Track};
 use crate::view::draw::text_width::wrapped;
-use crate::view::draw::{Pen, Point, Shape, Type, glyph};
+use crate::view::draw::{Pen, Point, Shape, TextStyle, glyph};
+use crate::view::image::{HEADLINE_STYLE, rules_notice, text_bounds};
 use crate::view::note;
 use crate::view::real_comparison::simulated_caption_prefix;
 use crate::view::stage::display::StagePicture;
 use crate::view::stage::emphasis::Emphasis;
 use crate::view::stage::headline::stage_verdict;
 use crate::view::stage::in_motion::{HALO_RADIUS, MessageLabel, Moving, QueueSize};
-use crate::view::stage::layout::{Layout, Rect, Room};
+use crate::view::stage::layout::{Layout, Rect, StageViewport};
 use crate::view::stage::lease_pulse::{LeasePulse, lease_pulses};
 use crate::view::stage::partition::queue_label;
 use crate::view::stage::scene::{Scene, TimerScene};
 use crate::view::stage::scene_of_player::gather;
-use crate::view::still::{HEADLINE_STYLE, rules_notice, text_bounds};
 use crate::view::wording::Line;
 
 /// The minimum time that a message must be on screen to be included. Viewers would not notice a briefer one.
@@ -35,7 +35,7 @@ const MIN_DIMMED_FLIGHT_MS: u32 = 900;
 /// How far, in pixels, a message may deviate from its recorded path so that keyframes can be dropped.
 const PATH_TOLERANCE: f32 = 1.5;
 
-const NOTE_FONT: Type = Type::new("ink", 16.0);
+const NOTE_FONT: TextStyle = TextStyle::new("ink", 16.0);
 const NOTE_LINE_HEIGHT: f32 = 23.0;
 const MARGIN: f32 = 20.0;
 const PROGRESS_BAR_HEIGHT: f32 = 3.0;
@@ -50,7 +50,7 @@ struct RecordedMessage {
 
 impl RecordedMessage {
     /// Adds an element for each part of the flight that is on screen long enough to be noticed.
-    fn add_elements(&self, kind: Kind, playback: Playback<'_>, elements: &mut Vec<Act>) {
+    fn add_elements(&self, kind: Kind, playback: Playback<'_>, elements: &mut Vec<AnimatedElement>) {
         let Some(&(emphasis, label)) = self.styles.get(self.styles.len() / 2) else { return };
         let min_ms = if emphasis == Emphasis::Dimmed { MIN_DIMMED_FLIGHT_MS } else { MIN_FLIGHT_MS };
 
@@ -60,7 +60,7 @@ impl RecordedMessage {
             if on_screen_ms.end >= on_screen_ms.start + min_ms {
                 let keyframes = path.iter().map(|(step, (x, y))| (playback.step_ms(*step), [*x, *y])).collect();
                 let shapes = message_shapes(kind, self.scale, emphasis, label);
-                elements.push(Act::Moves(shapes, Track::new(keyframes, PATH_TOLERANCE)));
+                elements.push(AnimatedElement::Moving(shapes, Track::new(keyframes, PATH_TOLERANCE)));
             }
         }
     }
@@ -78,7 +78,7 @@ struct Frame {
 }
 
 pub(super) struct Recorder<'a> {
-    options: &'a Shot,
+    options: &'a AnimationOptions,
     title: String,
     /// The text that precedes each headline.
     headline_prefix: Line,
@@ -112,7 +112,7 @@ pub(super) struct Recorder<'a> {
 type HeldIconKey = (u32, u32, Kind, QueueSize);
 
 impl<'a> Recorder<'a> {
-    pub(crate) fn new(player: &Player, options: &'a Shot) -> Self {
+    pub(crate) fn new(player: &Player, options: &'a AnimationOptions) -> Self {
         let scenario = player.scenario();
         let timed_notes =
             scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, options.lang)));
@@ -183,7 +183,7 @@ impl<'a> Recorder<'a> {
 
     fn record_lease_pulses(&mut self, step: usize, frame: &Frame, now: Time) {
         // The page's preview omits the pulses, because it has a size budget.
-        if self.options.as_on_page {
+        if self.options.uses_page_speed {
             return;
         }
 
@@ -195,13 +195,13 @@ impl<'a> Recorder<'a> {
     }
 
     /// Records the cluster view and the caption if they have changed. Also captures the static image, at the first step
-    /// that reaches [`Shot::still`].
+    /// that reaches [`AnimationOptions::static_time`].
     fn record_stationary_shapes(&mut self, step: usize, frame: &Frame, is_new_frame: bool, player: &Player) {
         let partition_label = queue_label(&frame.scene, &frame.layout, self.options.lang);
         self.queue_labels.show_in_any_order(step, partition_label.as_slice());
 
         let caption = self.caption(player);
-        let needs_fallback = self.fallback_image.is_none() && player.now() >= self.options.still;
+        let needs_fallback = self.fallback_image.is_none() && player.now() >= self.options.static_time;
         let has_changed = is_new_frame || caption != self.caption;
         if !has_changed && !needs_fallback {
             return;
@@ -221,7 +221,7 @@ impl<'a> Recorder<'a> {
     }
 
     fn draw_frame(&self, scene: Scene, static_scene: Scene) -> Frame {
-        let Shot { text: text_scale, lang, .. } = *self.options;
+        let AnimationOptions { text_scale, lang, .. } = *self.options;
         let (width, height) = self.stage_size;
         let mut headline = self.headline_prefix.clone();
         headline.append(&stage_verdict(&scene, scene.now, lang).headline);
@@ -229,14 +229,14 @@ impl<'a> Recorder<'a> {
 
         // Reserve the whole row, so that the ring does not move when the headline gets longer.
         let headline_row = Rect { right: width, ..text_bounds(&headline, text_scale) };
-        let viewport = Room { width, height, text: text_scale, clear: vec![headline_row] };
+        let viewport = StageViewport { width, height, text_scale, reserved_areas: vec![headline_row] };
         let layout = Layout::new(&viewport, &scene, lang);
         let picture = StagePicture::new(&static_scene, &layout, lang);
 
         let links = picture.links.into_iter().flat_map(|link| link.shapes);
         let background = picture.back.into_iter().chain(links).collect();
         let monitor_shapes =
-            picture.discs.into_iter().flat_map(|monitor| monitor.shapes.into_iter().chain(monitor.words));
+            picture.monitors.into_iter().flat_map(|monitor| monitor.shapes.into_iter().chain(monitor.label_shapes));
         let notice = rules_notice(scene.annotations.rules_off, width, text_scale, lang);
         let foreground = std::iter::once(headline).chain(notice).chain(monitor_shapes).collect();
         Frame { background, leader_arrows: picture.follows, foreground, scene, static_scene, layout }
@@ -269,7 +269,7 @@ impl<'a> Recorder<'a> {
             let scale = self.moving_parts.scale;
             let flight = self.messages.entry((message.kind, message.id));
             let flight = flight.or_insert_with(|| RecordedMessage { scale, styles: Vec::new(), positions: Vec::new() });
-            let keeps_label = !self.options.as_on_page || message.emphasis == Emphasis::Strong;
+            let keeps_label = !self.options.uses_page_speed || message.emphasis == Emphasis::Strong;
             flight.styles.push((message.emphasis, if keeps_label { message.label } else { None }));
             flight.positions.push((step, (message.x, message.y)));
         }
@@ -306,28 +306,29 @@ impl<'a> Recorder<'a> {
     }
 
     /// Builds the animation. `step_times_ms` gives the playback time at which each step starts.
-    pub(crate) fn finish(self, step_times_ms: &[u32]) -> Film {
+    pub(crate) fn finish(self, step_times_ms: &[u32]) -> Animation {
         let playback = Playback::new(&self.step_times, step_times_ms);
         let stationary_element =
-            |(shape, steps): (Shape, StepRanges)| Act::Rests(shape, playback.rounded_ranges(steps));
+            |(shape, steps): (Shape, StepRanges)| AnimatedElement::Static(shape, playback.rounded_ranges(steps));
 
         let layers = [self.background, self.leader_arrows, self.queue_labels];
-        let mut elements: Vec<Act> = layers.into_iter().flat_map(Layers::into_shapes).map(stationary_element).collect();
+        let mut elements: Vec<AnimatedElement> =
+            layers.into_iter().flat_map(Layers::into_shapes).map(stationary_element).collect();
         for (shape, steps) in self.lease_pulses.into_shapes() {
-            elements.push(Act::Rests(shape, playback.pulse_ranges(steps)));
+            elements.push(AnimatedElement::Static(shape, playback.pulse_ranges(steps)));
         }
 
         for ((x, y, color), (radius, fractions)) in self.timer_arcs {
             if let Some(track) = playback.countdown_track(&fractions) {
                 let circle = Shape::circle(Pen::line(color, 2.0), (f32::from_bits(x), f32::from_bits(y)), radius);
-                elements.push(Act::RunsDown(circle, track));
+                elements.push(AnimatedElement::Countdown(circle, track));
             }
         }
 
         for ((x, y, ..), (shapes, ranges)) in self.held_messages {
             let position = [f32::from_bits(x), f32::from_bits(y)];
             for steps in ranges {
-                elements.push(Act::Moves(shapes.clone(), playback.fixed_track(steps, position)));
+                elements.push(AnimatedElement::Moving(shapes.clone(), playback.fixed_track(steps, position)));
             }
         }
         for ((kind, _), message) in self.messages {
@@ -336,26 +337,26 @@ impl<'a> Recorder<'a> {
 
         elements.extend(self.foreground.into_shapes().into_iter().map(stationary_element));
         let size = (self.options.width, self.height);
-        if !self.options.as_on_page {
+        if !self.options.uses_page_speed {
             elements.push(progress_bar(size, playback.duration_ms));
         }
-        elements.retain(|element| !matches!(element, Act::Rests(_, ranges) if ranges.is_empty()));
+        elements.retain(|element| !matches!(element, AnimatedElement::Static(_, ranges) if ranges.is_empty()));
 
-        Film {
+        Animation {
             size,
             title: self.title,
             length: playback.duration_ms,
-            still: self.fallback_image.unwrap_or_default(),
+            static_shapes: self.fallback_image.unwrap_or_default(),
             notes: self.notes,
-            discs: self.monitor_centers,
+            monitor_centers: self.monitor_centers,
             clock: playback.clock_track(),
-            acts: elements,
+            elements,
         }
     }
 }
 
 /// Returns the height of the area below the cluster view that fits each of the notes.
-fn notes_height<'a>(notes: impl Iterator<Item = &'a str>, options: &Shot) -> f32 {
+fn notes_height<'a>(notes: impl Iterator<Item = &'a str>, options: &AnimationOptions) -> f32 {
     let line_counts = notes.map(|text| wrap_caption(&note::line(text), options).len());
     // A generated caption rarely needs a second line, which then fits in the margin.
     let max_line_count = line_counts.fold(1, usize::max);
@@ -363,10 +364,10 @@ fn notes_height<'a>(notes: impl Iterator<Item = &'a str>, options: &Shot) -> f32
 }
 
 /// Returns a bar that slides in from the left, along the bottom edge of an animation of this size.
-fn progress_bar((width, height): Point, duration_ms: u32) -> Act {
+fn progress_bar((width, height): Point, duration_ms: u32) -> AnimatedElement {
     let bar = Shape::filled_box("ink-3", [0.0, 0.0, width, PROGRESS_BAR_HEIGHT]);
     let top = height - PROGRESS_BAR_HEIGHT;
-    Act::Moves(vec![bar], Track(vec![(0, [-width, top]), (duration_ms, [0.0, top])]))
+    AnimatedElement::Moving(vec![bar], Track(vec![(0, [-width, top]), (duration_ms, [0.0, top])]))
 }
 
 /// Returns a copy of the scene without countdowns, lease pulses and messages in flight.
@@ -375,9 +376,9 @@ fn without_motion(scene: &Scene) -> Scene {
     let mut scene = Scene {
         now: Time::ZERO,
         flights: Vec::new(),
-        more: Default::default(),
-        last_deed: None,
-        because: None,
+        omitted_flights: Default::default(),
+        last_action: None,
+        outage_cause: None,
         focus: Focus { outcome: scene.focus.outcome, ..Focus::default() },
         ..scene.clone()
     };
@@ -390,8 +391,8 @@ fn without_motion(scene: &Scene) -> Scene {
     scene
 }
 
-fn wrap_caption(text: &Line, options: &Shot) -> Vec<Line> {
-    wrapped(text, options.width - 2.0 * MARGIN, NOTE_FONT.size, options.text)
+fn wrap_caption(text: &Line, options: &AnimationOptions) -> Vec<Line> {
+    wrapped(text, options.width - 2.0 * MARGIN, NOTE_FONT.size, options.text_scale)
 }
 
 /// Returns the shapes of a message, centered on the origin.

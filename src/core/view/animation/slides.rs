@@ -1,13 +1,13 @@
 //! Exports a run as a series of static slides.
 
 use super::recorder::Recorder;
-use super::{Shot, end_after, whole_story};
+use super::{AnimationOptions, end_after, whole_story};
 use crate::mon::Time;
 use crate::player::{Player, is_mark};
 use crate::scenario::Scenario;
 use crate::scenario::syntax::format_duration;
-use crate::text::{Phrase, Said};
-use crate::view::still::Picture;
+use crate::text::{LocalizedText, Phrase};
+use crate::view::image::Picture;
 
 /// The width and height of a slide, in pixels.
 const SLIDE_SIZE: (f32, f32) = (800.0, 450.0);
@@ -19,13 +19,13 @@ const MAX_SLIDES: usize = 100;
 pub struct SlideDeck {
     pub slides: Vec<Picture>,
     /// Says where to continue, if the period has more steps than the limit.
-    pub warning: Option<Said>,
+    pub warning: Option<LocalizedText>,
 }
 
 impl SlideDeck {
     /// Renders a slide for each note between `options.from` and `options.to`. If the scenario has no notes, renders a
     /// slide for each action and each newly elected leader, up to 100.
-    pub fn new(scenario: &Scenario, options: &Shot) -> Self {
+    pub fn new(scenario: &Scenario, options: &AnimationOptions) -> Self {
         let mut player = Player::new(scenario.clone());
         let mut times: Vec<Time> = player.steps().collect();
         let mut first_omitted = None;
@@ -65,11 +65,11 @@ impl SlideDeck {
 }
 
 /// Returns the distinct times of the timeline's marks in the period, and the first such time that exceeds the limit.
-fn mark_times(player: &mut Player, options: &Shot) -> (Vec<Time>, Option<Time>) {
+fn mark_times(player: &mut Player, options: &AnimationOptions) -> (Vec<Time>, Option<Time>) {
     let mut times = Vec::new();
     while let Some(at) = player.next_at().filter(|at| *at <= options.to) {
         let previous_event_id = player.world().last_event();
-        player.go_on();
+        player.process_next();
         let events = player.known_between(previous_event_id, player.world().last_event());
         if at >= options.from && times.last() != Some(&at) && events.iter().any(is_mark) {
             if times.len() == MAX_SLIDES {
@@ -81,15 +81,15 @@ fn mark_times(player: &mut Player, options: &Shot) -> (Vec<Time>, Option<Time>) 
     (times, None)
 }
 
-fn render_slides(mut player: Player, slide_times: Vec<Time>, options: &Shot) -> Vec<Picture> {
+fn render_slides(mut player: Player, slide_times: Vec<Time>, options: &AnimationOptions) -> Vec<Picture> {
     let (width, height) = SLIDE_SIZE;
     let render_slide = |at| {
         player.advance_to(at);
-        let slide_options = Shot { still: at, notes: true, width, height: Some(height), ..*options };
+        let slide_options = AnimationOptions { static_time: at, notes: true, width, height: Some(height), ..*options };
         let mut recorder = Recorder::new(&player, &slide_options);
         recorder.record(&player);
         let animation = recorder.finish(&[0]);
-        Picture::new(animation.size, animation.title, animation.still)
+        Picture::new(animation.size, animation.title, animation.static_shapes)
     };
     slide_times.into_iter().map(render_slide).collect()
 }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::mon::Time;
-use crate::view::draw::film::Track;
+use crate::view::draw::animation::Track;
 use crate::view::stage::lease_pulse::PULSE_DURATION;
 
 /// The time resolution for stationary shapes: changes to monitors, labels and links are rounded to this interval.

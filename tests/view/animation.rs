@@ -13,30 +13,30 @@ use monscope_core::player::phases::clock::PhaseClock;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
-use monscope_core::view::draw::film::{Act, Colours, Film, Track, svg};
-use monscope_core::view::film::slides::SlideDeck;
-use monscope_core::view::film::{Shot, busiest, film, whole_story};
+use monscope_core::view::animation::slides::SlideDeck;
+use monscope_core::view::animation::{AnimationOptions, busiest, record_animation, whole_story};
+use monscope_core::view::draw::animation::{AnimatedElement, Animation, ColorSource, Track, svg};
 
-use super::still::theme;
+use super::image::theme;
 
-fn shot(scenario: &Scenario) -> Shot {
+fn options(scenario: &Scenario) -> AnimationOptions {
     let (from, to) = whole_story(scenario);
-    Shot {
+    AnimationOptions {
         from,
         to,
         notes: true,
-        as_on_page: false,
+        uses_page_speed: false,
         width: 680.0,
         height: None,
-        text: 0.9,
-        still: from,
+        text_scale: 0.9,
+        static_time: from,
         lang: Lang::En,
     }
 }
 
-fn render_svg(film: &Film) -> String {
+fn render_svg(animation: &Animation) -> String {
     let (light, dark) = (theme::palette(false), theme::palette(true));
-    svg(film, Colours::Own(&light, Some(&dark)))
+    svg(animation, ColorSource::Embedded(&light, Some(&dark)))
 }
 
 /// Whether every element is closed, in the right order.
@@ -61,16 +61,16 @@ fn has_balanced_tags(svg: &str) -> bool {
 fn every_story_plays_from_its_first_note_to_its_end() {
     for entry in GALLERY {
         let scenario = entry.scenario();
-        let shot = shot(&scenario);
-        let film = film(&scenario, &shot);
-        let Track(clock) = &film.clock;
-        assert_eq!(clock[0], (0, [shot.from.0 as f32 / 1_000.0, 0.0]), "{}", entry.slug);
+        let options = options(&scenario);
+        let animation = record_animation(&scenario, &options);
+        let Track(clock) = &animation.clock;
+        assert_eq!(clock[0], (0, [options.from.0 as f32 / 1_000.0, 0.0]), "{}", entry.slug);
         assert!(
             clock.is_sorted_by(|previous, next| previous.0 <= next.0 && previous.1[0] <= next.1[0]),
             "{}",
             entry.slug
         );
-        let text = render_svg(&film);
+        let text = render_svg(&animation);
         assert!(has_balanced_tags(&text) && !text.contains("<script"), "{}", entry.slug);
         let last_note = &scenario.notes.last().expect("a story has notes").text;
         let prefix: String = last_note.chars().take_while(|letter| !"`'".contains(*letter)).take(20).collect();
@@ -90,24 +90,24 @@ fn gzip_size(text: &str) -> usize {
 #[test]
 fn a_run_without_notes_has_a_slide_for_each_action_and_each_leader() {
     let scenario = read("monitors 5\nat 12s kill 0\n").expect("a valid scenario");
-    let shot = shot(&scenario);
-    assert_eq!(shot.from, Time::from_ms(11_000));
+    let options = options(&scenario);
+    assert_eq!(options.from, Time::from_ms(11_000));
     let contents: Vec<_> =
-        SlideDeck::new(&scenario, &shot).slides.iter().map(|slide| format!("{:?}", slide.shapes)).collect();
+        SlideDeck::new(&scenario, &options).slides.iter().map(|slide| format!("{:?}", slide.shapes)).collect();
     assert_eq!(contents.len(), 2);
     let leader = r#"text: "leader""#;
     assert!(contents[0].contains("killed at") && !contents[0].contains(leader), "{}", contents[0]);
     assert!(contents[1].contains(leader), "{}", contents[1]);
 
     let story = gallery::first();
-    assert_eq!(SlideDeck::new(&story, &self::shot(&story)).slides.len(), story.notes.len());
+    assert_eq!(SlideDeck::new(&story, &self::options(&story)).slides.len(), story.notes.len());
 }
 
 #[test]
 fn leaders_and_messages_appear_at_the_right_times() {
     let scenario = gallery::first();
-    let film = film(&scenario, &shot(&scenario));
-    let Track(clock) = &film.clock;
+    let animation = record_animation(&scenario, &options(&scenario));
+    let Track(clock) = &animation.clock;
     // Converts simulated time to animation time.
     let animation_time = |ms: f32| {
         let after = clock.iter().position(|(_, at)| at[0] > ms).expect("within the run");
@@ -115,8 +115,8 @@ fn leaders_and_messages_appear_at_the_right_times() {
         t0 + ((t1 - t0) as f32 * (ms - a0) / (a1 - a0)) as u32
     };
     let shows_text = |text: &str, at: u32| {
-        film.acts.iter().any(|act| match act {
-            Act::Rests(shape, visible_spans) => {
+        animation.elements.iter().any(|act| match act {
+            AnimatedElement::Static(shape, visible_spans) => {
                 format!("{shape:?}").contains(text) && visible_spans.iter().any(|span| span.contains(&at))
             }
             _ => false,
@@ -126,8 +126,8 @@ fn leaders_and_messages_appear_at_the_right_times() {
     assert!(!shows_text("mon.a leads in epoch 4", animation_time(15_000.0)));
     assert!(shows_text("mon.b leads in epoch 6", animation_time(30_000.0)));
     let count_moving = |at: u32| {
-        let spans = film.acts.iter().filter_map(|act| match act {
-            Act::Moves(_, Track(keyframes)) => Some(keyframes[0].0..keyframes[keyframes.len() - 1].0),
+        let spans = animation.elements.iter().filter_map(|act| match act {
+            AnimatedElement::Moving(_, Track(keyframes)) => Some(keyframes[0].0..keyframes[keyframes.len() - 1].0),
             _ => None,
         });
         spans.filter(|span| span.contains(&at)).count()
@@ -140,10 +140,11 @@ fn leaders_and_messages_appear_at_the_right_times() {
 fn an_animation_with_page_timing_matches_the_page_clock() {
     const FRAME_MS: u32 = 16;
     let scenario = gallery::first();
-    let film = film(&scenario, &Shot { as_on_page: true, notes: false, ..shot(&scenario) });
+    let animation =
+        record_animation(&scenario, &AnimationOptions { uses_page_speed: true, notes: false, ..options(&scenario) });
     let mut player = Player::new(scenario);
     let (mut phases, mut clock, mut frames) = (Phases::new(&player), PhaseClock::default(), vec![0.0]);
-    for (elapsed_ms, [at, _]) in film.clock.0 {
+    for (elapsed_ms, [at, _]) in animation.clock.0 {
         let frame = (elapsed_ms / FRAME_MS) as usize;
         while frames.len() < frame + 2 {
             clock.play(u64::from(FRAME_MS) * 1_000, 1_000, (&mut player, &mut phases), None);
@@ -159,20 +160,20 @@ fn markup_in_a_scenario_is_escaped() {
     let text =
         "title <script>alert(1)</script>\nmonitors 3\nat 0s boot\nnote 0s \"<img src=x onerror=alert(1)> & ]]>\"";
     let scenario = read(text).expect("a scenario");
-    let text = render_svg(&film(&scenario, &shot(&scenario)));
+    let text = render_svg(&record_animation(&scenario, &options(&scenario)));
     assert!(!text.contains("<script") && !text.contains("<img") && text.contains("&lt;img"));
 }
 
 #[test]
 fn the_committed_leader_dies_animation_is_up_to_date() {
     let scenario = gallery::first();
-    let shot = Shot {
+    let options = AnimationOptions {
         from: Time::from_ms(11_500),
         to: Time::from_ms(25_500),
-        still: Time::from_ms(19_400),
-        ..shot(&scenario)
+        static_time: Time::from_ms(19_400),
+        ..options(&scenario)
     };
-    let rendered = render_svg(&film(&scenario, &shot)) + "\n";
+    let rendered = render_svg(&record_animation(&scenario, &options)) + "\n";
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/leader-dies.svg");
     if std::env::var_os("UPDATE").is_some() {
         std::fs::write(&path, &rendered).expect("a writable file");
@@ -184,13 +185,16 @@ fn the_committed_leader_dies_animation_is_up_to_date() {
 #[test]
 fn an_animation_shows_a_short_pulse_for_each_lease() {
     let scenario = read("monitors 3").expect("a valid scenario");
-    let film = film(&scenario, &Shot { from: Time::from_ms(5_000), to: Time::from_ms(11_000), ..shot(&scenario) });
-    let pulses = film.acts.iter().filter_map(|act| match act {
-        Act::Rests(shape, ranges) if shape.pen.stroke == "leader" && shape.pen.round => Some(ranges),
+    let animation = record_animation(
+        &scenario,
+        &AnimationOptions { from: Time::from_ms(5_000), to: Time::from_ms(11_000), ..options(&scenario) },
+    );
+    let pulses = animation.elements.iter().filter_map(|act| match act {
+        AnimatedElement::Static(shape, ranges) if shape.pen.stroke == "leader" && shape.pen.round => Some(ranges),
         _ => None,
     });
     let pulses: Vec<_> = pulses.collect();
-    assert_eq!(pulses.len(), 2, "expected one pulse for each peon: {:?}", film.clock);
+    assert_eq!(pulses.len(), 2, "expected one pulse for each peon: {:?}", animation.clock);
     for ranges in pulses {
         assert!(ranges.len() == 2 && ranges[0].len() < (ranges[0].end..ranges[1].start).len(), "{ranges:?}");
     }
@@ -201,7 +205,12 @@ fn elected_leaders(scenario: &Scenario) -> Vec<u8> {
     let (from, to) = whole_story(scenario);
     let mut player = Player::new(scenario.clone());
     player.advance_to(to);
-    player.reigns().iter().filter(|period| period.at >= from).filter_map(|period| Some(period.leader?.0)).collect()
+    player
+        .leader_terms()
+        .iter()
+        .filter(|period| period.at >= from)
+        .filter_map(|period| Some(period.leader?.0))
+        .collect()
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests that the scenario that `like_this` derives from logs reproduces their pattern of elections.
 
-use monscope_core::input::logs::like_this;
+use monscope_core::input::logs::replay_scenario;
 use monscope_core::input::read as read_scenario;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
@@ -14,7 +14,7 @@ fn recorded_and_simulated_winners(cluster: &str) -> (Vec<String>, Vec<String>, S
     let run = read(files.iter().map(String::as_str).zip(logs.iter().map(|log| &log[..])));
     let recorded = run.elections.iter().filter_map(|election| Some(run.name(election.won_by?).to_owned())).collect();
 
-    let scenario = like_this(&run).expect("the logs show a fault");
+    let scenario = replay_scenario(&run).expect("the logs show a fault");
     let text = scenario.to_text();
     assert_eq!(read_scenario(&text).expect("a valid scenario").to_text(), text);
     let last_action_at = scenario.timeline().last().map_or(Time::ZERO, |scripted| scripted.at);

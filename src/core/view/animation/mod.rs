@@ -7,7 +7,7 @@ mod playback;
 mod recorder;
 pub mod slides;
 
-use super::draw::film::Film;
+use super::draw::animation::Animation;
 use super::note::reading_ms;
 use crate::mon::{Span, Time};
 use crate::player::Player;
@@ -21,21 +21,21 @@ use recorder::Recorder;
 
 /// The time range and options of an animation.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Shot {
+pub struct AnimationOptions {
     pub from: Time,
     pub to: Time,
     /// Whether to show notes or captions below the cluster view, and pause at each note.
     pub notes: bool,
     /// Whether to play at the interactive page's speed, so that the live simulation can replace the animation
     /// seamlessly. If false, long waits are shortened.
-    pub as_on_page: bool,
+    pub uses_page_speed: bool,
     pub width: f32,
     /// The total height, or `None` to fit the cluster view and the notes.
     pub height: Option<f32>,
     /// The factor by which to multiply the estimates of [`super::draw::text_width`] to match the actual font.
-    pub text: f32,
+    pub text_scale: f32,
     /// The time shown by the static image for viewers that do not play the animation.
-    pub still: Time,
+    pub static_time: Time,
     pub lang: Lang,
 }
 
@@ -82,7 +82,7 @@ fn end_after(scenario: &Scenario, at: Time) -> Time {
 }
 
 /// Plays the scenario and records it.
-pub fn film(scenario: &Scenario, options: &Shot) -> Film {
+pub fn record_animation(scenario: &Scenario, options: &AnimationOptions) -> Animation {
     let mut player = Player::new(scenario.clone());
     player.advance_to(options.from);
     let mut recorder = Recorder::new(&player, options);
@@ -111,6 +111,6 @@ pub fn film(scenario: &Scenario, options: &Shot) -> Film {
         }
     }
 
-    let shorten_waits = !options.as_on_page;
+    let shorten_waits = !options.uses_page_speed;
     recorder.finish(&timing.step_times_ms(shorten_waits))
 }

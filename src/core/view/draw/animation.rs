@@ -102,63 +102,63 @@ impl Corridor {
 
 /// An element of an animation.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Act {
+pub enum AnimatedElement {
     /// A stationary shape that is visible during these ranges, in milliseconds.
-    Rests(Shape, Vec<Range<u32>>),
+    Static(Shape, Vec<Range<u32>>),
     /// Shapes, drawn around the origin, that move along a track and are visible for its duration.
-    Moves(Vec<Shape>, Track),
+    Moving(Vec<Shape>, Track),
     /// A countdown arc. The track gives the fraction of the circle that is drawn.
-    RunsDown(Shape, Track),
+    Countdown(Shape, Track),
 }
 
-impl Act {
+impl AnimatedElement {
     /// Whether both elements are stationary and visible at the same times.
     fn shares_visibility(&self, other: &Self) -> bool {
-        matches!((self, other), (Self::Rests(_, ranges), Self::Rests(_, other_ranges)) if ranges == other_ranges)
+        matches!((self, other), (Self::Static(_, ranges), Self::Static(_, other_ranges)) if ranges == other_ranges)
     }
 }
 
 /// An animation of part of a run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Film {
+pub struct Animation {
     pub size: Point,
     pub title: String,
     /// The duration in milliseconds.
     pub(crate) length: u32,
     /// The elements in drawing order.
-    pub acts: Vec<Act>,
+    pub elements: Vec<AnimatedElement>,
     /// The static image for viewers that do not play the animation.
-    pub still: Vec<Shape>,
+    pub static_shapes: Vec<Shape>,
     /// Maps animation time to simulated time, both in milliseconds.
     pub clock: Track,
     /// The scenario's notes, each with its simulated time in milliseconds.
     pub(crate) notes: Vec<(u64, String)>,
     /// The centers of the monitors at the start of the animation.
-    pub(crate) discs: Vec<Point>,
+    pub(crate) monitor_centers: Vec<Point>,
 }
 
 /// The source of an animation's colors.
 #[derive(Clone, Copy, Debug)]
-pub enum Colours<'a> {
+pub enum ColorSource<'a> {
     /// An embedded palette, with an optional one for dark mode.
-    Own(&'a Palette, Option<&'a Palette>),
+    Embedded(&'a Palette, Option<&'a Palette>),
     /// The custom properties of the surrounding page.
-    OfPage,
+    HostPage,
 }
 
 /// Renders an animation as a standalone SVG file, or as an element for a page.
-pub fn svg(animation: &Film, colors: Colours<'_>) -> String {
+pub fn svg(animation: &Animation, colors: ColorSource<'_>) -> String {
     let resolve_color = |color_name: &str| match colors {
-        Colours::Own(palette, _) => color_value(palette, color_name),
-        Colours::OfPage => ["var(--", color_name, ")"].concat(),
+        ColorSource::Embedded(palette, _) => color_value(palette, color_name),
+        ColorSource::HostPage => ["var(--", color_name, ")"].concat(),
     };
     let mut svg =
         SvgWriter { out: String::from("<svg xmlns=\"http://www.w3.org/2000/svg\""), resolve_color: &resolve_color };
-    let groups: Vec<&[Act]> = animation.acts.chunk_by(Act::shares_visibility).collect();
+    let groups: Vec<&[AnimatedElement]> = animation.elements.chunk_by(AnimatedElement::shares_visibility).collect();
 
     match colors {
-        Colours::Own(palette, dark_palette) => {
-            let fallback_image = fallback_items(&animation.still, &groups);
+        ColorSource::Embedded(palette, dark_palette) => {
+            let fallback_image = fallback_items(&animation.static_shapes, &groups);
             let style_offset = write_file_header(&mut svg, animation, palette, &fallback_image);
             let mut out =
                 AnimationWriter::new(svg, animation.length, LOOP_START).finish(animation, &groups, &fallback_image);
@@ -168,7 +168,7 @@ pub fn svg(animation: &Film, colors: Colours<'_>) -> String {
             }
             out
         }
-        Colours::OfPage => {
+        ColorSource::HostPage => {
             write_page_header(&mut svg, animation);
             AnimationWriter::new(svg, animation.length, PLAY_ONCE).finish(animation, &groups, &[])
         }
@@ -179,7 +179,7 @@ pub fn svg(animation: &Film, colors: Colours<'_>) -> String {
 /// the output at which the style sheet starts.
 fn write_file_header(
     svg: &mut SvgWriter<'_>,
-    animation: &Film,
+    animation: &Animation,
     palette: &Palette,
     fallback_image: &[FallbackItem<'_>],
 ) -> usize {
@@ -213,7 +213,7 @@ fn write_file_header(
 }
 
 /// Writes the start of an element for a page, with the data that the page reads, and opens two groups as a file does.
-fn write_page_header(svg: &mut SvgWriter<'_>, animation: &Film) {
+fn write_page_header(svg: &mut SvgWriter<'_>, animation: &Animation) {
     write_view_box(svg, animation.size);
     let clock_entries =
         animation.clock.0.iter().map(|(screen_ms, [simulated_ms, _])| {
@@ -233,7 +233,7 @@ fn write_page_header(svg: &mut SvgWriter<'_>, animation: &Film) {
     }
 
     // Invisible markers that let the page locate the monitors.
-    for (x, y) in &animation.discs {
+    for (x, y) in &animation.monitor_centers {
         svg.out.push_str("<circle data-disc=\"\" fill=\"none\" r=\"1\"");
         svg.write_number_attrs(&[("cx", *x), ("cy", *y)]);
         svg.out.push_str("/>");
@@ -274,7 +274,7 @@ enum FallbackItem<'a> {
 }
 
 /// Returns the items that draw `shapes`. A sequence of shapes that equals one of the animation's groups refers to it.
-fn fallback_items<'a>(mut shapes: &'a [Shape], groups: &[&[Act]]) -> Vec<FallbackItem<'a>> {
+fn fallback_items<'a>(mut shapes: &'a [Shape], groups: &[&[AnimatedElement]]) -> Vec<FallbackItem<'a>> {
     let mut items = Vec::new();
     while let [first, rest @ ..] = shapes {
         if let Some(group_index) = groups.iter().position(|group| starts_with_group(shapes, group)) {
@@ -288,8 +288,11 @@ fn fallback_items<'a>(mut shapes: &'a [Shape], groups: &[&[Act]]) -> Vec<Fallbac
     items
 }
 
-fn starts_with_group(shapes: &[Shape], group: &[Act]) -> bool {
-    let is_same = |(element, shape): (&Act, &Shape)| matches!(element, Act::Rests(other, _) if other == shape);
+fn starts_with_group(shapes: &[Shape], group: &[AnimatedElement]) -> bool {
+    let is_same = |(element, shape): (&AnimatedElement, &Shape)| match element {
+        AnimatedElement::Static(other, _) => other == shape,
+        _ => false,
+    };
     group.len() <= shapes.len() && group.iter().zip(shapes).all(is_same)
 }
 
@@ -299,15 +302,15 @@ fn starts_with_group(shapes: &[Shape], group: &[Act]) -> bool {
 /// theme.
 fn color_value(palette: &Palette, color_name: &str) -> String {
     let index = HUES.iter().position(|name| *name == color_name).unwrap_or_default();
-    let color = palette.colours.get(index).cloned().unwrap_or_default();
-    let is_duplicate = palette.colours[..index].contains(&color);
+    let color = palette.colors.get(index).cloned().unwrap_or_default();
+    let is_duplicate = palette.colors[..index].contains(&color);
     if is_duplicate { color.to_ascii_uppercase() } else { color }
 }
 
 /// Returns the CSS rules that replace the colors used in `markup` in dark mode.
 fn dark_mode_css(palette: &Palette, dark_palette: &Palette, markup: &str) -> String {
     let mut rules = Vec::new();
-    for (color_name, dark_color) in HUES.iter().zip(&dark_palette.colours) {
+    for (color_name, dark_color) in HUES.iter().zip(&dark_palette.colors) {
         let light_color = color_value(palette, color_name);
         for property in ["fill", "stroke"] {
             let attribute = [property, "=\"", &light_color, "\""].concat();
@@ -338,8 +341,13 @@ impl<'a> AnimationWriter<'a> {
     }
 
     /// Writes everything that follows the header, and returns the complete SVG.
-    fn finish(mut self, animation: &'a Film, groups: &[&[Act]], fallback_image: &[FallbackItem<'_>]) -> String {
-        self.write_defs(&animation.acts);
+    fn finish(
+        mut self,
+        animation: &'a Animation,
+        groups: &[&[AnimatedElement]],
+        fallback_image: &[FallbackItem<'_>],
+    ) -> String {
+        self.write_defs(&animation.elements);
         if self.is_looping() {
             // All other animations start relative to this one, so that they loop together.
             self.svg.out.push_str("<animate id=\"f\" attributeName=\"visibility\" begin=\"0s;f.end\"");
@@ -357,10 +365,10 @@ impl<'a> AnimationWriter<'a> {
     }
 
     /// Writes the `<defs>` element, with one definition for each distinct sprite.
-    fn write_defs(&mut self, elements: &'a [Act]) {
+    fn write_defs(&mut self, elements: &'a [AnimatedElement]) {
         self.svg.out.push_str("<defs>");
         for element in elements {
-            let Act::Moves(shapes, _) = element else { continue };
+            let AnimatedElement::Moving(shapes, _) = element else { continue };
             let (sprite, _) = split_labels(shapes);
             if !self.sprites.contains(&sprite) {
                 self.svg.out.push_str("<g");
@@ -376,10 +384,10 @@ impl<'a> AnimationWriter<'a> {
 
     /// Writes one animated element, or a group of stationary elements that are visible together. If `group_id` is set,
     /// gives the group an id so that the static fallback image can reuse it.
-    fn write_elements(&mut self, elements: &[Act], group_id: Option<usize>) {
+    fn write_elements(&mut self, elements: &[AnimatedElement], group_id: Option<usize>) {
         match elements {
-            [Act::Moves(shapes, track)] => self.write_moving(shapes, track),
-            [Act::RunsDown(circle, track)] => self.write_countdown(circle, track),
+            [AnimatedElement::Moving(shapes, track)] => self.write_moving(shapes, track),
+            [AnimatedElement::Countdown(circle, track)] => self.write_countdown(circle, track),
             _ => self.write_stationary(elements, group_id),
         }
     }
@@ -402,8 +410,8 @@ impl<'a> AnimationWriter<'a> {
         }
     }
 
-    fn write_stationary(&mut self, elements: &[Act], group_id: Option<usize>) {
-        let Some(Act::Rests(_, visible_ranges)) = elements.first() else { return };
+    fn write_stationary(&mut self, elements: &[AnimatedElement], group_id: Option<usize>) {
+        let Some(AnimatedElement::Static(_, visible_ranges)) = elements.first() else { return };
         let is_always_visible = visible_ranges.len() == 1 && visible_ranges[0] == (0..self.duration_ms);
         self.svg.out.push_str(if is_always_visible { "<g>" } else { "<g display=\"none\">" });
 
@@ -413,7 +421,7 @@ impl<'a> AnimationWriter<'a> {
             self.svg.out.push('>');
         }
         for element in elements {
-            if let Act::Rests(shape, _) = element {
+            if let AnimatedElement::Static(shape, _) = element {
                 self.svg.write_shape(shape);
             }
         }

@@ -1,26 +1,26 @@
 //! Renders one instant as an image for export: the cluster view, verdict, legend and timeline, without controls.
 
 use super::draw::text_width::{text_width, wrapped};
-use super::draw::{Anchor, Form, Pen, Shape, Type, glyph, svg, unit_vector};
+use super::draw::{Anchor, Form, Pen, Shape, TextStyle, glyph, svg, unit_vector};
 use super::phase_bar::PhaseBar;
-use super::stage::display::{Look, StagePicture};
+use super::stage::display::{MonitorStyle, StagePicture};
 use super::stage::emphasis::picture_with_phases;
 use super::stage::headline::stage_verdict;
 use super::stage::in_motion::Moving;
-use super::stage::layout::{Layout, Rect, Room};
+use super::stage::layout::{Layout, Rect, StageViewport};
 use super::stage::legend::{ROWS, counts, word};
 use super::stage::scene::{MonScene, Scene};
 use super::stage::scene_of_player::gather;
 use super::timeline::phase_axis::PHASE_BAR_HEIGHT;
-use super::timeline::{GUTTER, SUB, Scale, Strip, VERTICAL_MARGINS, ZOOM_ONE};
+use super::timeline::{GUTTER, SUB, Scale, TimelineView, VERTICAL_MARGINS, ZOOM_ONE};
 use super::verdict::Verdict;
 use super::wording::Line;
-use super::{Known, Provenance, Source};
+use super::{EvidenceLevel, Provenance, Source};
 use crate::mon::{RulesOff, Time};
 use crate::player::Player;
 use crate::player::phases::Phases;
 use crate::scenario::{Scenario, rules_off_notice};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, LocalizedText, Phrase};
 
 /// A self-contained image that any rendering backend can draw.
 #[derive(Clone, Debug, PartialEq)]
@@ -91,15 +91,15 @@ impl Default for Window {
 
 /// The options for exporting an image.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Still {
+pub struct ImageOptions {
     pub width: f32,
     /// The height of the cluster view in pixels, excluding the caption and timeline below it.
     pub height: f32,
     /// The factor applied to the estimates of [`super::draw::text_width`] to match the actual font.
-    pub text: f32,
+    pub text_scale: f32,
     pub window: Window,
     /// Whether messages are drawn halfway along their links, as with reduced motion.
-    pub calm: bool,
+    pub reduced_motion: bool,
     pub lang: Lang,
 }
 
@@ -117,19 +117,19 @@ pub fn width(lane_width: f32) -> f32 {
     lane_width + GUTTER + RIGHT_MARGIN
 }
 
-pub(in crate::view) const HEADLINE_STYLE: Type = Type::new("ink", 20.0).weight(600);
-const BODY_STYLE: Type = Type::new("ink-2", 13.0);
-const SMALL_STYLE: Type = Type::new("ink-2", 12.0);
-const CAPTION_STYLE: Type = Type::new("ink", 13.0);
+pub(in crate::view) const HEADLINE_STYLE: TextStyle = TextStyle::new("ink", 20.0).weight(600);
+const BODY_STYLE: TextStyle = TextStyle::new("ink-2", 13.0);
+const SMALL_STYLE: TextStyle = TextStyle::new("ink-2", 12.0);
+const CAPTION_STYLE: TextStyle = TextStyle::new("ink", 13.0);
 
 /// Renders a simulation at the player's current time.
-pub fn picture(player: &Player, image_options: &Still) -> Picture {
+pub fn picture(player: &Player, image_options: &ImageOptions) -> Picture {
     picture_with_phases(player, &Phases::analyzed(player), image_options)
 }
 
 /// Renders a simulated or recorded run at its current time, without a phase bar.
-pub fn picture_of(source: &dyn Source, still: &Still) -> Picture {
-    render_scene(source, &source.scene(), None, "", still)
+pub fn picture_of(source: &dyn Source, options: &ImageOptions) -> Picture {
+    render_scene(source, &source.scene(), None, "", options)
 }
 
 pub(super) fn render_scene(
@@ -137,7 +137,7 @@ pub(super) fn render_scene(
     scene: &Scene,
     phase_bar: Option<&PhaseBar>,
     caption: &str,
-    options: &Still,
+    options: &ImageOptions,
 ) -> Picture {
     let provenance = source.provenance();
     // A recording of a single instant has no timeline.
@@ -172,15 +172,20 @@ fn timeline_height(scene: &Scene, phase_bar: Option<&PhaseBar>) -> f32 {
 }
 
 /// Draws the cluster view, with the verdict and the legend on top of it.
-fn stage_with_overlays(scene: &Scene, provenance: &[Provenance], verdict: &Verdict, options: &Still) -> Vec<Shape> {
-    let notice = rules_notice(scene.annotations.rules_off, options.width, options.text, options.lang);
+fn stage_with_overlays(
+    scene: &Scene,
+    provenance: &[Provenance],
+    verdict: &Verdict,
+    options: &ImageOptions,
+) -> Vec<Shape> {
+    let notice = rules_notice(scene.annotations.rules_off, options.width, options.text_scale, options.lang);
     let has_notes = false;
     let mut reserved_areas = overlays(options.width, has_notes);
-    reserved_areas.extend(notice.iter().map(|notice| text_bounds(notice, options.text)));
+    reserved_areas.extend(notice.iter().map(|notice| text_bounds(notice, options.text_scale)));
     let mut shapes = stage_shapes(scene, provenance, reserved_areas, options);
 
     let verdict_width = f32::min(344.0, options.width * 0.42);
-    shapes.extend(verdict_shapes(verdict, verdict_width, options.text).chain(notice));
+    shapes.extend(verdict_shapes(verdict, verdict_width, options.text_scale).chain(notice));
     shapes.extend(if provenance.is_empty() { message_legend(scene, options) } else { provenance_legend(options) });
     shapes
 }
@@ -198,9 +203,9 @@ struct CaptionRow<'a> {
 }
 
 impl CaptionRow<'_> {
-    fn draw(self, options: &Still, shapes: &mut Vec<Shape>) {
+    fn draw(self, options: &ImageOptions, shapes: &mut Vec<Shape>) {
         let Self { clock_text, caption, name, details } = self;
-        let clock_width = text_width(&clock_text, HEADLINE_STYLE.size, true, options.text);
+        let clock_width = text_width(&clock_text, HEADLINE_STYLE.size, true, options.text_scale);
         let name_x = if clock_text.is_empty() { 20.0 } else { 40.0 + clock_width };
         let right = options.width - RIGHT_MARGIN;
         let mut baseline = options.height + 29.0;
@@ -209,26 +214,26 @@ impl CaptionRow<'_> {
         if !caption.is_empty() {
             // Move the name down, to make room for the caption.
             baseline += 8.0;
-            let caption = Line::plain(truncate_to_width(caption, right - name_x, options.text));
+            let caption = Line::plain(truncate_to_width(caption, right - name_x, options.text_scale));
             shapes.push(Shape::text(caption, (name_x, baseline - 18.0), CAPTION_STYLE));
         }
 
-        let max_name_width = right - text_width(&details, SMALL_STYLE.size, false, options.text) - 20.0 - name_x;
-        let name = Line::plain(truncate_to_width(name, max_name_width, options.text));
+        let max_name_width = right - text_width(&details, SMALL_STYLE.size, false, options.text_scale) - 20.0 - name_x;
+        let name = Line::plain(truncate_to_width(name, max_name_width, options.text_scale));
         shapes.push(Shape::text(name, (name_x, baseline), CAPTION_STYLE));
         shapes.push(Shape::text(Line::plain(details), (right, baseline), SMALL_STYLE.anchor(Anchor::End)));
     }
 }
 
 /// Draws only the ring of monitors and the verdict.
-pub fn ring(scene: &Scene, still: &Still) -> Picture {
-    let verdict = stage_verdict(scene, scene.now, still.lang);
-    let notice = rules_notice(scene.annotations.rules_off, still.width, still.text, still.lang);
-    let labels: Vec<Shape> = verdict_shapes(&verdict, f32::MAX, still.text).chain(notice).collect();
-    let reserved_areas = labels.iter().map(|label| text_bounds(label, still.text));
-    let mut shapes = stage_shapes(scene, &[], reserved_areas.collect(), still);
+pub fn ring(scene: &Scene, options: &ImageOptions) -> Picture {
+    let verdict = stage_verdict(scene, scene.now, options.lang);
+    let notice = rules_notice(scene.annotations.rules_off, options.width, options.text_scale, options.lang);
+    let labels: Vec<Shape> = verdict_shapes(&verdict, f32::MAX, options.text_scale).chain(notice).collect();
+    let reserved_areas = labels.iter().map(|label| text_bounds(label, options.text_scale));
+    let mut shapes = stage_shapes(scene, &[], reserved_areas.collect(), options);
     shapes.extend(labels);
-    Picture::new((still.width, still.height), String::new(), shapes)
+    Picture::new((options.width, options.height), String::new(), shapes)
 }
 
 /// The width and height of a built-in scenario's thumbnail, in pixels.
@@ -257,7 +262,7 @@ pub(crate) fn render_thumbnail(scenario: Scenario, at: Time) -> String {
     }
     let is_small = true;
     for (index, mon) in scene.monitors.iter().enumerate() {
-        shapes.push(Shape::circle(Look::from_monitor(mon).pen(is_small), position_of(index), 5.0));
+        shapes.push(Shape::circle(MonitorStyle::from_monitor(mon).pen(is_small), position_of(index), 5.0));
     }
     shapes.iter().map(svg::element).collect()
 }
@@ -291,7 +296,8 @@ fn verdict_shapes(verdict: &Verdict, max_width: f32, text_scale: f32) -> impl It
 
 /// Draws the notice that election rules are off, at the top left of an image. It counts them if the names do not fit.
 pub fn rules_notice(rules_off: RulesOff, width: f32, text_scale: f32, lang: Lang) -> Option<Shape> {
-    let draw = |notice: Said| Shape::text(notice.line(lang), (20.0, 14.0), Type::new("ink", 12.0).weight(600));
+    let draw =
+        |notice: LocalizedText| Shape::text(notice.line(lang), (20.0, 14.0), TextStyle::new("ink", 12.0).weight(600));
     let notice = draw(rules_off_notice(rules_off)?);
     let count = rules_off.iter().count() as u64;
     let fits = count == 1 || text_bounds(&notice, text_scale).right <= width;
@@ -320,38 +326,44 @@ fn truncate_to_width(text: &str, width: f32, text_scale: f32) -> String {
     text.to_owned()
 }
 
-fn stage_shapes(scene: &Scene, provenance: &[Provenance], reserved_areas: Vec<Rect>, options: &Still) -> Vec<Shape> {
-    let viewport = Room { width: options.width, height: options.height, text: options.text, clear: reserved_areas };
+fn stage_shapes(
+    scene: &Scene,
+    provenance: &[Provenance],
+    reserved_areas: Vec<Rect>,
+    options: &ImageOptions,
+) -> Vec<Shape> {
+    let viewport =
+        StageViewport { width: options.width, height: options.height, text_scale: options.text_scale, reserved_areas };
     let layout = Layout::new(&viewport, scene, options.lang);
     let mut moving_parts = Moving::default();
-    moving_parts.update(scene, &layout, scene.now, options.calm);
+    moving_parts.update(scene, &layout, scene.now, options.reduced_motion);
     StagePicture::with_provenance(scene, provenance, &layout, options.lang).shapes(&moving_parts)
 }
 
 /// Returns the x of a legend row's symbol, and the baseline of its text.
-fn legend_row_position(index: u8, options: &Still) -> (f32, f32) {
+fn legend_row_position(index: u8, options: &ImageOptions) -> (f32, f32) {
     (options.width - 145.0, 30.0 + 20.0 * f32::from(index))
 }
 
 /// Draws the legend that distinguishes logged, inferred and unknown states.
-fn provenance_legend(options: &Still) -> Vec<Shape> {
-    let draw_row = |(index, certainty): (u8, Known)| {
+fn provenance_legend(options: &ImageOptions) -> Vec<Shape> {
+    let draw_row = |(index, certainty): (u8, EvidenceLevel)| {
         let (x, y) = legend_row_position(index, options);
         let pen = match certainty {
-            Known::InLog => Pen::line("ink-2", 2.0),
-            Known::Concluded => Pen::line("ink-2", 4.0).dashed(1.5, 2.0),
-            Known::Unknown => Look::Unknown.pen(true),
+            EvidenceLevel::Observed => Pen::line("ink-2", 2.0),
+            EvidenceLevel::Inferred => Pen::line("ink-2", 4.0).dashed(1.5, 2.0),
+            EvidenceLevel::Unknown => MonitorStyle::Unknown.pen(true),
         };
         [
             Shape::circle(pen, (x, y - 4.0), 6.0),
             Shape::text(options.lang.plain(certainty.phrase()), (x + 14.0, y), SMALL_STYLE),
         ]
     };
-    (0..).zip(Known::ALL).flat_map(draw_row).collect()
+    (0..).zip(EvidenceLevel::ALL).flat_map(draw_row).collect()
 }
 
 /// Draws the glyph and the name of each kind of message in flight.
-fn message_legend(scene: &Scene, options: &Still) -> Vec<Shape> {
+fn message_legend(scene: &Scene, options: &ImageOptions) -> Vec<Shape> {
     let draw_row = |(index, kind): (u8, _)| {
         let (x, y) = legend_row_position(index, options);
         let glyph = glyph::of(kind);
@@ -364,16 +376,25 @@ fn message_legend(scene: &Scene, options: &Still) -> Vec<Shape> {
     (0..).zip(kinds).flat_map(draw_row).collect()
 }
 
-fn timeline_shapes(source: &dyn Source, phase_bar: Option<&PhaseBar>, options: &Still, height: f32) -> Vec<Shape> {
-    let viewport =
-        super::timeline::Room { width: options.width - GUTTER - RIGHT_MARGIN, height, text: options.text, bare: false };
+fn timeline_shapes(
+    source: &dyn Source,
+    phase_bar: Option<&PhaseBar>,
+    options: &ImageOptions,
+    height: f32,
+) -> Vec<Shape> {
+    let viewport = super::timeline::TimelineViewport {
+        width: options.width - GUTTER - RIGHT_MARGIN,
+        height,
+        text_scale: options.text_scale,
+        bare: false,
+    };
     let mut facts = source.new_facts();
     source.update_facts(&mut facts);
 
     if let Some(phase_bar) = phase_bar {
-        let viewport = super::timeline::Room { height: height - PHASE_BAR_HEIGHT, ..viewport };
+        let viewport = super::timeline::TimelineViewport { height: height - PHASE_BAR_HEIGHT, ..viewport };
         let scale = phase_bar.scale(facts.folding(), viewport.width, facts.until);
-        let mut shapes = Strip::new(source, &facts, scale, 0, viewport, options.lang).shapes("panel");
+        let mut shapes = TimelineView::new(source, &facts, scale, 0, viewport, options.lang).shapes("panel");
         for shape in &mut shapes {
             shape.move_by(0.0, PHASE_BAR_HEIGHT);
         }
@@ -392,7 +413,7 @@ fn timeline_shapes(source: &dyn Source, phase_bar: Option<&PhaseBar>, options: &
         let view_width = (viewport.width * SUB as f32) as i64;
         if now_x > view_width { now_x - view_width * 6 / 7 } else { 0 }
     });
-    Strip::new(source, &facts, scale, scroll_offset, viewport, options.lang).shapes("panel")
+    TimelineView::new(source, &facts, scale, scroll_offset, viewport, options.lang).shapes("panel")
 }
 
 #[cfg(test)]
@@ -416,12 +437,12 @@ mod tests {
         svg::file(&picture.shapes, picture.size, &picture.title, &Palette::default())
     }
 
-    const IMAGE_OPTIONS: Still = Still {
+    const IMAGE_OPTIONS: ImageOptions = ImageOptions {
         width: 1280.0,
         height: 532.0,
-        text: 0.9,
+        text_scale: 0.9,
         window: Window { real_time: false, zoom: ZOOM_ONE, left: None },
-        calm: false,
+        reduced_motion: false,
         lang: Lang::En,
     };
 
