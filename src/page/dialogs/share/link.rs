@@ -21,7 +21,7 @@ use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
 
 /// Returns the URL with which the page reloads itself in another language.
 pub(crate) fn reload_url(page: &PageHandle) -> PageUrl {
-    let mut url = practice_url(page).unwrap_or_else(|| link_options(page, &shared(page, Opening::Now)).into());
+    let mut url = practice_url(page).unwrap_or_else(|| link_options(page, &shared(page, Opening::Now)));
     if url.text.is_some() && !page.is_editing() {
         // Unlike a recipient, the user keeps the story. The lesson's bookmark restores their answers.
         let read_scenario = if page.run.story().is_shown() { Player::replay_scenario } else { Player::document };
