@@ -1,12 +1,13 @@
-//! Fuzzes recorded Ceph output with a fixed seed: the parser never panics, and every error has a message.
+//! Fuzzes recorded Ceph output and scenarios with a fixed seed: the parser never panics, and every error has a message.
 
 use std::fs;
 
-use monscope_core::input::Document;
+use monscope_core::input::{Document, read};
+use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
-
 use monscope_test_support::dice::Dice;
+use proptest::proptest;
 
 const ROUNDS: u32 = 4_000;
 
@@ -73,18 +74,39 @@ fn corrupt(bytes: &mut Vec<u8>, samples: &[Vec<u8>], dice: &mut Dice) {
     }
 }
 
-#[test]
-fn corrupted_input_is_parsed_or_rejected_with_a_message() {
-    let samples = load_samples();
+fn check_corruptions(samples: &[Vec<u8>]) {
     let mut dice = Dice::new(22);
     for _ in 0..scaled(ROUNDS) {
         let mut bytes = samples[dice.below(samples.len() as u64) as usize].clone();
         for _ in 0..=dice.below(4) {
-            corrupt(&mut bytes, &samples, &mut dice);
+            corrupt(&mut bytes, samples, &mut dice);
         }
+
         match Document::open(&bytes) {
             Ok(opened) => assert!(!opened.scenario.monitors.is_empty()),
             Err(error) => assert!(!error.text(Lang::En).is_empty()),
         }
+        if let Err(error) = read(&String::from_utf8_lossy(&bytes)) {
+            assert!(!error.text(Lang::En).is_empty());
+        }
+    }
+}
+
+#[test]
+fn corrupted_ceph_output_is_parsed_or_rejected_with_a_message() {
+    check_corruptions(&load_samples());
+}
+
+#[test]
+fn corrupted_scenarios_are_parsed_or_rejected_with_a_message() {
+    let scenarios = GALLERY.iter().map(|entry| entry.scenario());
+    let texts = scenarios.flat_map(|scenario| [scenario.to_text(), scenario.to_json()]);
+    check_corruptions(&texts.map(String::into_bytes).collect::<Vec<_>>());
+}
+
+proptest! {
+    #[test]
+    fn arbitrary_text_never_causes_a_panic(text in r"\PC{0,200}") {
+        let _ = read(&text);
     }
 }

@@ -89,6 +89,19 @@ test("a snapshot has what the interface promises, in plain values only", async (
   );
 });
 
+test("a snapshot describes the messages in flight and the cut links", async () => {
+  const { messages, links } = await withApi(() => {
+    const cluster = new window.api.Cluster("monitors 3\nlatency 50ms..50ms\nat 1ms cut 0 1");
+    cluster.runUntil(10);
+    return cluster.snapshot();
+  });
+  const message = messages.find(({ from, to }) => from === 0 && to === 2);
+  assert.deepEqual(message, { id: message.id, kind: "probe", from: 0, to: 2, ordinal: 1, epoch: null, due_ms: 50 });
+  const link = links.find(({ from, to }) => from === 0 && to === 1);
+  assert.deepEqual(Object.keys(link), ["from", "to", "cut", "how", "state", "retry_ms"]);
+  assert.equal(link.cut, true);
+});
+
 test("the document of a run replays it, what was done by hand included", async () => {
   const { same, document, seed } = await withApi(() => {
     const { Cluster } = window.api;

@@ -5,8 +5,8 @@ use monscope_core::input::{Reader, Reading};
 
 use super::recorded::event_log;
 use super::{
-    election_summaries, episode_summaries, episodes, findings_text, fixtures_dir, load, read, read_all, read_path,
-    remarks,
+    election_summaries, episode_summaries, episodes, findings, findings_text, fixtures_dir, load, read, read_all,
+    read_path, remarks,
 };
 
 fn read_input(name: &str) -> Run {
@@ -131,7 +131,15 @@ fn elections_count_as_maintenance_after_clean_restarts_but_not_after_crashes() {
     let orderly = restarts("mon.a@0(leader) e1 *** Got Signal Terminated ***", 6);
     assert!(findings_text(&orderly).contains("Each election followed"), "{}", findings_text(&orderly));
     let crashes = restarts("*** Caught signal (Aborted) **", 2);
+    assert!(findings(&crashes).iter().any(|finding| finding["kind"] == "crash"), "{}", findings_text(&crashes));
     assert!(!findings_text(&crashes).contains("Each election followed"), "{}", findings_text(&crashes));
+}
+
+#[test]
+fn the_summary_names_a_monitor_that_is_missing_from_the_last_quorum() {
+    let victory = "LOG mon.a is new leader, mons a,c in quorum (ranks 0,2)";
+    let text = findings_text(&read_mon_a_log(&[(0, START), (1, CALL), (6, victory)]));
+    assert!(text.contains("the last quorum does not include mon.1"), "{text}");
 }
 
 #[test]

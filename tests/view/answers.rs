@@ -73,8 +73,12 @@ fn a_forecast_of_a_leader_comes_true() {
                 // The episodes are not analyzed again, so the conclusion is the one that was forecast.
                 player.advance_to(forecast_at);
                 let conclusion = episodes.current(&player).and_then(|episode| episode.conclusion);
-                let Some(quorum) = conclusion.and_then(|conclusion| conclusion.quorum()) else { continue };
+                let Some(quorum) = conclusion.expect("a conclusion").quorum() else { continue };
                 assert_eq!(player.world().serving(), Some(quorum.leader), "{}", entry.slug);
+
+                let mut played_episodes = Episodes::default();
+                played_episodes.complete(&player, 0);
+                assert_eq!(played_episodes.conclusion_time(&player), Some(forecast_at), "{}", entry.slug);
                 checked_count += 1;
             }
         }

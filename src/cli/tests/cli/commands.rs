@@ -20,6 +20,7 @@ fn equivalent_spellings_give_the_same_output() {
     {
         assert_eq!(stdout_of(&format!("run {args} lone-monitor")), expected, "{args}");
     }
+    assert_eq!(stdout_of("run lone-monitor --until 1h30m"), stdout_of("run lone-monitor --until 90m"));
     assert_eq!(stdout_of("run --log logs/mon.b.log --log logs/mon.c.log"), stdout_of("run logs --log"));
     for args in ["help", "-h"] {
         assert_eq!(stdout_of(args), stdout_of("--help"), "{args}");

@@ -111,7 +111,7 @@ fn errors_are_reported_before_a_monitor_starts() {
     for (args, error) in [
         ("clock-skew", "line 7: the lab does not support the action `clock 2 +8s`"),
         ("leader-dies --ceph logs", "install the packages ceph-mon and ceph-base"),
-        ("leader-dies --open", "built without the page"),
+        ("leader-dies --open --port 0 --no-browser", "built without the page"),
         ("leader-dies --out cluster.txt", "cannot write"),
     ] {
         let output = capture(lab.command(args).env("MONSCOPE_FIXTURE", "no-page"));

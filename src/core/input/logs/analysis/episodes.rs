@@ -209,3 +209,36 @@ fn regular_interval(times: impl Iterator<Item = Instant> + Clone) -> Option<i64>
     let is_regular = median >= SECOND && 5 * near_median_count >= 4 * intervals.len();
     is_regular.then_some(median)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::input::Reader;
+    use crate::input::logs::{TimeDefaults, Window};
+
+    /// Assesses a log in which mon.a ends with `exit_message`, starts again and wins the election.
+    fn assess_restart(exit_message: &str) -> ElectionAssessment {
+        let messages = [
+            exit_message,
+            "ceph version 19.2.1 (58a7fab8be0a) squid (stable), process ceph-mon, pid 7",
+            "log_channel(cluster) log [INF] : mon.a calling monitor election",
+            "log_channel(cluster) log [INF] : mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)",
+        ];
+
+        let mut reader = Reader::new(TimeDefaults { year: 2026, zone: 0 }, Window::default());
+        reader.begin("ceph-mon.a.log");
+        for (second, message) in messages.iter().enumerate() {
+            reader.feed(format!("2026-05-30T10:00:0{second}.000+0000 7f3ac1cd1700  0 {message}\n").as_bytes());
+        }
+        reader.into_reading().run.assess_elections()
+    }
+
+    #[test]
+    fn a_clean_restart_is_maintenance_but_a_crash_is_not() {
+        let after_stop = assess_restart("mon.a@0(leader) e1 *** Got Signal Terminated ***");
+        assert!(matches!(after_stop, ElectionAssessment::Maintenance { .. }));
+
+        let after_crash = assess_restart("*** Caught signal (Aborted) **");
+        assert!(matches!(after_crash, ElectionAssessment::OtherFault));
+    }
+}
