@@ -189,8 +189,8 @@ fn each_localized_lesson_matches_its_source_script() {
             for question in 0..script.questions.len() {
                 assert_eq!(answer_labels(built, question, lang), answer_labels(&script, question, lang), "{name}");
                 assert_eq!(
-                    Verdict::new(built, question, None, lang),
-                    Verdict::new(&script, question, None, lang),
+                    Verdict::with_others(built, question, None, false, lang),
+                    Verdict::with_others(&script, question, None, false, lang),
                     "{name}"
                 );
             }

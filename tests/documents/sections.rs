@@ -4,9 +4,11 @@ use std::path::Path;
 
 use monscope_core::scenario::parse;
 use monscope_core::text::Lang;
-use monscope_core::view::case::{Block, GUIDE_TITLES};
+use monscope_core::view::case::Block;
 use monscope_core::view::manual::{Section, Topic};
 use monscope_site::convert_sections;
+
+use super::troubleshooting::GUIDE_TITLES;
 
 fn convert_manual(lang: Lang) -> String {
     convert_sections(&Path::new(env!("CARGO_MANIFEST_DIR")).join("docs"), lang.tag()).expect("readable chapters")

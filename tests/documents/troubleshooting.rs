@@ -3,7 +3,17 @@
 use std::collections::BTreeSet;
 
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::case::GUIDE_TITLES;
+
+/// The sections of `docs/troubleshooting.md` and its translations, in order.
+pub(super) const GUIDE_TITLES: [Phrase; 7] = [
+    Phrase::ClinicTooFew,
+    Phrase::ClinicOutside,
+    Phrase::ClinicAgain,
+    Phrase::ClinicComesAndGoes,
+    Phrase::ClinicClockSkew,
+    Phrase::ClinicLost,
+    Phrase::ClinicRestart,
+];
 
 #[test]
 fn guide_headings_match_their_phrases() {

@@ -86,16 +86,11 @@ pub struct Verdict {
     /// Whether the chosen answer is correct.
     pub is_correct: bool,
     pub summary: String,
-    /// The explanation of the chosen answer. If none was chosen, each distinct explanation, prefixed with the answers
-    /// that share it.
+    /// The paragraphs that explain the chosen answer, or else the correct one.
     pub explanations: Vec<String>,
 }
 
 impl Verdict {
-    pub fn new(scenario: &Scenario, question_index: usize, chosen_answer: Option<usize>, lang: Lang) -> Self {
-        LabeledQuestion::new(scenario, question_index, lang).verdict(chosen_answer)
-    }
-
     /// Returns a verdict with a single explanation: that of the chosen answer, or else of the correct one. The second
     /// value lists the explanations of the other answers.
     pub fn with_others(
@@ -115,7 +110,7 @@ impl Verdict {
         let explanation = explained_answer.and_then(|answer| question.explanation_of(answer));
 
         let explanations = Vec::from_iter(explanation.map(str::to_owned));
-        let verdict = Self { explanations, ..question.verdict(chosen) };
+        let verdict = question.verdict(chosen, explanations);
         (verdict, question.distinct_explanations(explanation))
     }
 }
@@ -139,12 +134,8 @@ impl<'a> LabeledQuestion<'a> {
         }
     }
 
-    fn verdict(&self, chosen_answer: Option<usize>) -> Verdict {
+    fn verdict(&self, chosen_answer: Option<usize>, explanations: Vec<String>) -> Verdict {
         let chosen_answer = chosen_answer.filter(|answer| *answer < self.labels.len());
-        let explanations = match chosen_answer {
-            Some(answer) => Vec::from_iter(self.explanation_of(answer).map(str::to_owned)),
-            None => self.distinct_explanations(None),
-        };
         Verdict {
             is_correct: chosen_answer.is_some_and(|answer| self.is_correct(answer)),
             summary: self.summary(chosen_answer),

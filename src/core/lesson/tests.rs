@@ -360,16 +360,18 @@ fn seeking_or_acting_ends_a_loop() {
 fn verdicts_explain_the_choice_or_each_distinct_mistake() {
     let scenario = parse(QUIZ_LESSON).expect("a scenario");
     let verdict_lines = |chosen, lang| {
-        let verdict = Verdict::new(&scenario, 0, chosen, lang);
-        [vec![verdict.summary], verdict.explanations].concat()
+        let (verdict, others) = Verdict::with_others(&scenario, 0, chosen, false, lang);
+        [vec![verdict.summary], verdict.explanations, others].concat()
     };
-    assert_eq!(verdict_lines(Some(1), Lang::En), ["Correct: mon.b."]);
-    assert_eq!(verdict_lines(Some(0), Lang::En), ["You chose: mon.a. Correct answer: mon.b.", "It is down."]);
-    assert_eq!(verdict_lines(Some(0), Lang::Zh)[1], "它宕机了。");
+    let why_not_a = "Why not “mon.a”? It is down.";
+    let why_not_c = "Why not “mon.c or none of them”? Its rank is higher.";
+    assert_eq!(verdict_lines(Some(1), Lang::En), ["Correct: mon.b.", why_not_a, why_not_c]);
     assert_eq!(
-        verdict_lines(None, Lang::En),
-        ["Answer: mon.b.", "Why not “mon.a”? It is down.", "Why not “mon.c or none of them”? Its rank is higher."]
+        verdict_lines(Some(0), Lang::En),
+        ["You chose: mon.a. Correct answer: mon.b.", "It is down.", why_not_c]
     );
+    assert_eq!(verdict_lines(Some(0), Lang::Zh)[1], "它宕机了。");
+    assert_eq!(verdict_lines(None, Lang::En), ["Answer: mon.b.", why_not_a, why_not_c]);
 }
 
 #[test]

@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 
 use super::recording::Recording;
 use crate::shell::Method;
-use crate::text::Phrase;
 pub use build::Session;
 pub use report::{CaseReport, Entry};
 pub use simulations::{Simulation, SimulationKind, cluster_key};
@@ -69,17 +68,6 @@ impl Variant {
         &self.reports[Method::ALL.iter().position(|other| *other == method).unwrap_or_default()]
     }
 }
-
-/// The sections of `docs/troubleshooting.md` and its translations, in order.
-pub const GUIDE_TITLES: [Phrase; 7] = [
-    Phrase::ClinicTooFew,
-    Phrase::ClinicOutside,
-    Phrase::ClinicAgain,
-    Phrase::ClinicComesAndGoes,
-    Phrase::ClinicClockSkew,
-    Phrase::ClinicLost,
-    Phrase::ClinicRestart,
-];
 
 /// A section of `docs/troubleshooting.md`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
