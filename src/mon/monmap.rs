@@ -77,7 +77,7 @@ impl DeadSites {
         self.sites.count_ones() as usize
     }
 
-    pub(crate) const fn is_empty(self) -> bool {
+    pub const fn is_empty(self) -> bool {
         self.sites == 0
     }
 }

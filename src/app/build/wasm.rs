@@ -9,11 +9,11 @@ use fs_err as fs;
 use monscope_site::{Sources, copy_dir};
 use wasm_bindgen_cli_support::Bindgen;
 
-pub const TARGET: &str = "wasm32-unknown-unknown";
+pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
 
 /// Paths in the page's package that trigger a rebuild when they change. `www` and the other crates are watched
 /// separately.
-pub const SOURCE_PATHS: [&str; 10] = [
+pub(crate) const SOURCE_PATHS: [&str; 10] = [
     "CHANGELOG.md",
     "Cargo.lock",
     "Cargo.toml",
@@ -43,12 +43,12 @@ const NATIVE_BUILD_ENV_VARS: [&str; 5] =
     ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "RUSTC_WORKSPACE_WRAPPER", "RUSTC_WRAPPER", "CLIPPY_ARGS"];
 
 /// Returns the name and source directory of each monscope crate that the page depends on.
-pub fn page_dependencies(sources: &Sources) -> Result<[(&'static str, PathBuf); 2]> {
+pub(crate) fn page_dependencies(sources: &Sources) -> Result<[(&'static str, PathBuf); 2]> {
     let mon_dir = env::var("DEP_MONSCOPE_MON_ROOT")?;
     Ok([("monscope-core", sources.core.clone()), ("monscope-mon", mon_dir.into())])
 }
 
-pub fn is_target_installed() -> Result<bool> {
+pub(crate) fn is_target_installed() -> Result<bool> {
     let output = Command::new(env::var("RUSTC")?).args(["--print", "target-libdir", "--target", TARGET]).output()?;
     let libdir = PathBuf::from(String::from_utf8(output.stdout)?.trim());
     if libdir.exists() {
@@ -63,7 +63,7 @@ pub fn is_target_installed() -> Result<bool> {
 }
 
 /// Writes the wasm modules and their bindings to `site_dir`. Returns whether wasm-opt has processed all of them.
-pub fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<bool> {
+pub(crate) fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<bool> {
     // Use a separate target directory, because the Cargo process that runs this script has locked the main one.
     let target_dir = out_dir.join("target");
     let status = cargo_build_command(sources, out_dir)?

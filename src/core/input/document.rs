@@ -143,7 +143,7 @@ pub(crate) fn read_value(value: &Value) -> Result<Scenario, DocError> {
 /// Parses a scenario that was passed as an object.
 ///
 /// # Errors
-/// Fails like [`read_value`], but without a line or column, because there is no source text.
+/// Fails like `read_value`, but without a line or column, because there is no source text.
 pub fn read_object(object: &Value) -> Result<Scenario, DocError> {
     read_value(object).map_err(|error| error.at(Position::NOWHERE))
 }

@@ -15,7 +15,7 @@ pub struct SourceError {
     pub line: Option<String>,
 }
 
-/// Lists all errors of a file that [`open`](super::open) rejected with `first_error`.
+/// Lists all errors of a file that [`Document::open`](super::Document::open) rejected with `first_error`.
 ///
 /// The file is parsed again, first without its prose and then as it is. If neither reproduces `first_error`, its
 /// position may refer to other text, so no line is quoted.

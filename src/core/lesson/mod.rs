@@ -59,7 +59,7 @@ pub enum Command {
     Answer(usize),
     /// Replays the part of the run that determined the latest question's answer, up to the current note.
     Replay,
-    /// Plays the current step's time range ([`Step::section`]) repeatedly.
+    /// Plays the current step's time range (`Step::section`) repeatedly.
     Loop,
     /// Starts a task, or starts it again.
     StartTask(usize),

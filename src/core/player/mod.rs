@@ -1,14 +1,14 @@
 //! A headless scenario player: it steps, seeks, applies user actions, and checks the author's expectations.
 //!
-//! * [`script`]: the author's and the user's actions, merged in order.
-//! * [`history`]: seeking and keyframes.
+//! * `script`: the author's and the user's actions, merged in order.
+//! * `history`: seeking and keyframes.
 //! * `rerun`: restarts a run with different settings.
-//! * [`clock`]: maps real time to virtual time.
+//! * `clock`: maps real time to virtual time.
 //! * `phases`: divides a run into election phases.
 //! * `episodes`: explains each action as a few steps and a conclusion.
 //! * `decisions`: finds the inputs that one monitor handled.
-//! * [`expectations`] and [`breakpoints`]: evaluate conditions during a run.
-//! * [`leadership`]: the history of leaders and outages.
+//! * `expectations` and `breakpoints`: evaluate conditions during a run.
+//! * `leadership`: the history of leaders and outages.
 //! * [`api`]: the programmatic interface.
 //! * `link_position`: playback positions in shared links.
 //! * `story`: pauses playback at notes and questions.

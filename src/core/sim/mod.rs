@@ -1,14 +1,14 @@
 //! The discrete-event simulator, which owns the monitors, the network, virtual time and all randomness.
 //!
-//! * [`world`]: the simulation state, advanced one queue entry at a time.
-//! * [`queue`]: scheduled work, in a deterministic order.
-//! * [`random`]: a seeded generator, split into one stream per link and purpose.
-//! * [`network`]: links, cuts and messages in flight.
-//! * [`cluster`]: the initial configuration.
-//! * [`action`]: faults and operator commands; [`fault`] applies them.
-//! * [`trace`]: the event log, with the cause of each event.
-//! * [`timeout_cause`]: finds the event that explains a timeout.
-//! * [`invariants`]: safety properties, checked during the run.
+//! * `world`: the simulation state, advanced one queue entry at a time.
+//! * `queue`: scheduled work, in a deterministic order.
+//! * `random`: a seeded generator, split into one stream per link and purpose.
+//! * `network`: links, cuts and messages in flight.
+//! * `cluster`: the initial configuration.
+//! * `action`: faults and operator commands; `fault` applies them.
+//! * `trace`: the event log, with the cause of each event.
+//! * `timeout_cause`: finds the event that explains a timeout.
+//! * `invariants`: safety properties, checked during the run.
 //! * `limits`: the limits at which a run stops.
 
 mod action;

@@ -214,11 +214,11 @@ fn pack_branches(path: &[Option<Branch>]) -> u64 {
 /// 50,000 messages fits.
 pub const EVENTS_KEPT: usize = 3 << 16;
 
-/// The maximum number of key events (see [`Event::is_key_event`]) in a trace. At the limit, the oldest state changes
+/// The maximum number of key events (see `Event::is_key_event`) in a trace. At the limit, the oldest state changes
 /// are evicted first. Actions are never evicted.
 pub const MARKS_KEPT: usize = 1 << 15;
 
-/// The stored events of a run: a window of consecutive events, plus the key events ([`Event::is_key_event`]) of the
+/// The stored events of a run: a window of consecutive events, plus the key events (`Event::is_key_event`) of the
 /// whole run.
 ///
 /// The window normally ends at the latest event. Seeking to before its start moves it back.

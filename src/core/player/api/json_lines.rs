@@ -53,7 +53,7 @@ impl Iterator for Lines {
     }
 }
 
-/// Serializes a value from [`super::snapshot`] as one line of JSON, including the newline.
+/// Serializes a value from `super::snapshot` as one line of JSON, including the newline.
 pub fn line(value: &impl Serialize) -> String {
     // Ignore errors: only a map with non-string keys fails to serialize, and the API's types contain none.
     let mut line = serde_json::to_string(value).unwrap_or_default();

@@ -1,7 +1,7 @@
 //! Divides a run into phases: Detect, Probe, Propose, Vote, Wait, Victory and Recover.
 //!
 //! Phases are monscope's summary of a run, not states of Ceph. Where a phase begins can depend on what happens later,
-//! so [`Phases`] runs a copy of the simulation ahead of the player, and [`reader`] classifies the copy's events.
+//! so [`Phases`] runs a copy of the simulation ahead of the player, and `reader` classifies the copy's events.
 
 mod burst;
 pub mod clock;

@@ -1,7 +1,7 @@
 //! The display list: a description of a picture that is independent of the renderer.
 //!
 //! There are three back ends: [`svg`] writes static SVG, [`canvas`] encodes commands for `www/workers/painter.js`, and
-//! [`film`] writes animated SVG.
+//! [`animation`] writes animated SVG.
 
 pub mod animation;
 pub mod canvas;

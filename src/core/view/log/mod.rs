@@ -24,7 +24,7 @@ pub enum LogRow {
     /// A gap of this duration between two listed events.
     Quiet(Span),
     /// A placeholder for the old events that a long run has discarded. Holds the index of the last event retained from
-    /// that period (see [`Event::is_key_event`]). Seeking to that event restores the lines around it.
+    /// that period (see `Event::is_key_event`). Seeking to that event restores the lines around it.
     Earlier(u32),
 }
 

@@ -1,7 +1,7 @@
 //! The sequence diagram of an election.
 //!
-//! [`rounds`] selects the part of the run to show, [`reader`] turns its events into [`rows`], [`labels`] formats their
-//! text, and [`layout`] arranges them on [`lanes`] as a display list.
+//! `rounds` selects the part of the run to show, `reader` turns its events into `rows`, `labels` formats their
+//! text, and `layout` arranges them on `lanes` as a display list.
 
 mod labels;
 mod lanes;

@@ -32,7 +32,7 @@ pub struct Scene {
     /// The most recent action applied to the cluster or its network.
     pub last_action: Option<ActionScene>,
     pub overlay: ClusterOverlay,
-    /// The current phase and its leading candidate. [`gather`](crate::view::gather) leaves it empty.
+    /// The current phase and its leading candidate. [`gather`](super::scene_of_player::gather) leaves it empty.
     pub focus: Focus,
     /// Lease renewals, outdated leaders, sites and monmap roles. Empty for a recording.
     pub annotations: Annotations,

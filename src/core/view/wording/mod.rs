@@ -1,7 +1,7 @@
 //! Formats simulation values as user-facing text.
 //!
 //! Phrases are declared in [`crate::text`]. This module maps values of the simulation to phrases, and renders phrases
-//! with their style marks (see [`template`]).
+//! with their style marks (see `template`).
 
 pub(crate) mod branches;
 mod ids;

@@ -25,7 +25,7 @@ pub struct Episode {
     /// The period from the first occurrence to the last.
     pub when: TimeBounds,
     pub(crate) certainty: Certainty,
-    /// The log lines that show the incidents, limited to [`MAX_EVIDENCE_LINES`]. `line_count` is the full number.
+    /// The log lines that show the incidents, limited to `MAX_EVIDENCE_LINES`. `line_count` is the full number.
     pub lines: Vec<u32>,
     pub(crate) line_count: usize,
     pub occurrences: u32,
