@@ -30,7 +30,7 @@ bit_set!(AddrSet of Addr);
 
 impl AddrSet {
     /// Returns whether the two sets intersect.
-    pub const fn meets(self, other: Self) -> bool {
+    pub const fn intersects(self, other: Self) -> bool {
         !self.intersection(other).is_empty()
     }
 }

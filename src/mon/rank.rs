@@ -122,7 +122,7 @@ impl RankSet {
     }
 
     /// Returns the set without `removed`, with all higher ranks shifted down by one.
-    pub(crate) const fn closed_up(self, removed: Rank) -> Self {
+    pub(crate) const fn without_and_shifted(self, removed: Rank) -> Self {
         if removed.0 >= 64 {
             return self;
         }
@@ -168,9 +168,9 @@ mod tests {
     #[test]
     fn removing_a_rank_shifts_higher_ranks_down() {
         let set: RankSet = [Rank(0), Rank(2), Rank(3), Rank(63)].into_iter().collect();
-        assert_eq!(set.closed_up(Rank(2)).to_string(), "0 2 62");
-        assert_eq!(set.closed_up(Rank(1)).to_string(), "0 1 2 62");
-        assert_eq!(set.closed_up(Rank(63)).to_string(), "0 2 3");
-        assert_eq!(set.closed_up(Rank(64)), set);
+        assert_eq!(set.without_and_shifted(Rank(2)).to_string(), "0 2 62");
+        assert_eq!(set.without_and_shifted(Rank(1)).to_string(), "0 1 2 62");
+        assert_eq!(set.without_and_shifted(Rank(63)).to_string(), "0 2 3");
+        assert_eq!(set.without_and_shifted(Rank(64)), set);
     }
 }

@@ -31,7 +31,7 @@ extern "C" {
 
     /// Paints a display list, and resolves to the bytes of a PNG.
     #[wasm_bindgen(method)]
-    fn paint(this: &Host, numbers: Float32Array, words: &str, colors: Vec<String>, font: &str) -> Promise;
+    fn paint(this: &Host, numbers: Float32Array, strings: &str, colors: Vec<String>, font: &str) -> Promise;
 }
 
 impl Host {

@@ -83,7 +83,7 @@ pub(crate) async fn render_slide_archive(
         let mut commands = Commands::new(slide.size, SLIDE_SCALE, repainted_x_range);
         commands.add(&slide.shapes);
         let promise =
-            host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colors.to_vec(), &drawing.font);
+            host.paint(Float32Array::from(&commands.numbers[..]), &commands.strings, colors.to_vec(), &drawing.font);
         let png = JsFuture::from(promise).await.map_err(|error| format!("{error:?}"))?;
 
         archive.start_file(format!("{file_stem}-{number}.png"), zip_options).map_err(|error| error.to_string())?;

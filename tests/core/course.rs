@@ -186,11 +186,15 @@ fn each_localized_lesson_matches_its_source_script() {
                 (&built.script, &built.expects, built.overlays),
                 (&script.script, &script.expects, script.overlays)
             );
-            for question in 0..script.questions.len() {
-                assert_eq!(answer_labels(built, question, lang), answer_labels(&script, question, lang), "{name}");
+            for question_index in 0..script.questions.len() {
                 assert_eq!(
-                    Verdict::with_others(built, question, None, false, lang),
-                    Verdict::with_others(&script, question, None, false, lang),
+                    answer_labels(built, question_index, lang),
+                    answer_labels(&script, question_index, lang),
+                    "{name}"
+                );
+                assert_eq!(
+                    Verdict::with_others(built, question_index, None, false, lang),
+                    Verdict::with_others(&script, question_index, None, false, lang),
                     "{name}"
                 );
             }
@@ -209,8 +213,9 @@ fn each_localized_lesson_matches_its_source_script() {
 fn every_text_is_translated() {
     for (name, scenarios) in lessons() {
         let chinese = &scenarios[1];
-        let choices = (0..chinese.questions.len()).filter(|question| !chinese.is_task(*question));
-        let labels = choices.flat_map(|question| answer_labels(chinese, question, Lang::Zh)).map(|label| label.text);
+        let choices = (0..chinese.questions.len()).filter(|question_index| !chinese.is_task(*question_index));
+        let labels =
+            choices.flat_map(|question_index| answer_labels(chinese, question_index, Lang::Zh)).map(|label| label.text);
         // Names and numbers need no translation.
         let labels = labels.filter(|text| text.contains(' ') && !text.starts_with('`'));
         for text in texts(chinese, Lang::Zh).into_iter().chain(labels) {
@@ -223,7 +228,7 @@ fn every_text_is_translated() {
 fn every_question_has_an_id() {
     for (name, scenarios) in lessons() {
         assert!(
-            (0..scenarios[0].questions.len()).all(|question| scenarios[0].question_id(question).is_some()),
+            (0..scenarios[0].questions.len()).all(|question_index| scenarios[0].question_id(question_index).is_some()),
             "{name}"
         );
     }
@@ -253,12 +258,13 @@ fn guesses_that_f725a9c_stored_still_count_in_both_languages() {
 
 /// Carries out `steps` in a task until its goal is reached, and returns whether that counts as solved.
 fn solves(scenario: &Scenario, id: &str, steps: &str) -> bool {
-    let question =
-        (0..scenario.questions.len()).find(|question| scenario.question_id(*question) == Some(id)).expect("a task");
+    let question_index = (0..scenario.questions.len())
+        .find(|question_index| scenario.question_id(*question_index) == Some(id))
+        .expect("a task");
     let (mut lesson, mut player) = (Lesson::new(scenario), Player::new(scenario.clone()));
-    let start = scenario.questions[question].at;
+    let start = scenario.questions[question_index].at;
     lesson.skip_to(&mut player, start);
-    lesson.handle(Command::StartTask(question), &mut player, false).expect("all questions are closed");
+    lesson.handle(Command::StartTask(question_index), &mut player, false).expect("all questions are closed");
     lesson.attach(&mut player);
     player.seek(start);
     for step in steps.split("; ") {
@@ -272,15 +278,17 @@ fn solves(scenario: &Scenario, id: &str, steps: &str) -> bool {
     }
     assert!(player.triggered_breakpoint().is_some(), "{id}: `{steps}` must reach the goal");
     lesson.sync(&mut player);
-    lesson.phase(&player) == Phase::Task(question, TaskStatus::Solved)
+    lesson.phase(&player) == Phase::Task(question_index, TaskStatus::Solved)
 }
 
 #[test]
 fn every_task_can_be_solved_and_enforces_its_constraints() {
     for (name, scenarios) in lessons() {
         let scenario = &scenarios[0];
-        for (question, lines) in script(&name).split("\nask ").skip(1).enumerate() {
-            let Some(id) = scenario.question_id(question).filter(|_| scenario.is_task(question)) else { continue };
+        for (question_index, lines) in script(&name).split("\nask ").skip(1).enumerate() {
+            let Some(id) = scenario.question_id(question_index).filter(|_| scenario.is_task(question_index)) else {
+                continue;
+            };
             let prefix = format!("{name} {id} ");
             let known = include_str!("task_solutions.txt").lines().filter_map(|line| line.strip_prefix(&prefix));
             let (forbidden, allowed): (Vec<&str>, Vec<&str>) = known.partition(|steps| steps.starts_with('!'));

@@ -42,7 +42,7 @@ pub(crate) fn analyze_episodes(player: &Player) -> Episodes {
 fn transcript(player: &Player, episodes: &mut Episodes, lang: Lang) -> String {
     episodes.complete(player, usize::MAX);
     let mut out = String::new();
-    for text in episodes.begun(player).skip(1).map(|episode| episode.text(player, lang)) {
+    for text in episodes.started(player).skip(1).map(|episode| episode.text(player, lang)) {
         out += &format!("{}\n", text.title);
         text.steps.iter().for_each(|step| out += &format!("  - {}\n", step.text.text()));
         text.conclusion.iter().for_each(|conclusion| out += &format!("  = {}\n", conclusion.text()));
@@ -139,7 +139,13 @@ fn each_moment_of_a_failover_shows_its_messages() {
                 StepKind::Won { .. } => Kind::Victory,
                 _ => continue,
             };
-            assert!(player.world().wire().flying().any(|it| it.message.body.kind() == kind && it.progress(stop) > 0));
+            assert!(
+                player
+                    .world()
+                    .wire()
+                    .scheduled_flights()
+                    .any(|it| it.message.body.kind() == kind && it.progress(stop) > 0)
+            );
             seen.push(kind);
         }
         // With some seeds, a second election follows the first.
@@ -262,8 +268,8 @@ fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
 fn under_random_loss_a_later_election_begins_a_new_episode() {
     let player = play_until("monitors 5; session lossy; loss 0.05", 3_000);
     let episodes = analyze_episodes(&player);
-    assert!(episodes.begun(&player).len() > 2);
-    for episode in episodes.begun(&player).skip(1) {
+    assert!(episodes.started(&player).len() > 2);
+    for episode in episodes.started(&player).skip(1) {
         assert!(episode.actions.is_empty() && episode.conclusion.is_none_or(|it| it.is_provisional));
     }
 }

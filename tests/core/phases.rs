@@ -61,7 +61,7 @@ fn old_proposals_that_a_quorum_ignores_are_not_an_election() {
         at 30s cut a - b\nat 105s heal";
     let mut player = player(text);
     player.seek(Time::from_ms(105_000));
-    assert!(player.world().wire().flying().any(|flight| flight.message.body.kind() == Kind::Propose));
+    assert!(player.world().wire().scheduled_flights().any(|flight| flight.message.body.kind() == Kind::Propose));
     assert_eq!(phase_kinds(text, 105, 140), []);
     player.seek(Time::from_ms(140_000));
     let bar = PhaseBar::new(&player, &Phases::analyzed(&player));

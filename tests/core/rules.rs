@@ -522,7 +522,7 @@ fn conclusions_do_not_depend_on_the_order_of_analysis_or_on_an_undone_action() {
          at 200s restart a; at 330s kill b; at 500s restart b; at 610s kill a"
     );
     let conclusions = |episodes: &Episodes, player: &Player| {
-        Vec::from_iter(episodes.begun(player).map(|episode| episode.conclusion.cloned()))
+        Vec::from_iter(episodes.started(player).map(|episode| episode.conclusion.cloned()))
     };
     let mut player = play(&text, 800);
     let mut newest_first = Episodes::default();

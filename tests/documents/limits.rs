@@ -159,7 +159,7 @@ fn a_run_past_the_scenario_time_limit_round_trips() {
     player.advance_to(Time(TIME_MAX + 5));
     let result = player.apply(Action::Restart(vec![MonId(0)]));
     result.expect("a valid action");
-    assert_round_trips("a deed after ten days", &player);
+    assert_round_trips("an action after ten days", &player);
 }
 
 /// Checks that the saved run round-trips as text, as JSON and as a share link.

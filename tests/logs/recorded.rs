@@ -154,7 +154,7 @@ fn the_timeline_fits_the_whole_run_and_names_monitors_and_elections() {
     let replay = Replay::new(Rc::new(load_recording()));
     let facts = replay.new_facts();
     for is_compressed in [true, false] {
-        let zoom = Scale::filling(facts.folding(), is_compressed, WIDTH as f32, replay.end());
+        let zoom = Scale::zoom_to_fit(facts.folding(), is_compressed, WIDTH as f32, replay.end());
         let scale = Scale::new(facts.folding(), is_compressed, zoom, replay.end());
         let times: Vec<Time> = (0..=WIDTH).map(|x| scale.time(x * SUB)).collect();
         assert_eq!(times[0], Time::ZERO);

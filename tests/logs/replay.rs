@@ -1,4 +1,4 @@
-//! Tests that the scenario that `like_this` derives from logs reproduces their pattern of elections.
+//! Tests that the scenario that `replay_scenario` derives from logs reproduces their pattern of elections.
 
 use monscope_core::input::logs::replay_scenario;
 use monscope_core::input::read as read_scenario;

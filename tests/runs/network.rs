@@ -329,7 +329,7 @@ fn message_actions_apply_to_messages_that_are_sent_later() {
         let player = run(session, 5, actions, 40.0);
         let (_, dropped) = message_times(&player, Kind::Lease, 0, 1, 3);
         assert_eq!(dropped, [0.0; 0], "{session}");
-        assert_eq!(count_losses(&player, Loss::ByHand), 1, "{session}");
+        assert_eq!(count_losses(&player, Loss::Action), 1, "{session}");
         let (sent, delayed) = message_times(&player, Kind::Lease, 0, 2, 3);
         assert!((0.7..0.71).contains(&(delayed[0] - sent)), "{session}");
         if session != "lossy" {
@@ -351,7 +351,7 @@ fn an_action_on_an_already_delivered_message_has_no_effect() {
         let lines = format!("at 35s {action} lease 0 -> 1 #3\nat 36s delay lease 0 -> 1 #3 5s");
         let mut with = run("lossless", 5, &lines, 60.0);
         let without = run("lossless", 5, "", 60.0);
-        assert_eq!(count_losses(&with, Loss::ByHand), 0);
+        assert_eq!(count_losses(&with, Loss::Action), 0);
         let deliveries = |player: &Player| arrivals(player, 0, 1, (0.0, 60.0));
         assert_eq!(deliveries(&with), deliveries(&without));
         let action_count = with.events().iter().filter(|e| e.kind == EventKind::User).count();
@@ -395,9 +395,9 @@ fn a_message_action_can_be_undone() {
     let op = MessageOp::Drop;
     player.apply(Action::Message { message, op }).expect("a valid action");
     player.advance_to(Time::from_ms(400_000));
-    assert_eq!(count_losses(&player, Loss::ByHand), 1);
+    assert_eq!(count_losses(&player, Loss::Action), 1);
     assert!(player.undo());
     assert_eq!(player.world().hash(), before);
     player.advance_to(Time::from_ms(400_000));
-    assert_eq!(count_losses(&player, Loss::ByHand), 0);
+    assert_eq!(count_losses(&player, Loss::Action), 0);
 }

@@ -115,7 +115,7 @@ fn leaders_and_messages_appear_at_the_right_times() {
         t0 + ((t1 - t0) as f32 * (ms - a0) / (a1 - a0)) as u32
     };
     let shows_text = |text: &str, at: u32| {
-        animation.elements.iter().any(|act| match act {
+        animation.elements.iter().any(|element| match element {
             AnimatedElement::Static(shape, visible_spans) => {
                 format!("{shape:?}").contains(text) && visible_spans.iter().any(|span| span.contains(&at))
             }
@@ -126,7 +126,7 @@ fn leaders_and_messages_appear_at_the_right_times() {
     assert!(!shows_text("mon.a leads in epoch 4", animation_time(15_000.0)));
     assert!(shows_text("mon.b leads in epoch 6", animation_time(30_000.0)));
     let count_moving = |at: u32| {
-        let spans = animation.elements.iter().filter_map(|act| match act {
+        let spans = animation.elements.iter().filter_map(|element| match element {
             AnimatedElement::Moving(_, Track(keyframes)) => Some(keyframes[0].0..keyframes[keyframes.len() - 1].0),
             _ => None,
         });
@@ -179,7 +179,7 @@ fn the_committed_leader_dies_animation_is_up_to_date() {
         std::fs::write(&path, &rendered).expect("a writable file");
     }
     let committed = std::fs::read_to_string(path).unwrap_or_default();
-    assert!(committed == rendered, "`UPDATE=1 cargo test --test view film` writes docs/leader-dies.svg");
+    assert!(committed == rendered, "`UPDATE=1 cargo test --test view animation` writes docs/leader-dies.svg");
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn an_animation_shows_a_short_pulse_for_each_lease() {
         &scenario,
         &AnimationOptions { from: Time::from_ms(5_000), to: Time::from_ms(11_000), ..options(&scenario) },
     );
-    let pulses = animation.elements.iter().filter_map(|act| match act {
+    let pulses = animation.elements.iter().filter_map(|element| match element {
         AnimatedElement::Static(shape, ranges) if shape.pen.stroke == "leader" && shape.pen.round => Some(ranges),
         _ => None,
     });

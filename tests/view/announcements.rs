@@ -156,7 +156,7 @@ fn announcements_do_not_repeat_and_their_number_is_bounded() {
         let announced = listener.play(120);
         assert!(announced.windows(2).all(|pair| pair[0] != pair[1]), "{}: {announced:#?}", entry.slug);
         let note_count = listener.player.scenario().notes.len();
-        let episode_count = listener.episodes.begun(&listener.player).len();
+        let episode_count = listener.episodes.started(&listener.player).len();
         assert!(
             announced.len() <= note_count + listener.player.script().len() + 8 * episode_count,
             "{}: {announced:#?}",

@@ -92,8 +92,8 @@ fn the_effects_of_killing_the_leader_end_with_a_victory() {
     let mut events = player.known().iter().rev();
     let killed = events.find(|event| event.kind == EventKind::User).expect("mon.a was killed");
     let kill_effects = effects(&player, killed.id, Lang::En);
-    let words: Vec<&str> = kill_effects.iter().map(|effect| effect.text.as_str()).collect();
-    assert!(words.iter().any(|words| words.contains("no lease for 10 s")), "{words:?}");
-    assert!(words.last().is_some_and(|last| last.starts_with("mon.b: victory 6")), "{words:?}");
+    let texts: Vec<&str> = kill_effects.iter().map(|effect| effect.text.as_str()).collect();
+    assert!(texts.iter().any(|text| text.contains("no lease for 10 s")), "{texts:?}");
+    assert!(texts.last().is_some_and(|last| last.starts_with("mon.b: victory 6")), "{texts:?}");
     assert!(kill_effects.iter().all(|effect| effect.event > killed.id));
 }

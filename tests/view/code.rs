@@ -395,7 +395,7 @@ fn stepping_back_reaches_decisions_that_a_long_run_has_discarded() {
 }
 
 #[test]
-fn monitor_that_has_exited_is_not_said_to_start_a_round() {
+fn monitor_that_has_exited_is_not_described_as_starting_a_round() {
     let player = play("monitors 3\nat 10s quorum exit c", 16);
     let event = last_event(&player, 2, Branch::Expire2a);
     let decision = explain(&player, event);

@@ -44,7 +44,7 @@ fn belief<'i>(view: &'i Inspect, what: &str) -> (&'i str, String) {
 fn a_peon_still_reports_a_dead_leader_before_its_lease_timeout() {
     let player = player_at("leader-dies", 15_000);
     let view = inspect_monitor(&player, 3);
-    assert_eq!(view.about.text(), "rank 3 · 10.0.0.4:6789 · peon");
+    assert_eq!(view.summary.text(), "rank 3 · 10.0.0.4:6789 · peon");
     assert_eq!(belief(&view, "leader"), ("mon.a", "none".into()));
     assert_eq!(belief(&view, "quorum"), ("a b c d e", "none".into()));
     let lease = view.timers.iter().find(|timer| timer.name == "lease timer");

@@ -20,17 +20,22 @@ fn lay_out(scene: &Scene, (width, height): (f32, f32)) -> Layout {
 
 /// The bounding box of a monitor's label, or `None` if the label is empty or rotated.
 pub(crate) fn label_bounds(monitor: &DrawnMonitor, detail: Detail) -> Option<Rect> {
-    let place = monitor.label_position;
-    if monitor.label.lines.is_empty() || place.turn != 0.0 {
+    let position = monitor.label_position;
+    if monitor.label.lines.is_empty() || position.turn != 0.0 {
         return None;
     }
     let width = monitor.label.width(detail, 0.9);
-    let left = match place.side {
-        Anchor::End => place.x - width,
-        Anchor::Middle => place.x - width / 2.0,
-        Anchor::Start => place.x,
+    let left = match position.side {
+        Anchor::End => position.x - width,
+        Anchor::Middle => position.x - width / 2.0,
+        Anchor::Start => position.x,
     };
-    Some(Rect { left, right: left + width, top: place.y + 2.0, bottom: place.y + f32::from(monitor.label.height) })
+    Some(Rect {
+        left,
+        right: left + width,
+        top: position.y + 2.0,
+        bottom: position.y + f32::from(monitor.label.height),
+    })
 }
 
 fn check_layout(kind: &str, n: u8, size: (f32, f32)) {
@@ -142,7 +147,7 @@ fn every_monitor_is_drawn_even_in_a_tiny_area() {
 #[test]
 fn held_messages_are_drawn_as_one_count_for_each_link() {
     use monscope_core::view::draw::svg;
-    use monscope_core::view::stage::in_motion::Moving;
+    use monscope_core::view::stage::in_motion::MovingParts;
     use monscope_core::view::stage::scene_of_player::gather;
     use monscope_core::{Player, Time, parse_scenario};
 
@@ -151,7 +156,7 @@ fn held_messages_are_drawn_as_one_count_for_each_link() {
     let scene = gather(&player);
     let held: Vec<u32> = scene.flights.iter().filter(|flight| flight.due.is_none()).map(|flight| flight.id).collect();
     assert!(held.len() > 1);
-    let mut moving = Moving::default();
+    let mut moving = MovingParts::default();
     moving.update(&scene, &lay_out(&scene, (864.0, 564.0)), scene.now, false);
     assert_eq!(moving.marks.iter().filter(|mark| held.contains(&mark.id)).count(), 1);
     let drawn: String = moving.shapes().iter().map(svg::element).collect();

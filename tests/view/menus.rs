@@ -31,7 +31,7 @@ fn menus(player: &Player) -> Vec<Menu> {
     let mut all: Vec<Menu> = ids().map(|id| menu::monitor(player, id, Lang::En).expect("a monitor menu")).collect();
     for (a, b) in ids().zip(ids().skip(1)) {
         all.push(menu::link(player, b, a, Lang::En));
-        all.push(menu::several(player, &[a, b], Lang::En));
+        all.push(menu::selection_menu(player, &[a, b], Lang::En));
     }
     for pending in &flight::in_flight_rows(player, 4, Lang::En).0 {
         all.push(menu::message(player, pending.id, Lang::En).expect("a message in flight"));
@@ -186,7 +186,7 @@ fn a_message_waiting_for_a_paused_monitor_cannot_be_changed() {
     let to_b = player.world().wire().flights().find(|f| f.to == MonId(1));
     let id = to_b.expect("a message for the paused monitor").sent_by.get();
     let menu = menu::message(&player, id, Lang::En).expect("a message in flight");
-    assert_eq!(menu.about, "Waiting for mon.b, which is paused.");
+    assert_eq!(menu.description, "Waiting for mon.b, which is paused.");
     assert!(items(&menu).all(|item| refusal(item) == "The message has already arrived."));
 }
 
@@ -231,7 +231,7 @@ fn cutting_off_monitors_subdivides_an_existing_partition() {
     assert_eq!(groups(&player, &[1, 4]), [ids(&[1]), ids(&[0]), ids(&[4]), ids(&[2, 3])]);
     assert_eq!(groups(&player, &[]).len(), 2, "an empty selection should keep the partition");
     assert!(menu::cut_off(&player, &ids(&[0, 1, 2, 3, 4])).is_none());
-    let menu = menu::several(&player, &ids(&[0, 1, 2, 3, 4]), Lang::En);
+    let menu = menu::selection_menu(&player, &ids(&[0, 1, 2, 3, 4]), Lang::En);
     assert!(item(&menu, "Cut off").refused.is_some());
 }
 
@@ -243,10 +243,10 @@ fn a_monitors_menu_heals_its_cut_links() {
             let groups = menu::monitor(player, MonId(0), Lang::En)?.groups;
             groups.into_iter().flat_map(|group| group.items).find(|item| item.label.starts_with("Heal"))
         };
-        let Some(Item { label: words, effect: ItemEffect::Act(action), .. }) = heal_item(&player) else {
+        let Some(Item { label: item_label, effect: ItemEffect::Act(action), .. }) = heal_item(&player) else {
             panic!("{fault}: no item")
         };
-        assert_eq!(words, label);
+        assert_eq!(item_label, label);
         player.apply(action).expect("a valid action");
         assert_eq!(heal_item(&player), None, "{fault}");
     }

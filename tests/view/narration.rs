@@ -118,8 +118,8 @@ fn the_log_names_each_quorum_even_after_ranks_have_changed() {
         }
         for (id, quorum) in quorums {
             for lang in LANGS {
-                let words = log::line(&player, player.known_event(id).expect("a mark"), lang).text.text();
-                assert!(words.ends_with(&quorum), "{}: {words}, not {quorum}", entry.slug);
+                let logged = log::line(&player, player.known_event(id).expect("a mark"), lang).text.text();
+                assert!(logged.ends_with(&quorum), "{}: {logged}, not {quorum}", entry.slug);
             }
         }
     }

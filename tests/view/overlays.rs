@@ -7,7 +7,7 @@ use monscope_core::scenario::Overlay;
 use monscope_core::text::Lang;
 use monscope_core::view::draw::Form;
 use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::in_motion::Moving;
+use monscope_core::view::stage::in_motion::MovingParts;
 use monscope_core::view::stage::layout::{Layout, StageViewport};
 use monscope_core::view::stage::scene_of_player::gather;
 
@@ -29,7 +29,7 @@ fn picture(player: &Player, (width, height): (f32, f32)) -> StagePicture {
 
 /// All texts on the stage.
 fn texts(player: &Player, size: (f32, f32)) -> Vec<String> {
-    let shapes = picture(player, size).shapes(&Moving::default()).into_iter();
+    let shapes = picture(player, size).shapes(&MovingParts::default()).into_iter();
     shapes.filter_map(|shape| if let Form::Text(line, ..) = shape.form { Some(line.text()) } else { None }).collect()
 }
 

@@ -256,9 +256,9 @@ fn ten_thousand_elections_make_a_small_image() {
     assert!(size < 1_000_000, "{size} bytes");
 
     let facts = replay.new_facts();
-    for squeezed in [true, false] {
-        let zoom = Scale::filling(facts.folding(), squeezed, 1_000.0, replay.end());
-        let width = Scale::new(facts.folding(), squeezed, zoom, replay.end()).x(replay.end()) / SUB;
+    for is_compressed in [true, false] {
+        let zoom = Scale::zoom_to_fit(facts.folding(), is_compressed, 1_000.0, replay.end());
+        let width = Scale::new(facts.folding(), is_compressed, zoom, replay.end()).x(replay.end()) / SUB;
         assert!((900..=1_000).contains(&width), "the run should fill the timeline: {width} px");
     }
 }

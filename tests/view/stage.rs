@@ -5,7 +5,7 @@ use monscope_core::scenario::gallery;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::{Form, Shape, glyph};
 use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::in_motion::Moving;
+use monscope_core::view::stage::in_motion::MovingParts;
 use monscope_core::view::stage::label::{Detail, LabelContext, extent};
 use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_core::view::stage::partition::PartitionControls;
@@ -28,7 +28,7 @@ fn layout(scene: &Scene, (width, height): (f32, f32)) -> Layout {
 }
 
 fn shapes(scene: &Scene) -> Vec<Shape> {
-    let (layout, mut moving) = (layout(scene, LAPTOP), Moving::default());
+    let (layout, mut moving) = (layout(scene, LAPTOP), MovingParts::default());
     moving.update(scene, &layout, scene.now, true);
     StagePicture::new(scene, &layout, Lang::En).shapes(&moving)
 }
@@ -74,7 +74,7 @@ fn the_messages_of_the_winner_are_labeled_and_the_others_are_dimmed() {
 #[test]
 fn a_large_cluster_draws_only_the_emphasized_messages() {
     let scene = Scene::with_focus(&failover(16, Kind::Ack));
-    let mut moving = Moving::default();
+    let mut moving = MovingParts::default();
     moving.update(&scene, &layout(&scene, LAPTOP), scene.now, true);
     assert!((1..=15).contains(&moving.marks.len()) && scene.flights.len() > 30, "{}", moving.marks.len());
 }
@@ -250,7 +250,7 @@ fn queued_messages_do_not_cover_the_icon_of_a_cut() {
         let lines: Vec<_> = links.iter().map(|link| format!("at 5s cut {link}")).collect();
         for (size, at_ms) in [(LAPTOP, 7_000), (LAPTOP, 90_000), (PHONE, 7_000), (PHONE, 90_000)] {
             let scene = gather(&player(&format!("monitors 5\n{}", lines.join("\n")), at_ms));
-            let (layout, mut moving) = (layout(&scene, size), Moving::default());
+            let (layout, mut moving) = (layout(&scene, size), MovingParts::default());
             moving.update(&scene, &layout, scene.now, false);
             let shapes = StagePicture::new(&scene, &layout, Lang::En).shapes(&moving);
             let icons = [placements(&shapes, glyph::CROSS), placements(&shapes, glyph::STOP)].concat();
@@ -269,7 +269,7 @@ fn queued_messages_do_not_cover_the_icon_of_a_cut() {
 }
 
 fn pulses(scene: &Scene, now: Time, reduced_motion: bool) -> Vec<Shape> {
-    let mut moving = Moving::default();
+    let mut moving = MovingParts::default();
     moving.update(scene, &layout(scene, LAPTOP), now, reduced_motion);
     let is_pulse = |shape: &Shape| shape.form == Form::Lines && shape.pen.stroke == "leader" && shape.pen.round;
     moving.shapes().into_iter().filter(is_pulse).collect()

@@ -18,7 +18,7 @@ use monscope_core::view::timeline::{
 };
 
 /// Wide enough for a whole run, because labels are drawn only within the visible area.
-const WIDE_ROOM: TimelineViewport = TimelineViewport { width: 1.0e6, height: 192.0, text_scale: 0.9, bare: false };
+const WIDE_VIEWPORT: TimelineViewport = TimelineViewport { width: 1.0e6, height: 192.0, text_scale: 0.9, bare: false };
 
 pub(super) fn read_built_in(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
@@ -34,9 +34,9 @@ pub(super) fn play(scenario: Scenario, until_s: u64) -> (Player, Facts) {
 }
 
 /// Returns the timeline at the given scale, with its left edge at 0 s.
-fn timeline<'a>(player: &'a Player, facts: &'a Facts, squeezed: bool, zoom: u64) -> TimelineView<'a> {
-    let scale = Scale::new(facts.folding(), squeezed, zoom, player.known_until());
-    TimelineView::new(player, facts, scale, 0, WIDE_ROOM, Lang::En)
+fn timeline<'a>(player: &'a Player, facts: &'a Facts, is_compressed: bool, zoom: u64) -> TimelineView<'a> {
+    let scale = Scale::new(facts.folding(), is_compressed, zoom, player.known_until());
+    TimelineView::new(player, facts, scale, 0, WIDE_VIEWPORT, Lang::En)
 }
 
 /// The timeline's typical width on the page, in pixels.
@@ -162,8 +162,8 @@ fn long_waits_are_labeled_with_their_reason() {
         ("peon-dies", 40, ["10 s: waiting for mon.e to reply", "5 s: waiting for mon.e's vote"]),
     ] {
         let (player, facts) = play(read_built_in(slug), until_s);
-        for squeezed in [true, false] {
-            let picture = draw_all(&timeline(&player, &facts, squeezed, ZOOM_ONE), &player);
+        for is_compressed in [true, false] {
+            let picture = draw_all(&timeline(&player, &facts, is_compressed, ZOOM_ONE), &player);
             assert_eq!(texts_with_style(&picture, LabelStyle::Wait), expected, "{slug}");
             assert!(picture.strokes[Layer::RemainingWait as usize].is_empty());
         }
@@ -243,7 +243,7 @@ fn only_a_drawn_mark_or_message_can_be_clicked() {
     for (until_s, has_messages) in [(5, false), (26, true)] {
         let (player, facts) = play(read_built_in("leader-dies"), until_s);
         let bar = PhaseBar::new(&player, &Phases::analyzed(&player));
-        let viewport = TimelineViewport { width: PAGE_WIDTH, height: 92.0, ..WIDE_ROOM };
+        let viewport = TimelineViewport { width: PAGE_WIDTH, height: 92.0, ..WIDE_VIEWPORT };
         let view = TimelineView::new(
             &player,
             &facts,
@@ -267,17 +267,17 @@ fn the_family_of_an_event_includes_all_its_causes() {
     let known = player.known();
     let mut victory = known.iter().filter(|e| e.kind == EventKind::Deliver && e.message == Some(Kind::Victory));
     let Some(victory) = victory.next_back() else { panic!("expected a victory") };
-    let family = RelatedEvents::of(&player, victory.id);
+    let related = RelatedEvents::of(&player, victory.id);
     let event_by_id = |id: monscope_core::sim::EventId| &known[id.get() as usize - 1];
-    assert!(family.contains(victory.id));
-    let first = family.members.first().map(|id| event_by_id(*id));
-    assert!(first.is_some_and(|event| event.cause.is_none()), "the family should start at a root cause");
-    let includes_cause = |event: &Event| event.cause.is_none_or(|cause| family.contains(cause));
-    assert!(family.members.iter().all(|id| includes_cause(event_by_id(*id))));
-    assert!(family.members.windows(2).all(|pair| pair[0] < pair[1]));
-    assert!(family.members.len() < known.len() / 4, "the family should exclude unrelated events");
+    assert!(related.contains(victory.id));
+    let first = related.members.first().map(|id| event_by_id(*id));
+    assert!(first.is_some_and(|event| event.cause.is_none()), "the related events should start at a root cause");
+    let includes_cause = |event: &Event| event.cause.is_none_or(|cause| related.contains(cause));
+    assert!(related.members.iter().all(|id| includes_cause(event_by_id(*id))));
+    assert!(related.members.windows(2).all(|pair| pair[0] < pair[1]));
+    assert!(related.members.len() < known.len() / 4, "the related events should exclude unrelated events");
     let view = timeline(&player, &facts, true, ZOOM_ONE);
-    let lines = view.family(&family, 0.0, view.x(player.known_until()));
+    let lines = view.related_messages(&related, 0.0, view.x(player.known_until()));
     assert!(!lines.strokes[Layer::Victory as usize].is_empty());
 }
 
@@ -332,7 +332,7 @@ fn an_arrow_between_the_bars_of_dense_messages_can_be_clicked() {
     let scenario = input::read("monitors 3\nlatency 400ms..900ms").expect("a valid scenario");
     for (until_s, has_arrows) in [(1_000, true), (20_000, false)] {
         let (player, facts) = play(scenario.clone(), until_s);
-        let zoom = Scale::fitting(facts.folding(), false, PAGE_WIDTH, player.known_until());
+        let zoom = Scale::capped_zoom_to_fit(facts.folding(), false, PAGE_WIDTH, player.known_until());
         let view = timeline(&player, &facts, false, zoom);
         assert!(!view.picture(100.0, 900.0).strokes[Layer::ManyPaxos as usize].is_empty());
 
@@ -345,11 +345,11 @@ fn an_arrow_between_the_bars_of_dense_messages_can_be_clicked() {
 #[test]
 fn axis_labels_do_not_overlap() {
     for entry in GALLERY {
-        for (squeezed, zoom) in
+        for (is_compressed, zoom) in
             [(true, ZOOM_ONE), (true, 300_000), (true, 5_000_000), (false, ZOOM_ONE), (false, 8_000_000)]
         {
             let (player, facts) = play(read_built_in(entry.slug), 60);
-            let picture = draw_all(&timeline(&player, &facts, squeezed, zoom), &player);
+            let picture = draw_all(&timeline(&player, &facts, is_compressed, zoom), &player);
             let labels = picture.texts.iter().filter(|t| matches!(t.style, LabelStyle::Tick | LabelStyle::Fold));
             let mut boxes: Vec<(f32, f32, &str)> = labels
                 .map(|text| {
@@ -397,9 +397,9 @@ fn dense_messages_are_drawn_as_bars_instead_of_arrows() {
     scenario.network.latency = (Span::from_ms(1), Span::from_ms(5));
     let (player, facts) = play(scenario, 20_000);
     assert!(facts.flights().len() > 50_000, "{}", facts.flights().len());
-    for squeezed in [true, false] {
-        let zoom = Scale::fitting(facts.folding(), squeezed, PAGE_WIDTH, player.known_until());
-        let view = timeline(&player, &facts, squeezed, zoom);
+    for is_compressed in [true, false] {
+        let zoom = Scale::capped_zoom_to_fit(facts.folding(), is_compressed, PAGE_WIDTH, player.known_until());
+        let view = timeline(&player, &facts, is_compressed, zoom);
         assert!(view.x(player.known_until()) <= PAGE_WIDTH * 1.02);
         let picture = view.picture(0.0, PAGE_WIDTH);
         let strokes: usize = picture.strokes.iter().map(Vec::len).sum();
@@ -426,12 +426,12 @@ fn the_timeline_renders_as_svg() {
 /// A clipped label could mislead: "12.4 s" would read as "2.4 s".
 #[test]
 fn no_label_is_clipped_at_an_edge() {
-    let viewport = TimelineViewport { width: 640.0, ..WIDE_ROOM };
+    let viewport = TimelineViewport { width: 640.0, ..WIDE_VIEWPORT };
     let mut checked_count = 0;
     for entry in GALLERY {
         let (player, facts) = play(read_built_in(entry.slug), 90);
-        for (squeezed, zoom) in [(true, ZOOM_ONE), (true, 300_000), (false, ZOOM_ONE)] {
-            let scale = Scale::new(facts.folding(), squeezed, zoom, player.known_until());
+        for (is_compressed, zoom) in [(true, ZOOM_ONE), (true, 300_000), (false, ZOOM_ONE)] {
+            let scale = Scale::new(facts.folding(), is_compressed, zoom, player.known_until());
             let end = scale.x(player.known_until()) / SUB;
             for left in (0..end).step_by(37) {
                 let timeline = TimelineView::new(&player, &facts, scale, left * SUB, viewport, Lang::En);
@@ -472,7 +472,7 @@ fn the_overview_has_a_bar_for_every_leader_period_wide_enough_to_see() {
         let (player, facts) = play(read_built_in(slug), until_s);
         let viewport = TimelineViewport { width: PAGE_WIDTH, height: 20.0, text_scale: 0.9, bare: true };
         let end = player.known_until();
-        let zoom = Scale::fitting(facts.folding(), false, PAGE_WIDTH, end);
+        let zoom = Scale::capped_zoom_to_fit(facts.folding(), false, PAGE_WIDTH, end);
         let scale = Scale::new(facts.folding(), false, zoom, end);
         let timeline = TimelineView::new(&player, &facts, scale, 0, viewport, Lang::En);
         let leader_bars = &timeline.picture(0.0, PAGE_WIDTH).strokes[Layer::Leader as usize];
@@ -517,9 +517,9 @@ fn the_work_per_frame_stays_bounded_in_a_long_run() {
         let (player, facts) = play(scenario.clone(), until_s);
         let scene = gather(&player);
         let now = player.now();
-        let (squeezed, end) = (true, player.known_until());
-        let scale = Scale::new(facts.folding(), squeezed, ZOOM_ONE, end);
-        let viewport = TimelineViewport { width: PAGE_WIDTH, ..WIDE_ROOM };
+        let (is_compressed, end) = (true, player.known_until());
+        let scale = Scale::new(facts.folding(), is_compressed, ZOOM_ONE, end);
+        let viewport = TimelineViewport { width: PAGE_WIDTH, ..WIDE_VIEWPORT };
         let left = scale.x(end) - (PAGE_WIDTH * 0.8) as i64 * SUB;
         let timeline = TimelineView::new(&player, &facts, scale, left, viewport, Lang::En);
         let strokes = timeline.picture(0.0, PAGE_WIDTH).strokes.iter().map(Vec::len).sum::<usize>();

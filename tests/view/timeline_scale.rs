@@ -12,10 +12,10 @@ use super::timeline::{play, read_built_in};
 fn positions_are_monotonic_and_convert_back_to_their_times() {
     for entry in GALLERY {
         let (player, facts) = play(read_built_in(entry.slug), 60);
-        for (squeezed, zoom) in
+        for (is_compressed, zoom) in
             [(true, ZOOM_ONE), (true, 150_000), (true, 9_000_000), (false, ZOOM_ONE), (false, 40_000_000)]
         {
-            let scale = Scale::new(facts.folding(), squeezed, zoom, player.known_until());
+            let scale = Scale::new(facts.folding(), is_compressed, zoom, player.known_until());
             let mut previous_x = -1;
             for event in player.known() {
                 let x = scale.x(event.at);
@@ -33,9 +33,9 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn every_pixel_converts_to_a_time_and_back(zoom in 50_u64..64_000_000, px in 0_i64..100_000, squeezed: bool) {
+    fn every_pixel_converts_to_a_time_and_back(zoom in 50_u64..64_000_000, px in 0_i64..100_000, is_compressed: bool) {
         let (player, facts) = play(read_built_in("leader-dies"), 40);
-        let scale = Scale::new(facts.folding(), squeezed, zoom, player.known_until());
+        let scale = Scale::new(facts.folding(), is_compressed, zoom, player.known_until());
         let at = scale.time(px * SUB);
         prop_assert!(at <= player.known_until());
         // The pixel lies between the positions of `at` and of the next microsecond, within one subpixel.

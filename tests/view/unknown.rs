@@ -15,7 +15,7 @@ use monscope_core::view::timeline::{
 
 use super::layout::scenes;
 
-const STILL: ImageOptions = ImageOptions {
+const IMAGE_OPTIONS: ImageOptions = ImageOptions {
     width: 864.0,
     height: 564.0,
     text_scale: 0.9,
@@ -26,7 +26,7 @@ const STILL: ImageOptions = ImageOptions {
 
 #[test]
 fn a_monitor_in_an_unknown_state_shows_a_question_mark() {
-    let ring = ring(&scenes::scene("unknown", 5), &STILL);
+    let ring = ring(&scenes::scene("unknown", 5), &IMAGE_OPTIONS);
     let svg: String = ring.shapes.iter().map(svg::element).collect();
     assert_eq!(svg.matches(">?</text>").count(), 2, "{svg}");
     assert_eq!(svg.matches(">unknown<").count(), 2, "{svg}");

@@ -50,7 +50,7 @@ fn to_text(why: &Why) -> String {
         out.push_str(&line);
         out.push('\n');
     };
-    let message = why.head.message.as_ref().map_or("", |(_, words)| words);
+    let message = why.head.message.as_ref().map_or("", |(_, text)| text);
     push_line(format!("{}{message}{}", why.head.before, why.head.after));
     push_line(format!("{}  {}", why.when, ceph_function(why)));
     push_line(why.description.text());

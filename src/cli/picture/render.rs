@@ -299,7 +299,7 @@ fn draw_timeline(player: &Player, options: &ImageOptions) -> Picture {
 
     let is_compressed = true;
     let end = player.now() + Span::SECOND;
-    let zoom = timeline::Scale::fitting(history.folding(), is_compressed, width - RIGHT_MARGIN, end);
+    let zoom = timeline::Scale::capped_zoom_to_fit(history.folding(), is_compressed, width - RIGHT_MARGIN, end);
     let scale = timeline::Scale::new(history.folding(), is_compressed, zoom, player.now());
 
     let mut shapes = timeline::TimelineView::new(player, &history, scale, 0, bounds, options.lang).shapes("bg");

@@ -72,7 +72,7 @@ impl Observations {
 /// Returns a row for each action, step and conclusion.
 fn episode_rows(player: &Player, episodes: &Episodes, lang: Lang) -> Vec<Row> {
     let mut rows = Vec::new();
-    for episode in episodes.begun(player) {
+    for episode in episodes.started(player) {
         let text = episode.text(player, lang);
         rows.push(Row { at: text.start, style: BOLD, text: text.title });
         for step in &text.steps {

@@ -177,9 +177,9 @@ impl<'a> Cluster<'a> {
             .observations
             .iter()
             .filter_map(|observation| Some((observation, observation.monmap()?)))
-            .filter(|(_, monmap)| monmap.barred_leaders.is_some() && is_current(monmap))
+            .filter(|(_, monmap)| monmap.ineligible_leaders.is_some() && is_current(monmap))
             .max_by_key(|(_, monmap)| monmap.epoch)?;
-        Some((observation, monmap.barred_leaders.as_deref()?))
+        Some((observation, monmap.ineligible_leaders.as_deref()?))
     }
 
     /// Returns the quorum members that are not known to be disallowed leaders, in rank order.

@@ -155,7 +155,7 @@ pub(crate) struct Monmap {
     pub(crate) min_release: Option<u8>,
     /// The monitors that cannot lead: disallowed leaders, the tiebreaker, and those that stretch mode has marked down.
     /// `None` if the output does not show them.
-    pub(crate) barred_leaders: Option<Vec<String>>,
+    pub(crate) ineligible_leaders: Option<Vec<String>>,
 }
 
 impl Monmap {
@@ -416,7 +416,7 @@ impl Observation {
             for member in &mut monmap.members {
                 rename(&mut member.name);
             }
-            for name in monmap.barred_leaders.iter_mut().flatten() {
+            for name in monmap.ineligible_leaders.iter_mut().flatten() {
                 rename(name);
             }
         }

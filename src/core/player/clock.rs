@@ -259,7 +259,7 @@ impl Clock {
 fn shortest_latency_us(player: &Player) -> Option<u64> {
     let now = player.now();
     let network = player.world().wire();
-    let latencies = network.flying().filter_map(|flight| {
+    let latencies = network.scheduled_flights().filter_map(|flight| {
         let arrival_time = flight.due.filter(|arrival_time| *arrival_time > now)?;
         if matches!(flight.message.body.kind(), Kind::Lease | Kind::LeaseAck | Kind::Ping) {
             return None;

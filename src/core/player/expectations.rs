@@ -35,16 +35,16 @@ impl Player {
     /// Returns a warning if the `expect by` line at `index` was met before the first fault, but is false at its
     /// deadline. Such a line passes, although its author probably meant it to test the recovery.
     pub fn expectation_warning(&self, index: usize) -> Option<LocalizedText> {
-        let score = &self.expectations;
-        let (expect, _) = score.rows.get(index)?;
+        let expectations = &self.expectations;
+        let (expect, _) = expectations.rows.get(index)?;
         let deadline = expect.when.time();
 
         // A run can end exactly at the deadline, before the row is evaluated again.
         let is_at_deadline = self.now() == deadline && self.next_at().is_none_or(|at| at > deadline);
         let is_false_now = is_at_deadline
-            && score.rows_to_recheck.contains(&index)
+            && expectations.rows_to_recheck.contains(&index)
             && !all_conditions_hold(&expect.conditions, deadline, &self.world, &self.trace);
-        if !is_false_now && !score.misleading_rows.contains(&index) {
+        if !is_false_now && !expectations.misleading_rows.contains(&index) {
             return None;
         }
 

@@ -436,11 +436,11 @@ impl Player {
 
         let keyframe = self.history.latest_matching(|keyframe| keyframe.world.last_event() < id.get());
         let mut replay = self.replay_from(keyframe, Trace::off());
-        replay.world.watch(id);
+        replay.world.capture_details(id);
         while replay.world.last_event() < id.get() {
             replay.process_next()?;
         }
-        replay.world.watched()
+        replay.world.into_captured_details()
     }
 
     /// Returns the events that will occur up to `until` without further user actions.

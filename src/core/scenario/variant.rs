@@ -92,7 +92,7 @@ impl Scenario {
                     baseline.apply_change(&Change::Edition(Edition::Modern))?;
                     baseline.min_release = Some(self.release_for_strategies());
                 }
-                Change::Loss(loss_rate) if *loss_rate > Share::NONE && !baseline.network.session.may_lose() => {
+                Change::Loss(loss_rate) if *loss_rate > Share::NONE && !baseline.network.session.supports_loss() => {
                     baseline.network.session = Session::Messenger;
                 }
                 _ => {}

@@ -182,7 +182,7 @@ impl Action {
 
         match self {
             Self::Loss { share, .. } if *share > Share::ALL => Err(BadAction::Number),
-            Self::Loss { share, .. } if *share > Share::NONE && !session.may_lose() => Err(BadAction::Lossless),
+            Self::Loss { share, .. } if *share > Share::NONE && !session.supports_loss() => Err(BadAction::Lossless),
             Self::Message { message, .. } if message.ordinal == 0 => Err(BadAction::Number),
             Self::Latency { range: (min, max), .. } if min > max => Err(BadAction::Range),
             Self::Partition { groups, .. } => check_disjoint(groups),

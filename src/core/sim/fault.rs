@@ -77,7 +77,7 @@ impl World {
                 self.checker.distrust_sessions();
                 let tamper_request = TamperRequest { message: *message, op: *operation, by: event };
                 if let Some(lost_message) = self.wire.tamper(self.now, tamper_request, &mut self.queue) {
-                    self.record_lost_message(&lost_message, Loss::ByHand, event, trace);
+                    self.record_lost_message(&lost_message, Loss::Action, event, trace);
                 }
             }
             Action::Commit { count, mon } => {
@@ -123,7 +123,7 @@ impl World {
         if !matches!(action, Action::Boot(_)) {
             self.last_action = Some((script_index, self.unwritable()));
         }
-        self.checker.disturbed(event);
+        self.checker.record_disruption(event);
         self.finish_startup();
         event
     }

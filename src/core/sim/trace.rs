@@ -73,7 +73,7 @@ named! {
         /// The message was sent in a session with a process that has since restarted.
         StaleSession => "stale_session",
         /// An action dropped the message deliberately: either this single message, or its kind with a filter.
-        ByHand => "by_hand",
+        Action => "by_hand",
     }
 }
 

@@ -6,7 +6,7 @@ use super::phase_bar::PhaseBar;
 use super::stage::display::{MonitorStyle, StagePicture};
 use super::stage::emphasis::picture_with_phases;
 use super::stage::headline::stage_verdict;
-use super::stage::in_motion::Moving;
+use super::stage::in_motion::MovingParts;
 use super::stage::layout::{Layout, Rect, StageViewport};
 use super::stage::legend::{ROWS, counts, word};
 use super::stage::scene::{MonScene, Scene};
@@ -335,7 +335,7 @@ fn stage_shapes(
     let viewport =
         StageViewport { width: options.width, height: options.height, text_scale: options.text_scale, reserved_areas };
     let layout = Layout::new(&viewport, scene, options.lang);
-    let mut moving_parts = Moving::default();
+    let mut moving_parts = MovingParts::default();
     moving_parts.update(scene, &layout, scene.now, options.reduced_motion);
     StagePicture::with_provenance(scene, provenance, &layout, options.lang).shapes(&moving_parts)
 }
@@ -404,7 +404,7 @@ fn timeline_shapes(
 
     let Window { real_time, mut zoom, left } = options.window;
     if facts.is_recorded() && left.is_none() {
-        zoom = Scale::filling(facts.folding(), !real_time, viewport.width, facts.until);
+        zoom = Scale::zoom_to_fit(facts.folding(), !real_time, viewport.width, facts.until);
     }
     let scale = Scale::new(facts.folding(), !real_time, zoom, facts.until);
     let scroll_offset = left.unwrap_or_else(|| {

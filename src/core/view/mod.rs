@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! Scene (state) + Layout (geometry) + text ->  StagePicture (changes on events)  ->  Shapes
-//!                                          ->  Moving (changes every frame)      ->  Shapes
+//!                                          ->  MovingParts (changes every frame) ->  Shapes
 //! ```
 
 pub mod action_text;

@@ -1,6 +1,6 @@
 //! Behavior that depends on the host's wall clock: lease expiry and, up to Pacific, pending timers.
 
-use super::Armed;
+use super::ArmedTimer;
 use crate::{ClockOffset, LeaseState, Monitor, Span, Time, Timer};
 
 impl Monitor {
@@ -48,7 +48,7 @@ impl Monitor {
     /// new deadlines, earliest first. Pings keep their schedule, because the elector does not use the offset.
     pub fn reschedule_timers(&mut self, now: Time, old_offset: ClockOffset) -> Vec<(Timer, Time)> {
         let timer_kinds = Timer::ALL.into_iter().filter(|timer| *timer != Timer::Ping);
-        let mut pending_timers: Vec<(Timer, Armed)> =
+        let mut pending_timers: Vec<(Timer, ArmedTimer)> =
             timer_kinds.filter_map(|timer| Some((timer, self.armed(timer)?))).collect();
         pending_timers.sort_by_cached_key(|(_, schedule)| schedule.at.as_micros());
 
@@ -57,7 +57,7 @@ impl Monitor {
             let deadline = self.clock.time_of(old_offset.reading(schedule.at)).max(now);
             let started_at = schedule.at - schedule.length;
             let length = deadline.since(started_at).max(Span::MICROSECOND);
-            self.timers[timer as usize] = Some(Armed { at: deadline, length });
+            self.timers[timer as usize] = Some(ArmedTimer { at: deadline, length });
             new_deadlines.push((timer, deadline));
         }
         new_deadlines

@@ -96,7 +96,7 @@ pub struct PendingRequest {
 
 /// A pending timer's deadline and total duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Armed {
+pub struct ArmedTimer {
     pub at: Time,
     pub length: Span,
 }
@@ -179,7 +179,7 @@ pub struct Monitor {
     netsplits: Netsplits,
     /// The start time of the process, from which the periodic `mon_tick_interval` ticks are counted.
     pub started: Time,
-    timers: [Option<Armed>; Timer::ALL.len()],
+    timers: [Option<ArmedTimer>; Timer::ALL.len()],
 
     /// A reusable buffer for the elector's effects.
     effect_buffer: Vec<elector::ElectorEffect>,
@@ -308,7 +308,7 @@ impl Monitor {
     }
 
     /// Returns the deadline and duration of `timer`, or `None` if it is not running.
-    pub const fn armed(&self, timer: Timer) -> Option<Armed> {
+    pub const fn armed(&self, timer: Timer) -> Option<ArmedTimer> {
         self.timers[timer as usize]
     }
 
@@ -380,7 +380,7 @@ impl Monitor {
     }
 
     fn arm_timer(&mut self, now: Time, timer: Timer, duration: Span, out: &mut Outcome) {
-        self.timers[timer as usize] = Some(Armed { at: now + duration, length: duration });
+        self.timers[timer as usize] = Some(ArmedTimer { at: now + duration, length: duration });
         out.effects.push(Effect::Arm(timer, duration));
     }
 

@@ -9,23 +9,23 @@ use std::fmt;
 
 /// A feature bit and its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Named {
+pub struct NamedFeature {
     pub name: &'static str,
     pub bit: Features,
 }
 
 /// Defines a connection feature.
-const fn connection_feature(name: &'static str, bits: u64) -> Named {
-    Named { name, bit: Features { con: bits, mon: 0 } }
+const fn connection_feature(name: &'static str, bits: u64) -> NamedFeature {
+    NamedFeature { name, bit: Features { con: bits, mon: 0 } }
 }
 
 /// Defines a monitor feature.
-const fn monitor_feature(name: &'static str, bits: u64) -> Named {
-    Named { name, bit: Features { con: 0, mon: bits } }
+const fn monitor_feature(name: &'static str, bits: u64) -> NamedFeature {
+    NamedFeature { name, bit: Features { con: 0, mon: bits } }
 }
 
 /// All features, in the order in which scenarios list them.
-pub const FEATURES: &[Named] = &[
+pub const FEATURES: &[NamedFeature] = &[
     connection_feature("server-jewel", 1),
     connection_feature("server-kraken", 2),
     connection_feature("server-luminous", 4),

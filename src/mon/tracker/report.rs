@@ -66,9 +66,9 @@ impl ConnectionReport {
 
     /// Removes a rank's entry, and shifts higher ranks down by one.
     pub(crate) fn remove_rank(&mut self, removed_rank: Rank) {
-        self.current = self.current.closed_up(removed_rank);
-        self.alive = self.alive.closed_up(removed_rank);
-        self.history = self.history.closed_up(removed_rank);
+        self.current = self.current.without_and_shifted(removed_rank);
+        self.alive = self.alive.without_and_shifted(removed_rank);
+        self.history = self.history.without_and_shifted(removed_rank);
 
         if removed_rank.index() < self.scores.len() {
             self.scores.remove(removed_rank.index());

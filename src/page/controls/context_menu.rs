@@ -59,7 +59,7 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
         }
         Menu::Link(a, b, _) => Some(menu::link(player, a, b, lang)),
         Menu::Message(id) => menu::message(player, id, lang),
-        Menu::Selection(..) => Some(menu::several(player, &page.picked_mons, lang)),
+        Menu::Selection(..) => Some(menu::selection_menu(player, &page.picked_mons, lang)),
         Menu::Votes(_) | Menu::MessageList | Menu::Share | Menu::Overlays | Menu::More => None,
     })
 }
@@ -220,8 +220,8 @@ fn actions_content(page: &PageHandle, target: Menu) -> Content {
     let header = html! {
         <>
             <h2>{ menu.icon.map(|icon| glyph(icon, "14")) }<span>{ line(&menu.title) }</span></h2>
-            if !menu.about.is_empty() {
-                <p>{ &menu.about }</p>
+            if !menu.description.is_empty() {
+                <p>{ &menu.description }</p>
             }
         </>
     };

@@ -25,7 +25,7 @@ pub struct Mounted {
 
 /// Starts the page in `root`, the shadow root of `host`.
 ///
-/// `document` is the scenario's text, or empty. `kit` holds the helper functions provided by the JavaScript loader. If
+/// `document` is the scenario's text, or empty. `services` holds the helper functions of the JavaScript loader. If
 /// a preview animation played during loading, `preview_ms` is the time it reached, and the run continues from there.
 pub fn mount(
     host: HtmlElement,
@@ -114,14 +114,14 @@ impl Run {
 
 #[wasm_bindgen]
 impl Run {
-    /// Executes the API method named `call` and returns its result.
-    pub fn call(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
+    /// Executes the API method named `method` and returns its result.
+    pub fn call(&self, method: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
         // Episodes are not a `Call`, because their text comes from the view layer.
-        if call == "episodes" {
+        if method == "episodes" {
             return Ok(to_js(&self.run.episode_views(self.lang)));
         }
 
-        match self.answer(call, argument) {
+        match self.answer(method, argument) {
             Ok(answer) => Ok(to_js(&answer)),
             Err(error) => Err(to_js(&Problem::new(&error.at(Position::NOWHERE), self.lang))),
         }

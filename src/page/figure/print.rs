@@ -10,7 +10,7 @@ use monscope_core::text::{Lang, escape_xml};
 use monscope_core::view::Source;
 use monscope_core::view::sequence::{Sequence, SequenceLayout, SequenceOptions, SequenceRounds};
 use monscope_core::view::stage::display::StagePicture;
-use monscope_core::view::stage::in_motion::Moving;
+use monscope_core::view::stage::in_motion::MovingParts;
 use monscope_core::view::stage::layout::StageViewport;
 use monscope_core::view::stage::scene::Scene;
 use web_sys::Element;
@@ -91,7 +91,7 @@ fn render_images(controller: &Controller, phases: &Phases, player: &Player, cont
 fn cluster_image(class: &str, phases: &Phases, player: &Player, viewport: &StageViewport, lang: Lang) -> String {
     let scene = Scene { focus: phases.focus(player), ..player.scene() };
     let layout = figure_layout(viewport, &scene, lang);
-    let mut moving = Moving::default();
+    let mut moving = MovingParts::default();
     moving.update(&scene, &layout, scene.now, false);
 
     let shapes = StagePicture::with_provenance(&scene, &player.provenance(), &layout, lang).shapes(&moving);

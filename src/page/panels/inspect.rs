@@ -76,7 +76,7 @@ fn InspectView() -> Html {
                 <div>
                     { select("name", lang.text(Phrase::InspectMonitor), page.full_names(), mon.index(),
                         on_select_monitor) }
-                    <p>{ svg::line(&view.about) }</p>
+                    <p>{ svg::line(&view.summary) }</p>
                 </div>
             </div>
             { toggle_group(&formats, selected_command.is_some(), &on_select_format) }

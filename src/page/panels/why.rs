@@ -109,7 +109,7 @@ fn WhyView() -> Html {
 /// Returns the current episode and the few before it, oldest first.
 fn recent_episodes(page: &PageHandle) -> Vec<EpisodeText> {
     page.run.phases(|phases, player| {
-        let recent = phases.episodes.begun(player).rev().take(EARLIER_EPISODES + 1).rev();
+        let recent = phases.episodes.started(player).rev().take(EARLIER_EPISODES + 1).rev();
         recent.map(|episode| episode.text(player, page.lang)).collect()
     })
 }

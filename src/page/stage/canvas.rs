@@ -72,7 +72,7 @@ impl Canvas {
         let mut commands = Commands::new(self.size, self.pixel_ratio, (from, to));
         commands.add(shapes);
         let numbers = Float32Array::from(&commands.numbers[..]);
-        self.painter.paint(numbers, &commands.words);
+        self.painter.paint(numbers, &commands.strings);
     }
 
     /// Starts an expanding circle at the next repaint, to draw attention to a change.
@@ -102,7 +102,7 @@ pub(crate) fn rasterize(
     let mut commands = Commands::new(size, pixel_ratio, (0.0, width));
     commands.add(shapes);
     let numbers = Float32Array::from(&commands.numbers[..]);
-    painter.draw(numbers, &commands.words);
+    painter.draw(numbers, &commands.strings);
     Some(canvas)
 }
 

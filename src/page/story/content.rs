@@ -289,7 +289,7 @@ pub(super) fn folded(page: &PageHandle, summary: Phrase, content: Html) -> Html 
     html! { <details {ontoggle}><summary>{ translatable(page.lang.text(summary)) }</summary>{ content }</details> }
 }
 
-/// Returns each task's index in the scenario's `asks`, and its text without the backticks of code spans.
+/// Returns each task's index in `Scenario::questions`, and its text without the backticks of code spans.
 pub(super) fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
     page.run.with_player(|player| {
         let scenario = player.scenario();

@@ -424,7 +424,7 @@ impl TimelineRenderer {
         let repaint_from_x = repaint_from_x.max(0.0);
         let mut shapes = layout.draw(repaint_from_x, width, self.highlight.is_some());
         if let Some((_, related_events)) = &self.highlight {
-            shapes.extend(layout.family(related_events, repaint_from_x, width).shapes(false));
+            shapes.extend(layout.related_messages(related_events, repaint_from_x, width).shapes(false));
         }
         canvas.paint(&shapes, (repaint_from_x, width));
         self.last_paint = Some(key);
@@ -501,6 +501,6 @@ fn round_up_duration(end: Time) -> Time {
 }
 
 fn minimap_scale(data: &Facts, width: f32, end: Time) -> Scale<'_> {
-    let fit_zoom = if data.is_recorded() { Scale::filling } else { Scale::fitting };
+    let fit_zoom = if data.is_recorded() { Scale::zoom_to_fit } else { Scale::capped_zoom_to_fit };
     Scale::new(data.folding(), false, fit_zoom(data.folding(), false, width, end), end)
 }

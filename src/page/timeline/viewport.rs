@@ -51,7 +51,7 @@ impl TimelineRenderer {
 
     fn fit_zoom(&self, source: &dyn Source) -> u64 {
         let is_compressed = !self.viewport.is_to_scale;
-        let compute_zoom = if self.data.is_recorded() { Scale::filling } else { Scale::fitting };
+        let compute_zoom = if self.data.is_recorded() { Scale::zoom_to_fit } else { Scale::capped_zoom_to_fit };
         compute_zoom(self.data.folding(), is_compressed, self.fit_width(), source.end())
     }
 
@@ -97,7 +97,7 @@ impl TimelineRenderer {
             return;
         }
         if let Some(end) = self.mode.comparison_end {
-            self.viewport.zoom = Scale::filling(self.data.folding(), false, self.fit_width(), end);
+            self.viewport.zoom = Scale::zoom_to_fit(self.data.folding(), false, self.fit_width(), end);
             self.viewport.scroll_x = 0;
             return;
         }

@@ -306,7 +306,7 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
             }),
             PeerStatus::Slow(_) => world
                 .wire()
-                .flying()
+                .scheduled_flights()
                 .any(|it| [it.message.from, it.to].contains(&peer) && it.due >= Some(it.sent + Span::from_secs(1))),
             PeerStatus::Follows(other) => sent_by(peer, Kind::Ack).any(|it| it.peer == Some(other)),
             PeerStatus::Down => !world.process(peer).up,
@@ -332,7 +332,7 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
                 let send = sent_by(peer, Kind::Victory).find(|it| it.peer == Some(step.mon));
                 send.is_some_and(|send| !events_of(step.mon).any(|it| it.cause == Some(send.id)))
             }
-            PeerStatus::VictoryInFlight => world.wire().flying().any(|it| {
+            PeerStatus::VictoryInFlight => world.wire().scheduled_flights().any(|it| {
                 (it.message.from, it.to, it.message.body.kind()) == (peer, step.mon, Kind::Victory)
                     && it.due < Some(it.sent + Span::from_secs(1))
             }),

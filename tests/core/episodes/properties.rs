@@ -33,7 +33,7 @@ impl Tally {
 
     fn check_steps(&mut self, name: &str, player: &Player) {
         let (episodes, mut replay) = (analyze_episodes(player), player.clone());
-        for episode in episodes.begun(player) {
+        for episode in episodes.started(player) {
             oracle::assert_well_formed(&episode, player);
             self.count("steps", episode.all_steps.len());
             let false_steps = episode.all_steps.iter().filter(|step| !oracle::is_step_true(step, &mut replay));

@@ -75,7 +75,7 @@ fn is_vote_true(vote: &Vote, round: &Round, player: &Player) -> bool {
                         Obstruction::Reconnecting => {
                             flight.is_some() && world.wire().state_of(world.now(), from, to) != LinkState::Open
                         }
-                        Obstruction::Filtered | Obstruction::Dropped => event.loss == Some(Loss::ByHand),
+                        Obstruction::Filtered | Obstruction::Dropped => event.loss == Some(Loss::Action),
                         Obstruction::Lost => event.loss == Some(Loss::Network),
                         Obstruction::SessionClosed => event.kind == EventKind::Drop,
                     }

@@ -94,18 +94,18 @@ fn randomize_network(scenario: &mut Scenario, dice: &mut Dice) -> bool {
         5..=6 => Session::Messenger,
         _ => Session::Lossy,
     };
-    if network.session.may_lose() {
+    if network.session.supports_loss() {
         network.loss = Share(dice.pick(&[0, 0, 5_000, 50_000, 200_000]));
     }
     if network.session == Session::Lossy {
         network.duplicate = Share(dice.pick(&[0, 5_000, 100_000]));
     }
-    network.session.may_lose() || dice.once_in(5)
+    network.session.supports_loss() || dice.once_in(5)
 }
 
 /// Returns a change of the loss rate, or a fault that affects one message.
 fn random_message_fault(monitor_count: usize, session: Session, dice: &mut Dice) -> Action {
-    if session.may_lose() && dice.once_in(3) {
+    if session.supports_loss() && dice.once_in(3) {
         return Action::Loss {
             link: dice.once_in(2).then(|| random_pair(monitor_count, dice)),
             share: Share(dice.pick(&[0, 20_000, 500_000, 1_000_000])),

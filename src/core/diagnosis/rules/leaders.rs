@@ -36,18 +36,18 @@ fn detect_no_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     let cluster = context.cluster;
     let Some((setting, disallowed)) = cluster.disallowed_leaders() else { return Vec::new() };
     let members = cluster.monitors.iter().filter(|monitor| cluster.is_member(monitor.name) == Some(true));
-    let (barred, eligible): (Vec<_>, Vec<_>) =
+    let (ineligible, eligible): (Vec<_>, Vec<_>) =
         members.partition(|monitor| disallowed.iter().any(|name| name == monitor.name));
 
     let mut running_disallowed = Vec::new();
     let mut evidence = Vec::new();
-    for monitor in &barred {
+    for monitor in &ineligible {
         if let Some((state_evidence, _)) = monitor.out_of_quorum_state() {
             running_disallowed.push(monitor.name);
             evidence.push(state_evidence);
         }
     }
-    let is_majority = 2 * running_disallowed.len() > barred.len() + eligible.len();
+    let is_majority = 2 * running_disallowed.len() > ineligible.len() + eligible.len();
     let is_eligible_leader_electing =
         eligible.iter().any(|monitor| matches!(monitor.out_of_quorum_state(), Some((_, State::Electing))));
     if !is_majority || is_eligible_leader_electing || cluster.has_quorum() {

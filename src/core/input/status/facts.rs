@@ -29,13 +29,13 @@ impl Listing {
             members: self.mons.iter().map(|mon| new_member(&mon.name, &mon.addr)).collect(),
             is_in_rank_order: !self.is_summary || is_full_quorum,
             is_classic,
-            barred_leaders: if is_classic { Some(Vec::new()) } else { self.barred_leader_names() },
+            ineligible_leaders: if is_classic { Some(Vec::new()) } else { self.ineligible_leader_names() },
             min_release: u8::try_from(self.min_release).ok().filter(|release| *release > 0),
         }
     }
 
     /// Returns the monitors that may not lead, or `None` if the output does not show them.
-    fn barred_leader_names(&self) -> Option<Vec<String>> {
+    fn ineligible_leader_names(&self) -> Option<Vec<String>> {
         // Trust a summary's disallowed leaders if it lists any, as `ceph mon stat` can.
         if self.is_summary && self.disallowed_leaders.is_empty() {
             return None;

@@ -100,7 +100,7 @@ impl Import<'_> {
             is_in_rank_order: prints_monmap,
             is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
             min_release: scenario.min_release.map(|release| release.0),
-            barred_leaders: barred_leaders(scenario, self.command),
+            ineligible_leaders: ineligible_leaders(scenario, self.command),
         }
     }
 
@@ -150,11 +150,11 @@ impl Import<'_> {
 }
 
 /// Returns the monitors that may not lead, or `None` if the imported command does not show them.
-fn barred_leaders(scenario: &Scenario, command: &str) -> Option<Vec<String>> {
-    let mut barred = Vec::new();
+fn ineligible_leaders(scenario: &Scenario, command: &str) -> Option<Vec<String>> {
+    let mut ineligible = Vec::new();
     if scenario.strategy != Strategy::Classic {
         let ids = scenario.disallowed.iter().chain(&scenario.tiebreaker).chain(&scenario.marked_down);
-        barred.extend(ids.map(|id| scenario.monitors[id.index()].name.clone()));
+        ineligible.extend(ids.map(|id| scenario.monitors[id.index()].name.clone()));
     }
-    (MONMAP_COMMANDS.contains(&command) || !barred.is_empty()).then_some(barred)
+    (MONMAP_COMMANDS.contains(&command) || !ineligible.is_empty()).then_some(ineligible)
 }

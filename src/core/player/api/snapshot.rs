@@ -174,7 +174,7 @@ pub struct EventView {
     reason: Option<&'static str>,
     /// The name of the action, such as `kill`. Its JSON name is `do`, which is a keyword in Rust.
     #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
-    deed: Option<&'static str>,
+    action_name: Option<&'static str>,
     /// The full action in scenario syntax, such as `partition 0 1 | 2 3 4`.
     #[serde(skip_serializing_if = "Option::is_none")]
     action: Option<String>,
@@ -377,7 +377,7 @@ impl Player {
             message_epoch: (event.message_epoch > 0).then_some(event.message_epoch),
             timer: event.timer.map(Timer::name),
             reason: event.loss.map(Loss::name),
-            deed: script_entry.map(|entry| entry.action.name()),
+            action_name: script_entry.map(|entry| entry.action.name()),
             action: script_entry.map(|entry| self.scenario().action_text(&entry.action)),
             property: violated_property_id(event),
             state: has_state.then(|| event.state.name()),

@@ -296,7 +296,7 @@ fn needs_blame_search(forecast: &Forecast, outcome: Outcome, rule_blame: Option<
 
 /// Returns the ends of a link that no longer loses packets, but still holds a message until its next retransmission.
 fn stalled_link(world: &World) -> Option<MonSet> {
-    let mut waiting = world.wire().flying().filter(|flight| flight.departure > world.now());
+    let mut waiting = world.wire().scheduled_flights().filter(|flight| flight.departure > world.now());
     let flight = waiting.find(|flight| world.wire().link(flight.message.from, flight.to).loss == Share::NONE)?;
     Some(MonSet::from_iter([flight.message.from, flight.to]))
 }

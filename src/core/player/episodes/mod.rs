@@ -190,12 +190,15 @@ impl Episodes {
     }
 
     /// Returns the episodes that have begun, oldest first.
-    pub fn begun<'a>(&'a self, player: &'a Player) -> impl DoubleEndedIterator<Item = Episode<'a>> + ExactSizeIterator {
+    pub fn started<'a>(
+        &'a self,
+        player: &'a Player,
+    ) -> impl DoubleEndedIterator<Item = Episode<'a>> + ExactSizeIterator {
         (0..self.begun_count(player)).map(|index| self.episode(index, player))
     }
 
     pub fn current<'a>(&'a self, player: &'a Player) -> Option<Episode<'a>> {
-        self.begun(player).next_back()
+        self.started(player).next_back()
     }
 
     fn episode<'a>(&'a self, index: usize, player: &'a Player) -> Episode<'a> {

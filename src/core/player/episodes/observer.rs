@@ -405,7 +405,7 @@ impl Observer {
 
     /// Returns whether no message is about to arrive, and no vote in flight can still be counted.
     fn is_quiet(&self, world: &World) -> bool {
-        !world.wire().flying().any(|flight| {
+        !world.wire().scheduled_flights().any(|flight| {
             is_non_periodic(flight.message.body.kind())
                 && flight.due.is_none_or(|due| due <= arrival_deadline(flight, world))
                 && world.is_running(flight.to)
@@ -523,7 +523,8 @@ fn is_next_action_redundant(run: &Player) -> bool {
 
 /// Returns the time at which the fastest message that `mon` sent after `event` is two thirds of the way.
 fn moment_in_flight(event: &Event, mon: MonId, world: &World) -> Time {
-    let flights = world.wire().flying().filter(|flight| flight.sent_by > event.id && flight.message.from == mon);
+    let flights =
+        world.wire().scheduled_flights().filter(|flight| flight.sent_by > event.id && flight.message.from == mon);
     let first_arrival = flights.filter_map(|flight| flight.due).min().unwrap_or(event.at);
     event.at + first_arrival.since(event.at) * 2 / 3
 }

@@ -341,12 +341,13 @@ fn travel_time(flight: &Flight) -> Option<Span> {
 }
 
 fn victories_in_flight(from: MonId, to: MonId, world: &World) -> impl Iterator<Item = &Flight> {
-    let flights = world.wire().flying().filter(move |flight| flight.message.from == from && flight.to == to);
+    let flights = world.wire().scheduled_flights().filter(move |flight| flight.message.from == from && flight.to == to);
     flights.filter(|flight| flight.message.body.kind() == Kind::Victory)
 }
 
 fn has_slow_flight_between(a: MonId, b: MonId, world: &World) -> bool {
-    let flights = world.wire().flying().filter(|flight| [(a, b), (b, a)].contains(&(flight.message.from, flight.to)));
+    let flights =
+        world.wire().scheduled_flights().filter(|flight| [(a, b), (b, a)].contains(&(flight.message.from, flight.to)));
     flights.filter_map(travel_time).any(|time| time >= MIN_NOTABLE_SHIFT)
 }
 

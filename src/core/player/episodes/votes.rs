@@ -193,7 +193,8 @@ impl RoundTracker {
                 && flight.due.is_some_and(|due| due >= flight.sent + MIN_SLOW_FLIGHT)
         };
         let involves_candidate = |flight: &&Flight| flight.message.from == candidate || flight.to == candidate;
-        let slow_flights: Vec<&Flight> = world.wire().flying().filter(is_slow).filter(involves_candidate).collect();
+        let slow_flights: Vec<&Flight> =
+            world.wire().scheduled_flights().filter(is_slow).filter(involves_candidate).collect();
 
         for vote in round.votes.iter_mut().filter(|vote| vote.result != VoteResult::Counted) {
             vote.result = current_result(vote, candidate, &slow_flights, world);
@@ -276,8 +277,8 @@ fn result_of(event: &Event, kind: Kind, world: &World) -> Option<VoteResult> {
         Some(Loss::PeerDown | Loss::EndDied | Loss::SessionDropped | Loss::StaleSession) => Obstruction::SessionClosed,
         Some(Loss::Network) => Obstruction::Lost,
         Some(Loss::Cut) => Obstruction::Cut,
-        Some(Loss::ByHand) if link.filters_out(kind) => Obstruction::Filtered,
-        Some(Loss::ByHand) => Obstruction::Dropped,
+        Some(Loss::Action) if link.filters_out(kind) => Obstruction::Filtered,
+        Some(Loss::Action) => Obstruction::Dropped,
     };
     Some(VoteResult::Undelivered(kind, obstruction))
 }

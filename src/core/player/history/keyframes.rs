@@ -28,7 +28,7 @@ pub(in crate::player) struct Keyframe {
     /// The number of scripted actions that had been applied when the keyframe was taken.
     pub(in crate::player) applied_count: usize,
     /// The status of the scenario's expectations.
-    pub(in crate::player) score: Expectations,
+    pub(in crate::player) expectations: Expectations,
 }
 
 impl Keyframe {
@@ -46,9 +46,9 @@ pub(in crate::player) struct History {
 }
 
 impl History {
-    pub(in crate::player) fn new(world: &World, score: &Expectations) -> Self {
+    pub(in crate::player) fn new(world: &World, expectations: &Expectations) -> Self {
         Self {
-            keyframes: vec![Keyframe { world: world.clone(), applied_count: 0, score: score.clone() }],
+            keyframes: vec![Keyframe { world: world.clone(), applied_count: 0, expectations: expectations.clone() }],
             total_bytes: world.total_weight(),
             is_enabled: true,
         }
@@ -64,7 +64,12 @@ impl History {
     }
 
     /// Adds a keyframe if enough events have occurred since the previous one.
-    pub(in crate::player) fn record_if_due(&mut self, world: &World, applied_count: usize, score: &Expectations) {
+    pub(in crate::player) fn record_if_due(
+        &mut self,
+        world: &World,
+        applied_count: usize,
+        expectations: &Expectations,
+    ) {
         if !self.is_enabled {
             return;
         }
@@ -89,7 +94,8 @@ impl History {
         }
 
         self.total_bytes += world_bytes;
-        self.keyframes.insert(insert_index, Keyframe { world: world.clone(), applied_count, score: score.clone() });
+        self.keyframes
+            .insert(insert_index, Keyframe { world: world.clone(), applied_count, expectations: expectations.clone() });
         while self.keyframes.len() > MAX_KEYFRAMES || self.total_bytes > MAX_TOTAL_BYTES {
             let Some(index) = self.choose_eviction(current_event_id) else { return };
             let evicted = self.keyframes.remove(index);
@@ -138,11 +144,11 @@ mod tests {
     }
 
     fn advance(world: &mut World, history: &mut History, event_count: u32) {
-        let (score, mut trace) = (Expectations::new(&[]), Trace::off());
+        let (expectations, mut trace) = (Expectations::new(&[]), Trace::off());
         let event_limit = world.last_event() + event_count;
         while world.last_event() < event_limit {
             world.run_until(world.now() + Span::from_ms(500), &mut trace);
-            history.record_if_due(world, 0, &score);
+            history.record_if_due(world, 0, &expectations);
         }
     }
 

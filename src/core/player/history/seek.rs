@@ -152,7 +152,7 @@ impl Player {
         self.furthest_time = self.furthest_time.max(self.now());
         let keyframe = self.history.latest_matching(|keyframe| predicate(&keyframe.world, keyframe.applied_count));
         self.world = keyframe.world.clone();
-        self.expectations = keyframe.score.clone();
+        self.expectations = keyframe.expectations.clone();
         self.timeline.applied_count = keyframe.applied_count;
         self.version += 1;
     }

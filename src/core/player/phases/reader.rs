@@ -37,7 +37,7 @@ impl<'a> PartitionSide<'a> {
         let is_relevant =
             move |flight: &&Flight| is_non_periodic(flight.message.body.kind()) && self.contains(flight.message.from);
         let is_deliverable = move |flight: &&Flight| self.world.process(flight.to).paused_by.is_none();
-        let scheduled_messages = self.world.wire().flying();
+        let scheduled_messages = self.world.wire().scheduled_flights();
         scheduled_messages.filter(is_deliverable).filter(is_relevant)
     }
 

@@ -168,7 +168,7 @@ fn arb_network() -> impl Strategy<Value = Network> {
         |(latency, session, loss, duplicate)| Network {
             latency,
             session,
-            loss: if session.may_lose() { loss } else { Share::NONE },
+            loss: if session.supports_loss() { loss } else { Share::NONE },
             duplicate: if session == Session::Lossy { duplicate } else { Share::NONE },
         },
     )
@@ -435,7 +435,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
                 if cluster.6.3 {
                     downgrade_to_luminous(&mut scenario);
                 }
-                if !scenario.network.session.may_lose() {
+                if !scenario.network.session.supports_loss() {
                     let script_actions = scenario.script.iter_mut().map(|scripted| &mut scripted.action);
                     let repeated_actions = scenario.every.iter_mut().flat_map(|every| {
                         std::iter::once(&mut every.action).chain(every.then.iter_mut().map(|then| &mut then.action))

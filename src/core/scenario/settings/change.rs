@@ -272,7 +272,7 @@ fn remap_action(action: &Action, remapping: &MonitorRemapping) -> Option<Action>
 fn adapt_comparison(scenario: &mut Scenario, remapping: &MonitorRemapping) {
     let is_still_valid = |change: &Change| match change {
         Change::Strategy(_) => scenario.edition == Edition::Modern,
-        Change::Loss(_) => scenario.network.session.may_lose(),
+        Change::Loss(_) => scenario.network.session.supports_loss(),
         Change::With(_, action) | Change::Without(_, action) => is_unaffected(action, scenario, remapping),
         _ => true,
     };

@@ -311,7 +311,7 @@ impl Settings {
                 let min_latency = self.stored_value(Setting::MinLatency)?;
                 (min_latency > stored_value).then_some(SettingError::LatencyOrder)
             }
-            Setting::Loss if stored_value > 0 && !session.may_lose() => Some(SettingError::LossUnsupported),
+            Setting::Loss if stored_value > 0 && !session.supports_loss() => Some(SettingError::LossUnsupported),
             Setting::Duplicate if stored_value > 0 && session != Session::Lossy => {
                 Some(SettingError::DuplicatesUnsupported)
             }

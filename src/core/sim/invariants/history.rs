@@ -171,7 +171,7 @@ impl HistoryChecker {
         for (_, quorum) in observation.victories() {
             let members = observation.monitor.monmap.addrs_of(quorum);
             let is_disjoint =
-                |earlier: &&FormedQuorum| earlier.monmap_epoch == monmap_epoch && !earlier.members.meets(members);
+                |earlier: &&FormedQuorum| earlier.monmap_epoch == monmap_epoch && !earlier.members.intersects(members);
             if let Some(earlier) = self.recent_quorums.iter().find(is_disjoint) {
                 reporter.report(Property::QuorumsMeet, Some(earlier.event));
             }

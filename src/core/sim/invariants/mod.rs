@@ -289,7 +289,7 @@ impl Checker {
 
     /// Records an event that may have blocked an election message: an action, or a lost, rejected or late message. Two
     /// victories in a round that contains such an event are not a violation.
-    pub(crate) fn disturbed(&mut self, event: EventId) {
+    pub(crate) fn record_disruption(&mut self, event: EventId) {
         self.leadership_checker.record_disturbance(event);
     }
 

@@ -6,7 +6,7 @@
 //!
 //! A message is *in flight* from when it is sent until it is handled or lost. During that time, it is either
 //! *scheduled*, with an arrival time, or *held* until its link recovers. [`Wire::flights`] returns both kinds,
-//! [`Wire::flying`] only the scheduled ones, and [`Wire::held`] only the held ones.
+//! [`Wire::scheduled_flights`] only the scheduled ones, and [`Wire::held`] only the held ones.
 //!
 //! * `faults`: cuts, filters, changes of latency and loss, and the end of sessions.
 //! * `messenger`: adds the timing of real sessions: retransmission, backoff and stale sessions.
@@ -256,7 +256,7 @@ impl Wire {
     }
 
     /// Returns only the scheduled messages: those that have an arrival time, and so are not held on a link.
-    pub fn flying(&self) -> impl Iterator<Item = &Flight> {
+    pub fn scheduled_flights(&self) -> impl Iterator<Item = &Flight> {
         self.scheduled_slots.iter().filter_map(|slot| self.flights[*slot as usize].as_ref())
     }
 
@@ -309,7 +309,7 @@ impl Wire {
         let immediate_loss = if link.filters_out(kind) {
             // A filter is set by an action, so its losses count as deliberate drops.
             let filtered_by = link.filter.map(|(_, cause)| cause);
-            Some((Loss::ByHand, filtered_by))
+            Some((Loss::Action, filtered_by))
         } else {
             match self.session {
                 Session::Lossless => self.send_lossless(now, link_index, slot, queue),

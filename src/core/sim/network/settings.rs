@@ -51,7 +51,7 @@ named! {
 
 impl Session {
     /// Returns whether the model supports a loss rate.
-    pub const fn may_lose(self) -> bool {
+    pub const fn supports_loss(self) -> bool {
         !matches!(self, Self::Lossless)
     }
 }

@@ -56,7 +56,7 @@ impl Wire {
         for request in self.take_ready_tamper_requests() {
             let dropped_message = self.tamper_with_message(now, slot, request.op, queue);
             if dropped_message.is_some() {
-                return Some((Loss::ByHand, Some(request.by)));
+                return Some((Loss::Action, Some(request.by)));
             }
         }
         None

@@ -126,7 +126,7 @@ impl World {
             ..*send_event
         };
         let event = self.record(draft_event, trace);
-        self.checker.disturbed(event);
+        self.checker.record_disruption(event);
 
         // Skip pings, because no timer waits for one, so their loss cannot explain a timeout.
         if let (Some(from), Some(to), Some(kind)) = (send_event.mon, send_event.peer, send_event.message)

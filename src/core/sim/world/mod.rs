@@ -133,7 +133,7 @@ pub struct World {
     clock_skews: Vec<Skew>,
     last_outcome: Outcome,
     /// The event for which to save the monitor's state and decision steps in `captured_details`.
-    watched_event: Option<EventId>,
+    event_to_capture: Option<EventId>,
     captured_details: Option<Box<EventDetail>>,
 }
 
@@ -295,7 +295,7 @@ impl World {
         if is_election_message
             && (self.is_late(flight) || self.last_outcome.path.choices().any(rejects_election_message))
         {
-            self.checker.disturbed(event);
+            self.checker.record_disruption(event);
         }
         event
     }
@@ -368,8 +368,8 @@ impl World {
     /// Lets a monitor handle an input, and captures the details if the next event is the watched one.
     fn run_handler(&mut self, mon: MonId, input: Input<'_>, outcome: &mut Outcome) {
         let monitor = &mut self.monitors[mon.index()];
-        let is_watched = self.watched_event.is_some_and(|event| event.get() == self.last_event_id + 1);
-        if !is_watched {
+        let should_capture = self.event_to_capture.is_some_and(|event| event.get() == self.last_event_id + 1);
+        if !should_capture {
             monitor.handle(self.now, input, outcome);
             return;
         }

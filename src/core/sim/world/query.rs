@@ -241,13 +241,13 @@ impl World {
     }
 
     /// Requests that the details of a future event be captured. Used on a clone that replays up to that event.
-    pub(crate) fn watch(&mut self, event: EventId) {
-        self.watched_event = Some(event);
+    pub(crate) fn capture_details(&mut self, event: EventId) {
+        self.event_to_capture = Some(event);
     }
 
-    /// Returns the details requested with [`Self::watch`].
-    pub(crate) fn watched(self) -> Option<EventDetail> {
-        self.captured_details.map(|watched| *watched)
+    /// Returns the details requested with [`Self::capture_details`].
+    pub(crate) fn into_captured_details(self) -> Option<EventDetail> {
+        self.captured_details.map(|details| *details)
     }
 
     /// Returns the queue entry that the next step will handle.

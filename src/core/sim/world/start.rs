@@ -27,7 +27,7 @@ impl World {
         let member_count = builder.initial_map.members.len();
 
         let mut checker = Checker::new(&cluster.by_addr, last_committed_by_majority(&monitors, member_count));
-        if cluster.network.session.may_lose() {
+        if cluster.network.session.supports_loss() {
             checker.distrust_sessions();
         }
 
@@ -128,8 +128,8 @@ impl<'a> MonitorBuilder<'a> {
             None if joined => &self.initial_map,
             None => &self.seed_map,
         };
-        // The monmap in the Paxos store. Unless `is_apart` holds, a monitor's own monmap has epoch 0 and was never
-        // committed.
+        // The monmap in the Paxos store. Unless `differs_from_cluster` holds, a monitor's own monmap has epoch 0 and
+        // was never committed.
         let committed_map = match &own_map {
             Some(map) if spec.differs_from_cluster() => map,
             _ => &self.initial_map,

@@ -18,7 +18,7 @@ use crate::view::real_comparison::simulated_caption_prefix;
 use crate::view::stage::display::StagePicture;
 use crate::view::stage::emphasis::Emphasis;
 use crate::view::stage::headline::stage_verdict;
-use crate::view::stage::in_motion::{HALO_RADIUS, MessageLabel, Moving, QueueSize};
+use crate::view::stage::in_motion::{HALO_RADIUS, MessageLabel, MovingParts, QueueSize};
 use crate::view::stage::layout::{Layout, Rect, StageViewport};
 use crate::view::stage::lease_pulse::{LeasePulse, lease_pulses};
 use crate::view::stage::partition::queue_label;
@@ -89,7 +89,7 @@ pub(super) struct Recorder<'a> {
     step_times: Vec<Time>,
     last_frame: Option<Frame>,
     phases: Phases,
-    moving_parts: Moving,
+    moving_parts: MovingParts,
     /// The labels that show how many messages are held at the boundary of a partition.
     queue_labels: Layers,
     background: Layers,
@@ -134,7 +134,7 @@ impl<'a> Recorder<'a> {
             step_times: Vec::new(),
             last_frame: None,
             phases: Phases::new(player),
-            moving_parts: Moving::default(),
+            moving_parts: MovingParts::default(),
             queue_labels: Layers::default(),
             background: Layers::default(),
             leader_arrows: Layers::default(),

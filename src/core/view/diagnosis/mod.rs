@@ -13,7 +13,7 @@ use crate::text::Phrase;
 pub use outside::{Outside, Reason};
 pub use runs::Loss;
 pub(super) use runs::SuggestedRuns;
-pub(crate) use runs::{Cure, Show};
+pub(crate) use runs::{Show, SimulatedFix};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Diagnosis {
@@ -30,7 +30,7 @@ pub struct Diagnosis {
     /// Sentences that state whether there is a quorum, followed by the findings that `outside` does not already cover.
     pub says: Vec<String>,
     /// Simulated ways to restore the quorum.
-    cures: Vec<Cure>,
+    cures: Vec<SimulatedFix>,
     /// The monitors that are out of quorum, each with a reason. Omits a monitor whose finding concerns the whole
     /// cluster, such as a broken link, and one that has no explanation but is not known to be unresponsive.
     pub outside: Vec<Outside>,

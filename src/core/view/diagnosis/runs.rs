@@ -28,7 +28,7 @@ pub(crate) struct Show {
 
 /// A simulated attempt to restore the quorum by starting monitors that are assumed to be down.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub(crate) struct Cure {
+pub(crate) struct SimulatedFix {
     start: Vec<String>,
     pub(crate) text: String,
     pub(crate) show: Show,
@@ -55,7 +55,7 @@ pub(in crate::view) struct SuggestedRuns {
     pub(crate) leader: Option<String>,
     pub(crate) running_count: usize,
     pub(crate) majority_size: usize,
-    pub(crate) fixes: Vec<Cure>,
+    pub(crate) fixes: Vec<SimulatedFix>,
     pub(crate) out_of_quorum: Vec<Outside>,
     pub(crate) member_losses: Vec<Loss>,
 }
@@ -113,7 +113,7 @@ fn simulate_fixes(
     out_of_quorum: &[Outside],
     missing_count: usize,
     lang: Lang,
-) -> Vec<Cure> {
+) -> Vec<SimulatedFix> {
     if missing_count == 0 {
         return Vec::new();
     }
@@ -135,10 +135,10 @@ fn can_start(monitor: &Outside, report: &Report) -> bool {
         && causes.all(|finding| matches!(finding.kind, Cause::Stopped | Cause::Crashed | Cause::Absent | Cause::Hung))
 }
 
-fn simulate_fix(simulator: &Simulator<'_>, monitors: &[MonId], lang: Lang) -> Cure {
+fn simulate_fix(simulator: &Simulator<'_>, monitors: &[MonId], lang: Lang) -> SimulatedFix {
     let actions = start_actions(monitors);
     let outage = simulator.simulate_outage(&actions);
-    Cure {
+    SimulatedFix {
         start: monitors.iter().map(|monitor| simulator.name(*monitor).to_owned()).collect(),
         takes_range_ms: outage.map(|outage| outage.range_ms),
         text: simulator.describe_start(monitors, outage.as_ref()).text(lang),

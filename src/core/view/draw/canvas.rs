@@ -9,12 +9,12 @@ use crate::view::wording::Line;
 pub struct Commands {
     pub numbers: Vec<f32>,
     /// The SVG path data and text strings of the shapes, each followed by a newline.
-    pub words: String,
+    pub strings: String,
 }
 
 impl Commands {
     pub fn new((width, height): (f32, f32), pixel_ratio: f32, (repaint_from_x, repaint_to_x): (f32, f32)) -> Self {
-        Self { numbers: vec![width, height, pixel_ratio, repaint_from_x, repaint_to_x], words: String::new() }
+        Self { numbers: vec![width, height, pixel_ratio, repaint_from_x, repaint_to_x], strings: String::new() }
     }
 
     /// Appends the commands that draw `shapes`. Each shape is encoded as:
@@ -62,8 +62,8 @@ impl Commands {
     }
 
     fn push_string(&mut self, string: &str) {
-        self.words.extend(string.chars().map(|c| if c == '\n' { ' ' } else { c }));
-        self.words.push('\n');
+        self.strings.extend(string.chars().map(|c| if c == '\n' { ' ' } else { c }));
+        self.strings.push('\n');
     }
 }
 

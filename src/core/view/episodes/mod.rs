@@ -121,7 +121,7 @@ struct VoteView {
 impl Episodes {
     /// Returns the episodes that have begun, for the JavaScript API.
     pub fn views(&self, player: &Player, lang: Lang) -> Vec<EpisodeView> {
-        self.begun(player).map(|episode| EpisodeView::new(&episode, player, lang)).collect()
+        self.started(player).map(|episode| EpisodeView::new(&episode, player, lang)).collect()
     }
 }
 

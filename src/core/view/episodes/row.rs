@@ -33,13 +33,13 @@ impl Episodes {
         let names = Names { player, lang };
         let chip = |at, kind, label: LocalizedText| EpisodeChip { at, kind, label: label.text(lang) };
 
-        let recent = self.begun(player).rev().take(RECENT_EPISODES + 1).rev();
+        let recent = self.started(player).rev().take(RECENT_EPISODES + 1).rev();
         let mut chips: Vec<_> =
             recent.map(|episode| chip(episode.start, ChipKind::Past, names.chip_label(&episode))).collect();
         if let Some(current) = chips.last_mut() {
             current.kind = ChipKind::Current;
         }
-        let omits_episodes = self.begun(player).len() > chips.len();
+        let omits_episodes = self.started(player).len() > chips.len();
         if omits_episodes {
             chips.insert(0, chip(Time::ZERO, ChipKind::Past, Phrase::EpisodeStart.into()));
         }

@@ -33,7 +33,7 @@ pub struct Inspect {
     /// The rank shown in the cluster view. Empty if the monitor is not in the monmap.
     pub rank: String,
     pub state: State,
-    pub about: Line,
+    pub summary: Line,
     pub beliefs: Vec<Belief>,
     pub disk: Vec<FieldRow>,
     pub memory: Vec<FieldRow>,
@@ -138,7 +138,7 @@ pub fn inspect(player: &Player, mon: MonId, snapshot: Option<&FieldSnapshot>, la
         name: inspector.names.mon(mon),
         rank: inspector.rank_label(),
         state: inspector.monitor.state,
-        about: inspector.summary(),
+        summary: inspector.summary(),
         beliefs: inspector.beliefs(),
         disk: fields_in(Storage::Disk),
         memory: fields_in(Storage::Memory),

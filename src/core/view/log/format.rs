@@ -296,6 +296,6 @@ const fn loss_phrase(loss: Loss) -> Phrase {
         Loss::Network => Phrase::LostNetwork,
         Loss::Cut => Phrase::LostCut,
         Loss::StaleSession => Phrase::LostStale,
-        Loss::ByHand => Phrase::LostByHand,
+        Loss::Action => Phrase::LostByHand,
     }
 }

@@ -43,7 +43,7 @@ pub struct Menu {
     pub icon: Option<Glyph>,
     pub title: Line,
     /// In a message's menu, the description of the message's arrival.
-    pub about: String,
+    pub description: String,
     branches: String,
     pub groups: Vec<Group>,
 }
@@ -148,14 +148,14 @@ pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
         name: Phrase::MenuMessage.with("message", details.description.text()).text(lang),
         icon: Some(details.icon),
         title: details.description,
-        about: details.arrival,
+        description: details.arrival,
         branches: details.branches,
         groups: MenuBuilder { player, lang }.message_groups(id)?,
     })
 }
 
 /// Returns the context menu for a selection of several monitors.
-pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
+pub fn selection_menu(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
     let builder = MenuBuilder { player, lang };
     let full_name_of = |id: &MonId| Phrase::Mon.with("mon", name(player, *id)).text(lang);
     let names = lang.list(&mons.iter().map(full_name_of).collect::<Vec<_>>());
@@ -422,7 +422,7 @@ impl MenuBuilder<'_> {
             (format_loss(share, self.lang), Action::Loss { link, share })
         });
 
-        if !network.session().may_lose() {
+        if !network.session().supports_loss() {
             let no_loss = ItemEffect::Act(Action::Loss { link, share: Share::NONE });
             for item in group.items.iter_mut().filter(|item| item.effect != no_loss) {
                 item.refused = Some(Phrase::RefusedLossless.into());

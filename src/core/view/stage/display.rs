@@ -1,8 +1,8 @@
-//! The static part of the cluster view, which changes only on events and when a label counts down. [`Moving`] holds the
-//! parts that change every frame.
+//! The static part of the cluster view, which changes only on events and when a label counts down. [`MovingParts`]
+//! holds the parts that change every frame.
 
 use super::crowd::inner_ring_shapes;
-use super::in_motion::Moving;
+use super::in_motion::MovingParts;
 use super::label::{Detail, Label, LabelContext, label, label_for_question, state_word};
 use super::label_drawing::label_shapes;
 use super::layout::{LabelPosition, Layout, Spot};
@@ -158,7 +158,7 @@ impl StagePicture {
     }
 
     /// Returns the static and the moving shapes in drawing order.
-    pub fn shapes(self, animation: &Moving) -> Vec<Shape> {
+    pub fn shapes(self, animation: &MovingParts) -> Vec<Shape> {
         let mut shapes = self.back;
         shapes.extend(self.links.into_iter().flat_map(|link| link.shapes));
         shapes.extend(self.follows);

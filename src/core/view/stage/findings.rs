@@ -68,7 +68,7 @@ pub(super) fn reserve_label_space(
     for mark in &marks {
         label.add_line(false, finding_line(mark, omitted_count, context.lang));
         if label.lines.len() <= MAX_FINDING_LINES {
-            extent.highest = extent.highest.max(extent.usual + f32::from(label.height));
+            extent.max_height = extent.max_height.max(extent.typical_height + f32::from(label.height));
         }
     }
     extent.width = extent.width.max(label.width(detail, text_scale));

@@ -136,7 +136,7 @@ pub(crate) struct TimerArc {
 
 /// The positions of all messages and timer arcs in one frame.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Moving {
+pub struct MovingParts {
     /// The messages, in the order of the scene.
     pub marks: Vec<FlyingMessage>,
     pub(in crate::view) timer_arcs: Vec<TimerArc>,
@@ -195,7 +195,7 @@ fn glyph_scale(node_radius: f32, message_count: usize) -> f32 {
     }
 }
 
-impl Moving {
+impl MovingParts {
     /// Positions messages and timers at `now`, which must be between the scene's time and the next event.
     ///
     /// With `reduced_motion`, messages stay at the midpoint of their path.

@@ -448,9 +448,9 @@ pub fn extent(id: MonId, detail: Detail, context: LabelContext<'_>, text_scale: 
         let mut label = label(&sample, detail, context);
         label.add_line(false, reserved_line.clone());
         extent.width = extent.width.max(label.width(detail, text_scale));
-        extent.highest = extent.highest.max(f32::from(label.height));
+        extent.max_height = extent.max_height.max(f32::from(label.height));
         if state == State::Peon {
-            extent.usual = f32::from(label.height);
+            extent.typical_height = f32::from(label.height);
         }
     }
 
@@ -463,9 +463,9 @@ pub fn extent(id: MonId, detail: Detail, context: LabelContext<'_>, text_scale: 
 pub struct Extent {
     pub(crate) width: f32,
     /// The typical height, which is that of a peon's label.
-    pub(crate) usual: f32,
+    pub(crate) typical_height: f32,
     /// The maximum height in any state.
-    pub(crate) highest: f32,
+    pub(crate) max_height: f32,
 }
 
 /// Returns a copy of a monitor in each state, with the values that make its label largest.

@@ -164,7 +164,7 @@ impl RingRow<'_> {
         let mut radius = ring.min_radius(self.node_radius) * radius_factor;
         if ring.clockwise_mons.len() == 2 {
             // One monitor is above the other, so their distance must exceed the height of a label.
-            radius = radius.max(ring.label_extents[0].highest / 2.0 + 4.0);
+            radius = radius.max(ring.label_extents[0].max_height / 2.0 + 4.0);
         }
 
         let mut layout = ring.layout_at(radius, self.node_radius, (0.0, 0.0));
@@ -193,7 +193,7 @@ impl RingRow<'_> {
                 // Put the label on the outer side of the monitor, away from the dividing wall.
                 let distance = spot.label.x.abs();
                 let (side, x) = if side_index == 0 { (Anchor::End, -distance) } else { (Anchor::Start, distance) };
-                LabelPosition { x, y: spot.y - extent.usual / 2.0, side, turn: 0.0 }
+                LabelPosition { x, y: spot.y - extent.typical_height / 2.0, side, turn: 0.0 }
             }
             _ => spot.label,
         }

@@ -265,7 +265,7 @@ impl Ring<'_> {
 
         let spot = &layout.spots[i];
         let (away_x, away_y) = spot.away;
-        let half_height = self.label_extents[i].highest / 2.0;
+        let half_height = self.label_extents[i].max_height / 2.0;
         // In the upper half of the ring, the label must leave room for a crown.
         let distance =
             if away_y < 0.0 { node_clearance(layout.monitor_radius).top } else { layout.monitor_radius + 12.0 };
@@ -326,7 +326,7 @@ impl Ring<'_> {
         // Center the label on the monitor, and then shift it outward by a fraction of its height.
         let is_near_top_or_bottom = away_x.abs() < 0.3;
         let outward_fraction = if is_near_top_or_bottom { 0.375 } else { 0.175 };
-        let height = self.label_extents[i].usual;
+        let height = self.label_extents[i].typical_height;
         let y = spot.y - height / 2.0 + height * outward_fraction * away_y;
         LabelPosition { x, y, side, turn: 0.0 }
     }
@@ -431,7 +431,7 @@ fn passes_label(start: Rect, end: Rect, other: Rect) -> bool {
 /// Returns the largest bounds of a label, for a monitor at `turn` on its ring.
 pub(super) fn max_label_bounds(position: LabelPosition, extent: Extent, detail: Detail, turn: f32) -> Rect {
     let LabelPosition { x, y, .. } = position;
-    let Extent { width, highest: max_height, .. } = extent;
+    let Extent { width, max_height, .. } = extent;
     if detail == Detail::Radial {
         let (outward_x, outward_y) = unit_vector(turn);
         let (end_x, end_y) = (x + width * outward_x, y + width * outward_y);

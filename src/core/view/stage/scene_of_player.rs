@@ -59,7 +59,7 @@ fn link_filters(wire: &Wire, monitor_count: usize) -> Vec<(MonId, MonId, u32)> {
 
 /// Returns the visible messages in flight, and the number of omitted messages of each kind.
 fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [u32; Kind::COUNT]) {
-    let mut flights: Vec<FlightScene> = wire.flying().map(flight_scene).collect();
+    let mut flights: Vec<FlightScene> = wire.scheduled_flights().map(flight_scene).collect();
     for (from, to) in monitor_pairs(monitor_count) {
         let held_messages = wire.held(from, to);
         let omitted_count = held_messages.len().saturating_sub(MAX_HELD_PER_LINK);

@@ -1,7 +1,7 @@
 //! The legend in Help. Its symbols are parts of small scenes, drawn by the code that draws the cluster.
 
 use super::display::StagePicture;
-use super::in_motion::Moving;
+use super::in_motion::MovingParts;
 use super::label::{Ballot, Detail, Extent};
 use super::label_drawing::vote_box_shapes;
 use super::layout::{LabelPosition, Layout, Rect, StageViewport};
@@ -170,7 +170,7 @@ fn draw_sample(states: [State; 2], edit: SceneEdit, offset: f32, lang: Lang) -> 
 
     let layout = sample_layout(offset);
     let reduced_motion = true;
-    let mut moving = Moving::default();
+    let mut moving = MovingParts::default();
     moving.update(&scene, &layout, scene.now, reduced_motion);
     (StagePicture::new(&scene, &layout, lang), moving.shapes())
 }

@@ -138,7 +138,7 @@ impl TimelineView<'_> {
         let x = self.viewport_x(column_px * SUB);
         let mut bottom = self.heights.bottom;
         for layer in [Layer::ManyElection, Layer::ManyProbes, Layer::ManyPaxos] {
-            let count = flights.iter().filter(|flight| Layer::of_many(flight.kind) == layer).count();
+            let count = flights.iter().filter(|flight| Layer::for_dense_arrows(flight.kind) == layer).count();
             if count > 0 {
                 let max_height = (self.heights.bottom - self.heights.top) / 3.0;
                 let height = (count as f32).sqrt().min(max_height).max(1.0);

@@ -79,12 +79,12 @@ impl TimelineView<'_> {
         }
     }
 
-    /// Draws only the messages in `family`, which holds the causes and effects of a selected event.
-    pub fn family(&self, family: &RelatedEvents, from: f32, to: f32) -> Picture {
+    /// Draws only the messages in `related`, which holds the causes and effects of a selected event.
+    pub fn related_messages(&self, related: &RelatedEvents, from: f32, to: f32) -> Picture {
         let mut picture = Picture::default();
         let (start, end) = (self.time(from), self.time(to));
         for flight in self.facts.flights_in(start, end) {
-            if family.contains(flight.send) && family.contains(flight.last) {
+            if related.contains(flight.send) && related.contains(flight.last) {
                 self.draw_message(&mut picture, flight);
             }
         }

@@ -108,7 +108,7 @@ impl Facts {
 
     /// Reads when the messages in flight will arrive, and which of them are blocked.
     fn read_wire(&mut self, world: &World) {
-        for flight in world.wire().flying() {
+        for flight in world.wire().scheduled_flights() {
             if let Some(arrives_at) = flight.due {
                 self.set_arrival_time(flight.sent_by, arrives_at);
             }

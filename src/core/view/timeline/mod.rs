@@ -1,7 +1,7 @@
 //! The timeline: a space-time diagram with a lane for each monitor, arrows for messages, and marks for events.
 //!
 //! ```text
-//! Facts (by time) -> Scale (time <-> x) -> Strip (geometry, hit tests) -> Picture (layers, text) -> Shapes
+//! Facts (by time) -> Scale (time <-> x) -> TimelineView (geometry, hit tests) -> Picture (layers, text) -> Shapes
 //! ```
 
 mod annotations;
@@ -10,10 +10,10 @@ mod axis;
 mod draw;
 mod facts;
 mod facts_of_player;
-mod family;
 mod marks;
 pub(super) mod phase_axis;
 mod picture;
+mod related_events;
 mod scale;
 mod waits;
 mod wall_clock;
@@ -21,8 +21,8 @@ mod wall_clock;
 pub(super) use annotations::{Annotations, LaneAnnotations};
 pub use facts::{Delivery, Facts, Flight, Landmark, MarkKind, Step};
 pub use facts_of_player::facts_of;
-pub use family::RelatedEvents;
 pub use picture::{GUTTER, LabelStyle, Layer, Picture};
+pub use related_events::RelatedEvents;
 pub use scale::{Folding, SUB, Scale, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
 pub(super) use wall_clock::WallClock;
 

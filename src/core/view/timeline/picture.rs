@@ -127,7 +127,7 @@ impl Layer {
     }
 
     /// Returns the layer for the bars that replace dense arrows of this kind.
-    pub(crate) const fn of_many(kind: Kind) -> Self {
+    pub(crate) const fn for_dense_arrows(kind: Kind) -> Self {
         match Self::of_kind(kind) {
             Self::Quiet | Self::Paxos => Self::ManyPaxos,
             Self::Probe | Self::ProbeReply | Self::Copy => Self::ManyProbes,

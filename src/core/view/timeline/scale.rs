@@ -277,13 +277,13 @@ impl<'a> Scale<'a> {
     }
 
     /// Returns the zoom at which the whole run fits into `width` pixels, capped at [`ZOOM_ONE`].
-    pub fn fitting(folding: &'a Folding, is_compressed: bool, width: f32, end: Time) -> u64 {
+    pub fn capped_zoom_to_fit(folding: &'a Folding, is_compressed: bool, width: f32, end: Time) -> u64 {
         let total_width = Self::new(folding, is_compressed, ZOOM_ONE, end).x(end).max(1) as u64;
         (width.max(1.0) as u64 * 256 * ZOOM_ONE / total_width).clamp(ZOOM_MIN, ZOOM_ONE)
     }
 
     /// Returns the highest zoom at which the whole run fits into `width` pixels.
-    pub fn filling(folding: &'a Folding, is_compressed: bool, width: f32, end: Time) -> u64 {
+    pub fn zoom_to_fit(folding: &'a Folding, is_compressed: bool, width: f32, end: Time) -> u64 {
         let fits = |zoom| Self::new(folding, is_compressed, zoom, end).x(end) <= (width * SUB as f32) as i64;
 
         // Use binary search, because the width is not proportional to the zoom: idle periods stop growing above zoom 1.

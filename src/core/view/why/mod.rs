@@ -226,7 +226,7 @@ fn describe_loss(names: Names<'_>, event: &Event) -> Line {
         Some(Loss::Network) => Phrase::WhyLostByChance,
         Some(Loss::Cut) => Phrase::WhyLostToCut,
         Some(Loss::StaleSession) => Phrase::WhyStaleSession,
-        Some(Loss::ByHand) => Phrase::WhyTakenAway,
+        Some(Loss::Action) => Phrase::WhyTakenAway,
         None => return Line::default(),
     };
     let peer_name = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();

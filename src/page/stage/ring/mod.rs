@@ -16,7 +16,7 @@ use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::image::{OVERLAYS_FROM, overlay_of_story, overlays};
 use monscope_core::view::stage::annotations::MemberAnnotation;
 use monscope_core::view::stage::display::{DrawnMonitor, MonitorStyle, StagePicture};
-use monscope_core::view::stage::in_motion::{FlyingMessage, Moving};
+use monscope_core::view::stage::in_motion::{FlyingMessage, MovingParts};
 use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_core::view::stage::overlay::MonitorOverlay;
 use monscope_core::view::stage::partition::PartitionControls;
@@ -87,9 +87,9 @@ struct DrawState {
     /// The ratio of actual text widths in the page's font to the widths that the layout code estimates.
     text_scale: f32,
     /// The animated content of the current frame.
-    frame: Moving,
+    frame: MovingParts,
     /// The frame that is on the canvas, or `None` if it needs a repaint.
-    painted_frame: Option<Moving>,
+    painted_frame: Option<MovingParts>,
     lang: Lang,
     highlights: Highlights,
     cached_layout: Option<(LayoutKey, Rc<Layout>)>,
@@ -131,7 +131,7 @@ impl Ring {
         let state = DrawState {
             canvas: Canvas::new(&canvas)?,
             text_scale: 1.0,
-            frame: Moving::default(),
+            frame: MovingParts::default(),
             painted_frame: None,
             lang,
             highlights: Highlights::default(),
@@ -444,7 +444,7 @@ impl DrawState {
         let reduce_motion = prefers_reduced_motion();
         self.frame.update(scene, layout, if reduce_motion { scene.now } else { now }, reduce_motion);
 
-        let is_unchanged = |painted_frame: &Moving| painted_frame.looks_like(&self.frame, self.canvas.pixel_ratio);
+        let is_unchanged = |painted_frame: &MovingParts| painted_frame.looks_like(&self.frame, self.canvas.pixel_ratio);
         if !self.painted_frame.as_ref().is_some_and(is_unchanged) {
             let (width, _) = self.canvas.size;
             self.canvas.paint(&self.frame.shapes(), (0.0, width));

@@ -189,12 +189,12 @@ fn a_full_sync_takes_effect_after_the_last_chunk() {
     let cookie_reply = receive_sync(&mut from, 2, get);
     let cookie = Cookie(1);
     assert_eq!(sync_ops(&cookie_reply), [&SyncOp::Cookie(cookie)], "expected the first cookie of epoch 0");
-    let mut question = receive_sync(&mut to, 0, SyncOp::Cookie(cookie));
+    let mut reply = receive_sync(&mut to, 0, SyncOp::Cookie(cookie));
     assert!(receive_sync(&mut to, 0, SyncOp::Cookie(Cookie(9))).took(Branch::Cookie1));
     assert!(receive_sync(&mut to, 1, SyncOp::Cookie(Cookie(9))).took(Branch::Cookie1));
     let mut chunks = 0;
     loop {
-        assert_eq!(sync_ops(&question), [&SyncOp::GetChunk(cookie)]);
+        assert_eq!(sync_ops(&reply), [&SyncOp::GetChunk(cookie)]);
         let sent = receive_sync(&mut from, 2, SyncOp::GetChunk(cookie));
         chunks += 1;
         let chunk = sync_ops(&sent)[0].clone();
@@ -202,8 +202,8 @@ fn a_full_sync_takes_effect_after_the_last_chunk() {
             receive_sync(&mut to, 1, chunk.clone()).took(Branch::Chunk1),
             "a chunk from another provider should be ignored"
         );
-        question = receive_sync(&mut to, 0, chunk);
-        if question.took(Branch::Chunk5) {
+        reply = receive_sync(&mut to, 0, chunk);
+        if reply.took(Branch::Chunk5) {
             break;
         }
         assert_eq!(to.mon.store.paxos.last_committed, 0, "nothing should be applied before the last chunk");

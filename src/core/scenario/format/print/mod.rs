@@ -41,7 +41,7 @@ impl Scenario {
         actions::format(&actions::to_fields(action, &Names::new(self))).unwrap_or_default()
     }
 
-    /// Like [`Self::action_words`], but refers to monitors by name.
+    /// Like [`Self::action_text`], but refers to monitors by name.
     #[doc(hidden)]
     pub fn named_action_text(&self, action: &Action) -> String {
         actions::format(&actions::to_fields(action, &Names::by_name(self))).unwrap_or_default()

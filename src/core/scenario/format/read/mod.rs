@@ -318,7 +318,7 @@ pub(super) fn check_action(action: &Node<'_>, scenario: &Scenario) -> Result<(),
 /// Rejects a nonzero loss rate if the session type cannot lose messages.
 pub(super) fn check_loss(loss_node: &Node<'_>, session: Session) -> Result<(), DocError> {
     let is_zero = loss_node.as_number().is_none_or(Number::is_zero);
-    if is_zero || session.may_lose() { Ok(()) } else { Err(loss_node.error(Phrase::DocLossless)) }
+    if is_zero || session.supports_loss() { Ok(()) } else { Err(loss_node.error(Phrase::DocLossless)) }
 }
 
 /// Applies the `as_now` field, which sets whether the monitors that were out of quorum in an imported cluster start

@@ -192,7 +192,7 @@ impl LineClassifier {
         let lines: Vec<LineFeatures> = lines.iter().filter_map(|line| classifier.extract_features(line)).collect();
         classifier.has_question = lines
             .iter()
-            .any(|line| matches!(&line.words[..], [question, time, ..] if question == "ask" && is_time(time)));
+            .any(|line| matches!(&line.words[..], [keyword, time, ..] if keyword == "ask" && is_time(time)));
         if let Some(line) = classifier.likeliest_monitors_line(&lines) {
             classifier.monitor_names = line.arguments().to_vec();
         }

@@ -196,7 +196,7 @@ fn safe_6c_detects_two_victories_on_a_healthy_network() {
     assert!(run.violations().contains(&expected_violation));
     // Once the checker is told that a message may have been lost, two victories are no longer a violation.
     let mut checker = run.world.checker.clone();
-    checker.disturbed(run.event.id);
+    checker.record_disruption(run.event.id);
     let mut violations = Vec::new();
     checker.observe(&run.monitor, &run.event, &run.outcome, &mut violations);
     assert!(!violations.contains(&expected_violation));
