@@ -137,9 +137,13 @@ fn monitor_states_are_marked_as_logged_inferred_or_unknown() {
         let state = |period: &StatePeriod| format!("{} {:?}", period.state.name(), period.certainty);
         run.states[mon].iter().map(state).collect::<Vec<_>>().join(", ")
     };
-    let after_restart = "unknown Unknown, electing InLog, leader InLog";
-    assert!(states_of("a").ends_with(&format!("down Concluded, {after_restart}")), "{}", states_of("a"));
-    assert!(states_of("b").ends_with("electing InLog, leader InLog, electing InLog, peon InLog"), "{}", states_of("b"));
+    let after_restart = "unknown Unknown, electing Observed, leader Observed";
+    assert!(states_of("a").ends_with(&format!("down Inferred, {after_restart}")), "{}", states_of("a"));
+    assert!(
+        states_of("b").ends_with("electing Observed, leader Observed, electing Observed, peon Observed"),
+        "{}",
+        states_of("b")
+    );
 }
 
 #[test]

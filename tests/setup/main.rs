@@ -205,7 +205,7 @@ fn ci_checks_the_node_version_first_and_then_runs_all_cases() {
 #[test]
 fn ci_stops_at_a_failed_step_and_resumes_there() {
     let machine = Machine::macos().with_tools("make");
-    machine.assert_fails("FAILING_TARGET=test-page .ci/run released", &["To resume, run: .ci/run page\n"]);
+    machine.assert_fails("FAILING_TARGET=test-page .ci/run integrations", &["To resume, run: .ci/run page\n"]);
     assert_eq!(machine.calls("make").len(), 2);
     machine.run(".ci/run page");
     let calls = machine.calls("make");
