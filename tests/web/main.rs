@@ -23,7 +23,7 @@ fn experiments_give_the_same_results_in_wasm_as_natively() {
     assert_eq!(golden::experiments(), golden::EXPERIMENTS);
 }
 
-#[wasm_bindgen(module = "/tests/web/kit.js")]
+#[wasm_bindgen(module = "/tests/web/services.js")]
 extern "C" {
     fn services() -> LoaderServices;
 }
