@@ -125,7 +125,7 @@ pub(super) fn App(props: &AppProps) -> Html {
             data-compares={bool_attr(second_page.is_some())}
             data-course={bool_attr(run.story().has_questions())}
             data-rules-off={bool_attr(has_rules_off)}
-            data-questions={bool_attr(is_question_open)}
+            data-asks={bool_attr(is_question_open)}
             data-conflict={bool_attr(has_conflict)}
             data-bar={bool_attr(page.parts.has_top_bar())}
             data-guided={bool_attr(layout.hides_controls)}
