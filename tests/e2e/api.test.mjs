@@ -91,7 +91,7 @@ test("a snapshot has what the interface promises, in plain values only", async (
 
 test("a snapshot describes the messages in flight and the cut links", async () => {
   const { messages, links } = await withApi(() => {
-    const cluster = new window.api.Cluster("monitors 3\nlatency 50ms..50ms\nat 1ms cut 0 1");
+    const cluster = new window.api.Cluster("monitors 3\nlatency 50ms..50ms\nat 1ms cut 0 - 1");
     cluster.runUntil(10);
     return cluster.snapshot();
   });
