@@ -2,6 +2,7 @@
 
 use std::io::Write;
 
+use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::write::GzEncoder;
 use monscope_core::diagnosis::{Options, diagnose};
 use monscope_core::input::Document;
@@ -26,20 +27,10 @@ const LINE_TEMPLATES: [&str; 8] = [
      towards the limit: #",
 ];
 
-fn encode_base64(bytes: &[u8]) -> String {
-    const DIGITS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let group = |chunk: &[u8]| {
-        let bits = chunk.iter().chain(&[0, 0]).take(3).fold(0, |bits, byte| bits << 8 | usize::from(*byte));
-        let length = chunk.len();
-        (0..4).map(move |n| if n > length { '=' } else { char::from(DIGITS[bits >> (18 - 6 * n) & 63]) })
-    };
-    bytes.chunks(3).flat_map(group).collect()
-}
-
 /// A key of type 1 (AES) or 2 (AES-256), as Ceph encodes it.
 fn arbitrary_key() -> impl Strategy<Value = String> {
     (1..=2_u8, any::<[u8; 8]>(), any::<[u8; 32]>()).prop_map(|(kind, created, secret)| {
-        encode_base64(&[&[kind, 0][..], &created, &[16 * kind, 0], &secret[..16 * usize::from(kind)]].concat())
+        BASE64_STANDARD.encode([&[kind, 0][..], &created, &[16 * kind, 0], &secret[..16 * usize::from(kind)]].concat())
     })
 }
 

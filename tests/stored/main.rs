@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod fixture;
+mod links;
 mod runs;
 mod storage;
 

@@ -1,9 +1,14 @@
 //! Prints a [`PageUrl`] as the fragment of a URL, or as attributes.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+
 use super::PageUrl;
 use crate::scenario::links::page_options::{MonRef, PANELS, Panel, Theme};
-use crate::scenario::links::share_link::{encode_document, percent_encode};
+use crate::scenario::links::share_link::encode_document;
 use crate::scenario::syntax::Number;
+
+/// The characters that are percent-encoded in a parameter's value. A relative path stays readable.
+const ESCAPED_IN_VALUE: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'/');
 
 impl PageUrl {
     /// Returns the fragment with its `#`, or nothing if the URL has no parameters. `compressed` is the scenario's text,
@@ -13,7 +18,7 @@ impl PageUrl {
     }
 
     pub(super) fn encoded_pairs(&self, compressed: Option<&[u8]>) -> Vec<(&'static str, String)> {
-        let encode = |value: &str| percent_encode(value, b"-_./");
+        let encode = |value: &str| utf8_percent_encode(value, ESCAPED_IN_VALUE).to_string();
         let mut pairs = Vec::new();
 
         if let Some(mode) = self.mode {

@@ -1,5 +1,7 @@
 //! The values of the options that the page's URL and the elements' attributes share, and their parsers.
 
+use percent_encoding::percent_decode_str;
+
 use crate::mon::{MonId, named};
 use crate::scenario::format::keywords::strip_mon_prefix;
 use crate::scenario::format::read::check_name;
@@ -142,23 +144,18 @@ fn with_option_name(name: &str, error: DocError) -> DocError {
 /// Decodes percent-encoding. On failure, returns the bytes before the invalid escape, or all bytes if they are not
 /// UTF-8.
 pub(crate) fn percent_decode(text: &str, plus_is_space: bool) -> Result<String, Vec<u8>> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.bytes();
-    while let Some(byte) = rest.next() {
-        let decoded = match byte {
-            b'%' => {
-                let Some(high) = rest.next().and_then(hex_digit_value) else { return Err(bytes) };
-                let Some(low) = rest.next().and_then(hex_digit_value) else { return Err(bytes) };
-                (high * 16 + low) as u8
-            }
-            b'+' if plus_is_space => b' ',
-            byte => byte,
-        };
-        bytes.push(decoded);
+    // `percent_decode_str` would keep an invalid escape as text, which would hide that a link is truncated.
+    let invalid_escape = text.match_indices('%').find(|(offset, _)| !starts_with_hex_byte(&text[offset + 1..]));
+    let valid_len = invalid_escape.map_or(text.len(), |(offset, _)| offset);
+    let valid_text = text[..valid_len].replace('+', if plus_is_space { " " } else { "+" });
+
+    let bytes = percent_decode_str(&valid_text).collect();
+    if invalid_escape.is_some() {
+        return Err(bytes);
     }
     String::from_utf8(bytes).map_err(std::string::FromUtf8Error::into_bytes)
 }
 
-fn hex_digit_value(byte: u8) -> Option<u32> {
-    char::from(byte).to_digit(16)
+fn starts_with_hex_byte(text: &str) -> bool {
+    matches!(text.as_bytes(), [high, low, ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit())
 }

@@ -2,7 +2,11 @@
 //! percent-encoded or compressed with zlib and encoded as base64url, whichever is shorter. The zlib checksum detects
 //! corruption, and a corrupt link is decoded as far as possible.
 
+use base64::Engine;
+use base64::alphabet::URL_SAFE;
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::scenario::Scenario;
 use crate::scenario::recovery::{PartialParse, parse_with_recovery};
@@ -12,65 +16,29 @@ use crate::text::Phrase;
 /// The maximum number of invalid lines to report for a link.
 const MAX_REPORTED_ERRORS: usize = 3;
 
-const BASE64URL_ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+/// Base64url without padding. A truncated link may end in the middle of a byte, so trailing bits are allowed.
+const BASE64URL: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
+
+/// The characters that are percent-encoded in a document. Chat and email programs may end a URL at any of them.
+const ESCAPED_IN_DOCUMENT: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
 
 /// Returns the shorter encoding of a document. `compressed` is `text` compressed with zlib.
 pub(crate) fn encode_document(text: &str, compressed: Option<&[u8]>) -> String {
-    // Chat and email programs may end a URL at other punctuation.
-    let percent_encoded = percent_encode(text, b"-_");
-    match compressed.map(encode_base64url) {
+    let percent_encoded = utf8_percent_encode(text, ESCAPED_IN_DOCUMENT).to_string();
+    match compressed.map(|bytes| BASE64URL.encode(bytes)) {
         Some(compressed) if compressed.len() < percent_encoded.len() => compressed,
         _ => percent_encoded,
     }
 }
 
-/// Percent-encodes everything but ASCII letters, digits and `kept_punctuation`.
-pub(crate) fn percent_encode(text: &str, kept_punctuation: &[u8]) -> String {
-    let mut encoded = String::new();
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || kept_punctuation.contains(&byte) {
-            encoded.push(byte.into());
-        } else {
-            let hex_digit = |nibble: u8| char::from(b"0123456789ABCDEF"[usize::from(nibble)]);
-            encoded.extend(['%', hex_digit(byte >> 4), hex_digit(byte & 15)]);
-        }
-    }
-    encoded
-}
-
-/// Encodes bytes as base64url without padding.
-fn encode_base64url(bytes: &[u8]) -> String {
-    let mut encoded = String::new();
-    for chunk in bytes.chunks(3) {
-        let byte_at = |index: usize| u32::from(chunk.get(index).copied().unwrap_or_default());
-        let bits = (byte_at(0) << 16) | (byte_at(1) << 8) | byte_at(2);
-        // Each symbol holds six bits, so a chunk needs one more symbol than it has bytes.
-        for index in 0..=chunk.len() {
-            let sextet = (bits >> (18 - 6 * index)) & 63;
-            encoded.push(char::from(BASE64URL_ALPHABET[sextet as usize]));
-        }
-    }
-    encoded
-}
-
 /// Decodes base64url up to the first invalid character.
 fn decode_base64url(encoded: &str) -> Vec<u8> {
-    let mut bytes = Vec::new();
-    let mut bits = 0_u32;
-    let mut bit_count = 0;
-    for symbol in encoded.bytes() {
-        let Some(sextet) = BASE64URL_ALPHABET.iter().position(|other| *other == symbol) else {
-            break;
-        };
-        bits = (bits << 6) | sextet as u32;
-        bit_count += 6;
-        if bit_count >= 8 {
-            bit_count -= 8;
-            bytes.push((bits >> bit_count) as u8);
-            bits &= (1 << bit_count) - 1;
-        }
+    let mut length = encoded.find(|c| !URL_SAFE.as_str().contains(c)).unwrap_or(encoded.len());
+    // One symbol after the last group of four is less than a byte.
+    if length % 4 == 1 {
+        length -= 1;
     }
-    bytes
+    BASE64URL.decode(&encoded[..length]).unwrap_or_default()
 }
 
 /// Decompresses a link's document. If it is corrupt, the error holds the complete lines that could be decoded.
