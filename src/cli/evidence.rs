@@ -28,7 +28,7 @@ pub(crate) fn load(inputs: &[PathBuf], utc_offset: i64, window: Window) -> Loade
     }
 
     let progress = prompt_or_show_progress(&paths);
-    let mut reader = Reader::new(TimeDefaults { year: assumed_year(&paths), zone: utc_offset }, window);
+    let mut reader = Reader::new(TimeDefaults { now: now(), zone: utc_offset }, window);
     let base_folder = common_folder(&paths);
     let mut files_read = 0;
     for path in &paths {
@@ -76,10 +76,8 @@ fn common_folder(paths: &[PathBuf]) -> PathBuf {
     first_path.ancestors().skip(1).find(contains_all).map(Path::to_owned).unwrap_or_default()
 }
 
-/// Returns the year to assume for syslog timestamps, which have none: the year of the latest file modification.
-#[allow(clippy::disallowed_types, reason = "file times do not affect a simulation")]
-fn assumed_year(paths: &[PathBuf]) -> i64 {
-    let latest_mtime = paths.iter().filter_map(|path| path.metadata().ok()?.modified().ok()).max();
-    let since_epoch = latest_mtime.unwrap_or_else(std::time::SystemTime::now).duration_since(std::time::UNIX_EPOCH);
-    Instant(since_epoch.map_or(0, |duration| duration.as_micros() as i64)).year()
+#[allow(clippy::disallowed_types, reason = "the date of a log does not affect a simulation")]
+fn now() -> Instant {
+    let since_epoch = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
+    Instant(since_epoch.map_or(0, |duration| duration.as_micros() as i64))
 }

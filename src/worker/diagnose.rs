@@ -1,6 +1,7 @@
 //! Streams files of any size through the core's reader.
 
 use js_sys::{Date, Promise, Uint8Array};
+use monscope_core::input::logs::{Instant, TimeDefaults};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::case::{Outcome, Session, Symptom};
 use monscope_core::view::job::{Progress, Response};
@@ -55,7 +56,8 @@ pub(crate) fn example(symptom: Symptom, lang: Lang) -> Outcome {
 }
 
 fn new_session(lang: Lang) -> Session {
-    Session::new(Date::new_0().get_utc_full_year().into(), lang)
+    let now = Instant(Date::now() as i64 * 1_000);
+    Session::new(TimeDefaults { now, ..TimeDefaults::default() }, lang)
 }
 
 /// Feeds a file to the session. Returns `false` if the job was canceled before the end of the file.

@@ -63,7 +63,7 @@ fn load_text(relative: &str) -> String {
 }
 
 fn feed_reader(files: &[File], window: Window) -> Reader {
-    let mut reader = Reader::new(TimeDefaults { year: 2026, zone: 0 }, window);
+    let mut reader = Reader::new(TimeDefaults::at_end_of(2026), window);
     for (name, bytes) in files {
         reader.begin(name);
         bytes.chunks(4_099).for_each(|chunk| reader.feed(chunk));

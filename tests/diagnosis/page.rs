@@ -1,6 +1,7 @@
 //! The case that the Troubleshoot page shows.
 
 use monscope_core::input;
+use monscope_core::input::logs::TimeDefaults;
 use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Case, Outcome, Session, cluster_key};
@@ -9,7 +10,7 @@ use super::{File, load, pasted};
 
 /// Returns the result of adding the `new` files to a page that already has the `known` ones.
 pub(crate) fn run_session(known: &[File], new: &[File]) -> Outcome {
-    let mut session = Session::new(2026, Lang::En);
+    let mut session = Session::new(TimeDefaults::at_end_of(2026), Lang::En);
     for (index, (name, bytes)) in known.iter().chain(new).enumerate() {
         if index == known.len() {
             session.begin_new_files();

@@ -1,6 +1,7 @@
 //! The commands for deployment tools, what they require, and the note that they have not been run.
 
 use monscope_core::diagnosis::{NextStep, Options, Report, diagnose};
+use monscope_core::input::logs::TimeDefaults;
 use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
@@ -129,7 +130,7 @@ fn a_report_says_once_that_a_tools_commands_have_not_been_run() {
 
 #[test]
 fn the_note_on_the_page_follows_the_selected_tool() {
-    let mut session = Session::new(2026, Lang::En);
+    let mut session = Session::new(TimeDefaults::at_end_of(2026), Lang::En);
     session.begin_new_files();
     for (name, bytes) in load("cases/rook-operator-in-and-out.log") {
         session.reader().begin(&name);

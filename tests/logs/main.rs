@@ -14,6 +14,7 @@ mod recorded;
 mod replay;
 mod rewritten;
 mod timeline;
+mod times;
 mod truth;
 
 use std::fs;
@@ -36,7 +37,7 @@ fn load(path: &str) -> Vec<u8> {
 
 /// Analyzes `(name, contents)` pairs. The chunk size is prime, so that chunks end at arbitrary points within lines.
 fn read_all<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Reading {
-    let mut reader = Reader::new(TimeDefaults { year: 2026, zone: 0 }, Window::default());
+    let mut reader = Reader::new(TimeDefaults::at_end_of(2026), Window::default());
     for (name, bytes) in files {
         reader.begin(name);
         bytes.chunks(9_973).for_each(|chunk| reader.feed(chunk));

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::rc::Rc;
 
+use monscope_core::input::logs::TimeDefaults;
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
@@ -19,7 +20,7 @@ use super::load;
 
 /// Returns the recording that the Troubleshoot page plays for these files.
 fn record(files: &[(String, Vec<u8>)]) -> Recording {
-    let mut session = Session::new(2026, Lang::En);
+    let mut session = Session::new(TimeDefaults::at_end_of(2026), Lang::En);
     for (name, bytes) in files {
         session.reader().begin(name);
         session.reader().feed(bytes);

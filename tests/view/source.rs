@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use monscope_core::diagnosis::{Options, diagnose};
 use monscope_core::input::Reader;
+use monscope_core::input::logs::TimeDefaults;
 use monscope_core::mon::{MonId, State, Time};
 use monscope_core::player::{Clock, Player};
 use monscope_core::scenario::gallery;
@@ -26,7 +27,7 @@ fn load(path: &str) -> Vec<u8> {
 
 /// Returns the recording that the Troubleshoot page plays for these logs.
 fn recording_from_logs<'a>(files: impl IntoIterator<Item = (&'a str, Vec<u8>)>) -> Recording {
-    let mut session = Session::new(2026, Lang::En);
+    let mut session = Session::new(TimeDefaults::at_end_of(2026), Lang::En);
     for (name, bytes) in files {
         session.reader().begin(name);
         session.reader().feed(&bytes);

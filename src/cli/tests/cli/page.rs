@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use monscope_core::input::logs::TimeDefaults;
 use monscope_core::shell::Method;
 use monscope_core::text::Lang;
 use monscope_core::view::case::{Outcome, Session};
@@ -29,7 +30,7 @@ fn page_report_matches_the_why_command() {
         let folder = faults_dir.join(fault);
         let mut paths: Vec<_> = fs::read_dir(&folder).expect("a folder").flatten().map(|entry| entry.path()).collect();
         paths.sort();
-        let mut session = Session::new(2026, Lang::En);
+        let mut session = Session::new(TimeDefaults::at_end_of(2026), Lang::En);
         for path in &paths {
             session.reader().begin(&path.file_name().expect("a name").to_string_lossy());
             session.reader().feed(&fs::read(path).expect("a file"));

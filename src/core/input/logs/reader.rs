@@ -4,23 +4,39 @@ use crate::input::decode::Problem;
 use crate::input::logs::model::{File, ReadProblem};
 use crate::input::logs::parse::event::Event;
 use crate::input::logs::parse::event_store::EventStore;
-use crate::input::logs::parse::instant::Instant;
+use crate::input::logs::parse::instant::{HOUR, Instant};
 use crate::input::logs::parse::parser::{FileParser, ParsedFile};
 use crate::input::logs::run::Run;
 use crate::text::LocalizedText;
 
+/// How far the easternmost time zone is ahead of UTC.
+const MAX_ZONE_US: i64 = 14 * HOUR;
+
 /// Defaults for timestamps that omit the year or the time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimeDefaults {
-    /// The year of a file's last line, if its timestamps omit the year.
-    pub year: i64,
+    /// The current time. A date without a year is the latest such date that is not in the future.
+    pub now: Instant,
     /// Minutes east of UTC, for times without a zone.
     pub zone: i64,
 }
 
+impl TimeDefaults {
+    /// The defaults on the last day of `year`, when every date without a year falls in that year.
+    pub fn at_end_of(year: i64) -> Self {
+        let next_year = Instant::from_date(year.saturating_add(1), 1, 1).unwrap_or_default();
+        Self { now: next_year.plus(-MAX_ZONE_US - 1), zone: 0 }
+    }
+
+    /// The latest time that a clock in any time zone shows now.
+    pub(in crate::input) const fn latest_local_time(self) -> Instant {
+        self.now.plus(MAX_ZONE_US)
+    }
+}
+
 impl Default for TimeDefaults {
     fn default() -> Self {
-        Self { year: 1970, zone: 0 }
+        Self::at_end_of(1970)
     }
 }
 
@@ -143,7 +159,7 @@ mod tests {
 
     /// Reads one file for each list of timestamps. Returns the run and the corrected time of each line.
     fn read_timestamps(window: Window, files: &[&[&str]]) -> (Run, Vec<Instant>) {
-        let mut reader = LogReader::new(TimeDefaults { year: 2026, zone: 0 }, window);
+        let mut reader = LogReader::new(TimeDefaults::at_end_of(2026), window);
         let mut provisional_times = Vec::new();
         for (file_index, timestamps) in files.iter().enumerate() {
             reader.begin_file("");

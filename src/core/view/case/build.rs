@@ -31,9 +31,8 @@ pub struct Session {
 }
 
 impl Session {
-    /// Creates a session. `year` is assumed for timestamps that have none.
-    pub fn new(year: i64, lang: Lang) -> Self {
-        let mut reader = Reader::new(TimeDefaults { year, zone: 0 }, Window::default());
+    pub fn new(time_defaults: TimeDefaults, lang: Lang) -> Self {
+        let mut reader = Reader::new(time_defaults, Window::default());
         reader.keep_masked_copy();
         Self { reader, lang, first_new_file_index: 0, warnings: Vec::new() }
     }

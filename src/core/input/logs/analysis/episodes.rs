@@ -225,7 +225,7 @@ mod tests {
             "log_channel(cluster) log [INF] : mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)",
         ];
 
-        let mut reader = Reader::new(TimeDefaults { year: 2026, zone: 0 }, Window::default());
+        let mut reader = Reader::new(TimeDefaults::at_end_of(2026), Window::default());
         reader.begin("ceph-mon.a.log");
         for (second, message) in messages.iter().enumerate() {
             reader.feed(format!("2026-05-30T10:00:0{second}.000+0000 7f3ac1cd1700  0 {message}\n").as_bytes());

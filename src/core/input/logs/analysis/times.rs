@@ -65,8 +65,13 @@ impl TimeCorrections {
         }
     }
 
+    /// Corrects the provisional time of a line. Line 0 stands for any line of the file that has this time.
     pub(crate) fn line_time(&self, file: usize, line: u64, at: Instant) -> Instant {
-        let Some(segment_index) = self.timebase.segment_index_of(file, line) else { return at };
+        let segment_index = match line {
+            0 => self.timebase.segment_index_at(file, at),
+            _ => self.timebase.segment_index_of(file, line),
+        };
+        let Some(segment_index) = segment_index else { return at };
         self.corrected(LineTime { at, segment_index }, MonitorRef::Unknown)
     }
 

@@ -88,6 +88,11 @@ impl Instant {
         Some(Self(date.duration_since(Date::constant(1970, 1, 1)).as_secs() * SECOND))
     }
 
+    pub(in crate::input) fn is_leap_day(self) -> bool {
+        let date = self.utc_datetime().date();
+        (date.month(), date.day()) == (2, 29)
+    }
+
     /// The same day and time in another year. 29 February becomes 1 March if that is not a leap year.
     pub(in crate::input) fn with_year(self, year: i64) -> Self {
         let date = self.utc_datetime().date();

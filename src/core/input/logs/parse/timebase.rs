@@ -32,6 +32,8 @@ pub(crate) struct Segment {
     pub(crate) range: (Instant, Instant),
     pub(crate) lacks_year: bool,
     pub(crate) lacks_zone: bool,
+    /// Whether the lines are of February 29 without a year. Their provisional date is March 1 in a common year.
+    is_leap_day: bool,
     /// `Some(true)` if daylight saving time ends right after this segment, `Some(false)` if it ended right before, and
     /// `None` if the file shows no clock change at either end.
     is_dst: Option<bool>,
@@ -110,13 +112,14 @@ impl FileClock {
 
         let lacks_year = !self.has_year;
         let lacks_zone = !timestamp.has_zone && self.zone_minutes.is_none();
+        let is_leap_day = timestamp.is_undated_leap_day();
         let is_clock_change = lacks_zone && self.is_dst_end(at, zone_offset_us);
         self.step_to(at);
 
         // Extend the file's last segment, or start a new one if this line needs another correction.
         let is_at_segment_limit = timebase.segments.len() >= MAX_SEGMENTS;
         if let Some(segment) = self.own_segments(timebase).last_mut()
-            && (is_at_segment_limit || (segment.can_extend(lacks_year, lacks_zone) && !is_clock_change))
+            && (is_at_segment_limit || (segment.can_extend(lacks_year, lacks_zone, is_leap_day) && !is_clock_change))
         {
             segment.range = range_union(segment.range, (at, at));
         } else {
@@ -129,6 +132,7 @@ impl FileClock {
                 range: (at, at),
                 lacks_year,
                 lacks_zone,
+                is_leap_day,
                 is_dst: if is_clock_change { Some(false) } else { None },
                 correction_years: if lacks_year { None } else { Some(0) },
                 correction_us: 0,
@@ -160,7 +164,8 @@ impl FileClock {
     /// Corrects the year of the earlier lines, given the time of the file's first line with a year.
     fn learn_year(&mut self, at: Instant, timebase: &mut Timebase) {
         self.has_year = true;
-        let correction_years = self.previous_time.map(|previous| year_shift_toward(previous, (at, at)));
+        let latest = self.time_defaults.latest_local_time();
+        let correction_years = self.previous_time.map(|previous| past_year_shift_toward(previous, (at, at), latest));
         for segment in self.own_segments(timebase) {
             segment.correction_years = correction_years;
             segment.lacks_year = false;
@@ -196,13 +201,16 @@ impl FileClock {
     /// Adds a year to `date`, chosen so that it follows the previous line. For a file's first line, chooses the year
     /// that puts it closest to the files already read.
     fn with_inferred_year(&self, date: Instant, timebase: &Timebase) -> Instant {
+        let latest = self.time_defaults.latest_local_time();
         if let Some(previous) = self.previous_time {
             let earliest = previous.plus(-MAX_BACKWARD_STEP_US);
-            let at = date.with_year(earliest.year());
-            return if at >= earliest { at } else { date.with_year(earliest.year() + 1) };
+            let year = if date.with_year(earliest.year()) >= earliest { earliest.year() } else { earliest.year() + 1 };
+            // If the file has no year yet, all of its lines are moved to the past later.
+            let enters_future = self.has_year && previous <= latest && date.with_year(year) > latest;
+            return date.with_year(if enters_future { year - 1 } else { year });
         }
 
-        let at = date.with_year(self.end_year.unwrap_or(self.time_defaults.year));
+        let at = date.with_year(self.end_year.unwrap_or_else(|| latest_year(date, latest)));
         match enclosing_range(timebase.segments.iter().map(|segment| segment.range)) {
             Some(known_range) => date.with_year(at.year() + year_shift_toward(at, known_range)),
             None => at,
@@ -235,9 +243,10 @@ impl Timebase {
         let dated_segments = self.segments.iter().filter(|segment| segment.correction_years.is_some());
         let undated_segments = self.segments.iter().filter(|segment| segment.correction_years.is_none());
         if let Some((_, undated_end)) = enclosing_range(undated_segments.map(|segment| segment.range)) {
+            let latest = assumed.latest_local_time();
             let years = match enclosing_range(dated_segments.map(Segment::corrected_range)) {
-                Some(dated_range) => year_shift_toward(undated_end, dated_range),
-                None => assumed.year.saturating_sub(undated_end.year()),
+                Some(dated_range) => past_year_shift_toward(undated_end, dated_range, latest),
+                None => self.allow_for_leap_day(latest_year(undated_end, latest) - undated_end.year()),
             };
             correct_missing_years(&mut self.segments, years);
         }
@@ -246,6 +255,15 @@ impl Timebase {
             let segments = self.segments.iter().filter(|segment| segment.is_dst == Some(is_dst));
             enclosing_range(segments.map(|segment| segment.range))
         });
+    }
+
+    /// Reduces a correction of `years` until February 29, if a line has that date, falls in a leap year.
+    fn allow_for_leap_day(&self, years: i64) -> i64 {
+        const MAX_YEARS_BETWEEN_LEAP_DAYS: i64 = 8;
+        let Some(segment) = self.segments.iter().rfind(|segment| segment.is_leap_day) else { return years };
+        let (leap_day, _) = segment.range;
+        let mut candidates = (years - MAX_YEARS_BETWEEN_LEAP_DAYS..=years).rev();
+        candidates.find(|years| Instant::from_date(leap_day.year() + years, 2, 29).is_some()).unwrap_or(years)
     }
 
     /// Returns the start of the repeated hour, if local times showed the end of daylight saving time.
@@ -269,6 +287,12 @@ impl Timebase {
         (self.segments[index].file == file).then_some(index as u32)
     }
 
+    /// The index of the file's last segment whose range contains the provisional time `at`.
+    pub(crate) fn segment_index_at(&self, file: usize, at: Instant) -> Option<u32> {
+        let contains_time = |segment: &Segment| segment.file == file && distance_to_range_us(at, segment.range) == 0;
+        self.segments.iter().rposition(contains_time).map(|index| index as u32)
+    }
+
     fn is_dst(&self, at: Instant, segment: &Segment) -> bool {
         let Some(hour_start) = self.repeated_hour_start else { return false };
         let [Some(dst_range), Some(standard_range)] = self.ranges_around_dst_end else { return false };
@@ -287,15 +311,23 @@ impl Timebase {
 
 impl Segment {
     /// Whether a new line needs the same correction as this segment's lines.
-    fn can_extend(&self, lacks_year: bool, lacks_zone: bool) -> bool {
+    fn can_extend(&self, lacks_year: bool, lacks_zone: bool, is_leap_day: bool) -> bool {
         // A correction is for lines read before the year or zone was known. A new line already includes it.
         let is_corrected = self.correction_us != 0 || self.correction_years.is_some_and(|years| years != 0);
-        !is_corrected && self.lacks_year == lacks_year && self.lacks_zone == lacks_zone
+        !is_corrected
+            && self.lacks_year == lacks_year
+            && self.lacks_zone == lacks_zone
+            && self.is_leap_day == is_leap_day
     }
 
     fn corrected_time(&self, at: Instant) -> Instant {
         let dated = match self.correction_years {
             None | Some(0) => at,
+            Some(years) if self.is_leap_day => {
+                // Count from January 1, because February 29 is the 60th day, like March 1 of a common year.
+                let new_year = |year| Instant::from_date(year, 1, 1).unwrap_or_default();
+                new_year(at.year().saturating_add(years)).plus(at.since(new_year(at.year())))
+            }
             Some(years) => at.with_year(at.year().saturating_add(years)),
         };
         dated.plus(self.correction_us)
@@ -337,6 +369,19 @@ fn year_shift_toward(at: Instant, range: (Instant, Instant)) -> i64 {
         .into_iter()
         .min_by_key(|year| distance_to_range_us(at.with_year(*year), range));
     closest_year.unwrap_or(end_year) - at.year()
+}
+
+/// Like `year_shift_toward`, but does not move `at` past `latest`, unless `range` is in the future too.
+fn past_year_shift_toward(at: Instant, range: (Instant, Instant), latest: Instant) -> i64 {
+    let (_, end) = range;
+    let years = year_shift_toward(at, range);
+    if end > latest { years } else { years.min(latest_year(at, latest) - at.year()) }
+}
+
+/// Returns the last year in which the day and time of `date` are not after `latest`.
+fn latest_year(date: Instant, latest: Instant) -> i64 {
+    let year = latest.year();
+    if date.with_year(year) <= latest { year } else { year - 1 }
 }
 
 /// Infers the zone of `outer`, in minutes east of UTC, from `inner`, which is the same instant with a zone. The result

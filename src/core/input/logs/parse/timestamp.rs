@@ -34,6 +34,13 @@ pub(in crate::input) struct LogTimestamp {
     pub(in crate::input) length: usize,
 }
 
+impl LogTimestamp {
+    /// Whether this is February 29 without a year.
+    pub(in crate::input) fn is_undated_leap_day(&self) -> bool {
+        !self.has_year && self.at.is_leap_day()
+    }
+}
+
 /// Parses a leading timestamp: `2026-11-23T03:24:04.374524+0000`, `2017-09-02 15:17:13.687831`, `Oct 03 23:16:21` or
 /// `1795404296.454687`.
 #[inline]

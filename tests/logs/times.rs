@@ -1,0 +1,69 @@
+//! The year and the time zone of timestamps that lack them.
+
+use monscope_core::input::logs::{Instant, TimeDefaults, Window};
+use monscope_core::input::{Reader, Reading};
+
+use super::remarks;
+
+fn parse_time(text: &str) -> Instant {
+    Instant::parse(text, 0).expect("a time")
+}
+
+fn read_with(time_defaults: TimeDefaults, files: &[&str]) -> Reading {
+    let mut reader = Reader::new(time_defaults, Window::default());
+    for (index, text) in files.iter().enumerate() {
+        reader.begin(&format!("file{index}"));
+        reader.feed(text.as_bytes());
+    }
+    reader.into_reading()
+}
+
+fn killed(time: &str) -> String {
+    format!("{time} a systemd[1]: ceph-mon@a.service: Main process exited, code=killed, status=9/KILL\n")
+}
+
+fn victory(time: &str, monitor: &str) -> String {
+    let message = format!("mon.{monitor} is new leader, mons a,b,c in quorum (ranks 0,1,2)");
+    format!("{time} 7f1c2a7fc640  0 log_channel(cluster) log [INF] : {message}\n")
+}
+
+#[test]
+fn a_date_without_a_year_is_the_latest_that_is_not_in_the_future() {
+    for (now, times, from, to) in [
+        ("2027-01-04 22:00", &["Dec 25 10:00:00"][..], "2026-12-25 10:00", "2026-12-25 10:00"),
+        ("2027-01-04 22:00", &["Jan 04 10:00:00"], "2027-01-04 10:00", "2027-01-04 10:00"),
+        ("2027-01-04 22:00", &["Jan 06 10:00:00"], "2026-01-06 10:00", "2026-01-06 10:00"),
+        ("2027-01-04 22:00", &["Dec 31 23:00:00", "Jan 01 01:00:00"], "2026-12-31 23:00", "2027-01-01 01:00"),
+        ("2027-01-04 22:00", &["Jan 01 10:00:00", "Jan 09 10:00:00"], "2026-01-01 10:00", "2026-01-09 10:00"),
+        // The new year has begun in the east.
+        ("2026-12-31 20:00", &["Jan 01 04:00:00"], "2027-01-01 04:00", "2027-01-01 04:00"),
+        ("2027-01-04 22:00", &["Feb 29 10:00:00"], "2024-02-29 10:00", "2024-02-29 10:00"),
+        ("2028-02-28 08:00", &["Feb 29 10:00:00"], "2024-02-29 10:00", "2024-02-29 10:00"),
+        ("2028-02-29 12:00", &["Feb 29 10:00:00"], "2028-02-29 10:00", "2028-02-29 10:00"),
+        ("2027-06-01 00:00", &["Feb 29 10:00:00", "Mar 01 09:00:00"], "2024-02-29 10:00", "2024-03-01 09:00"),
+    ] {
+        let journal: String = times.iter().map(|time| killed(time)).collect();
+        let run = read_with(TimeDefaults { now: parse_time(now), ..TimeDefaults::default() }, &[&journal]).run;
+        assert_eq!((run.from, run.to), (Some(parse_time(from)), Some(parse_time(to))), "{times:?} on {now}");
+        assert!(remarks(&run).contains(&format!("so {} is assumed", &to[..4])), "{}", remarks(&run));
+    }
+}
+
+#[test]
+fn other_timestamps_give_the_year_in_any_order() {
+    let time_defaults = TimeDefaults { now: parse_time("2027-01-04 22:00"), ..TimeDefaults::default() };
+    for (logged, undated, expected) in [
+        ("2019-12-25T11:00:00.000+0000", "Dec 25 10:00:00", "2019-12-25 10:00"),
+        ("2020-02-29T11:00:00.000+0000", "Feb 29 10:00:00", "2020-02-29 10:00"),
+        ("2036-03-01T11:00:00.000+0000", "Mar 01 10:00:00", "2036-03-01 10:00"),
+        // The closest year would be in the future.
+        ("2027-01-03T11:00:00.000+0000", "May 10 10:00:00", "2026-05-10 10:00"),
+    ] {
+        let log = victory(logged, "a");
+        let journal = killed(undated);
+        let pastes = [format!("{log}{journal}"), format!("{journal}{log}")];
+        for files in [&[&log[..], &journal][..], &[&journal, &log], &[&pastes[0]], &[&pastes[1]]] {
+            assert_eq!(read_with(time_defaults, files).run.from, Some(parse_time(expected)), "{files:?}");
+        }
+    }
+}
