@@ -6,6 +6,7 @@ mod anonymize;
 mod ceph_output;
 mod claims;
 mod corrupted;
+mod encodings;
 mod glossary;
 mod large_json;
 mod lessons;

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use monscope_core::input;
 use monscope_core::scenario::gallery::GALLERY;
-use monscope_core::text::{Lang, parse_catalog};
+use monscope_core::text::{Lang, Phrase, parse_catalog};
 use monscope_core::view::wording::english_catalogs;
 
 /// Whether a template has words or punctuation outside its placeholders.
@@ -108,6 +108,14 @@ fn the_catalogs_of_the_scripts_match_their_english_texts() {
     }
     let tags: Vec<_> = Lang::ALL.iter().map(|lang| lang.tag()).collect();
     assert!(include_str!("../../www/element/telling.js").contains(&format!("const LANGUAGES = {tags:?};")));
+}
+
+#[test]
+fn the_scripts_have_the_same_decoding_errors_as_the_core() {
+    for phrase in [Phrase::DecodeInvalid, Phrase::DecodeZeroByte] {
+        let entry = format!("{}: {:?}", phrase.id(), phrase.with("line", "{line}").text(Lang::En));
+        assert!(include_str!("../../www/element/telling.js").contains(&entry), "{entry}");
+    }
 }
 
 #[test]

@@ -47,15 +47,49 @@ for (const [encoding, body] of Object.entries(FILES)) {
     }));
 }
 
-test("a dropped file in Windows-1252 keeps its accents", () =>
+const LATIN_1 = Buffer.from("monitors 3\ntitle Le leader est arrêté, déjà\n", "latin1");
+const INVALID_FILES = {
+  "line 2 is not valid UTF-8; save the file as UTF-8": LATIN_1,
+  "line 1 has a zero byte, as in UTF-16 without a byte order mark": Buffer.from("monitors 3\n", "utf16le"),
+};
+
+for (const [message, body] of Object.entries(INVALID_FILES)) {
+  test(`a dropped file is refused because ${message}`, () =>
+    withPage({}, async (page) => {
+      await page.open("?mode=sandbox");
+      const dataTransfer = await page.page.evaluateHandle(
+        (content) => {
+          const transfer = new DataTransfer();
+          transfer.items.add(new File([new Uint8Array(content)], "scenario.txt"));
+          return transfer;
+        },
+        [...body],
+      );
+      await page.region.dispatchEvent("drop", { dataTransfer });
+      await page.region.getByText(message).first().waitFor();
+    }));
+
+  test(`both elements refuse a file because ${message}`, () =>
+    withPage({}, async ({ page, origin }) => {
+      const html = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Both</title>
+        <script type="module" src="/docs/monscope/monscope-figure.js"></script>
+        <script type="module" src="/docs/monscope/monscope-element.js"></script>
+        <mon-figure src="/invalid.txt"></mon-figure>
+        <mon-scope src="/invalid.txt"></mon-scope>`;
+      await page.route("**/both.html", (route) => route.fulfill({ contentType: "text/html", body: html }));
+      await page.route("**/invalid.txt", (route) => route.fulfill({ body }));
+      await page.goto(`${origin}/both.html`);
+      for (const element of [page.locator("mon-figure"), page.locator("mon-scope")]) {
+        await element.scrollIntoViewIfNeeded();
+        await element.getByRole("alert").getByText(message).waitFor();
+      }
+    }));
+}
+
+test("a lesson with invalid bytes is refused", () =>
   withPage({}, async (page) => {
-    await page.open("?mode=sandbox");
-    const bytes = [...Buffer.from("title Le leader est arrêté, déjà\nmonitors 3\n", "latin1")];
-    const dataTransfer = await page.page.evaluateHandle((content) => {
-      const transfer = new DataTransfer();
-      transfer.items.add(new File([new Uint8Array(content)], "scenario.txt"));
-      return transfer;
-    }, bytes);
-    await page.region.dispatchEvent("drop", { dataTransfer });
-    await page.region.getByText("Le leader est arrêté, déjà").first().waitFor();
+    await page.page.route("**/course/03-*/*.txt", (route) => route.fulfill({ body: LATIN_1 }));
+    await page.open();
+    await page.mode("Learn").click();
+    await page.region.getByText("line 2 is not valid UTF-8").first().waitFor();
   }));

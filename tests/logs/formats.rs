@@ -183,14 +183,14 @@ fn a_standalone_election_is_detected() {
     }
 }
 
-/// Mailing list posts from 2012 identify the sender only by rank, and have quoted-printable line breaks.
+/// Mailing list posts from 2012 identify the sender only by rank, and have wrapped lines.
 #[test]
-fn quoted_printable_line_breaks_are_joined() {
+fn wrapped_lines_of_an_old_post_are_joined() {
     let log = "\
-> 2012-06-15 10:56:17.483877 mon.2 [INF] mon.gull =
+> 2012-06-15 10:56:17.483877 mon.2 [INF] mon.gull
 calling new monitor election
 > 2012-06-15 10:56:22.451578 mon.1 [INF] mon.tern calling new monitor election
-> 2012-06-15 10:56:28.335367 mon.1 [INF] mon.tern@1 won leader election with=20
+> 2012-06-15 10:56:28.335367 mon.1 [INF] mon.tern@1 won leader election with
 quorum 1,2
 > 2012-06-15 10:56:29.335367 mon.1 [WRN] mon.2 10.0.0.3:6789/0 clock skew 3.0706s > max 2s
 ";

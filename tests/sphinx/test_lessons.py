@@ -8,6 +8,7 @@ import zipfile
 from pathlib import Path
 from unittest import mock
 
+from sphinx.errors import SphinxError
 from sphinx_monscope import files
 from test_figure import EPUB, FigureDocumentation
 
@@ -57,6 +58,19 @@ class Lessons(FigureDocumentation):
         shutil.rmtree(self.root / "_build", ignore_errors=True)
         out = self.build("text", suppress_warnings=["monscope.scenario"], **settings)
         return " ".join((out / "index.txt").read_text().split())
+
+    def test_a_file_is_utf8_or_has_a_byte_order_mark(self) -> None:
+        scenario = "monitors 3\r\ntitle 脑裂\r\n"
+        self.write("index", "Title\n=====\n\n.. monscope:: lesson.txt\n")
+        for encoding, complaint in (("gbk", "line 2 is not valid UTF-8"), ("utf-16-le", "line 1 has a zero byte")):
+            (self.root / "lesson.txt").write_bytes(scenario.encode(encoding))
+            with self.assertRaises(SphinxError):
+                self.build("text")
+            self.assertIn(f"cannot read `lesson.txt`: {complaint}", self.complaints.getvalue())
+        for encoding in ("utf-8-sig", "utf-16"):
+            (self.root / "lesson.txt").write_bytes(scenario.encode(encoding))
+            shutil.rmtree(self.root / "_build", ignore_errors=True)
+            self.assertIn("title 脑裂", (self.build("text") / "index.txt").read_text(encoding="utf-8"))
 
     def test_no_builder_without_scripts_writes_the_answers(self) -> None:
         (self.root / "lesson.txt").write_text(LESSON)

@@ -3,4 +3,4 @@
 /** Takes whatever it is told. */
 const nobody = () => new Proxy({}, { get: () => () => undefined });
 
-export const services = () => ({ address: () => "", painter: nobody });
+export const services = () => ({ address: () => "", fetchScenario: () => Promise.reject(), painter: nobody });

@@ -4,7 +4,7 @@ import { Base, Lifecycle, loadWasm, once, paintsSlowly, styleLoader } from "./lo
 import { printAll } from "./paper.js";
 import { Poster } from "./poster.js";
 import { room } from "./room.js";
-import { catalogOf, languageOf, pageParams, tell, textOf, translations } from "./telling.js";
+import { catalogOf, fetchScenario, languageOf, pageParams, tell, textOf, translations } from "./telling.js";
 
 // Each address in full, so that tools which pack pages (Vite, webpack) find the files, take them along and rename them.
 const WASM = new URL("monscope-page_bg.wasm", import.meta.url);
@@ -49,6 +49,7 @@ const loadApp = once(async () => {
   const kit = {
     address: (file) => FILES[file]?.href ?? "",
     catalog: catalogOf,
+    fetchScenario,
     painter,
     /** @param {Parameters<typeof import("./files.js").run>} job */
     run: (...job) => import("./files.js").then(({ run }) => run(...job)).catch(Lifecycle.reportMismatch),

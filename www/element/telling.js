@@ -17,16 +17,62 @@ export let hasMixedTexts = false;
  */
 export const fetchAsset = (url) => (globalThis.monscopeOffline ?? globalThis).fetch(url);
 
-/** @param {string | URL} url a `URL` for monscope's own texts, which src/site/stamp.rs must stamp */
-export async function fetchText(url) {
+/** @param {string | URL} url */
+async function fetchBytes(url) {
   const response = await fetchAsset(url);
   if (!response.ok) throw new Error(`${url}: ${response.status} ${response.statusText}`);
-  const bytes = new Uint8Array(await response.arrayBuffer());
-  // Windows tools save UTF-16 with a byte order mark, whose first byte never occurs in UTF-8.
-  const text = new TextDecoder({ 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]]).decode(bytes);
+  return new Uint8Array(await response.arrayBuffer());
+}
+
+/** @param {string | URL} url a `URL` for monscope's own texts, which src/site/stamp.rs must stamp */
+export async function fetchText(url) {
+  const text = new TextDecoder().decode(await fetchBytes(url));
   // Some servers respond with their home page if a file is missing.
   if (url instanceof URL && !text.includes(MONSCOPE_BUILD) && !/^\s*</.test(text)) hasMixedTexts = true;
   return text;
+}
+
+/** As in src/core/text/logs.rs, which is not available before the wasm has loaded. */
+const DECODING_ERRORS = {
+  DecodeInvalid: "line {line} is not valid UTF-8; save the file as UTF-8",
+  DecodeZeroByte: "line {line} has a zero byte, as in UTF-16 without a byte order mark; save the file as UTF-8",
+};
+
+/**
+ * Decodes UTF-8, or UTF-16 with a byte order mark. After an error, `text` is the part before it.
+ * @param {Uint8Array} bytes
+ * @returns {{ text: string, error?: keyof typeof DECODING_ERRORS }}
+ */
+function decodeScenario(bytes) {
+  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.subarray(0, 2).join()];
+  const lossyText = new TextDecoder(encoding).decode(bytes);
+  if (!lossyText.includes("\ufffd") && !lossyText.includes("\0")) return { text: lossyText };
+
+  // The decoder does not report the position of an error, and the author may have written U+FFFD.
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  let text = "";
+  try {
+    for (const byte of bytes) {
+      const character = decoder.decode(Uint8Array.of(byte), { stream: true });
+      if (character === "\0") return { text, error: "DecodeZeroByte" };
+      text += character;
+    }
+    return { text: text + decoder.decode() };
+  } catch {
+    return { text, error: "DecodeInvalid" };
+  }
+}
+
+/**
+ * Fetches a scenario. If it has invalid bytes, the error names their line.
+ * @param {string} url
+ * @param {string} language that of the error
+ */
+export async function fetchScenario(url, language) {
+  const { text, error } = decodeScenario(await fetchBytes(url));
+  if (!error) return text;
+  const message = (await translationsInto(language))[error] ?? DECODING_ERRORS[error];
+  throw new Error(`${url}: ${message.replace("{line}", String(text.split(/\r*\n|\r/).length))}`);
 }
 
 /**
@@ -51,7 +97,7 @@ export function pageParams() {
 export async function textOf(element) {
   const address = element.getAttribute("src");
   // A comment: that there is nothing in it is said where all mistakes are found.
-  if (address !== null) return (await fetchText(address)) || "#";
+  if (address !== null) return (await fetchScenario(address, languageOf(element))) || "#";
   return element.hasAttribute("scenario") ? "" : inlineText(element);
 }
 
@@ -134,8 +180,10 @@ const catalogs = {};
  * Fetches the catalog for the language of `element`. If that fails, the element uses English.
  * @param {Element} element
  */
-export async function loadCatalog(element) {
-  const language = languageOf(element);
+export const loadCatalog = (element) => loadLanguage(languageOf(element));
+
+/** @param {string} language */
+async function loadLanguage(language) {
   if (!CATALOG_URLS[language]) return;
   const catalog = (catalogs[language] ??= {});
   await (catalog.loading ??= fetchText(CATALOG_URLS[language]).then(
@@ -153,11 +201,16 @@ export const catalogOf = (element) => catalogs[languageOf(element)]?.text;
 /**
  * The translations for `element` by id, for the texts that scripts display.
  * @param {Element} element
+ */
+export const translations = (element) => translationsInto(languageOf(element));
+
+/**
+ * @param {string} language
  * @returns {Promise<Record<string, string>>}
  */
-export async function translations(element) {
-  await loadCatalog(element);
-  const entries = [...(catalogOf(element) ?? "").matchAll(/^([\w.-]+) *= *(?:"(.+)"|(\S.*?)) *$/gm)];
+async function translationsInto(language) {
+  await loadLanguage(language);
+  const entries = [...(catalogs[language]?.text ?? "").matchAll(/^([\w.-]+) *= *(?:"(.+)"|(\S.*?)) *$/gm)];
   return Object.fromEntries(entries.map(([, id, quoted, plain]) => [id, quoted ?? plain]));
 }
 

@@ -42,14 +42,13 @@ fn read_scenario(figure: &Figure, resolver: &Resolver, problems: &mut Vec<Proble
     };
 
     let bytes = resolver.read_src(src, problems)?;
-    // A byte order mark selects UTF-16.
-    let (text, _, has_errors) = UTF_8.decode(&bytes);
-    if has_errors {
-        let message =
-            format!("`{}` is not valid UTF-8, so readers see `\u{fffd}` for some characters", urls::display(src));
-        problems.push(Problem::new(ProblemKind::Warning, message).in_attribute("src").help("save the file as UTF-8"));
+    if let Err(error) = input::check_encoding(&bytes) {
+        let message = format!("`{}`: {error}", urls::display(src));
+        return Err(Problem::new(ProblemKind::Invalid, message).in_attribute("src"));
     }
 
+    // A byte order mark selects UTF-16.
+    let (text, ..) = UTF_8.decode(&bytes);
     // An empty file must not select the default scenario.
     Ok(if text.is_empty() { "#".to_owned() } else { text.into_owned() })
 }

@@ -29,10 +29,24 @@ impl Document {
         !self.status_outputs.is_empty()
     }
 
-    /// Decodes and parses a file's contents, in any supported encoding.
+    /// Decodes and parses a file's contents: UTF-8, or UTF-16 with a byte order mark.
     pub fn open(bytes: &[u8]) -> Result<Self, DocError> {
-        parse_document(&encoding::decode(bytes)?)
+        let encoding::Decoded { text, encoding_error } = encoding::decode(bytes)?;
+        match (parse_document(&text), encoding_error) {
+            (Ok(document), Some(error)) if !document.is_status() => Err(error),
+            (Err(_), Some(error)) if resembles_scenario(&text) => Err(error),
+            (result, _) => result,
+        }
     }
+}
+
+/// Whether a text that does not parse has a statement or a field of a scenario. Invalid bytes may follow any keyword.
+pub(super) fn resembles_scenario(text: &str) -> bool {
+    let starts_with_keyword = |line: &str| {
+        let mut words = line.split(|c: char| !c.is_ascii_alphabetic());
+        words.find(|word| !word.is_empty()).is_some_and(|word| is_statement(&word.to_ascii_lowercase()))
+    };
+    has_scenario_fields(text) || text.lines().any(starts_with_keyword)
 }
 
 /// Parses a scenario in the text or JSON format, an exported web page, or the output of Ceph commands such as

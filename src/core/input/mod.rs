@@ -33,7 +33,7 @@ pub(crate) mod timeline;
 pub mod warnings;
 mod watch;
 
-pub use decode::encoding::FILE_MAX;
+pub use decode::encoding::{FILE_MAX, check_encoding};
 pub(crate) use document::parse_scenario_only;
 pub use document::{Document, mask_secret_keys, read, read_object};
 pub use reader::{Progress, Reader, Reading};

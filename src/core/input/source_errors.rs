@@ -49,7 +49,7 @@ pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<LocalizedText> 
 
     // A file that opens, but does not parse as it is, had markup around its statements. Skipped prose already has an
     // import remark.
-    let has_markup = || encoding::decode(bytes).is_ok_and(|text| scenario::parse(&text).is_err());
+    let has_markup = || encoding::decode(bytes).is_ok_and(|file| scenario::parse(&file.text).is_err());
     if document.scenario.import_remarks.is_empty() && has_markup() {
         warnings.push(Phrase::MistakeMarkup.into());
     }
@@ -74,6 +74,6 @@ pub fn syntax_tree(bytes: &[u8]) -> Option<Value> {
 }
 
 fn decode_and_mask(bytes: &[u8]) -> Option<String> {
-    let text = encoding::decode(bytes).ok()?;
+    let text = encoding::decode(bytes).ok()?.text;
     Some(mask_secret_keys(&text).unwrap_or(text))
 }

@@ -2,7 +2,6 @@
 
 use memchr::memmem;
 
-use super::decode::encoding;
 use super::decode::encoding::FILE_MAX;
 use super::status::{Outputs, surroundings};
 use crate::scenario::limits::DOCUMENT_MAX;
@@ -88,7 +87,7 @@ impl StatusText {
     }
 
     pub(crate) fn take(&mut self) -> String {
-        encoding::to_utf8(&std::mem::take(&mut self.text))
+        String::from_utf8_lossy(&std::mem::take(&mut self.text)).into_owned()
     }
 
     /// Converts a line number in the buffer to the line number in the file.
@@ -106,5 +105,5 @@ fn has_large_output(text: &[u8]) -> bool {
 }
 
 fn has_status_output(text: &[u8]) -> bool {
-    !Outputs::from_text(&surroundings::strip_formatting(&encoding::to_utf8(text))).is_empty()
+    !Outputs::from_text(&surroundings::strip_formatting(&String::from_utf8_lossy(text))).is_empty()
 }

@@ -1,4 +1,4 @@
-//! Calls into the custom element's JavaScript for asset URLs, translations, canvas painting and background jobs.
+//! Calls into the custom element's JavaScript for asset URLs, scenarios, translations, painting and background jobs.
 
 use std::cell::RefCell;
 
@@ -23,6 +23,9 @@ extern "C" {
 
     #[wasm_bindgen(method)]
     fn catalog(this: &LoaderServices, host: &HtmlElement) -> Option<String>;
+
+    #[wasm_bindgen(method, catch, js_name = fetchScenario)]
+    async fn fetch_scenario(this: &LoaderServices, url: &str, language: &str) -> Result<JsValue, JsValue>;
 
     /// Runs a serialized job in the worker. Implemented by `run` in `www/workers/files.js`.
     #[wasm_bindgen(method, catch, js_name = run)]
@@ -52,6 +55,20 @@ pub(crate) fn asset_url(file: &str) -> String {
 /// Returns the translation catalog for `host`'s language, if it has been fetched.
 pub(crate) fn translation_catalog(host: &HtmlElement) -> Option<String> {
     SERVICES.with_borrow(|services| services.as_ref()?.catalog(host))
+}
+
+/// Fetches and decodes a scenario file, as the element does for `src`. The error names the URL, and any HTTP status or
+/// line with invalid bytes.
+pub(crate) async fn fetch_scenario(url: &str, lang: Lang) -> Result<String, String> {
+    let services = SERVICES.with_borrow(Clone::clone).ok_or(url)?;
+    match services.fetch_scenario(url, lang.tag()).await {
+        Ok(text) => Ok(text.as_string().unwrap_or_default()),
+        // The browser's own errors, such as a `TypeError` for a network failure, do not name the URL.
+        Err(error) => {
+            let message = error.dyn_ref::<js_sys::Error>().and_then(|error| error.message().as_string());
+            Err(message.filter(|message| message.starts_with(url)).unwrap_or_else(|| url.to_owned()))
+        }
+    }
 }
 
 /// Creates a `Painter` (see `painter.js`) for `canvas`. Unless `on_main_thread` is set, it may run in a worker.

@@ -9,7 +9,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Url, window};
 use yew::prelude::*;
 
-use crate::page::browser::{fetch_text, site};
+use crate::page::browser::{fetch_text, scripts, site};
 use crate::page::state::PageHandle;
 use crate::page::widgets::use_loaded;
 
@@ -102,7 +102,7 @@ pub(super) async fn fetch_index(path: &LessonPath) -> Result<Vec<LessonPath>, St
 
 pub(super) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenario, String> {
     let url = path.url();
-    read(&fetch_text(&url).await?).map_err(|error| format!("{url}: {}", error.text(lang)))
+    read(&scripts::fetch_scenario(&url, lang).await?).map_err(|error| format!("{url}: {}", error.text(lang)))
 }
 
 /// Fetches and opens a lesson, or reports why that failed. Another run that is opened meanwhile takes precedence.

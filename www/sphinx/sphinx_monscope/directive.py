@@ -14,7 +14,7 @@ from sphinx.util.docutils import ReferenceRole, SphinxDirective
 from . import files
 from .options import ATTRIBUTES, FIGURE_ATTRIBUTES, link_attributes, milliseconds, one_of, remember, warn
 from .page import mon_figure, mon_link, monscope
-from .scenario import has_questions
+from .scenario import decode, has_questions
 
 if TYPE_CHECKING:
     from sphinx.environment import BuildEnvironment
@@ -125,8 +125,8 @@ class ScenarioDirective(SphinxDirective):
             relative, self.file = self.env.relfn2path(name)
             self.env.note_dependency(relative)
             try:
-                self.text = self.scenario = Path(self.file).read_text(encoding="utf-8-sig")
-            except (OSError, UnicodeError) as error:
+                self.text = self.scenario = decode(Path(self.file).read_bytes())
+            except (OSError, ValueError) as error:
                 raise ValueError(f"cannot read `{name}`: {error}") from error
         elif name:
             self.attributes["scenario"] = name

@@ -1,7 +1,8 @@
-"""Reads the title and detects the questions of a scenario in either format. It must work without the CLI."""
+"""Decodes a scenario in either format, reads its title and detects its questions. It must work without the CLI."""
 
 from __future__ import annotations
 
+import codecs
 import json
 import re
 import unicodedata
@@ -12,6 +13,25 @@ TITLE = re.compile(r'(?im)^[ \t]*title[:\uff1a \t]+(?:("(?:[^"\\]|\\.)*")|(.*?))
 
 #: An `ask` line that is not a comment, or that field in malformed JSON. `asks` is a likely misspelling.
 QUESTION = re.compile(r'(?im)^[^\w\n#]*asks?\b|[{,]\s*"asks?"\s*:\s*[\[{]')
+
+
+def decode(content: bytes) -> str:
+    """Decodes UTF-8, or UTF-16 with a byte order mark. The `ValueError` names the first line with invalid bytes."""
+    encoding = "utf-16" if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8"
+    problem = ""
+    try:
+        text = content.decode(encoding)
+    except UnicodeDecodeError as error:
+        text = content[: error.start].decode(encoding)
+        problem = "is not valid UTF-8"
+    if "\0" in text:
+        text = text.partition("\0")[0]
+        problem = "has a zero byte, as in UTF-16 without a byte order mark"
+
+    lines = re.split(r"\r*\n|\r", text.removeprefix("\ufeff"))
+    if problem:
+        raise ValueError(f"line {len(lines)} {problem}; save the file as UTF-8")
+    return "\n".join(lines)
 
 
 def parse_json(text: str) -> dict[str, Any] | None:

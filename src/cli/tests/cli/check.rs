@@ -198,6 +198,16 @@ fn pages_are_decoded_and_their_text_is_printed_safely() {
 }
 
 #[test]
+fn a_src_file_with_invalid_bytes_is_a_finding() {
+    let project = Project::new();
+    project.write_page("<mon-figure src=../s.txt></mon-figure>");
+    project.write("site/s.txt", b"monitors 3\nnote 1s \"Z\xfcrich\"");
+    project.check("site", 2, &["line 2 is not valid UTF-8; save the file as UTF-8"]);
+    project.write("site/s.txt", &encode_utf16("monitors 3")[2..]);
+    project.check("site", 2, &["UTF-16 without a byte order mark"]);
+}
+
+#[test]
 fn ignored_content_and_suspect_actions_are_warnings_without_findings() {
     let link = |attributes: &str| format!("{FIGURE}<a href=#f {attributes}>Go</a>");
     let modern = |lines: &str, links: &[&str]| {
@@ -206,7 +216,7 @@ fn ignored_content_and_suspect_actions_are_warnings_without_findings() {
     };
     let (classic, set_strategy) = (Some("under the `classic` strategy"), "data-do='set_strategy disallow'");
     let project = Project::new();
-    project.write("site/latin.txt", b"monitors 3\nnote 1s \"Z\xfcrich\"").write("site/three.txt", "monitors 3");
+    project.write("site/three.txt", "monitors 3");
     for (html, warning) in [
         ("<mon-figure scenario=leader-dies>at 5s kill b</mon-figure>".into(), Some("`scenario` sets")),
         ("<mon-scope src=../three.txt><p>The article".into(), Some("`src` sets")),
@@ -217,7 +227,6 @@ fn ignored_content_and_suspect_actions_are_warnings_without_findings() {
         ),
         ("<mon-figure scenario=leader-dies><img><figure>No scripts</figure></mon-figure>".into(), None),
         ("<div><mon-figure scenario='leader-dies' /></div><p>The article".into(), None),
-        ("<mon-figure src=../latin.txt></mon-figure>".into(), Some("not valid UTF-8")),
         ("<mon-figure actions='kill a; boot A'>monitors 3</mon-figure>".into(), Some("not mon.a")),
         (link("data-do='boot all'"), Some("`all` is read as the name")),
         (link("data-do='boot d' data-id=1 data-domain=x data-toggle=tip"), None),

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Collector, OpenFile, own_file_warning, unusable_input_error};
 use crate::input::decode::Problem;
+use crate::input::decode::encoding::error_in_exported_scenario;
 use crate::input::document::{self, FoundScenario};
 use crate::input::file_names::{self, FileNameHints};
 use crate::input::observation::{Fact, Observation, Source};
@@ -103,6 +104,9 @@ impl Collector {
             Some(text) => document::mask_secret_keys(&text).unwrap_or(text),
             None => file.status_text.take(),
         };
+        if is_exported_page {
+            file.encoding_error = error_in_exported_scenario(&text, file.encoding_error.take());
+        }
         install::detect(&text, &mut self.evidence.install);
         self.parse_document(&text, is_exported_page, file, result);
     }
@@ -130,6 +134,11 @@ impl Collector {
                 Ok(FoundScenario::Written(_)) if is_lone_sentence(text) => {
                     result.error = Some(unusable_input_error(Phrase::InputUnknownLine.with("count", 1_u64)));
                 }
+                Ok(FoundScenario::Written(_)) if file.encoding_error.is_some() => {
+                    result.error.clone_from(&file.encoding_error);
+                    observations.clear();
+                    result.observations.clear();
+                }
                 Ok(FoundScenario::Written(scenario)) => {
                     observations = self.add_scenario(scenario, is_exported_page, result.index);
                     // This error is reported only if the scenario yields no observations.
@@ -137,6 +146,9 @@ impl Collector {
                     // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
                     // messages.
                     result.observations.clear();
+                }
+                Err(_) if file.encoding_error.is_some() && !file.is_log() && document::resembles_scenario(text) => {
+                    result.error.clone_from(&file.encoding_error);
                 }
                 Err(parse_error) => {
                     self.first_parse_error.get_or_insert_with(|| parse_error.clone());

@@ -5,6 +5,7 @@ mod file_end;
 
 use std::collections::BTreeMap;
 
+use super::decode::encoding::encoding_error;
 use super::decode::{Problem, Sink};
 use super::exported_page::ExportedPageFilter;
 use super::logs::parse::mentions::restore_at_sign;
@@ -84,6 +85,8 @@ struct OpenFile {
     status_text: StatusText,
     report_filter: ReportFilter,
     exported_page: ExportedPageFilter,
+    /// Names the first line with invalid bytes. It is reported only if the file is a scenario.
+    encoding_error: Option<DocError>,
 }
 
 impl OpenFile {
@@ -138,6 +141,11 @@ impl Sink for Collector {
         if let Some(copy) = &mut self.masked_copy {
             copy.mark_key_found();
         }
+    }
+
+    fn invalid_bytes(&mut self, reason: Phrase) {
+        let file = &mut self.current_file;
+        file.encoding_error.get_or_insert_with(|| encoding_error(reason, file.line_count));
     }
 
     fn line(&mut self, line: &[u8]) {

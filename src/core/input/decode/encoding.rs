@@ -1,8 +1,7 @@
 //! Decodes a whole file to a string.
 
-use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-
 use super::format::unsupported_message;
+use super::lines::LineSplitter;
 use super::{Decoder, Problem, Sink};
 use crate::input::exported_page::exported_scenario;
 use crate::scenario::syntax::{DocError, Position};
@@ -11,9 +10,16 @@ use crate::text::Phrase;
 /// The longest file that is read, in bytes.
 pub const FILE_MAX: usize = 64 << 20;
 
+#[derive(Debug, PartialEq)]
+pub(crate) struct Decoded {
+    pub(crate) text: String,
+    /// Names the first line with invalid bytes. Ceph's output is read despite them, but a scenario must be refused.
+    pub(crate) encoding_error: Option<DocError>,
+}
+
 /// Returns the text with `\n` line breaks. The text files of an archive are concatenated. An exported web
 /// page gives its scenario.
-pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
+pub(crate) fn decode(bytes: &[u8]) -> Result<Decoded, DocError> {
     let mut sink = TextSink::default();
     let mut decoder = Decoder::new("");
     for chunk in bytes.chunks(64 << 10) {
@@ -25,8 +31,34 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
     }
     decoder.finish(&mut sink);
 
+    let encoding_error = sink.encoding_error.take();
     let text = sink.into_text()?;
-    exported_scenario(&text).unwrap_or(Ok(text))
+    Ok(match exported_scenario(&text).transpose()? {
+        Some(text) => Decoded { encoding_error: error_in_exported_scenario(&text, encoding_error), text },
+        None => Decoded { text, encoding_error },
+    })
+}
+
+/// Checks that a scenario file that an element loads is UTF-8, or UTF-16 with a byte order mark.
+///
+/// # Errors
+/// Names the first line with invalid bytes.
+pub fn check_encoding(bytes: &[u8]) -> Result<(), DocError> {
+    let mut sink = TextSink::default();
+    let mut splitter = LineSplitter::new();
+    splitter.feed(bytes, &mut sink);
+    splitter.finish(&mut sink);
+    sink.encoding_error.map_or(Ok(()), Err)
+}
+
+/// Builds the error for a call of [`Sink::invalid_bytes`] that follows `previous_line_count` lines.
+pub(in crate::input) fn encoding_error(reason: Phrase, previous_line_count: u64) -> DocError {
+    DocError::new(Position::NOWHERE, reason.with("line", previous_line_count + 1))
+}
+
+/// Returns the encoding error of an exported web page, unless the invalid bytes are outside its scenario.
+pub(in crate::input) fn error_in_exported_scenario(scenario: &str, page_error: Option<DocError>) -> Option<DocError> {
+    if scenario.contains(char::REPLACEMENT_CHARACTER) { page_error } else { None }
 }
 
 fn unsupported_error(description: Phrase) -> DocError {
@@ -38,6 +70,7 @@ fn unsupported_error(description: Phrase) -> DocError {
 struct TextSink {
     bytes: Vec<u8>,
     problem: Option<Problem>,
+    encoding_error: Option<DocError>,
 }
 
 impl TextSink {
@@ -52,12 +85,14 @@ impl TextSink {
             Some(Problem::Unsupported(message)) if self.bytes.is_empty() => {
                 Err(DocError::new(Position::NOWHERE, message))
             }
-            _ => Ok(String::from_utf8(self.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()))),
+            _ => Ok(String::from_utf8_lossy(&self.bytes).into_owned()),
         }
     }
 }
 
 impl Sink for TextSink {
+    const KEEPS_NO_BREAK_SPACES: bool = true;
+
     fn begin(&mut self, _name: &str) {
         // Start each file on a new line.
         if self.bytes.last().is_some_and(|byte| *byte != b'\n') {
@@ -76,6 +111,11 @@ impl Sink for TextSink {
         self.bytes.extend(&line[..line.len().min(free_bytes)]);
     }
 
+    fn invalid_bytes(&mut self, reason: Phrase) {
+        let count_lines = || memchr::memchr_iter(b'\n', &self.bytes).count() as u64;
+        self.encoding_error.get_or_insert_with(|| encoding_error(reason, count_lines()));
+    }
+
     fn end(&mut self, problem: Option<Problem>) {
         // Keep the first truncation or damage, which takes precedence over an unsupported file in an archive.
         if problem.is_some() && matches!(self.problem, None | Some(Problem::Unsupported(_))) {
@@ -84,69 +124,9 @@ impl Sink for TextSink {
     }
 }
 
-/// Reads bytes as UTF-8, even if a few are damaged, or else in the legacy encoding that they most likely have.
-pub(in crate::input) fn to_utf8(bytes: &[u8]) -> String {
-    if let Ok(text) = str::from_utf8(bytes) {
-        return text.to_owned();
-    }
-    if is_mostly_utf8(bytes) {
-        return String::from_utf8_lossy(bytes).into_owned();
-    }
-
-    let (text, _) = guess_legacy_encoding(bytes).decode_without_bom_handling(bytes);
-    text.into_owned()
-}
-
-/// Whether there are more valid multibyte characters than invalid bytes.
-fn is_mostly_utf8(bytes: &[u8]) -> bool {
-    let mut multibyte_char_count = 0;
-    let mut invalid_byte_count = 0;
-    for chunk in bytes.utf8_chunks() {
-        multibyte_char_count += chunk.valid().bytes().filter(|byte| *byte >= 0xc0).count();
-        invalid_byte_count += chunk.invalid().len();
-    }
-    multibyte_char_count > invalid_byte_count
-}
-
-fn guess_legacy_encoding(bytes: &[u8]) -> &'static encoding_rs::Encoding {
-    const SAMPLE_BYTES: usize = 1 << 16;
-    // Sample from near the first non-ASCII byte, because ASCII is the same in all candidate encodings.
-    let sample_start = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or_default().saturating_sub(16);
-    let sample_end = bytes.len().min(sample_start + SAMPLE_BYTES);
-
-    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(&bytes[sample_start..sample_end], true);
-    detector.guess(None, Utf8Detection::Deny)
-}
-
 #[cfg(test)]
 mod tests {
-    use encoding_rs::{GBK, WINDOWS_1252};
-
     use super::*;
-
-    const TEXT: &str = "monitors 3\ntitle Führer fällt aus\nat 12s kill 0\n";
-
-    #[test]
-    fn common_encodings_are_decoded() {
-        let encode_utf16 = |to_bytes: fn(u16) -> [u8; 2]| TEXT.encode_utf16().flat_map(to_bytes).collect::<Vec<u8>>();
-        for (label, bytes) in [
-            ("UTF-8", TEXT.into()),
-            ("UTF-8 with a mark", ["\u{feff}", TEXT].concat().into()),
-            ("UTF-16, as PowerShell", [vec![0xff, 0xfe], encode_utf16(u16::to_le_bytes)].concat()),
-            ("UTF-16, the other way", [vec![0xfe, 0xff], encode_utf16(u16::to_be_bytes)].concat()),
-            ("UTF-16 without a mark", encode_utf16(u16::to_le_bytes)),
-            ("and that", encode_utf16(u16::to_be_bytes)),
-            ("Windows-1252", WINDOWS_1252.encode(TEXT).0.into_owned()),
-        ] {
-            assert_eq!(decode(&bytes).as_deref(), Ok(TEXT), "{label}");
-        }
-        let title = "title 主节点宕机\nmonitors 3\n";
-        assert_eq!(decode(&GBK.encode(title).0).as_deref(), Ok(title));
-        // A log with a few corrupt bytes is still read as UTF-8.
-        let damaged_bytes = [TEXT.as_bytes(), b"\xff\0\0\0"].concat();
-        assert_eq!(decode(&damaged_bytes), Ok([TEXT, "\u{fffd}"].concat()));
-    }
 
     #[test]
     fn binary_formats_are_identified() {

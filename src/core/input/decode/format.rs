@@ -1,6 +1,6 @@
 //! Detects the format of a file from its first bytes.
 
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
+use encoding_rs::Encoding;
 use infer::MatcherType;
 use memchr::memmem;
 
@@ -22,8 +22,7 @@ const UNSUPPORTED_ARCHIVES: [(&str, &str, &str); 5] = [
 pub(super) enum Format {
     Gzip,
     Tar,
-    /// Text, with its encoding if that is UTF-16. All other supported encodings are compatible with ASCII.
-    Text(Option<&'static Encoding>),
+    Text,
     Unsupported(LocalizedText),
 }
 
@@ -35,8 +34,8 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     if is_tar(head) {
         return Format::Tar;
     }
-    if let Some((encoding, _)) = Encoding::for_bom(head) {
-        return Format::Text(if encoding == UTF_8 { None } else { Some(encoding) });
+    if Encoding::for_bom(head).is_some() {
+        return Format::Text;
     }
     if is_complete && is_monmap(head) {
         return Format::Unsupported(unsupported_message(Phrase::GivenMonmap));
@@ -44,13 +43,13 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     if let Some(message) = describe_binary_format(head) {
         return Format::Unsupported(message);
     }
-    if let Some(encoding) = detect_utf16_without_bom(head) {
-        return Format::Text(Some(encoding));
+    if !looks_binary(head, is_complete) {
+        return Format::Text;
     }
-    if looks_binary(head, is_complete) {
-        return Format::Unsupported(unsupported_message(Phrase::GivenBinary));
+    if has_utf16_word(head) {
+        return Format::Unsupported(Phrase::DecodeZeroByte.with("line", 1_u64));
     }
-    Format::Text(None)
+    Format::Unsupported(unsupported_message(Phrase::GivenBinary))
 }
 
 /// Whether more than an eighth of the bytes are control characters that text does not have.
@@ -118,19 +117,7 @@ fn is_monmap(bytes: &[u8]) -> bool {
     has_valid_versions && u32::from_le_bytes(*length) as usize == contents.len() && contents.len() > 16
 }
 
-/// Detects UTF-16 without a byte order mark: every other byte of ASCII text is then zero.
-fn detect_utf16_without_bom(head: &[u8]) -> Option<&'static Encoding> {
-    let (pairs, _) = head.as_chunks::<2>();
-    let is_mostly_ascii = |high_byte_index: usize| {
-        let is_ascii = |pair: &&[u8; 2]| pair[high_byte_index] == 0 && !is_binary_control(pair[1 - high_byte_index]);
-        2 * pairs.iter().filter(is_ascii).count() > pairs.len()
-    };
-
-    if is_mostly_ascii(1) {
-        Some(UTF_16LE)
-    } else if is_mostly_ascii(0) {
-        Some(UTF_16BE)
-    } else {
-        None
-    }
+/// Whether four ASCII characters alternate with zero bytes, as in UTF-16. This selects only the error message.
+fn has_utf16_word(head: &[u8]) -> bool {
+    head.windows(8).any(|word| word.chunks(2).all(|unit| matches!(unit, [b' '..=b'~', 0])))
 }

@@ -1,16 +1,19 @@
-//! Splits text into lines. A line is not copied if it lies within one chunk and needs no cleanup or masking.
+//! Decodes text and splits it into lines. A line is not copied if it lies within one chunk of ASCII, and needs no
+//! cleanup or masking.
 
 use std::borrow::Cow;
 
-use encoding_rs::Encoding;
+use encoding_rs::{DecoderResult, UTF_8};
 use memchr::{memchr, memchr3};
 
 use super::colors::{self, ESCAPE};
 use super::encoding::FILE_MAX;
 use super::{Sink, json_records, keys};
+use crate::text::Phrase;
 
 pub(super) struct LineSplitter {
-    utf16_decoder: Option<encoding_rs::Decoder>,
+    /// Decodes UTF-8, or UTF-16 if the text starts with its byte order mark.
+    decoder: encoding_rs::Decoder,
     /// The start of a line whose end has not arrived.
     partial_line: Vec<u8>,
     /// The number of consecutive `\r` bytes just read. If `\n` follows, they form a single line break. Otherwise each
@@ -21,13 +24,8 @@ pub(super) struct LineSplitter {
 }
 
 impl LineSplitter {
-    pub(super) fn new(utf16_encoding: Option<&'static Encoding>) -> Self {
-        Self {
-            utf16_decoder: utf16_encoding.map(Encoding::new_decoder),
-            partial_line: Vec::new(),
-            carriage_return_count: 0,
-            all_zero_len: Some(0),
-        }
+    pub(super) fn new() -> Self {
+        Self { decoder: UTF_8.new_decoder(), partial_line: Vec::new(), carriage_return_count: 0, all_zero_len: Some(0) }
     }
 
     pub(super) const fn all_zero_len(&self) -> Option<usize> {
@@ -41,16 +39,20 @@ impl LineSplitter {
                 let is_all_zero = piece.iter().all(|byte| *byte == 0);
                 self.all_zero_len = is_all_zero.then(|| zero_count.saturating_add(piece.len()));
             }
-            let text = self.transcode(piece, false);
-            self.split_lines(&text, sink);
+
+            // Most logs are ASCII, which decoding would only copy.
+            if self.decoder.latin1_byte_compatible_up_to(piece) == Some(piece.len()) {
+                self.split_lines(piece, sink);
+            } else {
+                self.decode(piece, false, sink);
+            }
         }
     }
 
-    pub(super) fn finish(mut self, sink: &mut impl Sink) {
-        let text = self.transcode(&[], true);
-        self.split_lines(&text, sink);
+    pub(super) fn finish<S: Sink>(mut self, sink: &mut S) {
+        self.decode(&[], true, sink);
 
-        let line = normalize_line(&self.partial_line);
+        let line = normalize_line::<S>(&self.partial_line);
         let line = mask_keys(&line, sink);
         if line.is_empty() {
             return;
@@ -61,16 +63,29 @@ impl LineSplitter {
         }
     }
 
-    fn transcode<'a>(&mut self, bytes: &'a [u8], is_last: bool) -> Cow<'a, [u8]> {
-        let Some(decoder) = &mut self.utf16_decoder else { return bytes.into() };
-        let mut text = String::with_capacity(decoder.max_utf8_buffer_length(bytes.len()).unwrap_or_default());
-        // Ignore the result: `text` has enough capacity, so all of the input is decoded.
-        let _ = decoder.decode_to_string(bytes, &mut text, is_last);
-        text.into_bytes().into()
+    fn decode(&mut self, mut bytes: &[u8], is_last: bool, sink: &mut impl Sink) {
+        let mut text = String::new();
+        loop {
+            text.clear();
+            text.reserve(self.decoder.max_utf8_buffer_length(bytes.len()).unwrap_or_default());
+            // The decoder stops at each error, so that the sink learns which line has it.
+            let (result, read_len) = self.decoder.decode_to_string_without_replacement(bytes, &mut text, is_last);
+            bytes = &bytes[read_len..];
+            self.split_lines(text.as_bytes(), sink);
+
+            match result {
+                DecoderResult::InputEmpty => return,
+                DecoderResult::OutputFull => {}
+                DecoderResult::Malformed(..) => {
+                    self.split_lines("\u{fffd}".as_bytes(), sink);
+                    sink.invalid_bytes(Phrase::DecodeInvalid);
+                }
+            }
+        }
     }
 
     fn split_lines(&mut self, mut text: &[u8], sink: &mut impl Sink) {
-        let can_skip_cleanup = is_clean_ascii(text);
+        let can_skip_cleanup = !may_need_cleanup(text);
         while !text.is_empty() {
             if self.carriage_return_count > 0 {
                 text = self.continue_line_break(text, sink);
@@ -87,6 +102,7 @@ impl LineSplitter {
             // Zero bytes are dropped, and do not end the line.
             if terminator == 0 {
                 self.append(line);
+                sink.invalid_bytes(Phrase::DecodeZeroByte);
                 let zero_count = rest.iter().take_while(|byte| **byte == 0).count();
                 text = &rest[zero_count..];
                 continue;
@@ -126,8 +142,8 @@ impl LineSplitter {
     }
 
     /// Cleans up and emits the buffered line, whose end has now arrived.
-    fn emit_partial_line(&mut self, sink: &mut impl Sink) {
-        let line = normalize_line(&self.partial_line);
+    fn emit_partial_line<S: Sink>(&mut self, sink: &mut S) {
+        let line = normalize_line::<S>(&self.partial_line);
         let line = mask_keys(&line, sink);
         emit_line(&line, sink);
         self.partial_line.clear();
@@ -147,8 +163,9 @@ fn emit_line(line: &[u8], sink: &mut impl Sink) {
     }
 }
 
-fn is_clean_ascii(text: &[u8]) -> bool {
-    text.is_ascii() && memchr(ESCAPE, text).is_none() && !keys::contains_key(text)
+fn may_need_cleanup(text: &[u8]) -> bool {
+    // In UTF-8, a no-break space starts with 0xc2, and a byte order mark with 0xef.
+    memchr3(ESCAPE, 0xc2, 0xef, text).is_some() || keys::contains_key(text)
 }
 
 pub(super) fn mask_keys<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8]> {
@@ -159,13 +176,14 @@ pub(super) fn mask_keys<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8
     masked
 }
 
-/// Removes colors and a byte order mark, and replaces non-breaking spaces.
-fn normalize_line(line: &[u8]) -> Cow<'_, [u8]> {
+/// Removes colors, and the byte order mark of a concatenated file. Replaces no-break spaces, unless `S` keeps them.
+fn normalize_line<S: Sink>(line: &[u8]) -> Cow<'_, [u8]> {
     let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line);
     let line = if memchr(ESCAPE, line).is_some() { colors::strip_escapes(line).into() } else { Cow::Borrowed(line) };
     match str::from_utf8(&line) {
-        // Replace only in valid UTF-8: in a legacy encoding, the bytes of a non-breaking space can be a letter.
-        Ok(text) if text.contains('\u{a0}') => text.replace('\u{a0}', " ").into_bytes().into(),
+        Ok(text) if !S::KEEPS_NO_BREAK_SPACES && text.contains('\u{a0}') => {
+            text.replace('\u{a0}', " ").into_bytes().into()
+        }
         _ => line,
     }
 }

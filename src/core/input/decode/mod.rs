@@ -11,7 +11,6 @@ mod gzip;
 mod json_records;
 pub(super) mod keys;
 mod lines;
-pub(super) mod quoted_printable;
 pub(super) mod whitespace;
 
 use archive::TarDecoder;
@@ -28,8 +27,12 @@ const MAX_NESTING: u8 = 6;
 
 /// Receives decoded text line by line, between `begin` and `end` calls for each file. An archive yields several files.
 pub(super) trait Sink {
+    /// Whether no-break spaces are kept. They are otherwise replaced, because a log that was copied from a web page has
+    /// them between its words.
+    const KEEPS_NO_BREAK_SPACES: bool = false;
+
     fn begin(&mut self, name: &str);
-    /// Receives a line without its line break, in UTF-8 or another encoding that is compatible with ASCII.
+    /// Receives a line of valid UTF-8, without its line break.
     fn line(&mut self, line: &[u8]);
     /// Receives the last line of a file that does not end with a line break.
     fn unterminated_line(&mut self, line: &[u8]) {
@@ -37,6 +40,9 @@ pub(super) trait Sink {
     }
     /// Called before delivering a line in which a secret key was redacted.
     fn key_masked(&mut self) {}
+    /// Called before delivering a line in which invalid bytes were replaced with U+FFFD, or zero bytes were dropped.
+    /// `reason` has a placeholder for the number of that `line`.
+    fn invalid_bytes(&mut self, _reason: Phrase) {}
     fn end(&mut self, problem: Option<Problem>);
 }
 
@@ -129,9 +135,9 @@ impl Decoder {
                 DecoderState::Gzip(Box::default(), Box::new(inner))
             }
             Format::Tar => DecoderState::Archive(Box::new(TarDecoder::new(self.name.clone(), self.nesting_depth + 1))),
-            Format::Text(utf16_encoding) => {
+            Format::Text => {
                 sink.begin(&self.name);
-                DecoderState::Text(LineSplitter::new(utf16_encoding))
+                DecoderState::Text(LineSplitter::new())
             }
             Format::Unsupported(message) => DecoderState::Unsupported(message),
         };

@@ -2,16 +2,13 @@
 //! HTML. Line numbers are preserved where possible, so that errors point to the right line.
 
 use super::objects::has_unmatched_quote;
-use crate::input::decode::{quoted_printable, strip_colors};
+use crate::input::decode::strip_colors;
 
 /// Returns the text with all recognized formatting removed.
 pub(in crate::input) fn strip_formatting(text: &str) -> String {
     let mut text = strip_colors(text);
     if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|marker| text.contains(marker)) {
         text = decode_html_entities(strip_html_tags(&text));
-    }
-    if quoted_printable::is_encoded(&text) {
-        text = quoted_printable::decode(&text);
     }
     if ["\\_", "\\["].iter().any(|escape| text.contains(escape)) {
         text = unescape_markdown(&text);
@@ -252,7 +249,7 @@ mod tests {
                 "{\"name\": \"alpha\", \"rank\": 0, \"sta\nte\": \"peon\", \"quorum\": [], \"quorum\n_names\": []}\nx",
                 "{\"name\": \"alpha\", \"rank\": 0, \"state\": \"peon\", \"quorum\": [], \"quorum_names\": []}\n\n\nx",
             ),
-            ("{=22a=22: =\n1}", "{\"a\": 1}"),
+            ("====\na=10 b=3D --tail=200", "====\na=10 b=3D --tail=200"),
             ("> > {\n>> \"a\": 1\n> }", "{\n\"a\": 1\n}"),
             ("mon1 | {\nmon1 |   \"a\": 1,\nmon1 |   \"b\": 2\nmon1 | }", "{\n\"a\": 1,\n\"b\": 2\n}"),
             (

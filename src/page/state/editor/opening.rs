@@ -11,7 +11,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::drafts::fingerprint;
 use super::{EDITOR_TAB, EditSession, SavedDraft, is_unchanged_run_of};
-use crate::page::browser::fetch_text;
+use crate::page::browser::scripts::fetch_scenario;
 use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 
 /// The load count of a draft that has not been loaded into the run yet.
@@ -139,7 +139,7 @@ impl PageHandle {
         spawn_local(async move {
             if let Some(src) = page.run.src() {
                 // If the fetch fails, the editor still shows the lesson, but without its comments.
-                page.editor.set_source(fetch_text(&src).await.ok());
+                page.editor.set_source(fetch_scenario(&src, page.lang).await.ok());
             }
             // Another run may have been loaded during the fetch.
             if page.run.revision().loads == load_count {

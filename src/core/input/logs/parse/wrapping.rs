@@ -5,7 +5,6 @@ use std::ops::RangeInclusive;
 use memchr::memmem;
 
 use super::header;
-use crate::input::decode::quoted_printable;
 use crate::input::detail::SlowOps;
 
 /// The line lengths, in bytes, at which mail programs typically wrap.
@@ -42,11 +41,8 @@ pub(super) fn try_join(record: &mut Vec<u8>, line: &[u8]) -> bool {
         return false;
     }
 
-    let had_soft_break = quoted_printable::strip_line_ending(record);
-    if !had_soft_break {
-        record.truncate(record.trim_ascii_end().len());
-        record.push(b' ');
-    }
+    record.truncate(record.trim_ascii_end().len());
+    record.push(b' ');
     record.extend(text);
     true
 }
