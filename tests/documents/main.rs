@@ -7,6 +7,7 @@ mod ceph_output;
 mod claims;
 mod corrupted;
 mod encodings;
+mod formats;
 mod glossary;
 mod large_json;
 mod lessons;

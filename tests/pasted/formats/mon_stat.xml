@@ -1,0 +1,1 @@
+<monmap><epoch>1</epoch><min_mon_release_name>pacific</min_mon_release_name><num_mons>3</num_mons><leader>a</leader><quorum><mon><rank>0</rank><name>a</name></mon><mon><rank>1</rank><name>b</name></mon></quorum></monmap>

@@ -1,0 +1,1 @@
+<nodes><mon><vm><mon>a</mon><mon>b</mon></vm></mon><osd></osd><mgr></mgr></nodes>
