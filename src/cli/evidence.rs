@@ -8,6 +8,7 @@ use monscope_core::input::{Reader, Reading};
 
 use crate::error::Error;
 use crate::input;
+use crate::pipe_copies::PipeCopies;
 use crate::progress::Progress;
 
 const CHUNK_BYTES: usize = 256 << 10;
@@ -20,20 +21,32 @@ pub(crate) struct LoadedEvidence {
     pub(crate) files_read: usize,
 }
 
-pub(crate) fn load(inputs: &[PathBuf], utc_offset: i64, window: Window) -> LoadedEvidence {
+pub(crate) fn load(inputs: &[PathBuf], zone: Option<i64>, window: Window) -> LoadedEvidence {
     let mut paths = Vec::new();
     let mut errors = Vec::new();
     for path in inputs {
         paths.extend(input::expand_folder(path, &mut errors));
     }
 
-    let progress = prompt_or_show_progress(&paths);
-    let mut reader = Reader::new(TimeDefaults { now: now(), zone: utc_offset }, window);
-    let base_folder = common_folder(&paths);
+    let time_defaults = TimeDefaults { now: now(), zone };
+    let has_window = window != Window::default();
+    let mut pipes = PipeCopies::new(has_window);
+    let mut loaded = read_files(Reader::new(time_defaults, window), &paths, &mut pipes);
+    if has_window && loaded.input.run.has_corrected_times() {
+        loaded = read_files(Reader::for_second_pass(time_defaults, window, loaded.input.run), &paths, &mut pipes);
+    }
+    errors.append(&mut loaded.errors);
+    LoadedEvidence { errors, ..loaded }
+}
+
+fn read_files(mut reader: Reader, paths: &[PathBuf], pipes: &mut PipeCopies) -> LoadedEvidence {
+    let progress = if pipes.is_empty() { prompt_or_show_progress(paths) } else { Progress::hidden() };
+    let base_folder = common_folder(paths);
+    let mut errors = Vec::new();
     let mut files_read = 0;
-    for path in &paths {
+    for path in paths {
         let name = input::label(path.strip_prefix(&base_folder).unwrap_or(path));
-        match feed_file(&mut reader, path, &name, &progress) {
+        match pipes.open(path).and_then(|file| feed_file(&mut reader, file, &name, &progress)) {
             Ok(()) => files_read += 1,
             Err(error) => errors.push(Error::cannot_read(path, error)),
         }
@@ -53,8 +66,7 @@ fn prompt_or_show_progress(paths: &[PathBuf]) -> Progress {
     Progress::start("Reading", total_bytes)
 }
 
-fn feed_file(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io::Result<()> {
-    let mut file = input::open(path)?;
+fn feed_file(reader: &mut Reader, mut file: impl Read, name: &str, progress: &Progress) -> io::Result<()> {
     let mut chunk = vec![0; CHUNK_BYTES];
     reader.begin(name);
     while !reader.is_file_refused() {

@@ -14,6 +14,7 @@ mod lab;
 mod list;
 mod output;
 mod picture;
+mod pipe_copies;
 mod progress;
 mod report;
 mod run;

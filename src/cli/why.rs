@@ -45,7 +45,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
 
-    /// Time zone of the report, and of times that name none, such as +02:00 [default: UTC]
+    /// Time zone of the report [default: UTC] and of logs without one [default: detected]
     #[arg(long, value_parser = values::parse_zone, allow_hyphen_values = true)]
     zone: Option<i64>,
 
@@ -91,8 +91,7 @@ impl Install {
 }
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    let utc_offset_minutes = args.zone.unwrap_or_default();
-    let window = parse_time_window(args, utc_offset_minutes)?;
+    let window = parse_time_window(args, args.zone.unwrap_or_default())?;
     if args.inputs.is_empty() && !has_piped_input() {
         let options = apply_args(args, Options::default(), lang)?;
         report::print_collection_script(&options.install, lang);
@@ -101,7 +100,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 
     let standard_input = [PathBuf::from("-")];
     let paths: &[PathBuf] = if args.inputs.is_empty() { &standard_input } else { &args.inputs };
-    let LoadedEvidence { mut input, errors, files_read } = evidence::load(paths, utc_offset_minutes, window);
+    let LoadedEvidence { mut input, errors, files_read } = evidence::load(paths, args.zone, window);
     for error in &errors {
         error.report();
     }

@@ -57,7 +57,7 @@ pub(crate) fn example(symptom: Symptom, lang: Lang) -> Outcome {
 
 fn new_session(lang: Lang) -> Session {
     let now = Instant(Date::now() as i64 * 1_000);
-    Session::new(TimeDefaults { now, ..TimeDefaults::default() }, lang)
+    Session::new(TimeDefaults { now, zone: None }, lang)
 }
 
 /// Feeds a file to the session. Returns `false` if the job was canceled before the end of the file.

@@ -176,7 +176,7 @@ fn a_survivor_has_no_quorum_until_the_next_victory() {
 
 #[test]
 fn repeated_incidents_are_one_finding_with_dates_in_the_assumed_zone() {
-    let mut reader = Reader::new(TimeDefaults { zone: 120, ..TimeDefaults::at_end_of(2026) }, Window::default());
+    let mut reader = Reader::new(TimeDefaults { zone: Some(120), ..TimeDefaults::at_end_of(2026) }, Window::default());
     for monitor in ["a", "b", "c", "d", "e"] {
         let name = format!("ceph-mon.{monitor}.log.gz");
         reader.begin(&name);

@@ -14,8 +14,7 @@ use crate::evidence::{self, LoadedEvidence};
 use crate::{output, report};
 
 pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    let utc_offset = args.zone.unwrap_or_default();
-    let LoadedEvidence { input, errors, files_read } = evidence::load(&args.inputs, utc_offset, Window::default());
+    let LoadedEvidence { input, errors, files_read } = evidence::load(&args.inputs, args.zone, Window::default());
     let mut exit_code = ExitCode::SUCCESS;
     for error in &errors {
         exit_code = error.report();
@@ -32,7 +31,7 @@ pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
 
     let mut options = Options::new(&input.evidence, lang);
-    options.zone = utc_offset;
+    options.zone = args.zone.unwrap_or_default();
     print_report(&input, &options, args.format)?;
     Ok(exit_code)
 }

@@ -45,7 +45,7 @@ pub(crate) struct Args {
     /// Read monitor logs, plain or gzipped, instead of a scenario
     #[arg(long, conflicts_with = "until")]
     log: bool,
-    /// Time zone to assume for log timestamps without one, such as +02:00 [default: UTC]
+    /// Time zone of log timestamps without one, such as +02:00 [default: detected, or UTC]
     #[arg(long, value_parser = values::parse_zone, allow_hyphen_values = true)]
     zone: Option<i64>,
 }

@@ -55,6 +55,14 @@ impl Reader {
         Self { decoder: None, collector: Collector::new(time_defaults, window) }
     }
 
+    /// Creates a reader for a second pass over the same files. The window applies while lines are read, so it is exact
+    /// only with the corrections of `first_pass`, if there are any: see [`Run::has_corrected_times`].
+    pub fn for_second_pass(time_defaults: TimeDefaults, window: Window, first_pass: Run) -> Self {
+        let mut reader = Self::new(time_defaults, window);
+        reader.collector.log_reader.use_corrections_of(first_pass);
+        reader
+    }
+
     /// Starts the next file. Its name may identify a monitor.
     pub fn begin(&mut self, name: &str) {
         self.end();

@@ -149,3 +149,24 @@ fn a_renamed_embed_folder_is_skipped_with_one_note() {
     assert_eq!((status, stdout), (0, run_why("ceph-s.txt", folder.path()).stdout));
     assert!(stderr.lines().count() == 1 && stderr.contains("skipping monscope's own files"), "{stderr}");
 }
+
+#[test]
+fn a_journal_is_read_in_the_zone_of_the_log_also_in_a_period() {
+    let journal = "Mar 01 11:30:00 a systemd[1]: ceph-mon@a.service: Main process exited, code=killed, status=9/KILL\n";
+    let log = "2026-03-01T10:00:00.100-0500 7f1c2a7fc640  0 log_channel(cluster) log [INF] : mon.a is new leader, mons \
+        a,b,c in quorum (ranks 0,1,2)\n";
+    let folder = tempdir().expect("a folder");
+    write_file(folder.path(), "journal.txt", journal);
+    write_file(folder.path(), "mon.log", log);
+    for (period, is_down) in [("", true), ("--since 2026-03-01T14:00", true), ("--until 2026-03-01T16:00", false)] {
+        for output in [
+            run_why(&format!("journal.txt mon.log {period}"), folder.path()),
+            run_why(&format!("mon.log journal.txt {period}"), folder.path()),
+            crate::run_with_stdin(&format!("why {period}"), &format!("{journal}{log}")),
+        ] {
+            assert_eq!(output.stdout.contains("mon.a is not running"), is_down, "{period}: {output:?}");
+            assert_eq!(output.stdout.contains("status=9/KILL"), is_down, "{period}: {output:?}");
+            assert!(output.stdout.contains("-05:00 is assumed"), "{period}: {output:?}");
+        }
+    }
+}

@@ -178,9 +178,10 @@ impl Collector {
 fn correct_clocks(observations: &mut [Observation], log_run: &Run) {
     for Observation { period, source, .. } in observations {
         if let Some(period) = period {
-            let correction = log_run.corrected_time(source.file, source.line, period.last).since(period.last);
-            period.first = period.first.plus(correction);
-            period.last = period.last.plus(correction);
+            let [first, last] =
+                [period.first, period.last].map(|at| log_run.corrected_time(source.file, source.line, at));
+            period.first = first.min(last);
+            period.last = first.max(last);
         }
     }
 }

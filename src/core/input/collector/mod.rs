@@ -39,7 +39,6 @@ pub(super) struct Collector {
     scenario: Option<Scenario>,
     /// The error from the first text file that could not be parsed as a cluster.
     first_parse_error: Option<DocError>,
-    time_window: Window,
     current_file: OpenFile,
     pub(crate) evidence: Evidence,
     rank_by_name: BTreeMap<String, u8>,
@@ -182,7 +181,7 @@ impl Sink for Collector {
 
 impl Collector {
     pub(crate) fn new(time_defaults: TimeDefaults, time_window: Window) -> Self {
-        Self { log_reader: LogReader::new(time_defaults, time_window), time_window, ..Self::default() }
+        Self { log_reader: LogReader::new(time_defaults, time_window), ..Self::default() }
     }
 
     /// Notes what a line shows about how Ceph was installed, and where it logs.
@@ -201,7 +200,7 @@ impl Collector {
 
         match entry {
             Some(entry) if entry.is_ceph_format => {
-                self.has_entry_in_window |= self.time_window.contains(entry.at);
+                self.has_entry_in_window |= entry.is_in_window;
                 self.evidence.is_outside_window = !self.has_entry_in_window;
                 file.has_ceph_log = true;
                 file.is_in_multiline_entry = entry.message.ends_with(b":");

@@ -1,6 +1,9 @@
 //! Reads log files line by line, and collects their events and observations.
 
+use std::collections::BTreeMap;
+
 use crate::input::decode::Problem;
+use crate::input::logs::analysis::zones;
 use crate::input::logs::model::{File, ReadProblem};
 use crate::input::logs::parse::event::Event;
 use crate::input::logs::parse::event_store::EventStore;
@@ -17,15 +20,15 @@ const MAX_ZONE_US: i64 = 14 * HOUR;
 pub struct TimeDefaults {
     /// The current time. A date without a year is the latest such date that is not in the future.
     pub now: Instant,
-    /// Minutes east of UTC, for times without a zone.
-    pub zone: i64,
+    /// Minutes east of UTC, for times without a zone. If `None`, the zone is taken from other timestamps, or is UTC.
+    pub zone: Option<i64>,
 }
 
 impl TimeDefaults {
     /// The defaults on the last day of `year`, when every date without a year falls in that year.
     pub fn at_end_of(year: i64) -> Self {
         let next_year = Instant::from_date(year.saturating_add(1), 1, 1).unwrap_or_default();
-        Self { now: next_year.plus(-MAX_ZONE_US - 1), zone: 0 }
+        Self { now: next_year.plus(-MAX_ZONE_US - 1), zone: None }
     }
 
     /// The latest time that a clock in any time zone shows now.
@@ -63,7 +66,7 @@ impl Window {
 /// The parts of a line that has a timestamp.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct LogLine<'a> {
-    pub(crate) at: Instant,
+    pub(crate) is_in_window: bool,
     /// Whether the line is in the format of a Ceph log, and not that of another tool.
     pub(crate) is_ceph_format: bool,
     /// The text after the timestamps, the thread and the level.
@@ -80,12 +83,19 @@ pub(in crate::input) struct LogReader {
     reversed_files: Vec<usize>,
     /// The index of each file in an unsupported format, and the message that names the format.
     unsupported_files: Vec<(usize, LocalizedText)>,
+    /// The host that wrote each journal, by file index. Monitors are often named after their hosts.
+    hosts: BTreeMap<usize, String>,
     parser: Option<FileParser>,
 }
 
 impl LogReader {
     pub(crate) fn new(time_defaults: TimeDefaults, window: Window) -> Self {
         Self { time_defaults, store: EventStore { window, ..EventStore::default() }, ..Self::default() }
+    }
+
+    /// Applies the window to the times as `first_pass`, a run from the same input, corrected them.
+    pub(crate) fn use_corrections_of(&mut self, first_pass: Run) {
+        self.store.known_corrections = Some(first_pass.time_corrections);
     }
 
     /// Starts the next file. Its name may identify the monitor that wrote it.
@@ -95,7 +105,7 @@ impl LogReader {
         self.files.push(File { name: name.to_owned(), ..File::default() });
     }
 
-    /// Parses one line, or returns `None` if it has no timestamp. The time is provisional: see `Run::corrected_time`.
+    /// Parses one line, or returns `None` if it has no timestamp.
     pub(crate) fn parse_line<'a>(&mut self, line: &'a [u8]) -> Option<LogLine<'a>> {
         self.parser.as_mut()?.parse_line(line, &mut self.store)
     }
@@ -106,6 +116,9 @@ impl LogReader {
         let file = &mut self.files[index];
         let parsed_file = parser.finish(file, &mut self.store);
 
+        if let Some(host) = &parsed_file.host {
+            self.hosts.insert(index, host.clone());
+        }
         if parsed_file.is_reversed {
             self.reversed_files.push(index);
         }
@@ -127,6 +140,9 @@ impl LogReader {
     pub(crate) fn finish(mut self) -> Run {
         self.end_file(None);
         self.store.timebase.finish(self.time_defaults);
+        if self.time_defaults.zone.is_none() {
+            zones::infer(&mut self.store, &self.hosts);
+        }
         self.reorder_reversed_files();
 
         for segment in &self.store.timebase.segments {
@@ -134,7 +150,7 @@ impl LogReader {
             file.lacks_year |= segment.lacks_year;
             file.lacks_zone |= segment.lacks_zone;
         }
-        Run::new(self.store, self.files, self.unsupported_files, self.time_defaults.zone)
+        Run::new(self.store, self.files, self.unsupported_files, self.time_defaults.zone.unwrap_or_default())
     }
 
     /// Reverses the events of each file that has its newest line first.
@@ -165,11 +181,10 @@ mod tests {
             reader.begin_file("");
             for (line_number, timestamp) in (1..).zip(*timestamps) {
                 let text = format!("{timestamp} mon.a [INF] mon.a is new leader, mons a in quorum (ranks 0)");
-                provisional_times.push((
-                    file_index,
-                    line_number,
-                    reader.parse_line(text.as_bytes()).expect("a log line").at,
-                ));
+                reader.parse_line(text.as_bytes()).expect("a log line");
+                // The lines of each segment are in chronological order.
+                let (_, at) = reader.store.timebase.segments.last().expect("a segment").range;
+                provisional_times.push((file_index, line_number, at));
             }
         }
         let log_run = reader.finish();

@@ -1,5 +1,7 @@
 //! Builds the remarks about assumed years and time zones, and about unreadable log files.
 
+use std::collections::BTreeSet;
+
 use super::model::{File, ReadProblem};
 use super::parse::instant::{HOUR, format_zone};
 use super::run::Run;
@@ -31,10 +33,10 @@ pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<Locali
     }
 
     let log_files = || log_run.files.iter().filter(|file| file.entries > 0);
-    let lacks_zone = log_files().any(|file| file.lacks_zone);
-    if lacks_zone {
-        remarks.push(Phrase::LogsNoZone.with("zone", format_zone(log_run.zone)));
-    }
+    let local_segments = log_run.time_corrections.timebase.segments.iter().filter(|segment| segment.lacks_zone);
+    let assumed_zones: BTreeSet<i64> = local_segments.map(|segment| segment.assumed_zone).collect();
+    let lacks_zone = !assumed_zones.is_empty();
+    remarks.extend(assumed_zones.into_iter().map(|zone| Phrase::LogsNoZone.with("zone", format_zone(zone))));
     if let Some(end) = log_files().filter(|file| file.lacks_year).filter_map(|file| file.to).max() {
         remarks.push(Phrase::LogsNoYear.with("year", end.year().to_string()));
     }

@@ -174,6 +174,11 @@ impl Run {
         self.time_corrections.line_time(file, line_number, at)
     }
 
+    /// Whether the year or zone of any line was corrected after it was read.
+    pub fn has_corrected_times(&self) -> bool {
+        self.time_corrections.timebase.has_corrections() || !self.time_corrections.zone_offsets.is_empty()
+    }
+
     /// Returns the log line that an election or episode refers to.
     pub fn line(&self, index: u32) -> Line {
         self.lines.line(index)

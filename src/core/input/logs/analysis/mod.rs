@@ -16,3 +16,4 @@ pub(super) mod states;
 pub(super) mod times;
 pub(super) mod victories;
 pub(super) mod votes;
+pub(super) mod zones;

@@ -87,7 +87,7 @@ impl TimeCorrections {
         enclosing_range(segment_bounds.map(|at| (at, at)))
     }
 
-    fn corrected(&self, time: LineTime, writer: MonitorRef) -> Instant {
+    pub(crate) fn corrected(&self, time: LineTime, writer: MonitorRef) -> Instant {
         let offset = self.time_zone_host(time, writer).and_then(|host| self.zone_offsets.get(&host));
         self.timebase.corrected_time(time).plus(-offset.copied().unwrap_or_default())
     }

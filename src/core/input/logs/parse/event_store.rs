@@ -7,6 +7,7 @@ use super::instant::{HOUR, Instant};
 use super::line_store::LineStore;
 use super::names::NameInterner;
 use super::timebase::{LineTime, Timebase};
+use crate::input::logs::analysis::times::TimeCorrections;
 use crate::input::logs::reader::Window;
 
 const MAX_EVENTS: usize = 500_000;
@@ -26,6 +27,8 @@ pub(in crate::input) struct EventStore {
     /// The time and Ceph version of the most recent monitor start.
     pub(crate) latest_version: Option<(Instant, String)>,
     pub(crate) window: Window,
+    /// The corrections that an earlier pass over the same input found.
+    pub(crate) known_corrections: Option<TimeCorrections>,
     /// Events up to this time were dropped to make room.
     pub(crate) dropped_until: Option<Instant>,
 }
@@ -51,6 +54,15 @@ impl EventStore {
         let line_index = self.lines.push(file_index, line_number, text);
         self.events.push(Event { line: line_index, ..event });
         true
+    }
+
+    /// Whether a line is in the window, by the best time known so far.
+    pub(crate) fn is_in_window(&self, time: LineTime) -> bool {
+        let at = match &self.known_corrections {
+            Some(corrections) => corrections.corrected(time, MonitorRef::Unknown),
+            None => time.at,
+        };
+        self.window.contains(at)
     }
 
     /// Whether the event is outside the time window, even allowing for later corrections of its year or zone.

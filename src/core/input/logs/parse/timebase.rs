@@ -5,7 +5,9 @@
 
 use jiff::civil::Weekday;
 
-use super::instant::{DAY, HOUR, Instant, MINUTE};
+use super::event::Provenance;
+use super::header::Entry;
+use super::instant::{DAY, HOUR, Instant, MINUTE, SECOND};
 use super::timestamp::LogTimestamp;
 use crate::input::logs::reader::TimeDefaults;
 
@@ -15,6 +17,34 @@ const MAX_SEGMENTS: usize = 100_000;
 const MAX_BACKWARD_STEP_US: i64 = 60 * DAY;
 /// Minimum backward step that can be a clock change. Smaller steps are treated as out-of-order lines.
 const MIN_CLOCK_CHANGE_US: i64 = 5 * MINUTE;
+/// Every time zone's offset is a multiple of this duration.
+const QUARTER_HOUR: i64 = 15 * MINUTE;
+/// Maximum time that a tool such as journald normally takes to relay a line.
+const MAX_RELAY_DELAY_US: i64 = 5 * SECOND;
+
+/// The zones that timestamps show, in minutes east of UTC. They differ if the daemon runs in a container.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Zones {
+    pub(crate) host: Option<i16>,
+    pub(crate) daemon: Option<i16>,
+}
+
+impl Zones {
+    fn or(self, other: Self) -> Self {
+        Self { host: self.host.or(other.host), daemon: self.daemon.or(other.daemon) }
+    }
+
+    fn agrees_with(self, other: Self) -> bool {
+        self.or(other) == other.or(self)
+    }
+}
+
+/// The zone in which a daemon writes timestamps that name none, according to the tool that relays its lines.
+#[derive(Clone, Copy)]
+enum DaemonZone {
+    SameAsHost,
+    Other(i16),
+}
 
 /// A log line's time before its year and zone are corrected, and the index of the segment that holds the correction.
 #[derive(Clone, Copy, Debug)]
@@ -32,6 +62,11 @@ pub(crate) struct Segment {
     pub(crate) range: (Instant, Instant),
     pub(crate) lacks_year: bool,
     pub(crate) lacks_zone: bool,
+    /// The zone in which times that lack one are read, in minutes east of UTC.
+    pub(crate) assumed_zone: i64,
+    pub(crate) shown_zones: Zones,
+    /// Whether any line has only a timestamp in the syslog format, which is in the host's zone.
+    pub(crate) has_syslog_times: bool,
     /// Whether the lines are of February 29 without a year. Their provisional date is March 1 in a common year.
     is_leap_day: bool,
     /// `Some(true)` if daylight saving time ends right after this segment, `Some(false)` if it ended right before, and
@@ -47,9 +82,9 @@ pub(crate) struct Segment {
 #[derive(Debug, Default)]
 pub(in crate::input) struct Timebase {
     pub(crate) segments: Vec<Segment>,
-    /// The start of the hour that occurs twice when daylight saving time ends.
-    repeated_hour_start: Option<Instant>,
-    /// The time ranges of the segments before and after the end of daylight saving time, in that order.
+    /// The start of the hour that occurs twice when daylight saving time ends, in local time.
+    pub(crate) repeated_hour_start: Option<Instant>,
+    /// The local time ranges of the segments before and after the end of daylight saving time, in that order.
     ranges_around_dst_end: [Option<(Instant, Instant)>; 2],
 }
 
@@ -59,7 +94,10 @@ pub(in crate::input) struct FileClock {
     first_segment_index: usize,
     time_defaults: TimeDefaults,
     /// The file's zone in minutes east of UTC, inferred from a line with both a local and a zoned timestamp.
-    zone_minutes: Option<i64>,
+    zone_minutes: Option<i16>,
+    daemon_zone: Option<DaemonZone>,
+    /// The zone of the latest timestamp that showed one. It keeps the times of a paste in order until all are read.
+    last_shown_zone: Option<i16>,
     has_year: bool,
     /// The year in which the file ends, if a journal header gives it.
     pub(crate) end_year: Option<i64>,
@@ -77,6 +115,8 @@ impl FileClock {
             first_segment_index: timebase.segments.len(),
             time_defaults,
             zone_minutes: None,
+            daemon_zone: None,
+            last_shown_zone: None,
             has_year: false,
             end_year: None,
             previous_time: None,
@@ -91,19 +131,17 @@ impl FileClock {
         self.backward_steps > 2 * self.forward_steps + 1
     }
 
-    /// Returns a line's time, using the best year and zone known so far. If the line has two timestamps, `outer` is the
-    /// one that a tool such as journald prepended.
-    pub(crate) fn provisional_time(
+    /// Returns a line's time, using the best year and zone known so far.
+    pub(super) fn provisional_time(
         &mut self,
-        timestamp: &LogTimestamp,
-        outer: Option<&LogTimestamp>,
+        entry: &Entry<'_>,
         line_number: u64,
         timebase: &mut Timebase,
     ) -> LineTime {
-        if let Some(zone) = outer.and_then(|outer| infer_outer_zone(outer, timestamp)) {
-            self.learn_zone(zone, timebase);
-        }
-        let zone_offset_us = if timestamp.has_zone { 0 } else { self.local_offset_us() };
+        let (timestamp, shown_zones) = self.read_zones(entry, timebase);
+        self.last_shown_zone = shown_zones.host.or(shown_zones.daemon).or(self.last_shown_zone);
+        let assumed_zone = if timestamp.has_zone { 0 } else { self.local_zone() };
+        let zone_offset_us = assumed_zone.saturating_mul(MINUTE);
         let dated = if timestamp.has_year { timestamp.at } else { self.with_inferred_year(timestamp.at, timebase) };
         let at = dated.plus(-zone_offset_us);
         if timestamp.has_year && !self.has_year {
@@ -112,31 +150,37 @@ impl FileClock {
 
         let lacks_year = !self.has_year;
         let lacks_zone = !timestamp.has_zone && self.zone_minutes.is_none();
-        let is_leap_day = timestamp.is_undated_leap_day();
         let is_clock_change = lacks_zone && self.is_dst_end(at, zone_offset_us);
         self.step_to(at);
+
+        let line_segment = Segment {
+            file: self.file,
+            first_line_number: line_number,
+            range: (at, at),
+            lacks_year,
+            lacks_zone,
+            assumed_zone: if lacks_zone { assumed_zone } else { 0 },
+            shown_zones,
+            has_syslog_times: !timestamp.has_year,
+            is_leap_day: timestamp.is_undated_leap_day(),
+            is_dst: if is_clock_change { Some(false) } else { None },
+            correction_years: if lacks_year { None } else { Some(0) },
+            correction_us: 0,
+        };
 
         // Extend the file's last segment, or start a new one if this line needs another correction.
         let is_at_segment_limit = timebase.segments.len() >= MAX_SEGMENTS;
         if let Some(segment) = self.own_segments(timebase).last_mut()
-            && (is_at_segment_limit || (segment.can_extend(lacks_year, lacks_zone, is_leap_day) && !is_clock_change))
+            && (is_at_segment_limit || (segment.can_extend(&line_segment) && !is_clock_change))
         {
             segment.range = range_union(segment.range, (at, at));
+            segment.shown_zones = segment.shown_zones.or(shown_zones);
+            segment.has_syslog_times |= line_segment.has_syslog_times;
         } else {
             if is_clock_change {
                 self.mark_dst_end(at, zone_offset_us, timebase);
             }
-            timebase.segments.push(Segment {
-                file: self.file,
-                first_line_number: line_number,
-                range: (at, at),
-                lacks_year,
-                lacks_zone,
-                is_leap_day,
-                is_dst: if is_clock_change { Some(false) } else { None },
-                correction_years: if lacks_year { None } else { Some(0) },
-                correction_us: 0,
-            });
+            timebase.segments.push(line_segment);
         }
         LineTime { at, segment_index: timebase.segments.len() as u32 - 1 }
     }
@@ -145,16 +189,73 @@ impl FileClock {
         &mut timebase.segments[self.first_segment_index..]
     }
 
-    /// Returns how far the file's times without a zone are ahead of UTC.
-    fn local_offset_us(&self) -> i64 {
-        self.zone_minutes.unwrap_or(self.time_defaults.zone).saturating_mul(MINUTE)
+    /// Returns the line's timestamp, and the zones that the line shows. If a tool such as journald prepended a second
+    /// timestamp, either one can give the other its zone.
+    fn read_zones(&mut self, entry: &Entry<'_>, timebase: &mut Timebase) -> (LogTimestamp, Zones) {
+        let mut timestamp = entry.timestamp;
+        let Some(outer) = &entry.relay_timestamp else {
+            let zone = timestamp.local_zone;
+            let is_by_daemon =
+                entry.has_thread_id || entry.body.is_some_and(|body| body.provenance == Provenance::Copy);
+            let zones =
+                if is_by_daemon { Zones { host: None, daemon: zone } } else { Zones { host: zone, daemon: None } };
+            return (timestamp, zones);
+        };
+
+        if !timestamp.has_zone
+            && let Some(zone) = self.infer_inner_zone(outer, &timestamp)
+        {
+            timestamp = timestamp.with_zone(zone);
+        }
+
+        let mut host_zone = outer.local_zone;
+        if !outer.has_zone
+            && timestamp.has_zone
+            && let Some(zone) = zone_difference(outer, timestamp.at, QUARTER_HOUR)
+        {
+            self.learn_zone(zone, timebase);
+            host_zone = Some(zone);
+        }
+        (timestamp, Zones { host: host_zone, daemon: timestamp.local_zone })
+    }
+
+    /// Infers the zone of a relayed timestamp that names none, as up to Ceph Nautilus.
+    fn infer_inner_zone(&mut self, outer: &LogTimestamp, inner: &LogTimestamp) -> Option<i16> {
+        let is_syslog = !outer.has_year;
+        if !inner.has_year || !(outer.has_zone || is_syslog) {
+            return None;
+        }
+
+        // Compare only once, because a crash report repeats old lines.
+        if self.daemon_zone.is_none() {
+            let difference = zone_difference(outer, inner.at, MAX_RELAY_DELAY_US)?;
+            self.daemon_zone = Some(match difference {
+                0 if is_syslog => DaemonZone::SameAsHost,
+                // A daemon in another zone than its host runs in a container, which uses UTC.
+                _ if is_syslog => DaemonZone::Other(0),
+                _ if outer.local_zone == Some(-difference) => DaemonZone::SameAsHost,
+                _ => DaemonZone::Other(-difference),
+            });
+        }
+        match self.daemon_zone? {
+            DaemonZone::SameAsHost => outer.local_zone,
+            DaemonZone::Other(zone) => Some(zone),
+        }
+    }
+
+    /// Returns the best zone known so far for the file's times without one.
+    fn local_zone(&self) -> i64 {
+        if let Some(zone) = self.zone_minutes {
+            return zone.into();
+        }
+        self.time_defaults.zone.or(self.last_shown_zone.map(i64::from)).unwrap_or_default()
     }
 
     /// Sets the file's zone. The first zone that is found also corrects the earlier lines.
-    fn learn_zone(&mut self, zone: i64, timebase: &mut Timebase) {
+    fn learn_zone(&mut self, zone: i16, timebase: &mut Timebase) {
         if self.zone_minutes.is_none() {
             for segment in self.own_segments(timebase).iter_mut().filter(|segment| segment.lacks_zone) {
-                segment.correction_us = (self.time_defaults.zone - zone) * MINUTE;
+                segment.assume_zone(zone.into());
                 segment.lacks_zone = false;
             }
         }
@@ -186,8 +287,7 @@ impl FileClock {
         previous_segment.is_dst.get_or_insert(true);
 
         let Instant(local_us) = at.plus(zone_offset_us);
-        let since_full_hour_us = local_us.rem_euclid(HOUR);
-        timebase.repeated_hour_start = Some(at.plus(-since_full_hour_us));
+        timebase.repeated_hour_start = Some(Instant(local_us - local_us.rem_euclid(HOUR)));
     }
 
     /// Applies `end_year`, if known, to this file's segments that still have no year.
@@ -253,7 +353,11 @@ impl Timebase {
 
         self.ranges_around_dst_end = [true, false].map(|is_dst| {
             let segments = self.segments.iter().filter(|segment| segment.is_dst == Some(is_dst));
-            enclosing_range(segments.map(|segment| segment.range))
+            let bounds = segments.flat_map(|segment| {
+                let (from, to) = segment.range;
+                [from, to].map(|at| segment.local_time(at))
+            });
+            enclosing_range(bounds.map(|at| (at, at)))
         });
     }
 
@@ -267,8 +371,16 @@ impl Timebase {
     }
 
     /// Returns the start of the repeated hour, if local times showed the end of daylight saving time.
-    pub(crate) const fn dst_end(&self) -> Option<Instant> {
-        self.repeated_hour_start
+    pub(crate) fn dst_end(&self) -> Option<Instant> {
+        let segment = self.segments.iter().rfind(|segment| segment.is_dst == Some(false))?;
+        let (start, _) = segment.range;
+        let since_hour_start_us = segment.local_time(start).since(self.repeated_hour_start?);
+        Some(segment.corrected_time(start).plus(-since_hour_start_us))
+    }
+
+    /// Whether any provisional time needs a correction.
+    pub(crate) fn has_corrections(&self) -> bool {
+        self.repeated_hour_start.is_some() || self.segments.iter().any(Segment::is_corrected)
     }
 
     /// Returns a line's time with the year, zone and daylight saving corrections applied.
@@ -276,7 +388,7 @@ impl Timebase {
         let Some(segment) = self.segments.get(segment_index as usize) else { return at };
         // Subtract an hour from lines logged before daylight saving time ended, because the assumed zone is the one in
         // effect at the end of the logs.
-        let is_dst = segment.lacks_zone && self.is_dst(at, segment);
+        let is_dst = segment.lacks_zone && self.is_dst(segment.local_time(at), segment);
         segment.corrected_time(at).plus(if is_dst { -HOUR } else { 0 })
     }
 
@@ -293,6 +405,7 @@ impl Timebase {
         self.segments.iter().rposition(contains_time).map(|index| index as u32)
     }
 
+    /// Whether the local time `at` is before the end of daylight saving time.
     fn is_dst(&self, at: Instant, segment: &Segment) -> bool {
         let Some(hour_start) = self.repeated_hour_start else { return false };
         let [Some(dst_range), Some(standard_range)] = self.ranges_around_dst_end else { return false };
@@ -311,13 +424,29 @@ impl Timebase {
 
 impl Segment {
     /// Whether a new line needs the same correction as this segment's lines.
-    fn can_extend(&self, lacks_year: bool, lacks_zone: bool, is_leap_day: bool) -> bool {
+    fn can_extend(&self, line: &Self) -> bool {
         // A correction is for lines read before the year or zone was known. A new line already includes it.
-        let is_corrected = self.correction_us != 0 || self.correction_years.is_some_and(|years| years != 0);
-        !is_corrected
-            && self.lacks_year == lacks_year
-            && self.lacks_zone == lacks_zone
-            && self.is_leap_day == is_leap_day
+        !self.is_corrected()
+            && self.lacks_year == line.lacks_year
+            && self.lacks_zone == line.lacks_zone
+            && (!self.lacks_zone || self.assumed_zone == line.assumed_zone)
+            && self.is_leap_day == line.is_leap_day
+            && self.shown_zones.agrees_with(line.shown_zones)
+    }
+
+    fn is_corrected(&self) -> bool {
+        self.correction_us != 0 || self.correction_years.is_some_and(|years| years != 0)
+    }
+
+    /// Reads the segment's times in another zone.
+    pub(crate) const fn assume_zone(&mut self, zone: i64) {
+        self.correction_us += (self.assumed_zone - zone) * MINUTE;
+        self.assumed_zone = zone;
+    }
+
+    /// Converts a provisional time to the local time in the log.
+    const fn local_time(&self, at: Instant) -> Instant {
+        at.plus(self.correction_us).plus(self.assumed_zone.saturating_mul(MINUTE))
     }
 
     fn corrected_time(&self, at: Instant) -> Instant {
@@ -333,7 +462,7 @@ impl Segment {
         dated.plus(self.correction_us)
     }
 
-    fn corrected_range(&self) -> (Instant, Instant) {
+    pub(crate) fn corrected_range(&self) -> (Instant, Instant) {
         let (from, to) = self.range;
         (self.corrected_time(from), self.corrected_time(to))
     }
@@ -353,11 +482,14 @@ pub(in crate::input) fn enclosing_range(
     ranges.reduce(range_union)
 }
 
-fn range_union((from, to): (Instant, Instant), (other_from, other_to): (Instant, Instant)) -> (Instant, Instant) {
+pub(in crate::input) fn range_union(
+    (from, to): (Instant, Instant),
+    (other_from, other_to): (Instant, Instant),
+) -> (Instant, Instant) {
     (from.min(other_from), to.max(other_to))
 }
 
-fn distance_to_range_us(at: Instant, (from, to): (Instant, Instant)) -> i64 {
+pub(in crate::input) fn distance_to_range_us(at: Instant, (from, to): (Instant, Instant)) -> i64 {
     from.since(at).max(at.since(to)).max(0)
 }
 
@@ -384,17 +516,13 @@ fn latest_year(date: Instant, latest: Instant) -> i64 {
     if date.with_year(year) <= latest { year } else { year - 1 }
 }
 
-/// Infers the zone of `outer`, in minutes east of UTC, from `inner`, which is the same instant with a zone. The result
-/// is rounded to a quarter of an hour.
-fn infer_outer_zone(outer: &LogTimestamp, inner: &LogTimestamp) -> Option<i64> {
-    const QUARTER_HOUR: i64 = 15 * MINUTE;
-    if outer.has_zone || !inner.has_zone {
-        return None;
-    }
-
-    let years = if outer.has_year { 0 } else { year_shift_toward(outer.at, (inner.at, inner.at)) };
-    let offset_us = outer.at.with_year(outer.at.year() + years).since(inner.at);
+/// Returns how many minutes the time `outer` is ahead of `inner`, if that is within `tolerance_us` of a zone's offset.
+fn zone_difference(outer: &LogTimestamp, inner: Instant, tolerance_us: i64) -> Option<i16> {
+    let years = if outer.has_year { 0 } else { year_shift_toward(outer.at, (inner, inner)) };
+    let offset_us = outer.at.with_year(outer.at.year() + years).since(inner);
     let quarter_hours = (offset_us + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR);
-    // Time zones range from -12:00 to +14:00.
-    (-48..=56).contains(&quarter_hours).then_some(quarter_hours * 15)
+
+    let is_close = (offset_us - quarter_hours * QUARTER_HOUR).abs() <= tolerance_us;
+    // No zone is more than 14 hours from UTC.
+    (is_close && quarter_hours.abs() <= 56).then(|| quarter_hours as i16 * 15)
 }

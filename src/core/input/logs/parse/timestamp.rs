@@ -27,6 +27,8 @@ pub(in crate::input) struct LogTimestamp {
     /// The time in UTC if the zone is known, or else in the host's local time.
     pub(in crate::input) at: Instant,
     pub(in crate::input) has_zone: bool,
+    /// The writer's zone in minutes east of UTC. Tools write `Z` and Unix times in any zone, so those do not show it.
+    pub(in crate::input) local_zone: Option<i16>,
     /// Whether the year is given. Syslog omits both year and zone.
     pub(in crate::input) has_year: bool,
     pub(in crate::input) has_fraction: bool,
@@ -35,6 +37,11 @@ pub(in crate::input) struct LogTimestamp {
 }
 
 impl LogTimestamp {
+    /// Returns this local time as if it had been written with `zone`, in minutes east of UTC.
+    pub(super) const fn with_zone(self, zone: i16) -> Self {
+        Self { at: self.at.plus(-(zone as i64) * MINUTE), has_zone: true, local_zone: Some(zone), ..self }
+    }
+
     /// Whether this is February 29 without a year.
     pub(in crate::input) fn is_undated_leap_day(&self) -> bool {
         !self.has_year && self.at.is_leap_day()
@@ -74,13 +81,18 @@ fn parse_iso(bytes: &[u8]) -> Option<LogTimestamp> {
     let mut length = date_time.len() + fraction_length;
 
     let zone = parse_zone(&bytes[length..]);
+    let mut local_zone = None;
     if let Some((zone_minutes, zone_length)) = zone {
+        if bytes[length] != b'Z' {
+            local_zone = Some(zone_minutes as i16);
+        }
         unix_us -= zone_minutes * MINUTE;
         length += zone_length;
     }
     Some(LogTimestamp {
         at: Instant(unix_us),
         has_zone: zone.is_some(),
+        local_zone,
         has_year: true,
         has_fraction: fraction_length > 0,
         length,
@@ -126,7 +138,7 @@ pub(in crate::input) fn parse_unix(bytes: &[u8]) -> Option<LogTimestamp> {
     }
 
     let at = Instant(seconds * SECOND + micros);
-    Some(LogTimestamp { at, has_zone: true, has_year: true, has_fraction: true, length: 17 })
+    Some(LogTimestamp { at, has_zone: true, local_zone: None, has_year: true, has_fraction: true, length: 17 })
 }
 
 /// Parses `.374524`. Returns the microseconds and the bytes consumed.
@@ -176,6 +188,7 @@ fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
     Some(LogTimestamp {
         at,
         has_zone: false,
+        local_zone: None,
         has_year: false,
         has_fraction: fraction_length > 0,
         length: name_length + DAY_AND_TIME_LENGTH + fraction_length,

@@ -99,8 +99,8 @@ impl FileParser {
         }
     }
 
-    /// Parses one line, and returns its time and message if it has a timestamp. If the line holds several records, the
-    /// result has the time of the first, and the rest of the line as its message.
+    /// Parses one line, and returns its parts if it has a timestamp. If the line holds several records, the result
+    /// describes the first, and has the rest of the line as its message.
     pub(crate) fn parse_line<'a>(&mut self, line: &'a [u8], store: &mut EventStore) -> Option<LogLine<'a>> {
         self.line_count += 1;
         let (tag, line) = origin::split_container_tag(line).unwrap_or(("", line));
@@ -123,7 +123,7 @@ impl FileParser {
         // Command output that only mentions a time, such as `systemctl status`, is processed without that time.
         if !is_ceph_format && !has_multiple_records && !entry.starts_with_timestamp() {
             self.parse_untimed_line(tag, line, store);
-            return Some(LogLine { at: entry.timestamp.at, is_ceph_format, message: entry.message });
+            return Some(LogLine { is_in_window: true, is_ceph_format, message: entry.message });
         }
 
         let time = self.read_time(entry, store);
@@ -138,7 +138,7 @@ impl FileParser {
                 self.process_record(self.line_count, line, Some((entry, time)), store);
             }
         }
-        Some(LogLine { at: time.at, is_ceph_format, message: entry.message })
+        Some(LogLine { is_in_window: store.is_in_window(time), is_ceph_format, message: entry.message })
     }
 
     fn may_be_wrapped(&self, line: &[u8], entry: &Entry<'_>) -> bool {
@@ -147,12 +147,7 @@ impl FileParser {
     }
 
     fn read_time(&mut self, entry: &Entry<'_>, store: &mut EventStore) -> LineTime {
-        self.clock.provisional_time(
-            &entry.timestamp,
-            entry.relay_timestamp.as_ref(),
-            self.line_count,
-            &mut store.timebase,
-        )
+        self.clock.provisional_time(entry, self.line_count, &mut store.timebase)
     }
 
     fn parse_untimed_line(&mut self, tag: &str, line: &[u8], store: &mut EventStore) {
@@ -370,7 +365,7 @@ impl FileParser {
         self.recorder.is_interleaved = self.blocks.is_interleaved();
         self.recorder.is_reversed = self.clock.is_reversed();
         self.recorder.add_record(record, writer, store);
-        if record.at().is_none_or(|at| store.window.contains(at)) {
+        if record.header.is_none_or(|(_, time)| store.is_in_window(time)) {
             self.states.add_record(record, &self.blocks, self.clock.is_reversed());
         }
     }

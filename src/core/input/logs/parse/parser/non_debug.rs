@@ -70,7 +70,7 @@ impl FileParser {
         }
         self.end_client_output_at_result(record, &matches);
 
-        if record.at().is_none_or(|at| store.window.contains(at)) {
+        if record.header.is_none_or(|(_, time)| store.is_in_window(time)) {
             for message_match in matches {
                 self.add_observation(message_match, record, &text, line_origin, assumed_source);
             }
