@@ -23,7 +23,7 @@ const CORE_DEPENDENCIES: DependencyRules = &[
     ("player", &["mon", "scenario", "sim", "text"]),
     ("editor", &["input", "mon", "player", "scenario", "sim", "text"]),
     ("lesson", &["mon", "player", "scenario", "sim", "text"]),
-    ("share", &["editor", "figure", "lesson", "mon", "page_url", "player", "scenario", "text"]),
+    ("share", &["editor", "figure", "lesson", "mon", "page_url", "player", "scenario", "shell", "sim", "text"]),
 ];
 
 const PAGE_DEPENDENCIES: DependencyRules = &[

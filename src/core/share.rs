@@ -7,7 +7,9 @@ use crate::mon::Time;
 use crate::page_url::PageUrl;
 use crate::player::Player;
 use crate::scenario::gallery::Entry;
-use crate::scenario::{ENGINE, Scenario};
+use crate::scenario::{ENGINE, Origin, Scenario, parse};
+use crate::shell::is_uuid;
+use crate::sim::default_name;
 use crate::text::{LocalizedText, Phrase};
 
 /// What the sender has on screen.
@@ -36,13 +38,22 @@ pub enum Opening {
 #[derive(Clone, Debug)]
 pub struct Shared {
     pub scenario: Scenario,
-    /// The scenario's text, without secret keys. That of a draft keeps its comments.
+    /// The scenario's text, without secret keys or an imported cluster's fsid. That of a draft keeps its comments.
     pub text: String,
     /// The position at which to open, as from [`Player::moment`]. `None` is the start, or a story's first step.
     pub moment: Option<(Time, Option<u32>)>,
     /// Sentences that tell the sender what was left out.
     pub omissions: Vec<LocalizedText>,
     built_in: Option<&'static Entry>,
+}
+
+/// What a shared copy reveals about a real cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Disclosure {
+    /// Whether the copy has names, addresses or sites that the sender can still replace.
+    pub has_real_names: bool,
+    /// Sentences that tell the sender what the copy contains.
+    pub sentences: Vec<Phrase>,
 }
 
 impl Shared {
@@ -70,7 +81,62 @@ impl Shared {
             shared.text = without_secrets(answered.to_text());
             shared.scenario = answered;
         }
+
+        if shared.scenario.origin != Origin::Written {
+            shared.replace_fsids();
+        }
         shared
+    }
+
+    /// Replaces the fsids, which identify a cluster but do not affect its elections.
+    fn replace_fsids(&mut self) {
+        let replaced = self.scenario.without_fsids();
+        if replaced == self.scenario {
+            return;
+        }
+
+        // Edit the text in place, because a draft has comments, and these or its notes can repeat an fsid.
+        let mut text = self.text.clone();
+        for (fsid, placeholder) in self.scenario.fsids().zip(replaced.fsids()) {
+            if is_uuid(fsid) {
+                text = text.replace(fsid, placeholder);
+            }
+        }
+
+        match parse(&text) {
+            Ok(scenario) if scenario.fsids().eq(replaced.fsids()) => {
+                self.text = text;
+                self.scenario = scenario;
+            }
+            // An fsid that is not a UUID could also be part of any other word.
+            _ => {
+                self.text = without_secrets(replaced.to_text());
+                self.scenario = replaced;
+            }
+        }
+    }
+
+    /// Returns what the copy reveals, or `None` if it does not describe a real cluster. `is_from_evidence` is whether
+    /// the run is known to be derived from the user's logs or status output.
+    pub fn disclosure(&self, is_from_evidence: bool) -> Option<Disclosure> {
+        let scenario = &self.scenario;
+        let is_imported = scenario.origin != Origin::Written;
+        // A simulation of logs is an ordinary scenario. Once it has been edited, only its names show its source.
+        let is_default_name = |name: &String| (0..scenario.monitors.len()).any(|index| *name == default_name(index));
+        let has_own_names = !scenario.monitors.iter().all(|mon| is_default_name(&mon.name));
+        let may_be_real = is_imported || is_from_evidence || (has_own_names && !scenario.has_steps());
+        if !may_be_real || self.built_in.is_some() {
+            return None;
+        }
+
+        let has_real_names = !scenario.is_anonymized();
+        let mut sentences = vec![if has_real_names { Phrase::ShareNames } else { Phrase::SharePlaceholders }];
+        if scenario.fsids().next().is_some() {
+            let is_replaced = is_imported || !has_real_names;
+            sentences.push(if is_replaced { Phrase::ShareFsidReplaced } else { Phrase::ShareFsid });
+        }
+        sentences.push(Phrase::ShareSettings);
+        Some(Disclosure { has_real_names, sentences })
     }
 
     /// Returns what a figure's link to the page opens. Unlike [`Self::new`], this does not need the editor, the lessons

@@ -24,6 +24,7 @@ mod page;
 mod peers;
 mod safety;
 mod secrets;
+mod sharing;
 mod sources;
 mod tolerance;
 mod tools;

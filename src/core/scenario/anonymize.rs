@@ -10,6 +10,9 @@ use crate::sim::{Action, MonSpec, default_name};
 
 const DEFAULT_PORT: u16 = 6789;
 const PLACEHOLDER_PREFIX: &str = "MON_";
+/// Replaces the fsid of an imported cluster. It is not a UUID, so a report's commands never take it for the real one.
+pub(crate) const PLACEHOLDER_FSID: &str = "FSID";
+const OTHER_FSID_PREFIX: &str = "other";
 
 /// Returns a placeholder name, such as `MON_1`, for the monitor at `index`. The name differs from all `real_names`, so
 /// that a command copied from an anonymized report cannot act on the wrong monitor.
@@ -27,8 +30,8 @@ pub(crate) fn is_placeholder_name(name: &str) -> bool {
 
 #[doc(hidden)]
 impl Scenario {
-    /// Returns a copy that runs identically, with placeholder names, addresses and sites. It has no fsid, title, notes,
-    /// questions or lab recording. The actions of each question's correct answer become part of the script.
+    /// Returns a copy that runs identically, with placeholder names, addresses, sites and fsids. It has no title,
+    /// notes, questions or lab recording. The actions of each question's correct answer become part of the script.
     pub fn without_names(&self) -> Self {
         // Use the timeline for the answers' actions, to preserve the order of simultaneous actions. The timeline
         // already contains the repetitions of the `every` lines, so keeping those lines would run them twice.
@@ -44,7 +47,7 @@ impl Scenario {
         Self {
             title: String::new(),
             title_translations: Translations::new(),
-            fsid: None,
+            fsid: self.placeholder_fsid(),
             notes: Vec::new(),
             questions: Vec::new(),
             import_remarks: Vec::new(),
@@ -64,6 +67,46 @@ impl Scenario {
             ..*self
         }
     }
+
+    /// Returns a copy with placeholders for the cluster's fsid and for those of monitors from other clusters.
+    pub(crate) fn without_fsids(&self) -> Self {
+        let mut scenario = Self { fsid: self.placeholder_fsid(), ..self.clone() };
+        let mut other_fsids = Placeholders::new(OTHER_FSID_PREFIX);
+        for mon in &mut scenario.monitors {
+            mon.fsid = mon.fsid.as_deref().map(|fsid| other_fsids.replace(fsid));
+        }
+        scenario
+    }
+
+    /// The report on an imported cluster needs an fsid to compare with those of the monitors. A simulation does not.
+    fn placeholder_fsid(&self) -> Option<String> {
+        let is_needed = self.fsid.is_some() && self.origin != Origin::Written;
+        is_needed.then(|| PLACEHOLDER_FSID.to_owned())
+    }
+
+    /// Returns the cluster's fsid, and those of monitors from other clusters.
+    pub(crate) fn fsids(&self) -> impl Iterator<Item = &String> {
+        self.fsid.iter().chain(self.monitors.iter().flat_map(|mon| &mon.fsid))
+    }
+
+    /// Whether the names, addresses, sites and fsids of the monitors are placeholders.
+    pub(crate) fn is_anonymized(&self) -> bool {
+        let is_unchanged = |(mon, anonymized): (&MonSpec, &MonSpec)| {
+            mon.addr == anonymized.addr
+                && mon.public_addr == anonymized.public_addr
+                && mon.location == anonymized.location
+        };
+        let anonymized = self.without_names();
+        has_placeholder_names(&self.monitors)
+            && self.monitors.iter().zip(&anonymized.monitors).all(is_unchanged)
+            && self.fsids().eq(anonymized.fsids())
+    }
+}
+
+/// Whether the monitors were anonymized. A monitor that logs mention only by its rank keeps that number as its name.
+fn has_placeholder_names(monitors: &[MonSpec]) -> bool {
+    monitors.iter().any(|mon| is_placeholder_name(&mon.name))
+        && monitors.iter().all(|mon| is_placeholder_name(&mon.name) || mon.name.parse::<u8>().is_ok())
 }
 
 /// Gives each distinct value a numbered placeholder.
@@ -92,16 +135,23 @@ impl Placeholders {
 fn anonymize_monitors(scenario: &Scenario, sites: &mut Placeholders) -> Vec<MonSpec> {
     let Scenario { monitors, origin, .. } = scenario;
     let hosts = distinct_hosts(monitors);
-    let real_names = real_names(monitors);
+    let real_names: Vec<String> = monitors.iter().map(|mon| mon.name.clone()).collect();
+    let keeps_names = has_placeholder_names(monitors);
     let by_rank = scenario.by_rank();
-    let mut fsids = Placeholders::new("other");
+    let mut fsids = Placeholders::new(OTHER_FSID_PREFIX);
 
     let mut anonymized = Vec::with_capacity(monitors.len());
     for (index, mon) in monitors.iter().enumerate() {
         let rank = by_rank.iter().position(|id| id.index() == index).unwrap_or(index);
-        // The report on an imported cluster contains commands, and a default name such as `a` could belong to another
-        // of its real monitors.
-        let name = if *origin == Origin::Written { default_name(rank) } else { placeholder_name(rank, &real_names) };
+        let name = if keeps_names {
+            mon.name.clone()
+        } else if *origin == Origin::Written {
+            default_name(rank)
+        } else {
+            // The report on an imported cluster contains commands, and a default name such as `a` could belong to
+            // another of its real monitors.
+            placeholder_name(rank, &real_names)
+        };
 
         // A monitor may have been added only by an answer whose actions are dropped. The result then never introduces
         // it, so reset its settings, which the parser would reject.
@@ -122,15 +172,6 @@ fn anonymize_monitors(scenario: &Scenario, sites: &mut Placeholders) -> Vec<MonS
         });
     }
     anonymized
-}
-
-/// Returns the names that placeholders must avoid. If the scenario is already anonymized, the list is empty so that its
-/// names do not change again.
-fn real_names(monitors: &[MonSpec]) -> Vec<String> {
-    if monitors.iter().all(|mon| is_placeholder_name(&mon.name)) {
-        return Vec::new();
-    }
-    monitors.iter().map(|mon| mon.name.clone()).collect()
 }
 
 /// Whether a run or a stored monmap introduces this monitor, which is not in the initial monmap.
@@ -224,7 +265,8 @@ mod tests {
         fn every_remaining_string_is_a_placeholder_or_keyword(original in scenario()) {
             let anonymized = original.without_names();
             for text in format!("{anonymized:?}").split('"').skip(1).step_by(2) {
-                let is_known = ["MON_", "10.0.0.", "site", "other", "SAFE-"].iter().any(|it| text.starts_with(it))
+                let prefixes = ["MON_", "10.0.0.", "site", "FSID", "other", "SAFE-"];
+                let is_known = prefixes.iter().any(|it| text.starts_with(it))
                     || (0..original.monitors.len()).any(|rank| text == default_name(rank))
                     || IMPORT_COMMANDS.contains(&text);
                 prop_assert!(is_known || text.is_empty(), "{text}");

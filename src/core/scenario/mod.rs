@@ -26,7 +26,7 @@ pub mod settings;
 pub mod syntax;
 mod variant;
 
-pub(crate) use anonymize::{is_placeholder_name, placeholder_name};
+pub(crate) use anonymize::{PLACEHOLDER_FSID, is_placeholder_name, placeholder_name};
 pub use model::*;
 pub use overlays::{Overlay, Overlays};
 pub(crate) use rank_order::{addr_key, rank_order};

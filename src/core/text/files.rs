@@ -30,6 +30,7 @@ phrases! {
         enabled. It needs no network connection. On an iPhone or iPad, open it from a website.",
     ExportWebPageLicenses = "Licenses",
     ExportOmissions = "For the web page and the scenario:",
+    ExportNames = "Images and traces can show the monitor names and sites.",
     ExportSaved = "Saved {name}.",
     ExportSvg = "Image (SVG)",
     ExportPng = "Image (PNG)",

@@ -54,9 +54,8 @@ phrases! {
     PresentKeys = "PageDown, PageUp: next, previous · Space: play · B: blank · Esc: exit",
     PresentExit = "Exit presenter mode",
     ShareLinkItem = "Link",
-    ShareCluster = "This link contains the monitor names, addresses and quorum membership. It omits the output and \
-        logs that you provided, so the linked report may be less specific. To share the full report, click “Copy as \
-        Markdown”.",
+    ShareCluster = "This link opens a model of your cluster. It omits the output and logs that you provided, so the \
+        linked report may be less specific. To share the full report, click “Copy as Markdown”.",
     ShareNoLink = "Logs cannot be included in a shared link. Click “Copy as Markdown” instead.",
     NavExample = "Example: {symptom}",
 
@@ -270,6 +269,12 @@ phrases! {
     ShareLocal = "This link works only on this computer, while monscope is running.",
     ShareLocalHint = "To share a run with others, export it as a web page.",
     ShareCopy = "Copy",
+    ShareNames = "The shared model contains the monitor names, and any addresses and sites (CRUSH locations).",
+    SharePlaceholders = "The shared model has placeholders instead of the monitor names, addresses and sites.",
+    ShareFsid = "It contains the fsid.",
+    ShareFsidReplaced = "The fsid is replaced by a placeholder.",
+    ShareSettings = "The model also contains any known ports, ranks, monitor states, quorum and leader, epochs, Ceph \
+        releases, monmap and election settings, faults with their timing, and the name of the imported command.",
     ShareNameless = "Replace all names, addresses and sites",
     ShareNamelessRemoves = "This also removes any title, notes, questions and lab recording.",
     ShareOpen = "Open this moment in a new window",

@@ -26,8 +26,7 @@ pub(crate) fn is_real_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
 /// Whether the loaded scenario was derived from the open case.
 pub(crate) fn run_belongs_to_case(page: &PageHandle) -> bool {
     let Some(open_case) = &page.case.open else { return false };
-    let key = page.run.with_player(|player| cluster_key(player.scenario()));
-    open_case.case.named.keys.contains(&key) || open_case.case.anonymous.keys.contains(&key)
+    page.run.with_player(|player| open_case.case.includes(player.scenario()))
 }
 
 /// Opens and plays one of the report's simulations.

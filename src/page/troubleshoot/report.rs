@@ -298,7 +298,7 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
 
 /// Shows the real names in a notice, which is neither copied nor printed with the report.
 fn show_real_names(page: &PageHandle, report_root: &NodeRef) {
-    let names = page.case.open.as_ref().map_or("", |open_case| open_case.case.real_names());
+    let names = page.case.open.as_ref().map(|open_case| open_case.case.real_names()).unwrap_or_default();
     page.notify(false, Phrase::RealNames.with("names", names).line(page.lang));
 
     // On a phone, notices are above the report. Scroll there once the notice has been rendered.

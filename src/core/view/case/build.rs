@@ -1,5 +1,6 @@
 //! Reads input files into a troubleshooting case or a scenario, or reports why they cannot be used.
 
+use super::anonymize::{add_real_name, placeholder_for, with_placeholders};
 use super::private::PrivateData;
 use super::report::{CaseReport, ReportContext};
 use super::simulations::{self, Simulation, cluster_key};
@@ -7,12 +8,11 @@ use super::{Block, Case, Guide, Outcome, Variant};
 use crate::diagnosis::observed::has_unrelated_monitors;
 use crate::diagnosis::{Options, Report, full_reports};
 use crate::experiment::match_imported_status;
-use crate::input::anonymize::format_name_mapping;
 use crate::input::logs::{Instant, Run, TimeDefaults, Window, replay_scenario};
 use crate::input::observation::Evidence;
 use crate::input::warnings::file_warnings;
 use crate::input::{Reader, Reading};
-use crate::scenario::{Origin, ReportedLeader, Scenario, placeholder_name};
+use crate::scenario::{Origin, ReportedLeader, Scenario};
 use crate::shell::Method;
 use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::diagnosis::applicable_guides;
@@ -139,7 +139,7 @@ fn build_case(
     let anonymous_parts = parts.anonymized(anonymous_evidence, &mut real_names);
     let mut anonymous_variant = anonymous_parts.into_variant(&input.run, &anonymous_reports, lang);
     let mut named_variant = parts.into_variant(&input.run, &reports, lang);
-    named_variant.private.real_names = format_name_mapping(&real_names);
+    named_variant.private.real_names = real_names;
 
     // The warnings can contain real names, so the anonymized variant says only that there are some.
     named_variant.warnings = list_warnings(&input, warnings, lang);
@@ -221,21 +221,11 @@ impl CaseParts {
     /// A monitor's placeholder depends on its index in `real_names`. Monitors that are not listed there are appended.
     fn anonymized(&self, evidence: Evidence, real_names: &mut Vec<String>) -> Self {
         self.add_missing_names(real_names);
-        let to_placeholder = |name: &str| {
-            let index = real_names.iter().position(|real_name| real_name == name);
-            index.map_or(name.to_owned(), |index| placeholder_name(index, real_names))
-        };
-        let anonymize = |scenario: &Scenario| {
-            let mut anonymous_scenario = scenario.without_names();
-            for (monitor, original) in anonymous_scenario.monitors.iter_mut().zip(&scenario.monitors) {
-                monitor.name = to_placeholder(&original.name);
-            }
-            anonymous_scenario
-        };
+        let anonymize = |scenario: &Scenario| with_placeholders(scenario, real_names);
 
         let mut timeline = self.timeline.clone();
         if let Some(timeline) = &mut timeline {
-            timeline.anonymize(to_placeholder);
+            timeline.anonymize(|name| placeholder_for(name, real_names));
         }
         let imported_scenario = self.imported_scenario.as_ref().map(anonymize);
         // Keep this title, which `scenario_from_logs` generated without any names.
@@ -251,10 +241,7 @@ impl CaseParts {
         let scenarios = self.imported_scenario.iter().chain(&self.log_scenario);
         let simulated_names = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
         for name in self.timeline.iter().flat_map(|timeline| timeline.names()).chain(simulated_names) {
-            // Skip numeric names: they are ranks, which logs use for unnamed monitors, and need no anonymizing.
-            if !real_names.contains(name) && name.parse::<u8>().is_err() {
-                real_names.push(name.clone());
-            }
+            add_real_name(real_names, name);
         }
     }
 

@@ -3,6 +3,7 @@
 //! The worker builds the case and then discards the evidence. Reading large logs again would be slow, so a case stores
 //! a report for every deployment method, each with real and with anonymized names.
 
+mod anonymize;
 mod build;
 mod private;
 mod report;

@@ -3,14 +3,15 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Case, Variant};
+use crate::input::anonymize::format_name_mapping;
 use crate::input::masked_copy::MaskedFiles;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct PrivateData {
     /// The input files with secret keys masked. Always `None` in the anonymized variant.
     pub(crate) masked_files: Option<MaskedFiles>,
-    /// The mapping from placeholders to real monitor names. Empty in the anonymized variant.
-    pub(crate) real_names: String,
+    /// The real monitor names, in the order of their placeholders. Empty in the anonymized variant.
+    pub(crate) real_names: Vec<String>,
     pub(crate) namespace: Option<String>,
 }
 
@@ -22,8 +23,8 @@ impl Case {
     }
 
     /// Returns the mapping from the anonymized report's placeholders to the real monitor names.
-    pub fn real_names(&self) -> &str {
-        &self.named.private.real_names
+    pub fn real_names(&self) -> String {
+        format_name_mapping(&self.named.private.real_names)
     }
 }
 

@@ -6,7 +6,7 @@ use crate::diagnosis::Report;
 use crate::experiment::opening::opening_time;
 use crate::experiment::{NO_LEADER_AT, match_imported_status};
 use crate::mon::MonId;
-use crate::scenario::{Origin, Scenario};
+use crate::scenario::{Origin, PLACEHOLDER_FSID, Scenario};
 use crate::sim::Starts;
 use crate::text::{Lang, Phrase};
 use crate::view::diagnosis::{Show, SuggestedRuns};
@@ -106,7 +106,8 @@ pub fn cluster_key(scenario: &Scenario) -> String {
         Origin::Ceph { command, down, .. } => [*command].into_iter().chain(down.iter().map(name_of)).collect(),
         Origin::Written => vec![&scenario.title],
     };
-    key_parts.extend(scenario.fsid.as_deref());
+    // An anonymized run that an earlier release saved has no fsid, and must have the same key.
+    key_parts.extend(scenario.fsid.as_deref().filter(|fsid| *fsid != PLACEHOLDER_FSID));
     key_parts.extend(scenario.monitors.iter().flat_map(|monitor| [monitor.name.as_str(), &monitor.addr]));
     key_parts.join(" ")
 }

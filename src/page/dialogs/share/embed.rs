@@ -11,8 +11,8 @@ use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
 use super::{
-    ShareProps, anonymize_button, base_url, is_local_url, link_options, omissions, select_on_focus, shared,
-    use_copy_button, use_link,
+    ShareProps, base_url, is_local_url, link_options, names, omissions, select_on_focus, shared, use_copy_button,
+    use_link,
 };
 use crate::page::browser::{listen, site, use_element};
 use crate::page::state::{Dialog, PageHandle, View, use_page, use_run};
@@ -169,7 +169,9 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
     let embed_code =
         if is_figure { urls.figure_snippet(*host, &options) } else { snippet(*host, &urls.assets, &link, &options) };
 
-    let copy_button = use_copy_button(page, &embed_code);
+    // Real names reach the clipboard only after the user has seen the offer to replace them.
+    let copies_on_open = page.dialog == Some(Dialog::CopyEmbed) && !names::has_real_names(page, &shared);
+    let copy_button = use_copy_button(page, &embed_code, copies_on_open);
     let preview_node = use_node_ref();
     use_event_isolation(&preview_node);
 
@@ -192,14 +194,12 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
                 }
             </div>
             { render_instructions(*host, is_figure, urls.is_local, lang) }
+            { names::notice(page, &shared, Dialog::Embed) }
             { omissions(page, &shared, None) }
             <textarea rows="6" readonly=true spellcheck="false" autofocus=true
                 aria-label={lang.text(Phrase::EmbedLines)} value={embed_code}
                 onfocus={Callback::from(select_on_focus)} />
             { copy_button }
-            if page.view != View::Troubleshoot {
-                { anonymize_button(page, Dialog::Embed) }
-            }
             <div role="group" aria-label={lang.text(Phrase::EmbedPreview)} ref={preview_node}>
                 <div key={load_count}>{ render_preview(&options, is_figure, lang) }</div>
             </div>

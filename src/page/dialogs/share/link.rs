@@ -14,7 +14,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Url;
 use yew::prelude::*;
 
-use super::{compress, shared};
+use super::{compress, names, shared};
 use crate::page::browser::site;
 use crate::page::panels;
 use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
@@ -135,6 +135,9 @@ pub(crate) fn short_link(page: &PageHandle, standalone: bool) -> Option<String> 
         url.scenario = None;
     } else if !shared.scenario.questions.is_empty() {
         // Print no link for a quiz, because the scenario text in the URL would reveal the answers.
+        return None;
+    } else if names::has_real_names(page, &shared) {
+        // The URL would reveal addresses and settings that the printed image does not show.
         return None;
     }
 

@@ -3,6 +3,7 @@
 mod compress;
 mod embed;
 mod link;
+mod names;
 
 use monscope_core::editor::Draft;
 use monscope_core::mon::Time;
@@ -21,7 +22,6 @@ pub(crate) use self::link::{
 use self::link::{base_url, use_link};
 use super::export;
 use crate::page::browser::{address, icon, site, use_element};
-use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
 use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
 use crate::page::{navigation, story, troubleshoot};
@@ -113,7 +113,8 @@ pub(crate) fn mode_url(page: &PageHandle) -> Option<PageUrl> {
 pub(crate) fn SaveWebPage() -> Html {
     let page = use_page();
     use_effect_with((), move |()| {
-        if is_imported_from_ceph(&page) && page.view == View::Run {
+        page.finish_typing();
+        if mode_url(&page).is_none() && names::has_real_names(&page, &shared(&page, Opening::FirstStep)) {
             // This dialog offers to anonymize the cluster first.
             page.dispatch(Change::Dialog(Dialog::Export));
         } else {
@@ -124,14 +125,13 @@ pub(crate) fn SaveWebPage() -> Html {
 }
 
 pub(crate) fn export_dialog(page: &PageHandle) -> Html {
+    let shared = shared(page, Opening::FirstStep);
     html! {
         <Modal title={page.lang.text(Phrase::ExportTitle)} is_sticky=false>
             <div class="paste">
-                { omissions(page, &shared(page, Opening::FirstStep), Some(Phrase::ExportOmissions)) }
+                { names::notice(page, &shared, Dialog::Export) }
+                { omissions(page, &shared, Some(Phrase::ExportOmissions)) }
                 <div class="exports">{ export::buttons(&page.run, &page.ui) }</div>
-                if page.view != View::Troubleshoot {
-                    { anonymize_button(page, Dialog::Export) }
-                }
             </div>
         </Modal>
     }
@@ -158,10 +158,10 @@ fn is_imported_from_ceph(page: &PageHandle) -> bool {
 
 /// Renders a Copy button with its own status message, because the dialog covers the page's notifications.
 #[hook]
-fn use_copy_button(page: &PageHandle, text: &str) -> Html {
+fn use_copy_button(page: &PageHandle, text: &str, copies_on_open: bool) -> Html {
     let handle = use_copy(text.to_owned().into());
     let copy = handle.copy.clone();
-    use_effect_with(page.dialog == Some(Dialog::CopyEmbed), move |copies_on_open| {
+    use_effect_with(copies_on_open, move |copies_on_open| {
         if *copies_on_open {
             copy.emit(());
         }
@@ -205,38 +205,6 @@ pub(crate) struct ShareProps {
     pub standalone: bool,
 }
 
-/// Replaces the cluster's real names with neutral ones, so that links and exports do not reveal them. Keeps the
-/// playback position, and leaves `dialog` open.
-fn anonymize(page: &PageHandle, dialog: Dialog) {
-    page.dispatch(Change::Case(CaseChange::Anonymize(true)));
-    if page.view == View::Troubleshoot {
-        return;
-    }
-
-    let scenario = page.run.with_player(|player| player.document().without_names());
-    let (at, events) = page.run.with_player(|player| player.moment());
-    page.run.replace(scenario);
-    page.run.go_to_moment(at, events);
-    page.run.set_playing(false);
-    page.dispatch(Change::RunLoaded);
-    page.dispatch(Change::Dialog(dialog));
-}
-
-/// Renders the button that anonymizes the cluster, if it was imported.
-fn anonymize_button(page: &PageHandle, dialog: Dialog) -> Html {
-    if !is_imported_from_ceph(page) {
-        return Html::default();
-    }
-
-    let on_anonymize = page.callback(move |page, _: MouseEvent| anonymize(page, dialog.clone()));
-    html! {
-        <>
-            <button type="button" class="line" onclick={on_anonymize}>{ page.lang.text(Phrase::ShareNameless) }</button>
-            <span class="reason">{ page.lang.text(Phrase::ShareNamelessRemoves) }</span>
-        </>
-    }
-}
-
 /// Returns what the Share dialog links to.
 fn shared_url(page: &PageHandle, shared: &Shared) -> PageUrl {
     if shows_real_cluster(page) {
@@ -255,7 +223,7 @@ pub(crate) fn ShareDialog(props: &ShareProps) -> Html {
     let shared = use_memo(load_count, |_| shared(page, opening));
     let url = use_memo(load_count, |_| shared_url(page, &shared));
     let link = use_link(&url, &base_url(props.standalone));
-    let copy_button = use_copy_button(page, &link);
+    let copy_button = use_copy_button(page, &link, false);
     let input_ref = use_node_ref();
     use_element(&input_ref, link.clone(), |field: Element| select_all(&field));
 
@@ -274,6 +242,9 @@ pub(crate) fn ShareDialog(props: &ShareProps) -> Html {
             } else if shares_run {
                 <p>{ Phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
             }
+            if shares_run {
+                { names::notice(page, &shared, Dialog::Share) }
+            }
             { omissions(page, &shared, None) }
             if site::is_single_file() && address::has_host_params() {
                 <p role="note">{ lang.text(Phrase::ShareOmitsQuery) }</p>
@@ -287,9 +258,6 @@ pub(crate) fn ShareDialog(props: &ShareProps) -> Html {
             <input type="text" readonly=true autofocus=true aria-label={lang.text(Phrase::ShareLink)} ref={input_ref}
                 value={link} onfocus={Callback::from(select_on_focus)} />
             { copy_button }
-            if shares_run {
-                { anonymize_button(page, Dialog::Share) }
-            }
         </div>
     };
     html! { <Modal title={lang.text(Phrase::ShareTitle)} is_sticky=false>{ children }</Modal> }
