@@ -261,6 +261,10 @@ pub(crate) enum Message {
     Joining,
     /// The reporter answered the monitor's probe with a quorum. The value is the monitor's rank, or -1.
     QuorumReached,
+    /// The monitor has repeatedly finished a sync and started another, to fetch the versions committed meanwhile.
+    SyncRepeated,
+    /// Like `SyncRepeated`, but the peer had already trimmed those versions, so the last sync copies the whole store.
+    FullSyncRepeated,
     NoLocation,
     TooOld,
     UpgradeTooFar,

@@ -96,6 +96,8 @@ pub(crate) enum Command {
     ResumeOperator,
     Restart,
     QuorumEnter,
+    /// Lets a monitor join although it is further behind than usual. Lasts until the monitor restarts.
+    RaiseJoinDrift,
     RestoreKey,
     RestoreOwner,
     Rebuild,
@@ -203,7 +205,7 @@ impl Command {
     pub(crate) const fn changes_cluster(self) -> bool {
         use Command::*;
         matches!(self, Start | Stop | ResumeOperator | Restart | QuorumEnter | Compact | SetTiebreaker)
-            || matches!(self, RestoreKey | RestoreOwner | Rebuild | JoinWithLocation)
+            || matches!(self, RestoreKey | RestoreOwner | Rebuild | JoinWithLocation | RaiseJoinDrift)
     }
 
     /// Whether the command connects to the cluster as `client.admin`, rather than only to a host or to Kubernetes.
@@ -278,6 +280,8 @@ impl Command {
             (Self::MonStatus, _) => target.daemon_command("mon_status"),
             (Self::ConnectionScores, _) => target.daemon_command("connection scores dump"),
             (Self::QuorumEnter, _) => target.daemon_command("quorum enter"),
+            // Only the joining monitor's value matters, and its admin socket works out of quorum.
+            (Self::RaiseJoinDrift, _) => target.daemon_command("config set paxos_max_join_drift 100"),
             (Self::Version, Packages | Proxmox) => "ceph-mon --version".into(),
             (Self::Version, _) => target.daemon_command("version"),
             // Print only a checksum of the key, so that the secret does not end up in terminals or support tickets.

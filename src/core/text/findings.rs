@@ -137,7 +137,14 @@ phrases! {
     SynchronizingLikely = "The monitor will join the quorum when synchronization is complete. For a large store, this \
         takes several minutes.",
     EndlessSync = "{mons} has been synchronizing its store for {span} without finishing",
-    EndlessSyncLikely = "The store is very large, a disk is slow, or the network is dropping large packets.",
+    EndlessSyncLikely = "The store is very large, a disk is slow, or the network is dropping large packets. At the \
+        default log level, a series of short syncs looks like one long sync; set `debug_mon` to 10 to tell them apart.",
+    SyncLoop = "{mons} finishes each sync and then starts another, so it cannot join the quorum",
+    SyncLoopLikely = "During each sync, the quorum commits more versions than `paxos_max_join_drift` (10 by default), \
+        so the monitor is too far behind again. The cluster is busy, or the monitor's disk or network is slow.",
+    FullSyncLoopLikely = "The quorum trims the versions that the monitor needs before it can fetch them, so it copies \
+        the whole store again. Raising `paxos_max_join_drift` does not help: the monitor's disk or network is too slow \
+        for the rate of updates.",
     QuorumExit = "{mons} is running, but was taken out of the quorum with `quorum exit`",
 
     // The network.

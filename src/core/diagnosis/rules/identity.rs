@@ -6,20 +6,20 @@ use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
 use super::steps::{
     CHECK_LOAD, CONFIRM_QUORUM, KEEP_STORE, QUERY_PEERS, QUERY_STATUS, READ_LOG, REBUILD, Step, StepCondition,
-    StepScope, step,
+    StepScope, TEST_MTU, step,
 };
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
-use crate::diagnosis::monitor::Monitor;
+use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::quorum::own_cluster_evidence;
 use crate::diagnosis::wording::{format_duration, name};
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Fact, Message, Monmap, Observation};
 use crate::mon::State;
 use crate::shell::Command::{
-    HostAddresses, JoinWithLocation, KeyChecksum, MonDump, MonStatus, QuorumEnter, QuorumKeyChecksum, RestoreKey,
-    SetTiebreaker, TestMtu, TestPorts, Version,
+    HostAddresses, JoinWithLocation, KeyChecksum, MonDump, MonStatus, QuorumEnter, QuorumKeyChecksum, RaiseJoinDrift,
+    RestoreKey, SetTiebreaker, TestPorts, Version,
 };
 use crate::text::Phrase;
 
@@ -88,9 +88,16 @@ pub(super) const RULES: &[Rule] = &[
     .with_likely_cause(Phrase::RemovedLikely),
     Rule::new(
         Cause::EndlessSync,
+        Phrase::SyncLoop,
+        Detector::Monitor(detect_sync_loop),
+        &[CHECK_LOAD, step(Phrase::StepJoinDrift, &[RaiseJoinDrift])],
+    )
+    .with_likely_cause(Phrase::SyncLoopLikely),
+    Rule::new(
+        Cause::EndlessSync,
         Phrase::EndlessSync,
         Detector::Monitor(detect_endless_sync),
-        &[READ_LOG, CHECK_LOAD, step(Phrase::StepMtu, &[TestMtu])],
+        &[READ_LOG, CHECK_LOAD, TEST_MTU],
     )
     .with_likely_cause(Phrase::EndlessSyncLikely),
     Rule::new(
@@ -464,12 +471,28 @@ fn detect_synchronizing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     Detection::for_monitor(monitor, Observed, vec![observation])
 }
 
+fn detect_sync_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let restart = latest(monitor.current_messages(&[Message::SyncRepeated, Message::FullSyncRepeated]).into_iter())?;
+    if has_finished_syncing(monitor) || !context.cluster.is_recent(restart, MAX_SYNC_DURATION_US) {
+        return None;
+    }
+
+    let detection = Detection::for_monitor(monitor, Observed, vec![restart])?;
+    if restart.is_message(Message::FullSyncRepeated) {
+        return Some(detection.with_likely_cause(Phrase::FullSyncLoopLikely).with_steps(&[CHECK_LOAD, TEST_MTU]));
+    }
+    Some(detection)
+}
+
+fn has_finished_syncing(monitor: &Monitor<'_>) -> bool {
+    monitor.in_quorum == Some(true)
+        || monitor.state().is_some_and(|(_, state)| !matches!(state, State::Synchronizing | State::Probing))
+}
+
 fn detect_endless_sync<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let sync_evidence = monitor.find_latest(|fact| *fact == Fact::State(State::Synchronizing))?;
     let period = sync_evidence.period?;
-    let has_finished_sync = monitor.in_quorum == Some(true)
-        || monitor.state().is_some_and(|(_, state)| !matches!(state, State::Synchronizing | State::Probing));
-    if has_finished_sync || !context.cluster.is_recent(sync_evidence, MAX_RETRY_INTERVAL_US) {
+    if has_finished_syncing(monitor) || !context.cluster.is_recent(sync_evidence, MAX_RETRY_INTERVAL_US) {
         return None;
     }
 

@@ -27,6 +27,7 @@ mod record;
 mod recorder;
 pub(super) mod roles;
 mod states;
+mod sync_loop;
 mod table;
 mod tally;
 pub(in crate::input) mod timebase;

@@ -8,6 +8,7 @@ use super::header::{Entry, MessageBody};
 use super::mentions;
 use super::names::parse_number;
 use super::record::Record;
+use super::sync_loop::{SyncLine, SyncLoop};
 use super::tally::{ObservationSet, merge_periods};
 use crate::input::detail::Detail;
 use crate::input::excerpt::excerpt;
@@ -37,6 +38,7 @@ pub(super) struct StateTracker {
     /// When each monitor began synchronizing. The time is kept while it probes, because a failed attempt returns to
     /// probing.
     sync_starts: BTreeMap<String, Instant>,
+    sync_loops: BTreeMap<String, SyncLoop>,
     ranks: BTreeMap<String, u8>,
     /// The period covered by all lines that a daemon wrote.
     daemon_period: Option<Period>,
@@ -66,6 +68,11 @@ impl StateTracker {
             && event.spec.kind == EventKind::ProbeReply
         {
             self.record_probe_reply(record, body, event.captures.peer);
+        }
+        if matches!(body.state, b"probing" | b"synchronizing")
+            && let Some(line) = SyncLine::parse(body.text)
+        {
+            self.record_sync_line(record, body, line);
         }
 
         let position = LinePosition { line_number: record.line_number, at: record.at() };
@@ -105,6 +112,18 @@ impl StateTracker {
         reply.reporter = Some(peer.into());
         reply.period = record.at().map(Period::at);
         self.past_states.add(reply);
+    }
+
+    fn record_sync_line(&mut self, record: &Record<'_>, body: &MessageBody<'_>, line: SyncLine) {
+        let Some(name) = mentions::parse_name(body.name) else { return };
+        if self.sync_loops.len() >= MAX_MONITORS {
+            return;
+        }
+
+        let text = excerpt(&String::from_utf8_lossy(body.text));
+        let summary = if line == SyncLine::Finish { "sync_finish" } else { "too far ahead" };
+        let source = Source { file: self.file_index, line: record.line_number, text, summary };
+        self.sync_loops.entry(name.to_owned()).or_default().add_line(line, name, record.at(), source);
     }
 
     #[inline]
@@ -249,6 +268,9 @@ impl StateTracker {
         } else if state != State::Probing {
             self.sync_starts.remove(name);
         }
+        if !matches!(state, State::Probing | State::Synchronizing) {
+            self.sync_loops.remove(name);
+        }
 
         if let Some(ended_state) = self.current_states.insert(name.to_owned(), observation) {
             self.past_states.add(ended_state);
@@ -274,6 +296,7 @@ impl StateTracker {
             self.past_states.add(observation);
         }
         observations.extend(self.past_states.drain());
+        observations.extend(self.sync_loops.into_values().filter_map(SyncLoop::finish));
 
         // If one monitor wrote the file, its log also covers the daemon's lines that do not name it.
         if let (Some(name), Some(period)) = (file_writer, self.daemon_period) {
