@@ -8,11 +8,12 @@ use super::steps::{
 };
 use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
+use crate::diagnosis::failure::MAX_AGE_US;
 use crate::diagnosis::monitor::Monitor;
 use crate::input::detail::{Detail, ErrorClass, PathKind};
 use crate::input::logs::Kind;
 use crate::input::observation::Message::*;
-use crate::input::observation::{Fact, Message};
+use crate::input::observation::{Fact, Message, Observation};
 use crate::shell::Command::{
     DescribeContainer, DiskSpace, HostAddresses, ListStore, ListeningPorts, MonDump, ProcessState, RestoreOwner, Start,
 };
@@ -22,7 +23,13 @@ const CHECK_ADDRESSES: Step = step(Phrase::StepAddresses, &[HostAddresses]);
 const REBUILD_STORE_STEPS: &[Step] = &[CHECK_STORE, KEEP_STORE, CONFIRM_QUORUM, REBUILD];
 const UPGRADE_STEPS: &[Step] = &[CHECK_VERSIONS];
 
+/// The errors that a failing disk can cause, and whose usual fix is a new store.
+const REBUILD_MESSAGES: &[Message] = &[StoreMissing, StoreCorrupt, StoreUnreadable, StoreBackend, Removed];
+
 pub(super) const RULES: &[Rule] = &[
+    // This rule precedes all that suggest a rebuild, because a new store on the same device would fail too.
+    Rule::new(Cause::StoreUnreadable, Phrase::StoreError, Detector::Monitor(detect_device_error), &[CHECK_STORE])
+        .with_likely_cause(Phrase::DeviceLikely),
     Rule::new(
         Cause::Removed,
         Phrase::Removed,
@@ -58,12 +65,12 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StorePermissions,
         Phrase::StoreForbidden,
-        Detector::Monitor(|_, monitor| detect_store_error(monitor, StoreForbidden)),
+        Detector::Monitor(|context, monitor| detect_store_error(context, monitor, StoreForbidden)),
         &[step(Phrase::StepOwner, &[ListStore, DiskSpace]), step(Phrase::StepRestoreOwner, &[RestoreOwner, Start])],
     )
     .with_likely_cause(Phrase::StoreForbiddenLikely)
     .independent(),
-    Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detector::Messages(&[StoreCorrupt]), REBUILD_STORE_STEPS)
+    Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detector::Monitor(detect_corruption), REBUILD_STORE_STEPS)
         .with_likely_cause(Phrase::StoreCorruptLikely)
         .independent(),
     Rule::new(
@@ -96,7 +103,7 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StoreUnreadable,
         Phrase::StoreUnreadable,
-        Detector::Monitor(|_, monitor| detect_store_error(monitor, StoreUnreadable)),
+        Detector::Monitor(|context, monitor| detect_store_error(context, monitor, StoreUnreadable)),
         REBUILD_STORE_STEPS,
     )
     .with_likely_cause(Phrase::StoreUnreadableLikely),
@@ -145,8 +152,43 @@ pub(super) const RULES: &[Rule] = &[
     ),
 ];
 
+/// Detects a failure of the store's disk or file system, and cites the store errors that follow from it.
+fn detect_device_error<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let store_errors = monitor.current_messages(REBUILD_MESSAGES);
+    let mut lines = monitor.current_messages(&[StoreForbidden]);
+    if !store_errors.is_empty() {
+        // Include recent runs: after a disk error, a restarted monitor may find only a missing or corrupt store.
+        let all_errors = monitor.messages(&[REBUILD_MESSAGES, &[StoreForbidden, SystemError]].concat());
+        let is_relevant =
+            |line: &&Observation| !monitor.is_superseded(line) || context.cluster.is_recent(line, MAX_AGE_US);
+        lines.extend(all_errors.into_iter().filter(is_relevant));
+    }
+
+    let (line, error) = lines.into_iter().find_map(|line| {
+        let Detail::System(error) = line.detail.as_deref()? else { return None };
+        let is_about_other_file = line.is_message(SystemError) && error.path_kind == Some(PathKind::Other);
+        (error.class == ErrorClass::Device && !is_about_other_file).then_some((line, error))
+    })?;
+    let detection = Detection::for_monitor(monitor, Observed, vec![line])?;
+    Some(detection.with("error", describe_error(error)).with_evidence(store_errors))
+}
+
+fn has_device_error<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> bool {
+    detect_device_error(context, monitor).is_some()
+}
+
+fn detect_corruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    if has_device_error(context, monitor) {
+        return None;
+    }
+    Detection::for_monitor(monitor, Observed, monitor.current_messages(&[StoreCorrupt]))
+}
+
 /// Detects a store error, and reports the failed operation, its path and the errno.
-fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>> {
+fn detect_store_error<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>> {
+    if has_device_error(context, monitor) {
+        return None;
+    }
     let detection = Detection::for_monitor(monitor, Observed, monitor.current_messages(&[kind]))?;
 
     let lines = monitor.current_messages(&[kind, SystemError]).into_iter();
@@ -169,8 +211,6 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
         ErrorClass::Memory => {
             detection.with_likely_cause(Phrase::CrashMemory).with_steps(&[CHECK_MEMORY, START_MONITOR])
         }
-        // Do not suggest a rebuild, because a new store on the same device would fail too.
-        ErrorClass::Device => detection.with_likely_cause(Phrase::DeviceLikely).with_steps(&[CHECK_STORE]),
         _ => detection,
     })
 }

@@ -41,14 +41,15 @@ pub(crate) enum Detail {
 impl Detail {
     /// Extracts the details from a line that has been recognized as `fact`.
     pub(crate) fn parse(fact: &Fact, line: &str) -> Option<Box<Self>> {
-        use Message::{ClusterCheck, CrashDetail, Crashed, Exited, Netsplit, StoreForbidden, StoreUnreadable};
+        use Message::{ClusterCheck, CrashDetail, Crashed, Exited, Netsplit};
+        use Message::{StoreCorrupt, StoreForbidden, StoreUnreadable};
         let detail = match fact {
             Fact::Message(Crashed | CrashDetail | Message::ClientError, _) => {
                 let crash = Crash::parse(line)?;
                 let kind = crash.classify();
                 Self::Crash(crash, kind)
             }
-            Fact::Message(Message::SystemError | StoreForbidden | StoreUnreadable, _) => {
+            Fact::Message(Message::SystemError | StoreCorrupt | StoreForbidden | StoreUnreadable, _) => {
                 Self::System(SystemError::parse(line)?)
             }
             Fact::Message(Message::SlowOps, _) => Self::SlowOps(SlowOps::parse(line)?),

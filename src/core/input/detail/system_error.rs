@@ -83,6 +83,11 @@ impl SystemError {
         Some(Self { operation, path, path_kind, reason, class })
     }
 
+    /// Whether the line reports a failure of a disk or its file system.
+    pub(crate) fn is_device_error(line: &str) -> bool {
+        ERROR_CLASSES.iter().any(|(reason, class)| *class == ErrorClass::Device && line.contains(reason))
+    }
+
     /// Returns the store fault that this error indicates, if it concerns a monitor's data directory.
     pub(super) fn store_fault(&self) -> Option<Message> {
         let path = self.path.as_ref()?;
@@ -90,7 +95,11 @@ impl SystemError {
             return None;
         }
 
-        // Ignore errors from `ls` and `du`, which may only mean that the user is not root.
+        if self.class == ErrorClass::Device {
+            return Some(Message::StoreUnreadable);
+        }
+
+        // Ignore other errors from `ls` and `du`, which may only mean that the user is not root.
         let operation = self.operation.as_deref()?;
         if ["cannot access", "cannot open directory", "cannot read directory"].contains(&operation) {
             return None;
@@ -99,7 +108,6 @@ impl SystemError {
         match self.class {
             ErrorClass::Permission => Some(Message::StoreForbidden),
             ErrorClass::NoSpace => Some(Message::DiskFull),
-            ErrorClass::Device => Some(Message::StoreUnreadable),
             _ => None,
         }
     }

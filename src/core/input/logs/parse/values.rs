@@ -3,6 +3,7 @@
 
 use super::mentions;
 use super::origin::{self, Source};
+use crate::input::detail::SystemError;
 use crate::input::observation::{Fact, Message, rank_placeholder};
 use crate::input::status;
 
@@ -289,7 +290,7 @@ pub(super) fn parse_store_file_error(hit: &KeywordMatch<'_>, _: Message) -> Opti
         Message::StoreLocked
     } else if hit.line.contains("Permission den") {
         Message::StoreForbidden
-    } else if contains_any(&["Input/output error", "Read-only file system"]) {
+    } else if SystemError::is_device_error(hit.line) {
         Message::StoreUnreadable
     } else if hit.line.contains("No such file or directory") && contains_any(&["IO error", "NotFound"]) {
         let is_data_file = contains_any(&["MANIFEST", ".sst", ".ldb"]);

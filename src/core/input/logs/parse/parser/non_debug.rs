@@ -91,7 +91,12 @@ impl FileParser {
 
     /// Whether `text` is a shell utility's error, such as a failed backup of a store, outside the output of a monitor.
     fn is_unrelated_utility_error(&self, record: &Record<'_>, text: &str) -> bool {
-        record.header.is_none() && self.blocks.source() != Source::Monitor && origin::is_utility_error(text)
+        if record.header.is_some() || self.blocks.source() == Source::Monitor || !origin::is_utility_error(text) {
+            return false;
+        }
+        // Reports suggest listing the store, which can be the first command to reveal a failed disk.
+        let is_failed_listing = text.starts_with("ls: ") && SystemError::is_device_error(text);
+        !is_failed_listing
     }
 
     /// Resets the block's source if the record is a client's result. A client prints that last, after its log lines and
