@@ -9,7 +9,7 @@ const PREFIX: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640";
 const C_IS_OUT: &str = "mon: 3 daemons, quorum a,b (age 4h), out of quorum: c";
 
 /// Asserts that the text report has the `present` phrases in this order, and none of the `absent` ones.
-fn assert_report(files: &[File], present: &[&str], absent: &[&str]) {
+pub(super) fn assert_report(files: &[File], present: &[&str], absent: &[&str]) {
     let text = text_report(files).join("\n");
     present
         .iter()

@@ -46,6 +46,7 @@ named! {
         Crashed => "crashed",
         Stopped => "stopped",
         Hung => "hung",
+        NotReady => "not_ready",
         Isolated => "isolated",
         Absent => "absent",
         Unresponsive => "unresponsive",

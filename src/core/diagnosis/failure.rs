@@ -31,6 +31,8 @@ pub(super) enum FailureKind {
     UnloggedRestart,
     /// The log ends with a long time out of quorum.
     Stuck,
+    /// A process list shows the monitor neither as healthy nor as stopped.
+    NotReady,
     /// Any other sign that the monitor is out of quorum or unreachable.
     Departure,
 }
@@ -40,6 +42,7 @@ impl FailureKind {
     pub(crate) fn of(line: &Observation) -> Option<Self> {
         match &line.fact {
             Fact::NoAnswer | Fact::Process { is_running: false } => Some(Self::Query),
+            Fact::NotReady { .. } => Some(Self::NotReady),
             Fact::Message(Message::SocketRefused | Message::SocketMissing, _) => Some(Self::Query),
             // These errors come from a duplicate process, while the original keeps running.
             Fact::Message(Message::StoreLocked | Message::AddressInUse, _) => None,
@@ -112,6 +115,7 @@ impl History<'_, '_> {
                 is_unconfirmed.then_some(FailureKind::Restart)
             }
             FailureKind::Exit if self.is_running_after(line) => Some(FailureKind::UnloggedRestart),
+            FailureKind::NotReady if self.is_running_after(line) => None,
             FailureKind::Departure if self.has_departure_ended(line) => None,
             _ => Some(kind),
         }

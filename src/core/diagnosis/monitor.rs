@@ -266,15 +266,18 @@ impl<'a> Monitor<'a> {
             && self.find_latest(|fact| *fact == Fact::Process { is_running: false }).is_none()
     }
 
+    /// Returns the newest report of a process list or a service manager.
+    fn process_status(&self) -> Option<&'a Observation> {
+        self.find_latest(|fact| matches!(fact, Fact::Process { .. } | Fact::NotReady { .. }))
+    }
+
     /// Returns the evidence that the process is not running. Empty if it may be running.
     pub(crate) fn stop_evidence(&self) -> Vec<&'a Observation> {
-        let process_status = self.find_latest(|fact| matches!(fact, Fact::Process { .. }));
+        let process_status = self.process_status();
         let is_reported_running = process_status.is_some_and(|line| line.fact == Fact::Process { is_running: true });
 
         let mut evidence = self.messages(&[Message::SocketRefused]);
-        if !is_reported_running {
-            evidence.extend(process_status);
-        }
+        evidence.extend(process_status.filter(|line| line.fact == Fact::Process { is_running: false }));
         // A status answer overrides a refused connection or a stopped process, unless that is known to be newer.
         if let Some((answer, _)) = self.status_answer() {
             evidence.retain(|observation| observation.is_after(answer));

@@ -157,7 +157,7 @@ impl QuorumNetwork<'_> {
 fn has_failed_member(quorum: &QuorumClaim<'_>, matches: &[RuleMatch<'_>]) -> bool {
     matches
         .iter()
-        .filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung))
+        .filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung | Cause::NotReady))
         .flat_map(|(_, detection)| &detection.monitors)
         .any(|name| quorum.contains(name))
 }

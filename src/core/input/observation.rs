@@ -113,6 +113,8 @@ pub(crate) enum Fact {
     Listed,
     /// A process list or service manager says whether the monitor is running.
     Process { is_running: bool },
+    /// A process list shows the monitor neither as healthy nor as stopped. `is_pod` is true for Kubernetes' lists.
+    NotReady { is_pod: bool },
     /// A status command produced no output. The command queried the observation's monitor, or the cluster if `monitors`
     /// is empty.
     NoAnswer,

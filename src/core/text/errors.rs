@@ -48,6 +48,12 @@ phrases! {
     NoKeyring = "{mons} cannot start because it cannot read its keyring",
     BadOption = "{mons} cannot start because a lease option is out of range",
     ContainerFailed = "the container runtime could not start {mons}",
+    ContainerNotStarted = "{mons} is not running, because its container has not started",
+    PodNotReady = "the pod of {mons} is not ready",
+    PodNotReadyLikely = "One of the pod's containers is starting or failing. It may be a sidecar, such as the log \
+        collector, rather than the monitor.",
+    DaemonUnconfirmed = "cephadm does not report {mons} as running",
+    DaemonUnconfirmedLikely = "The daemon is still starting, or cephadm cannot check it on its host.",
     FurtherErrors = "{mons} also logged other errors",
     OmittedErrors = "Earlier errors that are not shown: {count}.",
     StepOwnHost = "the monitor's host",
@@ -60,6 +66,8 @@ phrases! {
     StepKeyringFile = "On {host}, check that the data directory has a file named `keyring` that the daemon's user can \
         read:",
     StepBadOption = "Set `mon_lease_renew_interval_factor` below 1, and `mon_lease_ack_timeout_factor` above 1.",
+    StepDescribePod = "Read the pod's events and the states of its containers. If a container has failed, such as an \
+        init container, read that container's log too:",
     StepContainer = "Fix the image, volume or setting that the error names. For the complete error, run:",
 
     // Peers.

@@ -83,6 +83,7 @@ phrases! {
     MarkCrashLoop = "crash loop",
     MarkCrashed = "crashed",
     MarkStopped = "not running",
+    MarkNotReady = "not ready",
     MarkHung = "hung",
     MarkIsolated = "cut off",
     MarkAbsent = "unreachable",

@@ -3,8 +3,8 @@
 use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
 use super::steps::{
-    CHECK_LOAD, CHECK_SERVICE, OK_TO_STOP, QUERY_PEERS, QUERY_STATUS, READ_JOURNAL, READ_LOG, START_IF_DOWN,
-    START_MONITOR, Step, StepScope, TEST_PORTS, TRIAGE, step,
+    CHECK_LOAD, CHECK_SERVICE, DESCRIBE_POD, OK_TO_STOP, QUERY_PEERS, QUERY_STATUS, READ_JOURNAL, READ_LOG,
+    START_IF_DOWN, START_MONITOR, Step, StepScope, TEST_PORTS, TRIAGE, step,
 };
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::cluster::Cluster;
@@ -82,7 +82,31 @@ pub(super) const FALLBACK_RULES: &[Rule] = &[
         Detector::Cluster(detect_rival_quorum),
         &[GET_CURRENT_STATUS],
     ),
+    Rule::warning(
+        Cause::NotReady,
+        Phrase::PodNotReady,
+        Detector::Monitor(detect_not_ready),
+        &[DESCRIBE_POD, GET_CURRENT_STATUS],
+    )
+    .with_likely_cause(Phrase::PodNotReadyLikely),
 ];
+
+/// Detects a monitor that a process list shows neither as healthy nor as stopped.
+fn detect_not_ready<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    if monitor.is_stopped() && context.is_explained(monitor.name) {
+        return None;
+    }
+
+    let failures = monitor.failures.iter().filter(|failure| failure.kind == FailureKind::NotReady);
+    let row = latest(failures.map(|failure| failure.evidence))?;
+    let detection = Detection::for_monitor(monitor, Observed, vec![row])?;
+    if row.fact == (Fact::NotReady { is_pod: true }) {
+        return Some(detection);
+    }
+
+    let detection = detection.with_title(Phrase::DaemonUnconfirmed).with_likely_cause(Phrase::DaemonUnconfirmedLikely);
+    Some(detection.with_steps(&[CHECK_SERVICE, GET_CURRENT_STATUS]))
+}
 
 fn detect_rival_quorum<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let Some(rival) = &context.cluster.verdict.rival_quorum else { return Vec::new() };
@@ -327,7 +351,7 @@ fn detect_disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     let mut conflicts = context.cluster.verdict.conflicts.iter().filter(|conflict| conflict.is_member_failure());
     if let Some(conflict) = conflicts.find(|conflict| conflict.disputed_monitor == Some(monitor.name)) {
         let [status, failure] = conflict.sides;
-        return Detection::for_monitor(monitor, Possible, vec![failure, status]);
+        return Detection::for_monitor(monitor, Possible, vec![failure, status]).map(with_container_steps);
     }
 
     let quorum = context.cluster.quorum().filter(|quorum| quorum.contains(monitor.name))?;
@@ -342,5 +366,14 @@ fn detect_disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     if stop_kinds.all(FailureKind::is_restart) {
         return Some(detection.with_title(Phrase::DisagreementRestarted).with_steps(&[GET_CURRENT_STATUS]));
     }
-    Some(detection)
+    Some(with_container_steps(detection))
+}
+
+/// Replaces the steps if the monitor's container has not started, because such a monitor cannot be queried.
+fn with_container_steps(detection: Detection<'_>) -> Detection<'_> {
+    if detection.evidence.iter().any(|line| line.has_detail(&Detail::ContainerNotStarted)) {
+        detection.with_steps(&[DESCRIBE_POD, GET_CURRENT_STATUS])
+    } else {
+        detection
+    }
 }

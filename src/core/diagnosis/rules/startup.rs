@@ -3,8 +3,8 @@
 use super::Confidence::Observed;
 use super::crashes::{CHECK_LIMITS, describe_error};
 use super::steps::{
-    CHECK_DISK_SPACE, CHECK_MEMORY, CHECK_STORE, CHECK_VERSIONS, CONFIRM_QUORUM, KEEP_STORE, REBUILD, START_MONITOR,
-    Step, step,
+    CHECK_DISK_SPACE, CHECK_MEMORY, CHECK_STORE, CHECK_VERSIONS, CONFIRM_QUORUM, DESCRIBE_POD, KEEP_STORE, REBUILD,
+    START_MONITOR, Step, step,
 };
 use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
@@ -147,7 +147,7 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::ContainerFailed,
         Phrase::ContainerFailed,
-        Detector::Messages(&[ContainerFailed]),
+        Detector::Monitor(detect_container_failure),
         &[step(Phrase::StepContainer, &[DescribeContainer])],
     ),
 ];
@@ -226,12 +226,28 @@ fn detect_non_member<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Op
     let is_ordinary_exit = evidence.iter().all(|line| {
         matches!(line.fact, Fact::Process { .. } | Fact::Message(StoreMissing | Exited | RestartLoop | Terminated, _))
     });
-    if !is_ordinary_exit {
+    // A pod that has not started may be a new monitor, which Rook has created to replace a failed one.
+    let is_pending = evidence.iter().any(|line| line.has_detail(&Detail::ContainerNotStarted));
+    if !is_ordinary_exit || is_pending {
         return None;
     }
 
     let detection = Detection::for_monitor(monitor, Observed, evidence)?;
     Some(detection.with_evidence(cluster.quorum().map(|quorum| quorum.observation)))
+}
+
+fn detect_container_failure<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    if let Some(detection) = Detection::for_monitor(monitor, Observed, monitor.current_messages(&[ContainerFailed])) {
+        return Some(detection);
+    }
+    if monitor.in_quorum == Some(true) {
+        return None;
+    }
+
+    let mut evidence = monitor.stop_evidence();
+    evidence.retain(|line| line.has_detail(&Detail::ContainerNotStarted));
+    let detection = Detection::for_monitor(monitor, Observed, evidence)?;
+    Some(detection.with_title(Phrase::ContainerNotStarted).with_steps(&[DESCRIBE_POD]))
 }
 
 fn detect_address_missing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

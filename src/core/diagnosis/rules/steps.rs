@@ -117,6 +117,7 @@ impl Step {
 }
 
 pub(super) const CHECK_SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_output_known();
+pub(super) const DESCRIBE_POD: Step = step(Phrase::StepDescribePod, &[DescribeContainer]);
 pub(super) const READ_JOURNAL: Step = step(Phrase::StepJournal, &[Journal]).unless_output_known();
 pub(super) const READ_HOST_LOGS: Step = step(Phrase::StepHostLogs, &[Journal, KernelLog]);
 pub(super) const TRIAGE: Step = step(Phrase::StepTriage, &[MonStatus]).unless_output_known();

@@ -34,6 +34,8 @@ pub(crate) enum Detail {
     Health(&'static str),
     /// The process exited with an error. Holds the exit status, if the line gives it.
     Exit(Option<u8>),
+    /// The monitor is not running because its pod has not started its container.
+    ContainerNotStarted,
     /// The names of two sites that cannot reach each other.
     PartitionedSites([String; 2]),
 }

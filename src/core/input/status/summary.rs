@@ -3,6 +3,7 @@
 
 use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
+use crate::input::detail::Detail;
 use crate::input::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::input::status::import::{Listing, Member, is_printed_addr, plain_addr};
 use crate::mon::{Edition, Rank, RankSet};
@@ -35,10 +36,24 @@ pub(super) struct ListedMon {
     pub(super) rank: Option<usize>,
     /// Whether the monitor is in quorum or, in a process list, running.
     pub(super) is_up: Option<bool>,
-    /// Whether the process is running, if a process list shows that unambiguously.
-    pub(super) is_running: Option<bool>,
+    /// The monitor's state in a process list.
+    pub(super) process: Option<ProcessState>,
+    /// The name of the pod, if the row describes one. A monitor can have several pods.
+    pub(super) pod: Option<String>,
     /// The monitor's table row. Its line number is relative to the first row.
     pub(super) row: Source,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ProcessState {
+    Running,
+    Stopped,
+    /// The pod has not started the monitor's container.
+    NotStarted,
+    /// The pod is not ready. The monitor may be running, because the failing container may be a sidecar.
+    PodNotReady,
+    /// cephadm is starting the daemon, or does not know its state.
+    Unconfirmed,
 }
 
 impl ListedMon {
@@ -65,12 +80,19 @@ impl ListedMon {
     }
 
     /// Returns what the monitor's row shows on its own: that it exists, and possibly whether it is running.
-    fn to_observation(&self) -> Observation {
-        let fact = match self.is_running {
-            Some(is_running) => Fact::Process { is_running },
+    pub(super) fn to_observation(&self) -> Observation {
+        let fact = match self.process {
+            Some(ProcessState::Running) => Fact::Process { is_running: true },
+            Some(ProcessState::Stopped | ProcessState::NotStarted) => Fact::Process { is_running: false },
+            Some(ProcessState::PodNotReady) => Fact::NotReady { is_pod: true },
+            Some(ProcessState::Unconfirmed) => Fact::NotReady { is_pod: false },
             None => Fact::Listed,
         };
-        Observation::new(fact, vec![self.name.clone()], self.row.clone())
+        let mut observation = Observation::new(fact, vec![self.name.clone()], self.row.clone());
+        if self.process == Some(ProcessState::NotStarted) {
+            observation.detail = Some(Box::new(Detail::ContainerNotStarted));
+        }
+        observation
     }
 }
 

@@ -81,6 +81,7 @@ const fn mark_label(finding: &Finding) -> Phrase {
         BadOption => Phrase::MarkBadOption,
         ContainerFailed => Phrase::MarkContainerFailed,
         Hung => Phrase::MarkHung,
+        NotReady => Phrase::MarkNotReady,
         Unreachable | Partition => Phrase::MarkIsolated,
         Absent => Phrase::MarkAbsent,
         Interruption | EarlierOutage => Phrase::MarkInterruption,

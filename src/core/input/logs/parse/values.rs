@@ -134,6 +134,11 @@ pub(super) fn parse_container_state(hit: &KeywordMatch<'_>, message: Message) ->
         return None;
     }
 
+    // `Init:CrashLoopBackOff` and the like are about an init container, so the monitor has not run.
+    if message != Message::ContainerFailed && hit.before.ends_with("Init:") {
+        return None;
+    }
+
     if hit.line.split_whitespace().take(5).any(is_kubectl_column) {
         return parse_unit_line(hit, message);
     }

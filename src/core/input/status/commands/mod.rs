@@ -23,6 +23,7 @@ use super::import::{self, Listing};
 use super::summary::ListedMon;
 use crate::input::excerpt::excerpt;
 use crate::input::observation::{Observation, Source};
+use crate::scenario::syntax::json::print;
 use crate::scenario::syntax::{DocError, Node, Position};
 use crate::text::Phrase;
 
@@ -175,6 +176,18 @@ fn parse_monmap(node: &Node<'_>) -> ParseResult {
 
 pub(super) fn text_field(node: &Node<'_>, name: &str) -> Option<String> {
     node.get(name)?.as_text().map(str::to_owned)
+}
+
+/// Returns the row for an `item` of a JSON or YAML `output`. It quotes the item's name and the `field` with its state.
+fn item_row(output: &Node<'_>, item: &Node<'_>, name: &str, field: &str) -> Source {
+    let line = item.value.at.line.saturating_sub(output.value.at.line);
+    Source { line: line.into(), text: excerpt(&format!("{name} ... {field}")), ..Source::default() }
+}
+
+/// Formats a field of `node` as JSON, or returns `None` if it is missing.
+fn quote_field(node: &Node<'_>, name: &str) -> Option<String> {
+    let value = print(node.get(name)?.value);
+    Some(format!("\"{name}\": {}", value.split_whitespace().collect::<Vec<_>>().join(" ")))
 }
 
 fn integer_field(node: &Node<'_>, name: &str) -> Option<u64> {

@@ -1,9 +1,11 @@
 //! Parses `ceph orch ps`, which lists cephadm's daemons, and `ceph orch ls`, which only counts them. For
 //! `ceph orch ls`, the monitors' names are taken from the placement hosts.
 
+use super::super::facts::new_observation;
 use super::super::refusal::with_next_step;
-use super::super::summary::{ListedMon, Summary};
-use super::{LineCursor, ParseResult, text_field};
+use super::super::summary::{ListedMon, ProcessState, Summary};
+use super::{LineCursor, ParseResult, integer_field, item_row, quote_field, text_field};
+use crate::input::observation::{Fact, Message};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
@@ -33,18 +35,19 @@ fn parse_ps_row(line: &str) -> Option<ListedMon> {
         "stopped" | "error" | "unknown" | "host" => false,
         _ => return None,
     };
-    // Require the refresh time, such as `3m ago`, which distinguishes a row from other text about a monitor.
-    if !line.contains("ago") {
+    // Require the refresh time, such as `3m ago`, which distinguishes a row from other text about a monitor. A
+    // daemon that has not been refreshed yet has an unknown version instead.
+    if !line.contains("ago") && !line.contains("<unknown>") {
         return None;
     }
-    Some(ListedMon { is_running: parse_is_running(status), ..ListedMon::new(name, Some(is_up)) })
+    Some(ListedMon { process: Some(parse_state(status)), ..ListedMon::new(name, Some(is_up)) })
 }
 
-fn parse_is_running(status: &str) -> Option<bool> {
+fn parse_state(status: &str) -> ProcessState {
     match status {
-        "running" => Some(true),
-        "stopped" | "error" => Some(false),
-        _ => None,
+        "running" => ProcessState::Running,
+        "stopped" | "error" => ProcessState::Stopped,
+        _ => ProcessState::Unconfirmed,
     }
 }
 
@@ -53,9 +56,11 @@ pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
     for daemon in node.items_or_self().filter(|daemon| text_field(daemon, "daemon_type").as_deref() == Some("mon")) {
         let name = text_field(&daemon, "daemon_id")?;
         let status = text_field(&daemon, "status_desc");
-        let is_running = status.as_deref().and_then(parse_is_running);
+        let process = status.as_deref().map(parse_state);
+        let field = quote_field(&daemon, "status_desc").unwrap_or_default();
+        let row = item_row(node, &daemon, &format!("mon.{name}"), &field);
         let is_up = status.map(|status| status == "running");
-        mons.push(ListedMon { is_running, ..ListedMon::new(&name, is_up) });
+        mons.push(ListedMon { process, row, ..ListedMon::new(&name, is_up) });
     }
 
     if mons.is_empty() {
@@ -67,12 +72,10 @@ pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
 /// Parses a row such as `mon    3/5  2m ago  4w  host1;host2;host3`.
 pub(super) fn parse_ls_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let words: Vec<&str> = lines.current_line().split_whitespace().collect();
-    let is_running_ratio = |word: &&str| {
-        word.split_once('/').is_some_and(|(up, total)| up.parse::<u8>().is_ok() && total.parse::<u8>().is_ok())
-    };
-    if words.first() != Some(&"mon") || !words.get(1).is_some_and(is_running_ratio) {
-        return None;
-    }
+    let ["mon", running_ratio, ..] = words[..] else { return None };
+    let (running_count, total_count) = running_ratio.split_once('/')?;
+    let running_count: u8 = running_count.parse().ok()?;
+    total_count.parse::<u8>().ok()?;
 
     // Skip the parts of the placement that are not hosts, such as `count:3` or `label:mon`.
     let hosts = words.last()?.split(';').filter(|host| !host.contains(':'));
@@ -80,7 +83,17 @@ pub(super) fn parse_ls_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     if mons.len() < MIN_PLACEMENT_HOSTS {
         return Some(Err(DocError::new(lines.position(), with_next_step(Phrase::GivenCounted))));
     }
-    summarize(LS_COMMAND, mons)
+    summarize_service(mons, Some(running_count.into()))
+}
+
+/// Adds a warning if fewer monitors are running than the placement names. The output does not show which are down.
+fn summarize_service(mons: Vec<ListedMon>, running_count: Option<u64>) -> Option<ParseResult> {
+    let is_degraded = running_count.is_some_and(|count| count < mons.len() as u64);
+    let mut result = summarize(LS_COMMAND, mons)?;
+    if is_degraded && let Ok(output) = &mut result {
+        output.observations.push(new_observation(Fact::Message(Message::Unrecognized, None), Vec::new()));
+    }
+    Some(result)
 }
 
 pub(super) fn parse_ls_json(node: &Node<'_>) -> Option<ParseResult> {
@@ -90,7 +103,8 @@ pub(super) fn parse_ls_json(node: &Node<'_>) -> Option<ParseResult> {
     if mons.len() < MIN_PLACEMENT_HOSTS {
         return Some(Err(node.error(with_next_step(Phrase::GivenCounted))));
     }
-    summarize(LS_COMMAND, mons)
+    let running_count = service.get("status").and_then(|status| integer_field(&status, "running"));
+    summarize_service(mons, running_count)
 }
 
 fn placed_mons(service: &Node<'_>) -> Option<Vec<ListedMon>> {
