@@ -59,7 +59,8 @@ phrases! {
         received `quorum exit`:",
     StepWait = "Wait a while. Then, on {host}, check that the monitor's state has changed:",
     StepJoinDrift = "On {host}, raise `paxos_max_join_drift` above the difference between the two versions in the \
-        log's `too far ahead` lines. The new value applies without a restart, and lasts until the next one. For example:",
+        log's `too far ahead` lines. The new value applies without a restart, and lasts until the next one. For \
+        example:",
     StepOkToStop = "Do not stop any monitor if the following command reports that doing so is unsafe. Its approval is \
         not sufficient, because it ignores broken links and disallowed leaders. Without a quorum, the command times \
         out. Check that enough monitors would remain:",

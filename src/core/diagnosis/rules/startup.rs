@@ -164,6 +164,14 @@ fn detect_device_error<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
         lines.extend(all_errors.into_iter().filter(is_relevant));
     }
 
+    // If RocksDB finds a file corrupt or missing, Ceph itself reports the failure to open the store as an I/O error.
+    let is_bad_file = |line: &&Observation| {
+        line.is_message(StoreCorrupt) || (line.is_message(StoreMissing) && line.source.summary == "store.db")
+    };
+    if store_errors.iter().any(is_bad_file) {
+        lines.retain(|line| line.source.summary != "error opening mon data directory");
+    }
+
     let (line, error) = lines.into_iter().find_map(|line| {
         let Detail::System(error) = line.detail.as_deref()? else { return None };
         let is_about_other_file = line.is_message(SystemError) && error.path_kind == Some(PathKind::Other);

@@ -47,6 +47,7 @@ fn summarize(mut rows: Vec<ListedMon>, faults: Vec<Observation>) -> Option<Parse
             mons.push(row);
             continue;
         };
+        mon.row = row.row;
         mon.is_up = row.is_up.or(mon.is_up);
         if row.addr.is_some() {
             mon.addr = row.addr;

@@ -186,8 +186,7 @@ fn item_row(output: &Node<'_>, item: &Node<'_>, name: &str, field: &str) -> Sour
 
 /// Formats a field of `node` as JSON, or returns `None` if it is missing.
 fn quote_field(node: &Node<'_>, name: &str) -> Option<String> {
-    let value = print(node.get(name)?.value);
-    Some(format!("\"{name}\": {}", value.split_whitespace().collect::<Vec<_>>().join(" ")))
+    Some(format!("\"{name}\": {}", print(node.get(name)?.value)))
 }
 
 fn integer_field(node: &Node<'_>, name: &str) -> Option<u64> {
