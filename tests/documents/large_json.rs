@@ -15,7 +15,7 @@ fn large_scenario(field: &str, items: &[&str]) -> String {
 }
 
 fn surroundings(json: &str) -> [String; 3] {
-    [json.to_owned(), format!("```json\n{json}\n```\n"), format!("Here is the scenario.\n\n{json}\n\nThanks!\n")]
+    [json.to_owned(), format!("```json\n{json}\n```\n"), format!("$ cat scenario.json\n{json}\n$ \n")]
 }
 
 fn open(text: &str) -> Result<Scenario, DocError> {

@@ -25,7 +25,7 @@ fn loose_texts_keep_their_released_meaning() {
 fn an_error_quotes_what_was_typed() {
     for (line, column, message) in [
         ("at 12,000ms kill 0", 4, "the comma in `12,000ms` is ambiguous"),
-        ("> Latency: 1,000ms", 12, "the comma in `1,000ms` is ambiguous"),
+        ("Latency: 1,000ms", 10, "the comma in `1,000ms` is ambiguous"),
         ("At 1 min, Kil a", 11, "`Kil` is not an action"),
         ("at 11 days kill a", 4, "found `11 days`"),
     ] {

@@ -92,8 +92,3 @@ fn a_branch_that_is_taken_gets_no_warning() {
         assert_eq!(warnings(&[entry.text, &lines].concat()), "", "{}", entry.slug);
     }
 }
-
-#[test]
-fn the_cli_warns_about_markup_that_the_editor_refuses() {
-    assert!(cli_warnings("monitors 3\n- at 10s kill a").contains("Markup"));
-}

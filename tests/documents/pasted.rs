@@ -240,9 +240,6 @@ fn formatting_variants_parse_to_the_same_scenario() {
     const CLEAN: &str = "title The leader dies\nmonitors 5\nseed 42\nlatency 20ms..60ms\nat 12s kill 0\n\
         note 12s \"It's gone.\"\nexpect by 35s leader 1 quorum 1 2 3 4\nat 40s restart 0\n";
     let clean = read(CLEAN);
-    let prefix_lines = |prefix: &str| CLEAN.lines().map(|line| [prefix, line, "\n"].concat()).collect::<String>();
-    let mut number = 0;
-    let numbered: String = CLEAN.lines().map(|line| (number += 1, format!("{number:3}  {line}\n")).1).collect();
     for saved in [
         CLEAN.replace('\n', "\r\n"),
         CLEAN.replace('\n', "\r"),
@@ -264,10 +261,6 @@ fn formatting_variants_parse_to_the_same_scenario() {
         CLEAN.replace("1 2 3 4", "1, 2, 3, 4"),
         ["```text\n", CLEAN, "```\n"].concat(),
         ["Try this one:\n\n```\n", CLEAN, "```\nWhat do you think?\n"].concat(),
-        ["This is what I ran yesterday.\n", CLEAN].concat(),
-        prefix_lines("> "),
-        prefix_lines("- "),
-        numbered,
     ] {
         match open(&saved) {
             Ok(found) => {

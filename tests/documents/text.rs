@@ -17,7 +17,7 @@ pub(super) fn read(document: &str) -> Scenario {
     }
 }
 
-/// Opens a text as the CLI opens a file, which allows prose and markup around the statements.
+/// Opens a text as the CLI opens a file.
 pub(super) fn open(text: &str) -> Result<Scenario, DocError> {
     Document::open(text.as_bytes()).map(|document| document.scenario)
 }

@@ -270,10 +270,10 @@ test("a report from a link shows the link's epoch, and a shared report shows no 
 test("prose around a pasted scenario is named in a notice", () =>
   withPage({}, async (page) => {
     await page.open("?mode=sandbox");
-    // The page reads the first text itself, and the worker reads the second.
+    // The page reads the first text itself, and the worker reads the others.
     for (const [text, notice] of [
       ["Hi,\n```\nmonitors 4\n```\nThanks a lot.", "Lines 1, 5 were skipped"],
-      ["monitors 6\nThanks a lot.", "Line 2 was skipped"],
+      ["monitors 6\nThanks a lot.", "copy only the scenario"],
       ["monitors 3\nkill 0", "at 10s kill 0"],
     ]) {
       await page.drop(text, "mail.txt");

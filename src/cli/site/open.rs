@@ -143,16 +143,14 @@ fn expand_folders(inputs: &[PathBuf]) -> Result<Vec<PathBuf>> {
 /// Validates files that are not logs. The page combines status output, and otherwise opens only the first file.
 fn validate_documents(files: &[UserFile], lang: Lang) -> Result<()> {
     let Some(first_file) = files.first() else { return Ok(()) };
-    if files.len() > 1 && is_status_output(files, lang)? {
+    if is_status_output(files, lang)? {
         return Ok(());
     }
 
     let label = input::label(&first_file.path);
     let bytes = read_contents(first_file, lang)?;
     let document = input::parse(&bytes, &label, lang)?;
-    if !document.is_status() {
-        input::print_warnings(&document, &bytes, &label, lang);
-    }
+    input::print_warnings(&document, &bytes, &label, lang);
     if files.len() > 1 {
         output::warn(format!("opening only `{label}`: multiple inputs must be status output or logs"));
     }

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::assist::TextEdit;
 use super::lines::{code_range, with_offsets};
+use crate::input::statements_beside_status;
 use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use crate::scenario::format::text::{has_valid_syntax, quote, statement_keyword};
 use crate::scenario::recovery::{PartialParse, parse_with_recovery};
@@ -34,6 +35,11 @@ pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: O
     let lines: Vec<_> = with_offsets(text).collect();
     let redacted_errors = redacted_text.map(|redacted_text| parse_with_recovery(redacted_text).errors);
     let mut problems = Vec::new();
+    if !partial_parse.errors.is_empty()
+        && let Some(error) = statements_beside_status(text)
+    {
+        problems.push(problem_from_error(&error, text, &lines));
+    }
     for error in &partial_parse.errors {
         let mut problem = problem_from_error(error, text, &lines);
         // An error that is identical in the redacted text cannot contain a key.

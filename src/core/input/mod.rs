@@ -24,8 +24,8 @@ pub mod logs;
 pub mod masked_copy;
 pub mod observation;
 mod own_report;
-pub mod prose;
 mod reader;
+mod scenario_text;
 pub mod source_errors;
 pub(crate) mod status;
 mod status_text;
@@ -34,6 +34,7 @@ pub mod warnings;
 mod watch;
 
 pub use decode::encoding::{FILE_MAX, check_encoding};
-pub(crate) use document::parse_scenario_only;
 pub use document::{Document, mask_secret_keys, read, read_object};
+pub(crate) use document::{parse_scenario_only, statements_beside_status};
 pub use reader::{Progress, Reader, Reading};
+pub use scenario_text::is_lone_sentence;

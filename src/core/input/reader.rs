@@ -6,6 +6,8 @@ use super::document::Document;
 use super::logs::{Run, TimeDefaults, Window};
 use super::masked_copy::{MaskedCopy, MaskedFiles};
 use super::observation::Evidence;
+use super::scenario_text::is_lone_sentence;
+use crate::scenario::limits::DOCUMENT_MAX;
 use crate::scenario::syntax::DocError;
 
 /// Counts of the input that has been read so far.
@@ -48,11 +50,13 @@ fn read_evidence(name: &str, bytes: &[u8]) -> Evidence {
 pub struct Reader {
     decoder: Option<Decoder>,
     collector: Collector,
+    /// All input so far, while it is small enough to be a scenario.
+    small_input: Vec<u8>,
 }
 
 impl Reader {
     pub fn new(time_defaults: TimeDefaults, window: Window) -> Self {
-        Self { decoder: None, collector: Collector::new(time_defaults, window) }
+        Self { collector: Collector::new(time_defaults, window), ..Self::default() }
     }
 
     /// Creates a reader for a second pass over the same files. The window applies while lines are read, so it is exact
@@ -73,6 +77,13 @@ impl Reader {
         let decoder = self.decoder.get_or_insert_with(|| Decoder::new(""));
         decoder.feed(chunk, &mut self.collector);
         self.collector.progress.bytes += chunk.len() as u64;
+        if self.is_input_small() {
+            self.small_input.extend(chunk);
+        }
+    }
+
+    const fn is_input_small(&self) -> bool {
+        self.collector.progress.bytes <= DOCUMENT_MAX as u64
     }
 
     /// Ends the current file. `begin` and `into_reading` call this automatically.
@@ -110,6 +121,35 @@ impl Reader {
     /// Ends the last file, and combines the results of all files.
     pub fn into_reading(mut self) -> Reading {
         self.end();
-        self.collector.finish()
+        let is_one_small_file = self.file_count() == 1 && self.is_input_small();
+        let mut reading = self.collector.finish();
+        if is_one_small_file {
+            reread_scenario(&mut reading, &self.small_input);
+        }
+        reading
+    }
+}
+
+/// Reads a scenario again from its `bytes`, because the collector cleans up, masks and filters lines as those of a log.
+fn reread_scenario(reading: &mut Reading, bytes: &[u8]) {
+    let may_be_scenario = match &reading.cluster {
+        Ok(document) => !document.is_status(),
+        Err(_) => reading.evidence.is_empty(),
+    };
+    if !may_be_scenario {
+        return;
+    }
+
+    match Document::open(bytes) {
+        Ok(document) if !document.is_status() && !is_lone_sentence(&String::from_utf8_lossy(bytes)) => {
+            reading.cluster = Ok(document);
+        }
+        Err(error) if reading.cluster.is_ok() => {
+            for (_, problem) in &mut reading.problems {
+                problem.clone_from(&error);
+            }
+            reading.cluster = Err(error);
+        }
+        _ => {}
     }
 }

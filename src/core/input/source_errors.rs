@@ -1,11 +1,12 @@
 //! Collects the errors and warnings of a scenario file.
 
-use super::decode::{encoding, strip_colors};
+use super::decode::encoding;
 use super::document::{Document, mask_secret_keys};
-use super::prose;
+use super::scenario_text::ScenarioText;
 use crate::scenario;
 use crate::scenario::mistakes::all_warnings;
 use crate::scenario::recovery::parse_with_recovery;
+use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::{DocError, Value, json};
 use crate::text::{LocalizedText, Phrase};
 
@@ -17,27 +18,41 @@ pub struct SourceError {
 
 /// Lists all errors of a file that [`Document::open`](super::Document::open) rejected with `first_error`.
 ///
-/// The file is parsed again, first without its prose and then as it is. If neither reproduces `first_error`, its
-/// position may refer to other text, so no line is quoted.
+/// The file is parsed again as a scenario. If that does not reproduce `first_error`, its position may refer to other
+/// text, so no line is quoted.
 pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
-    let text = strip_colors(&decode_and_mask(bytes).unwrap_or_default());
-    let reproduces_error = |text: &str| scenario::parse(text).is_err_and(|error| error == first_error);
-    let errors = if let Some((statements, _)) = prose::extract_statements(&text)
-        && reproduces_error(&statements)
-    {
-        parse_with_recovery(&statements).errors
-    } else if reproduces_error(&text) {
+    let text = encoding::decode(bytes).map(|file| file.text).unwrap_or_default();
+    let text = mask_secret_keys(&text).unwrap_or(text);
+    let scenario_text = ScenarioText::new(&text);
+
+    let errors = if first_error.message.contains(Phrase::DocBesideStatus) {
         vec![first_error]
+    } else if scenario_text.parse().is_err_and(|error| error == first_error)
+        || scenario::parse(&text).is_err_and(|error| error == first_error)
+    {
+        with_other_errors(first_error, &scenario_text.text)
     } else {
         return vec![SourceError { error: first_error, line: None }];
     };
 
-    let lines: Vec<&str> = prose::source_lines(&text).collect();
+    let lines: Vec<&str> = split_lines(&text).collect();
     let quote_line = |error: DocError| {
         let line = (error.line as usize).checked_sub(1).and_then(|index| lines.get(index));
         SourceError { line: line.map(|line| (*line).to_owned()), error }
     };
     errors.into_iter().map(quote_line).collect()
+}
+
+/// Lists the errors in a scenario's text. `first_error` replaces the one in its line, because it may have more advice.
+fn with_other_errors(first_error: DocError, text: &str) -> Vec<DocError> {
+    let mut errors = parse_with_recovery(text).errors;
+    if errors.is_empty() {
+        return vec![first_error];
+    }
+    if let Some(error) = errors.iter_mut().find(|error| error.line == first_error.line) {
+        *error = first_error;
+    }
+    errors
 }
 
 /// Lists the warnings for the author of the file that `document` was read from.
@@ -47,12 +62,6 @@ pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<LocalizedText> 
         return warnings;
     }
 
-    // A file that opens, but does not parse as it is, had markup around its statements. Skipped prose already has an
-    // import remark.
-    let has_markup = || encoding::decode(bytes).is_ok_and(|file| scenario::parse(&file.text).is_err());
-    if document.scenario.import_remarks.is_empty() && has_markup() {
-        warnings.push(Phrase::MistakeMarkup.into());
-    }
     if let Some(tree) = syntax_tree(bytes) {
         warnings.extend(all_warnings(&document.scenario, &tree));
     }
@@ -61,19 +70,6 @@ pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<LocalizedText> 
 
 /// The syntax tree of a valid scenario file, which has the line number of each value.
 pub fn syntax_tree(bytes: &[u8]) -> Option<Value> {
-    let text = decode_and_mask(bytes)?;
-    if let Ok(tree) = scenario::format::text::parse(&text) {
-        return Some(tree);
-    }
-    if let Ok(tree) = json::parse(&text) {
-        return Some(tree);
-    }
-
-    let (statements, _) = prose::extract_statements(&strip_colors(&text))?;
-    parse_with_recovery(&statements).tree
-}
-
-fn decode_and_mask(bytes: &[u8]) -> Option<String> {
-    let text = encoding::decode(bytes).ok()?.text;
-    Some(mask_secret_keys(&text).unwrap_or(text))
+    let text = ScenarioText::new(&encoding::decode(bytes).ok()?.text).text;
+    scenario::format::text::parse(&text).or_else(|_| json::parse(&text)).ok()
 }

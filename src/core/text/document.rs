@@ -172,8 +172,6 @@ phrases! {
     MistakeMember = "mon.{name} is already in the monmap",
     MistakeAllowed = "mon.{name} has not been disallowed",
     MistakeNotCut = "there is no cut, partition or filter for it to undo at that time",
-    MistakeMarkup = "Markup around the statements, such as bullets, quote markers or code fences, was ignored. Remove \
-        it before you use the text in the editor or an element.",
 
     // Ceph's options.
     DocOption = "an option",
@@ -286,6 +284,10 @@ phrases! {
     DocNeedsTime = "an action needs a time; did you mean `{near}`?",
     DocNeedsExpect = "`{word}` is a condition, which needs `expect` and a time; did you mean `{near}`?",
     DocNoStatement = "`{word}` is not {kind}; write an action like `at 10s kill 0`, or start a comment with `#`",
+    DocCopyOnly = "{what}. If this line is not part of the scenario, copy only the scenario, or put it in a code fence",
+    DocNotJson = "this line is not part of the JSON scenario; copy only the scenario, or put it in a code fence",
+    DocBesideStatus = "a statement cannot be added to Ceph's output; replace the output with a `monitors` line, or \
+        open the output alone in the web UI, choose Simulate, and add the statement in the editor",
     DocBesideJson = "a statement in the text format cannot be added to a JSON scenario; move it into the JSON object, \
         or start the line with `#`",
 }

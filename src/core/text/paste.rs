@@ -68,8 +68,8 @@ phrases! {
     GivenErrorOnly = "this line appears to report an error, but the input does not list the monitors",
     GivenOtherMembers = "The outputs list different monitors or addresses. The simulation uses the list that appears \
         to be current, and assumes its monmap epoch.",
-    GivenProseLine = "Line {lines} was skipped because it does not look like part of the scenario.",
-    GivenProseLines = "Lines {lines} were skipped because they do not look like part of the scenario.",
+    GivenOutsideLine = "Line {lines} was skipped because it is outside the scenario's code fence or JSON object.",
+    GivenOutsideLines = "Lines {lines} were skipped because they are outside the scenario's code fence or JSON object.",
     GivenUnknownState = "The `mon_status` output near line {line} has an unrecognized state, which was ignored.",
     GivenSocketDenied = "permission to use the admin socket was denied, so the command needs root or `sudo`",
 }

@@ -3,8 +3,7 @@
 
 use js_sys::Array;
 use monscope_core::experiment::{NO_LEADER_AT, match_imported_status};
-use monscope_core::input::prose::is_lone_sentence;
-use monscope_core::input::read;
+use monscope_core::input::{is_lone_sentence, read};
 use monscope_core::mon::Time;
 use monscope_core::scenario::limits::DOCUMENT_MAX;
 use monscope_core::scenario::{ENGINE, Origin, Scenario};

@@ -118,10 +118,10 @@ fn files_with_special_characters_in_their_names_are_served() -> io::Result<()> {
 #[test]
 fn skipped_prose_is_reported_before_the_page_opens() -> io::Result<()> {
     let file = tempfile::NamedTempFile::new()?;
-    std::fs::write(&file, "Hi,\nmonitors 3\nThanks a lot.\n")?;
+    std::fs::write(&file, "Hi,\n```\nmonitors 3\n```\nThanks a lot.\n")?;
     // Occupy a port, so that the command below exits after reading the file instead of serving forever.
     let server = ServerProcess::start(&[]);
     let output = crate::capture(monscope(&format!("--no-browser --port {}", server.port)).arg(file.path()));
-    assert_eq!(output.stderr.matches("Lines 1, 3 were skipped").count(), 1, "{output:?}");
+    assert_eq!(output.stderr.matches("Lines 1, 5 were skipped").count(), 1, "{output:?}");
     Ok(())
 }

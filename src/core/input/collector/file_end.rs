@@ -8,7 +8,7 @@ use crate::input::decode::encoding::error_in_exported_scenario;
 use crate::input::document::{self, FoundScenario};
 use crate::input::file_names::{self, FileNameHints};
 use crate::input::observation::{Fact, Observation, Source};
-use crate::input::prose::is_lone_sentence;
+use crate::input::scenario_text::is_lone_sentence;
 use crate::input::status::import::hint::with_advice;
 use crate::input::status::{Outputs, scenario_evidence};
 use crate::input::{detail, install};

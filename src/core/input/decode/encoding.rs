@@ -91,7 +91,7 @@ impl TextSink {
 }
 
 impl Sink for TextSink {
-    const KEEPS_NO_BREAK_SPACES: bool = true;
+    const KEEPS_EXACT_TEXT: bool = true;
 
     fn begin(&mut self, _name: &str) {
         // Start each file on a new line.

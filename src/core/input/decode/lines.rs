@@ -168,7 +168,11 @@ fn may_need_cleanup(text: &[u8]) -> bool {
     memchr3(ESCAPE, 0xc2, 0xef, text).is_some() || keys::contains_key(text)
 }
 
-pub(super) fn mask_keys<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8]> {
+pub(super) fn mask_keys<'a, S: Sink>(line: &'a [u8], sink: &mut S) -> Cow<'a, [u8]> {
+    if S::KEEPS_EXACT_TEXT {
+        return Cow::Borrowed(line);
+    }
+
     let masked = keys::mask(line);
     if matches!(masked, Cow::Owned(_)) {
         sink.key_masked();
@@ -176,14 +180,16 @@ pub(super) fn mask_keys<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8
     masked
 }
 
-/// Removes colors, and the byte order mark of a concatenated file. Replaces no-break spaces, unless `S` keeps them.
+/// Removes colors and the byte order mark of a concatenated file, and replaces no-break spaces.
 fn normalize_line<S: Sink>(line: &[u8]) -> Cow<'_, [u8]> {
     let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line);
+    if S::KEEPS_EXACT_TEXT {
+        return Cow::Borrowed(line);
+    }
+
     let line = if memchr(ESCAPE, line).is_some() { colors::strip_escapes(line).into() } else { Cow::Borrowed(line) };
     match str::from_utf8(&line) {
-        Ok(text) if !S::KEEPS_NO_BREAK_SPACES && text.contains('\u{a0}') => {
-            text.replace('\u{a0}', " ").into_bytes().into()
-        }
+        Ok(text) if text.contains('\u{a0}') => text.replace('\u{a0}', " ").into_bytes().into(),
         _ => line,
     }
 }

@@ -27,9 +27,8 @@ const MAX_NESTING: u8 = 6;
 
 /// Receives decoded text line by line, between `begin` and `end` calls for each file. An archive yields several files.
 pub(super) trait Sink {
-    /// Whether no-break spaces are kept. They are otherwise replaced, because a log that was copied from a web page has
-    /// them between its words.
-    const KEEPS_NO_BREAK_SPACES: bool = false;
+    /// Whether lines keep their colors, no-break spaces and secret keys, because they may be the text of a scenario.
+    const KEEPS_EXACT_TEXT: bool = false;
 
     fn begin(&mut self, name: &str);
     /// Receives a line of valid UTF-8, without its line break.

@@ -19,20 +19,13 @@ mod yaml;
 pub(super) use import::{Listing, plain_addr as plain_address};
 pub(crate) use outputs::Outputs;
 
-use std::ops::Range;
-
 use super::observation::Monmap;
 use crate::scenario::syntax::Value;
 
-/// Returns the JSON objects and lists in a text, each with its byte range. Nothing is pruned, so the caller must limit
-/// the size of the text.
-pub(super) fn json_values(text: &str) -> Vec<(Value, Range<usize>)> {
-    const MAX_VALUES: usize = 20;
-    let parse_fragment = |fragment: &objects::Fragment<'_>| {
-        let value = fragment.parse().ok()?;
-        Some((value, fragment.start..fragment.end()))
-    };
-    objects::find_fragments(text).iter().take(MAX_VALUES).filter_map(parse_fragment).collect()
+/// Returns the first JSON object or list in a text. Nothing is pruned, so the caller must limit the size of the text.
+pub(super) fn first_json_value(text: &str) -> Option<Value> {
+    const MAX_FRAGMENTS: usize = 20;
+    objects::find_fragments(text).iter().take(MAX_FRAGMENTS).find_map(|fragment| fragment.parse().ok())
 }
 
 /// Parses a monmap from a log line such as `monmap e3: 3 mons at {a=…,b=…,c=…}`.

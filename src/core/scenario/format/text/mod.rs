@@ -15,8 +15,8 @@ mod values;
 pub(crate) use line::Line;
 pub(super) use parts::{OPTION, RULE};
 pub(crate) use print::{format_statement, print};
-pub(crate) use recognize::{LineClassifier, LineKind};
-pub(crate) use suggest::{begins_with_action, intended_keyword};
+pub(crate) use recognize::is_statement;
+pub(crate) use suggest::intended_keyword;
 pub(crate) use token::{TokenKind, quote, quote_if_punctuated};
 
 use std::collections::BTreeSet;

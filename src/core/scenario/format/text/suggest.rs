@@ -1,6 +1,5 @@
 //! Suggests a statement for a line that does not begin with a keyword.
 
-use super::recognize::is_prose_word;
 use super::{Line, TokenKind, has_valid_syntax, quote, statement_keywords, take_keyword};
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
@@ -14,7 +13,7 @@ use crate::text::{LocalizedText, Phrase};
 const COMMENT_MARKERS: [&str; 8] = ["//", "REM ", "--", "/*", "<!--", ";", "%", "~~"];
 
 /// Returns the rest of a line as words in their standard spelling. A time is one word.
-pub(super) fn standard_words(line: &mut Line<'_>) -> impl Iterator<Item = String> {
+fn standard_words(line: &mut Line<'_>) -> impl Iterator<Item = String> {
     let keywords = all_keywords();
     std::iter::from_fn(move || next_standard_word(line, &keywords))
 }
@@ -148,7 +147,7 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
         };
     }
     if let Some(keyword) = closest_match(first_word, &statement_keywords())
-        && !is_prose_word(first_word)
+        && is_plausible_correction(keyword, words)
     {
         return suggest(keyword.to_owned());
     }
@@ -161,6 +160,14 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
 
     let corrected_words = correct_action_name(first_word, &words[1..])?;
     suggest(format_at_statement(&corrected_words, 0)?)
+}
+
+/// Whether `keyword` can be meant by the first word. Many short words, such as `it` and `not`, are close to a keyword.
+fn is_plausible_correction(keyword: &str, words: &[String]) -> bool {
+    let [first_word, arguments @ ..] = words else { return false };
+    first_word.len() > 3
+        || arguments.first().is_some_and(|word| is_time(word))
+        || has_valid_syntax(&[keyword, &arguments.join(" ")].join(" "))
 }
 
 /// Whether a word before an action can be dropped. It must not reverse the action, as the first words of
@@ -222,15 +229,6 @@ pub(super) fn starts_with_action_name(words: &[String]) -> bool {
         || words.get(..2).is_some_and(|pair| is_action_name(&pair.join("_")))
 }
 
-pub(crate) fn begins_with_action(line: &str) -> bool {
-    let words: Vec<String> = line.split_whitespace().take(2).map(str::to_ascii_lowercase).collect();
-    starts_with_action_name(&words)
-}
-
-pub(super) fn intended_action_name(word: &str) -> Option<&'static str> {
+fn intended_action_name(word: &str) -> Option<&'static str> {
     intended_word(word, &actions::names())
-}
-
-pub(super) fn closest_action_name(word: &str) -> Option<&'static str> {
-    closest_match(word, &actions::names())
 }
