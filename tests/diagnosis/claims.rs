@@ -235,7 +235,7 @@ fn a_helper_pod_is_not_a_monitor() {
     let text = load_text("cases/debug-pod-becomes-a-monitor.txt");
     for kind in ["debug", "maintenance", "canary"] {
         let report = diagnose_files(&pasted(&text.replace("debug", kind)));
-        assert_eq!(report.monitors.iter().map(|monitor| &monitor.name).collect::<Vec<_>>(), ["f", "g", "e"], "{kind}");
+        assert_eq!(report.monitors.iter().map(|monitor| &monitor.name).collect::<Vec<_>>(), ["e", "f", "g"], "{kind}");
         assert_eq!(faults_in(&report), ["absent e"]);
     }
 }

@@ -24,6 +24,7 @@ mod order;
 mod page;
 mod peers;
 mod process_lists;
+mod ranks;
 mod safety;
 mod secrets;
 mod sharing;

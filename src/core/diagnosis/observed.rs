@@ -162,7 +162,8 @@ fn derive_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Findin
         is_member: cluster.is_member(monitor.name) != Some(false),
         has_known_rank: cluster
             .monmap
-            .is_some_and(|monmap| monmap.is_in_rank_order && monmap.member(monitor.name).is_some()),
+            .and_then(|monmap| monmap.member(monitor.name))
+            .is_some_and(|member| member.has_known_rank),
         state,
         is_state_inferred: is_inferred,
         is_running: is_running && !is_disputed,

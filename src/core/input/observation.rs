@@ -123,6 +123,8 @@ pub(crate) enum Fact {
     Ping { is_alive: bool, is_firsthand: bool },
     /// The cluster is in stretch mode, which requires the `connectivity` strategy.
     StretchMode,
+    /// The monitor has this rank, according to output that has no complete monmap.
+    Rank(u8),
     /// The monitor runs this major release.
     Release(u8),
     /// A recognized message from Ceph or the host, and the amount, address or health code in it, if any.
@@ -150,8 +152,6 @@ pub(crate) struct Monmap {
     pub(crate) epoch: Option<u64>,
     pub(crate) fsid: Option<String>,
     pub(crate) members: Vec<Member>,
-    /// Whether the members are known to be in order of rank.
-    pub(crate) is_in_rank_order: bool,
     /// Whether the leader is known to be the quorum's lowest rank, as with the `classic` election strategy.
     pub(crate) is_classic: bool,
     pub(crate) min_release: Option<u8>,
@@ -165,6 +165,11 @@ impl Monmap {
         self.members.iter().find(|member| member.name == name)
     }
 
+    /// Whether every member's rank is known.
+    pub(crate) fn is_in_rank_order(&self) -> bool {
+        self.members.iter().all(|member| member.has_known_rank)
+    }
+
     pub(crate) fn has_same_members(&self, other: &Self) -> bool {
         self.members.len() == other.members.len()
             && self.members.iter().all(|member| other.member(&member.name).is_some())
@@ -176,6 +181,8 @@ pub(crate) struct Member {
     pub(crate) name: String,
     /// The address, as `IP:PORT`.
     pub(crate) address: Option<String>,
+    /// Whether the member's position in the monmap is known to be its rank.
+    pub(crate) has_known_rank: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

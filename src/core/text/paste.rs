@@ -58,6 +58,8 @@ phrases! {
     GivenHalves = "The monitors are split into two groups that report no contact with each other: ({some}) and \
         ({others}). Test the network between the two groups.",
     GivenRanks = "The input does not show ranks, so monscope assigned them in address order.",
+    GivenRanksGuessed = "The input does not show all ranks, so monscope guessed the missing ones. The simulation may \
+        elect a different leader than your cluster.",
     GivenLeftOut = "The output that starts near line {line} is malformed and was ignored.",
     GivenIncomplete = "The JSON near line {line} is incomplete.",
     GivenAnswers = "{count} monitors responded: {states}.",

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::conflict::{self, Conflict};
 use super::monitor::Monitor;
-use crate::input::cluster::{QuorumClaim, StatusClaims, is_stray_solo_monmap};
+use crate::input::cluster::{QuorumClaim, StatusClaims, is_stray_solo_monmap, logged_leader};
 use crate::input::logs::Instant;
 use crate::input::observation::{Fact, Message, Monmap, Observation, Period};
 use crate::input::timeline::ClusterChange;
@@ -101,8 +101,17 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
         conflicts.extend(inputs.reconcile_status(status, &mut storm_elections));
     }
 
-    let last_quorum = choose_last_quorum(status_claim, logged_claim, !storm_elections.is_empty())
+    let mut last_quorum = choose_last_quorum(status_claim, logged_claim, !storm_elections.is_empty())
         .map(|claim| inputs.status_claims().fill_in_details(claim));
+    // During an election storm, the last logged victory is unlikely to be the one that the status shows.
+    if let Some(claim) = &mut last_quorum
+        && claim.leader.is_none()
+        && !claim.is_from_log()
+        && storm_elections.is_empty()
+    {
+        claim.leader = logged_leader(claim, inputs.observations);
+    }
+
     let monmap_size = inputs.monmap_size(last_quorum.as_ref());
     let is_current = conflicts.is_empty() && last_quorum.as_ref().is_some_and(|claim| inputs.is_still_valid(claim));
     let epoch_rise = match &last_quorum {

@@ -86,7 +86,7 @@ pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
         })
     };
     let (newest_source, newest) = candidates().max_by_key(|(source, monmap)| {
-        (monmap.epoch, source.period.is_none(), matches!(source.fact, Fact::Quorum(_)), monmap.is_in_rank_order)
+        (monmap.epoch, source.period.is_none(), matches!(source.fact, Fact::Quorum(_)), monmap.is_in_rank_order())
     })?;
 
     // `ceph status` prints no monmap epoch. It is still more recent than a quorum above it in the same file, and than a

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Collector, own_file_warning, unusable_input_error};
+use crate::input::cluster::{Ranking, StatusClaims, choose_monmap, logged_leader, rank_members};
 use crate::input::document::Document;
 use crate::input::file_names::{self, KnownNames};
 use crate::input::logs::{LogReader, ReadProblem, Run};
@@ -29,8 +30,7 @@ impl Collector {
         self.interpret_empty_files();
         self.confirm_tentative_observations(&known_names);
         self.add_logged_ranks(&log_run);
-        self.evidence.unranked_monitors =
-            resolve_ranks(&mut self.evidence.observations, &mut log_run, &self.rank_by_name);
+        self.identify_ranks(&mut log_run);
         self.add_follow_up_observations();
         for (file, watch) in &self.watches {
             watch.date_status(*file, &mut self.evidence.observations, &log_run);
@@ -46,7 +46,9 @@ impl Collector {
         if let Some(files) = clusters::find_conflicting_files(&self.evidence) {
             return reject_mixed_clusters(self.evidence.files, files);
         }
-        let cluster = choose_document(self.outputs, self.scenario)
+        let leader = leader_from_logs(&self.evidence.observations);
+        let status_scenario = self.outputs.merge_with_logs(&self.rank_by_name, leader).ok();
+        let cluster = choose_document(status_scenario, self.outputs, self.scenario)
             .ok_or_else(|| explain_missing_cluster(self.first_parse_error, &problems));
         Reading { evidence: self.evidence, run: log_run, cluster, problems }
     }
@@ -142,6 +144,23 @@ impl Collector {
         }
     }
 
+    /// Works out which monitor has which rank, so that the logs and the status output describe the same monitors.
+    fn identify_ranks(&mut self, log_run: &mut Run) {
+        let observations = &mut self.evidence.observations;
+        let ranking = rank_members(observations, &self.rank_by_name);
+        let mut rank_by_name = self.rank_by_name.clone();
+        if let Some(ranking) = &ranking {
+            add_deduced_ranks(&mut rank_by_name, ranking);
+        }
+
+        self.evidence.unranked_monitors = resolve_ranks(observations, log_run, &rank_by_name);
+        if let Some(ranking) = &ranking
+            && !log_run.is_empty()
+        {
+            log_run.complete_members(ranking);
+        }
+    }
+
     /// Adds each result of a suggested command if other evidence mentions all of its monitors. Adds none if that
     /// evidence mentions no monitor at all.
     fn add_follow_up_observations(&mut self) {
@@ -186,6 +205,15 @@ fn correct_clocks(observations: &mut [Observation], log_run: &Run) {
     }
 }
 
+/// Adds the known ranks of `ranking`. A logged rank takes precedence, because it is the one that the logs refer to.
+fn add_deduced_ranks(rank_by_name: &mut BTreeMap<String, u8>, ranking: &Ranking) {
+    for member in ranking.members.iter().filter(|member| member.is_known) {
+        if !rank_by_name.values().any(|rank| *rank == member.rank) {
+            rank_by_name.entry(member.name.clone()).or_insert(member.rank);
+        }
+    }
+}
+
 /// Replaces rank placeholders with monitor names, where a log or a monmap shows which monitor has the rank. Returns
 /// the names whose rank is unknown.
 fn resolve_ranks(
@@ -193,13 +221,13 @@ fn resolve_ranks(
     log_run: &mut Run,
     rank_by_name: &BTreeMap<String, u8>,
 ) -> Vec<String> {
-    let monmaps = observations.iter().filter_map(Observation::monmap).filter(|monmap| monmap.is_in_rank_order);
+    let monmaps = observations.iter().filter_map(Observation::monmap).filter(|monmap| monmap.is_in_rank_order());
     let monmap = monmaps.max_by_key(|monmap| (monmap.epoch, monmap.members.len())).cloned().unwrap_or_default();
 
     for index in 0..log_run.monitors.len() {
         if let Some(rank) = parse_rank_placeholder(&timeline::monitor_name(log_run, index))
             && let Some(name) = name_of_rank(rank, rank_by_name, &monmap)
-            && log_run.monitors.iter().all(|monitor| monitor.name != name)
+            && log_run.monitors.iter().all(|monitor| monitor.name != name || !monitor.is_member())
         {
             log_run.monitors[index].name = name;
         }
@@ -241,11 +269,21 @@ fn drop_status_file_remarks(log_run: &mut Run, observations: &[Observation]) {
     log_run.remarks.retain(|remark| remark.value("file").is_none_or(|file| !status_file_names.contains(file)));
 }
 
+/// Returns the leader that the logs show for the newest quorum in status output.
+fn leader_from_logs(observations: &[Observation]) -> Option<&str> {
+    let status = StatusClaims { observations, monmap: choose_monmap(observations) }.newest()?;
+    logged_leader(&status, observations)
+}
+
 /// Prefers the cluster that status output describes to a written scenario.
-fn choose_document(status_outputs: Outputs, written_scenario: Option<Scenario>) -> Option<Document> {
-    match status_outputs.merge() {
-        Ok(scenario) => Some(Document { scenario, status_outputs }),
-        Err(_) => written_scenario.map(Document::from_scenario),
+fn choose_document(
+    status_scenario: Option<Scenario>,
+    status_outputs: Outputs,
+    written_scenario: Option<Scenario>,
+) -> Option<Document> {
+    match status_scenario {
+        Some(scenario) => Some(Document { scenario, status_outputs }),
+        None => written_scenario.map(Document::from_scenario),
     }
 }
 

@@ -30,6 +30,13 @@ pub fn replay_scenario(run: &Run) -> Option<Scenario> {
         return None;
     }
 
+    // An action must name its monitor.
+    let replayed_incidents = run.episodes.iter().filter(|episode| is_replayable(episode.kind));
+    let mut affected_mons = replayed_incidents.flat_map(|episode| &episode.monitors);
+    if affected_mons.any(|mon| run.monitors.get(*mon).is_some_and(|monitor| monitor.is_unidentified)) {
+        return None;
+    }
+
     let mut scenario = scenario_without_actions(run, &mons);
     add_actions(&mut scenario, run, &mons);
     if scenario.script.is_empty() && scenario.every.is_empty() {

@@ -8,7 +8,7 @@ use super::analysis::merge::{self, MergedLog, Mon};
 use super::analysis::times::TimeCorrections;
 use super::analysis::votes::{self, Vote};
 use super::analysis::{changes, elections, outages, skew, stalls, states, victories};
-use super::model::{Election, File, Kind, Outage, StatePeriod, TimeBounds};
+use super::model::{Certainty, Election, File, Kind, Outage, State, StatePeriod, TimeBounds};
 use super::parse::event::{Event, EventKind, MonitorRef};
 use super::parse::event_store::EventStore;
 use super::parse::instant::Instant;
@@ -17,6 +17,7 @@ use super::parse::names::NameInterner;
 use super::parse::timebase::enclosing_range;
 use super::reader::Window;
 use super::remarks::{RemarkContext, build_remarks};
+use crate::input::cluster::Ranking;
 use crate::input::timeline::ChangeRecord;
 use crate::text::{LocalizedText, Phrase};
 
@@ -141,8 +142,48 @@ impl Run {
     /// Returns the indexes of the monmap's members in order of rank, with unknown ranks last.
     pub(crate) fn members(&self) -> Vec<usize> {
         let mut members: Vec<usize> = (0..self.monitors.len()).filter(|mon| self.monitors[*mon].is_member()).collect();
-        members.sort_by_key(|mon| (self.monitors[*mon].rank.unwrap_or(u8::MAX), self.name(*mon)));
+        members.sort_by_key(|mon| {
+            let Mon { name, rank, guessed_rank, .. } = &self.monitors[*mon];
+            (rank.or(*guessed_rank).unwrap_or(u8::MAX), name)
+        });
         members
+    }
+
+    /// Makes each monitor of `ranking` a member, in place of the entries that are known only by a rank.
+    pub(in crate::input) fn complete_members(&mut self, ranking: &Ranking) {
+        for monitor in &mut self.monitors {
+            let Some(rank) = monitor.rank else { continue };
+            let is_only_rank =
+                monitor.name == rank.to_string() && ranking.members.iter().all(|member| member.name != monitor.name);
+            monitor.is_unidentified = is_only_rank && ranking.may_name(rank);
+        }
+
+        for member in &ranking.members {
+            let index = self.find_or_add_monitor(&member.name);
+            let monitor = &mut self.monitors[index];
+            if member.is_known {
+                monitor.rank = Some(member.rank);
+            } else {
+                // If the logs show a rank, it is outdated.
+                monitor.rank = None;
+                monitor.guessed_rank = Some(member.rank);
+            }
+        }
+    }
+
+    /// Returns the index of the monitor with this name, and adds it in an unknown state if the logs do not mention it.
+    fn find_or_add_monitor(&mut self, name: &str) -> usize {
+        // Prefer a rank that has been given this name to another entry with it, because the rank has the history.
+        let entries = self.monitors.iter().enumerate().filter(|(_, monitor)| monitor.name == name);
+        if let Some((index, _)) = entries.max_by_key(|(_, monitor)| monitor.is_member()) {
+            return index;
+        }
+
+        let from = self.from.unwrap_or_default();
+        let to = self.to.unwrap_or_default();
+        self.states.push(vec![StatePeriod { from, to, state: State::Unknown, certainty: Certainty::Unknown }]);
+        self.monitors.push(Mon { name: name.to_owned(), ..Mon::default() });
+        self.monitors.len() - 1
     }
 
     /// Formats a list of monitors as `mon.c, mon.d and mon.e`.

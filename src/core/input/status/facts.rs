@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use super::import::Listing;
+use super::import::{self, Listing};
 use crate::input::observation::{Fact, Member, Monmap, Observation, Quorum, Source};
 use crate::mon::{Rank, Strategy};
 
@@ -11,9 +11,9 @@ pub(super) fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation 
 }
 
 /// Creates a monmap member. A redacted or unassigned address is treated as unknown.
-pub(super) fn new_member(name: &str, address: &str) -> Member {
+pub(super) fn new_member(name: &str, address: &str, has_known_rank: bool) -> Member {
     let is_usable = address.parse::<SocketAddr>().is_ok_and(|address| !address.ip().is_unspecified());
-    Member { name: name.to_owned(), address: is_usable.then(|| address.to_owned()) }
+    Member { name: name.to_owned(), address: is_usable.then(|| address.to_owned()), has_known_rank }
 }
 
 impl Listing {
@@ -21,13 +21,16 @@ impl Listing {
         // Summaries omit the strategy, so it is unknown. The exception is `ceph status`, which lists the monmap only in
         // old releases that always use `classic`.
         let is_classic = (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic;
-        // A summary lists the quorum by rank, so a full quorum shows every rank.
-        let is_full_quorum = self.quorum.is_some_and(|ranks| ranks.len() == self.mons.len());
+        // A summary shows only the ranks of the quorum.
+        let quorum = self.quorum.unwrap_or_default();
+        let to_member = |(position, mon): (usize, &import::Member)| {
+            let is_in_quorum = quorum.iter().any(|rank| usize::from(rank.0) == position);
+            new_member(&mon.name, &mon.addr, !self.is_summary || is_in_quorum)
+        };
         Monmap {
             epoch: self.monmap_epoch,
             fsid: self.fsid.clone(),
-            members: self.mons.iter().map(|mon| new_member(&mon.name, &mon.addr)).collect(),
-            is_in_rank_order: !self.is_summary || is_full_quorum,
+            members: self.mons.iter().enumerate().map(to_member).collect(),
             is_classic,
             ineligible_leaders: if is_classic { Some(Vec::new()) } else { self.ineligible_leader_names() },
             min_release: u8::try_from(self.min_release).ok().filter(|release| *release > 0),

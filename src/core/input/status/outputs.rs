@@ -1,9 +1,11 @@
 //! Collects the command outputs found in the input, and merges them into a scenario or a list of observations.
 
+use std::collections::BTreeMap;
+
 use super::commands::{ParseResult, ParsedOutput};
 use super::gather;
 use super::refusal::with_next_step;
-use crate::input::cluster::derive_scenario;
+use crate::input::cluster::{derive_scenario, rank_members};
 use crate::input::excerpt::{Excerpt, excerpt};
 use crate::input::observation::{Fact, Observation, Source};
 use crate::scenario::Scenario;
@@ -85,6 +87,15 @@ impl Outputs {
 
     /// Merges the outputs into one scenario. Fails if they describe no cluster, with the reason if it is known.
     pub(crate) fn merge(&self) -> Result<Scenario, Option<DocError>> {
+        self.merge_with_logs(&BTreeMap::new(), None)
+    }
+
+    /// Like [`Self::merge`], but takes the ranks and the leader that the outputs omit from logs.
+    pub(crate) fn merge_with_logs(
+        &self,
+        logged_ranks: &BTreeMap<String, u8>,
+        logged_leader: Option<&str>,
+    ) -> Result<Scenario, Option<DocError>> {
         let mut observations = Vec::new();
         let mut listing_ranges = Vec::new();
         for (output, parsed) in self.parsed_outputs() {
@@ -95,9 +106,10 @@ impl Outputs {
             }
         }
         observations.extend(self.stretch_observation(0));
+        rank_members(&mut observations, logged_ranks);
 
         let listings = listing_ranges.into_iter().map(|(listing, range)| (listing, &observations[range])).collect();
-        let Some(mut scenario) = derive_scenario(&observations, listings) else {
+        let Some(mut scenario) = derive_scenario(&observations, listings, logged_leader) else {
             return Err(self.no_cluster_error(&observations));
         };
         scenario.import_remarks.extend(self.ignored_output_warnings().map(|(phrase, line)| phrase.with("line", line)));

@@ -75,7 +75,8 @@ impl Import<'_> {
         // Treat default addresses as unknown, because the import uses them in place of missing ones.
         // It skips those that are taken, so their indexes can reach twice the number of monitors.
         let is_placeholder = (0..2 * self.scenario.monitors.len()).any(|index| default_addr(index) == mon.addr);
-        new_member(&mon.name, if is_placeholder { "" } else { &mon.addr })
+        // Unless the command prints the monmap, the import may have guessed the ranks.
+        new_member(&mon.name, if is_placeholder { "" } else { &mon.addr }, MONMAP_COMMANDS.contains(&self.command))
     }
 
     fn election_epoch(&self, mon: &MonSpec) -> Option<u64> {
@@ -89,7 +90,7 @@ impl Import<'_> {
 
     fn monmap(&self) -> Monmap {
         let scenario = self.scenario;
-        // Trust the ranks, the strategy and an epoch of 1 only if the command prints the monmap. Otherwise they may be
+        // Trust the strategy and an epoch of 1 only if the command prints the monmap. Otherwise they may be
         // defaults that the import filled in.
         let prints_monmap = MONMAP_COMMANDS.contains(&self.command);
         let is_epoch_known = prints_monmap || scenario.monmap_epoch != 1;
@@ -97,7 +98,6 @@ impl Import<'_> {
             epoch: is_epoch_known.then_some(scenario.monmap_epoch.into()),
             fsid: scenario.fsid.clone(),
             members: self.members.iter().map(|id| self.monmap_entry(*id)).collect(),
-            is_in_rank_order: prints_monmap,
             is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
             min_release: scenario.min_release.map(|release| release.0),
             ineligible_leaders: ineligible_leaders(scenario, self.command),
@@ -143,7 +143,7 @@ impl Import<'_> {
         if let Some(address) = &mon.public_addr
             && let Some(own_entry) = monmap.members.iter_mut().find(|member| member.name == mon.name)
         {
-            *own_entry = new_member(&mon.name, address);
+            *own_entry = new_member(&mon.name, address, own_entry.has_known_rank);
         }
         monmap
     }

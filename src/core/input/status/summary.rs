@@ -3,6 +3,7 @@
 
 use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
+use crate::input::cluster::natural_sort_key;
 use crate::input::detail::Detail;
 use crate::input::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::input::status::import::{Listing, Member, is_printed_addr, plain_addr};
@@ -94,18 +95,32 @@ impl ListedMon {
         }
         observation
     }
+
+    fn rank_observation(&self) -> Option<Observation> {
+        let rank = u8::try_from(self.rank?).ok()?;
+        Some(Observation::new(Fact::Rank(rank), vec![self.name.clone()], self.row.clone()))
+    }
 }
 
 impl Summary {
     /// Builds the parse result, guessing any missing ranks. Returns `None` if no monitors are listed.
-    pub(super) fn finish(self) -> Option<ParseResult> {
+    pub(super) fn finish(mut self) -> Option<ParseResult> {
         if self.mons.is_empty() {
             return None;
+        }
+        if self.shows_all_ranks() {
+            self.sort_by_rank();
         }
 
         let observations = self.observations();
         let result = ParsedOutput::from_listing(self.into_listing(), |error| error);
         Some(result.map(|parsed| ParsedOutput { observations, ..parsed }))
+    }
+
+    /// Whether each rank is printed, or follows from the order in which the quorum is listed.
+    fn shows_all_ranks(&self) -> bool {
+        let lists_quorum_by_rank = ["ceph status", "ceph health detail"].contains(&self.command);
+        self.mons.iter().all(|mon| mon.rank.is_some() || (lists_quorum_by_rank && mon.is_up == Some(true)))
     }
 
     fn into_listing(mut self) -> Listing {
@@ -118,6 +133,8 @@ impl Summary {
             self.mons.sort_by_cached_key(|mon| addr_key(&mon.to_member().addr));
             let remark = if has_states { Phrase::GivenRanks } else { Phrase::PrintedRanksGuessed };
             remarks.push(remark.into());
+        } else if self.mons.len() > 1 && !self.shows_all_ranks() {
+            remarks.push(Phrase::GivenRanksGuessed.into());
         }
         self.sort_by_rank();
 
@@ -139,29 +156,26 @@ impl Summary {
     }
 
     fn observations(&self) -> Vec<Observation> {
-        let mut mons: Vec<&ListedMon> = self.mons.iter().collect();
-        let is_ranked = mons.iter().all(|mon| mon.rank.is_some());
-        if is_ranked {
-            mons.sort_by_key(|mon| mon.rank);
-        }
+        let mons = &self.mons;
 
         // Report each monitor separately, because a list of processes, hosts or endpoints may differ from the monmap.
         if self.is_quorum_assumed || self.command == "microceph status" {
             // Skip the `rank-N` placeholders that the cluster log parser creates for monitors that it cannot name.
             let named_mons = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
-            return named_mons.map(|mon| mon.to_observation()).collect();
+            let ranks = named_mons.clone().filter_map(ListedMon::rank_observation);
+            return named_mons.map(ListedMon::to_observation).chain(ranks).collect();
         }
 
         let members: Vec<String> =
             mons.iter().filter(|mon| mon.is_up == Some(true)).map(|mon| mon.name.clone()).collect();
-        let to_entry =
-            |mon: &&ListedMon| facts::new_member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()));
+        let is_ranked = self.shows_all_ranks();
+        let to_entry = |mon: &ListedMon| {
+            facts::new_member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()), is_ranked)
+        };
         let monmap = Monmap {
             epoch: self.monmap_epoch,
             fsid: self.fsid.clone(),
             members: mons.iter().map(to_entry).collect(),
-            // `ceph status` lists the quorum in rank order, so a full quorum reveals every rank.
-            is_in_rank_order: is_ranked || (self.command == "ceph status" && members.len() == mons.len()),
             ..Monmap::default()
         };
         let is_quorum_known = !members.is_empty() && mons.iter().all(|mon| mon.is_up.is_some());
@@ -184,9 +198,12 @@ impl Summary {
         }
     }
 
-    /// Returns the quorum observation for output that names only the quorum members, out of `monmap_size` monitors.
-    pub(super) fn partial_quorum(&self, monmap_size: usize) -> Observation {
-        new_observation(Fact::Quorum(self.quorum(monmap_size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
+    /// Returns the observations for output that names only the quorum members, out of `monmap_size` monitors.
+    pub(super) fn partial_quorum(&self, monmap_size: usize) -> Vec<Observation> {
+        let members = self.mons.iter().map(|mon| mon.name.clone()).collect();
+        let mut observations = vec![new_observation(Fact::Quorum(self.quorum(monmap_size)), members)];
+        observations.extend(self.mons.iter().filter_map(ListedMon::rank_observation));
+        observations
     }
 
     /// Guesses the rank order by sorting by name (`node2` before `node10`). Does nothing if a rank or address is known,
@@ -218,16 +235,4 @@ impl Summary {
             }
         }
     }
-}
-
-/// Returns a key that sorts `node2` before `node10`.
-fn natural_sort_key(name: &str) -> Vec<(u64, String)> {
-    // Each part is a run of digits, which may be empty, and at most one other character.
-    name.split_inclusive(|c: char| !c.is_ascii_digit())
-        .map(|part| {
-            let suffix = part.trim_start_matches(|c: char| c.is_ascii_digit());
-            let digits = &part[..part.len() - suffix.len()];
-            (digits.parse().unwrap_or(0), suffix.to_owned())
-        })
-        .collect()
 }

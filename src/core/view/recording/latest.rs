@@ -113,8 +113,7 @@ impl Recording {
     /// is no room to add it.
     fn find_or_add_monitor(&mut self, latest: &Self, id: usize) -> Option<u8> {
         let name = &latest.names[id];
-        if let Some(existing_id) = self.id_of(name).or_else(|| self.id_by_rank(latest, id)) {
-            self.names[existing_id].clone_from(name);
+        if let Some(existing_id) = self.id_of(name) {
             return Some(existing_id as u8);
         }
         if self.names.len() >= MONITORS_MAX {
@@ -127,18 +126,6 @@ impl Recording {
         self.names.push(name.clone());
         self.monitors.push(Monitor { rank, periods, ..Monitor::default() });
         Some(self.names.len() as u8 - 1)
-    }
-
-    /// Returns this recording's id for a monitor of `latest` that the logs identify only by its rank, as in `mon.2`.
-    fn id_by_rank(&self, latest: &Self, id: usize) -> Option<usize> {
-        let monitor = &latest.monitors[id];
-        if !self.has_status && !monitor.is_rank_known {
-            return None;
-        }
-
-        let rank_as_name = monitor.rank?.to_string();
-        let is_name_in_report = latest.id_of(&rank_as_name).is_some();
-        if is_name_in_report { None } else { self.id_of(&rank_as_name) }
     }
 
     fn lowest_free_rank(&self) -> Option<u8> {

@@ -34,7 +34,7 @@ impl Recording {
             at: to_offset_us(election.at),
             won_at: election.won_at.map(to_offset_us),
             winner: election.won_by.and_then(|mon| id_map.id_of(mon)),
-            quorum: id_map.ids_of(election.quorum.as_deref().unwrap_or_default()),
+            quorum: election.quorum.as_deref().and_then(|quorum| id_map.ids_of_all(quorum)).unwrap_or_default(),
             epoch: election.epoch,
         });
         let votes = log_run
@@ -154,11 +154,11 @@ fn incident_time(log_run: &Run, kind: Kind, time_range: TimeBounds) -> Instant {
 }
 
 fn build_monitor(log_run: &Run, id: u8, log_mon_index: usize) -> Monitor {
-    let logged_rank = log_run.monitors[log_mon_index].rank;
+    let logged_monitor = &log_run.monitors[log_mon_index];
     let state_periods = log_run.states.get(log_mon_index).into_iter().flatten();
     Monitor {
-        rank: Some(logged_rank.unwrap_or(id)),
-        is_rank_known: logged_rank.is_some(),
+        rank: Some(logged_monitor.rank.or(logged_monitor.guessed_rank).unwrap_or(id)),
+        is_rank_known: logged_monitor.rank.is_some(),
         periods: state_periods.map(|period| build_period(offset_us(log_run, period.from), period)).collect(),
         ..Monitor::default()
     }
@@ -188,6 +188,11 @@ impl MonitorIdMap {
 
     fn id_of(&self, log_mon_index: usize) -> Option<u8> {
         self.log_indices.iter().position(|member| *member == log_mon_index).map(|id| id as u8)
+    }
+
+    /// Returns `None` if a monitor has no ID, because the others would look like a smaller group.
+    fn ids_of_all(&self, log_mon_indices: &[usize]) -> Option<Vec<u8>> {
+        log_mon_indices.iter().map(|mon| self.id_of(*mon)).collect()
     }
 
     fn ids_of(&self, log_mon_indices: &[usize]) -> Vec<u8> {

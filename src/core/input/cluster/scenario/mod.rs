@@ -40,10 +40,11 @@ struct ObservedCluster<'a> {
 }
 
 /// Builds a scenario for the observed cluster. Returns `None` if no listing describes the chosen monmap well enough to
-/// simulate it.
+/// simulate it. `logged_leader` is used if the outputs name no leader.
 pub(in crate::input) fn derive_scenario(
     observations: &[Observation],
     outputs: Vec<CommandOutput<'_>>,
+    logged_leader: Option<&str>,
 ) -> Option<Scenario> {
     let cluster = ObservedCluster::new(observations, outputs);
     let mut listing = cluster.best_listing()?.clone();
@@ -52,7 +53,7 @@ pub(in crate::input) fn derive_scenario(
 
     let mut scenario = members::scenario_from_listing(listing);
     scenario.import_remarks.extend(cluster.unused_monmaps_remark());
-    start::apply_initial_state(&cluster, &mut scenario);
+    start::apply_initial_state(&cluster, logged_leader, &mut scenario);
     scenario.import_remarks.extend(cluster.unused_clusters_remark(&scenario));
     cluster.set_releases(&mut scenario);
     answers::apply_mon_statuses(&cluster, &listed_monmap, &mut scenario);
@@ -148,9 +149,12 @@ impl<'a> ObservedCluster<'a> {
         listing.fsid = chosen_monmap.fsid.clone().or_else(|| self.monmaps().find_map(|monmap| monmap.fsid.clone()));
         listing.monmap_epoch = chosen_monmap.epoch.or(listing.monmap_epoch).or_else(|| self.default_monmap_epoch());
 
-        if chosen_monmap.is_in_rank_order {
+        if chosen_monmap.members.iter().any(|member| member.has_known_rank) {
             listing.mons.sort_by_key(|mon| chosen_monmap.members.iter().position(|member| member.name == mon.name));
-            let guessed_rank_remarks = [Phrase::GivenRanks, Phrase::PrintedRanksGuessed].map(LocalizedText::from);
+        }
+        if chosen_monmap.is_in_rank_order() {
+            let guessed_rank_remarks =
+                [Phrase::GivenRanks, Phrase::GivenRanksGuessed, Phrase::PrintedRanksGuessed].map(LocalizedText::from);
             listing.remarks.retain(|remark| !guessed_rank_remarks.contains(remark));
         }
 

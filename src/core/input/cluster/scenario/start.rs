@@ -36,8 +36,8 @@ impl InitialState<'_> {
     }
 }
 
-pub(super) fn apply_initial_state(cluster: &ObservedCluster<'_>, scenario: &mut Scenario) {
-    let quorum_state = state_from_quorum(cluster, scenario);
+pub(super) fn apply_initial_state(cluster: &ObservedCluster<'_>, logged_leader: Option<&str>, scenario: &mut Scenario) {
+    let quorum_state = state_from_quorum(cluster, logged_leader, scenario);
     let has_reported_quorum = quorum_state.is_some();
     let state = quorum_state.or_else(|| state_without_quorum(cluster, scenario));
     let is_quorum_known =
@@ -61,7 +61,11 @@ pub(super) fn apply_initial_state(cluster: &ObservedCluster<'_>, scenario: &mut 
     scenario.origin = Origin::Ceph { command: state.source_command, down: down_mons, leader: state.leader_status };
 }
 
-fn state_from_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &mut Scenario) -> Option<InitialState<'a>> {
+fn state_from_quorum<'a>(
+    cluster: &ObservedCluster<'a>,
+    logged_leader: Option<&str>,
+    scenario: &mut Scenario,
+) -> Option<InitialState<'a>> {
     let claims = StatusClaims { observations: cluster.observations, monmap: cluster.monmap };
     let newest_claim = claims.newest().filter(|claim| !claim.members.is_empty())?;
     let repetitions = || claims.iter().filter(|claim| claim.repeats(&newest_claim));
@@ -70,8 +74,9 @@ fn state_from_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &mut Scenario)
     let source = repetitions().max_by_key(|claim| (claim.epoch, claim.leader.is_some()))?.observation;
     let listing = listing_of(source, cluster);
 
-    // Record the leader only if an output names it.
-    let leader_name = newest_claim.leader.or_else(|| repetitions().find_map(|claim| claim.leader));
+    // Record the leader only if the input names it.
+    let printed_leader = newest_claim.leader.or_else(|| repetitions().find_map(|claim| claim.leader));
+    let leader_name = printed_leader.or(logged_leader.filter(|name| newest_claim.contains(name)));
     let leader = members::resolve_names(scenario, leader_name.unwrap_or_default()).first().copied();
 
     let mut state = InitialState {

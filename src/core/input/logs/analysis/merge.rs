@@ -47,6 +47,10 @@ pub struct Mon {
     pub name: String,
     /// The last known rank.
     pub rank: Option<u8>,
+    /// For a member whose rank the input does not show, a rank that fits the status output.
+    pub(crate) guessed_rank: Option<u8>,
+    /// Whether this entry is only a rank, and status output names monitors that may have had that rank.
+    pub(in crate::input) is_unidentified: bool,
     /// The first known rank. Ranks can change with the monmap.
     pub(in crate::input) first_rank: Option<u8>,
     /// When a line first shows the monitor with a rank, which proves that it is in the monmap.
@@ -57,9 +61,10 @@ pub struct Mon {
 }
 
 impl Mon {
-    /// Whether the monitor is in a monmap. Commands and file names can also mention nonmembers.
+    /// Whether the monitor is in a monmap. Commands and file names can also mention nonmembers. An
+    /// unidentified rank does not count, because it repeats a named member.
     pub(in crate::input) const fn is_member(&self) -> bool {
-        self.rank.is_some() || self.address.is_some()
+        !self.is_unidentified && (self.rank.is_some() || self.guessed_rank.is_some() || self.address.is_some())
     }
 }
 
@@ -151,14 +156,8 @@ impl<'a> MonitorResolver<'a> {
         let index = *self.index_by_ref.entry(mon_ref).or_insert(self.mons.len());
         if index == self.mons.len() {
             let rank = if let MonitorRef::Rank(rank) = mon_ref { Some(rank) } else { None };
-            self.mons.push(Mon {
-                name,
-                rank,
-                first_rank: None,
-                first_ranked_at: None,
-                address: self.names.addresses.get(&mon_ref).cloned(),
-                log: None,
-            });
+            let address = self.names.addresses.get(&mon_ref).cloned();
+            self.mons.push(Mon { name, rank, address, ..Mon::default() });
         }
         Some(index)
     }

@@ -43,7 +43,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let monmap_size = integer_field(node, "num_mons")? as usize;
     if monmap_size != summary.mons.len() {
         let error = node.error(hint::with_advice(Phrase::PrintedMonStat.into()));
-        return Some(Ok(ParsedOutput::without_listing(vec![summary.partial_quorum(monmap_size)], error)));
+        return Some(Ok(ParsedOutput::without_listing(summary.partial_quorum(monmap_size), error)));
     }
     summary.finish()
 }

@@ -155,7 +155,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     // The monitors that are out of quorum have no names here, so the cluster cannot be simulated.
     if monmap_size != summary.mons.len() {
         let error = node.error(hint::for_json(node));
-        return Some(Ok(ParsedOutput::without_listing(vec![summary.partial_quorum(monmap_size)], error)));
+        return Some(Ok(ParsedOutput::without_listing(summary.partial_quorum(monmap_size), error)));
     }
     summary.finish()
 }
