@@ -7,7 +7,7 @@ use monscope_core::input::logs::{Instant, TimeDefaults, Window};
 use monscope_core::input::{Reader, Reading};
 
 use crate::error::Error;
-use crate::input;
+use crate::input::{self, Unread};
 use crate::pipe_copies::PipeCopies;
 use crate::progress::Progress;
 
@@ -23,35 +23,48 @@ pub(crate) struct LoadedEvidence {
 
 pub(crate) fn load(inputs: &[PathBuf], zone: Option<i64>, window: Window) -> LoadedEvidence {
     let mut paths = Vec::new();
-    let mut errors = Vec::new();
+    let mut unread = Unread::default();
     for path in inputs {
-        paths.extend(input::expand_folder(path, &mut errors));
+        paths.extend(input::expand_folder(path, &mut unread));
     }
 
     let time_defaults = TimeDefaults { now: now(), zone };
     let has_window = window != Window::default();
     let mut pipes = PipeCopies::new(has_window);
-    let mut loaded = read_files(Reader::new(time_defaults, window), &paths, &mut pipes);
+    let mut loaded = read_files(Reader::new(time_defaults, window), &paths, &unread.paths, &mut pipes);
     if has_window && loaded.input.run.has_corrected_times() {
-        loaded = read_files(Reader::for_second_pass(time_defaults, window, loaded.input.run), &paths, &mut pipes);
+        loaded = read_files(
+            Reader::for_second_pass(time_defaults, window, loaded.input.run),
+            &paths,
+            &unread.paths,
+            &mut pipes,
+        );
     }
-    errors.append(&mut loaded.errors);
-    LoadedEvidence { errors, ..loaded }
+    unread.errors.append(&mut loaded.errors);
+    LoadedEvidence { errors: unread.errors, ..loaded }
 }
 
-fn read_files(mut reader: Reader, paths: &[PathBuf], pipes: &mut PipeCopies) -> LoadedEvidence {
+fn read_files(
+    mut reader: Reader,
+    paths: &[PathBuf],
+    skipped_paths: &[PathBuf],
+    pipes: &mut PipeCopies,
+) -> LoadedEvidence {
     let progress = if pipes.is_empty() { prompt_or_show_progress(paths) } else { Progress::hidden() };
     let base_folder = common_folder(paths);
-    let mut errors = Vec::new();
+    let name_of = |path: &Path| input::label(path.strip_prefix(&base_folder).unwrap_or(path)).into_owned();
+    let mut unread = Unread::default();
     let mut files_read = 0;
     for path in paths {
-        let name = input::label(path.strip_prefix(&base_folder).unwrap_or(path));
-        match pipes.open(path).and_then(|file| feed_file(&mut reader, file, &name, &progress)) {
+        match pipes.open(path).and_then(|file| feed_file(&mut reader, file, &name_of(path), &progress)) {
             Ok(()) => files_read += 1,
-            Err(error) => errors.push(Error::cannot_read(path, error)),
+            Err(error) => unread.add(path, error),
         }
     }
-    LoadedEvidence { input: reader.into_reading(), errors, files_read }
+    for path in skipped_paths.iter().chain(&unread.paths) {
+        reader.add_unread(&name_of(path));
+    }
+    LoadedEvidence { input: reader.into_reading(), errors: unread.errors, files_read }
 }
 
 /// Asks the user to paste the input if it comes from a terminal. Otherwise, starts a progress line.

@@ -128,27 +128,41 @@ pub(crate) fn is_log(path: &Path) -> Result<bool> {
     Ok(!bytes.is_empty() && logs::is_log(&bytes))
 }
 
+/// The input that could not be read.
+#[derive(Default)]
+pub(crate) struct Unread {
+    pub(crate) paths: Vec<PathBuf>,
+    pub(crate) errors: Vec<Error>,
+}
+
+impl Unread {
+    pub(crate) fn add(&mut self, path: &Path, cause: io::Error) {
+        self.paths.push(path.to_owned());
+        self.errors.push(Error::cannot_read(path, cause));
+    }
+}
+
 /// Lists a folder's files recursively, sorted by path. Any other path expands to itself. An unreadable subfolder is
-/// skipped and reported in `errors`.
-pub(crate) fn expand_folder(path: &Path, errors: &mut Vec<Error>) -> Vec<PathBuf> {
+/// skipped and added to `unread`.
+pub(crate) fn expand_folder(path: &Path, unread: &mut Unread) -> Vec<PathBuf> {
     if is_stdin(path) || !path.is_dir() {
         return vec![path.to_owned()];
     }
 
-    let initial_error_count = errors.len();
+    let initial_error_count = unread.errors.len();
     let mut files = Vec::new();
-    collect_files(path, &mut files, errors);
-    if files.is_empty() && errors.len() == initial_error_count {
-        errors.push(Error::new(format!("the folder `{}` contains no files", path.display())));
+    collect_files(path, &mut files, unread);
+    if files.is_empty() && unread.errors.len() == initial_error_count {
+        unread.errors.push(Error::new(format!("the folder `{}` contains no files", path.display())));
     }
     files
 }
 
-fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error>) {
+fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, unread: &mut Unread) {
     let mut entries = match list_folder(folder) {
         Ok(entries) => entries,
         Err(error) => {
-            errors.push(Error::cannot_read(folder, error));
+            unread.add(folder, error);
             return;
         }
     };
@@ -159,14 +173,18 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error
     }
 
     entries.sort();
-    skip_ambiguous_cluster_folders(&mut entries, errors);
+    skip_ambiguous_cluster_folders(&mut entries, unread);
     for entry in entries {
         if entry.is_file() {
             files.push(entry);
         } else if entry.is_dir() && !entry.is_symlink() {
-            collect_files(&entry, files, errors);
+            collect_files(&entry, files, unread);
         } else {
             output::warn(format!("skipping `{}`: not a regular file", entry.display()));
+            // A link may lead to evidence, unlike a socket or a device.
+            if entry.is_symlink() {
+                unread.paths.push(entry);
+            }
         }
     }
 }
@@ -176,7 +194,7 @@ fn list_folder(folder: &Path) -> io::Result<Vec<PathBuf>> {
 }
 
 /// Skips per-cluster folders (cephadm's /var/log/ceph/FSID) if there are several, to avoid mixing unrelated logs.
-fn skip_ambiguous_cluster_folders(entries: &mut Vec<PathBuf>, errors: &mut Vec<Error>) {
+fn skip_ambiguous_cluster_folders(entries: &mut Vec<PathBuf>, unread: &mut Unread) {
     let cluster_folders: Vec<PathBuf> = entries.iter().filter(|entry| is_cluster_folder(entry)).cloned().collect();
     if cluster_folders.len() <= 1 {
         return;
@@ -184,8 +202,9 @@ fn skip_ambiguous_cluster_folders(entries: &mut Vec<PathBuf>, errors: &mut Vec<E
 
     let names: Vec<String> = cluster_folders.iter().map(|cluster| format!("`{}`", cluster.display())).collect();
     let error = Error::new(format!("skipping the folders of several clusters: {}", names.join(", ")));
-    errors.push(error.help("specify the folder of a single cluster"));
+    unread.errors.push(error.help("specify the folder of a single cluster"));
     entries.retain(|entry| !cluster_folders.contains(entry));
+    unread.paths.extend(cluster_folders);
 }
 
 /// Returns whether `path` is a folder whose name has the form of a cluster's FSID (a UUID).

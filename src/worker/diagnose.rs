@@ -31,6 +31,7 @@ pub(crate) async fn files(files: &[File], known_file_count: usize, host: &Host, 
             // Only warn: the unreadable entry may be a dropped folder, which looks like a file until it is read.
             Err(_) => {
                 session.warn(Phrase::CaseUnreadable.with("file", file.name()));
+                session.reader().add_unread(&file.name());
                 false
             }
         };
@@ -38,6 +39,10 @@ pub(crate) async fn files(files: &[File], known_file_count: usize, host: &Host, 
         let has_more_files = index + 1 < files.len();
         if is_interrupted || (has_more_files && host.is_cancelled()) {
             session.warn(Phrase::CaseStopped);
+            let first_unread_index = if is_interrupted { index } else { index + 1 };
+            for unread_file in &files[first_unread_index..] {
+                session.reader().add_unread(&unread_file.name());
+            }
             break;
         }
     }

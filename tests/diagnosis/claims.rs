@@ -113,7 +113,6 @@ fn unrelated_warnings_do_not_prevent_a_restart_plan() {
         "health: HEALTH_OK services: mon: 3 daemons, quorum dock1,dock2,dock3 (age 3h)",
         "`HEALTH_WARN too many PGs per OSD (816 > max 300)`",
         "[WRN] RECENT_MGR_MODULE_CRASH: 1 mgr modules have recently crashed\n    nfs crashed on ceph-mon-01",
-        "Warning The kernel is still using the old partition table.",
         "HEALTH_WARN mons are allowing insecure global_id reclaim",
         "[WRN] TOO_MANY_PGS: too many PGs per OSD\n    300 exceeds mon_max_pg_per_osd",
         &format!("{CLUSTER_LOG_PREFIX} [WRN] Monitor daemon marked osd.3 down, but it is still running"),
@@ -258,7 +257,7 @@ fn json_that_is_cut_anywhere_rules_out_an_all_clear() {
 fn unrelated_json_is_not_a_broken_scenario() {
     let warnings = |json: &str| {
         let files = [pasted(&healthy_status(10)).remove(0), ("other.json".to_owned(), json.into())];
-        assert!(diagnose_files(&files).restart_plan.is_some(), "{json}");
+        assert!(diagnose_files(&files).quorum.text.contains("line 1 of other.json"), "{json}");
         build_case(&files).named.warnings.concat()
     };
     for json in [r#"{"monitors": ["left"]}"#, r#"{"script": "run.sh"}"#, r#"{"dependencies": {"monscope": "0.1"}}"#] {

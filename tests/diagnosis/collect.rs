@@ -14,6 +14,7 @@ use std::{env, fs};
 
 use flate2::write::GzEncoder;
 use monscope_core::shell::{Install, Method};
+use monscope_core::text::Lang;
 
 use super::{File, diagnose_files, faults_in, fixture_path, load, pasted, read};
 
@@ -95,6 +96,8 @@ fn assert_diagnoses(method: Method, files_of: impl Fn(&str) -> Vec<File>) {
         let mut faults = faults_in(&report);
         faults.sort();
         assert_eq!(faults, expected, "{recording}");
+        assert_eq!(report.restart_plan.is_some(), expected.is_empty(), "{recording}: {}", report.quorum.text);
+        assert!(!report.to_markdown(Lang::En).contains("fresh status"), "{recording}: {:?}", report.notes);
     }
 }
 

@@ -1,5 +1,5 @@
-//! Five laws that hold for every report. `diagnose_files` checks the first four, so they cover every fixture of the
-//! other tests. The fifth compares two reports, and is tested here.
+//! Six laws that hold for every report. `diagnose_files` checks the first four, so they cover every fixture of the
+//! other tests. The last two compare two reports, and are tested here.
 //!
 //! 1. Anonymizing changes no quorum, cause, severity or restart plan.
 //! 2. An all-clear or a restart plan needs the size of the monmap, and a quorum of that size.
@@ -7,6 +7,7 @@
 //! 4. No error says that a member of a stable quorum is down, probing or cut off.
 //! 5. If some output gives an error about a monitor, then a healthy status above that output gives no all-clear or
 //!    restart plan, and the report does not say that the monitor has rejoined.
+//! 6. Appending an unrecognized line to any file of a reassuring input ends the reassurance.
 
 use std::{fs, io};
 
@@ -36,6 +37,12 @@ const ABSENCE_CAUSES: [&str; 12] = [
 
 pub(crate) fn is_all_clear(report: &Report) -> bool {
     report.has_no_fault() || report.restart_plan.is_some() || report.to_markdown(Lang::En).contains("no current fault")
+}
+
+/// Whether the report gives an all-clear, or says that the monitors are healthy or that one can be lost.
+pub(crate) fn is_reassuring(report: &Report) -> bool {
+    let text = report.to_markdown(Lang::En);
+    is_all_clear(report) || text.contains("can tolerate") || text.contains("monitors are healthy")
 }
 
 /// Returns the monitors that an error calls down, probing or cut off.
@@ -171,4 +178,25 @@ fn a_healthy_status_above_an_error_gives_no_all_clear() {
     }
     assert!(violations.is_empty(), "law 5:\n{}", violations.join("\n"));
     assert!(error_count > 200, "{error_count}");
+}
+
+#[test]
+fn an_unrecognized_last_line_ends_any_reassurance() {
+    const LINES: [&str; 3] = ["systemctl stop ceph-mon@b", "Error ENXIO: no answer", "        the rack lost power"];
+    let mut reassuring_count = 0;
+    for mut folder in fixture_folders().into_iter().chain(causes::fixtures().map(|(_, files)| files)) {
+        folder.retain(|(name, _)| name != "truth.json");
+        for files in folder.chunks(1).chain([&folder[..]]).filter(|files| is_reassuring(&diagnose_files(files))) {
+            reassuring_count += 1;
+            for (index, file) in files.iter().enumerate() {
+                let Some(text) = pasteable_text(file) else { continue };
+                for line in LINES {
+                    let mut changed_files = files.to_vec();
+                    changed_files[index].1 = format!("{}\n{line}\n", text.trim_end()).into();
+                    assert!(!is_reassuring(&diagnose_files(&changed_files)), "law 6: {line} below {}", file.0);
+                }
+            }
+        }
+    }
+    assert!(reassuring_count > 50, "{reassuring_count}");
 }

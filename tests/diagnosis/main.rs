@@ -12,6 +12,7 @@ mod errors;
 mod failures;
 mod faults;
 mod filtered;
+mod gaps;
 mod history;
 mod later_output;
 mod laws;

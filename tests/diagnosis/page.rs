@@ -68,10 +68,8 @@ fn events_are_in_chronological_order() {
 #[test]
 fn unrecognized_files_are_rejected_and_scenarios_pass_through() {
     let known = load("faults/healthy/ceph-s.txt.gz");
-    for known in [&known[..], &[]] {
-        for text in ["", "hello"] {
-            assert!(matches!(run_session(known, &pasted(text)), Outcome::Refused(why) if why.len() == 1), "{text:?}");
-        }
+    for (known, text) in [(&known[..], ""), (&[], ""), (&[], "hello")] {
+        assert!(matches!(run_session(known, &pasted(text)), Outcome::Refused(why) if why.len() == 1), "{text:?}");
     }
     assert!(matches!(run_session(&known, &load("faults/frozen/mon_status.a.txt.gz")), Outcome::Case(_)));
     assert!(matches!(run_session(&[], &pasted("MONITORS 3")), Outcome::Scenario { .. }));

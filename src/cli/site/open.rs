@@ -125,11 +125,12 @@ fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
 /// Lists the files of all inputs, and prints the errors. If there is no file to open, the last error is fatal.
 fn expand_folders(inputs: &[PathBuf]) -> Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
-    let mut errors = Vec::new();
+    let mut unread = input::Unread::default();
     for path in inputs {
-        paths.extend(input::expand_folder(path, &mut errors));
+        paths.extend(input::expand_folder(path, &mut unread));
     }
 
+    let mut errors = unread.errors;
     let fatal_error = if paths.is_empty() { errors.pop() } else { None };
     for error in &errors {
         error.report();

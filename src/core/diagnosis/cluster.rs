@@ -5,10 +5,12 @@ use std::collections::BTreeSet;
 use super::conflict::{self, Conflict};
 use super::failure;
 use super::finding::Finding;
+use super::gaps;
 use super::monitor::{Monitor, is_check_cleared, latest};
 use super::quorum::{self, QuorumState, Verdict, VerdictInputs};
 use super::rules::Severity;
 use crate::input::cluster::{QuorumClaim, choose_monmap, is_unrelated};
+use crate::input::gaps::Gap;
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Evidence, Fact, Message, Monmap, Observation, parse_rank_placeholder};
 
@@ -21,6 +23,7 @@ const MAX_LOG_AGE_US: i64 = 24 * 3_600 * 1_000_000;
 /// Everything that the input shows about a cluster.
 pub(super) struct Cluster<'a> {
     pub(crate) observations: &'a [Observation],
+    pub(crate) gaps: &'a [Gap],
     pub(crate) monmap: Option<&'a Monmap>,
     /// All known monitors, with the members of the monmap first.
     pub monitors: Vec<Monitor<'a>>,
@@ -58,7 +61,16 @@ impl<'a> Cluster<'a> {
             .map(|monitor| monitor.name)
             .filter(|name| !quorum::own_cluster_evidence(name, observations).is_empty())
             .collect();
-        let inputs = VerdictInputs { observations, monitors: &monitors, monmap, logs_end, standalone_monitors };
+        let gaps = &evidence.gaps[..];
+        let has_damaged_status = gaps::damaged_status(gaps).is_some();
+        let inputs = VerdictInputs {
+            observations,
+            monitors: &monitors,
+            monmap,
+            logs_end,
+            standalone_monitors,
+            has_damaged_status,
+        };
         let verdict = quorum::determine_verdict(&inputs, conflicts);
         // The verdict may have found more conflicts.
         conflict::discard_disputed_replies(&verdict.conflicts, &mut monitors);
@@ -74,7 +86,7 @@ impl<'a> Cluster<'a> {
             };
         }
 
-        Self { observations, monmap, monitors, ambiguous_monitors, unrelated_monitors, verdict, logs_end }
+        Self { observations, gaps, monmap, monitors, ambiguous_monitors, unrelated_monitors, verdict, logs_end }
     }
 
     /// Returns the current quorum, if its members are known.

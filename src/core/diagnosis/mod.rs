@@ -10,6 +10,7 @@ mod conflict;
 pub(crate) mod events;
 mod failure;
 mod finding;
+mod gaps;
 mod monitor;
 pub(crate) mod observed;
 mod prediction;

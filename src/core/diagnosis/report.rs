@@ -12,10 +12,11 @@ use super::rules::{self, COLLECTION_STEPS, RESTART_PLAN, RuleMatch, Severity};
 use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
-use super::{Cause, observed};
+use super::{Cause, gaps, observed};
 use crate::input::Reading;
 use crate::input::cluster::{QuorumClaim, is_monmap_outdated};
 use crate::input::detail::HealthTopic;
+use crate::input::gaps::GapKind;
 use crate::input::logs::Run;
 use crate::input::observation::{Evidence, Fact, Observation};
 use crate::scenario::{Scenario, is_placeholder_name};
@@ -65,6 +66,9 @@ pub struct Report {
     pub(super) has_logs: bool,
     #[serde(skip)]
     pub(crate) lacks_evidence: bool,
+    /// Whether `next` asks for a new status of the cluster, and not for that of each monitor.
+    #[serde(skip)]
+    needs_fresh_status: bool,
     /// Whether all of the input was read, and shows that every member of the monmap is in the quorum.
     #[serde(skip)]
     is_complete: bool,
@@ -120,7 +124,7 @@ fn build_reports<const N: usize>(
     add_details: &dyn Fn(&mut Report),
 ) -> [Report; N] {
     let cluster = Cluster::new(evidence);
-    let matches = rules::apply(&cluster, evidence.gap.is_some());
+    let matches = rules::apply(&cluster);
     let writer = FindingWriter { cluster: &cluster, evidence, options };
     let mut report = assemble_report(&matches, &writer);
     add_details(&mut report);
@@ -141,16 +145,27 @@ fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Rep
     let FindingWriter { cluster, evidence, options } = *writer;
     let findings: Vec<Finding> = matches.iter().map(|rule_match| writer.render_finding(rule_match)).collect();
     let monitors = cluster.listed_monitors(&findings);
+    let has_faults = findings.iter().any(|finding| finding.severity < Severity::Note);
 
     // Finding no fault means little unless the input accounts for every monitor.
-    let is_complete = cluster.shown_quorum().is_some_and(|quorum| quorum.size == Some(quorum.members.len()))
-        && monitors.iter().all(|monitor| monitor.in_quorum != Some(false))
-        && evidence.gap.is_none();
-    let tolerance = find_tolerance(cluster, evidence, matches);
+    let has_full_quorum = cluster.shown_quorum().is_some_and(|quorum| quorum.size == Some(quorum.members.len()))
+        && monitors.iter().all(|monitor| monitor.in_quorum != Some(false));
+    let mut tolerance = cluster.shown_quorum().and_then(|quorum| Tolerance::compute(cluster, quorum, matches));
+
+    // Every reassurance depends on `is_complete` or on a tolerance that allows a restart. A gap removes both.
+    let gap = gaps::find(cluster, matches);
+    let is_complete = has_full_quorum && gap.is_none();
+    let is_tolerance_withheld = gap.is_some() && tolerance.take_if(|tolerance| tolerance.allows_restart()).is_some();
     let can_restart = is_complete && tolerance.as_ref().is_some_and(Tolerance::allows_restart);
 
+    // The summary names the gap if that changed the report. Otherwise, a note does.
+    let is_damaged_status = gap.is_some_and(|gap| gap.kind == GapKind::DamagedStatus);
+    let is_decisive = is_tolerance_withheld || is_damaged_status || (has_full_quorum && !has_faults);
+    let (decisive_gap, other_gap) = if is_decisive { (gap, None) } else { (None, gap) };
+    let needs_fresh_status = decisive_gap.is_some_and(|gap| gap.kind != GapKind::Scenario);
+
     let mut report = Report {
-        quorum: verdict::summarize(writer, tolerance),
+        quorum: verdict::summarize(writer, tolerance, decisive_gap.map(|gap| gaps::describe(gap, evidence))),
         install: options.install.method,
         monitors: monitors.into_iter().map(|monitor| observed::monitor_status(monitor, writer, &findings)).collect(),
         findings,
@@ -162,14 +177,15 @@ fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Rep
         leader_guess_index: None,
         events: Vec::new(),
         has_logs: false,
-        lacks_evidence: evidence.gap.is_some(),
+        lacks_evidence: gap.is_some(),
+        needs_fresh_status,
         is_complete,
     };
 
     let has_diagnosis = report.has_faults() || report.is_fault_outside_monitors();
     let is_inconclusive = !is_complete && (!has_diagnosis || report.quorum.has_conflict);
-    if is_inconclusive {
-        report.next = status_query_steps(writer);
+    if is_inconclusive || needs_fresh_status {
+        report.next = status_query_steps(writer, needs_fresh_status);
     } else if !has_diagnosis {
         report.checks = Some(summarize_checks(cluster, options.lang));
     }
@@ -178,21 +194,18 @@ fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Rep
     }
 
     let mut notes = collect_notes(cluster, evidence, is_inconclusive, options);
+    if cluster.has_quorum()
+        && let Some(gap) = other_gap
+        && gap.kind != GapKind::Scenario
+    {
+        notes.push(gaps::describe(gap, evidence));
+    }
     if let Some(leader) = assumed_leader(cluster) {
         report.leader_guess_index = Some(notes.len());
         notes.push(Phrase::NoteLeaderAssumed.with("mon", name(leader)));
     }
     report.notes = notes.iter().map(|note| note.text(options.lang)).collect();
     report
-}
-
-/// Computes the quorum's tolerance, but never one that allows a restart if part of the evidence is missing.
-fn find_tolerance(cluster: &Cluster<'_>, evidence: &Evidence, matches: &[RuleMatch<'_>]) -> Option<Tolerance> {
-    let tolerance = Tolerance::compute(cluster, cluster.shown_quorum()?, matches)?;
-    match evidence.gap {
-        Some(reason) if tolerance.allows_restart() => Some(Tolerance::NoEvidence(reason)),
-        _ => Some(tolerance),
-    }
 }
 
 /// Returns the member with the lowest rank, if the input names no leader and does not show stretch mode.
@@ -211,15 +224,20 @@ fn rewrite_steps(report: &mut Report, matches: &[RuleMatch<'_>], writer: &Findin
         finding.next = writer.render_finding(rule_match).next;
     }
     if !report.next.is_empty() {
-        report.next = status_query_steps(writer);
+        report.next = status_query_steps(writer, report.needs_fresh_status);
     }
     if report.restart_plan.is_some() {
         report.restart_plan = restart_plan(writer);
     }
 }
 
-/// Returns the steps that collect `mon_status` from each monitor whose output is not in the input.
-fn status_query_steps(writer: &FindingWriter<'_>) -> Vec<NextStep> {
+/// Returns the steps that collect the cluster's status, or else `mon_status` from each monitor whose output is not in
+/// the input.
+fn status_query_steps(writer: &FindingWriter<'_>, needs_fresh_status: bool) -> Vec<NextStep> {
+    if needs_fresh_status {
+        return writer.render_steps(&COLLECTION_STEPS[2..], &[], &[]);
+    }
+
     let monitors_without_status: Vec<&str> = writer
         .cluster
         .monitors

@@ -30,8 +30,6 @@ pub(crate) enum Tolerance {
     /// The tolerance is uncertain because a link is broken: an election may not choose a leader that can reach a
     /// majority.
     UncertainWithBrokenLink,
-    /// A fault could be missing from the evidence, for this reason.
-    NoEvidence(Phrase),
 }
 
 impl Tolerance {
@@ -111,7 +109,6 @@ impl Tolerance {
                 Phrase::ToleranceLink.with("mons", join_names(critical, Phrase::ListOr)).with("ends", names(link))
             }
             Self::UncertainWithBrokenLink => Phrase::ToleranceDoubtful.into(),
-            Self::NoEvidence(reason) => (*reason).into(),
         }
     }
 }

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::cluster::Cluster;
 use super::finding::FindingWriter;
+use super::gaps;
 use super::quorum::QuorumState;
 use super::tolerance::Tolerance;
 use super::wording::{format_duration, join_names, name, names};
@@ -36,13 +37,22 @@ pub struct QuorumSummary {
     pub(crate) is_status_in_doubt: bool,
 }
 
-pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>) -> QuorumSummary {
+/// `caveat` is a last sentence, which says why the summary may be out of date.
+pub(super) fn summarize(
+    writer: &FindingWriter<'_>,
+    tolerance: Option<Tolerance>,
+    caveat: Option<LocalizedText>,
+) -> QuorumSummary {
     let FindingWriter { cluster, evidence, options } = *writer;
     let verdict = &cluster.verdict;
     let conflict = verdict.conflicts.first();
     let (headline, detail) = match conflict {
         Some(conflict) => (Phrase::SummaryConflict.into(), Some(conflict.describe(&evidence.files))),
         None => headline_and_detail(cluster, tolerance.as_ref(), options.zone),
+    };
+    let detail = match detail {
+        Some(detail) => Some(join_sentences(detail, caveat)),
+        None => caveat,
     };
 
     let quorum = cluster.shown_quorum();
@@ -59,7 +69,10 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>
         detail: detail.map(|detail| detail.text(options.lang)),
         tolerance,
         has_conflict: conflict.is_some(),
-        is_status_in_doubt: verdict.is_status_outdated || verdict.rival_quorum.is_some() || is_health_summary,
+        is_status_in_doubt: verdict.is_status_outdated
+            || gaps::damaged_status(cluster.gaps).is_some()
+            || verdict.rival_quorum.is_some()
+            || is_health_summary,
     }
 }
 

@@ -173,9 +173,9 @@ pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, 
     }
 
     let has_statements = scenario_text::first_statement_line(document).is_some();
-    let other_text = if has_statements { &scenario_text::without_statements(document) } else { document };
+    let without_statements = if has_statements { &scenario_text::without_statements(document) } else { document };
     // Colors can split a key.
-    let other_text = strip_colors(other_text);
+    let other_text = strip_colors(without_statements);
     let other_text = &mask_secret_keys(&other_text).unwrap_or(other_text);
 
     // JSON this large is probably one command's raw output, so first try it without stripping any formatting.
@@ -186,7 +186,12 @@ pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, 
         }
     }
 
-    let outputs = Outputs::from_text(&strip_formatting(other_text));
+    let mut outputs = Outputs::from_text(&strip_formatting(other_text));
+    // Below a status, `kill b` may be a shell command.
+    if has_statements && let Some(remainder) = &mut outputs.remainder {
+        remainder.restore_lines(document, without_statements);
+    }
+
     let found_scenario = match outputs.merge() {
         Ok(scenario) => Ok(FoundScenario::Derived(scenario)),
         Err(status_error) if !outputs.is_empty() => Err(explain_unusable_input(other_text, status_error)),

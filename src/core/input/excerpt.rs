@@ -32,7 +32,8 @@ impl Evidence {
     /// Replaces the text of each excerpt with a number. An excerpt that already has a number keeps it.
     pub(super) fn remove_excerpts(&mut self) {
         let mut numbers = BTreeMap::new();
-        for excerpt in self.observations.iter_mut().map(|observation| &mut observation.source.text) {
+        let sources = self.observations.iter_mut().map(|observation| &mut observation.source);
+        for Source { text: excerpt, .. } in sources.chain(self.gaps.iter_mut().map(|gap| &mut gap.source)) {
             let next_number = numbers.len();
             let text = std::mem::take(&mut excerpt.text);
             let number = *numbers.entry(text).or_insert(next_number);

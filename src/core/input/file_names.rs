@@ -5,19 +5,66 @@ use std::collections::BTreeSet;
 use super::logs::parse::mentions;
 use super::observation::{Fact, Observation};
 use crate::scenario::links::hosting::EMBED_FOLDER;
+use crate::text::{Lang, Phrase};
 
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
 /// Whether `path` is the log of another Ceph daemon or tool. Such logs may quote outdated status output.
 pub(super) fn is_other_daemon_log(path: &str) -> bool {
-    const PREFIXES: [&str; 6] = ["ceph-osd.", "ceph-mgr.", "ceph-mds.", "ceph-client.", "ceph-volume", "cephadm.log"];
+    const PREFIXES: [&str; 9] = [
+        "ceph-osd.",
+        "ceph-mgr.",
+        "ceph-mds.",
+        "ceph-rgw",
+        "ceph-client.",
+        "ceph-exporter",
+        "ceph-volume",
+        "cephadm.log",
+        "radosgw",
+    ];
     let name = base_name(path);
     name.contains(".log") && PREFIXES.iter().any(|prefix| name.starts_with(prefix))
 }
 
-/// Whether `path` is in the folder that `monscope embed` writes.
-pub(super) fn is_in_embed_folder(path: &str) -> bool {
-    path.rsplit(['/', '\\']).skip(1).any(|folder| folder == EMBED_FOLDER)
+/// Whether `path` is one of the files that `monscope embed` writes. A user may have saved evidence in the same folder.
+pub(super) fn is_embed_file(path: &str) -> bool {
+    const SUBFOLDERS: [&str; 5] = ["course", "films", "manual", "primer", "stills"];
+    const EXTENSIONS: [&str; 7] = ["css", "html", "js", "jsx", "svg", "ts", "wasm"];
+    const NAME_STARTS: [&str; 8] =
+        ["LICENSE", "README", "THIRD-PARTY", "gallery.", "listings.", "package.", "sections.", "words."];
+
+    let mut parts = path.split(['/', '\\']).skip_while(|folder| *folder != EMBED_FOLDER).skip(1);
+    match (parts.next(), parts.next()) {
+        (Some(folder), Some(_)) => SUBFOLDERS.contains(&folder),
+        (Some(name), None) => {
+            EXTENSIONS.contains(&extension(name))
+                || name.ends_with(".sheet.txt")
+                || NAME_STARTS.iter().any(|start| name.starts_with(start))
+        }
+        (None, _) => false,
+    }
+}
+
+/// Whether a file of this name is not expected to show the state of a cluster: an image, a hidden file or a
+/// configuration file.
+pub(super) fn is_irrelevant(path: &str) -> bool {
+    const EXTENSIONS: [&str; 12] =
+        ["cfg", "conf", "crt", "ini", "key", "keyring", "pem", "pub", "svg", "toml", "yaml", "yml"];
+    const NAMES: [&str; 5] = ["config", "keyring", "rbdmap", "Thumbs.db", "desktop.ini"];
+
+    let is_hidden = |part: &str| part.starts_with('.') && !part.trim_start_matches('.').is_empty();
+    let name = base_name(path);
+    path.split(['/', '\\']).any(is_hidden) || NAMES.contains(&name) || EXTENSIONS.contains(&extension(name))
+}
+
+/// Whether `name` is one that the page gives to pasted text. Unlike a file, a paste is newer than the input before it.
+pub(super) fn is_paste(name: &str) -> bool {
+    let Some(number) = name.rsplit(' ').next().and_then(|number| number.parse::<u64>().ok()) else { return false };
+    Lang::ALL.iter().any(|lang| Phrase::CasePasted.with("number", number).text(*lang) == name)
+}
+
+fn extension(name: &str) -> &str {
+    name.rsplit_once('.').map_or("", |(_, extension)| extension)
 }
 
 /// What a file name says about its contents.

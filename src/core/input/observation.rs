@@ -2,11 +2,11 @@
 
 use super::detail::{CrashKind, Detail, SlowOps};
 use super::excerpt::Excerpt;
+use super::gaps::Gap;
 use super::logs::{Instant, Kind};
 use super::timeline::ClusterChange;
 use crate::mon::State;
 use crate::shell::Install;
-use crate::text::Phrase;
 
 /// The facts extracted from all input files, on which a diagnosis is based.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -21,8 +21,8 @@ pub struct Evidence {
     /// Whether the logs have entries, but none in the period that was asked for.
     pub(crate) is_outside_window: bool,
     pub(crate) is_anonymized: bool,
-    /// Why a fault could be missing from the observations: they come from a scenario, or a file was only partly read.
-    pub(crate) gap: Option<Phrase>,
+    /// The parts of the input that could show a fault which is missing from the observations.
+    pub(crate) gaps: Vec<Gap>,
     /// How Ceph appears to be installed.
     pub install: Install,
 }
@@ -329,6 +329,11 @@ impl Observation {
     /// Whether this is status output, rather than a log line, that shows a quorum or the state of a monitor.
     pub(crate) fn is_status(&self) -> bool {
         self.period.is_none() && matches!(self.fact, Fact::Quorum(_) | Fact::Answer(_))
+    }
+
+    /// Whether this is status output that is current when it is printed. Health checks can lag behind an election.
+    pub(crate) fn is_snapshot(&self) -> bool {
+        self.is_status() && !self.is_health_output()
     }
 
     pub(crate) fn is_about(&self, monitor: &str) -> bool {

@@ -79,6 +79,8 @@ pub(super) struct ReportFilter {
     is_in_report: bool,
     /// The line number at which the first report begins.
     pub(crate) first_line_number: Option<u64>,
+    /// The line number at which the last report begins.
+    pub(crate) last_start_line: Option<u64>,
 }
 
 impl ReportFilter {
@@ -92,8 +94,9 @@ impl ReportFilter {
         let line = String::from_utf8_lossy(&line[..line.len().min(MAX_SCANNED_LINE_BYTES)]);
         let continues_report = self.is_in_report && !begins_other_output(&line);
         self.is_in_report = continues_report || begins_report(&line);
-        if self.is_in_report {
+        if self.is_in_report && !continues_report {
             self.first_line_number.get_or_insert(line_number);
+            self.last_start_line = Some(line_number);
         }
         self.is_in_report
     }

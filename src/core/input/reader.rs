@@ -86,6 +86,12 @@ impl Reader {
         self.collector.progress.bytes <= DOCUMENT_MAX as u64
     }
 
+    /// Records that a file or folder could not be read, or not to its end.
+    pub fn add_unread(&mut self, name: &str) {
+        self.end();
+        self.collector.add_unread_name(name);
+    }
+
     /// Ends the current file. `begin` and `into_reading` call this automatically.
     pub(crate) fn end(&mut self) {
         if let Some(decoder) = self.decoder.take() {

@@ -21,7 +21,7 @@ const ROOK_PAUSE_LABEL: &str = "ceph.rook.io/do-not-reconcile";
 const EXTRACT_KEY_COMMAND: &str = "grep -o 'key = .*'";
 
 /// Makes a failed query print its exit status, as in the collection script. `timeout` itself prints nothing.
-const PRINT_EXIT_STATUS: &str = r#"|| echo "[exit status $?]""#;
+pub(crate) const PRINT_EXIT_STATUS: &str = r#"|| echo "[exit status $?]""#;
 
 /// How Ceph was deployed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -172,11 +172,18 @@ phrases! {
         allows one. List the disallowed leaders:",
     ToleranceDoubtful = "Some monitors cannot reach each other, so the cluster may not tolerate the loss of a \
         monitor.",
-    ToleranceNoEvidence = "This report was rebuilt from a shared scenario, which has no health checks, logs or \
+    GapScenario = "This report was rebuilt from a shared scenario, which has no health checks, logs or \
         connection scores, so it does not show whether a monitor can be stopped safely. For a restart plan, diagnose \
         the Ceph output itself.",
-    TolerancePartlyRead = "Part of the input is truncated or malformed, so it does not show whether a monitor can be \
-        stopped safely.",
+    GapUnreadFile = "monscope could not read all of {file}, which may show a fault. Before you stop a monitor, \
+        diagnose a fresh status, either with a readable copy of that file or without it.",
+    GapUnknownLine = "monscope did not understand {line}, so the quorum in this report may be out of date. Before \
+        you stop a monitor, diagnose a fresh status.",
+    GapUnansweredQuery = "The command on {line} printed nothing, so the quorum in this report may be out of date. \
+        Before you stop a monitor, diagnose a fresh status.",
+    GapDamagedStatus = "monscope could not parse a later status at {line}. Diagnose a fresh status.",
+    GapLine = "line {line} of {file}",
+    GapQuotedLine = "line {line} of {file} (`{text}`)",
     ToleranceCountedOne = "The cluster can tolerate the loss of one monitor if one of the others is allowed to lead \
         (see `ceph mon dump`) and they can reach each other.",
     ToleranceUnknownRules = "The leader does not have the lowest rank, so the other monitors may not be allowed to \

@@ -61,7 +61,6 @@ phrases! {
     GivenRanksGuessed = "The input does not show all ranks, so monscope guessed the missing ones. The simulation may \
         elect a different leader than your cluster.",
     GivenLeftOut = "The output that starts near line {line} is malformed and was ignored.",
-    GivenIncomplete = "The JSON near line {line} is incomplete.",
     GivenAnswers = "{count} monitors responded: {states}.",
     GivenOtherMap = "mon.{name} has a different monmap (epoch {epoch}), and starts with that monmap in the simulation.",
     GivenOtherCluster = "mon.{name} has a different fsid, so it belongs to another cluster.",

@@ -83,6 +83,8 @@ pub(super) struct VerdictInputs<'a, 'b> {
     pub(crate) logs_end: Option<Instant>,
     /// Monitors that lead a one-member cluster of their own.
     pub(crate) standalone_monitors: Vec<&'a str>,
+    /// Whether the newest status in a file could not be parsed.
+    pub(crate) has_damaged_status: bool,
 }
 
 /// Determines the quorum state. `conflicts` holds the conflicts found so far.
@@ -113,7 +115,9 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
     }
 
     let monmap_size = inputs.monmap_size(last_quorum.as_ref());
-    let is_current = conflicts.is_empty() && last_quorum.as_ref().is_some_and(|claim| inputs.is_still_valid(claim));
+    let is_current = conflicts.is_empty()
+        && !inputs.has_damaged_status
+        && last_quorum.as_ref().is_some_and(|claim| inputs.is_still_valid(claim));
     let epoch_rise = match &last_quorum {
         Some(claim) if is_current => inputs.find_epoch_rise(claim),
         _ => None,
@@ -186,7 +190,7 @@ fn shows_own_cluster(observation: &Observation, name: &str, observations: &[Obse
 impl<'a> VerdictInputs<'a, '_> {
     /// Derives the state from the other fields of `verdict`.
     fn quorum_state(&self, verdict: &Verdict<'_>, newest_status: Option<&QuorumClaim<'_>>) -> QuorumState {
-        if !verdict.conflicts.is_empty() {
+        if !verdict.conflicts.is_empty() || self.has_damaged_status {
             return QuorumState::Unknown;
         }
         if !verdict.storm_elections.is_empty() {

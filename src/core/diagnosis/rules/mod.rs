@@ -329,8 +329,6 @@ pub(super) type RuleMatch<'a> = (&'static Rule, Detection<'a>);
 struct Context<'a, 'b> {
     cluster: &'b Cluster<'a>,
     matches: &'b [RuleMatch<'a>],
-    /// Whether part of the evidence is missing, so that finding no fault does not show that there is none.
-    lacks_evidence: bool,
 }
 
 impl<'a, 'b> Context<'a, 'b> {
@@ -377,10 +375,10 @@ fn all() -> impl Iterator<Item = &'static Rule> {
 }
 
 /// Applies every rule. The most severe findings come first.
-pub(super) fn apply<'a>(cluster: &Cluster<'a>, lacks_evidence: bool) -> Vec<RuleMatch<'a>> {
+pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<RuleMatch<'a>> {
     let mut matches: Vec<RuleMatch<'a>> = Vec::new();
     for rule in all() {
-        let detections = rule.detect(&Context { cluster, matches: &matches, lacks_evidence });
+        let detections = rule.detect(&Context { cluster, matches: &matches });
         matches.extend(detections.into_iter().map(|detection| (rule, detection)));
     }
 

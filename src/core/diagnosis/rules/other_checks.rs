@@ -8,6 +8,7 @@ use super::steps::{HEALTH_DETAIL, Step, TRIAGE, step};
 use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
+use crate::diagnosis::gaps;
 use crate::input::detail::{Detail, FailedCheck, HealthTopic};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
@@ -203,7 +204,7 @@ fn non_monitor_title(context: &Context<'_, '_>, topics: &[HealthTopic]) -> Phras
     let are_monitors_healthy = cluster.has_quorum()
         && cluster.health_lines().next().is_some()
         && !context.has_faults()
-        && !context.lacks_evidence
+        && gaps::find(cluster, context.matches).is_none()
         && !topics.contains(&HealthTopic::Unknown);
     if !are_monitors_healthy {
         return Phrase::OtherChecks;

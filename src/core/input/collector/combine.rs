@@ -6,6 +6,7 @@ use super::{Collector, own_file_warning, unusable_input_error};
 use crate::input::cluster::{Ranking, StatusClaims, choose_monmap, logged_leader, rank_members};
 use crate::input::document::Document;
 use crate::input::file_names::{self, KnownNames};
+use crate::input::gaps::{Gap, GapKind};
 use crate::input::logs::{LogReader, ReadProblem, Run};
 use crate::input::observation::{Evidence, Fact, Monmap, Observation, Source, parse_rank_placeholder};
 use crate::input::reader::Reading;
@@ -19,6 +20,7 @@ use crate::text::{Arg, Phrase};
 impl Collector {
     pub(crate) fn finish(mut self) -> Reading {
         self.skip_exported_pages();
+        self.add_unread_names();
         self.detect_container_method();
 
         let mut log_run = std::mem::take(&mut self.log_reader).finish();
@@ -56,12 +58,12 @@ impl Collector {
     /// Skips the exported web pages. A page that is the only file is read like its scenario, which lacks the evidence
     /// of health checks and logs.
     fn skip_exported_pages(&mut self) {
-        let Evidence { files, observations, gap, .. } = &mut self.evidence;
+        let Evidence { files, observations, gaps, .. } = &mut self.evidence;
         if files.len() > 1 {
             observations.retain(|observation| !self.exported_page_files.contains(&observation.source.file));
             self.problems.extend(self.exported_page_files.iter().map(|file| (*file, own_file_warning())));
         } else if !self.exported_page_files.is_empty() && !observations.is_empty() {
-            *gap = Some(Phrase::ToleranceNoEvidence);
+            gaps.push(Gap::in_file(GapKind::Scenario, 0));
         }
     }
 

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use super::gaps::FileText;
 use super::{Collector, OpenFile, own_file_warning, unusable_input_error};
 use crate::input::decode::Problem;
 use crate::input::decode::encoding::error_in_exported_scenario;
 use crate::input::document::{self, FoundScenario};
 use crate::input::file_names::{self, FileNameHints};
+use crate::input::gaps::{Gap, GapKind};
 use crate::input::observation::{Fact, Observation, Source};
 use crate::input::scenario_text::is_lone_sentence;
 use crate::input::status::import::hint::with_advice;
@@ -22,7 +24,7 @@ struct FileResult {
     observations: Vec<Observation>,
     /// The error to report if the file turns out to be of no use.
     error: Option<DocError>,
-    is_partly_read: bool,
+    text: FileText,
 }
 
 impl Collector {
@@ -48,12 +50,10 @@ impl Collector {
         self.rank_by_name.extend(parsed_log.ranks);
         self.watches.extend(parsed_log.watches.into_iter().map(|watch| (index, watch)));
 
-        let is_partly_read = matches!(problem, Some(Problem::Truncated | Problem::Damaged));
-        let mut result = FileResult { index, observations: parsed_log.observations, error: None, is_partly_read };
+        let mut result =
+            FileResult { index, observations: parsed_log.observations, error: None, text: FileText::Unread };
         self.parse_remaining_text(&mut file, &mut result);
-        if result.is_partly_read && !file.is_other_daemon_log {
-            self.evidence.gap = Some(Phrase::TolerancePartlyRead);
-        }
+        self.add_gaps(&file, &result.text, problem.as_ref(), !result.observations.is_empty());
 
         if let Some(host) = parsed_log.host {
             self.guess_monitor(&host, &result.observations);
@@ -96,6 +96,7 @@ impl Collector {
             return;
         }
         if file.text_line_count == 0 || file.is_other_daemon_log {
+            result.text = FileText::Irrelevant;
             return;
         }
 
@@ -113,7 +114,7 @@ impl Collector {
 
     /// Adds the status output or the scenario in `text` to `result`.
     fn parse_document(&mut self, text: &str, is_exported_page: bool, file: &OpenFile, result: &mut FileResult) {
-        let (found_scenario, outputs) = document::find_or_derive_scenario(text);
+        let (found_scenario, mut outputs) = document::find_or_derive_scenario(text);
         let mut observations = outputs.observations(result.index);
         mark_socket_replies(&mut observations, text);
         for mut observation in detail::observe_output(text, result.index) {
@@ -123,6 +124,11 @@ impl Collector {
             } else {
                 observations.push(observation);
             }
+        }
+
+        self.report_ignored_outputs(&outputs, file, &observations, result);
+        if let Some(remainder) = outputs.remainder.take() {
+            result.text = FileText::Parsed(remainder);
         }
 
         if file.status_text.has_dropped_lines && outputs.is_empty() {
@@ -146,6 +152,7 @@ impl Collector {
                     // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
                     // messages.
                     result.observations.clear();
+                    result.text = FileText::Irrelevant;
                 }
                 Err(_) if file.encoding_error.is_some() && !file.is_log() && document::resembles_scenario(text) => {
                     result.error.clone_from(&file.encoding_error);
@@ -161,18 +168,23 @@ impl Collector {
             observation.source.line = file.status_text.file_line(observation.source.line);
             result.observations.push(observation);
         }
-        self.report_ignored_outputs(&outputs, file, result);
         self.outputs.append(outputs);
     }
 
-    /// Marks the file as partly read if any output was ignored. Warns about each only if the rest of the file is used.
-    fn report_ignored_outputs(&mut self, outputs: &Outputs, file: &OpenFile, result: &mut FileResult) {
+    /// Warns about each output that was ignored, if the rest of the file is used.
+    fn report_ignored_outputs(
+        &mut self,
+        outputs: &Outputs,
+        file: &OpenFile,
+        observations: &[Observation],
+        result: &FileResult,
+    ) {
+        if observations.is_empty() && result.observations.is_empty() {
+            return;
+        }
         for (phrase, line) in outputs.ignored_output_warnings() {
-            result.is_partly_read = true;
-            if !result.observations.is_empty() {
-                let warning = phrase.with("line", file.status_text.file_line(line));
-                self.problems.push((result.index, DocError::new(Position::NOWHERE, warning)));
-            }
+            let warning = phrase.with("line", file.status_text.file_line(line));
+            self.problems.push((result.index, DocError::new(Position::NOWHERE, warning)));
         }
     }
 
@@ -186,7 +198,7 @@ impl Collector {
         if is_exported_page {
             self.exported_page_files.push(file_index);
         } else if !observations.is_empty() {
-            self.evidence.gap = Some(Phrase::ToleranceNoEvidence);
+            self.evidence.gaps.push(Gap::in_file(GapKind::Scenario, file_index));
         }
         self.scenario.get_or_insert(scenario);
         observations

@@ -2,12 +2,14 @@
 
 mod combine;
 mod file_end;
+mod gaps;
 
 use std::collections::BTreeMap;
 
 use super::decode::encoding::encoding_error;
 use super::decode::{Problem, Sink};
 use super::exported_page::ExportedPageFilter;
+use super::gaps::LogSpans;
 use super::logs::parse::mentions::restore_at_sign;
 use super::logs::parse::origin::{is_comment, is_heading};
 use super::logs::{LogReader, TimeDefaults, Window};
@@ -29,6 +31,7 @@ use crate::text::{LocalizedText, Phrase};
 const HEAD_LINE_COUNT: u64 = 1_000;
 /// Maximum length of a log line. Longer lines are assumed to be compact JSON.
 const MAX_LOG_LINE_BYTES: usize = 8_192;
+const MAX_COMMENTS: usize = 1_000;
 
 /// Accumulates observations and errors from the decoded lines of all input files.
 #[derive(Default)]
@@ -57,8 +60,11 @@ pub(super) struct Collector {
     deferred_errors: Vec<(usize, DocError)>,
     ceph_log_files: Vec<usize>,
     exported_page_files: Vec<usize>,
+    unread_names: Vec<String>,
     /// The `ceph -w` sessions, each with its file index.
     watches: Vec<(usize, Watch)>,
+    /// Whether an earlier file has a status.
+    has_status: bool,
     has_container_log: bool,
     has_entry_in_window: bool,
     pub(crate) masked_copy: Option<MaskedCopy>,
@@ -82,6 +88,9 @@ struct OpenFile {
     is_in_multiline_entry: bool,
     /// The lines that are not entries of a Ceph log.
     status_text: StatusText,
+    /// The last comments, by line number. `status_text` has only their `#`.
+    comments: BTreeMap<u64, String>,
+    log_spans: LogSpans,
     report_filter: ReportFilter,
     exported_page: ExportedPageFilter,
     /// Names the first line with invalid bytes. It is reported only if the file is a scenario.
@@ -116,9 +125,20 @@ impl OpenFile {
         if has_timestamp && line.len() < MAX_LOG_LINE_BYTES {
             self.timestamped_line_count += 1;
         }
-        // Drop a comment's text, so that it is not parsed as status output.
-        let line = if is_comment(line) { b"#" } else { line };
-        self.status_text.push(line, self.line_count, self.is_log());
+        if is_comment(line) {
+            self.add_comment(line);
+        } else {
+            self.status_text.push(line, self.line_count, self.is_log());
+        }
+    }
+
+    /// Keeps a comment's text apart, so that it is not parsed as status output.
+    fn add_comment(&mut self, line: &[u8]) {
+        self.status_text.push(b"#", self.line_count, self.is_log());
+        self.comments.insert(self.line_count, String::from_utf8_lossy(line).into_owned());
+        if self.comments.len() > MAX_COMMENTS {
+            self.comments.pop_first();
+        }
     }
 }
 
@@ -130,7 +150,10 @@ impl Sink for Collector {
         }
         self.current_file = OpenFile {
             is_other_daemon_log: file_names::is_other_daemon_log(name),
-            is_skipped: file_names::is_in_embed_folder(name),
+            is_skipped: file_names::is_embed_file(name),
+            log_spans: LogSpans::new(
+                file_names::parse(name).is_some_and(|hints| hints.is_explicit_monitor && hints.is_log),
+            ),
             ..OpenFile::default()
         };
         self.evidence.files.push(name.to_owned());
@@ -198,6 +221,7 @@ impl Collector {
             return;
         }
 
+        file.log_spans.add_line(file.line_count, line, entry.as_ref());
         match entry {
             Some(entry) if entry.is_ceph_format => {
                 self.has_entry_in_window |= entry.is_in_window;

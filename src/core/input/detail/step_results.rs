@@ -9,7 +9,7 @@ use crate::input::logs::parse::origin::monitor_in_heading;
 use crate::input::observation::{Fact, Message, Observation, Source, StepResult};
 
 /// The lowest disk usage reported by `df` that is treated as critical. `mon_data_avail_crit` defaults to 5% free.
-const MIN_CRITICAL_PERCENT: u32 = 95;
+pub(in crate::input) const MIN_CRITICAL_PERCENT: u32 = 95;
 
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     let make_observation = |kind, monitors, line_number| {

@@ -25,7 +25,8 @@ pub use model::{Certainty, Election, File, Kind, Outage, ReadProblem, Reason, St
 pub use parse::instant::Instant;
 pub use parse::line_store::Line;
 pub use parse::roles::{LoggedRole, logged_roles};
-pub(super) use reader::LogReader;
+pub(super) use parse::writer::{LogWriter, starts_with_timestamp};
+pub(super) use reader::{LogLine, LogReader};
 pub use reader::{TimeDefaults, Window};
 pub use replay::replay_scenario;
 pub use run::Run;

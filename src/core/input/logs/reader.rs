@@ -9,6 +9,7 @@ use crate::input::logs::parse::event::Event;
 use crate::input::logs::parse::event_store::EventStore;
 use crate::input::logs::parse::instant::{HOUR, Instant};
 use crate::input::logs::parse::parser::{FileParser, ParsedFile};
+use crate::input::logs::parse::writer::LogWriter;
 use crate::input::logs::run::Run;
 use crate::text::LocalizedText;
 
@@ -69,6 +70,7 @@ pub(in crate::input) struct LogLine<'a> {
     pub(crate) is_in_window: bool,
     /// Whether the line is in the format of a Ceph log, and not that of another tool.
     pub(crate) is_ceph_format: bool,
+    pub(crate) writer: LogWriter,
     /// The text after the timestamps, the thread and the level.
     pub(crate) message: &'a [u8],
 }

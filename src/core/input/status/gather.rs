@@ -3,6 +3,7 @@
 use super::commands::{FORMATS, LineCursor, OutputFormat, ParseResult, text_field};
 use super::objects::{Fragment, find_fragments, unescape};
 use super::outputs::Outputs;
+use super::remainder::OutputSpan;
 use super::{xml, yaml};
 use crate::input::status::import::hint;
 use crate::scenario::syntax::json::print;
@@ -20,12 +21,20 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
     let non_json_text = scan_json(text, depth, outputs);
 
     if depth < MAX_QUOTE_DEPTH {
-        for quoted_text in unescape_embedded_json(&non_json_text) {
-            scan_quoted_text(&quoted_text, 0, depth, outputs);
+        for (line_number, line) in (1..).zip(non_json_text.lines()) {
+            for quoted_text in unescape_embedded_json(line) {
+                scan_quoted_text(&quoted_text, 0, depth, outputs);
+            }
+            outputs.end_spans([OutputSpan::of_lines(line_number, line_number)]);
         }
     }
-    for value in yaml::find_values(&non_json_text).iter().chain(&xml::find_values(&non_json_text)) {
-        scan_value(&Node::root(value), depth, outputs);
+    for value in yaml::find_values(&non_json_text) {
+        scan_value(&Node::root(&value), depth, outputs);
+        outputs.end_spans([OutputSpan::of_value(&value)]);
+    }
+    for (value, range) in xml::find_values(&non_json_text) {
+        scan_value(&Node::root(&value), depth, outputs);
+        outputs.end_spans([OutputSpan::of_range(&non_json_text, range)]);
     }
     scan_lines(&non_json_text, outputs);
 }
@@ -38,14 +47,17 @@ fn scan_json(text: &str, depth: usize, outputs: &mut Outputs) -> String {
     // One output can be spread over many log entries or daemon entries, so collect these and scan them together.
     let mut log_messages: Vec<String> = Vec::new();
     let mut daemon_entries: Vec<Value> = Vec::new();
+    let mut log_spans = Vec::new();
+    let mut entry_spans = Vec::new();
     for (fragment, gap_end) in fragments.into_iter().zip(gap_ends) {
         let is_log_entry = LOG_MESSAGE_KEYS.iter().any(|name| fragment.text.contains(name));
         if !mentions_monitors(fragment.text) && !is_log_entry {
             continue;
         }
-        let Some(value) = parse_or_record_error(&fragment, depth, outputs) else { continue };
+        let Some(value) = parse_or_record_error(&fragment, outputs) else { continue };
         if is_log_entry {
             log_messages.extend(log_message(&value));
+            log_spans.push(fragment.span());
         }
 
         // A scenario's notes may quote Ceph. A cluster derived from them would replace the scenario and its errors.
@@ -58,8 +70,10 @@ fn scan_json(text: &str, depth: usize, outputs: &mut Outputs) -> String {
             outputs.record_error(DocError::new(position, Phrase::GivenTornOut));
         } else if is_daemon_entry(&value) {
             daemon_entries.push(value);
+            entry_spans.push(fragment.span());
         } else {
             scan_value(&Node::root(&value), depth, outputs);
+            outputs.end_spans([fragment.span()]);
         }
     }
 
@@ -69,10 +83,13 @@ fn scan_json(text: &str, depth: usize, outputs: &mut Outputs) -> String {
         daemon_entries.retain(|value| Node::root(value).get("rank").is_none());
     }
     scan_daemon_entries(daemon_entries, depth, outputs);
+    outputs.end_spans(entry_spans);
     scan_log_messages(&log_messages, depth, outputs);
+    outputs.end_spans(log_spans);
 
-    if is_outermost(depth) {
-        record_leftover_json(&non_json_text, is_truncated, outputs);
+    if is_truncated && is_outermost(depth) {
+        let position = first_field_position(&non_json_text).unwrap_or_else(|| end_position(&non_json_text));
+        outputs.record_error(DocError::new(position, Phrase::PrintedCutOff));
     }
     non_json_text
 }
@@ -100,7 +117,7 @@ const fn is_outermost(depth: usize) -> bool {
 }
 
 /// Parses a fragment. If it is malformed but looks like status output, records that in `outputs`.
-fn parse_or_record_error(fragment: &Fragment<'_>, depth: usize, outputs: &mut Outputs) -> Option<Value> {
+fn parse_or_record_error(fragment: &Fragment<'_>, outputs: &mut Outputs) -> Option<Value> {
     let error = match fragment.parse_pruned() {
         Ok(value) => return Some(value),
         Err(error) => error,
@@ -110,21 +127,8 @@ fn parse_or_record_error(fragment: &Fragment<'_>, depth: usize, outputs: &mut Ou
     if may_list_monitors {
         let position = Position { line: error.line, column: error.column };
         outputs.record_error(DocError::new(position, Phrase::GivenDamaged.with("what", error.message.clone())));
-    } else if is_outermost(depth) && has_status_field(fragment.text) {
-        outputs.incomplete_json_line.get_or_insert(error.line);
     }
     None
-}
-
-/// Records any truncated or incomplete JSON that remains after the complete values were removed.
-fn record_leftover_json(non_json_text: &str, is_truncated: bool, outputs: &mut Outputs) {
-    if is_truncated {
-        let position = first_field_position(non_json_text).unwrap_or_else(|| end_position(non_json_text));
-        outputs.record_error(DocError::new(position, Phrase::PrintedCutOff));
-    }
-    if outputs.incomplete_json_line.is_none() {
-        outputs.incomplete_json_line = find_incomplete_json(non_json_text);
-    }
 }
 
 /// Whether `value` is a monscope scenario, which has its format version in a `monscope` field.
@@ -160,7 +164,11 @@ fn scan_lines(text: &str, outputs: &mut Outputs) {
     for (index, line) in lines.iter().enumerate() {
         let may_match = ["mon", "epoch ", "=", "{", "uorum", "MicroCeph"].iter().any(|word| line.contains(word));
         if may_match && let Some((command, result)) = parse_line_format(&LineCursor { lines: &lines, index }) {
-            outputs.add(command, index as u32 + 1, line, result);
+            let first_line = index as u32 + 1;
+            let listing = result.as_ref().ok().and_then(|output| output.listing.as_ref());
+            let last_line = first_line + listing.map_or(0, |listing| listing.last_row);
+            outputs.add(command, first_line, line, result);
+            outputs.end_spans([OutputSpan::of_lines(first_line, last_line)]);
         }
     }
 }
@@ -224,10 +232,10 @@ fn unescape_embedded_json(text: &str) -> impl Iterator<Item = String> {
     })
 }
 
-/// Splits `text` before its first unescaped quote or line break.
+/// Splits `text` before its first unescaped quote.
 fn split_at_string_end(text: &str) -> (&str, &str) {
     for (offset, c) in text.char_indices() {
-        if c == '\n' || (c == '"' && !text[..offset].ends_with('\\')) {
+        if c == '"' && !text[..offset].ends_with('\\') {
             return text.split_at(offset);
         }
     }
@@ -292,49 +300,6 @@ fn is_detached_monmap(value: &Value, text: &str, fragment: &Fragment<'_>) -> boo
     let before_colon = text[..fragment.start].trim_end().strip_suffix(':').map(str::trim_end);
     let follows_key = before_colon.is_some_and(|name| name.ends_with('"') || name.ends_with("monmap"));
     follows_key || text[fragment.end()..].trim_start().starts_with('}')
-}
-
-/// Returns the first line of JSON that lacks its end or its beginning. `text` has had all complete values removed.
-fn find_incomplete_json(text: &str) -> Option<u32> {
-    find_unclosed_object(text).or_else(|| find_stray_field(text))
-}
-
-/// Any unclosed object counts, because the fields that would identify it may be the ones that are missing.
-fn find_unclosed_object(text: &str) -> Option<u32> {
-    let mut lines = (1..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty()).peekable();
-    while let Some((line_number, line)) = lines.next() {
-        let Some(after_brace) = line.trim_start_matches('[').strip_prefix('{') else { continue };
-        let is_unclosed = match after_brace.trim_start() {
-            "" => lines.peek().is_none_or(|(_, next_line)| next_line.starts_with('"')),
-            content => content.starts_with('"'),
-        };
-        if is_unclosed {
-            return Some(line_number);
-        }
-    }
-    None
-}
-
-/// Returns the first line with a field of status output that belongs to no complete object:
-///
-/// - Any such field, if an unmatched brace shows that part of its object is missing.
-/// - The state of a monitor that is out of quorum, even in an excerpt without braces. If that state were silently
-///   ignored, the diagnosis could call the cluster healthy.
-fn find_stray_field(text: &str) -> Option<u32> {
-    let is_unbalanced = text.matches('}').count() != text.matches('{').count();
-    let is_stray = |line: &str| (is_unbalanced && has_status_field(line)) || has_out_of_quorum_state(line);
-    let index = text.lines().position(is_stray)?;
-    Some(index as u32 + 1)
-}
-
-fn has_out_of_quorum_state(line: &str) -> bool {
-    line.contains("\"state\":") && ["probing", "electing", "synchronizing"].iter().any(|state| line.contains(state))
-}
-
-fn has_status_field(text: &str) -> bool {
-    ["quorum", "monmap", "mons", "addrvec", "feature_map", "checks", "mutes", "reports", "peer_scores"]
-        .iter()
-        .any(|name| text.contains(&["\"", name, "\":"].concat()))
 }
 
 /// Returns the position of the first line that begins with a JSON field.

@@ -10,6 +10,7 @@ pub(super) mod import;
 mod objects;
 mod outputs;
 pub(super) mod refusal;
+mod remainder;
 pub(super) mod scenario_evidence;
 mod summary;
 pub(super) mod surroundings;
@@ -18,6 +19,7 @@ mod yaml;
 
 pub(super) use import::{Listing, plain_addr as plain_address};
 pub(crate) use outputs::Outputs;
+pub(super) use remainder::{LineUse, Remainder, is_part_of_status};
 
 use super::observation::Monmap;
 use crate::scenario::syntax::Value;

@@ -3,6 +3,7 @@
 use std::iter::Peekable;
 use std::str::Chars;
 
+use super::remainder::OutputSpan;
 use crate::scenario::syntax::json::{parse, parse_value};
 use crate::scenario::syntax::{Cursor, Data, DocError, Position, Value};
 
@@ -156,6 +157,10 @@ pub(super) fn unescape(escaped: &str) -> Option<String> {
 }
 
 impl Fragment<'_> {
+    pub(super) fn span(&self) -> OutputSpan {
+        OutputSpan::of_text(self.text, self.position.line, self.position.column as usize)
+    }
+
     /// The byte offset of the fragment's end in the enclosing text.
     pub(super) fn end(&self) -> usize {
         self.start + self.text.len()

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use super::commands::{ParseResult, ParsedOutput};
 use super::gather;
+use super::import::Listing;
 use super::refusal::with_next_step;
+use super::remainder::{OutputSpan, OutputUse, Remainder};
 use crate::input::cluster::{derive_scenario, rank_members};
 use crate::input::excerpt::{Excerpt, excerpt};
 use crate::input::observation::{Fact, Observation, Source};
@@ -26,8 +28,11 @@ pub(crate) struct Outputs {
     stretch_check_source: Option<Source>,
     /// The error of the first output that is truncated or malformed.
     parse_error: Option<DocError>,
-    /// The line of the first JSON value that is incomplete, even if too little remains to identify its command.
-    pub(super) incomplete_json_line: Option<u32>,
+    /// What came of the outputs that were added since the last call of `end_spans`.
+    pending_uses: Vec<OutputUse>,
+    spans: Vec<(OutputSpan, OutputUse)>,
+    /// The end of the text, if the outputs were read from one.
+    pub(in crate::input) remainder: Option<Remainder>,
     /// While nested text is being scanned, the line of the file that contains it. Outputs in the nested text are
     /// reported at this line.
     pub(super) outer_line: Option<u32>,
@@ -50,6 +55,7 @@ impl Outputs {
         if !outputs.entries.is_empty() {
             outputs.stretch_check_source = find_stretch_check(text);
         }
+        outputs.remainder = Some(Remainder::new(text, &std::mem::take(&mut outputs.spans)));
         outputs
     }
 
@@ -64,6 +70,7 @@ impl Outputs {
             // Drop an output from the middle, to keep both the earliest and the latest ones.
             self.entries.remove(MAX_OUTPUTS / 2);
         }
+        self.pending_uses.extend(output_use(&result));
         self.entries.push(Output {
             command,
             file_index: 0,
@@ -71,6 +78,17 @@ impl Outputs {
             excerpt: excerpt(text),
             result,
         });
+    }
+
+    /// Records that the outputs added since the last call are in `spans`. Does nothing inside a quoted text, whose
+    /// lines are not those of the file.
+    pub(super) fn end_spans(&mut self, spans: impl IntoIterator<Item = OutputSpan>) {
+        if self.outer_line.is_some() {
+            return;
+        }
+        if let Some(output_use) = self.pending_uses.drain(..).max() {
+            self.spans.extend(spans.into_iter().map(|span| (span, output_use)));
+        }
     }
 
     pub(super) fn record_error(&mut self, error: DocError) {
@@ -145,12 +163,15 @@ impl Outputs {
     /// Returns a warning for each kind of output that was ignored, with the line of its first occurrence.
     pub(crate) fn ignored_output_warnings(&self) -> impl Iterator<Item = (Phrase, u64)> {
         let mut warnings = Vec::new();
+        let unknown_state = self.parsed_outputs().find(|(_, parsed)| parsed.has_unknown_state);
         if let Some(error) = &self.parse_error {
             warnings.push((Phrase::GivenLeftOut, error.line.into()));
-        } else if let Some(line) = self.incomplete_json_line {
-            warnings.push((Phrase::GivenIncomplete, line.into()));
+        } else if unknown_state.is_none()
+            && let Some(line) = self.remainder.as_ref().and_then(Remainder::damaged_status_line)
+        {
+            warnings.push((Phrase::GivenLeftOut, line.into()));
         }
-        if let Some((output, _)) = self.parsed_outputs().find(|(_, parsed)| parsed.has_unknown_state) {
+        if let Some((output, _)) = unknown_state {
             warnings.push((Phrase::GivenUnknownState, output.line.into()));
         }
         warnings.into_iter()
@@ -164,6 +185,24 @@ impl Outputs {
         let source = Source { file, ..self.stretch_check_source.clone()? };
         Some(Observation::new(Fact::StretchMode, Vec::new(), source))
     }
+}
+
+/// Returns `None` for an output whose lines remain to be recognized.
+fn output_use(result: &ParseResult) -> Option<OutputUse> {
+    match result {
+        Ok(parsed) if parsed.has_unknown_state => None,
+        Ok(parsed) if parsed.observations.iter().any(Observation::is_snapshot) => Some(OutputUse::Status),
+        Ok(parsed) if parsed.listing.as_ref().is_some_and(is_cut_before_quorum) => Some(OutputUse::Truncated),
+        Ok(_) => Some(OutputUse::Other),
+        Err(error) if error.message.contains(Phrase::PrintedCutOff) => Some(OutputUse::Truncated),
+        Err(_) => None,
+    }
+}
+
+/// The line of `ceph mon stat` ends with the quorum. Without it, the monmap is still usable.
+fn is_cut_before_quorum(listing: &Listing) -> bool {
+    let has_quorum_field = listing.command == "ceph mon stat" || listing.election_epoch.is_some();
+    has_quorum_field && listing.quorum.is_none()
 }
 
 fn find_stretch_check(text: &str) -> Option<Source> {

@@ -148,6 +148,7 @@ impl Summary {
             election_epoch: self.election_epoch,
             quorum: has_states.then_some(up_ranks),
             is_summary: true,
+            last_row: self.mons.iter().map(|mon| mon.row.line as u32).max().unwrap_or_default(),
             command_without_addrs: (!has_addresses).then_some(self.command),
             mons: self.mons.iter().map(ListedMon::to_member).collect(),
             remarks,

@@ -1,5 +1,7 @@
 //! Converts Ceph's XML output (`-f xml`) to the same value tree as its JSON output.
 
+use std::ops::Range;
+
 use crate::scenario::syntax::json::parse;
 use crate::scenario::syntax::{Data, Field, Value};
 
@@ -11,8 +13,8 @@ const MAX_DEPTH: usize = 32;
 /// Maximum number of root elements to try: one output per monitor, plus some malformed ones.
 const MAX_PARSE_ATTEMPTS: usize = 64;
 
-/// Finds and parses the XML output of each supported command in `text`.
-pub(super) fn find_values(text: &str) -> Vec<Value> {
+/// Finds and parses the XML output of each supported command in `text`. Returns each with its byte range.
+pub(super) fn find_values(text: &str) -> Vec<(Value, Range<usize>)> {
     let mut values = Vec::new();
     let mut rest = text;
     for _ in 0..MAX_PARSE_ATTEMPTS {
@@ -21,7 +23,7 @@ pub(super) fn find_values(text: &str) -> Vec<Value> {
         let mut after_element = rest;
         match parse_element(&mut after_element, 0) {
             Some((_, value)) => {
-                values.push(value);
+                values.push((value, text.len() - rest.len()..text.len() - after_element.len()));
                 rest = after_element;
             }
             None => rest = &rest[1..],
@@ -75,7 +77,7 @@ mod tests {
     #[test]
     fn converts_elements_to_objects_and_lists() {
         let text = "$ x\n<monmap>\n <epoch>3</epoch><mons><mon><name>a</name></mon></mons><x/>\n</monmap>";
-        let values: Vec<String> = find_values(text).iter().map(print).collect();
+        let values: Vec<String> = find_values(text).iter().map(|(value, _)| print(value)).collect();
         assert_eq!(values, [r#"{ "epoch": 3, "mons": [{ "name": "a" }], "x": null }"#]);
         assert_eq!(find_values("<monmap><a>").len(), 0);
     }

@@ -89,12 +89,15 @@ fn scenario_outcome(scenario: &Scenario, file_count: usize, lang: Lang) -> Outco
     Outcome::Scenario { text: scenario.to_text(), remarks }
 }
 
-/// Returns whether a batch that was added to an earlier diagnosis contributes no evidence, and either has `problems`
+/// Returns whether a batch that was added to an earlier diagnosis contributes no evidence and no gap, and
+/// either has `problems`
 /// or has no files at all.
 fn is_addition_useless(evidence: &Evidence, first_new_file_index: usize, problems: &[String]) -> bool {
     let is_first_batch = first_new_file_index == 0;
     let adds_evidence = evidence.observations.iter().any(|observation| observation.source.file >= first_new_file_index);
-    if is_first_batch || adds_evidence {
+    // Refusing an unrecognized paste would leave the earlier report, which may say that the cluster is healthy.
+    let adds_gap = evidence.gaps.iter().any(|gap| gap.source.file >= first_new_file_index);
+    if is_first_batch || adds_evidence || adds_gap {
         return false;
     }
 

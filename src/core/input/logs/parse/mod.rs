@@ -34,3 +34,4 @@ pub(in crate::input) mod timebase;
 mod timestamp;
 mod values;
 mod wrapping;
+pub(super) mod writer;

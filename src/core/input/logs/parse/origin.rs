@@ -1,6 +1,7 @@
 //! Identifies which program produced a line, from the line's prefix, its content, or the command or heading above it.
 
 use super::mentions;
+use crate::input::prompt::strip_prompt;
 
 /// The kind of program that produced a line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -219,7 +220,7 @@ pub(super) fn from_heading(text: &str) -> Option<Origin<'_>> {
     if is_comment(text.as_bytes()) || text.starts_with("==> ") {
         return Some(from_mention(text));
     }
-    if let Some(command) = strip_prompt(text) {
+    if let Some(command) = parse_command(text) {
         // If the line break after the command was lost, the line must be read as output. In a `grep` command, `HEALTH_`
         // is only a pattern.
         let has_output = command.contains(" HEALTH_") && !command.contains("grep ");
@@ -236,7 +237,7 @@ pub(super) fn from_heading(text: &str) -> Option<Origin<'_>> {
 }
 
 /// Returns the unit in a title of `systemctl status`, such as `● ceph-mon@a.service - Ceph cluster monitor daemon`.
-fn unit_in_title(text: &str) -> Option<&str> {
+pub(in crate::input) fn unit_in_title(text: &str) -> Option<&str> {
     let title = text.strip_prefix("x ").unwrap_or(text).trim_start_matches(['●', '○', '×', '*', ' ']);
     let (unit, description) = title.split_once(' ').unwrap_or((title, "-"));
     let is_unit = [".service", ".target", ".mount"].iter().any(|suffix| unit.ends_with(suffix));
@@ -267,23 +268,10 @@ fn program_name(command: &str) -> &str {
 }
 
 /// Returns the command in a line of a shell session, or `None` if the line is not a command.
-fn strip_prompt(text: &str) -> Option<&str> {
+fn parse_command(text: &str) -> Option<&str> {
     const COMMANDS_WITHOUT_PROMPT: [&str; 8] =
         ["sudo ", "ceph daemon ", "ceph tell ", "ceph -s", "systemctl ", "kubectl ", "journalctl ", "docker logs "];
-    let (first_word, rest) = text.split_once(' ').unwrap_or((text, ""));
-    if first_word.ends_with(['#', '$', '❯']) {
-        // `root@host:~# ceph -s`
-        Some(rest)
-    } else if text.starts_with('[') {
-        // `[root@host ~]# ceph -s`
-        let (_, command) = ["]# ", "]$ ", "] # ", "] $ "].iter().find_map(|prompt| text.split_once(prompt))?;
-        Some(command)
-    } else if contains_any(first_word, &[":~", ":/"]) {
-        // `host:~ # ceph -s`
-        rest.strip_prefix("# ").or_else(|| rest.strip_prefix("$ "))
-    } else {
-        starts_with_any(text, &COMMANDS_WITHOUT_PROMPT).then_some(text)
-    }
+    strip_prompt(text).or_else(|| starts_with_any(text, &COMMANDS_WITHOUT_PROMPT).then_some(text))
 }
 
 /// Whether the word can be part of a prefix such as `sudo -E` or `timeout 10`.

@@ -3,6 +3,7 @@
 
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult};
+use crate::input::observation::Source;
 use crate::input::status::import::is_printed_addr;
 
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
@@ -15,7 +16,7 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let mut summary = Summary { command: "ceph dashboard", ..Summary::default() };
     let mut is_in_quorum = true;
     let mut previous_words = ["", ""];
-    for line in &lines.lines_ahead(MAX_LINES)[1..] {
+    for (row, line) in (1..).zip(&lines.lines_ahead(MAX_LINES)[1..]) {
         if is_heading(line) {
             break;
         }
@@ -29,7 +30,11 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
                 && is_printed_addr(word)
             {
                 let mon = ListedMon::new(name, Some(is_in_quorum)).with_addr(word);
-                summary.mons.push(ListedMon { rank: Some(rank), ..mon });
+                summary.mons.push(ListedMon {
+                    rank: Some(rank),
+                    row: Source { line: row, ..Source::default() },
+                    ..mon
+                });
             }
             previous_words = [previous_words[1], word];
         }

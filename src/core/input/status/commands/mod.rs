@@ -45,12 +45,7 @@ impl ParsedOutput {
         let make_error = |message| locate(DocError::new(Position::NOWHERE, message));
         listing.validate().map_err(make_error)?;
         let import_error = listing.import_error.clone().map(make_error);
-        Ok(Self {
-            observations: listing.observations(),
-            listing: Some(listing),
-            has_unknown_state: false,
-            import_error,
-        })
+        Ok(Self { observations: listing.observations(), listing: Some(listing), import_error, ..Self::default() })
     }
 
     fn without_listing(observations: Vec<Observation>, import_error: DocError) -> Self {

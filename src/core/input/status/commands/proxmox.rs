@@ -2,6 +2,7 @@
 
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, integer_field, text_field};
+use crate::input::observation::Source;
 use crate::input::status::import::is_printed_addr;
 use crate::scenario::syntax::Node;
 
@@ -29,8 +30,11 @@ fn parse_row(line: &str) -> Option<ListedMon> {
 pub(super) fn parse_table(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 80;
     let columns = parse_header(lines.current_line())?;
-    let rows = lines.lines_ahead(MAX_LINES)[1..].iter().filter(|line| !line.contains(['─', '═']));
-    let mons = rows.map_while(|row| parse_table_row(row, &columns)).collect();
+    let rows = (1..).zip(&lines.lines_ahead(MAX_LINES)[1..]).filter(|(_, line)| !line.contains(['─', '═']));
+    let parse_row = |(line, row): (u64, &&str)| {
+        Some(ListedMon { row: Source { line, ..Source::default() }, ..parse_table_row(row, &columns)? })
+    };
+    let mons = rows.map_while(parse_row).collect();
     Summary { command: COMMAND, mons, is_modern: true, ..Summary::default() }.finish()
 }
 

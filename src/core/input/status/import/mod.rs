@@ -45,6 +45,8 @@ pub(crate) struct Listing {
     pub(crate) quorum_age_secs: Option<u64>,
     /// Whether the output omits the election strategy and the ranks of monitors that are out of quorum.
     pub(crate) is_summary: bool,
+    /// For text output, the number of lines from its first line to the last that lists a monitor.
+    pub(super) last_row: u32,
     /// The name of the command, if its output omits any monitor's address.
     pub(crate) command_without_addrs: Option<&'static str>,
     /// The reason that the output cannot be simulated, even though it is valid.

@@ -36,6 +36,8 @@ struct RankedMember {
 struct JoinedText {
     text: String,
     word_ends: Vec<usize>,
+    /// The index of the line that has each word.
+    word_lines: Vec<u32>,
 }
 
 impl JoinedText {
@@ -44,7 +46,9 @@ impl JoinedText {
     fn new<'a>(lines: impl Iterator<Item = &'a str>) -> Self {
         let mut joined = Self::default();
         let mut byte_limit = MAX_JOINED_BYTES;
-        for word in lines.take(MAX_JOINED_BYTES).flat_map(|line| strip_quote_markers(line).split_whitespace()) {
+        let words_of = |(index, line)| strip_quote_markers(line).split_whitespace().map(move |word| (index, word));
+        for (line_index, word) in (0..).zip(lines).take(MAX_JOINED_BYTES).flat_map(words_of) {
+            joined.word_lines.push(line_index);
             joined.text.push_str(word);
             joined.word_ends.push(joined.text.len());
             // The fields after the monmap mostly repeat its names, so the monmap's length limits theirs.
@@ -62,6 +66,13 @@ impl JoinedText {
     /// Whether a word ends before `rest`, which is a suffix of the text.
     fn is_word_boundary(&self, rest: &str) -> bool {
         rest.starts_with(',') || self.word_ends.binary_search(&(self.text.len() - rest.len())).is_ok()
+    }
+
+    /// Returns the index of the line on which the first `length` bytes of `rest` end. `rest` is a suffix of the text.
+    fn line_after(&self, rest: &str, length: usize) -> u32 {
+        let end = self.text.len() - rest.len() + length;
+        let word_index = self.word_ends.partition_point(|word_end| *word_end < end);
+        self.word_lines.get(word_index).copied().unwrap_or_default()
     }
 
     /// Parses `count` comma-separated names from the start of `rest`, and returns their indices in `members`.
@@ -184,6 +195,13 @@ fn parse_trailing_fields(listing: &mut Listing, joined: &JoinedText, fields: &st
     }
     listing.quorum = quorum.as_ref().map(|members| members.iter().map(|member| Rank(member.rank as u8)).collect());
     let quorum = quorum.unwrap_or_default();
+    if let Some(rest) = text_after(",quorum") {
+        // Each member has a rank and a name, with a comma after all but the last of each.
+        let length_of =
+            |member: &RankedMember| member.rank.to_string().len() + listing.mons[member.index].name.len() + 2;
+        let length: usize = quorum.iter().map(length_of).sum();
+        listing.last_row = joined.line_after(rest, length.saturating_sub(2));
+    }
     sort_by_rank(&mut listing.mons, &quorum);
 
     // Either sign suggests a strategy other than `classic`, but the output does not show which.

@@ -16,6 +16,7 @@ use super::record::Record;
 use super::recorder::EventRecorder;
 use super::states::StateTracker;
 use super::timebase::{FileClock, LineTime};
+use super::writer::LogWriter;
 use super::{mentions, pattern, wrapping};
 use crate::input::file_names;
 use crate::input::logs::model::File;
@@ -123,7 +124,12 @@ impl FileParser {
         // Command output that only mentions a time, such as `systemctl status`, is processed without that time.
         if !is_ceph_format && !has_multiple_records && !entry.starts_with_timestamp() {
             self.parse_untimed_line(tag, line, store);
-            return Some(LogLine { is_in_window: true, is_ceph_format, message: entry.message });
+            return Some(LogLine {
+                is_in_window: true,
+                is_ceph_format,
+                writer: LogWriter::None,
+                message: entry.message,
+            });
         }
 
         let time = self.read_time(entry, store);
@@ -138,7 +144,12 @@ impl FileParser {
                 self.process_record(self.line_count, line, Some((entry, time)), store);
             }
         }
-        Some(LogLine { is_in_window: store.is_in_window(time), is_ceph_format, message: entry.message })
+        Some(LogLine {
+            is_in_window: store.is_in_window(time),
+            is_ceph_format,
+            writer: LogWriter::of(entry),
+            message: entry.message,
+        })
     }
 
     fn may_be_wrapped(&self, line: &[u8], entry: &Entry<'_>) -> bool {

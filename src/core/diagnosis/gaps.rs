@@ -1,0 +1,45 @@
+//! Decides whether the input leaves a gap that rules out an all-clear, and describes it.
+
+use std::collections::BTreeSet;
+
+use super::cluster::Cluster;
+use super::failure::FailureKind;
+use super::rules::{RuleMatch, Severity};
+use crate::input::gaps::{Gap, GapKind};
+use crate::input::observation::Evidence;
+use crate::text::{LocalizedText, Phrase};
+
+/// Returns the gap to report.
+pub(super) fn find<'a>(cluster: &Cluster<'a>, matches: &[RuleMatch<'_>]) -> Option<&'a Gap> {
+    // The reader knows only routine lines. The rules also understand a monitor's failure, and the evidence of a fault.
+    let failures = cluster.observations.iter().filter(|line| FailureKind::of(line).is_some());
+    let faults = matches.iter().filter(|(rule, detection)| detection.severity(rule) < Severity::Note);
+    let cited_lines = faults.flat_map(|(_, detection)| detection.evidence.iter().copied());
+    let understood_lines: BTreeSet<(usize, u64)> =
+        failures.chain(cited_lines).map(|line| (line.source.file, line.source.line)).collect();
+
+    let is_understood =
+        |gap: &Gap| gap.kind == GapKind::UnknownLine && understood_lines.contains(&(gap.source.file, gap.source.line));
+    damaged_status(cluster.gaps).or_else(|| cluster.gaps.iter().find(|gap| !is_understood(gap)))
+}
+
+/// Returns a status that could not be parsed, and that may contradict the others.
+pub(super) fn damaged_status(gaps: &[Gap]) -> Option<&Gap> {
+    gaps.iter().find(|gap| gap.kind == GapKind::DamagedStatus)
+}
+
+pub(super) fn describe(gap: &Gap, evidence: &Evidence) -> LocalizedText {
+    let file = evidence.files.get(gap.source.file).map_or("", String::as_str);
+    // A backtick would end the code span around the text.
+    let text = evidence.quoted_text(&gap.source).replace('`', "'");
+    let line = if text.is_empty() { Phrase::GapLine.into() } else { Phrase::GapQuotedLine.with("text", text) };
+    let line: LocalizedText = line.with("line", gap.source.line).with("file", file);
+
+    match gap.kind {
+        GapKind::Scenario => Phrase::GapScenario.into(),
+        GapKind::UnreadFile => Phrase::GapUnreadFile.with("file", file),
+        GapKind::UnknownLine => Phrase::GapUnknownLine.with("line", line),
+        GapKind::UnansweredQuery => Phrase::GapUnansweredQuery.with("line", line),
+        GapKind::DamagedStatus => Phrase::GapDamagedStatus.with("line", line),
+    }
+}

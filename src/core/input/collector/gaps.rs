@@ -1,0 +1,104 @@
+//! Records which files and lines were not read or understood.
+
+use super::{Collector, OpenFile};
+use crate::input::decode::Problem;
+use crate::input::file_names;
+use crate::input::gaps::{Gap, GapKind, Scanner};
+use crate::input::status::Remainder;
+use crate::text::Phrase;
+
+/// How much of a file's text, apart from its log entries, could be examined.
+pub(super) enum FileText {
+    /// The file is empty, a scenario or another daemon's log.
+    Irrelevant,
+    Unread,
+    Parsed(Remainder),
+}
+
+impl Collector {
+    /// Records the gaps of the file that is ending. `has_observations` is whether it is used as evidence.
+    pub(super) fn add_gaps(
+        &mut self,
+        file: &OpenFile,
+        text: &FileText,
+        problem: Option<&Problem>,
+        has_observations: bool,
+    ) {
+        let index = self.evidence.files.len() - 1;
+        let path = &self.evidence.files[index];
+        let is_image = matches!(problem, Some(Problem::Unsupported(message)) if message.contains(Phrase::GivenPicture));
+        let is_irrelevant = !has_observations && !file.has_ceph_log && file_names::is_irrelevant(path);
+        if is_image || is_irrelevant || file.is_other_daemon_log {
+            return;
+        }
+
+        match text {
+            _ if problem.is_some() => self.add_unread_file(index),
+            FileText::Unread => self.add_unread_file(index),
+            FileText::Parsed(remainder) => self.add_unknown_lines(file, remainder, index),
+            FileText::Irrelevant => {}
+        }
+    }
+
+    pub(crate) fn add_unread_name(&mut self, name: &str) {
+        if !file_names::is_irrelevant(name) && !file_names::is_other_daemon_log(name) {
+            self.unread_names.push(name.to_owned());
+        }
+    }
+
+    /// Lists the files that could not be read after the others, whose indexes the log reader shares.
+    pub(super) fn add_unread_names(&mut self) {
+        for name in std::mem::take(&mut self.unread_names) {
+            self.evidence.files.push(name);
+            self.add_unread_file(self.evidence.files.len() - 1);
+        }
+    }
+
+    fn add_unread_file(&mut self, index: usize) {
+        self.evidence.gaps.push(Gap::in_file(GapKind::UnreadFile, index));
+    }
+
+    fn add_unknown_lines(&mut self, file: &OpenFile, remainder: &Remainder, index: usize) {
+        let status_line = remainder.status_line.map(|line| file.status_text.file_line(line.into()));
+        let scanner = scan_lines(file, remainder, status_line, index);
+        let is_other_daemon_log = file.log_spans.has_other_daemon_entry && file.is_log() && !scanner.has_known_output;
+        if is_other_daemon_log {
+            return;
+        }
+
+        let mut gaps = scanner.finish();
+        let is_paste = file_names::is_paste(&self.evidence.files[index]);
+        let follows_status = status_line.is_some() || (is_paste && self.has_status);
+        if !follows_status {
+            for gap in gaps.iter_mut().filter(|gap| gap.kind == GapKind::DamagedStatus) {
+                gap.kind = GapKind::UnknownLine;
+            }
+        }
+        if is_paste && status_line.is_some() {
+            self.evidence.gaps.retain(|gap| !gap.is_closed_by_newer_status());
+        }
+        self.evidence.gaps.append(&mut gaps);
+        self.has_status |= status_line.is_some();
+    }
+}
+
+/// Scans the lines from `status_line`, which is the last line of the newest status, or else the whole file.
+fn scan_lines(file: &OpenFile, remainder: &Remainder, status_line: Option<u64>, index: usize) -> Scanner {
+    let mut scanner = Scanner::new(index, status_line.is_some());
+    let mut number = status_line.unwrap_or(1);
+    while number <= file.line_count && !scanner.is_full() {
+        if file.report_filter.last_start_line == Some(number) {
+            scanner.add_report(number);
+        } else if let Some(span) = file.log_spans.containing(number) {
+            scanner.add_log(span);
+            number = span.last_line;
+        } else if let Some(buffer_line) = file.status_text.buffer_line(number) {
+            let (text, line_use) = remainder.line(buffer_line);
+            scanner.add_line(number, file.comments.get(&number).map_or(text, String::as_str), line_use);
+        } else {
+            scanner.add_omitted_line(number);
+        }
+        number += 1;
+    }
+    scanner
+}
