@@ -6,7 +6,7 @@
 #![cfg(target_os = "linux")]
 
 use std::io::Write;
-use std::os::unix::fs::symlink;
+use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 use std::time::{Duration, UNIX_EPOCH};
@@ -60,8 +60,10 @@ fn run_script(method: Method, recording: &Path, monitor: &str, home: &Path) -> (
     let link = home.with_file_name("recording");
     _ = fs::remove_file(&link);
     symlink(recording, link).expect("a link");
+    let script = new_install(method).collection_script();
+    // The shell into which the script is pasted must keep its umask.
     let output = Command::new("sh")
-        .args(["-c", &new_install(method).collection_script()])
+        .args(["-c", &format!("umask 022\n{script}\nstatus=$?; [ $(umask) = 0022 ] && exit $status")])
         .current_dir(home)
         .env("PATH", format!("{}:{}", bin.display(), env::var("PATH").expect("PATH is set")))
         .env("RECORDING", "../recording")
@@ -143,6 +145,16 @@ fn the_script_collects_enough_evidence_with_microceph() {
 #[test]
 fn the_script_collects_enough_evidence_with_proxmox() {
     assert_script_works(Method::Proxmox, &["a", "b", "c"]);
+}
+
+#[test]
+fn only_the_owner_can_read_the_file() {
+    for method in Method::ALL {
+        let home = create_host(method, Path::new("private"), "a");
+        let (output, files) = run_script(method, &fixture_path("collected/healthy"), "a", &home);
+        let mode = fs::metadata(home.join(&files[0].0)).expect("a file").permissions().mode();
+        assert!(output.status.success() && mode & 0o777 == 0o600, "{method:?}: {mode:o}");
+    }
 }
 
 #[test]

@@ -43,7 +43,7 @@ const LIST_CEPHADM_DATA_DIRS: &str =
 
 impl Install {
     /// Returns a POSIX script that collects evidence in `./monscope-HOST.txt`, without changing the cluster. An
-    /// existing file is renamed to `monscope-HOST.txt.N`.
+    /// existing file is renamed to `monscope-HOST.txt.N`. Only its owner can read the new file.
     ///
     /// The script is a here-document, so it neither depends on nor changes the shell into which it is pasted. Display
     /// it without indentation, or the shell will not recognize the closing `EOF`.
@@ -65,6 +65,7 @@ impl Install {
         format!(
             r#"sh <<'EOF'
 export LC_ALL=C
+umask 077
 file=monscope-$(uname -n).txt
 limit={timeout_prefix}
 {functions}
