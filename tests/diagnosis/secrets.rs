@@ -1,4 +1,4 @@
-//! No part of a cephx key reaches a report, an error or the page's storage.
+//! No part of a cephx key or a password reaches a report, an error or the page's storage.
 
 use std::io::Write;
 
@@ -6,12 +6,13 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::write::GzEncoder;
 use monscope_core::diagnosis::{Options, diagnose};
 use monscope_core::input::Document;
+use monscope_core::input::source_errors::{SourceError, source_errors};
 use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
 use proptest::prelude::*;
 
 use super::page::{build_case, run_session};
-use super::{File, diagnose_files, load, read};
+use super::{File, diagnose_files, load, load_text, read};
 
 const LOG_PREFIX: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640";
 /// Log lines in which `#` is replaced by a key.
@@ -62,7 +63,7 @@ fn collect_outputs(files: &[File]) -> String {
     let report = diagnose(&input.evidence, &options);
     let outcome = run_session(&[], files);
     let stored = match &outcome {
-        Outcome::Case(case) => case.masked_files().expect("the original files must not be stored"),
+        Outcome::Case(case) => case.masked_files().expect("a masked copy"),
         _ => &[],
     };
     let stored: String = stored.iter().map(|(_, text)| String::from_utf8_lossy(text)).collect();
@@ -114,11 +115,95 @@ proptest! {
 #[test]
 fn the_stored_copy_gives_the_same_report() {
     let mut files = load("faults/wrong-key");
-    assert!(build_case(&files).masked_files().is_none());
     files.push(("keyring".into(), b"[mon.]\n\tkey = AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==\n".into()));
     files.push(("mon_status.a.png".into(), b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".into()));
     let case = build_case(&files);
     assert_eq!(diagnose_files(case.masked_files().expect("a masked copy")), diagnose_files(&files));
+}
+
+#[test]
+fn passwords_are_neither_quoted_nor_stored() {
+    let padding = "a word that pushes the password towards the end of the quotation ".repeat(2);
+    for message in [
+        "-1 mon.b@1(probing) e3 get_health_metrics reporting 1 slow ops, oldest is \
+         mon_command({\"prefix\": \"config-key put\", \"val\": \"Hunter2\"} v 0)",
+        "-1 mon.b@1(probing) e3 unexpected https://admin:Hunter2@host",
+        "-1 mon.b@1(probing) e3 failed to open https://admin:Hunter2@host/x: (13) Permission denied",
+        "-1 mon.b@1(probing) e3 failed to use password=Hunter2: (13) Permission denied",
+        "-1 mon.b@1(probing) e3 ceph_abort_msg(\"bad token: Hunter2\")",
+        &format!("-1 mon.b@1(probing) e3 token={padding} Hunter2 unable to bind to v2:10.0.0.2:3300/0"),
+        &format!("-1 mon.b@1(probing) e3 {padding} ftp://a:Hunter2Hunter2Hunter2@host"),
+        " 0 log_channel(cluster) log [INF] : mon.b calling monitor election --password Hunter2",
+        "-1 mon.b@1(probing) e3 bad mon_command({\"prefix\":\n\"config-key put\", \"val\": \"Hunter2\"} v 0)",
+    ] {
+        let line = format!("{LOG_PREFIX} {message}");
+        for encoding in [0, 1, 3, 4, 5] {
+            let files =
+                [("ceph-mon.b.log".into(), encode_log(encoding, &line, line.find("Hunter2").expect("a password")))];
+            let output = collect_outputs(&files);
+            assert!(!output.contains("Hunter2") && output.contains("REDACTED"), "{encoding}: {output}");
+        }
+    }
+}
+
+#[test]
+fn an_error_does_not_quote_a_password() {
+    for text in [
+        "https://a:Hunter2@host",
+        "monitors 3\nseed https://a:Hunter2@a-long-host-name",
+        "monitors 3\npassword=Hunter2\nseed 1",
+    ] {
+        let error = Document::open(text.as_bytes()).err().expect("an error");
+        for SourceError { error, line } in source_errors(text.as_bytes(), error) {
+            assert!(!format!("{error} {line:?}").contains("Hunter2"), "{error} {line:?}");
+        }
+    }
+}
+
+#[test]
+fn masking_changes_neither_the_stored_diagnosis_nor_a_scenario() {
+    let command =
+        r#"0 mon.a@0(leader) e3 handle_command mon_command({"prefix": "config-key put", "val": "Hunter2"} v 0)"#;
+    let victory = "0 log_channel(cluster) log [INF] : mon.a is new leader, mons a,b in quorum (ranks 0,1)";
+    let joined_log = format!("{LOG_PREFIX}  {command} {LOG_PREFIX}  {victory}\n");
+    let burst = format!("{LOG_PREFIX}  {command} v1\n").repeat(300)
+        + &format!("{LOG_PREFIX}  0 log_channel(cluster) log [INF] : mon.a calling monitor election\n");
+    let mut status: serde_json::Value =
+        serde_json::from_str(&load_text("../pasted/mon_status.leader_down.json")).expect("JSON");
+    status["a"] = serde_json::json!({"secret": {"token": "Hunter2"}, "url": "https://a:Hunter2@host"});
+    let compressed = encode_log(3, &joined_log, 0);
+
+    for (name, bytes) in [
+        ("ceph-mon.a.log", joined_log.as_bytes()),
+        ("burst.log", burst.as_bytes()),
+        ("compact.json", status.to_string().as_bytes()),
+        ("pretty.json", format!("{status:#}").as_bytes()),
+        ("truncated.log.gz", &compressed[..compressed.len() - 4]),
+        ("damaged.log.gz", &[&compressed[..], b"x"].concat()),
+    ] {
+        let files = [(name.to_owned(), bytes.to_vec())];
+        let case = build_case(&files);
+        let stored = case.masked_files().expect("a masked copy");
+        assert_eq!(diagnose_files(stored), diagnose_files(&files), "{name}");
+        assert!(read(stored).run.incidents().eq(read(&files).run.incidents()), "{name}");
+        assert_eq!(read(stored).problems, read(&files).problems, "{name}");
+        assert!(!String::from_utf8_lossy(&stored[0].1).contains("Hunter2"), "{name}");
+    }
+
+    let note = "Set mon_lease = '5' at https://user:name@host, with token: x";
+    let scenario = format!("monitors 3\nnote 3s \"{note}\"\n");
+    let outcome = run_session(&[], &[("story.txt".into(), scenario.into())]);
+    assert!(matches!(&outcome, Outcome::Scenario { text, .. } if text.contains(note)), "{outcome:?}");
+}
+
+#[test]
+fn an_unread_archive_is_stored_without_its_contents() {
+    let mut files = load("faults/healthy");
+    files.push(("logs.zip".into(), b"PK\x03\x04\0\0 password=Hunter2".into()));
+    let case = build_case(&files);
+    let stored = case.masked_files().expect("a masked copy");
+    assert!(stored.iter().all(|(_, bytes)| !String::from_utf8_lossy(bytes).contains("Hunter2")));
+    assert!(read(stored).problems.iter().any(|(file, _)| file == "logs.zip"));
 }
 
 #[test]

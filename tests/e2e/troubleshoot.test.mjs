@@ -221,6 +221,17 @@ test("a key is neither shown nor stored, and the case survives a reload", () =>
     page.assertNoComplaints();
   }));
 
+test("a password is neither shown nor stored", () =>
+  withPage({}, async (page) => {
+    const line = "mon.b@1(probing) e3 cannot reach https://admin:Hunter2@host";
+    const report = await diagnose(page, `2026-03-01T10:00:00.000+0000 7f1c2a7fc640 -1 ${line}`);
+    await report.getByText("https://REDACTED@host").first().waitFor({ state: "attached" });
+    const stored = await page.page.evaluate(() => ({ ...localStorage, ...sessionStorage }));
+    assert.match(stored["monscope-case"], /^v1:[^]*REDACTED@host/);
+    assert.ok(!(JSON.stringify(stored) + (await page.region.innerHTML())).includes("Hunter2"));
+    page.assertNoComplaints();
+  }));
+
 test("a case that was closed can be reopened, as anonymous as it was", () =>
   withPage({}, async (page) => {
     const report = await openLogs(page);

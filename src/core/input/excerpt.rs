@@ -1,8 +1,9 @@
-//! Shortens messages so that a report can quote them.
+//! Masks and shortens messages so that a report can quote them.
 
 use std::collections::BTreeMap;
 
 use super::observation::{Evidence, Source};
+use crate::text::passwords;
 
 const MAX_EXCERPT_CHARS: usize = 160;
 const MAX_BYTES_BEFORE_MATCH: usize = MAX_EXCERPT_CHARS * 2 / 3;
@@ -45,6 +46,12 @@ impl Evidence {
 /// Returns an excerpt of `text` that includes the byte at `offset`, omitting any cluster log or journal header.
 pub(super) fn excerpt_at(text: &str, offset: usize) -> Excerpt {
     const HEADER_ENDS: [&str; 6] = ["] : ", "[WRN] ", "[ERR] ", "[INF] ", "[DBG] ", "]: "];
+    // Mask first, because the excerpt may omit the text that marks a password.
+    let masked = passwords::mask(text);
+    let same_chars = text[..offset].chars().zip(masked.chars()).take_while(|(original, masked)| original == masked);
+    let offset: usize = same_chars.map(|(original, _)| original.len_utf8()).sum();
+    let text = masked.as_ref();
+
     let message_start =
         HEADER_ENDS.iter().find_map(|marker| Some(text[..offset].rfind(marker)? + marker.len())).unwrap_or_default();
     if offset - message_start <= MAX_BYTES_BEFORE_MATCH {
@@ -60,7 +67,8 @@ pub(super) fn excerpt_at(text: &str, offset: usize) -> Excerpt {
 }
 
 pub(super) fn excerpt(text: &str) -> Excerpt {
-    let text = text.trim();
+    let masked = passwords::mask(text);
+    let text = masked.trim();
     if text.len() > MAX_EXCERPT_CHARS
         && let Some((end, _)) = text.char_indices().nth(MAX_EXCERPT_CHARS)
     {

@@ -113,7 +113,7 @@ impl Reader {
         self.collector.masked_copy = Some(MaskedCopy::default());
     }
 
-    /// Returns the files with their secret keys masked, or `None` if no file contains a key.
+    /// Returns the files with their keys and passwords masked, or `None` if they are too large to store.
     pub(crate) fn take_masked_copy(&mut self) -> Option<MaskedFiles> {
         self.end();
         self.collector.masked_copy.take()?.finish()

@@ -8,11 +8,11 @@ use crate::scenario::mistakes::all_warnings;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::{DocError, Value, json};
-use crate::text::{LocalizedText, Phrase};
+use crate::text::{LocalizedText, Phrase, passwords};
 
 pub struct SourceError {
     pub error: DocError,
-    /// The line that the error's column refers to, with any keys masked.
+    /// The line that the error's column refers to, with any keys and passwords masked.
     pub line: Option<String>,
 }
 
@@ -38,7 +38,7 @@ pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
     let lines: Vec<&str> = split_lines(&text).collect();
     let quote_line = |error: DocError| {
         let line = (error.line as usize).checked_sub(1).and_then(|index| lines.get(index));
-        SourceError { line: line.map(|line| (*line).to_owned()), error }
+        SourceError { line: line.map(|line| passwords::mask(line).into_owned()), error }
     };
     errors.into_iter().map(quote_line).collect()
 }

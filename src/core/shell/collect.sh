@@ -12,14 +12,14 @@ run() {
 }
 
 # Masks cephx keys, configuration values, logged commands with their replies, and hex dumps. A value can contain any
-# delimiter, so the rest of its line is masked too.
+# delimiter, so the rest of its line is masked too. `text/passwords.rs` has the same rules.
 # shellcheck disable=SC2016 # The backticks are in a comment.
 mask() {
   sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0-9+/\\=]*,KEY_REDACTED,g
     s/(type=key val=|decode key |--key[= ]).*/\1KEY_REDACTED/
     s/(set_mon_vals (failed to set [^ ]+ )?|[)][.](config|kv) |do_command |injectargs).*/\1REDACTED/
     s/(command_(ack|reply)[(]|arse error setting |error parsing value|[a-z]_[a-z0-9]+ = '\'').*/\1REDACTED/
-    s/(([Pp]assw(or)?d|[Ss]ecret|[Tt]oken|_key|PASSWORD|SECRET|TOKEN|_KEY)[\\"]*(=| = |: |:")).*/\1REDACTED/
+    s/(([Pp]assw(or)?d|[Ss]ecret|[Tt]oken|_key|PASSWORD|SECRET|TOKEN|_KEY)[\\"]*(=| = |: |:\\?")).*/\1REDACTED/
     s/(--[a-z_-]*(password|secret|token|key) ).*/\1REDACTED/
     s,://[^ /]*:[^ ]*@,://REDACTED@,g
     s/[0-9a-f]{8}  [0-9a-f]{2} .*[|].*/REDACTED/

@@ -52,6 +52,7 @@ mod lesson;
 mod logs;
 mod overlays;
 mod page;
+pub(crate) mod passwords;
 mod paste;
 mod peers;
 mod phases;

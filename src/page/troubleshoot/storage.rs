@@ -1,16 +1,12 @@
 //! Keeps the standalone page's case across reloads. Session storage belongs to one tab, and is deleted with it.
 
-use std::cell::Cell;
-
 use js_sys::{Array, Uint8Array};
-use monscope_core::input::masked_copy::MAX_SAVED_BYTES;
 use monscope_core::shell::Method;
 use monscope_core::text::Phrase;
 use monscope_core::view::case::{Case, Symptom};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, FilePropertyBag, Storage, window};
 
 use crate::page::browser::site;
@@ -71,40 +67,25 @@ pub(super) fn load() -> Option<SavedCase> {
 }
 
 /// Saves the case's evidence. Returns `false` if it could not be stored.
-pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<bool>) -> bool {
+pub(super) fn save(evidence: &Submission, case: &Case) -> bool {
     let example = if let SubmissionCause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
     let keys = [&case.named.keys[..], &case.anonymous.keys].concat();
     let is_document = evidence.cause == SubmissionCause::Document;
     let mut saved_case = SavedCase { keys, example, is_document, files: Vec::new() };
     // Write once without the files, so that the previous case is replaced even if they do not fit.
-    write(EVIDENCE_KEY, &saved_case);
-
-    // Evidence that contains secret keys is stored only as masked copies. There are none if they would be too large.
-    if let Some(masked_copies) = case.masked_files() {
-        if masked_copies.is_empty() {
-            return false;
-        }
-        for (name, bytes) in masked_copies {
-            let original = evidence.files.iter().find(|file| file.name() == *name);
-            let modified_ms = original.map_or(0.0, File::last_modified);
-            saved_case.files.push((name.clone(), modified_ms, bytes.clone()));
-        }
-        return write(EVIDENCE_KEY, &saved_case);
+    let is_saved = write(EVIDENCE_KEY, &saved_case);
+    if example.is_some() {
+        return is_saved;
     }
 
-    let total_bytes: f64 = evidence.files.iter().map(|file| file.size()).sum();
-    if total_bytes > MAX_SAVED_BYTES as f64 {
-        return false;
+    // The original files can contain secrets, so only masked copies are stored.
+    let Some(masked_copies) = case.masked_files() else { return false };
+    for (name, bytes) in masked_copies {
+        let original = evidence.files.iter().find(|file| file.name() == *name);
+        let modified_ms = original.map_or(0.0, File::last_modified);
+        saved_case.files.push((name.clone(), modified_ms, bytes.clone()));
     }
-    for file in &evidence.files {
-        // Skip unreadable files, which the report already lists.
-        if let Ok(buffer) = JsFuture::from(file.array_buffer()).await {
-            saved_case.files.push((file.name(), file.last_modified(), Uint8Array::new(&buffer).to_vec()));
-        }
-    }
-
-    // The user may have discarded the case while its files were being read.
-    is_current.get() && write(EVIDENCE_KEY, &saved_case)
+    write(EVIDENCE_KEY, &saved_case)
 }
 
 pub(super) fn save_options(method: Option<Method>, is_anonymous: bool) {

@@ -90,7 +90,7 @@ impl DiagnosisTask {
         };
 
         match scripts::run_job(job, self.submission.files.clone(), page.lang, &abort_controller, on_progress).await {
-            Some(Response::Diagnosed(outcome)) => self.finish(outcome).await,
+            Some(Response::Diagnosed(outcome)) => self.finish(outcome),
             _ => self.reject(vec![page.lang.owned(Phrase::CaseNoWorker)]),
         }
     }
@@ -111,13 +111,11 @@ impl DiagnosisTask {
         page.dispatch(Change::Case(CaseChange::Progress(progress)));
     }
 
-    async fn finish(&self, outcome: Outcome) {
+    fn finish(&self, outcome: Outcome) {
         let Some(page) = self.page_if_current() else { return };
         match outcome {
             Outcome::Case(case) => {
-                let is_unsaved = self.standalone && !storage::save(&self.submission, &case, &self.is_current).await;
-                // The task may have been replaced, or the page's state may have changed, during the save.
-                let Some(page) = self.page_if_current() else { return };
+                let is_unsaved = self.standalone && !storage::save(&self.submission, &case);
                 let open_case = OpenCase::new(self.submission.clone(), *case, is_unsaved);
                 page.dispatch(Change::Case(CaseChange::Open(open_case)));
                 self.show_report(&page);

@@ -30,8 +30,8 @@ struct FileResult {
 impl Collector {
     pub(super) fn end_file(&mut self, problem: Option<Problem>) {
         let parsed_log = self.log_reader.end_file(problem.as_ref());
-        if let (Some(Problem::Unsupported(_)), Some(copy)) = (&problem, &mut self.masked_copy) {
-            copy.discard_file();
+        if let Some(copy) = &mut self.masked_copy {
+            copy.set_problem(problem.as_ref());
         }
 
         let mut file = std::mem::take(&mut self.current_file);
@@ -146,6 +146,11 @@ impl Collector {
                     result.observations.clear();
                 }
                 Ok(FoundScenario::Written(scenario)) => {
+                    if !file.has_ceph_log
+                        && let Some(copy) = &mut self.masked_copy
+                    {
+                        copy.mark_scenario();
+                    }
                     observations = self.add_scenario(scenario, is_exported_page, result.index);
                     // This error is reported only if the scenario yields no observations.
                     result.error = Some(unusable_input_error(Phrase::InputScenario));

@@ -159,12 +159,6 @@ impl Sink for Collector {
         self.evidence.files.push(name.to_owned());
     }
 
-    fn key_masked(&mut self) {
-        if let Some(copy) = &mut self.masked_copy {
-            copy.mark_key_found();
-        }
-    }
-
     fn invalid_bytes(&mut self, reason: Phrase) {
         let file = &mut self.current_file;
         file.encoding_error.get_or_insert_with(|| encoding_error(reason, file.line_count));

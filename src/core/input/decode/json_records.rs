@@ -26,7 +26,7 @@ pub(super) fn try_emit_as_text(line: &[u8], sink: &mut impl Sink) -> bool {
 }
 
 #[cold]
-fn convert_records(line: &[u8], sink: &mut impl Sink) -> bool {
+fn convert_records<S: Sink>(line: &[u8], sink: &mut S) -> bool {
     let text = match line {
         [b'{', ..] => convert_journal_record(line),
         [b'[', b'{', ..] => convert_cluster_records(line),
@@ -36,7 +36,7 @@ fn convert_records(line: &[u8], sink: &mut impl Sink) -> bool {
 
     // Mask secret keys again after decoding, because JSON can encode them as escapes or as an array of bytes.
     for line in text.lines() {
-        let line = super::lines::mask_keys(line.as_bytes(), sink);
+        let line = super::lines::mask_keys::<S>(line.as_bytes());
         sink.line(&line);
     }
     true

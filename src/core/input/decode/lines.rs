@@ -53,7 +53,7 @@ impl LineSplitter {
         self.decode(&[], true, sink);
 
         let line = normalize_line::<S>(&self.partial_line);
-        let line = mask_keys(&line, sink);
+        let line = mask_keys::<S>(&line);
         if line.is_empty() {
             return;
         }
@@ -144,7 +144,7 @@ impl LineSplitter {
     /// Cleans up and emits the buffered line, whose end has now arrived.
     fn emit_partial_line<S: Sink>(&mut self, sink: &mut S) {
         let line = normalize_line::<S>(&self.partial_line);
-        let line = mask_keys(&line, sink);
+        let line = mask_keys::<S>(&line);
         emit_line(&line, sink);
         self.partial_line.clear();
     }
@@ -168,16 +168,12 @@ fn may_need_cleanup(text: &[u8]) -> bool {
     memchr3(ESCAPE, 0xc2, 0xef, text).is_some() || keys::contains_key(text)
 }
 
-pub(super) fn mask_keys<'a, S: Sink>(line: &'a [u8], sink: &mut S) -> Cow<'a, [u8]> {
+pub(super) fn mask_keys<S: Sink>(line: &[u8]) -> Cow<'_, [u8]> {
     if S::KEEPS_EXACT_TEXT {
         return Cow::Borrowed(line);
     }
 
-    let masked = keys::mask(line);
-    if matches!(masked, Cow::Owned(_)) {
-        sink.key_masked();
-    }
-    masked
+    keys::mask(line)
 }
 
 /// Removes colors and the byte order mark of a concatenated file, and replaces no-break spaces.

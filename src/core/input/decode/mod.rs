@@ -37,8 +37,6 @@ pub(super) trait Sink {
     fn unterminated_line(&mut self, line: &[u8]) {
         self.line(line);
     }
-    /// Called before delivering a line in which a secret key was redacted.
-    fn key_masked(&mut self) {}
     /// Called before delivering a line in which invalid bytes were replaced with U+FFFD, or zero bytes were dropped.
     /// `reason` has a placeholder for the number of that `line`.
     fn invalid_bytes(&mut self, _reason: Phrase) {}

@@ -8,6 +8,7 @@ mod step_results;
 mod system_error;
 
 use super::observation::{Fact, Message, Observation};
+use crate::text::passwords;
 pub(crate) use crash::{Crash, CrashKind};
 pub(crate) use health::{FailedCheck, HealthTopic};
 pub(crate) use slow_ops::SlowOps;
@@ -198,9 +199,9 @@ fn leading_number<T: std::str::FromStr>(text: &str) -> Option<T> {
     text.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
-/// Collapses whitespace, replaces backticks and truncates the text, so that it fits a code span in a one-line title.
+/// Masks the text, and makes it fit a code span in a one-line title.
 fn sanitize(text: &str) -> String {
-    let text = text.split_whitespace().collect::<Vec<_>>().join(" ").replace('`', "'");
+    let text = passwords::mask(text).split_whitespace().collect::<Vec<_>>().join(" ").replace('`', "'");
     match text.char_indices().nth(MAX_DETAIL_CHARS) {
         Some((end, _)) => format!("{}...", &text[..end]),
         None => text,

@@ -2,6 +2,7 @@
 
 use super::sanitize;
 use crate::input::observation::Message;
+use crate::text::passwords;
 
 /// The category of a system error, which determines the troubleshooting step to suggest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,7 +68,8 @@ pub(crate) struct SystemError {
 impl SystemError {
     pub(crate) fn parse(line: &str) -> Option<Self> {
         let (reason, class) = ERROR_CLASSES.into_iter().find(|(reason, _)| line.contains(reason))?;
-        let before_reason = &line[..line.find(reason)?];
+        let line = passwords::mask(line);
+        let before_reason = &line[..line.find(reason).unwrap_or(line.len())];
 
         let lowercase = before_reason.to_ascii_lowercase();
         let operation_start = OPERATION_PREFIXES.iter().filter_map(|prefix| lowercase.rfind(prefix)).max();

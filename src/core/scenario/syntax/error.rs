@@ -4,7 +4,7 @@ use std::fmt;
 use std::ops::Deref;
 
 use super::spelling::intended_word;
-use crate::text::{Arg, Lang, LocalizedText, Phrase};
+use crate::text::{Arg, Lang, LocalizedText, Phrase, passwords};
 
 /// A position in a document, as a 1-based line and column. Line 0 marks a value that has no source text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -121,6 +121,7 @@ pub(crate) fn quoted(word: &str) -> LocalizedText {
 
 /// Truncates a long word with an ellipsis, for use in an error message.
 pub(crate) fn shorten(word: &str) -> String {
+    let word = passwords::mask(word);
     const MAX_CHARS: usize = 60;
     let mut excerpt: String = word.chars().take(MAX_CHARS).collect();
     if excerpt.len() < word.len() {

@@ -8,7 +8,7 @@ use crate::input::masked_copy::MaskedFiles;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct PrivateData {
-    /// The input files with secret keys masked. Always `None` in the anonymized variant.
+    /// The input files with keys and passwords masked. Always `None` in the anonymized variant.
     pub(crate) masked_files: Option<MaskedFiles>,
     /// The real monitor names, in the order of their placeholders. Empty in the anonymized variant.
     pub(crate) real_names: Vec<String>,
@@ -16,8 +16,8 @@ pub(super) struct PrivateData {
 }
 
 impl Case {
-    /// Returns copies of the input files with secret keys masked, to store instead of the originals. Returns `None` if
-    /// no file contains a key, and an empty list if the copies would be too large.
+    /// Returns copies of the input files with keys and passwords masked, to store instead of the originals. Returns
+    /// `None` if the copies would be too large.
     pub fn masked_files(&self) -> Option<&[(String, Vec<u8>)]> {
         self.named.private.masked_files.as_deref()
     }

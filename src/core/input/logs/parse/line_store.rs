@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use crate::text::passwords;
+
 const MAX_LINE_BYTES: usize = 400;
 
 /// A line of a log.
@@ -11,7 +13,7 @@ pub struct Line {
     pub file: usize,
     /// The line number, starting at 1.
     pub number: u64,
-    /// The line's text, truncated if it is long. This is untrusted input, so never treat it as markup.
+    /// The line's text, masked, and truncated if it is long. This is untrusted input, so never treat it as markup.
     pub text: String,
 }
 
@@ -60,6 +62,14 @@ impl LineStore {
     }
 
     pub(in crate::input) fn push(&mut self, file_index: usize, line_number: u64, line: &[u8]) -> u32 {
+        // Few lines are quoted, so they are masked on retrieval. Truncation could hide a password from the rules.
+        let masked;
+        let mut line = line;
+        if line.len() > MAX_LINE_BYTES {
+            masked = passwords::mask(&String::from_utf8_lossy(line)).into_owned();
+            line = masked.as_bytes();
+        }
+
         let length = line.len().min(MAX_LINE_BYTES);
         let stored_line = StoredLine {
             file_index: file_index as u32,
@@ -78,7 +88,7 @@ impl LineStore {
         Line {
             file: stored_line.file_index as usize,
             number: stored_line.line_number.into(),
-            text: text.trim().to_owned(),
+            text: passwords::mask(&text).trim().to_owned(),
         }
     }
 }

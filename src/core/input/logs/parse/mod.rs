@@ -21,7 +21,7 @@ pub(in crate::input) mod mentions;
 mod monmap_dump;
 pub(in crate::input) mod names;
 pub(in crate::input) mod origin;
-pub(super) mod parser;
+pub(in crate::input) mod parser;
 mod pattern;
 mod record;
 mod recorder;

@@ -424,8 +424,12 @@ fn origin_from_preamble<'a>(entry: &Entry<'a>) -> Origin<'a> {
     origin::from_mention(preamble)
 }
 
+pub(in crate::input) fn has_timestamp(line: &[u8]) -> bool {
+    header::parse(line).is_some()
+}
+
 /// Returns the length of the first record in text that lost its line breaks.
-fn first_record_length(text: &[u8]) -> usize {
+pub(in crate::input) fn first_record_length(text: &[u8]) -> usize {
     let head = &text[..text.len().min(MAX_HEADER_BYTES)];
     let Some(entry) = header::parse(head) else { return text.len() };
 
