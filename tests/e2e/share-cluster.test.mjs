@@ -152,3 +152,24 @@ test("a link, an embed and a web page have no fsid, but still show which monitor
     await reportOf(page).getByText(finding).first().waitFor();
     page.assertNoComplaints();
   }));
+
+test("the editor does not copy a retitled simulation of logs before offering to replace its names", () =>
+  withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
+    const report = await diagnose(page, await readFile(LOG, "utf8"));
+    await report.getByRole("button", { name: "Simulate a run like this" }).click();
+    const editor = (await page.panel("Scenario")).getByRole("textbox");
+    await editor.fill((await editor.inputValue()).replace(/^title .*$/m, 'title "Our outage"'));
+
+    await page.page.evaluate(() => navigator.clipboard.writeText("unchanged"));
+    await page.button(/^Copy embed/).click();
+    await dialogOf(page).getByRole("button", { name: REPLACE }).waitFor();
+    assert.equal(await page.page.evaluate(() => navigator.clipboard.readText()), "unchanged");
+    await page.page.keyboard.press("Escape");
+
+    await page.share("Export");
+    await replaceNames(page);
+    const scenario = await exportFile(page, /^Scenario/);
+    assert.match(scenario, /MON_3/);
+    assert.doesNotMatch(scenario, /oak/);
+    page.assertNoComplaints();
+  }));
