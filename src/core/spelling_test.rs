@@ -28,10 +28,6 @@ impl Speller {
         let tokens: Vec<_> = highlight_tokens(line).into_iter().map(|(range, role)| (&line[range], role)).collect();
         let keyword = tokens[0].0;
         let mut text = self.keyword(keyword) + self.pick(&[" ", ": ", "：", "\u{a0}", "\t "]);
-        if keyword == "title" && line.ends_with(|c: char| !c.is_alphanumeric() && c != '"') {
-            // In a message, "Title says it all." is a sentence.
-            text = self.keyword(keyword) + ": ";
-        }
         // Titles and answers are text, even without quotes.
         if ["title", "ask"].contains(&keyword) {
             return text + line[keyword.len()..].trim_start();

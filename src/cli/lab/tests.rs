@@ -56,7 +56,7 @@ fn unsupported_scenario_error_names_the_cause_and_line() {
         ("at 1s cut 0 - 1 how reset", "line 2: the lab does not support the action `cut 0 - 1 how reset`"),
         ("every 5s from 5s to 9s kill 0 then wipe 0 after 1s", "line 2: the lab does not support the action `wipe 0`"),
         ("compare at 1s wipe 0\nat 2s wipe 0", "line 3: the lab does not support the action `wipe 0`"),
-        ("Thanks a lot.\nAT 5 S TERMINATE 0", "line 3: the lab does not support the action `terminate 0`"),
+        ("# A comment.\nAT 5 S TERMINATE 0", "line 3: the lab does not support the action `terminate 0`"),
         (
             "edition modern\nstrategy disallow\ndisallowed 0",
             "line 4: the lab does not support the setting `disallowed`",
