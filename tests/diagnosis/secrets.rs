@@ -6,9 +6,10 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::write::GzEncoder;
 use monscope_core::diagnosis::{Options, diagnose};
 use monscope_core::input::Document;
+use monscope_core::input::logs::TimeDefaults;
 use monscope_core::input::source_errors::{SourceError, source_errors};
 use monscope_core::text::Lang;
-use monscope_core::view::case::Outcome;
+use monscope_core::view::case::{Outcome, Session};
 use proptest::prelude::*;
 
 use super::page::{build_case, run_session};
@@ -204,6 +205,24 @@ fn an_unread_archive_is_stored_without_its_contents() {
     let stored = case.masked_files().expect("a masked copy");
     assert!(stored.iter().all(|(_, bytes)| !String::from_utf8_lossy(bytes).contains("Hunter2")));
     assert!(read(stored).problems.iter().any(|(file, _)| file == "logs.zip"));
+}
+
+#[test]
+fn a_file_that_could_not_be_opened_stays_unread_after_a_reload() {
+    let mut session = Session::new(TimeDefaults::at_end_of(2026), Lang::En);
+    session.reader().begin("status.json");
+    session.reader().feed(load_text("../pasted/mon_status.leader_down.json").as_bytes());
+    session.reader().add_unread("ceph-mon.c.log");
+    let Outcome::Case(case) = session.finish(|_| Vec::new()) else { panic!("no case") };
+    let reloaded = read(case.masked_files().expect("a masked copy"));
+    assert!(reloaded.problems.iter().any(|(file, _)| file == "ceph-mon.c.log"), "{:?}", reloaded.problems);
+}
+
+#[test]
+fn a_line_that_was_not_understood_is_masked() {
+    let status = load_text("../pasted/mon_status.leader_down.json");
+    let paste = format!("{status}\n$ podman login --password Hunter2\n");
+    assert!(!collect_outputs(&[("paste".into(), paste.into())]).contains("Hunter2"));
 }
 
 #[test]
