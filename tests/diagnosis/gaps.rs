@@ -10,7 +10,7 @@ use monscope_core::view::case::Outcome;
 
 use super::laws::is_reassuring;
 use super::page::run_session;
-use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
+use super::{File, commands, diagnose_files, faults_in, load, load_text, pasted, read};
 
 const STATUS: &str = "\
 root@elm1:~# ceph -s
@@ -259,4 +259,12 @@ fn an_anonymized_report_does_not_quote_the_line() {
     let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
     assert_withheld(&report, "of file1,");
     assert!(!format!("{report:?}").contains("elm"), "{report:#?}");
+}
+
+#[test]
+fn health_checks_in_xml_are_not_understood() {
+    let status = load_text("../pasted/formats/status.xml");
+    assert!(status.contains("HEALTH_WARN"));
+    assert!(!is_reassuring(&diagnose_files(&pasted(&status))));
+    assert!(is_reassuring(&diagnose_files(&pasted(&status.replace("HEALTH_WARN", "HEALTH_OK")))));
 }

@@ -29,14 +29,25 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
         }
     }
     for value in yaml::find_values(&non_json_text) {
-        scan_value(&Node::root(&value), depth, outputs);
+        scan_yaml_or_xml(&value, depth, outputs);
         outputs.end_spans([OutputSpan::of_value(&value)]);
     }
     for (value, range) in xml::find_values(&non_json_text) {
-        scan_value(&Node::root(&value), depth, outputs);
+        scan_yaml_or_xml(&value, depth, outputs);
         outputs.end_spans([OutputSpan::of_range(&non_json_text, range)]);
     }
     scan_lines(&non_json_text, outputs);
+}
+
+fn scan_yaml_or_xml(value: &Value, depth: usize, outputs: &mut Outputs) {
+    let node = Node::root(value);
+    scan_value(&node, depth, outputs);
+
+    // Health checks are read only from text and JSON.
+    let health = node.get("health").and_then(|health| text_field(&health, "status"));
+    if health.is_some_and(|health| health != "HEALTH_OK") {
+        outputs.reject_span();
+    }
 }
 
 /// Parses the JSON values in `text`, and returns the text without them.

@@ -91,6 +91,11 @@ impl Outputs {
         }
     }
 
+    /// Marks the outputs since the last call of `end_spans` as understood only in part.
+    pub(super) fn reject_span(&mut self) {
+        self.pending_uses.push(OutputUse::Rejected);
+    }
+
     pub(super) fn record_error(&mut self, error: DocError) {
         self.parse_error.get_or_insert(error);
     }
@@ -192,9 +197,9 @@ fn output_use(result: &ParseResult) -> Option<OutputUse> {
     match result {
         Ok(parsed) if parsed.has_unknown_state => None,
         Ok(parsed) if parsed.observations.iter().any(Observation::is_snapshot) => Some(OutputUse::Status),
-        Ok(parsed) if parsed.listing.as_ref().is_some_and(is_cut_before_quorum) => Some(OutputUse::Truncated),
+        Ok(parsed) if parsed.listing.as_ref().is_some_and(is_cut_before_quorum) => Some(OutputUse::Rejected),
         Ok(_) => Some(OutputUse::Other),
-        Err(error) if error.message.contains(Phrase::PrintedCutOff) => Some(OutputUse::Truncated),
+        Err(error) if error.message.contains(Phrase::PrintedCutOff) => Some(OutputUse::Rejected),
         Err(_) => None,
     }
 }

@@ -53,8 +53,8 @@ pub(super) enum OutputUse {
     Other,
     /// It shows the members of a quorum or the state of a monitor, as of the moment that it was printed.
     Status,
-    /// It was rejected, because lines are missing.
-    Truncated,
+    /// It is truncated, or a part that could show a fault was not parsed.
+    Rejected,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -86,7 +86,7 @@ impl Remainder {
         for (span, output_use) in outputs {
             for number in span.first_line.max(first_line)..=span.last_line {
                 let Some((_, line_use, parsed_chars)) = lines.get_mut((number - first_line) as usize) else { break };
-                if *output_use == OutputUse::Truncated {
+                if *output_use == OutputUse::Rejected {
                     *line_use = LineUse::Rejected;
                     break;
                 }
