@@ -4,9 +4,10 @@ use std::io::Write;
 
 use flate2::write::GzEncoder;
 use monscope_core::diagnosis::{Options, QuorumState, Report, diagnose};
+use monscope_core::input::logs::TimeDefaults;
 use monscope_core::shell::Method;
 use monscope_core::text::Lang;
-use monscope_core::view::case::Outcome;
+use monscope_core::view::case::{Outcome, Session};
 
 use super::laws::is_reassuring;
 use super::page::run_session;
@@ -267,4 +268,16 @@ fn health_checks_in_xml_are_not_understood() {
     assert!(status.contains("HEALTH_WARN"));
     assert!(!is_reassuring(&diagnose_files(&pasted(&status))));
     assert!(is_reassuring(&diagnose_files(&pasted(&status.replace("HEALTH_WARN", "HEALTH_OK")))));
+}
+
+#[test]
+fn a_file_that_could_not_be_opened_is_still_missing_after_a_reload() {
+    let mut session = Session::new(TimeDefaults::at_end_of(2026), Lang::En);
+    session.reader().begin("status.txt");
+    session.reader().feed(STATUS.as_bytes());
+    session.reader().add_unread("logs");
+    let Outcome::Case(case) = session.finish(|_| Vec::new()) else { panic!("no case") };
+
+    assert!(case.named.report(Method::Packages).restart_plan.is_none());
+    assert_withheld(&diagnose_files(case.masked_files().expect("a copy")), "could not read all of logs");
 }

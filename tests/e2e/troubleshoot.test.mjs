@@ -175,6 +175,28 @@ test("evidence is added to the case, bad input changes nothing, and a reload kee
     page.assertNoComplaints();
   }));
 
+test("an unrecognized paste takes the restart plan away, also after a reload, until a fresh status is pasted", () =>
+  withPage({}, async (page) => {
+    const healthy = monStat("0,1,2,3,4 a,b,c,d,e");
+    const report = reportOf(page);
+    const allClear = report.getByText(/no current fault/);
+    const plan = report.getByText("Restart plan");
+    await submit(page, healthy);
+    await allClear.waitFor();
+    await plan.waitFor();
+
+    await submit(page, "systemctl stop ceph-mon@b");
+    const request = report.getByText(/did not understand line 1 of paste 2 \(systemctl stop ceph-mon@b\)/);
+    await request.waitFor();
+    await page.page.reload();
+    await request.waitFor();
+    assert.deepEqual([await allClear.count(), await plan.count()], [0, 0]);
+
+    await submit(page, healthy);
+    await plan.waitFor();
+    page.assertNoComplaints();
+  }));
+
 test("Anonymise applies to the screen, the copy and the print", () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     const status = monStat("0,1,2 acme-a,acme-b,acme-c").replaceAll(/\b([a-e])=/g, "acme-$1=");

@@ -6,6 +6,7 @@ use std::process::ExitCode;
 
 use monscope_core::input::Reader;
 use monscope_core::input::logs::is_log;
+use monscope_core::input::masked_copy::UNREAD_PLACEHOLDER;
 use monscope_core::text::Lang;
 
 use super::routes::{Routes, UserFile};
@@ -107,7 +108,8 @@ impl Server {
 fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     let mut files = Vec::new();
     let mut has_logs = false;
-    for path in expand_folders(inputs)? {
+    let mut unread = input::Unread::default();
+    for path in expand_folders(inputs, &mut unread)? {
         let piped_bytes = read_if_pipe(&path, lang)?;
         has_logs |= match &piped_bytes {
             Some(bytes) => is_log(bytes),
@@ -116,23 +118,26 @@ fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
         files.push(UserFile { path, pipe_contents: piped_bytes.map(Into::into) });
     }
 
-    if !has_logs {
+    let is_evidence = has_logs || is_status_output(&files, lang)?;
+    if is_evidence {
+        // The page must know what it lacks, or it could call the cluster healthy.
+        let placeholder = |path| UserFile { path, pipe_contents: Some(UNREAD_PLACEHOLDER.into()) };
+        files.extend(unread.paths.into_iter().map(placeholder));
+    } else {
         validate_documents(&files, lang)?;
     }
     Ok(files)
 }
 
 /// Lists the files of all inputs, and prints the errors. If there is no file to open, the last error is fatal.
-fn expand_folders(inputs: &[PathBuf]) -> Result<Vec<PathBuf>> {
+fn expand_folders(inputs: &[PathBuf], unread: &mut input::Unread) -> Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
-    let mut unread = input::Unread::default();
     for path in inputs {
-        paths.extend(input::expand_folder(path, &mut unread));
+        paths.extend(input::expand_folder(path, unread));
     }
 
-    let mut errors = unread.errors;
-    let fatal_error = if paths.is_empty() { errors.pop() } else { None };
-    for error in &errors {
+    let fatal_error = if paths.is_empty() { unread.errors.pop() } else { None };
+    for error in &unread.errors {
         error.report();
     }
     match fatal_error {
@@ -141,13 +146,9 @@ fn expand_folders(inputs: &[PathBuf]) -> Result<Vec<PathBuf>> {
     }
 }
 
-/// Validates files that are not logs. The page combines status output, and otherwise opens only the first file.
+/// Validates files that are neither logs nor status output. The page opens only the first.
 fn validate_documents(files: &[UserFile], lang: Lang) -> Result<()> {
     let Some(first_file) = files.first() else { return Ok(()) };
-    if is_status_output(files, lang)? {
-        return Ok(());
-    }
-
     let label = input::label(&first_file.path);
     let bytes = read_contents(first_file, lang)?;
     let document = input::parse(&bytes, &label, lang)?;

@@ -66,9 +66,9 @@ pub struct Report {
     pub(super) has_logs: bool,
     #[serde(skip)]
     pub(crate) lacks_evidence: bool,
-    /// Whether `next` asks for a new status of the cluster, and not for that of each monitor.
+    /// Whether unread or unrecognized input has changed the verdict, so that `next` asks for a new status.
     #[serde(skip)]
-    needs_fresh_status: bool,
+    pub(crate) needs_fresh_status: bool,
     /// Whether all of the input was read, and shows that every member of the monmap is in the quorum.
     #[serde(skip)]
     is_complete: bool,

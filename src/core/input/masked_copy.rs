@@ -16,9 +16,10 @@ const MAX_SAVED_BYTES: usize = 2_000_000;
 /// Maximum number of lines onto which a command's arguments are expected to wrap.
 const MAX_WRAPPED_LINES: usize = 20;
 
-/// The contents that replace a file that is not text. An empty file would look like a command that got no response.
+/// The contents that replace an image. An empty file would look like a command that got no response.
 const IMAGE_PLACEHOLDER: &[u8] = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR";
-const BINARY_PLACEHOLDER: &[u8] = b"\x01\x02\x03\x04";
+/// Stands for a file or folder that could not be read, so that a diagnosis of the copy also lacks it.
+pub const UNREAD_PLACEHOLDER: &[u8] = b"\x01\x02\x03\x04";
 
 /// The name and the contents of each file.
 pub(crate) type MaskedFiles = Vec<(String, Vec<u8>)>;
@@ -91,13 +92,13 @@ impl CopiedFile {
         match &self.problem {
             None => text,
             Some(Problem::Unsupported(message)) if message.contains(Phrase::GivenPicture) => IMAGE_PLACEHOLDER.into(),
-            Some(Problem::Unsupported(_)) => BINARY_PLACEHOLDER.into(),
+            Some(Problem::Unsupported(_)) => UNREAD_PLACEHOLDER.into(),
             Some(Problem::Truncated) => {
                 let mut bytes = gzip(&text);
                 bytes.truncate(bytes.len().saturating_sub(GZIP_TRAILER_BYTES));
                 bytes
             }
-            Some(Problem::Damaged) => [&gzip(&text)[..], BINARY_PLACEHOLDER].concat(),
+            Some(Problem::Damaged) => [&gzip(&text)[..], UNREAD_PLACEHOLDER].concat(),
         }
     }
 }

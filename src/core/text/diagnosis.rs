@@ -160,6 +160,7 @@ phrases! {
         rename the file, as in `mon_status.NAME.txt`",
     InputTwoClusters = "this file and {other} are from different clusters, because their fsids differ; diagnose one \
         cluster at a time",
+    InputUnread = "this file or folder could not be read",
     InputLongText = "this text has no status output about monitors, and is too long to be a scenario",
     InputMoreFiles = "{files} and {count} more files",
     InputOtherProblems = "skipped or only partly read, for other reasons",

@@ -170,3 +170,23 @@ fn a_journal_is_read_in_the_zone_of_the_log_also_in_a_period() {
         }
     }
 }
+
+#[test]
+#[cfg(unix)]
+fn input_that_was_not_read_is_named_in_every_format() {
+    let folder = tempdir().expect("a folder");
+    write_file(folder.path(), "ceph-s.txt", HEALTHY_STATUS);
+    write_file(folder.path(), "notes.txt", "mon.b does not answer");
+    write_file(folder.path(), "linked/ceph-s.txt", HEALTHY_STATUS);
+    std::os::unix::fs::symlink("gone", folder.path().join("linked/logs")).expect("a link");
+
+    for (inputs, unread_name, expected_status) in
+        [("ceph-s.txt missing.log", "missing.log", 2), ("ceph-s.txt notes.txt", "notes.txt", 0), ("linked", "logs", 0)]
+    {
+        for format in ["text", "json", "markdown"] {
+            let Output { status, stdout, .. } = run_why(&format!("{inputs} --format {format}"), folder.path());
+            assert!(status == expected_status && stdout.contains(&format!("of {unread_name}")), "{stdout}");
+            assert!(!stdout.contains("tolerate") && !stdout.contains("ok-to-stop"), "{stdout}");
+        }
+    }
+}

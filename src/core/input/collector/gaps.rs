@@ -43,6 +43,10 @@ impl Collector {
     pub(crate) fn add_unread_name(&mut self, name: &str) {
         if !file_names::is_irrelevant(name) && !file_names::is_other_daemon_log(name) {
             self.unread_names.push(name.to_owned());
+            if let Some(copy) = &mut self.masked_copy {
+                copy.begin_file(name);
+                copy.set_problem(Some(&Problem::Unsupported(Phrase::InputUnread.into())));
+            }
         }
     }
 

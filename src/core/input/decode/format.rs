@@ -5,6 +5,7 @@ use infer::MatcherType;
 use memchr::memmem;
 
 use super::archive::is_tar;
+use crate::input::masked_copy::UNREAD_PLACEHOLDER;
 use crate::text::{LocalizedText, Phrase};
 
 /// The number of leading bytes used to detect a format. It must be enough for a whole binary monmap.
@@ -30,6 +31,9 @@ pub(super) enum Format {
 pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     if head.starts_with(b"\x1f\x8b") {
         return Format::Gzip;
+    }
+    if head == UNREAD_PLACEHOLDER {
+        return Format::Unsupported(Phrase::InputUnread.into());
     }
     if is_tar(head) {
         return Format::Tar;

@@ -6,7 +6,7 @@ use super::report::{CaseReport, ReportContext};
 use super::simulations::{self, Simulation, cluster_key};
 use super::{Block, Case, Guide, Outcome, Variant};
 use crate::diagnosis::observed::has_unrelated_monitors;
-use crate::diagnosis::{Options, Report, full_reports};
+use crate::diagnosis::{Options, Report, diagnose, full_reports};
 use crate::experiment::match_imported_status;
 use crate::input::logs::{Instant, Run, TimeDefaults, Window, replay_scenario};
 use crate::input::observation::Evidence;
@@ -89,15 +89,19 @@ fn scenario_outcome(scenario: &Scenario, file_count: usize, lang: Lang) -> Outco
     Outcome::Scenario { text: scenario.to_text(), remarks }
 }
 
-/// Returns whether a batch that was added to an earlier diagnosis contributes no evidence and no gap, and
+/// Returns whether a batch that was added to an earlier diagnosis changes nothing in the report, and
 /// either has `problems`
 /// or has no files at all.
 fn is_addition_useless(evidence: &Evidence, first_new_file_index: usize, problems: &[String]) -> bool {
     let is_first_batch = first_new_file_index == 0;
     let adds_evidence = evidence.observations.iter().any(|observation| observation.source.file >= first_new_file_index);
-    // Refusing an unrecognized paste would leave the earlier report, which may say that the cluster is healthy.
+    if is_first_batch || adds_evidence {
+        return false;
+    }
+
+    // Refusing the batch would leave the earlier report, so keep one that takes an all-clear away.
     let adds_gap = evidence.gaps.iter().any(|gap| gap.source.file >= first_new_file_index);
-    if is_first_batch || adds_evidence || adds_gap {
+    if adds_gap && diagnose(evidence, &Options::default()).needs_fresh_status {
         return false;
     }
 
@@ -128,14 +132,14 @@ fn build_case(
     lang: Lang,
     load_guide: impl Fn(Phrase) -> Vec<Block>,
 ) -> Case {
-    let diagnose = |input: &Reading| full_reports(input, &Options::new(&input.evidence, lang), Method::ALL);
-    let reports = diagnose(&input);
+    let build_reports = |input: &Reading| full_reports(input, &Options::new(&input.evidence, lang), Method::ALL);
+    let reports = build_reports(&input);
     let report = &reports[0];
 
     // A diagnosis reads the whole input, so its evidence is anonymized in place, and then restored.
     let named_evidence = input.evidence.clone();
     let mut real_names = input.evidence.anonymize();
-    let anonymous_reports = diagnose(&input);
+    let anonymous_reports = build_reports(&input);
     let anonymous_evidence = std::mem::replace(&mut input.evidence, named_evidence);
 
     let parts = CaseParts::new(&input, report, lang);
