@@ -22,7 +22,7 @@ mod file_names;
 pub(crate) mod gaps;
 mod install;
 pub mod logs;
-pub(crate) mod masked_copy;
+pub mod masked_copy;
 pub mod observation;
 mod own_report;
 mod prompt;
