@@ -128,6 +128,19 @@ test("embed writes a folder in which a page finds all it needs", async () => {
   }
 });
 
+test("why ignores every file that embed writes, also in an archive", async (t) => {
+  const folder = await mkdtemp(path.join(tmpdir(), "monscope-"));
+  t.after(() => rm(folder, { recursive: true }));
+  const evidence = path.join(folder, "evidence");
+  assert.equal(run(["embed", evidence]).status, 0);
+  await writeFile(path.join(evidence, "status.txt"), "mon: 3 daemons, quorum a,b,c (age 5m)\n");
+  const archive = path.join(folder, "evidence.tar");
+  assert.equal(spawnSync("tar", ["-cf", archive, "-C", folder, "evidence"]).status, 0);
+  for (const input of [evidence, archive]) {
+    assert.match(run(["why", input]).stdout, /no current fault/, input);
+  }
+});
+
 for (const flags of [["--figures"], ["--figures", "--sphinx"]]) {
   test(`embed ${flags.join(" ")} writes fewer than 20 files to publish`, async (t) => {
     const folder = await mkdtemp(path.join(tmpdir(), "monscope-"));
