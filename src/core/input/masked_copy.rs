@@ -155,7 +155,8 @@ fn mask_line(line: &str) -> String {
     let mut masked = String::new();
     let mut rest = line;
     while !rest.is_empty() {
-        let (record, after) = rest.split_at(rest.ceil_char_boundary(first_record_length(rest.as_bytes())));
+        let length = first_record_length(rest.as_bytes());
+        let (record, after) = rest.split_at_checked(length).unwrap_or((rest, ""));
         masked.push_str(&mask_record(record));
         if !after.is_empty() && !masked.ends_with(' ') {
             masked.push(' ');

@@ -89,7 +89,7 @@ pub(super) fn is_status_line(line: &str) -> bool {
         || is_progress_bar(line)
 }
 
-/// Matches `512 active+clean`, `3/90 objects degraded (3.3%)`, `1.2% pgs not active` and `1 GB used, 8 GB / 9 GB avail`.
+/// Matches `512 active+clean`, `3/90 objects degraded (3.3%)`, `1.2% pgs not active` and `1 GB used, … avail`.
 fn is_placement_group_count(line: &str) -> bool {
     const STATES: [&str; 10] =
         ["activating", "active", "clean", "creating", "down", "incomplete", "peered", "peering", "stale", "unknown"];
