@@ -50,6 +50,7 @@ Uptime(secs): 600.0 total, 600.0 interval
 ** File Read Latency Histogram By Level [default] **
 
 ";
+const OSD_ENTRY: &str = "2026-05-12T09:14:00.210+0000 7f3a5c7fe640  1 osd.3 91 state: booting -> active\n";
 const STOP: &str = "root@elm1:~# systemctl stop ceph-mon@b\n";
 
 fn file(name: &str, contents: impl AsRef<[u8]>) -> File {
@@ -81,6 +82,16 @@ fn a_line_that_is_not_understood_withholds_the_all_clear() {
         "$ ceph -s",
         "$ ceph quorum_status\n$",
         "^C",
+        "mon.b is not running",
+        "head node is down",
+        "CEPH_ARGS is unset, so I stopped mon.b",
+        "==> mon.b has died",
+        "osd: 2 went down along with mon.b",
+        "I stopped mon.b, and now see:\nosd: 6 osds: 4 up",
+        "$ cephadm shell -- ceph -s\nInferring fsid 3b7f0c52-8d14-4e6a-a9c1-52e07d6b4f18",
+        "2026-05-12T09:15:00.000+0000 7f3a5c7fe640 -1 rocksdb: Background error: compaction failed",
+        "2026-05-12T09:15:00.000+0000 mgr.elm1 (mgr.4100) 9 : cephadm [INF] Schedule stop daemon mon.b",
+        "May 12 09:15:02 elm2 systemd[1]: Stopped Ceph cluster monitor daemon.",
         "Then elm2 lost power.",
         "{\"error\": \"mon.b is unreachable\"}",
         "May 12 09:15:02 elm2 kernel: ixgbe 0000:3b:00.0 eno1: NIC Link is Down",
@@ -101,11 +112,11 @@ fn the_report_names_the_first_line_that_follows_understood_output() {
     let enxio = "Error ENXIO: problem getting command descriptions from mon.b";
     for (text, expected) in [
         (format!("{MON_STAT}$ ceph tell mon.b mon_status\n{enxio}\nThanks"), "line 3 of paste (`Error ENXIO"),
-        (format!("{json}{STOP}"), "line 3 of paste (`root@elm1:~# systemctl stop"),
+        (format!("{json}{STOP}"), "line 3 of paste (`systemctl stop ceph-mon@b`)"),
         (format!("{MON_STAT}{ROUTINE_ENTRY}{enxio}\n{ROUTINE_ENTRY}"), "line 3 of paste"),
         (format!("{MON_STAT}{ROCKSDB_STATISTICS}{enxio}"), "line 8 of paste (`Error ENXIO"),
         (format!("{MON_STAT}$ df -h\nFilesystem Size Used Avail Use% Mounted on\n/dev/sda1 9G 9G 0 100% /"), "line 4"),
-        (format!("{MON_STAT}HEALTH_WARN 1 osds down\n[WRN] OSD_DOWN: 1 osds down\n  reboot `now`"), "(`reboot 'now`)"),
+        (format!("{MON_STAT}HEALTH_WARN 1 osds down\n[WRN] OSD_DOWN: 1 osds down\n    reboot `now`"), "(`reboot ...`)"),
     ] {
         assert_withheld(&diagnose_files(&pasted(&text)), expected);
     }
@@ -138,6 +149,8 @@ fn ordinary_healthy_input_keeps_its_plan() {
         "\n\n[root@elm1 ~]# ",
         "(venv) me@elm1:~$\nme@laptop ~ %\n",
         "[/CODE]",
+        "$ ceph mon ok-to-stop b\nquorum should be preserved (a,c) after stopping b\n",
+        "2026-05-12T00:00:01.000+0000 7f3a5c7fe640 -1 received  signal: Hangup from killall (PID: 77) UID: 0\n",
         "$ ceph health detail\nHEALTH_OK\n",
         "$ cat /etc/ceph/ceph.conf\n[global]\nmon_host = 10.0.0.1\n",
         "$ kubectl get pods\nNAME READY STATUS RESTARTS AGE\nrook-ceph-mon-a-6f7c9b58d-w4qzt 2/2 Running 0 3d\n",
@@ -190,6 +203,11 @@ fn an_unread_file_withholds_the_all_clear() {
         file("ticket.pdf", "%PDF-1.7\n"),
         file("ceph-mon.c.log.gz", &gzip[..gzip.len() - 4]),
         file("notes.txt", "elm2 does not answer"),
+        file("pod.yaml", "kind: Pod\nstatus:\n  phase: Failed\n"),
+        file(".saved/ceph-mon.c.log.xz", b"\xfd7zXZ\x00\x00\x04\xe6\xd6\xb4\x46"),
+        file("health.txt", "I stopped mon.b.\nHEALTH_OK\n"),
+        file("osd.txt", [OSD_ENTRY, STOP].concat()),
+        file("note.txt", ["I stopped mon.b, and an OSD says:\n", OSD_ENTRY].concat()),
         file("session.txt", [STOP, ROUTINE_ENTRY].concat()),
     ] {
         let status = file("status.txt", STATUS);
@@ -201,16 +219,17 @@ fn an_unread_file_withholds_the_all_clear() {
 
 #[test]
 fn files_that_are_not_evidence_are_ignored() {
-    let osd_entry = "2026-05-12T09:14:00.210+0000 7f3a5c7fe640  1 osd.3 91 state: booting -> active\n";
     for ignored in [
         file("dashboard.png", b"\x89PNG\r\n\x1a\n\x00\x00\x00\x0dIHDR"),
         file("diagram.svg", "<?xml version=\"1.0\"?>\n<svg/>"),
         file("ceph-osd.3.log.1.xz", b"\xfd7zXZ\x00\x00\x04\xe6\xd6\xb4\x46"),
-        file("storage-3.txt", osd_entry),
+        file("storage-3.txt", OSD_ENTRY),
         file("ceph.conf", "# managed by hand\n[global]\nmon host=10.0.0.1\n"),
         file("ceph.client.admin.keyring", "[client.admin]\n\tcaps mon = \"allow *\"\n"),
         file(".DS_Store", b"\x00\x00\x00\x01Bud1\x00\x00\x10\x00"),
         file("case/.git/HEAD", "ref: refs/heads/main\n"),
+        file("cluster.yaml", "kind: CephCluster\nspec:\n  dataDirHostPath: /var/lib/rook\n"),
+        file("run.jsonl", "{\"id\":1,\"at_ms\":0.0,\"kind\":\"user\",\"do\":\"boot\"}\n"),
         file("scenario.txt", "monitors 3\nat 10s kill a\n"),
         file("ceph-mon.a.log.1", ""),
     ] {
@@ -265,9 +284,9 @@ fn an_anonymized_report_does_not_quote_the_line() {
 #[test]
 fn health_checks_in_xml_are_not_understood() {
     let status = load_text("../pasted/formats/status.xml");
-    assert!(status.contains("HEALTH_WARN"));
-    assert!(!is_reassuring(&diagnose_files(&pasted(&status))));
-    assert!(is_reassuring(&diagnose_files(&pasted(&status.replace("HEALTH_WARN", "HEALTH_OK")))));
+    let render = |text: &str| diagnose_files(&pasted(text)).to_markdown(Lang::En);
+    assert!(render(&status).contains("did not understand"), "{}", render(&status));
+    assert!(!render(&status.replace("HEALTH_WARN", "HEALTH_OK")).contains("did not understand"));
 }
 
 #[test]
@@ -280,4 +299,32 @@ fn a_file_that_could_not_be_opened_is_still_missing_after_a_reload() {
 
     assert!(case.named.report(Method::Packages).restart_plan.is_none());
     assert_withheld(&diagnose_files(case.masked_files().expect("a copy")), "could not read all of logs");
+}
+
+#[test]
+fn the_quotation_of_an_unknown_line_has_no_password() {
+    for line in [
+        "$ ceph config-key set rgw/ldap swordfish",
+        "$ ceph config set mgr mgr/dashboard/GRAFANA_API_PASSWORD swordfish",
+        "$ ceph dashboard set-grafana-api-password swordfish",
+        "$ ipmitool -P swordfish power off",
+        "$ mysql -pswordfish",
+        "$ export PW=swordfish",
+        "$ echo swordfish | podman login --password-stdin",
+        "The password is swordfish",
+    ] {
+        let report = diagnose_files(&pasted(&[STATUS, line].concat()));
+        assert_withheld(&report, "did not understand");
+        assert!(!format!("{report:?}").contains("swordfish"), "{}", report.quorum.text);
+    }
+}
+
+#[test]
+fn the_journal_of_a_stopped_monitor_is_understood() {
+    let journal = "$ journalctl -u ceph-mon@e\n\
+        May 12 09:15:01 elm5 systemd[1]: ceph-mon@e.service: Main process exited, code=killed, status=9/KILL\n\
+        May 12 09:15:02 elm5 systemd[1]: Stopped Ceph cluster monitor daemon.\n";
+    let report =
+        diagnose_files(&pasted(&format!("mon: 5 daemons, quorum a,b,c,d (age 4m), out of quorum: e\n{journal}")));
+    assert!(report.quorum.text.contains("can tolerate"), "{}", report.quorum.text);
 }

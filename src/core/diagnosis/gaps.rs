@@ -6,20 +6,28 @@ use super::cluster::Cluster;
 use super::failure::FailureKind;
 use super::rules::{RuleMatch, Severity};
 use crate::input::gaps::{Gap, GapKind};
-use crate::input::observation::Evidence;
+use crate::input::observation::{Evidence, Observation};
 use crate::text::{LocalizedText, Phrase};
 
 /// Returns the gap to report.
 pub(super) fn find<'a>(cluster: &Cluster<'a>, matches: &[RuleMatch<'_>]) -> Option<&'a Gap> {
+    let faults = matches.iter().filter(|(rule, detection)| detection.severity(rule) < Severity::Note);
+    let cited_lines: Vec<&Observation> = faults.flat_map(|(_, detection)| detection.evidence.iter().copied()).collect();
+    let cited_files: BTreeSet<usize> = cited_lines.iter().map(|line| line.source.file).collect();
+
     // The reader knows only routine lines. The rules also understand a monitor's failure, and the evidence of a fault.
     let failures = cluster.observations.iter().filter(|line| FailureKind::of(line).is_some());
-    let faults = matches.iter().filter(|(rule, detection)| detection.severity(rule) < Severity::Note);
-    let cited_lines = faults.flat_map(|(_, detection)| detection.evidence.iter().copied());
     let understood_lines: BTreeSet<(usize, u64)> =
         failures.chain(cited_lines).map(|line| (line.source.file, line.source.line)).collect();
 
-    let is_understood =
-        |gap: &Gap| gap.kind == GapKind::UnknownLine && understood_lines.contains(&(gap.source.file, gap.source.line));
+    let is_understood = |gap: &Gap| {
+        let is_known_line = understood_lines.contains(&(gap.source.file, gap.source.line));
+        match gap.kind {
+            GapKind::UnknownLine => is_known_line,
+            GapKind::LogEnd => is_known_line || cited_files.contains(&gap.source.file),
+            _ => false,
+        }
+    };
     damaged_status(cluster.gaps).or_else(|| cluster.gaps.iter().find(|gap| !is_understood(gap)))
 }
 
@@ -30,15 +38,14 @@ pub(super) fn damaged_status(gaps: &[Gap]) -> Option<&Gap> {
 
 pub(super) fn describe(gap: &Gap, evidence: &Evidence) -> LocalizedText {
     let file = evidence.files.get(gap.source.file).map_or("", String::as_str);
-    // A backtick would end the code span around the text.
-    let text = evidence.quoted_text(&gap.source).replace('`', "'");
+    let text = evidence.quoted_text(&gap.source);
     let line = if text.is_empty() { Phrase::GapLine.into() } else { Phrase::GapQuotedLine.with("text", text) };
     let line: LocalizedText = line.with("line", gap.source.line).with("file", file);
 
     match gap.kind {
         GapKind::Scenario => Phrase::GapScenario.into(),
         GapKind::UnreadFile => Phrase::GapUnreadFile.with("file", file),
-        GapKind::UnknownLine => Phrase::GapUnknownLine.with("line", line),
+        GapKind::UnknownLine | GapKind::LogEnd => Phrase::GapUnknownLine.with("line", line),
         GapKind::UnansweredQuery => Phrase::GapUnansweredQuery.with("line", line),
         GapKind::DamagedStatus => Phrase::GapDamagedStatus.with("line", line),
     }

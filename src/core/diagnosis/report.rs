@@ -8,7 +8,7 @@ use super::events::Event;
 use super::finding::{Finding, FindingWriter, NextStep, Quote};
 use super::prediction::{self, Prediction};
 use super::quorum::QuorumState;
-use super::rules::{self, COLLECTION_STEPS, RESTART_PLAN, RuleMatch, Severity};
+use super::rules::{self, COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, RESTART_PLAN, RuleMatch, Severity};
 use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
@@ -235,7 +235,7 @@ fn rewrite_steps(report: &mut Report, matches: &[RuleMatch<'_>], writer: &Findin
 /// the input.
 fn status_query_steps(writer: &FindingWriter<'_>, needs_fresh_status: bool) -> Vec<NextStep> {
     if needs_fresh_status {
-        return writer.render_steps(&COLLECTION_STEPS[2..], &[], &[]);
+        return writer.render_steps(&[COLLECT_CLUSTER_STATUS], &[], &[]);
     }
 
     let monitors_without_status: Vec<&str> = writer

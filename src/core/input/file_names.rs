@@ -11,7 +11,7 @@ const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
 /// Whether `path` is the log of another Ceph daemon or tool. Such logs may quote outdated status output.
 pub(super) fn is_other_daemon_log(path: &str) -> bool {
-    const PREFIXES: [&str; 9] = [
+    const PREFIXES: [&str; 12] = [
         "ceph-osd.",
         "ceph-mgr.",
         "ceph-mds.",
@@ -20,7 +20,10 @@ pub(super) fn is_other_daemon_log(path: &str) -> bool {
         "ceph-exporter",
         "ceph-volume",
         "cephadm.log",
+        "ganesha",
+        "ops-log-ceph-client.",
         "radosgw",
+        "tcmu-runner",
     ];
     let name = base_name(path);
     name.contains(".log") && PREFIXES.iter().any(|prefix| name.starts_with(prefix))
@@ -48,13 +51,15 @@ pub(super) fn is_embed_file(path: &str) -> bool {
 /// Whether a file of this name is not expected to show the state of a cluster: an image, a hidden file or a
 /// configuration file.
 pub(super) fn is_irrelevant(path: &str) -> bool {
-    const EXTENSIONS: [&str; 12] =
-        ["cfg", "conf", "crt", "ini", "key", "keyring", "pem", "pub", "svg", "toml", "yaml", "yml"];
-    const NAMES: [&str; 5] = ["config", "keyring", "rbdmap", "Thumbs.db", "desktop.ini"];
+    const EXTENSIONS: [&str; 13] =
+        ["cfg", "conf", "crt", "heic", "ini", "key", "keyring", "pem", "pub", "svg", "toml", "yaml", "yml"];
+    const NAMES: [&str; 5] = ["config", "keyring", "podman-auth.json", "rbdmap", "Thumbs.db"];
 
     let is_hidden = |part: &str| part.starts_with('.') && !part.trim_start_matches('.').is_empty();
     let name = base_name(path);
-    path.split(['/', '\\']).any(is_hidden) || NAMES.contains(&name) || EXTENSIONS.contains(&extension(name))
+    // A log counts wherever it was saved.
+    let is_in_hidden_folder = path.split(['/', '\\']).any(is_hidden) && !name.contains(".log");
+    is_hidden(name) || is_in_hidden_folder || NAMES.contains(&name) || EXTENSIONS.contains(&extension(name))
 }
 
 /// Whether `name` is one that the page gives to pasted text. Unlike a file, a paste is newer than the input before it.

@@ -61,14 +61,6 @@ impl MaskedCopy {
         }
     }
 
-    pub(crate) fn add_unread_file(&mut self, name: &str) {
-        self.files.push(CopiedFile {
-            name: name.to_owned(),
-            problem: Some(Problem::Truncated),
-            ..CopiedFile::default()
-        });
-    }
-
     pub(crate) fn set_problem(&mut self, problem: Option<&Problem>) {
         if let Some(file) = self.files.last_mut() {
             file.problem = problem.cloned();

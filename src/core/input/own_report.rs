@@ -102,6 +102,12 @@ impl ReportFilter {
     }
 }
 
+/// Matches the first event in JSON, and the subtitle in text: `3 monitors · Luminous · classic · seed 0`.
+pub(super) fn begins_run_output(line: &[u8]) -> bool {
+    let line = String::from_utf8_lossy(&line[..line.len().min(MAX_SCANNED_LINE_BYTES)]);
+    line.starts_with("{\"id\":1,\"at_ms\":") || line.matches(" · ").count() >= 3
+}
+
 fn begins_report(line: &str) -> bool {
     let line = line.trim_start_matches(['>', '*', ' ', '\t']).trim_end();
     begins_json_report(line)

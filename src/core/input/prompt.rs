@@ -21,13 +21,19 @@ pub(super) fn strip_prompt(line: &str) -> Option<&str> {
 fn is_prompt(text: &str, sigil: &str) -> bool {
     const MAX_WORDS: usize = 3;
     let is_bracketed = text.starts_with('[') && text.trim_end().ends_with(']');
-    let names_host = ["@", ":~", ":/"].iter().any(|marker| text.contains(marker)) || text.starts_with("PS ");
-    let is_user_and_host = names_host && text.split_whitespace().count() <= MAX_WORDS && !text.contains(['<', '"']);
+    let is_location = |word: &str| {
+        let has_host = word.contains('@') || word.trim_end_matches(':').contains(':');
+        has_host || word == "/" || word.starts_with('~')
+    };
+    let is_user_or_directory = text.split_whitespace().any(is_location)
+        && text.split_whitespace().count() <= MAX_WORDS
+        && !text.contains(['<', '"']);
 
     match sigil {
-        // These also end percentages and tags.
-        "%" | ">" => is_user_and_host,
-        _ => !text.contains(' ') || is_bracketed || is_user_and_host,
+        // These also end percentages, tags and arrows.
+        "%" => text.is_empty() || is_user_or_directory,
+        ">" => is_user_or_directory && !text.ends_with(['-', '=']),
+        _ => !text.contains(' ') || is_bracketed || is_user_or_directory,
     }
 }
 
@@ -53,6 +59,10 @@ mod tests {
             "[ceph: root@node1 /]#",
             "sh-4.4$",
             "node1:~ #",
+            "node1 ~ #",
+            "/ #",
+            "%",
+            "laptop:ceph me$",
             "(venv) me@node1:~/ceph$",
             "me@laptop ~ %",
             r"PS C:\Users\me>",

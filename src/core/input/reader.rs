@@ -90,9 +90,6 @@ impl Reader {
     pub fn add_unread(&mut self, name: &str) {
         self.end();
         self.collector.add_unread_name(name);
-        if let Some(copy) = &mut self.collector.masked_copy {
-            copy.add_unread_file(name);
-        }
     }
 
     /// Ends the current file. `begin` and `into_reading` call this automatically.

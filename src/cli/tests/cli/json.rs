@@ -180,7 +180,7 @@ fn why_reports_a_lost_quorum_with_evidence_and_next_steps() {
 
 #[test]
 fn why_reports_a_restart_plan_for_a_healthy_cluster() {
-    let (status, report) = diagnose("healthy");
+    let (status, report) = diagnose("../collected/healthy");
     assert_eq!(status, 0);
     assert_fields(
         &report,

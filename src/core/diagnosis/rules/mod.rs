@@ -28,7 +28,9 @@ use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Message, Observation};
 use crate::text::{Arg, Lang, LocalizedText, Phrase};
 pub(super) use other_checks::failing_checks;
-pub(super) use steps::{COLLECTION_STEPS, RESTART_PLAN, Step, StepCondition, StepScope, step_for_incident};
+pub(super) use steps::{
+    COLLECT_CLUSTER_STATUS, COLLECTION_STEPS, RESTART_PLAN, Step, StepCondition, StepScope, step_for_incident,
+};
 
 /// All rule tables, in the order in which they run. An out-of-quorum monitor gets only the first matching explanation.
 const RULE_TABLES: &[&[Rule]] = &[

@@ -204,14 +204,14 @@ fn non_monitor_title(context: &Context<'_, '_>, topics: &[HealthTopic]) -> Phras
     let are_monitors_healthy = cluster.has_quorum()
         && cluster.health_lines().next().is_some()
         && !context.has_faults()
-        && gaps::find(cluster, context.matches).is_none()
         && !topics.contains(&HealthTopic::Unknown);
     if !are_monitors_healthy {
         return Phrase::OtherChecks;
     }
 
+    let has_gap = gaps::find(cluster, context.matches).is_some();
     match cluster.quorum() {
-        Some(quorum) if quorum.size == Some(quorum.members.len()) => Phrase::OtherChecksHealthy,
+        Some(quorum) if quorum.size == Some(quorum.members.len()) && !has_gap => Phrase::OtherChecksHealthy,
         None if !topics.contains(&HealthTopic::Authentication) => Phrase::OtherChecksOnly,
         _ => Phrase::OtherChecks,
     }

@@ -156,11 +156,11 @@ pub(in crate::diagnosis) const RESTART_PLAN: &[Step] = &[
 ];
 
 /// The steps that collect the input for a diagnosis.
-pub(in crate::diagnosis) const COLLECTION_STEPS: &[Step] = &[
-    step(Phrase::StepCollectStatus, &[MonStatus]),
-    step(Phrase::StepCollectLog, &[ReadLog]),
-    step(Phrase::StepCollectHealth, &[ClusterStatus, HealthDetail]),
-];
+pub(in crate::diagnosis) const COLLECTION_STEPS: &[Step] =
+    &[step(Phrase::StepCollectStatus, &[MonStatus]), step(Phrase::StepCollectLog, &[ReadLog]), COLLECT_CLUSTER_STATUS];
+
+pub(in crate::diagnosis) const COLLECT_CLUSTER_STATUS: Step =
+    step(Phrase::StepCollectHealth, &[ClusterStatus, HealthDetail]);
 
 /// Returns the first troubleshooting step to suggest for this kind of logged incident.
 pub(in crate::diagnosis) const fn step_for_incident(kind: Kind) -> Option<Step> {

@@ -27,7 +27,10 @@ impl Collector {
         let index = self.evidence.files.len() - 1;
         let path = &self.evidence.files[index];
         let is_image = matches!(problem, Some(Problem::Unsupported(message)) if message.contains(Phrase::GivenPicture));
-        let is_irrelevant = !has_observations && !file.has_ceph_log && file_names::is_irrelevant(path);
+        // Kubernetes prints the state of a pod in the same format as its configuration.
+        let has_state = matches!(text, FileText::Parsed(remainder) if remainder.has_line("status:"));
+        let is_evidence = has_observations || has_state || file.has_ceph_log;
+        let is_irrelevant = !is_evidence && (file.is_run_output || file_names::is_irrelevant(path));
         if is_image || is_irrelevant || file.is_other_daemon_log {
             return;
         }
@@ -64,8 +67,10 @@ impl Collector {
 
     fn add_unknown_lines(&mut self, file: &OpenFile, remainder: &Remainder, index: usize) {
         let status_line = remainder.status_line.map(|line| file.status_text.file_line(line.into()));
-        let scanner = scan_lines(file, remainder, status_line, index);
-        let is_other_daemon_log = file.log_spans.has_other_daemon_entry && file.is_log() && !scanner.has_known_output;
+        let is_log_file = file_names::parse(&self.evidence.files[index]).is_some_and(|hints| hints.is_log);
+        let mut scanner = Scanner::new(index, status_line.is_some(), is_log_file);
+        scan_lines(&mut scanner, file, remainder, status_line.unwrap_or(1));
+        let is_other_daemon_log = file.log_spans.has_other_daemon_entry && file.is_log() && !scanner.has_known_line;
         if is_other_daemon_log {
             return;
         }
@@ -86,10 +91,8 @@ impl Collector {
     }
 }
 
-/// Scans the lines from `status_line`, which is the last line of the newest status, or else the whole file.
-fn scan_lines(file: &OpenFile, remainder: &Remainder, status_line: Option<u64>, index: usize) -> Scanner {
-    let mut scanner = Scanner::new(index, status_line.is_some());
-    let mut number = status_line.unwrap_or(1);
+fn scan_lines(scanner: &mut Scanner, file: &OpenFile, remainder: &Remainder, first_line: u64) {
+    let mut number = first_line;
     while number <= file.line_count && !scanner.is_full() {
         if file.report_filter.last_start_line == Some(number) {
             scanner.add_report(number);
@@ -104,5 +107,4 @@ fn scan_lines(file: &OpenFile, remainder: &Remainder, status_line: Option<u64>, 
         }
         number += 1;
     }
-    scanner
 }

@@ -15,7 +15,7 @@ use super::logs::parse::origin::{is_comment, is_heading};
 use super::logs::{LogReader, TimeDefaults, Window};
 use super::masked_copy::MaskedCopy;
 use super::observation::{Evidence, Observation};
-use super::own_report::ReportFilter;
+use super::own_report::{self, ReportFilter};
 use super::reader::Progress;
 use super::status::Outputs;
 use super::status::refusal::with_next_step;
@@ -84,6 +84,8 @@ struct OpenFile {
     is_other_daemon_log: bool,
     /// Whether the file belongs to monscope itself, or is an image. Both can quote Ceph's messages.
     is_skipped: bool,
+    /// Whether the file begins like the output of `monscope run`.
+    is_run_output: bool,
     /// Whether the last log entry continues on the following lines.
     is_in_multiline_entry: bool,
     /// The lines that are not entries of a Ceph log.
@@ -175,6 +177,9 @@ impl Sink for Collector {
         if file.line_count == 1 && line.starts_with(b"<svg ") {
             file.is_skipped = true;
         }
+        if file.line_count <= 2 {
+            file.is_run_output |= own_report::begins_run_output(line);
+        }
         if file.is_skipped || file.exported_page.should_skip(line) {
             return;
         }
@@ -215,7 +220,7 @@ impl Collector {
             return;
         }
 
-        file.log_spans.add_line(file.line_count, line, entry.as_ref());
+        file.log_spans.add_line(file.line_count, line, entry.and_then(|entry| entry.kind));
         match entry {
             Some(entry) if entry.is_ceph_format => {
                 self.has_entry_in_window |= entry.is_in_window;

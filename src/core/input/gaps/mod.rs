@@ -5,6 +5,7 @@
 
 mod log_spans;
 mod queries;
+mod quote;
 mod routine;
 mod scanner;
 
@@ -27,6 +28,8 @@ pub(crate) enum GapKind {
     /// All or part of a file was not read.
     UnreadFile,
     UnknownLine,
+    /// The first of the errors or service messages with which a log ends.
+    LogEnd,
     /// A query printed nothing, so it may have hung.
     UnansweredQuery,
     /// A line of a status that could not be parsed, and that is newer than every status that could.

@@ -11,7 +11,7 @@ pub(super) enum Query {
 }
 
 /// The arguments that identify a query of the `ceph` command.
-const CEPH_QUERIES: [&str; 17] = [
+const CEPH_QUERIES: [&str; 18] = [
     "-s",
     "-w",
     "status",
@@ -24,6 +24,7 @@ const CEPH_QUERIES: [&str; 17] = [
     "log last",
     "mon dump",
     "mon metadata",
+    "mon ok-to-stop",
     "mon stat",
     "node ls",
     "orch ls",
@@ -42,7 +43,8 @@ pub(super) fn parse(command: &str) -> Option<Query> {
 
     // A pattern in quotes can contain operators.
     let command: String = command.split(['\'', '"']).step_by(2).collect();
-    if [";", "&&", "||"].iter().any(|operator| command.contains(operator)) {
+    let command = command.replace("2>&1", "").replace("2>/dev/null", "");
+    if [";", "&", "||", ">"].iter().any(|operator| command.contains(operator)) {
         return None;
     }
 
@@ -61,6 +63,7 @@ fn parse_stage(command: &str) -> Option<Query> {
     };
 
     match program.rsplit('/').next()? {
+        _ if has("mute") => None,
         "ceph" | "microceph.ceph" if CEPH_QUERIES.iter().any(|query| has(query)) => Some(Query::Status),
         "kubectl" | "oc" if has("get") || has("ceph status") => Some(Query::Status),
         "systemctl" | "microceph" | "pveceph" if has("status") => Some(Query::Status),
@@ -113,6 +116,9 @@ mod tests {
             "systemctl stop ceph-mon@b",
             "systemctl stop ceph-mon@b; ceph health",
             "ceph mon remove b",
+            "ceph health mute MON_DOWN",
+            "ceph -w & systemctl stop ceph-mon@b",
+            "cat /dev/null > store.db/CURRENT",
             "ceph orch ps | xargs ceph orch daemon stop",
             "kubectl -n rook-ceph exec deploy/rook-ceph-mon-b -- kill 1",
             "ssh node2 reboot",

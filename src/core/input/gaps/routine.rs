@@ -1,33 +1,49 @@
 //! Recognizes the lines of routine output. Each function takes a line without its indentation.
 
+use std::net::IpAddr;
+
 use crate::input::detail::{FailedCheck, MIN_CRITICAL_PERCENT};
+use crate::shell::is_uuid;
 
 /// What surrounds a code block in Markdown, BBCode, Jira and HTML.
 const CODE_DELIMITERS: [&str; 9] =
     ["[CODE]", "[/CODE]", "[code]", "[/code]", "{code}", "{noformat}", "</code>", "</pre>", "</details>"];
 
-/// The starts of lines in which a tool describes its own work.
-const TOOL_NOTICES: [&str; 20] = [
-    "==> ",
-    "# minimal ceph.conf for ",
+/// The starts of lines that a tool prints around its output, whether or not it then succeeds.
+const BANNERS: [&str; 20] = [
     "# Omitted ",
+    "# minimal ceph.conf for ",
     "-- Journal begins ",
     "-- Logs begin ",
-    "-- No entries --",
     "Defaulted container ",
+    "For information regarding the latest stable release:",
     "INFO:cephadm:Inferring ",
     "INFO:cephadm:Using ",
     "Inferring config ",
     "Inferring fsid ",
+    "Not using image ",
+    "This is a development version of cephadm.",
     "Using ceph image ",
     "Using recent ceph image ",
-    "quay.io/ceph/ceph",
-    "you may adjust 'mon data avail crit'",
+    "WARNING: The same type, major and minor should not be used",
+    "Warning: The unit file, source configuration file or drop-ins ",
     "dumped monmap epoch ",
+    "https://docs.ceph.com/docs/",
     "monmaptool: monmap file ",
+    "quay.io/ceph/ceph",
+];
+
+/// The starts of results that the collection script and the restart plan get, and that no parser needs.
+const HARMLESS_RESULTS: [&str; 8] = [
+    "-- No entries --",
     "/etc/ceph/ceph.client.admin.keyring",
     "/etc/pve/ceph.conf",
+    // The log parser records this as a stop, but merges it with the unit's state below it.
+    "Error: unable to find container ",
+    "Error from server (NotFound): deployments.apps \"rook-ceph-tools\" not found",
     "ls: cannot access '/etc/ceph/ceph.client.admin.keyring': No such file",
+    "quorum should be preserved (",
+    "you may adjust 'mon data avail crit'",
 ];
 
 fn starts_with_any(line: &str, prefixes: &[&str]) -> bool {
@@ -52,12 +68,17 @@ pub(super) fn is_punctuation(line: &str) -> bool {
     line.chars().all(|c| "-=_~*\"',} ─└┴┘".contains(c))
 }
 
-pub(super) fn is_tool_notice(line: &str) -> bool {
+pub(super) fn is_banner(line: &str) -> bool {
+    let is_file_title = line.starts_with("==> ") && line.ends_with(" <==");
+    // The first line of the prompts of Kali and Git Bash.
+    let is_prompt_title = line.starts_with("┌──(") || line.split(' ').nth(1) == Some("MINGW64");
+    is_file_title || is_prompt_title || starts_with_any(line, &BANNERS)
+}
+
+pub(super) fn is_harmless_result(line: &str) -> bool {
     // A monitor that logs to the journal has no log file.
     let is_missing_log = line.starts_with("tail: cannot open ") && line.ends_with("No such file or directory");
-    // The log parser records this as a stop, but merges it with the unit's state below it.
-    let is_missing_container = line.starts_with("Error: unable to find container ");
-    is_missing_log || is_missing_container || starts_with_any(line, &TOOL_NOTICES)
+    is_missing_log || starts_with_any(line, &HARMLESS_RESULTS)
 }
 
 /// Whether the line gives the exit status of the command above it.
@@ -68,24 +89,40 @@ pub(super) fn is_exit_status(line: &str) -> bool {
 /// Whether the line can follow the monitors in the text of `ceph status`, in any release.
 pub(super) fn is_status_line(line: &str) -> bool {
     const HEADINGS: [&str; 6] = ["data:", "io:", "progress:", "task status:", "scrub status:", "pgs:"];
-    const LABELS: &str = "mgr: mds: osd: rgw: volumes: pools: objects: usage: pgs: client: recovery: cache: \
-        fsmap mdsmap osdmap pgmap";
-    const PHRASES: [&str; 6] = ["election epoch ", "flags ", "mgr active: ", "client io ", "recovery io ", "cache io "];
+    /// The start of each item, and a text that its value has.
+    const ITEMS: [(&str, &str); 22] = [
+        ("mgr: ", "active"),
+        ("mds: ", " up"),
+        ("mds: ", "=up:"),
+        ("mds.", ": idle"),
+        ("osd: ", " osds: "),
+        ("flags ", ""),
+        ("volumes: ", " healthy"),
+        ("pools: ", " pools, "),
+        ("objects: ", " objects, "),
+        ("usage: ", " avail"),
+        ("client: ", "/s "),
+        ("recovery: ", "/s"),
+        ("cache: ", "/s "),
+        // Before Luminous.
+        ("election epoch ", ", quorum "),
+        ("fsmap e", ": "),
+        ("mdsmap e", ": "),
+        ("mgr active: ", ""),
+        ("osdmap e", " osds: "),
+        ("pgmap v", " pgs"),
+        ("client io ", "/s"),
+        ("recovery io ", "/s"),
+        ("cache io ", "/s"),
+    ];
+    const SERVICE_COUNTS: [&str; 3] = [" daemon active", " daemons active", "s active ("];
 
-    let (first_word, rest) = line.split_once(' ').unwrap_or((line, ""));
-    // Every value has a count, except `no daemons active` and the names of the managers.
-    let has_value = rest.contains(|c: char| c.is_ascii_digit()) || rest.contains("active");
-    let is_labeled = has_value && LABELS.split(' ').any(|label| label == first_word);
-    let is_service = line.contains(": ")
-        && [" daemon active", " daemons active", "s active ("].iter().any(|count| line.contains(count));
-    let is_mds_task = first_word.starts_with("mds.") && rest == "idle";
-
+    let is_item = ITEMS.iter().any(|(start, value)| line.starts_with(start) && line.contains(value));
+    let is_service = line.contains(": ") && SERVICE_COUNTS.iter().any(|count| line.contains(count));
     HEADINGS.contains(&line)
-        || starts_with_any(line, &PHRASES)
-        || is_labeled
+        || is_item
         || is_service
-        || is_mds_task
-        || is_placement_group_count(line)
+        || is_placement_group_count(line.trim_start_matches("pgs:").trim_start())
         || is_progress_bar(line)
 }
 
@@ -99,13 +136,14 @@ fn is_placement_group_count(line: &str) -> bool {
 
     match line.split_whitespace().collect::<Vec<_>>()[..] {
         [count, states] => is_number(count) && states.split('+').any(|state| STATES.contains(&state)),
-        [_, "objects" | "pgs", ..] => true,
+        [count, "objects", _, _] => count.contains('/'),
+        [share, "pgs", ..] => share.ends_with('%'),
         _ => line.contains(" used, ") && line.ends_with(" avail"),
     }
 }
 
 /// Matches `[=====.......] (remaining: 3m)`.
-fn is_progress_bar(line: &str) -> bool {
+pub(super) fn is_progress_bar(line: &str) -> bool {
     let Some((bar, _)) = line.strip_prefix('[').and_then(|rest| rest.split_once(']')) else { return false };
     bar.len() > 3 && bar.chars().all(|c| "=.".contains(c))
 }
@@ -116,23 +154,32 @@ pub(super) fn is_overall_health(line: &str) -> bool {
     status == "HEALTH_OK" || starts_with_any(status, &["HEALTH_OK (muted: ", "HEALTH_WARN", "HEALTH_ERR"])
 }
 
-/// Matches `[WRN] OSD_DOWN: 1 osds down` or, before Octopus, `OSD_DOWN 1 osds down`.
-pub(super) fn is_health_check(line: &str) -> bool {
+/// Matches `[WRN] OSD_DOWN: 1 osds down`. Before Octopus, a check is only `OSD_DOWN 1 osds down`, which needs the
+/// overall health above it.
+pub(super) fn is_health_check(line: &str, is_in_health: bool) -> bool {
     let after_mute = line.strip_prefix("(MUTED").and_then(|rest| rest.split_once(") "));
-    let check = after_mute.map_or(line, |(_, check)| check);
-    let check = check.trim_start_matches("[WRN] ").trim_start_matches("[ERR] ");
-    check.split_once(' ').is_some_and(|(code, _)| FailedCheck::is_code(code.trim_end_matches(':')))
+    let line = after_mute.map_or(line, |(_, check)| check);
+    let check = line.trim_start_matches("[WRN] ").trim_start_matches("[ERR] ");
+    let has_severity = check.len() < line.len();
+    let has_code = check.split_once(' ').is_some_and(|(code, _)| FailedCheck::is_code(code.trim_end_matches(':')));
+    has_code && (has_severity || is_in_health)
 }
 
-/// Whether the line is a detail of a health check that is not about monitors, even if its indentation was lost.
-pub(super) fn is_health_detail(line: &str) -> bool {
-    starts_with_any(line, &["osd.", "mds.", "pg ", "pool "])
+/// Whether the line begins like a detail of a health check. The most common ones may have lost their indentation.
+pub(super) fn is_health_detail(line: &str, is_indented: bool) -> bool {
+    const SUBJECTS: &str =
+        "application client daemon device filesystem fs have host module pool search slow stray total use";
+    let first_word = line.split(' ').next().unwrap_or(line).to_lowercase();
+    let has_subject = SUBJECTS.split(' ').any(|subject| subject == first_word)
+        || starts_with_any(line, &["mon.", "mgr.", "client."])
+        || is_number(&first_word);
+    (is_indented && has_subject) || starts_with_any(line, &["osd.", "mds.", "pg ", "pool "])
 }
 
 /// Whether the line is part of `systemctl status` for a unit that is running, or is the same in every state.
 pub(super) fn is_unit_property(line: &str) -> bool {
     const LABELS: &str = "CGroup: CPU: Docs: Drop-In: IO: IP: Invocation: Loaded: Memory: Process: Tasks:";
-    const STARTS: [&str; 14] = [
+    const STARTS: [&str; 13] = [
         "Active: active (running)",
         "Main PID: ",
         "Mem peak: ",
@@ -141,15 +188,15 @@ pub(super) fn is_unit_property(line: &str) -> bool {
         "│",
         "|-",
         "| ",
-        // The backtick of `` `- `` has been removed as a code delimiter.
-        "-",
         "Hint: Some lines were ellipsized",
         "Notice: journal has been rotated",
         "Warning: journal has been rotated",
         "Warning: Journal has been rotated",
-        "Warning: The unit file",
+        "Warning: some journal files were not opened",
     ];
-    starts_with_any(line, &STARTS) || LABELS.split(' ').any(|label| line.starts_with(label))
+    // The backtick of `` `-911 ceph-mon `` has been removed as a code delimiter.
+    let is_last_branch = line.strip_prefix('-').is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
+    is_last_branch || starts_with_any(line, &STARTS) || LABELS.split(' ').any(|label| line.starts_with(label))
 }
 
 /// Matches a section heading of `ceph.conf` or of a keyring.
@@ -172,11 +219,12 @@ pub(super) fn is_listing(line: &str) -> bool {
 }
 
 fn is_monmap_line(words: &[&str]) -> bool {
-    const KEYS: &str = "created disallowed_leaders election_strategy: epoch fsid last_changed min_mon_release \
-        removed_ranks: stretch_mode_enabled tiebreaker_mon";
     match words {
         [rank, _, name, ..] if rank.strip_suffix(':').is_some_and(is_number) => name.starts_with("mon."),
-        [key, _] | [key, _, _] => KEYS.split(' ').any(|known_key| known_key == *key),
+        ["created" | "last_changed" | "min_mon_release", value, ..] => value.starts_with(|c: char| c.is_ascii_digit()),
+        ["epoch" | "election_strategy:" | "stretch_mode_enabled", value] => is_number(value),
+        ["fsid", fsid] => is_uuid(fsid),
+        ["disallowed_leaders" | "removed_ranks:" | "tiebreaker_mon", _] => true,
         _ => false,
     }
 }
@@ -199,19 +247,20 @@ fn is_healthy_row(words: &[&str]) -> bool {
     let is_all_ready = |word: &str| {
         word.split_once('/').is_some_and(|(ready, total)| is_number(ready) && ready == total && ready != "0")
     };
-    let is_running_daemon = words.iter().skip(2).take(2).any(|word| *word == "running");
-    let is_service_address = words.get(1) == Some(&"ClusterIP");
+    let is_daemon_type =
+        |word: &&str| ["mon", "mgr", "mds", "osd", "rgw", "rbd-mirror"].contains(&word.trim_end_matches(','));
 
     match words {
-        [_, _, "Completed", ..] | [_, "enabled", "active", _] => true,
+        [_, "ClusterIP", ..] | ["microceph.mon", "enabled", "active", _] => true,
+        [_, ready, "Completed", ..] => ready.contains('/'),
         [_, ready, "Running", ..] | [_, _, ready, "Running", ..] => is_all_ready(ready),
         [_, ready, updated, available, _] if is_number(updated) && is_number(available) => is_all_ready(ready),
         [_, running, _, "ago", ..] | [_, _, running, _, "ago", ..] if is_all_ready(running) => true,
-        ["-", _, address] => address.starts_with('(') && address.ends_with(')'),
-        ["Services:", _, ..] => true,
+        [_, _, "running", age, _, "ago", ..] | [_, _, _, "running", age, _, "ago", ..] => age.starts_with('('),
+        ["-", _, address] => address.trim_matches(['(', ')']).parse::<IpAddr>().is_ok(),
+        ["Services:", services @ ..] => services.iter().all(is_daemon_type),
         ["Disks:", count] | [count, "pgs:", ..] => is_number(count),
-        [name, ..] => is_service_address || (is_running_daemon && name.contains('.')),
-        [] => false,
+        _ => false,
     }
 }
 

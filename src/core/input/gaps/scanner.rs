@@ -2,28 +2,30 @@
 
 use super::log_spans::LogSpan;
 use super::queries::{self, Query};
+use super::quote::quotable_start;
 use super::{Gap, GapKind, routine};
 use crate::input::excerpt::excerpt;
-use crate::input::logs::parse::origin::unit_in_title;
-use crate::input::logs::starts_with_timestamp;
+use crate::input::logs::parse::origin::{parse_command, unit_in_title};
 use crate::input::observation::Source;
-use crate::input::prompt::strip_prompt;
 use crate::input::status::{LineUse, is_part_of_status};
 
 /// Limits the memory for a file of unrelated text. A report names only the first gap that no finding explains.
 const MAX_GAPS: usize = 200;
+/// The indentation of an item of `ceph status`, and of a detail below its health check.
+const INDENT: usize = 4;
+/// The shortest line that a terminal or a mail program is assumed to have wrapped.
+const MIN_WRAPPED_BYTES: usize = 60;
 
 /// The output that the previous line was part of.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Context {
-    /// The start of a file without a status. Text here introduces the output below it.
-    FileStart,
-    /// The sections of `ceph status`. An unknown line is part of them if a known one follows, as a new kind of service
-    /// or the title of a progress bar is.
+    /// The sections of `ceph status`.
     Status,
-    /// The output of a command that prints a file.
-    PrintedFile,
-    /// A health check with this indentation, below which its details are indented further.
+    /// A log file, or the output of a command that prints one. It can begin in the middle of an entry.
+    WholeLog,
+    /// `ceph health detail`, before its first check.
+    Health,
+    /// A health check with this indentation.
     HealthCheck(usize),
     /// `systemctl status`, which ends with lines of the unit's journal.
     Unit,
@@ -40,25 +42,36 @@ pub(in crate::input) struct Scanner {
     gaps: Vec<Gap>,
     /// An unknown line that is a gap unless the current output continues below it.
     doubtful_line: Option<Gap>,
+    /// Whether the next line may be the rest of the previous one.
+    may_be_wrapped: bool,
+    /// Whether `doubtful_line` is indented or wrapped like a part of a status, as a new kind of service would be.
+    is_doubtful_line_inside: bool,
     /// A query that has printed nothing yet.
     unanswered_query: Option<Gap>,
     /// Whether the last command has printed anything.
     has_output: bool,
-    /// Whether any line was recognized as output about a cluster.
-    pub(in crate::input) has_known_output: bool,
+    /// Whether the file has a command, or any output that was recognized.
+    pub(in crate::input) has_known_line: bool,
 }
 
 impl Scanner {
-    pub(in crate::input) fn new(file: usize, follows_status: bool) -> Self {
+    pub(in crate::input) fn new(file: usize, follows_status: bool, is_log_file: bool) -> Self {
+        let context = match (follows_status, is_log_file) {
+            (true, _) => Context::Status,
+            (false, true) => Context::WholeLog,
+            (false, false) => Context::None,
+        };
         Self {
             file,
             follows_status,
-            context: if follows_status { Context::Status } else { Context::FileStart },
+            context,
             gaps: Vec::new(),
             doubtful_line: None,
+            may_be_wrapped: false,
+            is_doubtful_line_inside: false,
             unanswered_query: None,
             has_output: follows_status,
-            has_known_output: follows_status,
+            has_known_line: follows_status,
         }
     }
 
@@ -67,79 +80,89 @@ impl Scanner {
     }
 
     pub(in crate::input) fn add_log(&mut self, span: &LogSpan) {
-        // A log that was printed whole can have any text. Lines that were pasted one by one can be from anywhere.
-        let is_whole_log = matches!(self.context, Context::FileStart | Context::PrintedFile | Context::Unit);
-        if is_whole_log {
+        if self.context == Context::WholeLog {
             self.doubtful_line = None;
         }
 
+        // A log that was printed whole can have any text. Lines that were pasted below a status can be from anywhere.
+        let is_whole_log = matches!(self.context, Context::WholeLog | Context::Unit) || !self.follows_status;
         self.add_output(if self.context == Context::Unit { Context::Unit } else { Context::None });
-        if !is_whole_log && let Some(number) = span.stray_line {
-            self.gaps.push(self.gap(GapKind::UnknownLine, number, ""));
+        let stray_line = if is_whole_log { None } else { span.stray_line };
+        if let Some(number) = stray_line.or(span.unsettled_line) {
+            let kind = if span.unsettled_line == Some(number) { GapKind::LogEnd } else { GapKind::UnknownLine };
+            self.gaps.push(self.gap(kind, number, ""));
         }
     }
 
     /// Adds the start of one of monscope's reports, whose lines are blank.
     pub(in crate::input) fn add_report(&mut self, number: u64) {
-        // A report is skipped up to the next prompt, so it could hide a line that follows the status.
         if self.follows_status {
+            // A report is skipped up to the next prompt, so it could hide a line that follows the status.
             self.add_gap(GapKind::UnknownLine, number, "");
-        } else if self.context == Context::FileStart {
+        } else if !self.has_known_line {
+            // The file is monscope's own, with a greeting or an opening brace.
             self.doubtful_line = None;
+            self.gaps.clear();
         }
     }
 
     /// Adds a line whose text was not kept: a log entry that is not a monitor's, or part of a long file.
     pub(in crate::input) fn add_omitted_line(&mut self, number: u64) {
-        if self.context != Context::Unit {
-            self.add_unknown_line(number, "");
-        }
+        self.add_gap(GapKind::UnknownLine, number, "");
     }
 
     pub(in crate::input) fn add_line(&mut self, number: u64, line: &str, line_use: LineUse) {
-        let line = line.trim_start_matches('>');
-        let text = routine::strip_code_delimiters(line.trim());
+        let line = line.trim_start_matches('>').trim_end();
+        let text = routine::strip_code_delimiters(line.trim_start());
         let indent = line.len() - line.trim_start().len();
 
-        match line_use {
-            LineUse::Rejected if !is_part_of_status(text) => return self.add_gap(GapKind::UnknownLine, number, text),
-            LineUse::Parsed if self.context != Context::Status => self.add_output(Context::None),
-            _ => {}
+        if line_use == LineUse::Parsed && self.context != Context::Status {
+            self.add_output(Context::None);
         }
-        if routine::is_punctuation(text) {
-            return;
-        }
-
-        if routine::is_tool_notice(text) {
-            self.answer_query();
-        } else if is_part_of_status(text) {
+        if is_part_of_status(text) {
             self.add_gap(GapKind::DamagedStatus, number, text);
-        } else if let Some(command) = strip_prompt(text) {
-            self.add_command(number, text, command);
+        } else if line_use == LineUse::Rejected {
+            self.add_gap(GapKind::UnknownLine, number, text);
+        } else if !routine::is_punctuation(text) && !routine::is_banner(text) {
+            self.add_text(number, text, indent);
+        }
+        self.may_be_wrapped = line.len() >= MIN_WRAPPED_BYTES || line.ends_with(',');
+    }
+
+    fn add_text(&mut self, number: u64, text: &str, indent: usize) {
+        if let Some(command) = parse_command(text) {
+            self.add_command(number, command);
+        } else if text.starts_with("ceph ") && queries::parse(text).is_some() {
+            self.add_command(number, text);
+        } else if self.context == Context::Status && routine::is_status_line(text) {
+            // The title of a progress bar can be any text.
+            if !self.is_doubtful_line_inside && !routine::is_progress_bar(text) {
+                self.gaps.extend(self.doubtful_line.take());
+            }
+            self.doubtful_line = None;
         } else if let Some(context) = self.parse_output(text, indent) {
             self.add_output(context);
-        } else if self.context == Context::Status && routine::is_status_line(text) {
-            self.doubtful_line = None;
         } else if routine::is_exit_status(text) && self.has_output {
             // The output above says why the command failed.
             self.begin(Context::None);
-        } else if queries::parse(text).is_some() {
-            self.add_command(number, text, text);
         } else {
-            self.add_unknown_line(number, text);
+            self.add_unknown_line(number, text, indent);
         }
     }
 
     /// If the line is routine output, returns the context for the next line.
     fn parse_output(&self, text: &str, indent: usize) -> Option<Context> {
+        let is_in_health = matches!(self.context, Context::Health | Context::HealthCheck(_));
         let is_continuation = match self.context {
-            Context::HealthCheck(check_indent) => indent >= check_indent + 4 || routine::is_health_detail(text),
-            Context::Unit => routine::is_unit_property(text) || starts_with_timestamp(text),
+            Context::HealthCheck(check_indent) => routine::is_health_detail(text, indent >= check_indent + INDENT),
+            Context::Unit => routine::is_unit_property(text),
             Context::Configuration => text.contains(" = "),
             _ => false,
         };
 
-        if routine::is_health_check(text) {
+        if routine::is_overall_health(text) {
+            Some(if text.ends_with("HEALTH_OK") { Context::None } else { Context::Health })
+        } else if routine::is_health_check(text, is_in_health) {
             Some(Context::HealthCheck(indent))
         } else if is_continuation {
             Some(self.context)
@@ -149,7 +172,7 @@ impl Scanner {
             Some(Context::Configuration)
         } else if text.starts_with("no valid command found") {
             Some(Context::Usage)
-        } else if routine::is_overall_health(text) || routine::is_listing(text) {
+        } else if routine::is_listing(text) || routine::is_harmless_result(text) {
             Some(Context::None)
         } else {
             None
@@ -157,12 +180,9 @@ impl Scanner {
     }
 
     fn add_output(&mut self, context: Context) {
-        if self.context == Context::FileStart {
-            self.doubtful_line = None;
-        }
         self.begin(context);
         self.answer_query();
-        self.has_known_output |= context != Context::Configuration;
+        self.has_known_line = true;
     }
 
     fn answer_query(&mut self) {
@@ -170,33 +190,37 @@ impl Scanner {
         self.has_output = true;
     }
 
-    fn add_command(&mut self, number: u64, text: &str, command: &str) {
-        if self.context == Context::FileStart && queries::parse(command).is_some() {
-            self.doubtful_line = None;
-        }
+    fn add_command(&mut self, number: u64, command: &str) {
         self.begin(Context::None);
         self.gaps.extend(self.unanswered_query.take());
         self.has_output = false;
+        self.has_known_line = true;
 
         match queries::parse(command) {
-            Some(Query::Status) => self.unanswered_query = Some(self.gap(GapKind::UnansweredQuery, number, text)),
-            Some(Query::File) => self.context = Context::PrintedFile,
+            Some(Query::Status) => self.unanswered_query = Some(self.gap(GapKind::UnansweredQuery, number, command)),
+            Some(Query::File) => self.context = Context::WholeLog,
             None if command.is_empty() => {}
-            None => self.gaps.push(self.gap(GapKind::UnknownLine, number, text)),
+            None => self.gaps.push(self.gap(GapKind::UnknownLine, number, command)),
         }
     }
 
-    fn add_unknown_line(&mut self, number: u64, text: &str) {
+    fn add_unknown_line(&mut self, number: u64, text: &str, indent: usize) {
+        let gap = self.gap(GapKind::UnknownLine, number, text);
         match self.context {
             Context::Usage if text == "admin_socket: invalid command" => {
                 self.doubtful_line = None;
                 self.begin(Context::None);
             }
-            Context::FileStart | Context::Status | Context::PrintedFile | Context::Usage => {
-                if self.doubtful_line.is_none() {
-                    self.doubtful_line = Some(self.gap(GapKind::UnknownLine, number, text));
-                }
+            Context::WholeLog | Context::Usage => {
+                self.doubtful_line.get_or_insert(gap);
                 self.answer_query();
+            }
+            Context::Status => {
+                if !self.is_doubtful_line_inside {
+                    self.gaps.extend(self.doubtful_line.take());
+                }
+                self.doubtful_line.get_or_insert(gap);
+                self.is_doubtful_line_inside = indent >= INDENT || self.may_be_wrapped;
             }
             _ => self.add_gap(GapKind::UnknownLine, number, text),
         }
@@ -218,7 +242,7 @@ impl Scanner {
     }
 
     fn gap(&self, kind: GapKind, line: u64, text: &str) -> Gap {
-        Gap { kind, source: Source { file: self.file, line, text: excerpt(text), summary: "" } }
+        Gap { kind, source: Source { file: self.file, line, text: excerpt(&quotable_start(text)), summary: "" } }
     }
 
     pub(in crate::input) fn finish(mut self) -> Vec<Gap> {

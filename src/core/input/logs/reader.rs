@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use crate::input::decode::Problem;
 use crate::input::logs::analysis::zones;
 use crate::input::logs::model::{File, ReadProblem};
+use crate::input::logs::parse::entry_kind::EntryKind;
 use crate::input::logs::parse::event::Event;
 use crate::input::logs::parse::event_store::EventStore;
 use crate::input::logs::parse::instant::{HOUR, Instant};
 use crate::input::logs::parse::parser::{FileParser, ParsedFile};
-use crate::input::logs::parse::writer::LogWriter;
 use crate::input::logs::run::Run;
 use crate::text::LocalizedText;
 
@@ -70,7 +70,8 @@ pub(in crate::input) struct LogLine<'a> {
     pub(crate) is_in_window: bool,
     /// Whether the line is in the format of a Ceph log, and not that of another tool.
     pub(crate) is_ceph_format: bool,
-    pub(crate) writer: LogWriter,
+    /// `None` if the line only mentions a time.
+    pub(crate) kind: Option<EntryKind>,
     /// The text after the timestamps, the thread and the level.
     pub(crate) message: &'a [u8],
 }

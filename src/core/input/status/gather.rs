@@ -23,7 +23,7 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
     if depth < MAX_QUOTE_DEPTH {
         for (line_number, line) in (1..).zip(non_json_text.lines()) {
             for quoted_text in unescape_embedded_json(line) {
-                scan_quoted_text(&quoted_text, 0, depth, outputs);
+                scan_quoted_text(&quoted_text, line_number, depth, outputs);
             }
             outputs.end_spans([OutputSpan::of_lines(line_number, line_number)]);
         }
@@ -33,8 +33,13 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
         outputs.end_spans([OutputSpan::of_value(&value)]);
     }
     for (value, range) in xml::find_values(&non_json_text) {
+        // The elements have no positions, so the output is reported at its first line.
+        let span = OutputSpan::of_range(&non_json_text, range);
+        let saved_outer_line = outputs.outer_line;
+        outputs.outer_line = saved_outer_line.or(Some(span.first_line));
         scan_yaml_or_xml(&value, depth, outputs);
-        outputs.end_spans([OutputSpan::of_range(&non_json_text, range)]);
+        outputs.outer_line = saved_outer_line;
+        outputs.end_spans([span]);
     }
     scan_lines(&non_json_text, outputs);
 }

@@ -128,6 +128,10 @@ impl Remainder {
         }
     }
 
+    pub(in crate::input) fn has_line(&self, line: &str) -> bool {
+        self.lines.iter().any(|(text, _)| text.trim() == line)
+    }
+
     /// Returns the first line of a status that follows the newest one that was parsed.
     pub(super) fn damaged_status_line(&self) -> Option<u32> {
         let mut lines = (self.status_line?..).zip(&self.lines);
@@ -138,7 +142,8 @@ impl Remainder {
 /// Whether the line belongs to `ceph status`, `ceph mon stat`, `quorum_status` or `mon_status`, and is not one of the
 /// lines that follow the quorum.
 pub(in crate::input) fn is_part_of_status(line: &str) -> bool {
-    const JSON_FIELDS: [&str; 4] = ["\"election_epoch\":", "\"quorum\":", "\"quorum_names\":", "\"monmap\":"];
+    const JSON_FIELDS: [&str; 6] =
+        ["\"rank\":", "\"health\":", "\"election_epoch\":", "\"quorum\":", "\"quorum_names\":", "\"monmap\":"];
     let is_service_line = line.starts_with("mon: ") && line.contains(" daemon");
     line == "cluster:"
         || is_service_line

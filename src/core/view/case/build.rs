@@ -89,9 +89,8 @@ fn scenario_outcome(scenario: &Scenario, file_count: usize, lang: Lang) -> Outco
     Outcome::Scenario { text: scenario.to_text(), remarks }
 }
 
-/// Returns whether a batch that was added to an earlier diagnosis changes nothing in the report, and
-/// either has `problems`
-/// or has no files at all.
+/// Returns whether a batch that was added to an earlier diagnosis changes nothing in the report, and either has
+/// `problems` or has no files at all.
 fn is_addition_useless(evidence: &Evidence, first_new_file_index: usize, problems: &[String]) -> bool {
     let is_first_batch = first_new_file_index == 0;
     let adds_evidence = evidence.observations.iter().any(|observation| observation.source.file >= first_new_file_index);

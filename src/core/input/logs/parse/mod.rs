@@ -10,6 +10,7 @@
 
 mod blocks;
 pub(in crate::input) mod commands;
+pub(super) mod entry_kind;
 pub(in crate::input) mod event;
 pub(in crate::input) mod event_store;
 pub(super) mod header;
@@ -34,4 +35,3 @@ pub(in crate::input) mod timebase;
 mod timestamp;
 mod values;
 mod wrapping;
-pub(super) mod writer;

@@ -268,7 +268,7 @@ fn program_name(command: &str) -> &str {
 }
 
 /// Returns the command in a line of a shell session, or `None` if the line is not a command.
-fn parse_command(text: &str) -> Option<&str> {
+pub(in crate::input) fn parse_command(text: &str) -> Option<&str> {
     const COMMANDS_WITHOUT_PROMPT: [&str; 8] =
         ["sudo ", "ceph daemon ", "ceph tell ", "ceph -s", "systemctl ", "kubectl ", "journalctl ", "docker logs "];
     strip_prompt(text).or_else(|| starts_with_any(text, &COMMANDS_WITHOUT_PROMPT).then_some(text))

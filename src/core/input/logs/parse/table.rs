@@ -445,6 +445,8 @@ pub(super) const HARMLESS_ERRORS: &[&str] = &[
     "no beacon from mds",
     "failed to open '/var/log/ceph",
     "stashing newest monmap",
+    // The sender of logrotate's signal has already exited.
+    "Fail to open '/proc/",
     // Ignore health reports: if one check is an error, Ceph logs all of the report's lines at error level.
     "] : Health ",
     "] : overall HEALTH_",

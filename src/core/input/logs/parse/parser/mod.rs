@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::mem;
 
 use super::blocks::BlockTracker;
+use super::entry_kind::{EntryKind, is_cluster_log_entry};
 use super::event::Provenance;
 use super::event_store::EventStore;
 use super::header::{self, Component, Entry, MessageBody};
@@ -16,7 +17,6 @@ use super::record::Record;
 use super::recorder::EventRecorder;
 use super::states::StateTracker;
 use super::timebase::{FileClock, LineTime};
-use super::writer::LogWriter;
 use super::{mentions, pattern, wrapping};
 use crate::input::file_names;
 use crate::input::logs::model::File;
@@ -124,12 +124,9 @@ impl FileParser {
         // Command output that only mentions a time, such as `systemctl status`, is processed without that time.
         if !is_ceph_format && !has_multiple_records && !entry.starts_with_timestamp() {
             self.parse_untimed_line(tag, line, store);
-            return Some(LogLine {
-                is_in_window: true,
-                is_ceph_format,
-                writer: LogWriter::None,
-                message: entry.message,
-            });
+            // A container's log has the channel before the time of a cluster log entry.
+            let kind = is_cluster_log_entry(&String::from_utf8_lossy(entry.message)).then(|| EntryKind::of(entry));
+            return Some(LogLine { is_in_window: true, is_ceph_format, kind, message: entry.message });
         }
 
         let time = self.read_time(entry, store);
@@ -147,7 +144,7 @@ impl FileParser {
         Some(LogLine {
             is_in_window: store.is_in_window(time),
             is_ceph_format,
-            writer: LogWriter::of(entry),
+            kind: Some(EntryKind::of(entry)),
             message: entry.message,
         })
     }
