@@ -11,7 +11,7 @@ use monscope_core::view::case::{Outcome, Session};
 
 use super::laws::is_reassuring;
 use super::page::run_session;
-use super::{File, commands, diagnose_files, faults_in, load, load_text, pasted, read};
+use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
 
 const STATUS: &str = "\
 root@elm1:~# ceph -s
@@ -283,10 +283,11 @@ fn an_anonymized_report_does_not_quote_the_line() {
 
 #[test]
 fn health_checks_in_xml_are_not_understood() {
-    let status = load_text("../pasted/formats/status.xml");
-    let render = |text: &str| diagnose_files(&pasted(text)).to_markdown(Lang::En);
-    assert!(render(&status).contains("did not understand"), "{}", render(&status));
-    assert!(!render(&status.replace("HEALTH_WARN", "HEALTH_OK")).contains("did not understand"));
+    let status = "<status><health><status>HEALTH_OK</status></health>\
+        <quorum><rank>0</rank><rank>1</rank><rank>2</rank></quorum>\
+        <quorum_names><id>a</id><id>b</id><id>c</id></quorum_names><monmap><num_mons>3</num_mons></monmap></status>";
+    assert!(diagnose_files(&pasted(status)).restart_plan.is_some());
+    assert_withheld(&diagnose_files(&pasted(&status.replace("HEALTH_OK", "HEALTH_WARN"))), "line 1 of paste");
 }
 
 #[test]

@@ -168,10 +168,11 @@ pub(super) fn is_health_check(line: &str, is_in_health: bool) -> bool {
 /// Whether the line begins like a detail of a health check. The most common ones may have lost their indentation.
 pub(super) fn is_health_detail(line: &str, is_indented: bool) -> bool {
     const SUBJECTS: &str =
-        "application client daemon device filesystem fs have host module pool search slow stray total use";
+        "application client daemon device filesystem fs have host mgr module pool search slow stray total use";
     let first_word = line.split(' ').next().unwrap_or(line).to_lowercase();
     let has_subject = SUBJECTS.split(' ').any(|subject| subject == first_word)
         || starts_with_any(line, &["mon.", "mgr.", "client."])
+        || line.contains(" crashed on ")
         || is_number(&first_word);
     (is_indented && has_subject) || starts_with_any(line, &["osd.", "mds.", "pg ", "pool "])
 }
