@@ -224,8 +224,14 @@ fn only_a_complete_rule_line_is_a_statement() {
         "rules are on",
     ] {
         for text in [format!("monitors 5; {prose}"), format!("{prose}; monitors 5")] {
-            assert_eq!(read(&text).to_text(), "monitors 5\n", "{text}");
+            let error = try_read(&text).expect_err(&text);
+            let line = if text.starts_with("monitors") { "line 2," } else { "line 1," };
+            assert!(error.starts_with(line), "{text}: {error}");
         }
+        let fenced = format!("{prose}; ```; monitors 5; ```; {prose}");
+        assert_eq!(read(&fenced).to_text(), "monitors 5\n", "{fenced}");
+        let beside_status = format!("mon: 3 daemons, quorum x,y,z (age 2h); {prose}");
+        assert_eq!(read(&beside_status).rules_off, RulesOff::default(), "{beside_status}");
     }
     for (lines, expected) in [
         ("rule wait_for_al off", "did you mean `wait_for_all`?"),

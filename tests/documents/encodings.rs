@@ -62,7 +62,8 @@ fn a_scenario_with_invalid_bytes_is_refused() {
 
     let truncated = utf16("\u{feff}monitors 3\ntitle 😀", u16::to_le_bytes);
     for missing_len in 1..4 {
-        assert_eq!(open_file(&truncated[..truncated.len() - missing_len]), invalid_line(2));
+        let error = open_file(&truncated[..truncated.len() - missing_len]).expect_err("half a character");
+        assert_eq!(error, "line 2 is not valid UTF-16; save the file as UTF-8");
     }
 }
 

@@ -1,7 +1,8 @@
 //! A scenario's text is read as it is, or refused: in code fences, in an email, and beside Ceph's output.
 
 use monscope_core::editor::Draft;
-use monscope_core::input::{self, Reader, Reading};
+use monscope_core::input::source_errors::{source_errors, source_warnings};
+use monscope_core::input::{self, Document, Reader, Reading};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::text::Lang;
@@ -172,6 +173,7 @@ fn a_disabled_line_does_not_run() {
     for line in ["-- at 10s kill a", "; at 10s kill a", "-at 10s kill a"] {
         assert_refused(line, "");
     }
+    assert_refused("-- ", "did you mean `#`? (if this line");
     assert!(open("  monitors 3\n- at 10s kill a\n+ at 12s kill a").is_err_and(|error| error.starts_with("line 2,")));
 }
 
@@ -244,16 +246,21 @@ fn a_statement_beside_status_output_is_refused_but_the_status_is_diagnosed() {
         expect at 40s leader z|expect leader z|note 3s \"Hi\"|every 5s from 10s to 20s restart x|monitors 5|\
         Monitors: 5|monitors x y z|title Mine|Seed: 42|strategy connectivity|cluster new|min_mon_release reef|\
         expect x leads|latency 20|Tiebreaker z|mon x strats down|\
-        option mon_lease 2s|mon x starts down|rule majority off|<p>at 10s kill x</p>|{\"monscope\": 1}";
+        option mon_lease 2s|mon x starts down|rule majority off|<p>at 10s kill x</p>|{\"monscope\": 1}|\
+        kill x at 0.5s|heal at 3s|kill x|cut x -> y # why?|monitrs 5|sede 42|fsid 3f1c|min_mon_release 19";
     for line in lines.split('|') {
-        for (text, number) in [
-            (format!("{MON_STAT}\n{line}\n"), 2),
-            (format!("{line}\n{STATUS}\n"), 1),
-            (format!("```\n{STATUS}\n```\n```\n{line}\n```\n"), 5),
+        for (text, number, output_line) in [
+            (format!("{MON_STAT}\n{line}\n"), 2, 1),
+            (format!("{line}\n{STATUS}\n"), 1, 2),
+            (format!("```\n{STATUS}\n{line}\n```\n"), 3, 2),
+            (format!("```\n{STATUS}\n```\n{line}\n"), 4, 2),
         ] {
             let error = super::text::open(&text).expect_err(&text);
             assert_eq!(input::read(&text), Err(error.clone()), "{text}");
-            let expected = format!("line {number}, column 1: a statement cannot be added to Ceph's output");
+            let expected = format!(
+                "line {number}, column 1: a statement cannot be added to Ceph's output (line {output_line}); delete \
+                 either this line or the output"
+            );
             assert!(error.to_string().starts_with(&expected), "{error}\n{text}");
 
             let draft = Draft::new(&text, &read(BODY));
@@ -266,7 +273,7 @@ fn a_statement_beside_status_output_is_refused_but_the_status_is_diagnosed() {
 #[test]
 fn output_commands_and_sentences_are_not_statements() {
     let lines = "epoch 3|fsid 3f1c6f0e-0b5d-4e0a-9c1b-2f6d1a7e8b90|fsid = 3f1c|election_strategy: 1|created 0.000000|\
-        cluster 3f1c6f0e-0b5d-4e0a-9c1b-2f6d1a7e8b90|cluster:|cluster: rook-ceph|health HEALTH_OK|monitors|\
+        cluster 3f1c6f0e-0b5d-4e0a-9c1b-2f6d1a7e8b90|cluster: rook-ceph|health HEALTH_OK|monitors|\
         Monitors|In Quorum|min_mon_release 17 (quincy)|min_mon_release: 17|strategy: Recreate|engine: docker|\
         mon a is low on available space|option sanitization failed!|Every 2.0s: ceph -s|kill 1234|restart|\
         monscope status.txt|Monitors are down.|Note: this is production|at least it is up|in thread 7f00|\
@@ -276,6 +283,83 @@ fn output_commands_and_sentences_are_not_statements() {
             let (scenario, _) = open(&text).expect(&text);
             assert_eq!(scenario.monitors[0].name, "x", "{text}");
         }
+    }
+}
+
+#[test]
+fn the_start_of_a_later_status_is_not_a_statement() {
+    let document = Document::open(format!("{STATUS}\ncluster:\n").as_bytes()).expect("a status");
+    assert!(document.is_status());
+    assert!(document.scenario.import_remarks.iter().any(|remark| remark.text(Lang::En).contains("line 2")));
+}
+
+#[test]
+fn a_statement_on_the_line_of_the_output_is_refused() {
+    let json = include_str!("../pasted/mon_status.a.json").trim_end();
+    for text in [format!("{MON_STAT} at 1s kill x"), format!("{json}at 1s kill b"), format!("{json} seed 4")] {
+        let error = super::text::open(&text).expect_err(&text);
+        assert_eq!(error.line as usize, text.lines().count());
+        assert!(error.to_string().contains("delete it from the end of this line"), "{error}");
+    }
+    assert!(open(&format!("{MON_STAT} # at 1s kill x")).is_ok());
+}
+
+#[test]
+fn a_possible_statement_beside_status_output_gets_a_warning() {
+    let warning = |text: &str| {
+        let document = Document::open(text.as_bytes()).expect(text);
+        let warnings = source_warnings(text.as_bytes(), &document);
+        warnings.iter().map(|it| it.text(Lang::En)).find(|it| it.starts_with("Only Ceph's output"))
+    };
+    for line in "packet loss 10%|majority off|release squid|Monitors x1 y1 zed|monitor 5|kill 1234|heal".split('|') {
+        let text = format!("{line}\n{MON_STAT}\n{line}\n");
+        assert!(warning(&text).is_some_and(|it| it.ends_with("skipped: 1, 3.")), "{text}");
+    }
+    for output in [include_str!("../pasted/status.txt"), include_str!("../pasted/mon_dump.txt")] {
+        assert_eq!(warning(&format!("Hi all,\n$ cat x\nceph -s\n{output}\n# remark\n")), None, "{output}");
+    }
+}
+
+#[test]
+fn a_fence_with_only_mistakes_is_part_of_the_scenario() {
+    for line in ["kill a at 0.5s", "kill a", "release squid", "majority off", "cut 0 -> 1", "Thanks"] {
+        for tag in ["", "text", "monscope"] {
+            let text = format!("```\n{BODY}\n```\n```{tag}\n{line}\n```\n");
+            assert!(open(&text).is_err_and(|error| error.starts_with("line 6,")), "{text}");
+        }
+    }
+    let text = format!("```\n{BODY}\n```\n```\nSegmentation fault\n```\n");
+    assert!(open(&text).is_err_and(|error| error.contains("tag it with a language")));
+}
+
+#[test]
+fn a_fenced_scenario_runs_beside_other_output() {
+    for other in [
+        "```console\nSegmentation fault\n```",
+        "```\n$ ls\ns.txt\n```",
+        "```\nmonscope run s.txt\n```",
+        "```\n$ monscope run s.txt\n{\"id\":1,\"at_ms\":0.0,\"kind\":\"user\"}\n```",
+        "```\nUntitled\n3 monitors · Luminous · classic · seed 0\n\nAt 1 s: Map updates blocked.\n```",
+        "```\n2026-12-25T00:26:27.244+0000 7f36 0 log [INF] : mon.b is new leader, mons b,c in quorum (ranks 1,2)\n```",
+        &format!("```\n{STATUS}\n```"),
+        &format!("My cluster says {STATUS}"),
+    ] {
+        let text = format!("```\n{BODY}\n```\n{other}\n");
+        let mut scenario = super::text::open(&text).expect(&text);
+        assert!(std::mem::take(&mut scenario.import_remarks)[0].text(Lang::En).contains("skipped"), "{text}");
+        assert_eq!(scenario, read(BODY), "{text}");
+    }
+
+    let addition = format!("```\n{STATUS}\n```\n```\nat 1s kill x\n```\n");
+    assert!(super::text::open(&addition).is_err_and(|error| error.to_string().contains("Ceph's output (line 2)")));
+}
+
+#[test]
+fn missing_monitors_are_explained_by_the_first_skipped_statement() {
+    for (text, line) in [("monitors 4\n```\nseed 3\n```", 1), ("Run this: ```\nmonitors 4\n```\nseed 7", 2)] {
+        let errors = source_errors(text.as_bytes(), super::text::open(text).expect_err(text));
+        assert_eq!((errors.len(), errors[0].error.line), (1, line), "{text}");
+        assert!(errors[0].error.to_string().contains("move it into a fence"), "{text}");
     }
 }
 
@@ -303,7 +387,7 @@ fn only_shell_prompts_can_surround_unfenced_json() {
         let text = format!("{prompt}\n{json}\n{prompt}");
         assert_eq!(open(&text).map(|(scenario, _)| scenario), Ok(read(json)), "{text}");
     }
-    for line in ["kill 0", "at 12s kill 0", "> at 12s kill 0", "Thanks a lot.", json] {
+    for line in ["kill 0", "cut 0 -> 1", "at 12s kill 0", "> at 12s kill 0", "Thanks a lot.", json] {
         assert!(open(&format!("{json}\n{line}")).is_err_and(|error| error.starts_with("line 5,")), "{line}");
     }
 }

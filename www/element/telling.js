@@ -35,6 +35,7 @@ export async function fetchText(url) {
 /** As in src/core/text/logs.rs, which is not available before the wasm has loaded. */
 const DECODING_ERRORS = {
   DecodeInvalid: "line {line} is not valid UTF-8; save the file as UTF-8",
+  DecodeInvalidUtf16: "line {line} is not valid UTF-16; save the file as UTF-8",
   DecodeZeroByte: "line {line} has a zero byte, as in UTF-16 without a byte order mark; save the file as UTF-8",
 };
 
@@ -59,7 +60,7 @@ function decodeScenario(bytes) {
     }
     return { text: text + decoder.decode() };
   } catch {
-    return { text, error: "DecodeInvalid" };
+    return { text, error: encoding ? "DecodeInvalidUtf16" : "DecodeInvalid" };
   }
 }
 

@@ -1,5 +1,6 @@
 //! Parses a single document: a scenario, or status output with any surrounding text.
 
+use super::beside_status;
 use super::decode::encoding::FILE_MAX;
 use super::decode::{encoding, keys, strip_colors, whitespace};
 use super::exported_page::exported_scenario;
@@ -124,8 +125,8 @@ pub fn read_object(object: &Value) -> Result<Scenario, DocError> {
 pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
     without_quoting_keys(text, |text| {
         let (found_scenario, status_outputs) = find_or_derive_scenario(text);
-        if let Some(error) = mixed_input_error(text, &status_outputs) {
-            return Err(error);
+        if let Some(error) = mixed_input_error(text, &found_scenario, &status_outputs) {
+            return parse_fenced_scenario(text).unwrap_or(Err(error)).map(Document::from_scenario);
         }
         match found_scenario? {
             FoundScenario::Written(scenario) => Ok(Document::from_scenario(scenario)),
@@ -136,22 +137,20 @@ pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
 
 /// Returns an error if a text has both statements and status output.
 pub(crate) fn statements_beside_status(text: &str) -> Option<DocError> {
-    let (_, outputs) = find_or_derive_scenario(text);
-    mixed_input_error(text, &outputs)
+    let (found_scenario, outputs) = find_or_derive_scenario(text);
+    mixed_input_error(text, &found_scenario, &outputs)
 }
 
-/// Returns an error if `text` has statements beside its `outputs`, because the derived scenario would lack them.
-fn mixed_input_error(text: &str, outputs: &Outputs) -> Option<DocError> {
-    if outputs.is_empty() {
-        return None;
-    }
+fn mixed_input_error(text: &str, found: &Result<FoundScenario, DocError>, outputs: &Outputs) -> Option<DocError> {
+    let derived = if let Ok(FoundScenario::Derived(scenario)) = found { Some(scenario) } else { None };
+    beside_status::statement_error(text, outputs, derived)
+}
 
-    let mut line = scenario_text::first_statement_line(text);
-    // Markup must not hide a statement. Stripping it can move lines, so the original is searched first.
-    if line.is_none() && text.len() <= limits::DOCUMENT_MAX {
-        line = scenario_text::first_statement_line(&strip_formatting(text));
-    }
-    Some(DocError::new(Position { line: line?, column: 1 }, Phrase::DocBesideStatus))
+/// Parses the code fences of a document, if they have a scenario of their own and the status output is elsewhere.
+fn parse_fenced_scenario(document: &str) -> Option<Result<Scenario, DocError>> {
+    let scenario_text = ScenarioText::new(document);
+    let is_separate = scenario_text.is_fenced_scenario() && find_or_derive_scenario(&scenario_text.text).1.is_empty();
+    is_separate.then(|| scenario_text.parse())
 }
 
 pub(super) enum FoundScenario {
@@ -200,7 +199,7 @@ pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, 
     (found_scenario, outputs)
 }
 
-fn strip_formatting(text: &str) -> String {
+pub(super) fn strip_formatting(text: &str) -> String {
     surroundings::strip_formatting(&whitespace::normalize(text))
 }
 

@@ -10,6 +10,7 @@
 //! convert a single text to a scenario, use [`read`].
 
 pub mod anonymize;
+mod beside_status;
 pub(crate) mod cluster;
 mod clusters;
 mod collector;

@@ -1,7 +1,13 @@
 //! Finds the text of a scenario in a document: the contents of its code fences, a JSON object between shell prompts, or
 //! else the whole document. Other lines are blanked out, so that each character keeps its line and column.
 
-use super::logs::parse::origin::is_heading;
+use std::ops::Range;
+
+use super::document::strip_formatting;
+use super::logs::parse::timestamp;
+use super::own_report::ReportFilter;
+use super::prompt::strip_prompt;
+use super::status::Outputs;
 use crate::scenario::format::text::{
     has_valid_syntax, is_continuation, is_statement, statement_keyword, top_level_field_names,
 };
@@ -17,10 +23,18 @@ const MAX_LISTED_RANGES: usize = 20;
 const MAX_JSON_OBJECTS: usize = 20;
 /// The field that gives the time of an action, a note or a question.
 const TIME_FIELD: &str = "\"at_ms\"";
+/// The language tags of code fences that can hold a scenario, besides `monscope`.
+const PLAIN_TAGS: [&str; 5] = ["", "text", "txt", "plain", "plaintext"];
 
 /// The part of a document that is parsed as a scenario.
+#[derive(Default)]
 pub(super) struct ScenarioText {
     pub(super) text: String,
+    is_fenced: bool,
+    /// The numbers of the lines in the scenario's code blocks in which no statement was recognized.
+    doubtful_lines: Vec<Range<usize>>,
+    /// The number of the first statement outside the scenario's code blocks.
+    first_skipped_statement: Option<usize>,
     /// The numbers of the lines outside the scenario, except fences, comments and blank lines.
     skipped_lines: Vec<usize>,
     /// The error for the first line beside a JSON scenario that is not a shell prompt.
@@ -30,7 +44,7 @@ pub(super) struct ScenarioText {
 impl ScenarioText {
     pub(super) fn new(document: &str) -> Self {
         let lines: Vec<&str> = split_lines(document.trim_start_matches('\u{feff}')).collect();
-        let mut found = Self { text: String::new(), skipped_lines: Vec::new(), stray_line_error: None };
+        let mut found = Self::default();
         found.keep_fenced_statements(&lines);
         found.keep_json_scenario();
         found.skipped_lines.sort_unstable();
@@ -48,7 +62,14 @@ impl ScenarioText {
         Ok(scenario)
     }
 
-    /// Keeps the code blocks that have statements, or all lines if there is no such block.
+    /// Whether the code fences have statements that include `monitors`, or only a JSON scenario.
+    pub(super) fn is_fenced_scenario(&self) -> bool {
+        let has_monitors = self.text.lines().any(|line| statement_keyword(line) == Some("monitors"));
+        let is_json = self.stray_line_error.is_none() && split_at_json_scenario(&self.text).is_some();
+        self.is_fenced && (has_monitors || is_json)
+    }
+
+    /// Keeps the code blocks that are not clearly something else, or all lines if no block has statements.
     fn keep_fenced_statements(&mut self, lines: &[&str]) {
         let blocks = code_blocks(lines);
         if !blocks.iter().any(CodeBlock::has_statements) {
@@ -60,20 +81,26 @@ impl ScenarioText {
         let mut other_lines = lines.to_vec();
         for block in &blocks {
             let has_statements = block.has_statements();
+            let is_kept = has_statements || !block.is_other_text();
+            if is_kept && !has_statements {
+                self.doubtful_lines.push(block.start + 1..block.start + 1 + block.lines.len());
+            }
             for (index, line) in (block.start..).zip(&block.lines) {
-                kept_lines[index] = if has_statements { line } else { "" };
-                other_lines[index] = if has_statements { "" } else { line };
+                kept_lines[index] = if is_kept { line } else { "" };
+                other_lines[index] = if is_kept { "" } else { line };
             }
         }
+        self.is_fenced = true;
         self.text = kept_lines.join("\n");
         self.skipped_lines = (1..=lines.len()).filter(|number| has_code(other_lines[number - 1])).collect();
+        self.first_skipped_statement = other_lines.into_iter().position(is_marked_statement).map(|index| index + 1);
     }
 
     /// Keeps only the JSON scenario, if there is one.
     fn keep_json_scenario(&mut self) {
         let Some((before, object, after)) = split_at_json_scenario(&self.text) else { return };
         let rest_of_line = after.lines().next().unwrap_or_default();
-        if has_code(rest_of_line) && !is_prompt(rest_of_line) {
+        if has_code(rest_of_line) && strip_prompt(rest_of_line.trim()).is_none() {
             // The JSON parser reports the exact column.
             self.text = [&blank_out(before), object, after].concat();
             return;
@@ -86,7 +113,7 @@ impl ScenarioText {
             if !has_code(line) {
                 continue;
             }
-            if is_prompt(line) && !is_marked_statement(line) {
+            if strip_prompt(line.trim()).is_some() && !is_marked_statement(line) {
                 self.skipped_lines.push(number as usize);
                 continue;
             }
@@ -99,6 +126,14 @@ impl ScenarioText {
 
     /// Says how to set the scenario apart, if the error is in a line that may be the text around it.
     fn with_advice(&self, error: DocError) -> DocError {
+        if let Some(line) = self.first_skipped_statement
+            && error.message.contains(Phrase::DocMissing)
+            && !self.is_fenced_scenario()
+        {
+            let message = Phrase::DocOutsideFence.with("what", error.message.clone());
+            return DocError::new(Position { line: line as u32, column: 1 }, message);
+        }
+
         let line = (error.line as usize).checked_sub(1).and_then(|index| self.text.lines().nth(index));
         let Some(line) = line.map(str::trim) else { return error };
         let is_json = self.text.trim_start().starts_with('{');
@@ -106,7 +141,9 @@ impl ScenarioText {
             return error;
         }
         let position = Position { line: error.line, column: error.column };
-        DocError::new(position, Phrase::DocCopyOnly.with("what", error.message.clone()))
+        let is_doubtful = self.doubtful_lines.iter().any(|lines| lines.contains(&(error.line as usize)));
+        let advice = if is_doubtful { Phrase::DocOtherFence } else { Phrase::DocCopyOnly };
+        DocError::new(position, advice.with("what", error.message.clone()))
     }
 }
 
@@ -166,12 +203,6 @@ fn strip_markers(line: &str) -> &str {
     after_number.strip_prefix(". ").unwrap_or(content)
 }
 
-/// Whether a line is a shell prompt, with or without a command.
-fn is_prompt(line: &str) -> bool {
-    let has_prompt_sign = |word: &str| word == "%" || word.ends_with(['$', '#', '>', '❯']);
-    line.split_whitespace().take(3).any(has_prompt_sign) || is_heading(line.as_bytes())
-}
-
 /// Whether a line is neither blank nor a comment.
 fn has_code(line: &str) -> bool {
     statement_keyword(line).is_some()
@@ -190,6 +221,8 @@ fn line_breaks(text: &str) -> String {
 struct CodeBlock {
     /// The index of the line with the opening fence.
     start: usize,
+    /// The language that follows the opening fence, in lowercase.
+    tag: String,
     /// The lines from the opening fence to the closing one, without the fences.
     lines: Vec<String>,
 }
@@ -200,8 +233,38 @@ impl CodeBlock {
         let is_valid = |line: &&String| has_valid_syntax(line) && statement_keyword(line) != Some("monscope");
         let code_lines: Vec<&String> = self.lines.iter().filter(|line| has_code(line)).collect();
         let has_only_valid_lines = !code_lines.is_empty() && code_lines.iter().all(is_valid);
-        has_only_valid_lines || first_statement_line(&self.lines.join("\n")).is_some()
+
+        // The output of `monscope run` has lines that resemble statements.
+        let output_line = self.lines.iter().position(|line| begins_run_output(line)).map(|index| index as u32 + 1);
+        let statement_line = first_statement_line(&self.lines.join("\n"));
+        has_only_valid_lines || statement_line.is_some_and(|line| output_line.is_none_or(|output| line < output))
     }
+
+    /// Whether a block without statements is clearly no part of a scenario: another language, a shell session, a log,
+    /// or the output of Ceph or monscope.
+    fn is_other_text(&self) -> bool {
+        if self.tag == "monscope" {
+            return false;
+        }
+
+        let Some(first_line) = self.lines.iter().map(|line| line.trim()).find(|line| has_code(line)) else {
+            return false;
+        };
+        !PLAIN_TAGS.contains(&self.tag.as_str())
+            || strip_prompt(first_line).is_some()
+            || first_line.starts_with("monscope ")
+            || timestamp::parse(first_line.as_bytes()).is_some()
+            || ReportFilter::default().should_skip(1, first_line.as_bytes())
+            || self.lines.iter().any(|line| begins_run_output(line))
+            || !Outputs::from_text(&strip_formatting(&self.lines.join("\n"))).is_empty()
+    }
+}
+
+/// Whether a line is an event that `monscope run` prints, or its heading, as in `3 monitors · Luminous · classic · …`.
+fn begins_run_output(line: &str) -> bool {
+    let line = line.trim_start();
+    let is_event = line.starts_with("{\"id\":") && line.contains(TIME_FIELD);
+    is_event || (line.starts_with(|c: char| c.is_ascii_digit()) && line.matches(" · ").count() >= 3)
 }
 
 fn code_blocks(lines: &[&str]) -> Vec<CodeBlock> {
@@ -212,7 +275,11 @@ fn code_blocks(lines: &[&str]) -> Vec<CodeBlock> {
             Some(fence) => (fence, (*line).to_owned()),
             None => {
                 let Some(opening) = split_opening_fence(line) else { continue };
-                blocks.push(CodeBlock { start: index, lines: Vec::new() });
+                let (fence, code) = &opening;
+                let info = if code.is_empty() { line.trim().trim_start_matches(|c| fence.contains(c)) } else { "" };
+                let tag = info.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty());
+                let tag = tag.unwrap_or_default().to_lowercase();
+                blocks.push(CodeBlock { start: index, tag, lines: Vec::new() });
                 opening
             }
         };
@@ -313,7 +380,13 @@ pub(super) fn has_scenario_fields(json: &str) -> bool {
 }
 
 fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<LocalizedText> {
-    if skipped_lines.is_empty() {
+    let phrase = if skipped_lines.len() == 1 { Phrase::GivenOutsideLine } else { Phrase::GivenOutsideLines };
+    Some(phrase.with("lines", line_ranges(skipped_lines)?))
+}
+
+/// Formats sorted line numbers as in `1-3, 7`. Returns `None` if there are none.
+pub(super) fn line_ranges(numbers: &[usize]) -> Option<String> {
+    if numbers.is_empty() {
         return None;
     }
 
@@ -322,11 +395,9 @@ fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<LocalizedText> {
         _ => lines[0].to_string(),
     };
     let mut ranges: Vec<String> =
-        skipped_lines.chunk_by(|a, b| a + 1 == *b).take(MAX_LISTED_RANGES + 1).map(format_range).collect();
+        numbers.chunk_by(|a, b| a + 1 == *b).take(MAX_LISTED_RANGES + 1).map(format_range).collect();
     if let Some(last) = ranges.get_mut(MAX_LISTED_RANGES) {
         *last = "…".to_owned();
     }
-
-    let phrase = if skipped_lines.len() == 1 { Phrase::GivenOutsideLine } else { Phrase::GivenOutsideLines };
-    Some(phrase.with("lines", ranges.join(", ")))
+    Some(ranges.join(", "))
 }

@@ -1,5 +1,6 @@
 //! Collects the errors and warnings of a scenario file.
 
+use super::beside_status::ignored_lines_warning;
 use super::decode::encoding;
 use super::document::{Document, mask_secret_keys};
 use super::scenario_text::ScenarioText;
@@ -25,7 +26,9 @@ pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
     let text = mask_secret_keys(&text).unwrap_or(text);
     let scenario_text = ScenarioText::new(&text);
 
-    let errors = if first_error.message.contains(Phrase::DocBesideStatus) {
+    let is_beside_status =
+        [Phrase::DocBesideStatus, Phrase::DocAfterStatus].iter().any(|phrase| first_error.message.contains(*phrase));
+    let errors = if is_beside_status {
         vec![first_error]
     } else if scenario_text.parse().is_err_and(|error| error == first_error)
         || scenario::parse(&text).is_err_and(|error| error == first_error)
@@ -46,12 +49,8 @@ pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
 /// Lists the errors in a scenario's text. `first_error` replaces the one in its line, because it may have more advice.
 fn with_other_errors(first_error: DocError, text: &str) -> Vec<DocError> {
     let mut errors = parse_with_recovery(text).errors;
-    if errors.is_empty() {
-        return vec![first_error];
-    }
-    if let Some(error) = errors.iter_mut().find(|error| error.line == first_error.line) {
-        *error = first_error;
-    }
+    let Some(error) = errors.iter_mut().find(|error| error.line == first_error.line) else { return vec![first_error] };
+    *error = first_error;
     errors
 }
 
@@ -59,6 +58,8 @@ fn with_other_errors(first_error: DocError, text: &str) -> Vec<DocError> {
 pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<LocalizedText> {
     let mut warnings = document.scenario.remarks();
     if document.is_status() {
+        let text = encoding::decode(bytes).map(|file| file.text).unwrap_or_default();
+        warnings.extend(ignored_lines_warning(&text, &document.status_outputs));
         return warnings;
     }
 

@@ -284,9 +284,16 @@ phrases! {
     DocNeedsTime = "an action needs a time; did you mean `{near}`?",
     DocNeedsExpect = "`{word}` is a condition, which needs `expect` and a time; did you mean `{near}`?",
     DocNoStatement = "`{word}` is not {kind}; write an action like `at 10s kill 0`, or start a comment with `#`",
-    DocCopyOnly = "{what}. If this line is not part of the scenario, copy only the scenario, or put it in a code fence",
+    DocCopyOnly = "{what} (if this line is not part of the scenario, copy only the scenario, or put it in a code \
+        fence)",
+    DocOtherFence = "{what} (if this code fence is not part of the scenario, delete it, or tag it with a language \
+        such as `console`)",
+    DocOutsideFence = "{what} in the code fences, and this statement is outside them; move it into a fence, or delete \
+        the fences",
     DocNotJson = "this line is not part of the JSON scenario; copy only the scenario, or put it in a code fence",
-    DocBesideStatus = "a statement cannot be added to Ceph's output; replace the output with a `monitors` line, or \
+    DocBesideStatus = "a statement cannot be added to Ceph's output (line {line}); delete either this line or the \
+        output. To use both, open the output alone in the web UI, choose Simulate, and add the statement in the editor",
+    DocAfterStatus = "a statement cannot be added to Ceph's output; delete it from the end of this line. To use both, \
         open the output alone in the web UI, choose Simulate, and add the statement in the editor",
     DocBesideJson = "a statement in the text format cannot be added to a JSON scenario; move it into the JSON object, \
         or start the line with `#`",

@@ -86,8 +86,9 @@ phrases! {
     DecodeUnpack = "extract it first with `{command}`",
     DecodeTruncated = "this compressed file or archive is truncated",
     DecodeDamaged = "this compressed file or archive is corrupt",
-    // `www/element/telling.js` has a copy of these two, and uses their translations.
+    // `www/element/telling.js` has a copy of these three, and uses their translations.
     DecodeInvalid = "line {line} is not valid UTF-8; save the file as UTF-8",
+    DecodeInvalidUtf16 = "line {line} is not valid UTF-16; save the file as UTF-8",
     DecodeZeroByte = "line {line} has a zero byte, as in UTF-16 without a byte order mark; save the file as UTF-8",
 
     // Notes on assumptions and unreadable input.

@@ -71,6 +71,7 @@ phrases! {
         to be current, and assumes its monmap epoch.",
     GivenOutsideLine = "Line {lines} was skipped because it is outside the scenario's code fence or JSON object.",
     GivenOutsideLines = "Lines {lines} were skipped because they are outside the scenario's code fence or JSON object.",
+    GivenBesideStatus = "Only Ceph's output is simulated, so these lines were skipped: {lines}.",
     GivenUnknownState = "The `mon_status` output near line {line} has an unrecognized state, which was ignored.",
     GivenSocketDenied = "permission to use the admin socket was denied, so the command needs root or `sudo`",
 }

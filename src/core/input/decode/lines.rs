@@ -78,7 +78,8 @@ impl LineSplitter {
                 DecoderResult::OutputFull => {}
                 DecoderResult::Malformed(..) => {
                     self.split_lines("\u{fffd}".as_bytes(), sink);
-                    sink.invalid_bytes(Phrase::DecodeInvalid);
+                    let is_utf8 = self.decoder.encoding() == UTF_8;
+                    sink.invalid_bytes(if is_utf8 { Phrase::DecodeInvalid } else { Phrase::DecodeInvalidUtf16 });
                 }
             }
         }

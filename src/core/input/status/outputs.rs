@@ -1,6 +1,6 @@
 //! Collects the command outputs found in the input, and merges them into a scenario or a list of observations.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::commands::{ParseResult, ParsedOutput};
 use super::gather;
@@ -55,7 +55,7 @@ impl Outputs {
         if !outputs.entries.is_empty() {
             outputs.stretch_check_source = find_stretch_check(text);
         }
-        outputs.remainder = Some(Remainder::new(text, &std::mem::take(&mut outputs.spans)));
+        outputs.remainder = Some(Remainder::new(text, &outputs.spans));
         outputs
     }
 
@@ -163,6 +163,21 @@ impl Outputs {
     /// Whether no output was found, not even a damaged one.
     pub(crate) const fn is_empty(&self) -> bool {
         self.entries.is_empty() && self.parse_error.is_none()
+    }
+
+    /// Returns the line at which the first output begins, or `None` if there is no output.
+    pub(in crate::input) fn first_line(&self) -> Option<u32> {
+        let error_line = self.parse_error.as_ref().map(|error| error.line);
+        self.entries.iter().map(|output| output.line).chain(error_line).min()
+    }
+
+    /// Returns the numbers of the lines that belong to an output, if the outputs were read from one text.
+    pub(in crate::input) fn used_lines(&self) -> BTreeSet<u32> {
+        self.spans.iter().flat_map(|(span, _)| span.first_line..=span.last_line).collect()
+    }
+
+    pub(in crate::input) fn has_command(&self, command: &str) -> bool {
+        self.entries.iter().any(|output| output.command == command)
     }
 
     /// Returns a warning for each kind of output that was ignored, with the line of its first occurrence.

@@ -32,6 +32,6 @@ mod sync_loop;
 mod table;
 mod tally;
 pub(in crate::input) mod timebase;
-mod timestamp;
+pub(in crate::input) mod timestamp;
 mod values;
 mod wrapping;

@@ -15,7 +15,7 @@ mod values;
 pub(crate) use line::Line;
 pub(super) use parts::{OPTION, RULE};
 pub(crate) use print::{format_statement, print};
-pub(crate) use recognize::is_statement;
+pub(crate) use recognize::{ends_with_statement, is_mistaken_statement, is_statement};
 pub(crate) use suggest::intended_keyword;
 pub(crate) use token::{TokenKind, quote, quote_if_punctuated};
 

@@ -1,11 +1,11 @@
 //! Tells statements from other lines that begin with a keyword, such as Ceph's `fsid …` or "Monitors are down."
 
-use super::suggest::{is_time, starts_with_action_name};
+use super::suggest::{intended_keyword, is_time, starts_with_action_name};
 use super::{has_valid_syntax, is_continuation, statement_keyword, statement_time};
-use crate::scenario;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::keywords::MON_FIELDS;
 use crate::scenario::syntax::closest_match;
+use crate::scenario::{self, Scenario};
 
 /// The keywords whose statements are recognized by one of their first arguments, even if they have an error.
 const SCRIPT_KEYWORDS: [&str; 7] = ["at", "ask", "compare", "every", "latency", "loop", "note"];
@@ -49,6 +49,35 @@ pub(crate) fn is_statement(line: &str) -> bool {
         "disallowed" | "marked_down" | "tiebreaker" => words.len() > 1,
         _ => is_valid_after("monitors 3\nedition modern", line),
     }
+}
+
+/// Whether a line that is not a statement is plainly meant as one for `scenario`: an action whose time is missing or
+/// misplaced, or a misspelled keyword with a number.
+pub(crate) fn is_mistaken_statement(line: &str, scenario: &Scenario) -> bool {
+    let line = line.split(" #").next().unwrap_or(line).trim();
+    if !line.starts_with(|c: char| c.is_ascii_lowercase()) {
+        return false;
+    }
+
+    let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
+    let is_action = starts_with_action_name(&words);
+    match &words[..] {
+        [_, .., at, time] if is_action && at == "at" => is_time(time),
+        [_, _, ..] if is_action => is_valid_after(&scenario.to_text(), &["at 1s ", line].concat()),
+        [word, number] if is_number(number) => intended_keyword(line).is_some_and(|keyword| {
+            // `monitor 1` and `monitoring 3` are not misspellings.
+            let is_other_form = keyword.starts_with(word.as_str()) || word.starts_with(keyword);
+            let preamble = if keyword == "monitors" { "" } else { "monitors 3" };
+            !is_other_form && is_valid_after(preamble, &[keyword, " ", number].concat())
+        }),
+        _ => false,
+    }
+}
+
+/// Whether a line ends with a complete statement that has a time.
+pub(crate) fn ends_with_statement(line: &str) -> bool {
+    let is_complete = |text: &str| statement_time(text).is_some() && has_valid_syntax(text);
+    ["at ", "note ", "expect "].iter().any(|keyword| line.rfind(keyword).is_some_and(|at| is_complete(&line[at..])))
 }
 
 /// Whether a time is followed by what happens then. The keyword may be missing or misspelled, as in `12s kill 0`.

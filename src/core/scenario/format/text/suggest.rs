@@ -93,7 +93,8 @@ pub(super) fn unknown_statement_error(mut line: Line<'_>) -> DocError {
     if !source.starts_with("-->")
         && let Some(marker) = COMMENT_MARKERS.iter().find(|marker| source.starts_with(*marker))
     {
-        let message = suggestion_message(Phrase::DocUnknownNear, ["# ", source[marker.len()..].trim_start()].concat());
+        let comment = ["# ", source[marker.len()..].trim_start()].concat();
+        let message = suggestion_message(Phrase::DocUnknownNear, comment.trim_end().to_owned());
         return DocError::new(line.position(), message.with("word", marker.trim()).with("kind", Phrase::DocStatement));
     }
     if source.starts_with('-') {
