@@ -202,6 +202,7 @@ fn an_unread_file_withholds_the_all_clear() {
         file("logs.zip", b"PK\x03\x04\x14\x00\x00\x00\x08\x00"),
         file("ticket.pdf", "%PDF-1.7\n"),
         file("ceph-mon.c.log.gz", &gzip[..gzip.len() - 4]),
+        file("remark.txt", "monitors are down now"),
         file("notes.txt", "elm2 does not answer"),
         file("pod.yaml", "kind: Pod\nstatus:\n  phase: Failed\n"),
         file(".saved/ceph-mon.c.log.xz", b"\xfd7zXZ\x00\x00\x04\xe6\xd6\xb4\x46"),
@@ -231,6 +232,8 @@ fn files_that_are_not_evidence_are_ignored() {
         file("cluster.yaml", "kind: CephCluster\nspec:\n  dataDirHostPath: /var/lib/rook\n"),
         file("run.jsonl", "{\"id\":1,\"at_ms\":0.0,\"kind\":\"user\",\"do\":\"boot\"}\n"),
         file("scenario.txt", "monitors 3\nat 10s kill a\n"),
+        file("broken.json", "{\"monscope\": 1, \"monitors\": 5, \"latencyy\": 3}"),
+        file("broken.txt", "monitors 3\nat 10s kil a\n"),
         file("ceph-mon.a.log.1", ""),
     ] {
         let report = diagnose_files(&[file("status.txt", STATUS), ignored.clone()]);

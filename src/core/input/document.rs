@@ -96,6 +96,15 @@ pub(super) fn only_resembles_scenario(text: &str) -> bool {
     text.trim_start().starts_with('{') && has_scenario_fields(text) && !has_version_field(text)
 }
 
+/// Whether a text begins like a scenario, whatever errors follow.
+pub(super) fn claims_to_be_scenario(text: &str) -> bool {
+    let Some(first_line) = scenario::first_statement(text) else { return false };
+    if first_line.starts_with('{') {
+        return has_version_field(text);
+    }
+    ["monitors ", "title "].iter().any(|keyword| first_line.starts_with(keyword)) && has_valid_syntax(first_line)
+}
+
 fn has_version_field(text: &str) -> bool {
     if text.len() <= limits::DOCUMENT_MAX
         && let Ok(value) = json::parse(text)
@@ -219,7 +228,8 @@ fn parse_written_scenario(document: &str, has_statements: bool) -> Result<Scenar
 
     let error = explain_unusable_input(document, None);
     let first_line = scenario::first_statement(document).unwrap_or_default();
-    let is_scenario = scenario_text::is_meant_as_statement(first_line, &scenario_error)
+    // Many single words resemble a keyword.
+    let is_scenario = (first_line.contains(' ') && scenario_text::is_meant_as_statement(first_line, &scenario_error))
         || (has_valid_syntax(first_line) && scenario_error.message.contains(Phrase::DocNeedsTime))
         || (first_line.starts_with(['{', '`']) && has_scenario_fields(document));
     if is_scenario && error.message.contains(Phrase::GivenNothing) { Err(scenario_error) } else { Err(error) }

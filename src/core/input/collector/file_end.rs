@@ -163,6 +163,9 @@ impl Collector {
                     result.error.clone_from(&file.encoding_error);
                 }
                 Err(parse_error) => {
+                    if outputs.is_empty() && document::claims_to_be_scenario(text) {
+                        result.text = FileText::Irrelevant;
+                    }
                     self.first_parse_error.get_or_insert_with(|| parse_error.clone());
                     result.error = Some(explain_parse_error(parse_error, text, file, &outputs));
                 }
