@@ -257,7 +257,8 @@ fn json_that_is_cut_anywhere_rules_out_an_all_clear() {
 fn unrelated_json_is_not_a_broken_scenario() {
     let warnings = |json: &str| {
         let files = [pasted(&healthy_status(10)).remove(0), ("other.json".to_owned(), json.into())];
-        assert!(diagnose_files(&files).quorum.text.contains("line 1 of other.json"), "{json}");
+        let is_scenario = json.starts_with(r#"{"monscope""#);
+        assert_eq!(diagnose_files(&files).restart_plan.is_some(), is_scenario, "{json}");
         build_case(&files).named.warnings.concat()
     };
     for json in [r#"{"monitors": ["left"]}"#, r#"{"script": "run.sh"}"#, r#"{"dependencies": {"monscope": "0.1"}}"#] {

@@ -8,7 +8,7 @@ use super::scenario_text::{self, ScenarioText, has_scenario_fields};
 use super::status::import::{self, hint};
 use super::status::{self, Outputs, refusal, surroundings};
 use crate::scenario::format::read::Reader;
-use crate::scenario::format::text::{has_valid_syntax, statement_keywords};
+use crate::scenario::format::text::{has_valid_syntax, is_statement, statement_keyword, statement_keywords};
 use crate::scenario::syntax::{DocError, Position, Value, json};
 use crate::scenario::{self, Scenario, limits};
 use crate::text::Phrase;
@@ -96,13 +96,14 @@ pub(super) fn only_resembles_scenario(text: &str) -> bool {
     text.trim_start().starts_with('{') && has_scenario_fields(text) && !has_version_field(text)
 }
 
-/// Whether a text begins like a scenario, whatever errors follow.
+/// Whether a text is plainly a scenario, even if it has errors. One statement could be a sentence, such as
+/// `monitors are down`.
 pub(super) fn claims_to_be_scenario(text: &str) -> bool {
-    let Some(first_line) = scenario::first_statement(text) else { return false };
-    if first_line.starts_with('{') {
+    if text.trim_start().starts_with('{') {
         return has_version_field(text);
     }
-    ["monitors ", "title "].iter().any(|keyword| first_line.starts_with(keyword)) && has_valid_syntax(first_line)
+    let has_monitors = text.lines().any(|line| statement_keyword(line) == Some("monitors"));
+    has_monitors && text.lines().filter(|line| is_statement(line)).nth(1).is_some()
 }
 
 fn has_version_field(text: &str) -> bool {

@@ -127,7 +127,9 @@ impl Collector {
         }
 
         self.report_ignored_outputs(&outputs, file, &observations, result);
-        if let Some(remainder) = outputs.remainder.take() {
+        if outputs.is_empty() && document::claims_to_be_scenario(text) {
+            result.text = FileText::Irrelevant;
+        } else if let Some(remainder) = outputs.remainder.take() {
             result.text = FileText::Parsed(remainder);
         }
 
@@ -157,15 +159,11 @@ impl Collector {
                     // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
                     // messages.
                     result.observations.clear();
-                    result.text = FileText::Irrelevant;
                 }
                 Err(_) if file.encoding_error.is_some() && !file.is_log() && document::resembles_scenario(text) => {
                     result.error.clone_from(&file.encoding_error);
                 }
                 Err(parse_error) => {
-                    if outputs.is_empty() && document::claims_to_be_scenario(text) {
-                        result.text = FileText::Irrelevant;
-                    }
                     self.first_parse_error.get_or_insert_with(|| parse_error.clone());
                     result.error = Some(explain_parse_error(parse_error, text, file, &outputs));
                 }
