@@ -26,10 +26,13 @@ impl EntryKind {
     pub(super) fn of(entry: &Entry<'_>) -> Self {
         let is_error = entry.level == Some(-1);
         let component = entry.body.map(|body| body.component);
-        // Most lines of a large log end here.
+        // Most lines of a large log need no search of their text.
         let is_own_message = matches!(component, Some(Component::Monitor | Component::Elector | Component::Paxos));
         if entry.has_thread_id && is_own_message && !is_error {
             return Self::of_monitor(entry.message);
+        }
+        if entry.is_debug() {
+            return Self::Shared;
         }
 
         let message = String::from_utf8_lossy(entry.message);
@@ -66,17 +69,24 @@ impl EntryKind {
         if targets_monitor(message) {
             return Self::Notable;
         }
-        if is_cluster_log_entry(message) || is_unit_start(entry) {
+        if is_cluster_log_entry(message) {
+            return Self::Routine;
+        }
+
+        let journal = header::parse_journal_prefix(entry.message);
+        let text = journal.as_ref().map_or(entry.message, |journal| journal.rest.trim_ascii_start());
+        let source = journal.and_then(|journal| origin::from_program(journal.program));
+        if source == Some(Source::Monitor) {
+            return if text.starts_with(b"rocksdb:") { Self::Multiline } else { Self::of_monitor(text) };
+        }
+        if is_unit_start(entry) {
             return Self::Routine;
         }
         if contains_any(message, &HARMLESS_NOTICES) || is_unit_file_warning(message) {
             return Self::Shared;
         }
 
-        let program = header::parse_journal_prefix(entry.message).map(|journal| journal.program);
-        match program.and_then(origin::from_program) {
-            Some(Source::Monitor) if message.contains("]: rocksdb:") => Self::Multiline,
-            Some(Source::Monitor) => Self::of_monitor(entry.message),
+        match source {
             Some(Source::OtherDaemon) => Self::OtherDaemon,
             Some(_) => Self::Notable,
             None => Self::Foreign,
