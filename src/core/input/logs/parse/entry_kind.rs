@@ -31,9 +31,6 @@ impl EntryKind {
         if entry.has_thread_id && is_own_message && !is_error {
             return Self::of_monitor(entry.message);
         }
-        if entry.is_debug() {
-            return Self::Shared;
-        }
 
         let message = String::from_utf8_lossy(entry.message);
         if !entry.has_thread_id {
