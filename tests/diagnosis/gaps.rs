@@ -11,7 +11,7 @@ use monscope_core::view::case::{Outcome, Session};
 
 use super::laws::is_reassuring;
 use super::page::run_session;
-use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
+use super::{File, commands, diagnose_files, faults_in, load, load_text, pasted, read};
 
 const STATUS: &str = "\
 root@elm1:~# ceph -s
@@ -303,6 +303,22 @@ fn a_file_that_could_not_be_opened_is_still_missing_after_a_reload() {
 
     assert!(case.named.report(Method::Packages).restart_plan.is_none());
     assert_withheld(&diagnose_files(case.masked_files().expect("a copy")), "could not read all of logs");
+}
+
+#[test]
+fn the_summary_lists_only_files_that_were_read() {
+    let log = load_text("../logs/fragments/08-octopus-ceph.log-third-comes-and-goes.log");
+    let mut session = Session::new(TimeDefaults::at_end_of(2026), Lang::En);
+    for (name, text) in [("status.txt", STATUS), ("logs.zip", "PK\x03\x04\x14\0\0\0\x08\0"), ("ceph.log", &log)] {
+        session.reader().begin(name);
+        session.reader().feed(text.as_bytes());
+    }
+    // The user stopped the reading in the middle of the first of these.
+    session.reader().add_unread("ceph.log");
+    session.reader().add_unread("ceph-mon.c.log");
+    let Outcome::Case(case) = session.finish(|_| Vec::new()) else { panic!("no case") };
+
+    assert!(case.named.summary.starts_with("Read: status.txt and ceph.log."), "{}", case.named.summary);
 }
 
 #[test]

@@ -8,6 +8,7 @@ use super::{Block, Case, Guide, Outcome, Variant};
 use crate::diagnosis::observed::has_unrelated_monitors;
 use crate::diagnosis::{Options, Report, diagnose, full_reports};
 use crate::experiment::match_imported_status;
+use crate::input::gaps::GapKind;
 use crate::input::logs::{Instant, Run, TimeDefaults, Window, replay_scenario};
 use crate::input::observation::Evidence;
 use crate::input::warnings::file_warnings;
@@ -278,7 +279,7 @@ impl CaseParts {
         };
 
         Variant {
-            summary: summarize_input(&evidence.files, log_run, lang),
+            summary: summarize_input(&read_files(&evidence, log_run), log_run, lang),
             warnings: Vec::new(),
             reports,
             recording,
@@ -295,6 +296,21 @@ fn scenario_from_logs(log_run: &Run, lang: Lang) -> Option<Scenario> {
     let mut scenario = replay_scenario(log_run)?;
     scenario.title = Phrase::LogsLikeThis.with("mons", scenario.monitors.len() as u64).text(lang);
     Some(scenario)
+}
+
+/// Returns the names of the files that were read, at least in part.
+fn read_files(evidence: &Evidence, log_run: &Run) -> Vec<String> {
+    let mut is_read = vec![true; evidence.files.len()];
+    for gap in evidence.gaps.iter().filter(|gap| gap.kind == GapKind::UnreadFile) {
+        let index = gap.source.file;
+        is_read[index] = log_run.files.get(index).is_some_and(|file| file.entries > 0);
+    }
+    for observation in &evidence.observations {
+        is_read[observation.source.file] = true;
+    }
+
+    let files = evidence.files.iter().zip(is_read);
+    files.filter(|(_, is_read)| *is_read).map(|(name, _)| name.clone()).collect()
 }
 
 fn summarize_input(files: &[String], log_run: &Run, lang: Lang) -> String {
