@@ -57,9 +57,11 @@ const READ_SHARED = {
 
 test("replacing the names in a simulation anonymizes its report, which keeps its evidence after a reload", () =>
   withPage({}, async (page) => {
+    // The log begins with a `zgrep` command, with which the report would not say what happens if a monitor stops.
+    const entries = (await readFile(LOG, "utf8")).replace(/^.*\n/, "");
     const report = await openLogs(page, [
       { name: "status.txt", mimeType: "text/plain", buffer: Buffer.from(STATUS) },
-      { name: "ceph.log", mimeType: "text/plain", buffer: await readFile(LOG) },
+      { name: "ceph.log", mimeType: "text/plain", buffer: Buffer.from(entries) },
     ]);
     await report.getByRole("button", { name: /^Simulate.*Stop mon\.oak2/ }).click();
     await page.share("Link");
