@@ -401,6 +401,10 @@ fn json_errors_have_a_path() {
     for (document, expected) in [
         ("{ \"monscope\": 2 }", "monscope (line 1, column 15): expected format version 1, found `2`"),
         (
+            r#"{ "monscope": "1" }"#,
+            r#"monscope (line 1, column 15): expected format version 1, found the string `"1"`"#,
+        ),
+        (
             "{ \"monitors\": 3 }",
             "monscope (line 1, column 1): the field `monscope` is missing; add \"monscope\": 1 to the scenario",
         ),

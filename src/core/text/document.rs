@@ -18,6 +18,7 @@ phrases! {
     // Values of any kind.
     DocNothing = "no value",
     DocList = "a list",
+    DocString = "the string `\"{word}\"`",
     DocObject = "an object",
     DocText = "a string",
     DocValue = "a value",

@@ -5,7 +5,7 @@ use super::number::Number;
 
 use serde::{Serialize, Serializer};
 
-use super::error::quoted;
+use super::error::{quoted, shorten};
 use crate::mon::{Span, Time};
 use crate::text::{LocalizedText, Phrase};
 
@@ -75,11 +75,17 @@ impl Value {
             Data::Bool(true) => quoted("true"),
             Data::Bool(false) => quoted("false"),
             Data::Number(number) => quoted(&number.to_string()),
+            Data::Text(text) if resembles_other_type(text) => Phrase::DocString.with("word", shorten(text)),
             Data::Digits(text) | Data::Text(text) => quoted(text),
             Data::List(_) => Phrase::DocList.into(),
             Data::Object(_) => Phrase::DocObject.into(),
         }
     }
+}
+
+/// Whether a string would be mistaken for a number or a boolean if it were shown without its quotes.
+fn resembles_other_type(text: &str) -> bool {
+    text.parse::<f64>().is_ok() || text.parse::<bool>().is_ok()
 }
 
 impl Serialize for Value {
