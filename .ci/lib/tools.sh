@@ -82,25 +82,41 @@ conda_tool() {
 # cargo_tool NAME VERSION WHY CRATE [OPTION…]: with the versions it was released with where they are to be had. What an
 # interrupted run had compiled is used again.
 cargo_tool() {
-  local name=$1 version=$2 why=$3 crate=$4 made
+  local name=$1 version=$2 why=$3 crate=$4 made missing
   shift 4
   made=$(new_folder "$name")
   say "compiling $name $version ($why); this takes a few minutes, and the result is cached"
-  if ! cargo_install "$name" "$made" "$crate@$version" --locked "$@" 2>/dev/null; then
-    say "cannot build $name with its locked dependencies; retrying with the latest compatible versions"
-    cargo_install "$name" "$made" "$crate@$version" "$@" || die "cannot build $name. See the log above."
+  if ! cargo_install "$name" "$name" "$made" "$crate@$version" --locked "$@"; then
+    missing=$(missing_dependency "$MONSCOPE_CACHE/log/$name.txt")
+    [ -n "$missing" ] || die "cannot build $name. Fix the error above, then try again."
+    say "the registry lacks $missing, which $name locks; retrying with the latest compatible versions"
+    cargo_install "$name" "$name-unlocked" "$made" "$crate@$version" "$@" ||
+      die "cannot build $name. See the log above."
   fi
   put_in_place "$made" "$MONSCOPE_CACHE/tools/$name-$version"
   rm -rf "$MONSCOPE_CACHE/build/$name"
 }
 
-# cargo_install NAME FOLDER CRATE@VERSION [OPTION…]: without the optimisations that cost minutes and gain seconds.
+# missing_dependency LOG: prints the locked dependency that the registry lacks, or nothing if Cargo failed for another
+# reason. Cargo's status is the same for all errors, so this matches the messages of Cargo 1.88 to 1.96: for a version
+# that is not in the index, for a crate that is not in the index, and for a file that is not on the server.
+# shellcheck disable=SC2016 # The backticks are Cargo's.
+missing_dependency() {
+  # Offline, Cargo has the same messages for a version that it has not downloaded yet.
+  if grep -q 'offline mode' "$1"; then return; fi
+  sed -n -e 's/.*failed to select a version for the requirement `\([^ ]*\) = .*` (locked to \([^)]*\)).*/\1 \2/p' \
+    -e 's/.*no matching package named `\([^`]*\)` found.*/\1/p' \
+    -e 's/^ *searched package name: `\([^`]*\)`.*/\1/p' \
+    -e 's/^ *failed to get successful HTTP response from `\([^`]*\)`.*, got 404$/\1/p' "$1" | tail -n 1
+}
+
+# cargo_install NAME LOG FOLDER CRATE@VERSION [OPTION…]: without the optimisations that cost minutes and gain seconds.
 cargo_install() {
-  local name=$1 folder=$2
-  shift 2
+  local name=$1 log=$2 folder=$3
+  shift 3
   CARGO_TARGET_DIR=$MONSCOPE_CACHE/build/$name CARGO_PROFILE_RELEASE_OPT_LEVEL=1 CARGO_PROFILE_RELEASE_LTO=off \
     CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16 CARGO_PROFILE_RELEASE_STRIP=true \
-    long "$name" cargo install --root "$folder" --no-track "$@"
+    long "$log" cargo install --root "$folder" --no-track "$@"
 }
 
 # npm_tool NAME VERSION WHY

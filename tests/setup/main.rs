@@ -2,6 +2,7 @@
 #![cfg(unix)]
 
 mod machine;
+mod tools;
 
 use machine::Machine;
 
