@@ -10,6 +10,12 @@ endif
 	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices test-classroom \
 	test-variants test-install lint-sources lint-format lint-js lint-python lint-collection-scripts
 
+# A release requires tools that were built with their lock files. This is not a variable of the target `release`,
+# because `make dist release` runs setup for another goal, and `make test-long` publishes nothing.
+ifneq ($(filter release,$(MAKECMDGOALS)),)
+export MONSCOPE_LOCKED := $(or $(MONSCOPE_LOCKED),1)
+endif
+
 # Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
 # Cargo would try to join the job server of a parallel make, which is closed to it.
 env := . .ci/env && unset MAKEFLAGS MFLAGS &&

@@ -30,6 +30,10 @@ require_version() {
 
 # Runs before any installation, so that setup fails at once and leaves the system unchanged.
 check_requirements() {
+  case ${MONSCOPE_LOCKED:-} in
+    0 | 1 | "") ;;
+    *) die "MONSCOPE_LOCKED must be 0 or 1, not '$MONSCOPE_LOCKED'." ;;
+  esac
   check_rust
   # Debian 12's Node.js 18 can build the page, but cannot run the JavaScript API.
   if needs recent-node; then

@@ -7,13 +7,26 @@ tools_ready() {
     cargo_about_ready
 }
 
+requires_locked_tools() {
+  [ "${MONSCOPE_LOCKED:-}" = 1 ]
+}
+
+# is_usable NAME VERSION: `--version` does not show how a tool was built. So a release build accepts only a tool in the
+# cache that setup has marked as locked, or conda-forge's build of it.
+is_usable() {
+  local folder=$MONSCOPE_CACHE/tools/$1-$2
+  ! requires_locked_tools || [ -e "$folder/locked" ] || [ -d "$folder/conda-meta" ]
+}
+
 trunk_ready() {
   needs trunk || return 0
+  is_usable trunk "$TRUNK_VERSION" || return 1
   [ "$(trunk --version 2>/dev/null)" = "trunk $TRUNK_VERSION" ]
 }
 
 wasm_bindgen_ready() {
   needs trunk || return 0
+  is_usable wasm-bindgen "$WASM_BINDGEN_VERSION" || return 1
   local tool
   for tool in wasm-bindgen wasm-bindgen-test-runner; do
     [ "$("$tool" --version 2>/dev/null)" = "$tool $WASM_BINDGEN_VERSION" ] || return 1
@@ -37,11 +50,13 @@ esbuild_ready() {
 
 mdbook_ready() {
   needs mdbook || return 0
+  is_usable mdbook "$MDBOOK_VERSION" || return 1
   [ "$(mdbook --version 2>/dev/null)" = "mdbook v$MDBOOK_VERSION" ]
 }
 
 cargo_about_ready() {
   needs cargo-about || return 0
+  is_usable cargo-about "$CARGO_ABOUT_VERSION" || return 1
   [ "$(cargo-about --version 2>/dev/null)" = "cargo-about $CARGO_ABOUT_VERSION" ]
 }
 
@@ -86,9 +101,15 @@ cargo_tool() {
   shift 4
   made=$(new_folder "$name")
   say "compiling $name $version ($why); this takes a few minutes, and the result is cached"
-  if ! cargo_install "$name" "$name" "$made" "$crate@$version" --locked "$@"; then
+  if cargo_install "$name" "$name" "$made" "$crate@$version" --locked "$@"; then
+    touch "$made/locked"
+  else
     missing=$(missing_dependency "$MONSCOPE_CACHE/log/$name.txt")
     [ -n "$missing" ] || die "cannot build $name. Fix the error above, then try again."
+    if requires_locked_tools; then
+      die "the registry lacks $missing, which $name locks, and a release build requires locked tools." \
+        "Use a registry that has it. For a build that you will not publish, set MONSCOPE_LOCKED=0."
+    fi
     say "the registry lacks $missing, which $name locks; retrying with the latest compatible versions"
     cargo_install "$name" "$name-unlocked" "$made" "$crate@$version" "$@" ||
       die "cannot build $name. See the log above."

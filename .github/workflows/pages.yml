@@ -29,8 +29,12 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/monscope/tools
-          key: pages-tools-${{ hashFiles('.ci/versions') }}
+          key: pages-locked-tools-${{ hashFiles('.ci/versions') }}
       - run: make build
+        env:
+          # Published files are built only with locked tools, and with the container's Rust.
+          MONSCOPE_LOCKED: "1"
+          MONSCOPE_ROAD: rustup
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

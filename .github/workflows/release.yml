@@ -25,6 +25,10 @@ jobs:
         with:
           node-version: 20
       - run: make release try
+        env:
+          # Published files are built only with locked tools, and with the container's Rust.
+          MONSCOPE_LOCKED: "1"
+          MONSCOPE_ROAD: rustup
       - uses: actions/upload-artifact@v6
         with:
           name: release

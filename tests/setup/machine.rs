@@ -12,6 +12,11 @@ const REPOSITORY: &str = env!("CARGO_MANIFEST_DIR");
 /// The real tools that the scripts may use. macOS has all of these, but neither `timeout` nor `flock`.
 const BASE_TOOLS: &str = "bash cat chmod cmp cp cut dirname env grep ln mkdir mv rm sed sleep tail touch tr";
 
+pub(crate) fn find_real_tool(tool: &str) -> Option<PathBuf> {
+    let search_path = env::var_os("PATH").expect("PATH is set");
+    env::split_paths(&search_path).map(|folder| folder.join(tool)).find(|path| path.is_file())
+}
+
 pub(crate) struct Machine {
     root: TempDir,
     variables: Vec<(&'static str, &'static str)>,
@@ -22,10 +27,8 @@ impl Machine {
     pub(crate) fn bare() -> Self {
         let root = tempfile::Builder::new().prefix("mock machine").tempdir().expect("a temporary folder");
         let machine = Self { root, variables: Vec::new() };
-        let search_path = env::var_os("PATH").expect("PATH is set");
         for tool in BASE_TOOLS.split(' ') {
-            let real = env::split_paths(&search_path).map(|folder| folder.join(tool)).find(|path| path.is_file());
-            symlink(real.expect(tool), machine.path(&format!("bin/{tool}"))).expect("a link");
+            symlink(find_real_tool(tool).expect(tool), machine.path(&format!("bin/{tool}"))).expect("a link");
         }
         // Bash 3.2 lacks these builtins.
         machine.write("bash-env", "enable -n mapfile readarray 2>/dev/null || true");

@@ -1,8 +1,9 @@
 //! The tools that setup compiles with Cargo, and when it may ignore their lock files.
 
 use std::fs;
+use std::os::unix::fs::symlink;
 
-use crate::machine::Machine;
+use crate::machine::{Machine, find_real_tool};
 
 const MISSING_VERSION: &str = "\
 error: failed to select a version for the requirement `webpki-roots = \"^1.0.10\"` (locked to 1.0.11)
@@ -92,8 +93,64 @@ fn a_missing_locked_version_is_named_and_retried_with_a_second_log() {
 
 #[test]
 fn a_failed_retry_shows_both_errors_and_caches_nothing() {
-    let machine = without_wasm_bindgen().with_env("LOCKED_ERROR", MISSING_VERSION).with_env("UNLOCKED_ERROR", TIMEOUT);
+    let machine = behind_incomplete_mirror().with_env("UNLOCKED_ERROR", TIMEOUT);
     machine.assert_fails(".ci/setup serve", &[MISSING_VERSION, TIMEOUT]);
     assert!(read_log(&machine, "wasm-bindgen-unlocked").contains(TIMEOUT));
     assert_eq!(count_cached_tools(&machine), 0);
+}
+
+/// Creates a machine whose registry lacks a locked version.
+fn behind_incomplete_mirror() -> Machine {
+    without_wasm_bindgen().with_env("LOCKED_ERROR", MISSING_VERSION)
+}
+
+#[test]
+fn a_release_build_never_retries() {
+    let machine = behind_incomplete_mirror();
+    machine.assert_fails("MONSCOPE_LOCKED=1 .ci/setup serve", &["lacks webpki-roots 1.0.11", "MONSCOPE_LOCKED=0"]);
+    assert_eq!(locked_attempts(&machine), [true]);
+    assert_eq!(count_cached_tools(&machine), 0);
+    machine.assert_fails("MONSCOPE_LOCKED=yes .ci/setup serve", &["must be 0 or 1"]);
+}
+
+#[test]
+fn a_release_build_replaces_tools_that_are_not_known_to_be_locked() {
+    let machine = behind_incomplete_mirror();
+    machine.run(".ci/setup serve");
+    machine.assert_fails("MONSCOPE_LOCKED=1 .ci/setup serve", &["a release build requires locked tools"]);
+    assert_eq!(machine.run(".ci/setup serve"), "", "the unlocked tool is kept for development");
+
+    machine.run("LOCKED_ERROR= MONSCOPE_LOCKED=1 .ci/setup serve");
+    assert_eq!(locked_attempts(&machine), [true, true], "the cached wasm-bindgen, and the Trunk on the PATH");
+    assert_eq!(machine.run("MONSCOPE_LOCKED=1 .ci/setup serve"), "");
+}
+
+#[test]
+fn make_requires_locked_tools_only_if_release_is_a_goal() {
+    // `cargo test` does not require make.
+    let Some(make) = find_real_tool("make") else { return };
+    let cases = [
+        ("make release", false),
+        ("make setup release try", false),
+        ("MONSCOPE_LOCKED= make release", false),
+        ("MONSCOPE_LOCKED=0 make release", true),
+        ("make release MONSCOPE_LOCKED=0", true),
+        ("make test-long", true),
+    ];
+    for (command, should_retry) in cases {
+        let machine = behind_incomplete_mirror().with_tools("node npm python3 shellcheck chromium chromedriver");
+        symlink(&make, machine.path("bin/make")).expect("a link");
+        // If setup retries, it fails later, because the stand-in for npm cannot install esbuild or Binaryen.
+        machine.assert_fails(command, &["lacks webpki-roots 1.0.11"]);
+        assert_eq!(locked_attempts(&machine).contains(&false), should_retry, "{command}");
+    }
+}
+
+#[test]
+fn the_workflows_that_publish_allow_no_fallback() {
+    for workflow in ["pages", "release"] {
+        let path = format!("{}/.github/workflows/{workflow}.yml", env!("CARGO_MANIFEST_DIR"));
+        let text = fs::read_to_string(path).expect("a workflow");
+        assert!(text.contains("MONSCOPE_LOCKED: \"1\"") && text.contains("MONSCOPE_ROAD: rustup"), "{workflow}");
+    }
 }
