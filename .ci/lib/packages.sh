@@ -44,7 +44,7 @@ $(for package in "${missing[@]}"; do describe_package "$package"; done | sed 's/
   # The headless shell only makes the tests faster, so it is never the reason to run apt.
   if [[ " ${missing[*]} " == *" chromium "* ]]; then
     say "installing the optional package chromium-headless-shell"
-    try_apt_install chromium-headless-shell 2>/dev/null || say "it is not available; the tests will use Chromium"
+    try_apt_install chromium-headless-shell || say "continuing without it; the tests will use Chromium"
   fi
   hash -r
   . .ci/env

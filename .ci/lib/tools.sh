@@ -89,7 +89,8 @@ conda_tool() {
   have micromamba || return 1
   made=$(new_folder "$1")
   say "installing $1 $2 from conda-forge"
-  long "$1" micromamba create --yes --no-rc --prefix "$made" --override-channels --channel conda-forge "$1=$2" ||
+  # The log has its own name, because Cargo is tried next.
+  long "$1-conda" micromamba create --yes --no-rc --prefix "$made" --override-channels --channel conda-forge "$1=$2" ||
     return 1
   put_in_place "$made" "$MONSCOPE_CACHE/tools/$1-$2"
 }

@@ -121,7 +121,8 @@ fn a_missing_headless_shell_is_only_a_warning() {
 #[test]
 fn an_unavailable_headless_shell_is_requested_only_once() {
     let machine = ubuntu().with_rustup().with_tools(TEST_TOOLS);
-    machine.run("UNAVAILABLE_PACKAGE=chromium-headless-shell .ci/setup test-all");
+    let output = machine.run("UNAVAILABLE_PACKAGE=chromium-headless-shell .ci/setup test-all");
+    assert!(output.contains("Unable to locate package chromium-headless-shell"), "{output}");
     assert_eq!(requested_packages(&machine), "chromium chromium-driver chromium-headless-shell");
     assert!(machine.run(".ci/setup test-all").contains(SHELL_WARNING));
     machine.assert_system_untouched();

@@ -22,6 +22,11 @@ fn without_wasm_bindgen() -> Machine {
     Machine::macos().with_rustup().with_tools("trunk")
 }
 
+/// Creates such a machine, whose registry lacks a locked version.
+fn behind_incomplete_mirror() -> Machine {
+    without_wasm_bindgen().with_env("LOCKED_ERROR", MISSING_VERSION)
+}
+
 /// Returns whether each `cargo install` of the last command was locked.
 fn locked_attempts(machine: &Machine) -> Vec<bool> {
     let calls = machine.calls("cargo");
@@ -99,9 +104,12 @@ fn a_failed_retry_shows_both_errors_and_caches_nothing() {
     assert_eq!(count_cached_tools(&machine), 0);
 }
 
-/// Creates a machine whose registry lacks a locked version.
-fn behind_incomplete_mirror() -> Machine {
-    without_wasm_bindgen().with_env("LOCKED_ERROR", MISSING_VERSION)
+#[test]
+fn a_failed_download_from_conda_forge_keeps_its_log() {
+    let machine = Machine::macos().with_rustup().with_tools("micromamba wasm-bindgen wasm-bindgen-test-runner");
+    assert!(machine.run(".ci/setup serve").contains("Download error"));
+    assert_eq!(locked_attempts(&machine), [true]);
+    assert!(read_log(&machine, "trunk-conda").contains("Download error"));
 }
 
 #[test]
