@@ -199,7 +199,10 @@ fn check_command(location: &str, line: &str) {
             assert!(read_file("Makefile").contains(&rule), "{location}: {line}");
         }
         ["cargo", "build" | "run" | "test" | "bench", ..] => check_cargo_command(location, &words),
-        ["cargo", "doc" | "install"] | ["cargo", "publish", "--workspace"] => {}
+        ["cargo", "doc" | "install"] | ["cargo", "publish", "--workspace", "--dry-run"] => {}
+        ["cargo", "publish", "--workspace", "--exclude", package] | ["cargo", "publish", "--package", package] => {
+            assert!(read_file("src/app/Cargo.toml").contains(&format!("name = \"{package}\"")), "{location}: {line}");
+        }
         ["cargo", "add", package, ..] | ["cargo", "doc", "--package" | "-p", package, ..] => {
             let manifest = read_file(&format!("src/{}/Cargo.toml", package.trim_start_matches("monscope-")));
             assert!(manifest.contains(&format!("name = \"{package}\"")), "{location}: {line}");
