@@ -9,6 +9,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::json_lines::line;
 use monscope_core::shell::Method;
+use monscope_core::sim::limits::Limit;
 use monscope_core::text::Lang;
 use monscope_core::view::diagnosis::Diagnosis;
 use serde_json::json;
@@ -51,9 +52,23 @@ pub(super) fn write(
     if let Some(diagnosis) = diagnose_import(player, evidence, lang) {
         emit(line(&json!({ "diagnosis": diagnosis })))?;
     }
-    emit(line(&player.snapshot()))?;
+    emit(final_state_line(player))?;
     out.flush()?;
     Ok(outcome)
+}
+
+/// The snapshot, with the field `limit_reached` if a limit stopped the run.
+fn final_state_line(player: &Player) -> String {
+    let snapshot = player.snapshot();
+    let Some(limit) = player.world().reached_limit() else { return line(&snapshot) };
+
+    let mut state = json!(snapshot);
+    state["limit_reached"] = json!(match limit {
+        Limit::MessagesInFlight => "messages_in_flight",
+        Limit::EventsPerSecond => "events_per_second",
+        Limit::Events => "events",
+    });
+    line(&state)
 }
 
 /// Diagnoses an imported cluster, for its own installation method and for each of the three common ones.

@@ -27,7 +27,7 @@ Examples:
   monscope run scenario.txt --until 2m | grep victory
   monscope run --log mon.a.log mon.b.log.gz --zone +02:00
 
-Exit status: 0 on success, 1 if an expectation failed, 2 on an error.";
+Exit status: 0 on success, 1 if an expectation failed or a limit stopped the run, 2 on an error.";
 
 #[derive(clap::Args)]
 #[command(after_help = AFTER_HELP)]
@@ -84,15 +84,16 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         Format::Json => {
             let result =
                 json::write(&mut player, &evidence, until, lang, &progress, &mut BufWriter::new(io::stdout().lock()));
-            drop(progress);
-            match result {
+            let outcome = match result {
                 Ok(outcome) => outcome,
                 Err(error) => {
-                    // A closed pipe ends the run early, but is not an error.
+                    // A closed pipe is not an error, but the exit status still depends on the expectations.
                     output::check_stdout_write(Err(error))?;
-                    return Ok(ExitCode::SUCCESS);
+                    simulation::play_to_last_expectation(&mut player, until, lang, &progress)
                 }
-            }
+            };
+            drop(progress);
+            outcome
         }
         Format::Text => {
             let (outcome, report) = text::summarize(&mut player, args.until, lang, &progress);

@@ -33,6 +33,8 @@ pub(super) struct Outcome {
     pub(crate) expectations: Vec<(String, Status)>,
     end: Time,
     pub(crate) warnings: Vec<String>,
+    /// A message for each run that a limit stopped. A comparison has two runs.
+    pub(crate) limit_errors: Vec<String>,
 }
 
 /// Simulates up to `until`. Calls `on_events` after every step, because the player discards old events in a long run.
@@ -55,6 +57,14 @@ pub(super) fn play<E>(
         player.advance_to(until);
     }
     Ok(Outcome::new(player, until, lang))
+}
+
+/// Continues a run without output, until it has checked every expectation that is due by `until`.
+pub(super) fn play_to_last_expectation(player: &mut Player, until: Time, lang: Lang, progress: &Progress) -> Outcome {
+    let deadlines = player.scenario().expects.iter().map(|expect| expect.when.time());
+    let end = deadlines.fold(player.now(), Time::max).min(until);
+    let Ok(outcome) = play(player, end, lang, progress, |_, _| Ok::<(), Infallible>(()));
+    outcome
 }
 
 /// Plays a scenario up to `until`, or to the time at which a limit stops it.
@@ -88,7 +98,7 @@ fn expectation_status(player: &Player, expect: &Expect, met: ExpectationStatus, 
     }
 }
 
-/// Returns a warning that names the limit that stopped the simulation, if any.
+/// Returns a message that names the limit that stopped the simulation, if any.
 pub(crate) fn limit_warning(player: &Player, lang: Lang) -> Option<String> {
     let limit = player.world().reached_limit()?;
     let phrase = match limit {
@@ -110,17 +120,20 @@ impl Outcome {
                 warnings.push(warning.text(lang));
             }
         }
-        warnings.extend(limit_warning(player, lang));
-        Self { expectations, end: player.now(), warnings }
+        let limit_errors = Vec::from_iter(limit_warning(player, lang));
+        Self { expectations, end: player.now(), warnings, limit_errors }
     }
 
     pub(crate) fn passed(&self) -> bool {
-        !self.expectations.iter().any(|(_, status)| matches!(status, Status::Failed | Status::NotReached))
+        self.limit_errors.is_empty() && self.expectations.iter().all(|(_, status)| *status != Status::Failed)
     }
 
     pub(crate) fn report_problems(&self, lang: Lang) {
         for warning in &self.warnings {
             output::warn(warning);
+        }
+        for error in &self.limit_errors {
+            output::error(error);
         }
 
         for (expect_line, status) in &self.expectations {

@@ -139,8 +139,7 @@ pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, prog
     }
     write_expectation_counts(&mut report, &outcome, lang);
 
-    let comparison_warnings = write_comparison(&mut report, player, lang);
-    outcome.warnings.extend(comparison_warnings);
+    write_comparison(&mut report, player, &mut outcome, lang);
     (outcome, report)
 }
 
@@ -204,9 +203,9 @@ fn write_expectation_counts(report: &mut Report, outcome: &Outcome, lang: Lang) 
 }
 
 /// If the scenario has a `compare` line, appends the outcomes of its two runs, as of the end of the shorter one.
-/// Returns any warnings.
-fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<String> {
-    let Some(comparison) = Comparison::of(first_run) else { return Vec::new() };
+/// Adds any problems to `outcome`.
+fn write_comparison(report: &mut Report, first_run: &Player, outcome: &mut Outcome, lang: Lang) {
+    let Some(comparison) = Comparison::of(first_run) else { return };
     let end = if comparison.includes(first_run.now()) { first_run.now() } else { comparison.end() };
     let (second_run, second_violations) = simulation::replay(comparison.second().clone(), end, lang);
 
@@ -235,11 +234,8 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
         report.line(FAILURE, about_second_run(sentence));
     }
 
-    let mut warnings: Vec<String> = comparison.warnings().iter().map(|warning| warning.text(lang)).collect();
-    if let Some(warning) = simulation::limit_warning(&second_run, lang) {
-        warnings.push(about_second_run(warning));
-    }
-    warnings
+    outcome.warnings.extend(comparison.warnings().iter().map(|warning| warning.text(lang)));
+    outcome.limit_errors.extend(simulation::limit_warning(&second_run, lang).map(about_second_run));
 }
 
 fn write_comparison_summary(report: &mut Report, summary: &ComparisonSummary, lang: Lang) {

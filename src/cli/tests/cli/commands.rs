@@ -60,11 +60,12 @@ fn a_run_ends_30_seconds_after_the_last_scripted_time() {
 fn expectations_are_not_checked_after_the_message_limit_stops_a_run() {
     let output = run("run too-many-messages.txt --until 1000s").stdout;
     assert_eq!(json_line_from_end(&output, 0)["at_ms"], 70_000.0);
+    assert_eq!(json_line_from_end(&output, 0)["limit_reached"], "messages_in_flight");
     assert_eq!(json_line_from_end(&output, 1).get("met"), Some(&Value::Null));
 }
 
 #[test]
-fn a_message_loop_stops_with_a_warning_that_names_the_limit() {
+fn a_message_loop_stops_with_an_error_that_names_the_limit() {
     let output = run("run message-loop.txt --format text");
     assert!(output.stderr.contains("events in one simulated second"), "{}", output.stderr);
     assert!(output.stderr.contains("skipped `expect at 20s serving`") && output.status == 1, "{}", output.stderr);

@@ -54,11 +54,11 @@ fn a_comparison_ends_where_either_run_stops() {
     let faults = "at 10s pause 0 1 2 3 4 5 6\nat 10s kill 7\n";
     let second_run_script = faults.replace("at ", "compare at ");
     let first_run_script = format!("{faults}{}", faults.replace("at ", "compare without "));
-    for (script, warning) in
-        [(second_run_script, "warning: second run"), (first_run_script, "warning: the simulation stopped")]
+    for (script, error) in
+        [(second_run_script, "error: second run"), (first_run_script, "error: the simulation stopped")]
     {
         let output = run_with_stdin("run - --until 4000s --format text", &format!("monitors 15\n{script}"));
-        assert!(output.status == 0 && output.stderr.starts_with(warning), "{output:?}");
+        assert!(output.status == 1 && output.stderr.starts_with(error), "{output:?}");
         assert!(output.stderr.contains("stopped at 17") && output.stdout.contains("blocked: ≥17"), "{output:?}");
     }
 }
