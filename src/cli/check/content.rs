@@ -9,6 +9,9 @@ pub(super) fn check(figure: &Figure) -> Option<Problem> {
     let node = figure.position.node;
     let tag = figure.tag;
     let warning = |message: &str, advice| Some(Problem::new(ProblemKind::Warning, message).help(advice));
+    let ignored = |text: &str, message: &str, advice| {
+        Some(Problem::new(ProblemKind::Warning.for_ignored_text(text), message).help(advice))
+    };
 
     if matches!(node.value(), NodeData::Element { is_left_open: true, .. }) && node.children().any(is_article_content) {
         let message = "HTML ignores the slash in `/>`, so the content after the element is inside it, and is hidden";
@@ -27,14 +30,16 @@ pub(super) fn check(figure: &Figure) -> Option<Problem> {
         } else {
             format!("remove the text or `{source}`, or add a missing </{tag}>; wrap fallback text in <figure>")
         };
-        return warning(&format!("the text in the element is ignored, because `{source}` sets the scenario"), advice);
+        let message = format!("the text in the element is ignored, because `{source}` sets the scenario");
+        return ignored(&figure.text, &message, advice);
     }
     if source == Some("src") && figure.attribute("scenario").is_some() {
         return warning("`scenario` is ignored, because `src` sets the scenario", "remove one of them".into());
     }
     if !figure.is_block() && has_text_beside_json(node) {
         let advice = "remove the text; wrap fallback text in <figure>".into();
-        return warning("the text in the element is ignored, because its JSON sets the scenario", advice);
+        let other_text = text::read_text(node.children().filter(|child| child.value().tag() != "script"));
+        return ignored(&other_text, "the text in the element is ignored, because its JSON sets the scenario", advice);
     }
     None
 }

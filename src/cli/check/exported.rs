@@ -16,7 +16,7 @@ pub(super) fn has_content_element(html: &str) -> bool {
 }
 
 pub(super) fn check(scenario: Result<String, DocError>, file: &PageFile, lang: Lang) -> PageResult {
-    let mut problems = match scenario {
+    let problems = match scenario {
         Ok(text) => {
             let findings = check_application(&text, &|_| None);
             findings.into_iter().map(|finding| to_problem(finding, lang)).collect()
@@ -27,13 +27,6 @@ pub(super) fn check(scenario: Result<String, DocError>, file: &PageFile, lang: L
         }
         Err(error) => vec![Problem::new(ProblemKind::Invalid, error.message.text(lang))],
     };
-
-    // An exported page that merely lies in a site's folder must not fail the site's build.
-    if file.is_whole_site {
-        for problem in &mut problems {
-            problem.kind = ProblemKind::Warning;
-        }
-    }
 
     let figure =
         FigureResult { tag: "mon-scope", id: None, line: 1, src: None, start: None, links: Vec::new(), problems };

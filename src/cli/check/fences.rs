@@ -7,7 +7,7 @@ use url::form_urlencoded;
 
 use super::dom::{Node, NodeData, closest, elements_with_tag};
 use super::markup::{Figure, Position};
-use super::text;
+use super::{text, typos};
 
 pub(crate) struct BlockKind {
     language: &'static str,
@@ -136,7 +136,8 @@ impl BlockKind {
             let mut parts = word.split('=');
             let name = parts.next().unwrap_or_default();
             let value = parts.next().unwrap_or_default();
-            if self.has_option(name) {
+            // Keep a claim, which is not an option, so that the figure reports it.
+            if self.has_option(name) || (word.contains('=') && typos::is_misspelled_claim(name, value)) {
                 options.push((name.to_owned(), value.to_owned()));
             } else if let Some((last_name, last_value)) = options.last_mut()
                 && last_name == "show"

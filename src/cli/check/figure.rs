@@ -8,13 +8,13 @@ use monscope_core::input::source_errors::source_errors;
 use monscope_core::page_url::PageUrl;
 use monscope_core::text::Lang;
 
-use super::content;
 use super::dom::{Node, NodeData};
 use super::fences::{FIGURE_BLOCK, SCOPE_BLOCK};
 use super::links::link_text;
-use super::markup::{CONTROL_ATTRIBUTES, Figure};
+use super::markup::Figure;
 use super::results::{FigureResult, LinkResult, Problem, ProblemKind};
 use super::urls::{self, Resolver};
+use super::{content, text, typos};
 
 pub(super) fn check(figure: &Figure, links: &[Node], resolver: &Resolver, lang: Lang) -> FigureResult {
     let describe = |link: &Node| LinkResult { text: link_text(*link), line: link.value().line(), caption: None };
@@ -122,7 +122,7 @@ pub(super) fn to_problem(Finding { link, kind, error }: Finding, lang: Lang) -> 
 fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Problem> {
     let options = if figure.is_mon_figure() { FIGURE_BLOCK.options } else { SCOPE_BLOCK.options };
     let known: Vec<&str> = options.split(' ').chain(["scenario", "src"]).collect();
-    let mut problems: Vec<Problem> = figure.attributes.keys().filter_map(|name| find_typo(name, &known)).collect();
+    let mut problems = typos::check_figure(figure, &known);
 
     for (index, link) in links.iter().enumerate() {
         for problem in check_link_markup(link.value()) {
@@ -137,9 +137,10 @@ fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Pro
     {
         problems.push(Problem::new(ProblemKind::Invalid, "expected an HTTP or HTTPS URL").in_attribute("page"));
     }
-    if has_lost_its_pre(figure) {
+    if let Some(pre) = lost_pre(figure) {
+        let kind = ProblemKind::ProbableMistake.for_ignored_text(&text::inline_text(pre));
         let message = "the element is in a paragraph, which ends at <pre>, so the scenario is outside the element";
-        problems.push(Problem::new(ProblemKind::ProbableMistake, message).help("wrap the element in a <div>"));
+        problems.push(Problem::new(kind, message).help("wrap the element in a <div>"));
     }
     // In XHTML, `/>` does close an element, so the browser's tree differs from ours.
     if !resolver.is_xhtml() {
@@ -149,12 +150,13 @@ fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Pro
 }
 
 fn check_link_markup(link: &NodeData) -> Vec<Problem> {
-    let known = [&CONTROL_ATTRIBUTES[..], &["data-expect"]].concat();
-    let mut problems: Vec<Problem> = link.attributes().filter_map(|(name, _)| find_typo(name, &known)).collect();
+    let mut problems = typos::check_link(link);
 
     if matches!(link, NodeData::Element { has_duplicate_attributes: true, .. }) {
         let message = "an attribute is repeated, and only its first value is used";
-        problems.push(Problem::new(ProblemKind::ProbableMistake, message).help("separate actions or claims with `;`"));
+        // The parser does not say which attribute it dropped, so that may be a claim.
+        let kind = if link.has_attribute("data-expect") { ProblemKind::Invalid } else { ProblemKind::ProbableMistake };
+        problems.push(Problem::new(kind, message).help("separate actions or claims with `;`"));
     }
     if link.has_only_xlink() {
         let message = "a link with `xlink:href` does not control a figure";
@@ -163,46 +165,16 @@ fn check_link_markup(link: &NodeData) -> Vec<Problem> {
     problems
 }
 
-/// Browsers ignore a misspelled attribute, so a claim in it would never be tested.
-pub(super) fn find_typo(name: &str, known_names: &[&str]) -> Option<Problem> {
-    if known_names.contains(&name) {
-        return None;
-    }
-
-    let message = |intended| format!("the attribute `{name}` has no effect; did you mean `{intended}`?");
-    if let Some(intended) = known_names.iter().find(|known| is_misspelling(name, known)) {
-        return Some(Problem::new(ProblemKind::ProbableMistake, message(intended)));
-    }
-    let intended = known_names.iter().find(|known| is_variant(name, known))?;
-    Some(Problem::new(ProblemKind::Warning, message(intended)))
-}
-
-/// Whether `name` is one edit away from `known`, or lacks only its `data-` prefix. Edits of a short name such as `id`
-/// do not count, because many unrelated words are one edit away from it.
-fn is_misspelling(name: &str, known: &str) -> bool {
-    let is_one_edit_away = known.len() > 2 && strsim::osa_distance(name, known) == 1;
-    is_one_edit_away || known.strip_prefix("data-") == Some(name)
-}
-
-/// Whether `name` extends or resembles `known`. Short names are exempt: `data-id` and `data-domain` are not `data-do`.
-fn is_variant(name: &str, known: &str) -> bool {
-    let length = known.trim_start_matches("data-").len();
-    (length > 2 && name.starts_with(known)) || (length > 5 && strsim::osa_distance(name, known) == 2)
-}
-
-/// Whether the `<pre>` with the figure's scenario ended up outside the figure. Markdown tools wrap unknown elements in
+/// The `<pre>` with the figure's scenario, if it ended up outside the figure. Markdown tools wrap unknown elements in
 /// `<p>`, and a `<pre>` closes the paragraph.
-fn has_lost_its_pre(figure: &Figure) -> bool {
+fn lost_pre<'a>(figure: &Figure<'a>) -> Option<Node<'a>> {
     let has_scenario =
         !figure.text.is_empty() || figure.attribute("src").is_some() || figure.attribute("scenario").is_some();
     if has_scenario {
-        return false;
+        return None;
     }
 
-    let Some(parent) = figure.position.node.parent() else { return false };
-    if parent.value().tag() != "p" {
-        return false;
-    }
-    let next_element = parent.next_siblings().find(|node| node.value().is_element());
-    next_element.is_some_and(|next| next.value().tag() == "pre")
+    let paragraph = figure.position.node.parent().filter(|parent| parent.value().tag() == "p")?;
+    let next_element = paragraph.next_siblings().find(|node| node.value().is_element());
+    next_element.filter(|next| next.value().tag() == "pre")
 }

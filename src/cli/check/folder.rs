@@ -9,6 +9,7 @@ use monscope_core::input::FILE_MAX;
 
 use super::features::Feature;
 use super::results::PageResult;
+use super::sources::{BUILD_ADVICE, is_source};
 use crate::error::{Error, Result};
 use crate::{input, output};
 
@@ -91,20 +92,38 @@ fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Lists the pages of one argument in order. Adds the folders that cannot be searched to `skipped`.
-pub(super) fn find_pages(path: &Path, skipped: &mut Vec<PageResult>) -> Result<Vec<PageFile>> {
+/// The files of one argument, in order.
+#[derive(Default)]
+pub(super) struct Listing {
+    pub(crate) pages: Vec<PageFile>,
+    /// The Markdown and reStructuredText files.
+    pub(crate) sources: Vec<PageFile>,
+    /// The folders that cannot be searched.
+    pub(crate) skipped: Vec<PageResult>,
+}
+
+impl Listing {
+    fn of_page(page: PageFile) -> Self {
+        Self { pages: vec![page], ..Self::default() }
+    }
+}
+
+pub(super) fn list_files(path: &Path) -> Result<Listing> {
     let label = input::label(path).into_owned();
     if input::is_stdin(path) {
         input::prompt_if_interactive(path, "an HTML page");
-        return Ok(vec![PageFile { label, ..PageFile::default() }]);
+        return Ok(Listing::of_page(PageFile { label, ..PageFile::default() }));
     }
 
     let canonical = path.canonicalize().map_err(|error| Error::cannot_read(path, error))?;
     if canonical.is_dir() {
         let site = PageFile { label, root: Some(canonical), is_whole_site: true, ..PageFile::default() };
-        let mut pages = Vec::new();
-        collect_pages(&site, &mut pages, skipped).map_err(|error| Error::cannot_read(path, error))?;
-        return Ok(pages);
+        let mut listing = Listing::default();
+        collect_files(&site, &mut listing).map_err(|error| Error::cannot_read(path, error))?;
+        if listing.pages.is_empty() {
+            return Err(Error::new(format!("`{}` has no HTML pages", site.label)).help(BUILD_ADVICE));
+        }
+        return Ok(listing);
     }
 
     if !is_html(path) {
@@ -113,15 +132,19 @@ pub(super) fn find_pages(path: &Path, skipped: &mut Vec<PageResult>) -> Result<V
     }
     let root = canonical.parent().map(Path::to_owned);
     let name = canonical.file_name().unwrap_or_default();
-    Ok(vec![PageFile { label, root, path: name.into(), ..PageFile::default() }])
+    Ok(Listing::of_page(PageFile { label, root, path: name.into(), ..PageFile::default() }))
 }
 
 fn is_html(path: &Path) -> bool {
-    let extension = path.extension().unwrap_or_default();
-    ["html", "htm", "xhtml"].iter().any(|known| extension.eq_ignore_ascii_case(known))
+    has_extension(path, &["html", "htm", "xhtml"])
 }
 
-fn collect_pages(folder: &PageFile, pages: &mut Vec<PageFile>, skipped: &mut Vec<PageResult>) -> io::Result<()> {
+pub(super) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    extensions.iter().any(|known| extension.eq_ignore_ascii_case(known))
+}
+
+fn collect_files(folder: &PageFile, listing: &mut Listing) -> io::Result<()> {
     let location = folder.confine(&folder.path)?;
     let mut entries = fs::read_dir(&location)?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_cached_key(fs::DirEntry::file_name);
@@ -141,13 +164,15 @@ fn collect_pages(folder: &PageFile, pages: &mut Vec<PageFile>, skipped: &mut Vec
                 // A linked folder inside the site is searched under its real name, so only check where it leads.
                 child.confine(&child.path).map(drop)
             } else {
-                collect_pages(&child, pages, skipped)
+                collect_files(&child, listing)
             };
             if let Err(error) = result {
-                skipped.push(PageResult::unchecked(child.label, format!("cannot read the folder: {error}")));
+                listing.skipped.push(PageResult::unchecked(child.label, format!("cannot read the folder: {error}")));
             }
         } else if is_html(&child.path) {
-            pages.push(child);
+            listing.pages.push(child);
+        } else if is_source(&child.path) {
+            listing.sources.push(child);
         }
     }
     Ok(())

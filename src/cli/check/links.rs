@@ -50,7 +50,9 @@ fn check_stray_attribute(node: Node, href: &str, figures: &[Figure]) -> Option<P
     let element = node.value();
     let has_figures = figures.iter().any(Figure::is_mon_figure);
     let is_bare_id = figures.iter().any(|figure| figure.attribute("id") == Some(href));
-    let kind = if has_figures && (has_own_attribute(element) || is_bare_id) {
+    // Without a figure or a link to one, `data-expect` may belong to another script.
+    let is_claim = element.has_attribute("data-expect") && (!figures.is_empty() || href.contains('#'));
+    let kind = if is_claim || (has_figures && (has_own_attribute(element) || is_bare_id)) {
         ProblemKind::Invalid
     } else if (has_figures && element.tag() == "a") || element.has_attribute("data-expect") {
         ProblemKind::ProbableMistake

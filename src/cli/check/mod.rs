@@ -14,9 +14,11 @@ mod page;
 mod print;
 mod results;
 mod scripts;
+mod sources;
 #[cfg(test)]
 mod tests;
 mod text;
+mod typos;
 mod urls;
 
 use std::path::PathBuf;
@@ -28,10 +30,12 @@ use rayon::prelude::*;
 
 use crate::error::{Error, Result};
 use crate::progress::Progress;
+use folder::Listing;
 use results::{PageResult, ProblemKind};
 
 const AFTER_HELP: &str = "\
-The exit status is 1 if a claim is false, and 2 if a figure or link is invalid.
+The exit status is 1 if a claim is false. It is 2 if a figure or link is invalid, if a claim is misspelled or
+cannot be tested, or if a folder is not a built site.
 
 Examples:
   monscope check site
@@ -55,22 +59,18 @@ enum Format {
 }
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    let mut files = Vec::new();
-    let mut skipped = Vec::new();
-    for path in &args.paths {
-        files.extend(folder::find_pages(path, &mut skipped)?);
-    }
+    let listings = args.paths.iter().map(|path| folder::list_files(path)).collect::<Result<Vec<_>>>()?;
+    let page_count = listings.iter().map(|listing| listing.pages.len()).sum();
 
     let progress = Progress::start("Checking", None);
-    let mut pages: Vec<PageResult> = files.par_iter().map(|file| page::check(file, lang)).collect();
+    let pages: Vec<PageResult> = listings.into_par_iter().flat_map(|listing| check_listing(listing, lang)).collect();
     drop(progress);
-    pages.extend(skipped);
 
     match args.format {
-        Format::Text => print::print_text(&pages, files.len())?,
+        Format::Text => print::print_text(&pages, page_count)?,
         Format::Json => print::print_json(&pages)?,
     }
-    print::warn_if_no_figure(&pages, files.len());
+    print::warn_if_no_figure(&pages, page_count);
 
     Ok(if results::count(&pages, ProblemKind::Invalid) > 0 {
         ExitCode::from(Error::EXIT_STATUS)
@@ -79,4 +79,14 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     } else {
         ExitCode::SUCCESS
     })
+}
+
+fn check_listing(listing: Listing, lang: Lang) -> Vec<PageResult> {
+    let mut pages: Vec<PageResult> = listing.pages.par_iter().map(|file| page::check(file, lang)).collect();
+    // A folder of sources can have HTML files too, such as templates. A built site can have copies of its sources.
+    if !pages.iter().any(PageResult::may_have_figures) {
+        pages.extend(sources::find_unbuilt_figure(&listing.sources));
+    }
+    pages.extend(listing.skipped);
+    pages
 }

@@ -12,7 +12,7 @@ use super::folder::PageFile;
 use super::markup::{CONTROL_ATTRIBUTES, Figure, Markup};
 use super::results::{PageResult, Problem, ProblemKind};
 use super::urls::{Asset, Resolver};
-use super::{dom, exported, figure, links, scripts};
+use super::{dom, exported, figure, links, scripts, sources, typos};
 
 /// Browsers look for the encoding's name in this many bytes.
 const CHARSET_PREFIX_BYTES: usize = 1_024;
@@ -20,6 +20,8 @@ const CHARSET_PREFIX_BYTES: usize = 1_024;
 static MARKERS: LazyLock<AhoCorasick> = LazyLock::new(|| {
     let words = ["mon-figure", "mon-scope", "monscope", "<iframe", "data-expect", "data-markdown"]
         .into_iter()
+        // A figure with a misspelled name has none of those.
+        .chain(["expect at", "expect by", "\"expect\""])
         .chain(CONTROL_ATTRIBUTES);
     AhoCorasick::builder().ascii_case_insensitive(true).build(words).expect("the patterns are short")
 });
@@ -35,6 +37,8 @@ pub(super) fn check(file: &PageFile, lang: Lang) -> PageResult {
         && exported::has_content_element(&html)
     {
         exported::check(scenario, file, lang)
+    } else if file.root.is_none() && sources::is_source_without_html(&html) {
+        sources::report(file)
     } else if may_have_figures(&html) {
         check_html(&html, file, lang)
     } else if html.contains('\0') {
@@ -89,6 +93,16 @@ fn check_html(html: &str, file: &PageFile, lang: Lang) -> PageResult {
     for link in markup.plain_links {
         check_plain_link(link.value(), &markup.figures, &mut page);
     }
+    // Highlighters repeat a block's language on its wrappers, so report only the outermost element.
+    let mut reported = None;
+    for node in document.descendants() {
+        if let Some(problem) = typos::check_figure_name(node)
+            && !node.ancestors().any(|ancestor| Some(ancestor.id()) == reported)
+        {
+            reported = Some(node.id());
+            page.problems.push((Some(node.value().line()), problem));
+        }
+    }
     for frame in markup.frames {
         let problem = Problem::new(ProblemKind::Unchecked, "the scenario in an <iframe>");
         page.problems.push((Some(frame.value().line()), problem));
@@ -107,17 +121,15 @@ fn check_html(html: &str, file: &PageFile, lang: Lang) -> PageResult {
     page
 }
 
-/// Looks for misspelled control attributes in an ordinary link that points to a figure.
+/// Looks for misspelled attributes in an ordinary link that points to a figure.
 fn check_plain_link(link: &dom::NodeData, figures: &[Figure], page: &mut PageResult) {
     let Some((_, id)) = link.attribute("href").and_then(|href| href.split_once('#')) else { return };
     if !figures.iter().any(|figure| figure.attribute("id") == Some(id)) {
         return;
     }
 
-    for (name, _) in link.attributes() {
-        if let Some(problem) = figure::find_typo(name, &CONTROL_ATTRIBUTES) {
-            page.problems.push((Some(link.line()), problem));
-        }
+    for problem in typos::check_link(link) {
+        page.problems.push((Some(link.line()), problem));
     }
 }
 

@@ -4,6 +4,7 @@ use monscope_core::input::mask_secret_keys;
 use serde_json::{Value, json};
 
 use super::results::{self, FigureResult, LinkResult, PageResult, Problem, ProblemKind};
+use super::sources::BUILD_ADVICE;
 use crate::error::Result;
 use crate::output::{self, BOLD, PLAIN, Report};
 
@@ -124,9 +125,10 @@ fn summarize_unchecked_pages(pages: &[PageResult]) -> Option<String> {
 }
 
 pub(super) fn warn_if_no_figure(pages: &[PageResult], page_count: usize) {
-    if pages.iter().all(|page| page.figures.is_empty() && page.unchecked_reason.is_none()) {
+    // An error about a source file already gives this advice.
+    if !pages.iter().any(PageResult::may_have_figures) && results::count(pages, ProblemKind::Invalid) == 0 {
         output::warn(format!("no figures found in {}", counted(page_count, "HTML page")));
-        output::help("build the site first, and specify its output folder, such as `site`, `book` or `_build/html`");
+        output::help(BUILD_ADVICE);
     }
 }
 

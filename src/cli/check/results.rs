@@ -1,6 +1,7 @@
 //! The results of checking pages.
 
 use monscope_core::mon::Time;
+use monscope_core::scenario::mistakes::has_expectation;
 
 #[derive(Default)]
 pub(super) struct PageResult {
@@ -15,6 +16,10 @@ pub(super) struct PageResult {
 impl PageResult {
     pub(crate) fn unchecked(file: String, reason: String) -> Self {
         Self { file, problems: vec![(None, Problem::new(ProblemKind::Unchecked, reason))], ..Self::default() }
+    }
+
+    pub(crate) const fn may_have_figures(&self) -> bool {
+        !self.figures.is_empty() || self.unchecked_reason.is_some()
     }
 }
 
@@ -41,6 +46,13 @@ pub(super) enum ProblemKind {
     ProbableMistake,
     Warning,
     Unchecked,
+}
+
+impl ProblemKind {
+    /// The kind of a problem that keeps `text` from running. It is an error if that leaves a claim untested.
+    pub(crate) fn for_ignored_text(self, text: &str) -> Self {
+        if has_expectation(text) { Self::Invalid } else { self }
+    }
 }
 
 #[derive(Clone)]

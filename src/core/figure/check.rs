@@ -13,7 +13,9 @@ use crate::mon::Time;
 use crate::player::phases::Phases;
 use crate::player::{ExpectationStatus, Player};
 use crate::scenario::format::read::{MonResolver, read_expectation};
-use crate::scenario::mistakes::{ambiguous_numbers, check_answer_keys, has_joined_lines, probable_mistakes};
+use crate::scenario::mistakes::{
+    ambiguous_numbers, check_answer_keys, has_expectation, has_joined_lines, probable_mistakes,
+};
 use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::scenario::{Expect, Scenario, When};
 use crate::text::{Lang, LocalizedText, Phrase};
@@ -24,7 +26,7 @@ const MAX_STEPS: usize = 2_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FindingKind {
-    /// The figure or link cannot run, so the reader sees an error.
+    /// The figure or link cannot run, or it has a claim that cannot be tested.
     Invalid,
     FalseClaim,
     ProbableMistake,
@@ -93,10 +95,12 @@ pub fn check_figure(
     // Without `steps`, a link plays the reader's run, in which a button may have caused the phase.
     let follows_buttons = !spec.has_steps && !spec.actions.is_empty();
     for index in 0..links.len() {
+        // A claim is tested only if its link plays.
+        let may_lack_phase = follows_buttons && links[index].expect.is_none();
         let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
         match check_link(&spec, &links[index], &links[..index], &mut player, lang, &mut add_finding) {
             Ok(caption) => report.captions[index] = caption,
-            Err(error) if follows_buttons && error.message.contains(Phrase::FigureNoPhase) => {
+            Err(error) if may_lack_phase && error.message.contains(Phrase::FigureNoPhase) => {
                 add_finding(FindingKind::ProbableMistake, error);
             }
             Err(error) => add_finding(FindingKind::Invalid, error),
@@ -189,14 +193,14 @@ fn check_link(
     add_finding: &mut dyn FnMut(FindingKind, DocError),
 ) -> Result<Option<String>, DocError> {
     let link = attributes.parse(&spec.scenario)?;
-    let mut warn = |attribute, phrase| add_finding(FindingKind::ProbableMistake, attribute_error(attribute, phrase));
-
     if !attributes.is_step() {
         if !link.claims.is_empty() {
-            warn("data-expect", Phrase::FigureClaimWithoutStep);
+            return Err(attribute_error("data-expect", Phrase::FigureClaimWithoutStep));
         }
         return Ok(None);
     }
+
+    let mut warn = |attribute, phrase| add_finding(FindingKind::ProbableMistake, attribute_error(attribute, phrase));
     if !spec.has_steps {
         if link.resets {
             warn("data-reset", Phrase::FigureNeedsSteps);
@@ -215,6 +219,10 @@ fn check_link(
     }
 
     let cue = play(spec, &link, player)?;
+    // After a limit has stopped the run, the claims would be tested against stale state.
+    if !link.claims.is_empty() && player.is_full() {
+        return Err(attribute_error("data-expect", Phrase::ClaimUnchecked));
+    }
     for error in cue.false_claims {
         add_finding(FindingKind::FalseClaim, error);
     }
@@ -224,7 +232,8 @@ fn check_link(
 
 /// Finds the false `expect` lines and probable mistakes of a scenario. `text` is empty for a built-in one.
 pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
-    let tree = if text.trim().is_empty() { None } else { syntax_tree(text.as_bytes()) };
+    let is_built_in = text.trim().is_empty();
+    let tree = if is_built_in { None } else { syntax_tree(text.as_bytes()) };
 
     let mut findings = Vec::from_iter(check_line_breaks(text));
     if let Some(tree) = &tree {
@@ -242,12 +251,12 @@ pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
             findings.push(Finding::warning(Position::NOWHERE, message));
         }
     }
-    findings.extend(check_expectations(scenario, tree.as_ref()));
+    findings.extend(check_expectations(scenario, tree.as_ref(), is_built_in));
     findings
 }
 
 /// Plays the scenario, and reports the `expect` lines that are false, doubtful or unchecked.
-fn check_expectations(scenario: &Scenario, tree: Option<&Value>) -> Vec<Finding> {
+fn check_expectations(scenario: &Scenario, tree: Option<&Value>, is_built_in: bool) -> Vec<Finding> {
     let mut player = Player::new(scenario.clone());
     // An expectation gets its result only after its time has passed.
     let end = scenario.expects.last().map_or(Time::ZERO, |expect| expect.when.time().just_after());
@@ -258,6 +267,10 @@ fn check_expectations(scenario: &Scenario, tree: Option<&Value>) -> Vec<Finding>
     let rows = player.expectations().rows().to_vec();
     let warnings: Vec<Option<LocalizedText>> = (0..rows.len()).map(|index| player.expectation_warning(index)).collect();
 
+    // Another seed can contradict a built-in scenario, but those claims are not the author's.
+    let finding =
+        |kind, error| Finding::about_figure(if is_built_in { FindingKind::ProbableMistake } else { kind }, error);
+
     let mut findings = Vec::new();
     for (index, (expect, status)) in rows.into_iter().enumerate() {
         let place = || tree.and_then(|tree| locate(&expect, tree, scenario)).unwrap_or(Position::NOWHERE);
@@ -266,9 +279,12 @@ fn check_expectations(scenario: &Scenario, tree: Option<&Value>) -> Vec<Finding>
         }
 
         let is_unchecked =
-            status == ExpectationStatus::Pending || limit_reached_at.is_some_and(|at| at < expect.when.time());
-        if is_unchecked {
-            findings.push(Finding::mistake(place(), Phrase::ClaimUnchecked));
+            status == ExpectationStatus::Pending || limit_reached_at.is_some_and(|at| at <= expect.when.time());
+        if status == ExpectationStatus::Void {
+            let message = Phrase::CliExpectVoid.with("expect", scenario.named_expect_line(&expect));
+            findings.push(Finding::warning(place(), message));
+        } else if is_unchecked {
+            findings.push(finding(FindingKind::Invalid, DocError::new(place(), Phrase::ClaimUnchecked)));
         } else if status == ExpectationStatus::Failed {
             seek_failure(&mut player, index, &expect);
             let claim = Claim {
@@ -276,16 +292,21 @@ fn check_expectations(scenario: &Scenario, tree: Option<&Value>) -> Vec<Finding>
                 is_negated: expect.never,
                 conditions: expect.conditions.clone(),
             };
-            // Another seed can contradict a built-in scenario, but those claims are not the author's.
-            let kind = if tree.is_some() { FindingKind::FalseClaim } else { FindingKind::ProbableMistake };
-            findings.push(Finding::about_figure(kind, DocError::new(place(), claim.refutation(&player))));
+            findings.push(finding(FindingKind::FalseClaim, DocError::new(place(), claim.refutation(&player))));
         }
     }
     findings
 }
 
 fn check_line_breaks(text: &str) -> Option<Finding> {
-    has_joined_lines(text).then(|| Finding::mistake(Position::NOWHERE, Phrase::FigureJoinedLines))
+    if !has_joined_lines(text) {
+        return None;
+    }
+
+    // An `expect` statement in the middle of a line has become part of a comment, a title or a list of names.
+    let mut line_tails = text.lines().filter_map(|line| Some(line.trim().split_once(char::is_whitespace)?.1));
+    let kind = if line_tails.any(has_expectation) { FindingKind::Invalid } else { FindingKind::ProbableMistake };
+    Some(Finding::about_figure(kind, DocError::new(Position::NOWHERE, Phrase::FigureJoinedLines)))
 }
 
 /// Moves to the moment at which the expectation at `index` fails. Only `by … never` fails before its time.

@@ -47,7 +47,7 @@ pub struct LinkAttributes {
     reset: Option<String>,
     pub(super) actions: Option<String>,
     pub(super) play: Option<String>,
-    expect: Option<String>,
+    pub(super) expect: Option<String>,
     monitor: Option<String>,
 }
 

@@ -268,7 +268,7 @@ fn the_checker_says_what_happened_instead() {
         (Some(1), Invalid, 0, "this run has no Commit phase"),
         (Some(2), ProbableMistake, 0, "has no effect"),
         (Some(3), Invalid, 0, "data-mon: "),
-        (Some(4), ProbableMistake, 0, "not checked"),
+        (Some(4), Invalid, 0, "not checked"),
     ];
     assert_eq!(report.findings.len(), expected.len(), "{report:?}");
     for (finding, (link, kind, line, message)) in report.findings.iter().zip(expected) {

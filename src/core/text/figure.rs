@@ -40,7 +40,8 @@ phrases! {
     ClaimNoLeader = "there is no leader that its whole quorum follows",
     ClaimBranchTaken = "branch {id} has been taken",
     ClaimBranchNotTaken = "branch {id} has not been taken as claimed",
-    ClaimUnchecked = "this expectation was not checked, because the run is too long",
+    ClaimUnchecked = "this expectation was not checked, because the run is too long or stops at a limit; test an \
+        earlier time, or remove it",
     EmbedFigure = "Figure",
     EmbedApplication = "Application",
     PrimerTitle = "How Ceph monitors elect a leader",

@@ -8,19 +8,19 @@ use tempfile::TempDir;
 
 use crate::{Output, capture, monscope};
 
-const FIGURE: &str = "<mon-figure id=f steps><pre>monitors 3</pre></mon-figure>\n";
+pub(crate) const FIGURE: &str = "<mon-figure id=f steps><pre>monitors 3</pre></mon-figure>\n";
 const SCRIPT: &str = "<script type=module src=monscope-blocks.js></script>";
 const CANONICAL_LINK: &str = "<link rel=canonical href=https://example.org/docs/guide/>";
 
 /// A temporary folder with a site in `site/`.
-struct Project(TempDir);
+pub(crate) struct Project(TempDir);
 
 impl Project {
-    fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self(tempfile::tempdir().expect("a temporary folder"))
     }
 
-    fn write(&self, path: &str, contents: impl AsRef<[u8]>) -> &Self {
+    pub(crate) fn write(&self, path: &str, contents: impl AsRef<[u8]>) -> &Self {
         let path = self.0.path().join(path);
         fs::create_dir_all(path.parent().expect("a folder"))
             .and_then(|()| fs::write(path, contents))
@@ -29,7 +29,7 @@ impl Project {
     }
 
     /// Writes a page that loads stand-ins for monscope's scripts, whatever its base is.
-    fn write_page(&self, html: impl AsRef<[u8]>) -> &Self {
+    pub(crate) fn write_page(&self, html: impl AsRef<[u8]>) -> &Self {
         for folder in ["site", "site/guide"] {
             self.write(&format!("{folder}/monscope-blocks.js"), r#"import "./monscope-figure.js"; "mon-scope""#)
                 .write(&format!("{folder}/monscope-figure.js"), r#"define("mon-figure"); define("mon-scope")"#);
@@ -39,7 +39,7 @@ impl Project {
 
     /// Runs `monscope check`, and asserts its exit status and that its output contains each `expected` text.
     #[track_caller]
-    fn check(&self, args: &str, status: i32, expected: &[&str]) -> Output {
+    pub(crate) fn check(&self, args: &str, status: i32, expected: &[&str]) -> Output {
         let output = capture(monscope(&format!("check {args}")).current_dir(&self.0));
         let text = format!("{}{}", output.stdout, output.stderr).replace('\\', "/");
         assert_eq!(output.status, status, "{text}");
@@ -63,12 +63,6 @@ fn the_exit_status_distinguishes_false_claims_from_invalid_links() {
         1,
         &[error_prefix, "1 false claim"],
     );
-    project.write_page(page("data-do='kill a' data-expcet='leader c'")).check(
-        "site",
-        0,
-        &["did you mean `data-expect`?"],
-    );
-    project.write_page(page("data-do='kill a' expect='leader c'")).check("site", 0, &["did you mean `data-expect`?"]);
     project.write_page(page("data-od='kill a'")).check("site", 0, &["did you mean `data-do`?"]);
     project.write_page(page("data-do='kill a' data-do='kill b'")).check("site", 0, &["an attribute is repeated"]);
     project.write_page(page("data-do='kill z'")).check("site", 2, &[error_prefix, "`z` is not a monitor"]);
@@ -230,8 +224,8 @@ fn ignored_content_and_suspect_actions_are_warnings_without_findings() {
         ("<mon-figure actions='kill a; boot A'>monitors 3</mon-figure>".into(), Some("not mon.a")),
         (link("data-do='boot all'"), Some("`all` is read as the name")),
         (link("data-do='boot d' data-id=1 data-domain=x data-toggle=tip"), None),
-        (link("data-do='kill a' data-expected='leader c'"), Some("did you mean `data-expect`?")),
-        (link("data-do='kill a' data-except='leader c'"), Some("did you mean `data-expect`?")),
+        (link("data-do='kill a' data-effect=ripple data-export=csv data-test=link title='leader b'"), None),
+        ("<mon-scope>monitors 3\nat 5s kill a by user\nexpect at 30s leader a</mon-scope>".into(), Some("skipped")),
         (link("data-monitor=a"), Some("did you mean `data-mon`?")),
         (format!("{FIGURE}<svg><a xlink:href=#f data-mon=a></a></svg>"), Some("`xlink:href`")),
         (modern("at 9s disallow a", &[]), classic),
@@ -335,7 +329,7 @@ fn a_page_that_quotes_an_export_still_has_its_figures_checked() {
 }
 
 #[test]
-fn an_exported_page_fails_only_if_it_is_named() {
+fn an_exported_page_is_checked_alone_and_in_a_site() {
     let project = Project::new();
     let export = |version: u8, scenario: &str| {
         let content = scenario.replace(' ', "%20").replace('\n', "%0A");
@@ -345,14 +339,18 @@ fn an_exported_page_fails_only_if_it_is_named() {
     export(1, "monitors 3\nexpect at 9s leader a").check("site/lesson.html", 0, &["1 figure", "no problems"]);
     let run = || capture(monscope("run site/lesson.html --format text").current_dir(&project.0));
     assert_eq!((run().status, run().stderr), (0, String::new()));
-    for (version, scenario, status, message, in_site) in [
-        (1, "monitors 3\nexpect at 9s leader b", 1, "line 2 of the scenario", "1 warning"),
-        (1, "monitors 3\nat 9s kil a", 2, "did you mean `kill`?", "1 warning"),
-        (2, "monitors 3", 2, "exported by a later version", "1 warning"),
-        (1, "", 2, "no scenario of its own", "skipping `site/lesson.html`"),
+    for (version, scenario, status, message) in [
+        (1, "monitors 3\nexpect at 9s leader b", 1, "line 2 of the scenario"),
+        (1, "monitors 3\nat 9s kil a", 2, "did you mean `kill`?"),
+        (2, "monitors 3", 2, "exported by a later version"),
+        (1, "", 2, "no scenario of its own"),
     ] {
         export(version, scenario).check("site/lesson.html", status, &[message]);
-        project.check("site", 0, &[in_site]);
+        if scenario.is_empty() {
+            project.check("site", 0, &["skipping `site/lesson.html`"]);
+        } else {
+            project.check("site", status, &[message]);
+        }
         assert_eq!(run().status, status, "{}", run().stderr);
     }
 }

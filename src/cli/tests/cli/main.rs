@@ -1,6 +1,7 @@
 //! End-to-end tests that run the CLI as a process. The test binary embeds stub files instead of the web interface.
 
 mod check;
+mod claims;
 mod commands;
 mod election;
 mod embed;

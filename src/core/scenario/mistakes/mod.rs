@@ -2,6 +2,7 @@
 
 mod actions;
 mod answer_keys;
+mod claims;
 mod joined_lines;
 mod names;
 mod numbers;
@@ -10,6 +11,7 @@ use super::syntax::Value;
 use super::{Condition, Origin, Scenario};
 use crate::text::{LocalizedText, Phrase};
 pub(crate) use answer_keys::{AnswerKeyMistake, check_answer_keys};
+pub use claims::{has_expectation, looks_like_claim};
 pub use joined_lines::has_joined_lines;
 pub(crate) use names::check_references;
 pub(crate) use numbers::ambiguous_numbers;

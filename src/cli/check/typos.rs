@@ -1,0 +1,121 @@
+//! Finds misspelled names. Browsers ignore them, so a claim that depends on one would never be tested.
+
+use monscope_core::scenario::mistakes::{has_expectation, looks_like_claim};
+
+use super::dom::{Node, NodeData};
+use super::markup::{CONTROL_ATTRIBUTES, Figure};
+use super::results::{Problem, ProblemKind};
+use super::text;
+
+/// Other words that an author may use for `expect`.
+const EXPECT_SYNONYMS: [&str; 6] = ["assert", "check", "claim", "exp", "test", "verify"];
+const ELEMENT_NAMES: [&str; 2] = ["mon-figure", "mon-scope"];
+const BLOCK_LANGUAGES: [&str; 2] = ["mon-figure", "monscope"];
+
+pub(super) fn check_figure(figure: &Figure, known_names: &[&str]) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for (name, value) in &figure.attributes {
+        if is_misspelled_claim(name, value) {
+            let advice = "put the claim in an `expect` line of the scenario, or in `data-expect` on a link";
+            problems.push(Problem::new(ProblemKind::Invalid, no_effect(name)).help(advice));
+        } else {
+            // The file may have `expect` lines.
+            let hides_claim = |intended: &str| intended == "src" && figure.attribute("src").is_none();
+            problems.extend(check_name(name, known_names, hides_claim));
+        }
+    }
+    problems
+}
+
+/// Checks a link that controls a figure, or that only points to one.
+pub(super) fn check_link(link: &NodeData) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for (name, value) in link.attributes() {
+        if is_misspelled_claim(name, value) {
+            problems.push(Problem::new(ProblemKind::Invalid, suggestion(name, "data-expect")));
+        } else {
+            // Without the intended attribute, the claim is tested on another step than the author meant.
+            let hides_claim = |intended: &str| link.has_attribute("data-expect") && !link.has_attribute(intended);
+            problems.extend(check_name(name, &CONTROL_ATTRIBUTES, hides_claim));
+        }
+    }
+    problems
+}
+
+/// Reports an element or a code block that has an `expect` line, and is a figure except for its name.
+pub(super) fn check_figure_name(node: Node) -> Option<Problem> {
+    let element = node.value();
+    let (name, intended) = match block_language(element) {
+        Some(language) => (language, intended_name(language, BLOCK_LANGUAGES)?),
+        None => (element.tag(), intended_name(element.tag(), ELEMENT_NAMES)?),
+    };
+    if !has_expectation(&text::inline_text(node)) {
+        return None;
+    }
+
+    let message = format!("`{name}` is not a figure, so its `expect` lines are not tested; did you mean `{intended}`?");
+    Some(Problem::new(ProblemKind::Invalid, message))
+}
+
+fn block_language(element: &NodeData) -> Option<&str> {
+    let mut classes = element.attribute("class").unwrap_or_default().split_whitespace();
+    let label = classes.find_map(|class| class.strip_prefix("language-")).or(element.attribute("data-language"))?;
+    label.split(',').next()
+}
+
+fn intended_name(name: &str, known_names: [&'static str; 2]) -> Option<&'static str> {
+    if known_names.iter().any(|known| name == *known) {
+        return None;
+    }
+    known_names.into_iter().find(|known| strsim::osa_distance(name, known) <= 2)
+}
+
+/// Whether an attribute was meant to be `data-expect`.
+pub(super) fn is_misspelled_claim(name: &str, value: &str) -> bool {
+    if name == "data-expect" {
+        return false;
+    }
+
+    let word = name.strip_prefix("data-").unwrap_or(name);
+    let edit_count = strsim::osa_distance(word, "expect").min(strsim::osa_distance(name, "data-expect"));
+    if edit_count <= 1 || word.contains("expect") {
+        return true;
+    }
+    // Other scripts use names such as `data-effect` and `data-test`, so the value decides.
+    (edit_count == 2 || EXPECT_SYNONYMS.contains(&word)) && looks_like_claim(value)
+}
+
+/// `hides_claim` says whether the lack of the intended attribute leaves a claim untested.
+fn check_name(name: &str, known_names: &[&str], hides_claim: impl Fn(&str) -> bool) -> Option<Problem> {
+    if known_names.contains(&name) {
+        return None;
+    }
+
+    if let Some(intended) = known_names.iter().find(|known| is_misspelling(name, known)) {
+        let kind = if hides_claim(intended) { ProblemKind::Invalid } else { ProblemKind::ProbableMistake };
+        return Some(Problem::new(kind, suggestion(name, intended)));
+    }
+    let intended = known_names.iter().find(|known| is_variant(name, known))?;
+    Some(Problem::new(ProblemKind::Warning, suggestion(name, intended)))
+}
+
+fn no_effect(name: &str) -> String {
+    format!("the attribute `{name}` has no effect")
+}
+
+fn suggestion(name: &str, intended: &str) -> String {
+    format!("{}; did you mean `{intended}`?", no_effect(name))
+}
+
+/// Whether `name` is one edit away from `known`, or lacks only its `data-` prefix. Edits of a short name such as `id`
+/// do not count, because many unrelated words are one edit away from it.
+fn is_misspelling(name: &str, known: &str) -> bool {
+    let is_one_edit_away = known.len() > 2 && strsim::osa_distance(name, known) == 1;
+    is_one_edit_away || known.strip_prefix("data-") == Some(name)
+}
+
+/// Whether `name` extends or resembles `known`. Short names are exempt: `data-id` and `data-domain` are not `data-do`.
+fn is_variant(name: &str, known: &str) -> bool {
+    let length = known.trim_start_matches("data-").len();
+    (length > 2 && name.starts_with(known)) || (length > 5 && strsim::osa_distance(name, known) == 2)
+}
