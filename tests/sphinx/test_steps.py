@@ -48,11 +48,34 @@ class Steps(FigureDocumentation):
         ):
             self.assertIn(part, html)
 
-    def test_false_claims_and_probable_mistakes_warn_only_with_steps(self) -> None:
+    def test_false_claims_always_warn_and_probable_mistakes_only_with_steps(self) -> None:
         self.write("index", MISTAKES.format(steps="true"))
         self.write("other", "    :orphan:\n" + MISTAKES.format(steps="false"))
-        self.build("text", *(f"index.rst:{line}: WARNING" for line in (1, 3, 5, 12)), "other.rst:7: WARNING")
+        with_steps = (f"index.rst:{line}: WARNING" for line in (1, 3, 5, 12))
+        without_steps = (f"other.rst:{line}: WARNING" for line in (3, 7, 14))
+        self.build("text", *with_steps, *without_steps)
         self.assertRegex(self.complaints.getvalue(), r'index.rst:1: .*mon\.b.*\(link "Kill it"\)')
+
+    def test_a_false_or_untested_claim_warns_in_every_build(self) -> None:
+        (self.root / "own.txt").write_text("monitors 3\nexpect at 9s leader b\n")
+        figure = "\n\n.. mon-figure::\n\n   monitors 3\n"
+        pages = {
+            "index": (".. monscope::\n\n   monitors 3\n   expect at 9s leader b\n", "line 2: `expect at 9s leader b`"),
+            "file": (".. monscope:: own.txt\n", "line 2: `expect at 9s leader b` is false"),
+            "play": (f":mon-play:`9s; expect leader b`{figure}", "`leader b` is false"),
+            "role": (f":mon-play:`9s; expct leader b`{figure}", "expected a time"),
+            "action": (f":mon-do:`kill a; expct leader b`{figure}", "`expct` is not an action"),
+            "option": (".. mon-figure:: leader-dies\n   :expect: leader b\n", "`expect` is not an option"),
+            "limit": (
+                ".. monscope::\n   :image: own.svg\n\n   monitors 31\n   latency 3600s\n   expect at 900s serving\n",
+                "line 3: this expectation was not checked",
+            ),
+        }
+        (self.root / "own.svg").write_text('<svg xmlns="http://www.w3.org/2000/svg"/>')
+        for name, (text, _) in pages.items():
+            self.write(name, f":orphan:\n\n{text}")
+        for _ in range(2):
+            self.build("text", *(f"WARNING: monscope: {message}" for _, message in reversed(pages.values())))
 
     def test_a_lesser_problem_is_only_information_even_with_steps(self) -> None:
         self.write("index", """

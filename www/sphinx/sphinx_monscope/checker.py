@@ -49,8 +49,7 @@ def check(env: BuildEnvironment, figures: list[Figure]) -> None:
         output = files.run("monscope", ["check", "--format=json", "-"], html, statuses=(0, 1, 2))
         report = None if output is None else json.loads(output)
     except (files.CommandError, json.JSONDecodeError) as error:
-        warn("unchecked", f"cannot check this page, because `monscope check` failed: {error}", figures[0].node)
-        env.note_reread()
+        warn(env, "unchecked", f"cannot check this page, because `monscope check` failed: {error}", figures[0].node)
         return
     if report is None:
         for figure in figures:
@@ -60,7 +59,7 @@ def check(env: BuildEnvironment, figures: list[Figure]) -> None:
         if figure.has_steps and result["start_ms"] is not None:
             figure.start = f"{result['start_ms']}ms"
         for finding in result["findings"] + result["warnings"]:
-            report_finding(figure, finding)
+            report_finding(env, figure, finding)
 
 
 def needs_check(figure: Figure) -> bool:
@@ -95,10 +94,10 @@ def report_missing_cli(env: BuildEnvironment, figure: Figure) -> None:
     # Installing the CLI then takes effect without a clean build.
     env.note_reread()
     if figure.node["scenario"] or (figure.has_steps and figure.links):
-        warn("unchecked", MISSING_CLI, figure.node)
+        warn(env, "unchecked", MISSING_CLI, figure.node)
 
 
-def report_finding(figure: Figure, finding: dict[str, Any]) -> None:
+def report_finding(env: BuildEnvironment, figure: Figure, finding: dict[str, Any]) -> None:
     node, message, path, line = figure.node, finding["message"], finding["path"], finding["line"]
     is_invalid = finding["kind"] == "invalid"
     if finding["link"] is not None:
@@ -113,10 +112,11 @@ def report_finding(figure: Figure, finding: dict[str, Any]) -> None:
         kind = "scenario"
         message, location = locate(node, message, line and line + leading_blank_lines(node).count("\n"))
         figure.has_valid_scenario &= not is_invalid
-    if is_invalid or (figure.has_steps and finding["kind"] != "warning"):
-        warn(kind, message, location)
+    is_mistake_in_steps = figure.has_steps and finding["kind"] == "probable_mistake"
+    if is_invalid or finding["kind"] == "false_claim" or is_mistake_in_steps:
+        warn(env, kind, message, location)
     else:
-        # The figure still runs, so this must not fail a build with -W.
+        # The figure runs and its claims hold, so this must not fail a build with -W.
         logger.info("monscope: %s", message, location=location)
 
 

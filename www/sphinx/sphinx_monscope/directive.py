@@ -155,7 +155,7 @@ class MonFigure(ScenarioDirective):
         return mon_figure(key=key, scenario_start=self.scenario_start(), is_supported=self.check_features())
 
     def reject_option(self, name: str, message: str) -> None:
-        warn("option", message, self.option_location(name))
+        warn(self.env, "option", message, self.option_location(name))
 
     def read_options(self) -> None:
         # Fenced blocks and HTML call the name `id`.
@@ -190,7 +190,7 @@ class MonFigure(ScenarioDirective):
             return True
         source, first_line = self.scenario_start()
         location = f"{source}:{first_line + line - 1}" if source else self.get_location()
-        warn("scenario", f"a figure cannot show `{keyword}`; use `.. monscope::`", location)
+        warn(self.env, "scenario", f"a figure cannot show `{keyword}`; use `.. monscope::`", location)
         return False
 
 
@@ -207,7 +207,7 @@ class LinkRole(ReferenceRole):
         try:
             attributes = link_attributes(self.attribute, value)
         except ValueError as error:
-            warn("link", error, self.get_location())
+            warn(self.env, "link", error, self.get_location())
             return [nodes.Text(title)], []
         if len(attributes) > 1 and not self.has_explicit_title:
             title = attributes.get(self.attribute, "reset")

@@ -13,17 +13,18 @@ from .page import mon_figure, mon_link, monscope
 
 if TYPE_CHECKING:
     from sphinx.application import Sphinx
+    from sphinx.environment import BuildEnvironment
 
 
 def complete_figures(app: Sphinx, doctree: nodes.document) -> None:
     figures = [Figure(node, has_valid_scenario=node["is_supported"]) for node in doctree.findall(monscope)]
-    bind_links(doctree, [figure for figure in figures if isinstance(figure.node, mon_figure)])
+    bind_links(app.env, doctree, [figure for figure in figures if isinstance(figure.node, mon_figure)])
     check(app.env, figures)
     for figure in figures:
         add_fallback(app.env, figure)
 
 
-def bind_links(doctree: nodes.document, figures: list[Figure]) -> None:
+def bind_links(env: BuildEnvironment, doctree: nodes.document, figures: list[Figure]) -> None:
     """Finds the figure of each link: by name, or else the next in the document, or else the last."""
     named = {figure.node["key"]: figure for figure in figures}
     for field in ("ids", "names"):
@@ -41,7 +42,7 @@ def bind_links(doctree: nodes.document, figures: list[Figure]) -> None:
         name = node["figure"]
         if not figures or (name and name not in named):
             missing = f"figure named `{name}`; check the figure's :name:" if name else "figure for this link"
-            warn("link", f"this page has no {missing}", node)
+            warn(env, "link", f"this page has no {missing}", node)
             continue
         figure = named[name] if name else figures[min(passed, len(figures) - 1)]
         node["key"] = figure.node["key"]

@@ -41,7 +41,7 @@ def add_fallback(env: BuildEnvironment, figure: Figure) -> None:
             picture = draw_figure(env, figure) if is_figure else draw_application(env, figure)
         except files.CommandError as error:
             for line, message in CLI_ERROR.findall(str(error)) or [("", str(error))]:
-                warn("scenario", *locate(node, message, int(line or 0)))
+                warn(env, "scenario", *locate(node, message, int(line or 0)))
     node["has_poster"] = bool(picture)
     # The packaged picture may also exist as PDF. It is the second choice, unless the author asked for another view.
     has_own_view = node["image"] or (is_figure and picture and view_options(env.config, node["attributes"]))

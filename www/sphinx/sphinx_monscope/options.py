@@ -164,7 +164,14 @@ def link_attributes(attribute: str, value: str) -> dict[str, str]:
     return attributes
 
 
-def warn(kind: str, message: object, location: str | Node) -> None:
+def warn(env: BuildEnvironment, kind: str, message: object, location: str | Node) -> None:
+    """Warns about the document that is being read."""
+    # Otherwise, the next build would skip the unchanged document, and pass with -W.
+    env.note_reread()
+    log_warning(kind, message, location)
+
+
+def log_warning(kind: str, message: object, location: str | Node) -> None:
     """Logs a warning that ``suppress_warnings`` knows as ``monscope.KIND``."""
     logger.warning("monscope: %s", message, location=location, type="monscope", subtype=kind)
 

@@ -11,7 +11,7 @@ from docutils import nodes
 from sphinx.transforms.post_transforms.images import ImageConverter
 
 from . import files
-from .options import warn
+from .options import log_warning
 
 if TYPE_CHECKING:
     from sphinx.application import Sphinx
@@ -178,7 +178,7 @@ class FigureConverter(ImageConverter):
         try:
             files.run("rsvg-convert", ["--format=pdf", "--output", str(_to), str(_from)])
         except files.CommandError as error:
-            warn("image", f"`rsvg-convert` failed for {_from}: {error}", self.document)
+            log_warning("image", f"`rsvg-convert` failed for {_from}: {error}", self.document)
             return False
         return True
 
@@ -198,7 +198,7 @@ def prepare_output(app: Sphinx, doctree: nodes.document, _name: str) -> None:
             if node.next_node(nodes.image):
                 node.children = [child for child in node.children if not isinstance(child, nodes.literal_block)]
             else:
-                warn("image", NEEDS_CONVERTER if had_picture else NEEDS_PICTURE, node)
+                log_warning("image", NEEDS_CONVERTER if had_picture else NEEDS_PICTURE, node)
         # No element carries the IDs here. LaTeX itself writes the labels that precede the directive.
         written = {target.get("refid") for target in doctree.findall(nodes.target) if app.builder.format == "latex"}
         anchor = nodes.target(ids=[name for name in node["ids"] if name not in written])
