@@ -22,7 +22,11 @@ pub(crate) fn is_stdin(path: &Path) -> bool {
     path.as_os_str() == "-"
 }
 
+/// Returns the built-in scenario that `path` names, unless the user has a file of that name. A folder is no scenario.
 pub(crate) fn find_built_in(path: &Path) -> Option<&'static Entry> {
+    if path.symlink_metadata().is_ok() && !path.is_dir() {
+        return None;
+    }
     gallery::find(path.to_str()?)
 }
 
@@ -31,7 +35,8 @@ pub(crate) fn built_in_names<'a>() -> impl Iterator<Item = &'a str> {
 }
 
 pub(crate) fn is_missing(path: &Path) -> bool {
-    !is_stdin(path) && find_built_in(path).is_none() && matches!(path.try_exists(), Ok(false))
+    let is_absent = path.symlink_metadata().is_err_and(|error| error.kind() == io::ErrorKind::NotFound);
+    is_absent && !is_stdin(path) && find_built_in(path).is_none()
 }
 
 /// Returns the name that messages use for an input.

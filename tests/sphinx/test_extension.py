@@ -118,6 +118,14 @@ class Extension(Documentation):
             if other:
                 self.assertNotIn("monscope-element.js", (out / other).read_text())
 
+    def test_a_file_takes_precedence_over_the_built_in_scenario_of_the_same_name(self) -> None:
+        (self.root / "leader-dies").write_text("title My own story\nmonitors 3\n")
+        (self.root / "peon-dies").mkdir()
+        self.write("index", "Title\n=====\n\n.. monscope:: leader-dies\n\n.. monscope:: peon-dies\n")
+        html = (self.build("html") / "index.html").read_text()
+        self.assertIn("title My own story", html)
+        self.assertEqual(re.findall(r'scenario="([^"]*)"', html), ["peon-dies"])
+
     def test_options_become_attributes(self) -> None:
         self.write("index", """
             .. monscope:: leader-dies

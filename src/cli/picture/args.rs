@@ -114,6 +114,9 @@ impl Args {
     }
 
     pub(super) fn sample_name(&self) -> Option<&str> {
+        if self.scenario.is_file() {
+            return None;
+        }
         self.scenario.to_str()?.strip_prefix("made-up:")
     }
 

@@ -7,6 +7,7 @@ use std::process::ExitCode;
 use monscope_core::input::Reader;
 use monscope_core::input::logs::is_log;
 use monscope_core::input::masked_copy::UNREAD_PLACEHOLDER;
+use monscope_core::scenario::gallery::Entry;
 use monscope_core::text::Lang;
 
 use super::routes::{Routes, UserFile};
@@ -38,7 +39,7 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     site.files()?;
 
     let mut query_params = Vec::new();
-    let files = match args.inputs.iter().find_map(|path| input::find_built_in(path)) {
+    let files = match args.inputs.iter().find_map(|path| find_story(path)) {
         Some(built_in) if args.inputs.len() > 1 => {
             return Err(Error::new(format!("the scenario `{}` cannot be opened with other inputs", built_in.slug)));
         }
@@ -51,6 +52,20 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
 
     let server = Server::bind(site, args.port, args.no_browser)?;
     server.serve(query_params, files, lang, output::print_line)
+}
+
+/// Returns the built-in scenario that `path` names, unless it also names a folder that may contain evidence.
+fn find_story(path: &Path) -> Option<&'static Entry> {
+    let story = input::find_built_in(path)?;
+    let Ok(entries) = path.read_dir() else { return Some(story) };
+
+    // Slides are often in a folder that is named after their story.
+    let has_only_pictures = entries.flatten().all(|entry| is_picture_or_hidden(&entry.file_name().to_string_lossy()));
+    has_only_pictures.then_some(story)
+}
+
+fn is_picture_or_hidden(file_name: &str) -> bool {
+    file_name.starts_with('.') || [".svg", ".png", ".pdf"].iter().any(|extension| file_name.ends_with(extension))
 }
 
 /// A server that is bound to its port, but is not serving yet.

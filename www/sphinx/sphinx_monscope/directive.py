@@ -121,7 +121,7 @@ class ScenarioDirective(SphinxDirective):
         self.text = self.scenario = "\n".join(self.content)
         self.still = self.file = ""
         name = "".join(self.arguments)
-        if "." in name or "/" in name:
+        if "." in name or "/" in name or (name and Path(self.env.relfn2path(name)[1]).is_file()):
             relative, self.file = self.env.relfn2path(name)
             self.env.note_dependency(relative)
             try:

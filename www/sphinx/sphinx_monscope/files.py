@@ -128,13 +128,16 @@ class CommandError(Exception):
     """A command failed. The message is its error output."""
 
 
-def run(name: str, arguments: list[str], text: str = "", statuses: tuple[int, ...] = (0,)) -> bytes | None:
+def run(
+    name: str, arguments: list[str], text: str = "", statuses: tuple[int, ...] = (0,), cwd: Path | None = None
+) -> bytes | None:
     """The output of a command that reads ``text`` and exits with one of ``statuses``; None if it is not installed."""
     program = shutil.which(name)
     if not program:
         return None
+    command = [str(Path(program).absolute()), *arguments]
     try:
-        done = subprocess.run([program, *arguments], input=text.encode(), capture_output=True, timeout=60, check=False)
+        done = subprocess.run(command, input=text.encode(), cwd=cwd, capture_output=True, timeout=60, check=False)
     except (OSError, subprocess.TimeoutExpired) as error:
         raise CommandError(str(error)) from error
     has_failed_without_output = done.returncode != 0 and not done.stdout
@@ -145,7 +148,8 @@ def run(name: str, arguments: list[str], text: str = "", statuses: tuple[int, ..
 
 def draw(env: BuildEnvironment, arguments: list[str], scenario: str) -> str:
     """Runs ``monscope picture``, and returns the URI of the image; empty without the CLI."""
-    svg = run("monscope", ["picture", *arguments], scenario)
+    # In the author's working directory, the CLI could find a file with the name of a built-in scenario.
+    svg = run("monscope", ["picture", *arguments], scenario, cwd=Path(__file__).parent)
     if svg is None:
         return ""
     path = Path(env.doctreedir) / f"{digest(svg)}.monscope.svg"

@@ -299,3 +299,22 @@ fn every_command_warns_once_about_prose_and_rejects_an_action_without_a_time() -
     }
     Ok(())
 }
+
+#[test]
+fn a_file_takes_precedence_over_the_story_of_the_same_name_but_a_folder_does_not() -> std::io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    std::fs::write(folder.path().join("leader-dies"), "monitors 3\nat 1s kil a\n")?;
+    std::fs::create_dir(folder.path().join("cold-start"))?;
+    let run_in_folder = |args: &str| capture(monscope(args).current_dir(&folder));
+
+    let mut commands = vec!["run", "picture", "sweep", "find --goal two_leaders"];
+    if cfg!(target_os = "linux") {
+        commands.push("lab");
+    }
+    for command in commands {
+        let output = run_in_folder(&format!("{command} leader-dies"));
+        assert!(output.status == 2 && output.stderr.contains("at 1s kil a"), "{command}: {}", output.stderr);
+    }
+    assert_eq!(run_in_folder("run cold-start"), run("run cold-start"));
+    Ok(())
+}

@@ -1,8 +1,9 @@
 //! Tests of the local HTTP server.
 
+use std::fs;
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::TcpStream;
-use std::process::{Child, Stdio};
+use std::process::{Child, Command, Stdio};
 
 use crate::{monscope, run};
 
@@ -15,7 +16,11 @@ struct ServerProcess {
 
 impl ServerProcess {
     fn start(args: &[&str]) -> Self {
-        let mut child = monscope("--no-browser --port 0").args(args).stdout(Stdio::piped()).spawn().expect("a process");
+        Self::spawn(monscope("--no-browser --port 0").args(args))
+    }
+
+    fn spawn(command: &mut Command) -> Self {
+        let mut child = command.stdout(Stdio::piped()).spawn().expect("a process");
         let mut line = String::new();
         BufReader::new(child.stdout.take().expect("a pipe")).read_line(&mut line).expect("a line");
         let url = line.split(' ').find_map(|word| word.strip_prefix("http://127.0.0.1:")?.split_once('/'));
@@ -123,5 +128,24 @@ fn skipped_prose_is_reported_before_the_page_opens() -> io::Result<()> {
     let server = ServerProcess::start(&[]);
     let output = crate::capture(monscope(&format!("--no-browser --port {}", server.port)).arg(file.path()));
     assert_eq!(output.stderr.matches("Lines 1, 5 were skipped").count(), 1, "{output:?}");
+    Ok(())
+}
+
+#[test]
+fn a_file_or_evidence_with_the_name_of_a_story_is_opened_but_a_folder_of_slides_is_not() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    let open = |name| ServerProcess::spawn(monscope("--no-browser --port 0").arg(name).current_dir(&folder));
+
+    fs::write(folder.path().join("sync"), "monitors 7")?;
+    let server = open("sync");
+    assert_eq!(server.get(&format!("{}0", server.file_list_path())).as_deref(), Ok("monitors 7"));
+
+    fs::create_dir(folder.path().join("clock-skew"))?;
+    fs::write(folder.path().join("clock-skew/01.svg"), "<svg/>")?;
+    assert_eq!(open("clock-skew").url_suffix, "?scenario=clock-skew");
+
+    fs::write(folder.path().join("clock-skew/mon.b.log"), include_str!("../data/logs/mon.b.log"))?;
+    let server = open("clock-skew");
+    assert!(server.get(&server.file_list_path()).is_ok_and(|names| names.contains("mon.b.log")));
     Ok(())
 }
