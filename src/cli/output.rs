@@ -92,14 +92,14 @@ pub(crate) fn check_stdout_write(result: io::Result<()>) -> Result<()> {
     }
 }
 
-/// Writes a file, creating its parent folders.
+/// Writes a file that the user named, creating its parent folders. For other files, see [`crate::own_files`].
 pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<()> {
     let to_error = |error| Error::cannot_write(path, error);
     create_parent_folders(path).map_err(to_error)?;
     fs::write(path, contents).map_err(to_error)
 }
 
-fn create_parent_folders(path: &Path) -> io::Result<()> {
+pub(crate) fn create_parent_folders(path: &Path) -> io::Result<()> {
     path.parent().map_or(Ok(()), fs::create_dir_all)
 }
 
@@ -118,9 +118,25 @@ pub(crate) fn check_svg_path(output_path: &Path, scenario_path: &Path) -> Result
     Ok(())
 }
 
-fn is_same_file(a: &Path, b: &Path) -> bool {
-    let Ok(a) = a.canonicalize() else { return false };
-    b.canonicalize().is_ok_and(|b| a == b)
+/// Also recognizes a hard link, and a file that is redirected to standard input.
+#[cfg(unix)]
+fn is_same_file(output_path: &Path, input_path: &Path) -> bool {
+    use std::os::fd::AsFd;
+    use std::os::unix::fs::MetadataExt;
+
+    let input = if crate::input::is_stdin(input_path) {
+        io::stdin().as_fd().try_clone_to_owned().and_then(|fd| fs::File::from(fd).metadata())
+    } else {
+        input_path.metadata()
+    };
+    let (Ok(input), Ok(output)) = (input, output_path.metadata()) else { return false };
+    input.is_file() && (input.dev(), input.ino()) == (output.dev(), output.ino())
+}
+
+#[cfg(not(unix))]
+fn is_same_file(output_path: &Path, input_path: &Path) -> bool {
+    let Ok(output_path) = output_path.canonicalize() else { return false };
+    input_path.canonicalize().is_ok_and(|input_path| input_path == output_path)
 }
 
 /// Checks that [`write_file`] would succeed, before slow work begins. An existing file is left unchanged.
