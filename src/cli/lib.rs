@@ -13,6 +13,7 @@ mod input;
 mod lab;
 mod list;
 mod output;
+mod own_files;
 mod picture;
 mod pipe_copies;
 mod progress;

@@ -148,7 +148,7 @@ for (const flags of [["--figures"], ["--figures", "--sphinx"]]) {
     const { status, stdout, stderr } = run(["embed", ...flags, folder]);
     assert.equal(status, 0, stderr);
     const site = path.join(stdout.trim(), flags.includes("--sphinx") ? "dist" : "");
-    const files = await readdir(site, { recursive: true });
+    const files = (await readdir(site, { recursive: true })).filter((name) => name !== ".monscope-record");
     assert.ok(files.length <= 21, files.join(" "));
   });
 }

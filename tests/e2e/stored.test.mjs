@@ -11,6 +11,8 @@ import { practiceOf } from "./states/practice.mjs";
 
 const withPage = harness();
 const STORED = path.join(ROOT, "tests/stored");
+/** The folders that `cargo test --test cli` opens. */
+const CLI_FOLDERS = ["embed-record-1", "slide-0", "slide-1"];
 
 /** The fixtures that the tests use. Tests read them while they are declared, so this is complete before any runs. */
 const usedFiles = new Set();
@@ -351,7 +353,8 @@ testFixture("case-1/18415e13-anonymize.json", "keeps the names hidden", async (p
 
 test("every fixture that the native test does not open has a test here", () => {
   const folders = readdirSync(STORED, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  const browserOnly = folders.filter(({ name }) => !existsSync(path.join(STORED, name, "expected.json")));
+  const isNative = (name) => CLI_FOLDERS.includes(name) || existsSync(path.join(STORED, name, "expected.json"));
+  const browserOnly = folders.filter(({ name }) => !isNative(name));
   const files = browserOnly.flatMap(({ name }) => readdirSync(path.join(STORED, name)).map((it) => `${name}/${it}`));
   assert.ok(files.length > 0);
   assert.deepEqual(files.filter((name) => !usedFiles.has(name)), []);

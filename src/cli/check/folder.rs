@@ -11,6 +11,7 @@ use super::features::Feature;
 use super::results::PageResult;
 use super::sources::{BUILD_ADVICE, is_source};
 use crate::error::{Error, Result};
+use crate::site::update::BACKUP_PREFIX;
 use crate::{input, output};
 
 /// The pages with figures that `monscope embed` writes.
@@ -148,6 +149,8 @@ fn collect_files(folder: &PageFile, listing: &mut Listing) -> io::Result<()> {
     let location = folder.confine(&folder.path)?;
     let mut entries = fs::read_dir(&location)?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_cached_key(fs::DirEntry::file_name);
+    // A backup from `embed` has pages without their scripts.
+    entries.retain(|entry| !entry.file_name().to_string_lossy().starts_with(BACKUP_PREFIX));
 
     // Our own figures would bury the author's, and hide that the site has none.
     let is_subfolder = folder.path.file_name().is_some();

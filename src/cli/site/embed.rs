@@ -1,5 +1,6 @@
 //! `monscope embed`: writes the site to a folder, for use in other pages.
 
+use std::borrow::Cow;
 use std::io::{self, Write};
 use std::path::Path;
 
@@ -8,6 +9,7 @@ use monscope_core::scenario::links::hosting::{EMBED_FOLDER, Host};
 use monscope_site::Pack;
 
 use super::previews::{self, Preview};
+use super::update::{self, NewFile};
 use super::{Site, figures};
 use crate::error::{Error, Result};
 use crate::output;
@@ -25,7 +27,7 @@ pub(super) enum Layout {
 pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
     let folder = parent_dir.join(EMBED_FOLDER);
     let layout = if figures_only { Layout::FigurePackage } else { Layout::Full };
-    write_site(&folder, site, layout)?;
+    update::write(&folder, &site_files(&folder, site, layout)?)?;
     output::print_line(folder.to_string_lossy())?;
 
     if !figures_only {
@@ -42,34 +44,42 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
     Ok(())
 }
 
-pub(super) fn write_site(folder: &Path, site: Site, layout: Layout) -> Result<()> {
-    let files = if layout == Layout::Full {
+/// Returns the files to write to `folder`.
+pub(super) fn site_files(folder: &Path, site: Site, layout: Layout) -> Result<Vec<NewFile>> {
+    let embedded_files = if layout == Layout::Full {
         site.files()?.iter().map(|&(name, contents)| (name, contents.into())).collect()
     } else {
         figures::check_folder(folder)?;
         figures::files(site, layout)?
     };
-    for (name, contents) in &files {
-        output::write_file(&folder.join(name), contents)?;
-    }
+    let mut files: Vec<_> =
+        embedded_files.iter().map(|(name, contents)| site_file((*name).to_owned(), contents.clone())).collect();
 
     let packs: &[Pack] = if layout == Layout::Full { &Pack::ALL } else { &[Pack::Figure] };
     for pack in packs {
-        let script = pack.render(&files).map_err(|error| Error::new(error.to_string()))?;
-        output::write_file(&folder.join(pack.file_name()), script)?;
+        let script = pack.render(&embedded_files).map_err(|error| Error::new(error.to_string()))?;
+        files.push(site_file(pack.file_name(), script.into_bytes().into()));
     }
 
     if layout == Layout::Full {
-        let is_written = |preview: &Preview| files.iter().any(|(name, _)| *name == preview.path());
-        let missing_previews: Vec<_> = Preview::all().filter(|preview| !is_written(preview)).collect();
-        previews::write(folder, &missing_previews)?;
+        let is_embedded = |preview: &Preview| embedded_files.iter().any(|(name, _)| *name == preview.path());
+        let missing_previews: Vec<_> = Preview::all().filter(|preview| !is_embedded(preview)).collect();
+        for (name, contents) in previews::render(&missing_previews)? {
+            files.push(site_file(name, contents.into_bytes().into()));
+        }
     }
 
     if !site.optimized {
         output::warn("monscope was built without `wasm-opt`, so the files work but are larger than necessary");
         output::help("run `npm install --global binaryen`, then reinstall monscope from a clean build");
     }
-    Ok(())
+    Ok(files)
+}
+
+fn site_file(name: String, contents: Cow<'static, [u8]>) -> NewFile {
+    // The subfolders have the course, the manual and the pictures.
+    let is_program = !name.contains('/') && !matches!(name.as_str(), "README.txt" | "icon.svg");
+    NewFile { name, contents, is_program }
 }
 
 pub(super) fn print_hosting_advice() {

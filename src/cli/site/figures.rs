@@ -35,7 +35,7 @@ pub(super) fn check_folder(folder: &Path) -> Result<()> {
     if folder.join("monscope-element.js").exists() {
         return Err(Error::cannot_write(folder, "it already contains the full application")
             .help("to update it, omit `--figures`; the full application includes figures")
-            .help("if your pages use only figures, delete the folder and run this command again"));
+            .help("if your pages use only figures, move the folder elsewhere and run this command again"));
     }
     Ok(())
 }

@@ -7,6 +7,7 @@ pub(crate) mod previews;
 mod routes;
 mod server;
 pub(crate) mod sphinx;
+pub(crate) mod update;
 
 use crate::error::{Error, Result};
 

@@ -40,21 +40,26 @@ impl Preview {
     }
 }
 
+/// Writes every preview into a site that is being built.
 pub(crate) fn write_all(folder: &Path) -> Result<()> {
-    write(folder, &Preview::all().collect::<Vec<_>>())
+    for (name, contents) in render(&Preview::all().collect::<Vec<_>>())? {
+        output::write_file(&folder.join(name), contents)?;
+    }
+    Ok(())
 }
 
-/// Renders `previews` on all cores and writes them to `folder`.
+/// Renders `previews` on all cores. Returns their paths and contents, sorted by path.
 ///
 /// Rendering times vary widely, so the threads take work from a shared queue instead of splitting it in advance.
-pub(super) fn write(folder: &Path, previews: &[Preview]) -> Result<()> {
+pub(super) fn render(previews: &[Preview]) -> Result<Vec<(String, String)>> {
     let progress = Progress::start("Drawing previews", Some(previews.len() as u64));
     let next_index = AtomicUsize::new(0);
-    let drain_queue = || -> Result<()> {
+    let drain_queue = || -> Result<Vec<_>> {
+        let mut files = Vec::new();
         loop {
             let index = next_index.fetch_add(1, Ordering::Relaxed);
-            let Some(preview) = previews.get(index) else { return Ok(()) };
-            output::write_file(&folder.join(preview.path()), preview.render()?)?;
+            let Some(preview) = previews.get(index) else { return Ok(files) };
+            files.push((preview.path(), preview.render()?));
             progress.advance_to(index as u64);
         }
     };
@@ -62,12 +67,14 @@ pub(super) fn write(folder: &Path, previews: &[Preview]) -> Result<()> {
     thread::scope(|scope| {
         let core_count = thread::available_parallelism().map_or(1, usize::from);
         let workers: Vec<_> = (0..core_count).map(|_| scope.spawn(drain_queue)).collect();
+        let mut files = Vec::new();
         for worker in workers {
             match worker.join() {
-                Ok(result) => result?,
+                Ok(result) => files.extend(result?),
                 Err(payload) => panic::resume_unwind(payload),
             }
         }
-        Ok(())
+        files.sort();
+        Ok(files)
     })
 }

@@ -5,6 +5,7 @@ use std::path::{self, Path};
 
 use super::Site;
 use super::embed::{self, Layout};
+use super::update::{self, NewFile};
 use crate::error::Result;
 use crate::output;
 
@@ -13,12 +14,16 @@ const PACKAGE_NAME: &str = "sphinx_monscope";
 pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
     let package_dir = parent_dir.join(PACKAGE_NAME);
     let layout = if figures_only { Layout::FigureElement } else { Layout::Full };
-    embed::write_site(&package_dir.join("dist"), site, layout)?;
-    for (name, contents) in site.sphinx_extension {
-        output::write_file(&package_dir.join(name), contents)?;
+    let mut files = embed::site_files(&package_dir.join("dist"), site, layout)?;
+    for file in &mut files {
+        file.name.insert_str(0, "dist/");
+    }
+    for &(name, contents) in site.sphinx_extension {
+        files.push(NewFile { name: name.to_owned(), contents: contents.into(), is_program: true });
     }
     // Tell Git to track `dist`: the extension needs it, but most Python projects ignore folders of that name.
-    output::write_file(&package_dir.join(".gitignore"), "!dist/\n__pycache__/\n")?;
+    files.push(NewFile { name: ".gitignore".into(), contents: b"!dist/\n__pycache__/\n".into(), is_program: false });
+    update::write(&package_dir, &files)?;
     output::print_line(package_dir.to_string_lossy())?;
 
     output::note("add these lines to conf.py, then write `.. mon-figure:: leader-dies` in a document:");

@@ -26,7 +26,7 @@ def copy_page(app: Sphinx) -> None:
     source = files.folder(app.config)
     if source and page.is_page(app.builder) and not app.config.monscope_url:
         place = Path(app.outdir) / "_static" / page.static_path(app.config)
-        shutil.copytree(source, place, ignore=shutil.ignore_patterns("stills"), dirs_exist_ok=True)
+        shutil.copytree(source, place, ignore=shutil.ignore_patterns("stills", ".monscope-*"), dirs_exist_ok=True)
 
 
 def load_elements(app: Sphinx, _page: str, _template: str, context: dict[str, Any], _doctree: Any) -> None:

@@ -1,6 +1,6 @@
 //! Tests of command behavior that snapshot transcripts cannot cover.
 
-use std::fs::File;
+use std::fs::{self, File};
 use std::io;
 
 use serde_json::Value;
@@ -192,7 +192,7 @@ fn an_oversized_file_is_rejected() -> io::Result<()> {
     let mut outputs =
         vec![capture(monscope("run").arg(file.path())), capture(monscope("run -").stdin(File::open(&file)?))];
     // Fill the file with text that is not a log, because `why` exempts logs from the size limit.
-    std::fs::write(&file, ("x".repeat(4_095) + "\n").repeat((16 << 10) + 1))?;
+    fs::write(&file, ("x".repeat(4_095) + "\n").repeat((16 << 10) + 1))?;
     outputs.push(capture(monscope("why").arg(file.path())));
     for output in outputs {
         assert!(output.status == 2 && output.stderr.contains("size limit of 64 MB"), "{output:?}");
@@ -206,7 +206,7 @@ fn file_names_need_not_be_utf8() -> io::Result<()> {
     use std::os::unix::ffi::OsStrExt;
     let folder = tempfile::tempdir()?;
     let path = folder.path().join(std::ffi::OsStr::from_bytes(b"caf\xe9.txt"));
-    std::fs::write(&path, "monitors 1")?;
+    fs::write(&path, "monitors 1")?;
     assert_eq!(capture(monscope("run").arg(&path)).status, 0);
     assert_eq!(capture(monscope("run cold-start --until").arg(&path)).status, 2);
     Ok(())
@@ -285,8 +285,8 @@ fn completions_cover_the_options() {
 #[test]
 fn every_command_warns_once_about_prose_and_rejects_an_action_without_a_time() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
-    std::fs::write(folder.path().join("mail.txt"), "Hi,\n```\nmonitors 3\nat 2s kill 0\n```\nThanks a lot.\n")?;
-    std::fs::write(folder.path().join("stray.txt"), "monitors 3\nkill 0\n")?;
+    fs::write(folder.path().join("mail.txt"), "Hi,\n```\nmonitors 3\nat 2s kill 0\n```\nThanks a lot.\n")?;
+    fs::write(folder.path().join("stray.txt"), "monitors 3\nkill 0\n")?;
     let warning = "warning: mail.txt: Lines 1, 6 were skipped";
     for command in ["run FILE", "sweep FILE --runs 2", "find FILE --goal serving", "picture FILE"] {
         let run_on_file = |file| capture(monscope(&command.replace("FILE", file)).current_dir(&folder));
@@ -301,10 +301,10 @@ fn every_command_warns_once_about_prose_and_rejects_an_action_without_a_time() -
 }
 
 #[test]
-fn a_file_takes_precedence_over_the_story_of_the_same_name_but_a_folder_does_not() -> std::io::Result<()> {
+fn a_file_takes_precedence_over_the_story_of_the_same_name_but_a_folder_does_not() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
-    std::fs::write(folder.path().join("leader-dies"), "monitors 3\nat 1s kil a\n")?;
-    std::fs::create_dir(folder.path().join("cold-start"))?;
+    fs::write(folder.path().join("leader-dies"), "monitors 3\nat 1s kil a\n")?;
+    fs::create_dir(folder.path().join("cold-start"))?;
     let run_in_folder = |args: &str| capture(monscope(args).current_dir(&folder));
 
     let mut commands = vec!["run", "picture", "sweep", "find --goal two_leaders"];

@@ -47,7 +47,8 @@ fn a_figures_folder_is_a_small_package_without_the_application() {
 
     let folder = project.path().join(output.stdout.trim());
     let read_file = |name: &str| fs::read_to_string(folder.join(name)).expect("the file was written");
-    assert!(fs::read_dir(&folder).expect("the folder was written").count() <= 21);
+    let entries = fs::read_dir(&folder).expect("the folder was written").flatten();
+    assert!(entries.filter(|entry| entry.file_name() != ".monscope-record").count() <= 21);
     assert!(read_file("monscope-offline-figure.js").contains("\"monscope-blocks.js\":"));
     assert!(!folder.join("monscope-offline-app.js").exists());
     assert!(!folder.join("index.html").exists() && !folder.join("stills").exists());

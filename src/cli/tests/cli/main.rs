@@ -16,7 +16,9 @@ mod page;
 mod picture;
 mod primer;
 mod server;
+mod slides;
 mod snapshots;
+mod upgrade;
 mod warnings;
 
 use std::fs::{self, File};
@@ -26,6 +28,7 @@ use serde_json::Value;
 
 /// The path of a `mon_status` fixture in which mon.b is the leader and mon.a is down.
 const STATUS_PATH: &str = "../../../../tests/pasted/mon_status.leader_down.json";
+const STORED_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/stored");
 
 /// Builds a command that runs the CLI in `tests/data`, with space-separated arguments.
 fn monscope(args: &str) -> Command {

@@ -80,6 +80,21 @@ fn output_goes_to_the_named_file() -> io::Result<()> {
     Ok(())
 }
 
+#[cfg(unix)]
+#[test]
+fn the_input_is_not_overwritten_under_another_name() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    let scenario_path = folder.path().join("in.txt");
+    fs::write(&scenario_path, "monitors 3")?;
+    fs::hard_link(&scenario_path, folder.path().join("link.svg"))?;
+    for args in ["picture in.txt -o link.svg", "picture - -o in.txt", "sweep - --runs 1 --plot in.txt"] {
+        let output = capture(monscope(args).current_dir(&folder).stdin(fs::File::open(&scenario_path)?));
+        assert!(output.status == 2 && output.stderr.contains("it is the input file"), "{args}: {}", output.stderr);
+    }
+    assert_eq!(fs::read_to_string(scenario_path)?, "monitors 3");
+    Ok(())
+}
+
 #[test]
 fn previews_are_written_without_the_page() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
@@ -125,9 +140,9 @@ fn slides_are_limited_within_the_period_and_nothing_is_omitted_silently() -> io:
     fs::write(folder.path().join("slides/logo.svg"), "")?;
     let rest = draw("slides --from 110s");
     assert_eq!(rest.stdout.lines().count(), 11);
-    assert!(rest.stderr.contains("100 older slides (001.svg to 100.svg)"), "{}", rest.stderr);
-    assert!(folder.path().join("slides/01.svg").exists());
-    assert_eq!(fs::read_dir(folder.path().join("slides"))?.count(), 112);
+    assert_eq!(rest.stderr, "");
+    assert!(folder.path().join("slides/01.svg").exists() && folder.path().join("slides/logo.svg").exists());
+    assert_eq!(fs::read_dir(folder.path().join("slides"))?.count(), 12);
     Ok(())
 }
 

@@ -95,7 +95,7 @@ fn the_host_header_must_be_local() {
 fn a_large_log_is_served_in_full() -> io::Result<()> {
     let log = include_str!("../data/logs/mon.b.log").repeat(20_000);
     let file = tempfile::NamedTempFile::new()?;
-    std::fs::write(&file, &log)?;
+    fs::write(&file, &log)?;
     let server = ServerProcess::start(&[&file.path().to_string_lossy()]);
     assert!(server.get(&format!("{}0", server.file_list_path())) == Ok(log));
     Ok(())
@@ -113,7 +113,7 @@ fn busy_port_error_names_the_port() {
 fn files_with_special_characters_in_their_names_are_served() -> io::Result<()> {
     let (folder, log) = (tempfile::tempdir()?, include_str!("../data/logs/mon.b.log"));
     let name = "集群 100%20+#1.log";
-    std::fs::write(folder.path().join(name), log)?;
+    fs::write(folder.path().join(name), log)?;
     let server = ServerProcess::start(&[&folder.path().join(name).to_string_lossy()]);
     assert_eq!(server.get(&server.file_list_path()), Ok(format!("[\"{name}\"]")));
     assert_eq!(server.get(&format!("{}%30", server.file_list_path())).as_deref(), Ok(log));
@@ -123,7 +123,7 @@ fn files_with_special_characters_in_their_names_are_served() -> io::Result<()> {
 #[test]
 fn skipped_prose_is_reported_before_the_page_opens() -> io::Result<()> {
     let file = tempfile::NamedTempFile::new()?;
-    std::fs::write(&file, "Hi,\n```\nmonitors 3\n```\nThanks a lot.\n")?;
+    fs::write(&file, "Hi,\n```\nmonitors 3\n```\nThanks a lot.\n")?;
     // Occupy a port, so that the command below exits after reading the file instead of serving forever.
     let server = ServerProcess::start(&[]);
     let output = crate::capture(monscope(&format!("--no-browser --port {}", server.port)).arg(file.path()));
