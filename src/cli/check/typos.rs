@@ -64,7 +64,7 @@ fn block_language(element: &NodeData) -> Option<&str> {
 }
 
 fn intended_name(name: &str, known_names: [&'static str; 2]) -> Option<&'static str> {
-    if known_names.iter().any(|known| name == *known) {
+    if known_names.contains(&name) {
         return None;
     }
     known_names.into_iter().find(|known| strsim::osa_distance(name, known) <= 2)
