@@ -33,12 +33,21 @@ pub(super) fn is_other_daemon_log(path: &str) -> bool {
 pub(super) fn is_embed_file(path: &str) -> bool {
     const SUBFOLDERS: [&str; 5] = ["course", "films", "manual", "primer", "stills"];
     const EXTENSIONS: [&str; 7] = ["css", "html", "js", "jsx", "svg", "ts", "wasm"];
-    const NAME_STARTS: [&str; 8] =
-        ["LICENSE", "README", "THIRD-PARTY", "gallery.", "listings.", "package.", "sections.", "words."];
+    const NAME_STARTS: [&str; 9] = [
+        ".monscope-record",
+        "LICENSE",
+        "README",
+        "THIRD-PARTY",
+        "gallery.",
+        "listings.",
+        "package.",
+        "sections.",
+        "words.",
+    ];
 
     let mut parts = path.split(['/', '\\']).skip_while(|folder| *folder != EMBED_FOLDER).skip(1);
     match (parts.next(), parts.next()) {
-        (Some(folder), Some(_)) => SUBFOLDERS.contains(&folder),
+        (Some(folder), Some(_)) => SUBFOLDERS.contains(&folder) || folder.starts_with("monscope-backup-"),
         (Some(name), None) => {
             EXTENSIONS.contains(&extension(name))
                 || name.ends_with(".sheet.txt")
