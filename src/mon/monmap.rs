@@ -64,24 +64,6 @@ impl Member {
     }
 }
 
-/// The sites that have no monitor in the quorum, and the monitors at those sites.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct DeadSites {
-    /// A bit mask, indexed by site.
-    sites: u64,
-    pub mons: NameSet,
-}
-
-impl DeadSites {
-    pub const fn len(self) -> usize {
-        self.sites.count_ones() as usize
-    }
-
-    pub const fn is_empty(self) -> bool {
-        self.sites == 0
-    }
-}
-
 /// A monitor map. A member's index is its rank.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct MonMap {
@@ -175,26 +157,14 @@ impl MonMap {
         index.map(|index| Rank(index as u8))
     }
 
-    /// Returns the sites that have no monitor in `quorum`. Monitors without a site are ignored.
-    pub fn dead_sites(&self, quorum: RankSet) -> DeadSites {
-        let site_bit = |site: Option<Site>| site.map_or(0, |site| 1 << (site.0 & 63));
-
-        let mut live_site_mask = 0;
-        for (rank, member) in self.ranked_members() {
-            if quorum.contains(rank) {
-                live_site_mask |= site_bit(member.site);
-            }
-        }
-
-        let mut dead_sites = DeadSites::default();
-        for member in &self.members {
-            let site_mask = site_bit(member.site);
-            if site_mask & !live_site_mask != 0 {
-                dead_sites.sites |= site_mask;
-                dead_sites.mons.insert(member.name);
-            }
-        }
-        dead_sites
+    /// Returns the monitors of the sites that have none in `quorum`. Monitors without a site are ignored.
+    pub fn at_dead_sites(&self, quorum: RankSet) -> NameSet {
+        let is_live = |site| self.ranked_members().any(|(rank, peer)| quorum.contains(rank) && peer.site == Some(site));
+        self.members
+            .iter()
+            .filter(|member| member.site.is_some_and(|site| !is_live(site)))
+            .map(|member| member.name)
+            .collect()
     }
 
     /// Returns the subset of `mons` that are not at the tiebreaker's site.

@@ -14,6 +14,7 @@ mod rules;
 mod share;
 mod soak;
 mod stories;
+mod stretch;
 mod takeover;
 mod traces;
 mod two_victories;

@@ -250,13 +250,7 @@ fn simulated_status_matches_the_recorded_output() {
     ] {
         let recorded = load(file);
         let simulated = comparable_fields(&print_status(&import_and_settle(&recorded), mon, command));
-        let mut real = comparable_fields(&recorded);
-        if file.contains("dc1_down") {
-            // The output omits which monitors are marked down, so the simulated leader detects the lost site again and
-            // commits one more monmap.
-            let epoch = real.iter_mut().find(|field| field.ends_with("\"epoch\": 12"));
-            *epoch.expect("the monmap's epoch") = String::from("monmap\": { \"epoch\": 13");
-        }
+        let real = comparable_fields(&recorded);
         let difference = simulated.iter().zip(&real).find(|(simulated, real)| simulated != real);
         mismatches.extend(difference.map(|difference| (file, difference.0.clone(), difference.1.clone())));
         assert_eq!(simulated.len(), real.len(), "{file}: {difference:?}");

@@ -17,15 +17,12 @@ fn a_site_is_dead_if_none_of_its_monitors_is_in_quorum() {
     let members =
         sites.into_iter().zip(0..).map(|(site, i)| Member { site: site.map(Site), ..Member::new(Name(i), Addr(i)) });
     let mut monmap = MonMap { epoch: 1, fsid: 1, members: members.collect(), rules: Default::default() };
-    let dead = |quorum: &[u8]| {
-        let dead = monmap.dead_sites(rank_set(quorum));
-        (dead.len(), monmap.ranks_of(dead.mons).to_string())
-    };
-    assert_eq!(dead(&[0, 2, 4]), (0, String::new()));
-    assert_eq!(dead(&[0, 1, 4, 5]), (1, "2 3".to_owned()));
-    assert_eq!(dead(&[0, 5]), (2, "2 3 4".to_owned()));
+    let dead = |quorum: &[u8]| monmap.ranks_of(monmap.at_dead_sites(rank_set(quorum))).to_string();
+    assert_eq!(dead(&[0, 2, 4]), "");
+    assert_eq!(dead(&[0, 1, 4, 5]), "2 3");
+    assert_eq!(dead(&[0, 5]), "2 3 4");
     monmap.rules.tiebreaker = Some(Name(4));
-    let dead_mons = monmap.dead_sites(rank_set(&[0, 5])).mons;
+    let dead_mons = monmap.at_dead_sites(rank_set(&[0, 5]));
     assert_eq!(monmap.ranks_of(monmap.at_data_sites(dead_mons)).to_string(), "2 3");
 }
 

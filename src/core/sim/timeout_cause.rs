@@ -90,7 +90,7 @@ fn awaited_peers(monitor: &Monitor, timer: Timer) -> (RankSet, MessageClass) {
         // These timers do not wait for a peer.
         Timer::LeaseRenew => (RankSet::EMPTY, MessageClass::Lease),
         Timer::Ping => (RankSet::EMPTY, MessageClass::Ping),
-        Timer::Recovery => (RankSet::EMPTY, MessageClass::Commit),
+        Timer::Recovery | Timer::OsdGrace => (RankSet::EMPTY, MessageClass::Commit),
     }
 }
 

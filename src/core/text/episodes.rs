@@ -160,8 +160,8 @@ phrases! {
     ReactionCommitUpdate = "The whole quorum accepted an update, so {=strong}{mon}{/} committed it.",
     ReactionCommitMonmap = "The whole quorum accepted a new monmap, so {=strong}{mon}{/} committed it.",
     ReactionProposeUncommitted = "{=strong}{mon}{/} found an uncommitted update, and proposed it again.",
-    ReactionMarkSiteDown = "Site {site} had no monitor in the quorum, so {=strong}{mon}{/} proposed a monmap that \
-        marks it down.",
+    ReactionMarkSiteDown = "Site {site} had no monitor in the quorum, and had been silent for 20 s, so \
+        {=strong}{mon}{/} proposed a monmap that marks it down.",
     ReactionMarkSiteUp = "An election had brought both sites back, and the {span} waiting period had passed, so \
         {=strong}{mon}{/} proposed a monmap that ends degraded stretch mode.",
     ReactionWithDetails = "{step} {details}",

@@ -22,6 +22,7 @@ phrases! {
     TimerAccept = "accept timeout ({length})",
     TimerPing = "checks its peers",
     TimerRecovery = "recovery mode ends once both sites have been up for {length}",
+    TimerOsdGrace = "checks whether the missing site's OSDs are down",
     TimerSync = "no reply from its sync provider for {length}",
 
     // Numbers, lists and units.

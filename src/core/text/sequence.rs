@@ -28,6 +28,7 @@ phrases! {
     SequenceTimerSync = "sync timeout",
     SequenceTimerPing = "ping timer",
     SequenceTimerRecovery = "recovery timer",
+    SequenceTimerOsdGrace = "OSD grace timer",
     SequenceCount = "{count} {kind}",
     SequenceProbes = "{count} probes",
     SequenceReplies = "{count} replies",

@@ -77,5 +77,7 @@ named! {
         Ping => "ping",
         /// Ends degraded stretch mode once a restored site has had time to recover.
         Recovery => "recovery",
+        /// Ends a stretch cluster's wait for the OSDs of a silent site to be marked down.
+        OsdGrace => "osd_grace",
     }
 }

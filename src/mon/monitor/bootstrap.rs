@@ -161,6 +161,7 @@ impl Monitor {
         self.cancel_timer(Timer::Probe, out);
         out.path.take(Branch::MonReset3);
         self.cancel_timer(Timer::Recovery, out);
+        self.cancel_timer(Timer::OsdGrace, out);
 
         self.leader_since = Time::ZERO;
         out.path.take1(Branch::MonReset4, self.quorum);

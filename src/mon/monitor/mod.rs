@@ -30,7 +30,7 @@ use super::effect::{Effect, Outcome, Write};
 use super::elector::modern::PingCall;
 use super::elector::{self, AnyElector, ElectorCall};
 use super::message::{Body, Forward, Message, Request};
-use super::monmap::{AddrSet, DeadSites, NameSet, Protocols, Site};
+use super::monmap::{AddrSet, NameSet, Protocols, Site};
 use super::paxos::sync::{Client, Requester, SyncStore};
 use super::paxos::{Paxos, PaxosStore, Value};
 use super::tracker::{ConnectionTracker, Netsplits, Pair};
@@ -171,10 +171,8 @@ pub struct Monitor {
     routed_tid: u64,
     /// The requests that this monitor has accepted as the leader, but not yet committed.
     pub pending_requests: Vec<PendingRequest>,
-    /// In stretch mode, the sites that had no quorum member when this monitor last won an election.
-    dead_sites: DeadSites,
-    /// Whether a switch to degraded stretch mode is pending.
-    wants_degraded: bool,
+    /// When each site last answered a ping. In stretch mode, this stands in for the OSD map.
+    site_replies: Vec<(Site, Time)>,
     /// The pairs of quorum members that cannot reach each other. Tracked only by the leader.
     netsplits: Netsplits,
     /// The start time of the process, from which the periodic `mon_tick_interval` ticks are counted.
@@ -236,8 +234,7 @@ impl Monitor {
             routed: Vec::new(),
             routed_tid: 0,
             pending_requests: Vec::new(),
-            dead_sites: DeadSites::default(),
-            wants_degraded: false,
+            site_replies: Vec::new(),
             netsplits: Netsplits::default(),
             started: Time::ZERO,
             timers: [None; Timer::ALL.len()],
@@ -349,6 +346,11 @@ impl Monitor {
             Body::Route(transaction_id) => self.handle_route(*transaction_id, out),
             Body::Ping(ping) => {
                 let from = self.monmap.rank_of_addr(message.addr);
+                if ping.reply
+                    && let Some(peer) = from
+                {
+                    self.record_site_reply(now, peer);
+                }
                 self.dispatch_ping(now, &PingCall::Message(from, ping), out)?;
             }
         }
@@ -376,6 +378,7 @@ impl Monitor {
                 Ok(())
             }
             Timer::Recovery => self.propose_stretch_recovery(now, out),
+            Timer::OsdGrace => self.maybe_go_degraded(now, out),
         }
     }
 

@@ -73,11 +73,12 @@ pub(super) fn persistent_faults(run: &Player) -> Vec<Fault> {
     faults
 }
 
-/// Returns whether a backward clock jump has made a running monitor's timer longer than `timeout`. The sync and
-/// recovery timers do not count, because they can be that long without a jump.
+/// Returns whether a backward clock jump has made a running monitor's timer longer than `timeout`. The timers of
+/// syncs and stretch mode do not count, because they can be that long without a jump.
 fn has_delayed_timer(world: &World, timeout: Span) -> bool {
     world.by_addr().filter(|mon| world.process(*mon).jump.is_some() && world.is_running(*mon)).any(|mon| {
-        let timers = Timer::ALL.into_iter().filter(|timer| !matches!(timer, Timer::Sync | Timer::Recovery));
+        let is_long = |timer: &Timer| matches!(timer, Timer::Sync | Timer::Recovery | Timer::OsdGrace);
+        let timers = Timer::ALL.into_iter().filter(|timer| !is_long(timer));
         timers.filter_map(|timer| world.monitor(mon).armed(timer)).any(|armed| armed.length > timeout)
     })
 }

@@ -163,6 +163,7 @@ pub(crate) const fn timer_name(timer: Timer) -> &'static str {
         Timer::Sync => "sync timer",
         Timer::Ping => "ping timer",
         Timer::Recovery => "recovery timer",
+        Timer::OsdGrace => "OSD grace timer",
     }
 }
 

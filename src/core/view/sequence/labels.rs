@@ -225,5 +225,6 @@ const fn timer_name(timer: Timer) -> Phrase {
         Timer::Sync => Phrase::SequenceTimerSync,
         Timer::Ping => Phrase::SequenceTimerPing,
         Timer::Recovery => Phrase::SequenceTimerRecovery,
+        Timer::OsdGrace => Phrase::SequenceTimerOsdGrace,
     }
 }

@@ -63,6 +63,7 @@ impl Lang {
             Timer::Sync => Phrase::TimerSync,
             Timer::Ping => Phrase::TimerPing,
             Timer::Recovery => Phrase::TimerRecovery,
+            Timer::OsdGrace => Phrase::TimerOsdGrace,
         }
     }
 
