@@ -71,8 +71,6 @@ fn an_unsupported_field_value_gets_a_warning() {
     let site_warning = "The `crush_location` of mon.a has an unknown format and was ignored.";
     for (from, to, expected) in [
         (r#""epoch": 3"#, r#""epoch": "3""#, format_warning("epoch")),
-        ("18", r#""reef""#, format_warning("min_mon_release")),
-        ("18", "11", "`min_mon_release` was ignored, because 11 is not a known release number.".into()),
         (
             "18",
             "99",
@@ -100,6 +98,13 @@ fn an_unsupported_field_value_gets_a_warning() {
         assert!(MONMAP.contains(from), "{from}");
         assert_eq!(remarks(&MONMAP.replacen(from, to, 1)), [expected], "{to}");
     }
+    for (release, expected) in [
+        (r#""reef""#, format_warning("min_mon_release")),
+        ("11", "`min_mon_release` was ignored, because 11 is not a known release number.".into()),
+    ] {
+        let assumption = "The output does not show the Ceph release, so Tentacle is assumed.";
+        assert_eq!(remarks(&MONMAP.replacen("18", release, 1)), [&expected, assumption]);
+    }
 }
 
 #[test]
@@ -117,9 +122,9 @@ fn the_edition_is_inferred_from_the_output() {
             // The plain-text form does not list the quorum.
             1,
         ),
-        // `ceph mon stat` does not show the election strategy.
+        // `ceph mon stat` shows neither the election strategy nor the release.
         (mon_stat("10.0.0.1:6789/0"), Edition::Luminous, 0),
-        (mon_stat("[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]"), Edition::Modern, 1),
+        (mon_stat("[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]"), Edition::Modern, 2),
     ] {
         let scenario = read(&document);
         assert_eq!(scenario.edition, edition, "{document}");

@@ -166,11 +166,16 @@ fn guessed_or_ignored_input_is_reported() {
     let status = "mon: 2 daemons, quorum a (age 5m), out of quorum: b";
     let guessed_ranks = "The input does not show all ranks, so monscope guessed the missing ones. The simulation may \
                          elect a different leader than your cluster.";
+    let assumed_release = "The output does not show the Ceph release, so Tentacle is assumed.";
     let (a, b) = (mon_status("a", 3, "f"), mon_status("b", 2, "f"));
     for (text, remarks) in [
         (
             status.to_owned(),
-            vec!["`ceph status` does not show addresses, so the simulation uses placeholder addresses.", guessed_ranks],
+            vec![
+                "`ceph status` does not show addresses, so the simulation uses placeholder addresses.",
+                guessed_ranks,
+                assumed_release,
+            ],
         ),
         (
             "mon  3/3  3m ago  5d  h1;h2;h3".to_owned(),

@@ -53,3 +53,25 @@ fn tentacle_takes_its_rank_from_the_monmap() {
     assert!(aborts("squid") > 0);
     assert_eq!(aborts("tentacle"), 0);
 }
+
+const CURRENT_STATUS: &str = "  services:\n    mon: 3 daemons, quorum a,b,c (age 2h)\n";
+
+#[test]
+fn an_imported_cluster_of_unknown_release_behaves_like_a_supported_one() {
+    let mon_stat = "e1: 3 mons at {a=[v2:10.0.0.1:3300/0],b=[v2:10.0.0.2:3300/0],c=[v2:10.0.0.3:3300/0]}, \
+        election epoch 4, leader 0 a, quorum 0,1,2 a,b,c";
+    for output in [CURRENT_STATUS, mon_stat] {
+        let imported = input::read(output).expect("status output");
+        assert_eq!(imported.release_name(), "Tentacle", "{output}");
+        assert!(imported.remarks().iter().any(|remark| remark.text(Lang::En).contains("Tentacle is assumed")));
+
+        let mut player = Player::new(input::read(&(imported.to_text() + "at 20s clock c +60s")).expect("a scenario"));
+        player.advance_to(Time::from_ms(120_000));
+        assert_eq!(player.world().victories(), 1, "{output}");
+    }
+}
+
+#[test]
+fn a_saved_import_without_a_release_still_plays_as_pacific() {
+    assert_eq!(play("monitors 3\nimported \"ceph status\" leader a", 0).scenario().release_name(), "Pacific");
+}

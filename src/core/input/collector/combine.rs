@@ -49,7 +49,7 @@ impl Collector {
             return reject_mixed_clusters(self.evidence.files, files);
         }
         let leader = leader_from_logs(&self.evidence.observations);
-        let status_scenario = self.outputs.merge_with_logs(&self.rank_by_name, leader).ok();
+        let status_scenario = self.outputs.merge_with_logs(&self.rank_by_name, leader, log_run.logged_release()).ok();
         let cluster = choose_document(status_scenario, self.outputs, self.scenario)
             .ok_or_else(|| explain_missing_cluster(self.first_parse_error, &problems));
         Reading { evidence: self.evidence, run: log_run, cluster, problems }

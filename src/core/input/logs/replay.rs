@@ -6,7 +6,7 @@ use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::Run;
 use crate::input::read;
 use crate::mon::rank::MONITORS_MAX;
-use crate::mon::{Edition, MonId, Span, Strategy, Time};
+use crate::mon::{Edition, MonId, Release, Span, Strategy, Time};
 use crate::scenario::{By, Every, Scenario, Scripted, Then, limits};
 use crate::sim::{Action, HealLink, How, MonSpec, Session, default_addr};
 use crate::text::{Lang, Phrase};
@@ -56,6 +56,7 @@ fn scenario_without_actions(run: &Run, mons: &[usize]) -> Scenario {
 
     if has_modern_elections(run) {
         scenario.edition = Edition::Modern;
+        scenario.min_release = Some(run.logged_release().unwrap_or(Release::TENTACLE));
         scenario.strategy = infer_strategy(run);
     }
     scenario.rank_order = scenario.default_rank_order();

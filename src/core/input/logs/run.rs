@@ -19,6 +19,7 @@ use super::reader::Window;
 use super::remarks::{RemarkContext, build_remarks};
 use crate::input::cluster::Ranking;
 use crate::input::timeline::ChangeRecord;
+use crate::mon::Release;
 use crate::text::{LocalizedText, Phrase};
 
 /// The timeline that was reconstructed from a set of logs.
@@ -132,6 +133,11 @@ impl Run {
     /// Returns the remarks that are not about one file, such as an assumed year or time zone.
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = &LocalizedText> {
         self.remarks.iter().filter(|remark| remark.value("file").is_none())
+    }
+
+    /// Returns the major version of [`Self::release`].
+    pub(crate) fn logged_release(&self) -> Option<Release> {
+        Release::find(self.release.as_ref()?.split('.').next()?)
     }
 
     /// Returns the start of the outage that is still ongoing at the end of the logs, if any.

@@ -10,6 +10,7 @@ use super::remainder::{OutputSpan, OutputUse, Remainder};
 use crate::input::cluster::{derive_scenario, rank_members};
 use crate::input::excerpt::{Excerpt, excerpt};
 use crate::input::observation::{Fact, Observation, Source};
+use crate::mon::Release;
 use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::text::Phrase;
@@ -110,14 +111,15 @@ impl Outputs {
 
     /// Merges the outputs into one scenario. Fails if they describe no cluster, with the reason if it is known.
     pub(crate) fn merge(&self) -> Result<Scenario, Option<DocError>> {
-        self.merge_with_logs(&BTreeMap::new(), None)
+        self.merge_with_logs(&BTreeMap::new(), None, None)
     }
 
-    /// Like [`Self::merge`], but takes the ranks and the leader that the outputs omit from logs.
+    /// Like [`Self::merge`], but takes the ranks, the leader and the release that the outputs omit from logs.
     pub(crate) fn merge_with_logs(
         &self,
         logged_ranks: &BTreeMap<String, u8>,
         logged_leader: Option<&str>,
+        logged_release: Option<Release>,
     ) -> Result<Scenario, Option<DocError>> {
         let mut observations = Vec::new();
         let mut listing_ranges = Vec::new();
@@ -132,7 +134,7 @@ impl Outputs {
         rank_members(&mut observations, logged_ranks);
 
         let listings = listing_ranges.into_iter().map(|(listing, range)| (listing, &observations[range])).collect();
-        let Some(mut scenario) = derive_scenario(&observations, listings, logged_leader) else {
+        let Some(mut scenario) = derive_scenario(&observations, listings, logged_leader, logged_release) else {
             return Err(self.no_cluster_error(&observations));
         };
         scenario.import_remarks.extend(self.ignored_output_warnings().map(|(phrase, line)| phrase.with("line", line)));

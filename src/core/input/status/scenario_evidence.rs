@@ -90,8 +90,8 @@ impl Import<'_> {
 
     fn monmap(&self) -> Monmap {
         let scenario = self.scenario;
-        // Trust the strategy and an epoch of 1 only if the command prints the monmap. Otherwise they may be
-        // defaults that the import filled in.
+        // Trust the strategy, the release and an epoch of 1 only if the command prints the monmap. Otherwise they may
+        // be defaults that the import filled in.
         let prints_monmap = MONMAP_COMMANDS.contains(&self.command);
         let is_epoch_known = prints_monmap || scenario.monmap_epoch != 1;
         Monmap {
@@ -99,7 +99,7 @@ impl Import<'_> {
             fsid: scenario.fsid.clone(),
             members: self.members.iter().map(|id| self.monmap_entry(*id)).collect(),
             is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
-            min_release: scenario.min_release.map(|release| release.0),
+            min_release: if prints_monmap { scenario.min_release.map(|release| release.0) } else { None },
             ineligible_leaders: ineligible_leaders(scenario, self.command),
         }
     }

@@ -40,11 +40,12 @@ struct ObservedCluster<'a> {
 }
 
 /// Builds a scenario for the observed cluster. Returns `None` if no listing describes the chosen monmap well enough to
-/// simulate it. `logged_leader` is used if the outputs name no leader.
+/// simulate it. `logged_leader` and `logged_release` are used if the outputs do not name them.
 pub(in crate::input) fn derive_scenario(
     observations: &[Observation],
     outputs: Vec<CommandOutput<'_>>,
     logged_leader: Option<&str>,
+    logged_release: Option<Release>,
 ) -> Option<Scenario> {
     let cluster = ObservedCluster::new(observations, outputs);
     let mut listing = cluster.best_listing()?.clone();
@@ -56,6 +57,7 @@ pub(in crate::input) fn derive_scenario(
     start::apply_initial_state(&cluster, logged_leader, &mut scenario);
     scenario.import_remarks.extend(cluster.unused_clusters_remark(&scenario));
     cluster.set_releases(&mut scenario);
+    cluster.fill_in_min_release(logged_release, &mut scenario);
     answers::apply_mon_statuses(&cluster, &listed_monmap, &mut scenario);
     Some(scenario)
 }
@@ -233,6 +235,21 @@ impl<'a> ObservedCluster<'a> {
             for mon in &mut scenario.monitors {
                 mon.release = self.release_of(&mon.name);
             }
+        }
+    }
+
+    /// Selects a release for a modern cluster whose monmap does not show one. The default of a scenario is Pacific,
+    /// which is no longer supported, and reacts differently to clock jumps.
+    fn fill_in_min_release(&self, logged_release: Option<Release>, scenario: &mut Scenario) {
+        if scenario.edition != Edition::Modern || scenario.min_release.is_some() {
+            return;
+        }
+
+        let oldest_release = scenario.monitors.iter().filter_map(|mon| self.release_of(&mon.name)).min();
+        scenario.min_release = oldest_release.or(logged_release);
+        if scenario.min_release.is_none() {
+            scenario.min_release = Some(Release::TENTACLE);
+            scenario.import_remarks.push(Phrase::PrintedReleaseAssumed.with("release", Release::TENTACLE.title()));
         }
     }
 
