@@ -95,6 +95,22 @@ fn a_cut_is_one_way_only_if_the_goal_needs_it() {
     assert!(text.contains("->"), "{text}");
 }
 
+/// The default session passes messages one way, which TCP cannot do.
+#[test]
+fn a_one_way_cut_must_also_reach_the_goal_with_real_sessions() {
+    let cluster = "monitors 3\nedition modern\nmin_mon_release tentacle\nstrategy connectivity";
+    let faults = vec![FaultKind::Cut, FaultKind::Restart];
+    let spec = SearchSpec { faults, runs: 300, ..SearchSpec::new("all_up elections >= 7 from 60s to 120s") };
+    assert!(find(&format!("{cluster}\nsession lossy"), &spec).scenario.to_text().contains("->"));
+
+    for seed in 0..3 {
+        let search = plan(cluster, &SearchSpec { seed, ..spec.clone() });
+        let Some(hit) = search.scan(0..spec.runs).hit else { continue };
+        let text = search.shrink(hit, Lang::En).expect("a hit").scenario.to_text();
+        assert!(!text.contains("->") || meets_expectations(&scenario(&format!("{text}session messenger"))), "{text}");
+    }
+}
+
 #[test]
 fn faults_start_after_the_first_full_quorum_and_replace_the_later_script() {
     let text = "monitors 3\nat 0s boot 0 1\nat 2s boot 2\nat 40s kill 0\nnote 1s \"Hello.\"";

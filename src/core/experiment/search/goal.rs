@@ -54,6 +54,21 @@ impl Goal {
         Expect { when: When::At(at), never: self.is_negated, conditions: self.conditions.clone() }
     }
 
+    /// Returns the first time at which the goal holds in all of the simulations, which must start at the same time.
+    pub(crate) fn run_until_reached_in_all(&self, simulations: &mut [Simulation]) -> Option<Time> {
+        let mut at = simulations.first()?.now();
+        loop {
+            let candidate = at;
+            for simulation in &mut *simulations {
+                simulation.advance_to(at);
+                at = self.run_until_reached(simulation)?;
+            }
+            if at == candidate {
+                return Some(at);
+            }
+        }
+    }
+
     /// Runs until the goal holds, and returns that time. Like an expectation, the goal is checked only after all
     /// simultaneous events have run.
     pub(crate) fn run_until_reached(&self, simulation: &mut Simulation) -> Option<Time> {

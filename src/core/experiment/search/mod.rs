@@ -16,7 +16,7 @@ use crate::mon::{Span, Time};
 use crate::player::conditions::holds;
 use crate::scenario::syntax::shorten;
 use crate::scenario::{Condition, Scenario, Scripted};
-use crate::sim::{RandomStream, Trace};
+use crate::sim::{Action, Network, RandomStream, Session, Trace};
 use crate::text::{Lang, LocalizedText, Phrase};
 use faults::FaultGenerator;
 use goal::Goal;
@@ -96,6 +96,9 @@ pub struct Search {
     ignored_action_count: usize,
     /// The simulation at its first full quorum. Each run starts from a copy.
     initial_state: Simulation,
+    /// The same with `session messenger`, if the scenario has the default session. That session passes messages one
+    /// way across a one-way cut, which TCP cannot do, so a run with such a cut must reach the goal with both.
+    messenger_state: Option<Simulation>,
     generator: FaultGenerator,
 }
 
@@ -118,9 +121,17 @@ impl Search {
         base_scenario.script = script[..startup_action_count].to_vec();
         base_scenario.every.clear();
 
-        let mut initial_state = Simulation::from_scenario(&base_scenario);
-        goal.prepare(&mut initial_state.world);
-        initial_state.advance_to(quorum_formed_at);
+        let start_with = |session| {
+            let network = Network { session, ..base_scenario.network };
+            let mut simulation = Simulation::from_scenario(&Scenario { network, ..base_scenario.clone() });
+            goal.prepare(&mut simulation.world);
+            simulation.advance_to(quorum_formed_at);
+            simulation
+        };
+        let session = base_scenario.network.session;
+        let initial_state = start_with(session);
+        let messenger_state = (session == Session::Lossless).then(|| start_with(Session::Messenger));
+
         let generator = FaultGenerator::new(&initial_state.world, &base_scenario, spec)?;
         Ok(Self {
             spec: spec.clone(),
@@ -128,6 +139,7 @@ impl Search {
             base_scenario,
             ignored_action_count: script.len() - startup_action_count,
             initial_state,
+            messenger_state,
             generator,
         })
     }
@@ -145,9 +157,10 @@ impl Search {
     pub fn scan(&self, runs: Range<u32>) -> Scan {
         let mut scan = Scan::default();
         for run_index in runs {
-            let mut simulation = self.initial_state.clone().with_script(self.generate_faults(run_index));
+            let faults = self.generate_faults(run_index);
+            let mut simulation = self.initial_state.clone().with_script(faults.clone());
             scan.runs += 1;
-            if self.goal.run_until_reached(&mut simulation).is_some() {
+            if self.goal.run_until_reached(&mut simulation).is_some() && self.confirm(faults).is_some() {
                 return Scan { hit: Some(run_index), ..scan };
             }
             scan.incomplete += u32::from(simulation.has_reached_limit());
@@ -157,16 +170,10 @@ impl Search {
 
     /// Simplifies a run that [`Self::scan`] has found. Returns `None` for any other run.
     pub fn shrink(&self, run: u32, lang: Lang) -> Option<Found> {
-        let simulation_with = |faults: &[Scripted]| self.initial_state.clone().with_script(faults.to_vec());
-        let reaches_goal = |faults: &[Scripted]| self.goal.run_until_reached(&mut simulation_with(faults)).is_some();
-        let faults = self.generate_faults(run);
-        if !reaches_goal(&faults) {
-            return None;
-        }
-
-        let faults = shrink::shrink(faults, self.initial_state.now(), &reaches_goal);
-        let reached_at = self.goal.run_until_reached(&mut simulation_with(&faults))?;
-        let at = shrink::round_up(reached_at, &|at| self.goal.holds_at(&mut simulation_with(&faults), at));
+        let faults = self.confirm(self.generate_faults(run))?;
+        let faults = shrink::shrink(faults, self.initial_state.now(), &|faults| self.reach_time(faults).is_some());
+        let holds_at = |at| self.simulations_with(&faults).iter_mut().all(|run| self.goal.holds_at(run, at));
+        let at = shrink::round_up(self.reach_time(&faults)?, &holds_at);
 
         let mut scenario = self.base_scenario.clone();
         scenario.script.extend(faults.iter().cloned());
@@ -196,6 +203,34 @@ impl Search {
     fn goal_text(&self) -> String {
         let line = self.base_scenario.expect_line(&self.goal.expectation(Time::ZERO));
         line.splitn(4, ' ').last().unwrap_or_default().to_owned()
+    }
+
+    /// Returns a simpler form of `faults`, if that reaches the goal in all of its simulations.
+    fn confirm(&self, mut faults: Vec<Scripted>) -> Option<Vec<Scripted>> {
+        // Use only the scenario's own session at first, because the goal may not need its one-way cuts.
+        let reaches_goal = |faults: &[Scripted]| {
+            let mut simulation = self.initial_state.clone().with_script(faults.to_vec());
+            self.goal.run_until_reached(&mut simulation).is_some()
+        };
+        if !reaches_goal(&faults) {
+            return None;
+        }
+
+        shrink::simplify_actions(&mut faults, &reaches_goal);
+        self.reach_time(&faults).map(|_| faults)
+    }
+
+    fn reach_time(&self, faults: &[Scripted]) -> Option<Time> {
+        self.goal.run_until_reached_in_all(&mut self.simulations_with(faults))
+    }
+
+    /// Returns the simulations in which these faults must reach the goal.
+    fn simulations_with(&self, faults: &[Scripted]) -> Vec<Simulation> {
+        let mut states = vec![&self.initial_state];
+        if faults.iter().any(|fault| matches!(fault.action, Action::Cut { both: false, .. })) {
+            states.extend(&self.messenger_state);
+        }
+        states.into_iter().map(|state| state.clone().with_script(faults.to_vec())).collect()
     }
 
     fn generate_faults(&self, run_index: u32) -> Vec<Scripted> {

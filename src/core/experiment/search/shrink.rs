@@ -31,7 +31,7 @@ pub(super) fn shrink(
 
 /// Removes faults and makes cuts two-way, one at a time, while the goal is still reached. Returns whether anything
 /// changed.
-fn simplify_actions(faults: &mut Vec<Scripted>, reaches_goal: &dyn Fn(&[Scripted]) -> bool) -> bool {
+pub(super) fn simplify_actions(faults: &mut Vec<Scripted>, reaches_goal: &dyn Fn(&[Scripted]) -> bool) -> bool {
     let mut has_changed = false;
     loop {
         let removals = (0..faults.len()).map(|index| [&faults[..index], &faults[index + 1..]].concat());
