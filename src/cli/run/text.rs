@@ -12,6 +12,7 @@ use monscope_core::scenario::Origin;
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::comparison::ComparisonSummary;
+use monscope_core::view::inspect::names::Names;
 use monscope_core::view::release_caveat::release_caveat;
 use monscope_core::view::stage::headline::stage_verdict;
 use monscope_core::view::stage::scene::Scene;
@@ -177,6 +178,9 @@ fn write_heading(report: &mut Report, player: &Player, lang: Lang) {
 fn write_end_state(report: &mut Report, player: &Player, phases: &mut Phases, lang: Lang) {
     let state = describe_state(player, phases, lang);
     report.line(BOLD, Phrase::CliEnd.with("at", player.now().to_string()).with("state", state).text(lang));
+    for sentence in (Names { player, lang }).describe_sync_loops() {
+        report.line(WARNING, sentence);
+    }
 
     // Run the search for a repair to its end.
     while !phases.episodes.search_repair_slice(player) {}

@@ -32,5 +32,5 @@ pub use network::{Flight, HELD_MAX, How, Link, LinkState, Network, Session, Shar
 pub(crate) use queue::{Queue, Task};
 pub use random::{Purpose, RandomStream};
 pub use trace::{EVENTS_KEPT, Event, EventId, EventKind, Loss, MARKS_KEPT, Trace};
-pub use world::{EventDetail, World};
+pub use world::{EventDetail, SyncSetback, World};
 pub(crate) use world::{EventFilter, Skew};

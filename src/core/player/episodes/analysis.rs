@@ -13,6 +13,7 @@ use super::rule_blame::{Checkpoints, RuleBlame, RuleSearch};
 use super::scores::ScoreComparison;
 use super::selection::select_steps;
 use super::step::Step;
+use super::sync_loops::sync_loops;
 use super::{Entry, MonSet};
 use crate::mon::monmap::Site;
 use crate::mon::{ElectionRule, Span, Time};
@@ -260,6 +261,7 @@ impl AnalysisJob {
             is_provisional,
             stalled_link: if has_full_quorum { None } else { stalled_link(&forecast.run.world) },
             switching_monitors: forecast.switching_monitors(),
+            sync_loops: sync_loops(&forecast.run.world),
             persistent_faults: forecast.has_recurring_faults().then(|| persistent_faults(&self.run)),
             has_uncommitted_request,
             failed_requests,

@@ -4,6 +4,7 @@ use super::MonSet;
 use super::boundaries::MAX_REPETITION_DISTANCE;
 use super::conclusion::Outcome;
 use super::fault::Fault;
+use super::sync_loops::{has_undecided_sync, sync_loops_evident_at};
 use crate::mon::paxos::Phase as PaxosPhase;
 use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Time, Timer};
 use crate::player::Player;
@@ -333,12 +334,13 @@ impl Forecast {
 
     /// Returns whether the current state counts as lasting if nothing changes it before `at`.
     fn has_lasted_until(&self, at: Time) -> bool {
+        let world = &self.run.world;
         let duration = at.since(self.changed_at);
         if duration > self.quiet_period {
-            return true;
+            // A sync can outlast every other timeout.
+            return !has_undecided_sync(world);
         }
 
-        let world = &self.run.world;
         // A shorter time is enough for a quorum that no monitor is left to disturb. It is also enough under random
         // faults, because no wait would prove that the quorum lasts.
         duration > self.timeout * FULL_QUORUM_TIMEOUTS
@@ -411,7 +413,7 @@ impl Forecast {
         }
 
         match outcome {
-            Outcome::Quorum | Outcome::SeveralLeaders => self.changed_event,
+            Outcome::Quorum | Outcome::SeveralLeaders => self.changed_event.max(sync_loops_evident_at(&self.run.world)),
             Outcome::NoQuorum => self.failed_round_event.unwrap_or(self.changed_event),
             Outcome::RepeatedElections | Outcome::Undecided => {
                 self.second_victory_event.unwrap_or(self.changed_event).max(self.membership_event)

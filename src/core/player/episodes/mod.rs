@@ -23,6 +23,7 @@ pub mod scores;
 mod search;
 mod selection;
 pub mod step;
+pub(crate) mod sync_loops;
 mod voters;
 pub mod votes;
 

@@ -2,6 +2,7 @@
 
 use super::ArmedTimer;
 use super::record::compact_path;
+use super::sync_attempts::SyncAttempts;
 use crate::mon::effect::Effect;
 use crate::mon::message::{Body, Message};
 use crate::mon::{Addr, Kind, MonId, State, Timer};
@@ -187,6 +188,7 @@ impl World {
         process.source_rank = None;
         process.terminated_by = None;
         process.pending_write = None;
+        process.syncs = SyncAttempts::default();
         process.timers = [None; Timer::ALL.len()];
         self.monitors[mon.index()].end();
         self.checker.process_ended(mon);

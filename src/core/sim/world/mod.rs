@@ -6,9 +6,11 @@ mod effects;
 mod query;
 mod record;
 mod start;
+mod sync_attempts;
 
 pub(crate) use clocks::{Jump, Skew};
 pub(crate) use record::EventFilter;
+pub use sync_attempts::SyncSetback;
 
 use super::invariants::{Checker, Violation};
 use super::limits::EventRate;
@@ -26,6 +28,7 @@ use crate::sim::{Event, EventId, EventKind, Property, Queue, Starts, Task, Trace
 use availability::{OutageStats, StartupStats};
 use clocks::PendingTimecheck;
 use record::compact_path;
+use sync_attempts::SyncAttempts;
 
 /// The simulator's state for one monitor daemon: whether it is running, its timers, and its recent faults.
 #[derive(Clone, Debug, Default)]
@@ -45,6 +48,7 @@ pub struct Process {
     pub(crate) gave_up_by: Option<EventId>,
     /// The latest clock jump that moved this process's timers.
     pub jump: Option<Jump>,
+    pub(crate) syncs: SyncAttempts,
     pub(crate) starts: Starts,
     /// Whether the monitor starts as a monmap member, or has a stored monmap with its own epoch. A `boot` without
     /// arguments skips other monitors.
@@ -342,6 +346,7 @@ impl World {
         let mut input_event = complete_input_event(draft_event, self.monitor(mon), &outcome);
         let event = self.record(input_event, trace);
         input_event.id = event;
+        self.processes[mon.index()].syncs.record(&input_event, &outcome);
 
         // Check the monitor before its effects are applied, because they can end its process.
         let mut violations = std::mem::take(&mut self.violation_buffer);

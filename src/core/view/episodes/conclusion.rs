@@ -9,8 +9,10 @@ use crate::player::episodes::conclusion::{
 use crate::player::episodes::fault::Fault;
 use crate::player::episodes::rule_blame::{Improvement, RuleBlame};
 use crate::player::episodes::scores::Penalty;
+use crate::player::episodes::sync_loops::sync_loops;
 use crate::player::episodes::{Episode, MonSet};
 use crate::scenario::rule_names;
+use crate::sim::SyncSetback;
 use crate::text::{LocalizedText, Phrase};
 use crate::view::inspect::names::{Names, name};
 
@@ -110,6 +112,8 @@ impl Names<'_> {
             sentences.push(Phrase::EndSwitchingMonmaps.with("mons", mons).text(lang));
         }
 
+        sentences.extend(conclusion.sync_loops.iter().map(|&(setback, mons)| self.explain_sync_loop(setback, mons)));
+
         if let Some(version) = conclusion.conflicting_version {
             sentences.push(Phrase::Conflict.with("version", version).text(lang));
         }
@@ -138,6 +142,23 @@ impl Names<'_> {
         if conclusion.is_provisional && !is_certain {
             sentences.push(lang.owned(Phrase::EndProvisional));
         }
+    }
+
+    /// Names the monitors that keep synchronizing at the player's current time, with the reasons.
+    pub fn describe_sync_loops(&self) -> Vec<String> {
+        let loops = sync_loops(self.player.world());
+        loops.into_iter().map(|(setback, mons)| self.explain_sync_loop(setback, mons)).collect()
+    }
+
+    fn explain_sync_loop(&self, setback: SyncSetback, mons: MonSet) -> String {
+        let reason = match setback {
+            SyncSetback::Drift => Phrase::EndSyncDrift,
+            SyncSetback::Trimmed => Phrase::EndSyncTrimmed,
+            SyncSetback::Timeout => Phrase::EndSyncTimeout,
+            SyncSetback::Interrupted => Phrase::EndSyncInterrupted,
+        };
+        let phrase = if mons.len() == 1 { Phrase::EndSyncLoopOne } else { Phrase::EndSyncLoop };
+        phrase.with("mons", self.mons(mons)).with("reason", reason).text(self.lang)
     }
 
     fn explain_several_leaders(&self, leaders: MonSet, blame: &Blame) -> Vec<String> {
