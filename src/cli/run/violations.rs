@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use monscope_core::player::Player;
-use monscope_core::sim::{Event, EventKind, Property};
+use monscope_core::sim::{Event, Property};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::inspect::names::Names;
 
@@ -13,8 +13,8 @@ pub(super) struct Violations(BTreeMap<Property, (Event, u64)>);
 
 impl Violations {
     pub(crate) fn record(&mut self, events: &[Event]) {
-        for event in events.iter().filter(|event| event.kind == EventKind::Violation) {
-            let property = Property::ALL[event.index as usize];
+        for event in events {
+            let Some(property) = event.violated_property() else { continue };
             let (_, count) = self.0.entry(property).or_insert((*event, 0));
             *count += 1;
         }
@@ -29,7 +29,7 @@ impl Violations {
                 .with("n", count)
                 .with("mon", first.mon.map(|mon| Names { player, lang }.mon(mon)).unwrap_or_default())
                 .with("at", format!("{:.3}", first.at.as_micros() as f64 / 1e6))
-                .with("why", lang.violation(*property))
+                .with("why", lang.violation(*property, first.is_due_to_duplicate()))
                 .text(lang)
         })
     }

@@ -6,7 +6,7 @@ use super::history::seek::Target;
 use crate::mon::{Branch, MonId, Span, Time};
 use crate::scenario::syntax::{DocError, Position};
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
-use crate::sim::{Event, EventKind, Property, Trace, World};
+use crate::sim::{Event, Property, Trace, World};
 use crate::text::Phrase;
 
 /// The maximum number of breakpoints.
@@ -127,8 +127,7 @@ impl Breakpoint {
 
 /// Returns the properties whose violations `events` report.
 fn violations(events: &[Event]) -> impl Iterator<Item = Property> {
-    let violations = events.iter().filter(|event| event.kind == EventKind::Violation);
-    violations.filter_map(|event| Property::ALL.get(event.index as usize).copied())
+    events.iter().filter_map(Event::violated_property)
 }
 
 const fn duration_keyword(condition: &Condition) -> Option<&'static str> {

@@ -5,6 +5,7 @@ use std::num::NonZeroU32;
 use crate::mon::decision::Step;
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{Branch, Kind, MonId, RankSet, State, Time, Timer, named};
+use crate::sim::Property;
 
 /// The 1-based id of an event within a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -83,6 +84,9 @@ pub(crate) const PATH_MAX: usize = 8;
 /// The number of branch ids that fit in one `u64` when an event is hashed. Any further branches go in a second `u64`.
 const BRANCHES_PER_WORD: usize = 4;
 
+/// The bit that marks a violation as caused by a duplicated message, in [`Event::index`].
+const DUPLICATE_FLAG: u32 = 1 << 16;
+
 /// An entry in the trace. To stay small, it omits the monitor's full state and the values behind its decisions, which
 /// are recomputed on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,7 +122,7 @@ pub struct Event {
     ///
     /// - [`EventKind::User`]: the action's index in the script.
     /// - [`EventKind::Victory`]: the winner's rank.
-    /// - [`EventKind::Violation`]: the discriminant of the violated property.
+    /// - [`EventKind::Violation`]: see [`Self::violated_property`] and [`Self::is_due_to_duplicate`].
     /// - [`EventKind::Timecheck`]: a bit mask of the monitors with clock skew.
     /// - [`EventKind::Deliver`] of a counted vote: the votes so far in the upper 16 bits, and the size of the
     ///   candidate's monmap in the lower 16.
@@ -146,6 +150,24 @@ impl Event {
         }
         let [voters, member_count, _] = step.values;
         Some(voters.count_ones() << 16 | member_count as u32)
+    }
+
+    /// Returns the `index` of a violation.
+    pub(super) const fn pack_violation(property: Property, is_due_to_duplicate: bool) -> u32 {
+        property as u32 | if is_due_to_duplicate { DUPLICATE_FLAG } else { 0 }
+    }
+
+    /// The property whose violation this event reports, if any.
+    pub fn violated_property(&self) -> Option<Property> {
+        if self.kind != EventKind::Violation {
+            return None;
+        }
+        Property::ALL.get((self.index & !DUPLICATE_FLAG) as usize).copied()
+    }
+
+    /// For a violation, whether a duplicated message caused it.
+    pub const fn is_due_to_duplicate(&self) -> bool {
+        self.index & DUPLICATE_FLAG != 0
     }
 
     /// The monitors that a time check found to have clock skew. Empty for other events.

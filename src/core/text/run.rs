@@ -365,6 +365,8 @@ phrases! {
     BrokenOneVictory = "a second victory was declared in this epoch, even though all monitors can reach each other",
     BrokenRankOrder = "this monitor is not allowed to lead",
     BrokenCommitted = "a committed value was not accepted by the whole quorum, or has changed",
+    BrokenCommittedByDuplicate = "it counted a duplicated accept message, and so committed a value before the whole \
+        quorum had accepted it; Ceph's sessions never duplicate messages",
     BrokenProposalNumbers = "its proposal number belongs to another monitor, or has decreased",
     BrokenQuorumsMeet = "two quorums have no member in common",
     BrokenScores = "its scores are out of range, or have reverted to an older version",

@@ -305,7 +305,7 @@ impl Run {
         let has_duplicates = may_duplicate(self.player.scenario());
         let (event, property) = violations.find(|(_, property)| !has_duplicates || *property != Property::Committed)?;
         let (id, event) = (property.id(), event.get());
-        let description = Lang::En.violation(*property);
+        let description = Lang::En.violation(*property, false);
         Some(format!("{id} at event {event} ({description})"))
     }
 }

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::calls::EventIdRange;
 use super::snapshot::{EventView, ViolationView};
 use crate::player::Player;
-use crate::sim::{Event, EventKind, Property};
+use crate::sim::{Event, EventKind};
 
 /// The payload of a DOM event that the element dispatches.
 #[derive(Clone, Debug, Serialize)]
@@ -56,7 +56,7 @@ impl Player {
                 quorum: view.quorum.clone(),
             }),
             EventKind::Violation => {
-                let property = *Property::ALL.get(event.index as usize)?;
+                let property = event.violated_property()?;
                 Some(Notification::Violation(self.violation_view(event.id, property)))
             }
             _ => None,

@@ -146,7 +146,9 @@ impl ViolationView {
     #[doc(hidden)]
     pub fn translate(&mut self, lang: Lang) {
         if let Some(property) = Property::ALL.into_iter().find(|property| property.id() == self.property) {
-            self.text = describe_violation(property, lang);
+            // A field for this would break programs that construct the struct.
+            let is_due_to_duplicate = self.text == Lang::En.violation(property, true);
+            self.text = lang.violation(property, is_due_to_duplicate);
         }
     }
 }
@@ -201,10 +203,6 @@ pub struct EventView {
     missing: Option<u32>,
 }
 
-fn describe_violation(property: Property, lang: Lang) -> &'static str {
-    lang.violation(property)
-}
-
 fn to_millis(at: Time) -> f64 {
     at.as_micros() as f64 / 1_000.0
 }
@@ -223,14 +221,6 @@ fn timer_views(monitor: &Monitor) -> Vec<TimerView> {
         Some(TimerView { timer: timer.name(), at_ms: to_millis(deadline) })
     };
     Timer::ALL.into_iter().filter_map(to_timer_view).collect()
-}
-
-/// Returns the id of the property that an event reports as violated, if any.
-fn violated_property_id(event: &Event) -> Option<&'static str> {
-    if event.kind != EventKind::Violation {
-        return None;
-    }
-    Property::ALL.get(event.index as usize).map(|property| property.id())
 }
 
 impl Player {
@@ -270,7 +260,7 @@ impl Player {
         ViolationView {
             property: property.id(),
             event: id.get(),
-            text: describe_violation(property, Lang::En),
+            text: Lang::En.violation(property, event.is_some_and(|event| event.is_due_to_duplicate())),
             mon: event.and_then(|event| event.mon).map(|mon| self.api_id(mon)),
             events: related_event_ids.into_iter().flatten().map(EventId::get).collect(),
         }
@@ -379,7 +369,7 @@ impl Player {
             reason: event.loss.map(Loss::name),
             action_name: script_entry.map(|entry| entry.action.name()),
             action: script_entry.map(|entry| self.scenario().action_text(&entry.action)),
-            property: violated_property_id(event),
+            property: event.violated_property().map(Property::id),
             state: has_state.then(|| event.state.name()),
             epoch: has_state.then_some(event.epoch),
             quorum: rank_numbers(event.quorum),

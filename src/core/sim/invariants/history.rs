@@ -6,7 +6,7 @@ use super::{MAX_RECENT_ENTRIES, Observation, PreviousState, ViolationReporter, p
 use crate::mon::effect::{Effect, Write};
 use crate::mon::monmap::AddrSet;
 use crate::mon::paxos::{Accepted, Value};
-use crate::mon::{Addr, MonId};
+use crate::mon::{Addr, Branch, Kind, MonId};
 use crate::sim::{EventId, Property};
 
 /// The last observed Paxos state in one monitor's store.
@@ -17,6 +17,10 @@ struct StoreState {
     changed_by: Option<EventId>,
     /// The last value that the monitor accepted, even if its store has since cleared it.
     accepted: Option<Accepted>,
+    /// The send event of this monitor's last accept message that a leader counted.
+    counted_accept: Option<EventId>,
+    /// Whether this monitor has counted the same accept message twice since its last victory.
+    has_counted_duplicate: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -46,6 +50,8 @@ pub(super) struct HistoryChecker {
     highest_value: u32,
     /// The version and event of the latest commit that contradicted an earlier one.
     pub(super) conflict: Option<(u64, EventId)>,
+    /// The latest commit that came too early because the leader had counted a duplicated accept message.
+    pub(super) miscounted_commit: Option<EventId>,
 }
 
 impl HistoryChecker {
@@ -115,7 +121,13 @@ impl HistoryChecker {
             let peers = acceptors.iter().filter(|addr| *addr != observation.monitor.addr).filter_map(&mon_by_addr);
             for peer in peers {
                 let peer_store = &self.stores[peer.index()];
-                reporter.ensure(has_accepted(peer_store, *version, value), Property::Committed, peer_store.changed_by);
+                if has_accepted(peer_store, *version, value) {
+                    continue;
+                }
+                reporter.report(Property::Committed, peer_store.changed_by);
+                if self.stores[observation.monitor.id.index()].has_counted_duplicate {
+                    self.miscounted_commit = Some(observation.event.id);
+                }
             }
             self.check_version_unchanged(*version, value, observation.event.id, reporter);
         }
@@ -180,6 +192,8 @@ impl HistoryChecker {
     }
 
     pub(super) fn record(&mut self, observation: &Observation<'_>) {
+        self.record_counted_accept(observation);
+
         let paxos = &observation.monitor.store.paxos;
         let store = &mut self.stores[observation.monitor.id.index()];
         if store.last_committed != paxos.last_committed {
@@ -189,6 +203,23 @@ impl HistoryChecker {
         if paxos.accepted.is_some() && paxos.accepted != store.accepted {
             store.accepted.clone_from(&paxos.accepted);
             store.changed_by = Some(observation.event.id);
+        }
+    }
+
+    /// An accept message for the previous version is counted for the current one, so a duplicate can complete a vote.
+    fn record_counted_accept(&mut self, observation: &Observation<'_>) {
+        let leader = observation.monitor.id.index();
+        if observation.has_victory {
+            self.stores[leader].has_counted_duplicate = false;
+        }
+
+        let event = observation.event;
+        if event.message == Some(Kind::Accept)
+            && observation.took_branch(Branch::HandleAccept4)
+            && let Some(peer) = event.peer
+        {
+            let previous_accept = std::mem::replace(&mut self.stores[peer.index()].counted_accept, event.cause);
+            self.stores[leader].has_counted_duplicate |= previous_accept == event.cause;
         }
     }
 }

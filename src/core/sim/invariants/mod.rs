@@ -282,6 +282,11 @@ impl Checker {
         self.history_checker.conflict
     }
 
+    /// Returns whether a duplicated message explains a violation of `property` by the input `event`.
+    pub(super) fn is_due_to_duplicate(&self, property: Property, event: EventId) -> bool {
+        property == Property::Committed && self.history_checker.miscounted_commit == Some(event)
+    }
+
     /// Stops checking Ceph's assertions, because messages can now be lost, duplicated or reordered.
     pub(crate) const fn distrust_sessions(&mut self) {
         self.has_unreliable_sessions = true;

@@ -50,7 +50,7 @@ impl World {
         let draft_event = Event {
             cause: Some(cause),
             missing: violation.conflicts_with,
-            index: property as u32,
+            index: Event::pack_violation(property, self.checker.is_due_to_duplicate(property, cause)),
             ..self.draft_event(EventKind::Violation, Some(mon))
         };
         let event = self.record(draft_event, trace);

@@ -4,7 +4,7 @@ use crate::mon::branches::VOTE;
 use crate::mon::{Branch, Kind, MonId, State};
 use crate::player::Player;
 use crate::scenario::By;
-use crate::sim::{Event, EventId, EventKind, Loss, MonSpec, Property};
+use crate::sim::{Event, EventId, EventKind, Loss, MonSpec};
 use crate::text::{Lang, Phrase};
 use crate::view::action_text::{ActionForm, describe_action};
 use crate::view::draw::glyph::{self, Glyph, Paint};
@@ -227,9 +227,9 @@ impl EventFormatter<'_> {
     }
 
     fn describe_violation(&self) -> Line {
-        let property = Property::ALL.get(self.event.index as usize);
-        let (id, explanation) = property.map_or(("?", ""), |property| (property.id(), self.lang.violation(*property)));
-        Phrase::LogViolation.with("what", id).with("why", explanation).line(self.lang)
+        let Some(property) = self.event.violated_property() else { return Line::default() };
+        let explanation = self.lang.violation(property, self.event.is_due_to_duplicate());
+        Phrase::LogViolation.with("what", property.id()).with("why", explanation).line(self.lang)
     }
 
     /// Briefly describes the event's outcome.

@@ -6,7 +6,7 @@ use super::scale::Folding;
 use crate::mon::{ElectionRule, MonId, Rank, Span, State, Time};
 use crate::player::{LeaderTerm, Player, is_mark};
 use crate::scenario::By;
-use crate::sim::{Action, Event, EventId, EventKind, MARKS_KEPT, Property, World};
+use crate::sim::{Action, Event, EventId, EventKind, MARKS_KEPT, World};
 use crate::text::{Lang, Phrase};
 use crate::view::action_text::{ActionForm, describe_action};
 use crate::view::narration::lane_count;
@@ -252,7 +252,7 @@ impl Notes for Player {
             MarkKind::Victory => victory_label(self, event, lang),
             MarkKind::Action => action_label(self, event, lang),
             MarkKind::Violation => {
-                let property = Property::ALL.get(event.index as usize);
+                let property = event.violated_property();
                 let id = property.map_or("?", |property| property.id());
                 Phrase::LogViolation.with("what", id).text(lang)
             }

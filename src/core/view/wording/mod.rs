@@ -68,7 +68,7 @@ impl Lang {
     }
 
     /// Describes a violation of the given invariant.
-    pub fn violation(self, property: Property) -> &'static str {
+    pub fn violation(self, property: Property, is_due_to_duplicate: bool) -> &'static str {
         self.text(match property {
             Property::EpochMonotone => Phrase::BrokenEpochMonotone,
             Property::Parity => Phrase::BrokenParity,
@@ -79,6 +79,7 @@ impl Lang {
             Property::OneLeaderActive => Phrase::BrokenOneLeaderActive,
             Property::OneVictory => Phrase::BrokenOneVictory,
             Property::RankOrder => Phrase::BrokenRankOrder,
+            Property::Committed if is_due_to_duplicate => Phrase::BrokenCommittedByDuplicate,
             Property::Committed => Phrase::BrokenCommitted,
             Property::ProposalNumbers => Phrase::BrokenProposalNumbers,
             Property::QuorumsMeet => Phrase::BrokenQuorumsMeet,
