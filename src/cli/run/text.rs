@@ -92,7 +92,7 @@ fn write_timeline(report: &mut Report, mut rows: Vec<Row>, player: &Player, lang
     rows.sort_by_key(|row| row.at);
     if rows.len() > MAX_ROWS {
         let omitted = MAX_ROWS / 2..rows.len() - MAX_ROWS / 2;
-        let text = Phrase::CliOmitted.with("n", omitted.len() as u64).text(lang);
+        let text = lang.owned(Phrase::CliOmitted);
         let placeholder = Row { at: rows[omitted.start].at, style: PLAIN, text };
         rows.splice(omitted, [placeholder]);
     }
@@ -122,6 +122,10 @@ pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, prog
         (outcome, phases) = play(player, until, &mut observations, lang, progress);
     }
 
+    // Each episode has at least one row, so no others can be printed.
+    phases.episodes.complete_earliest(player, MAX_ROWS / 2);
+    phases.episodes.complete(player, MAX_ROWS / 2);
+
     let mut report = Report::default();
     write_heading(&mut report, player, lang);
     report.newline();
@@ -144,7 +148,7 @@ pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, prog
     (outcome, report)
 }
 
-/// Plays up to `until`, and analyzes the episodes so far.
+/// Plays up to `until`, and analyzes the current episode.
 fn play(
     player: &mut Player,
     until: Time,
@@ -156,10 +160,7 @@ fn play(
         observations.record(player, events, lang);
         Ok::<(), Infallible>(())
     });
-
-    let mut phases = Phases::new(player);
-    phases.episodes.complete(player, usize::MAX);
-    (outcome, phases)
+    (outcome, Phases::analyzed(player))
 }
 
 fn write_heading(report: &mut Report, player: &Player, lang: Lang) {

@@ -11,7 +11,7 @@ phrases! {
     CliExpectSkipped = "skipped `{expect}`: the simulation ended at {at} s",
     CliExpectVoid = "skipped `{expect}`: a user action changed the course of the simulation before this expectation \
         was due",
-    CliOmitted = "({n} more; `--format json` prints every event)",
+    CliOmitted = "(the middle of the run is omitted; `--format json` prints every event)",
     CliSimulated = "This output comes from a simulation. To diagnose the real cluster, use `monscope why`.",
     CliState = "{headline}. {detail}",
     CliEnd = "At {at} s: {state}",

@@ -8,6 +8,7 @@ mod embed;
 mod evidence;
 mod experiments;
 mod experiments_manual;
+mod explanations;
 mod figures;
 mod json;
 #[cfg(target_os = "linux")]

@@ -114,19 +114,29 @@ pub(crate) struct Outlook<'a> {
 impl Episodes {
     /// Analyzes the current episode and up to `earlier_count` before it.
     pub fn complete(&mut self, player: &Player, earlier_count: usize) {
-        while !self.analyze(player, earlier_count) {}
+        while !self.analyze(player, &|episodes| episodes.next_to_analyze(player, earlier_count)) {}
+    }
+
+    /// Analyzes the first `count` episodes, as far as they have begun.
+    pub fn complete_earliest(&mut self, player: &Player, count: usize) {
+        let choose_next = |episodes: &Self| {
+            let begun_entries = &episodes.entries[..episodes.begun_count(player)];
+            begun_entries.iter().take(count).position(|entry| entry.analysis.is_none())
+        };
+        while !self.analyze(player, &choose_next) {}
     }
 
     /// Does a bounded amount of work on the recent episodes. Returns whether they are complete.
     pub fn analyze_slice(&mut self, player: &Player) -> bool {
-        self.analyze(player, RECENT_EPISODES)
+        self.analyze(player, &|episodes| episodes.next_to_analyze(player, RECENT_EPISODES))
     }
 
-    fn analyze(&mut self, player: &Player, earlier_count: usize) -> bool {
+    /// Does a bounded amount of work on the episodes whose indices `choose_next` returns. Returns whether none is left.
+    fn analyze(&mut self, player: &Player, choose_next: &dyn Fn(&Self) -> Option<usize>) -> bool {
         let mut budget = slice_budget(player);
         loop {
             self.update(player);
-            let Some(index) = self.next_to_analyze(player, earlier_count) else { return true };
+            let Some(index) = choose_next(self) else { return true };
 
             let entry = &mut self.entries[index];
             let mut job = match self.job.take() {
