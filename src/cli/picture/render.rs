@@ -149,9 +149,9 @@ impl<'a> Renderer<'a> {
         if sequence.is_empty() {
             let period_text = match to {
                 Some(to) => format!("between {start} s and {to} s"),
-                None => format!("in the 10 minutes after {start} s"),
+                None => format!("after {start} s"),
             };
-            return Err(Error::new(format!("there is no election {period_text}"))
+            return Err(Error::new(format!("found no election {period_text}"))
                 .help("choose another period with `--from` and `--to`"));
         }
 

@@ -405,7 +405,7 @@ impl Observer {
 
     /// Returns whether no message is about to arrive, and no vote in flight can still be counted.
     fn is_quiet(&self, world: &World) -> bool {
-        !world.wire().scheduled_flights().any(|flight| {
+        !world.wire().scheduled_non_pings().any(|flight| {
             is_non_periodic(flight.message.body.kind())
                 && flight.due.is_none_or(|due| due <= arrival_deadline(flight, world))
                 && world.is_running(flight.to)

@@ -341,7 +341,8 @@ fn travel_time(flight: &Flight) -> Option<Span> {
 }
 
 fn victories_in_flight(from: MonId, to: MonId, world: &World) -> impl Iterator<Item = &Flight> {
-    let flights = world.wire().scheduled_flights().filter(move |flight| flight.message.from == from && flight.to == to);
+    let flights =
+        world.wire().scheduled_non_pings().filter(move |flight| flight.message.from == from && flight.to == to);
     flights.filter(|flight| flight.message.body.kind() == Kind::Victory)
 }
 

@@ -194,7 +194,7 @@ impl RoundTracker {
         };
         let involves_candidate = |flight: &&Flight| flight.message.from == candidate || flight.to == candidate;
         let slow_flights: Vec<&Flight> =
-            world.wire().scheduled_flights().filter(is_slow).filter(involves_candidate).collect();
+            world.wire().scheduled_non_pings().filter(is_slow).filter(involves_candidate).collect();
 
         for vote in round.votes.iter_mut().filter(|vote| vote.result != VoteResult::Counted) {
             vote.result = current_result(vote, candidate, &slow_flights, world);

@@ -37,13 +37,13 @@ impl<'a> PartitionSide<'a> {
         let is_relevant =
             move |flight: &&Flight| is_non_periodic(flight.message.body.kind()) && self.contains(flight.message.from);
         let is_deliverable = move |flight: &&Flight| self.world.process(flight.to).paused_by.is_none();
-        let scheduled_messages = self.world.wire().scheduled_flights();
+        let scheduled_messages = self.world.wire().scheduled_non_pings();
         scheduled_messages.filter(is_deliverable).filter(is_relevant)
     }
 
     /// Returns whether messages other than leases and pings are in flight, or the leader is writing an update to disk.
     fn is_busy(self) -> bool {
-        // Check the counts first, because a large cluster always has hundreds of pings in flight.
+        // The counts rule out traffic without a look at each lease.
         let counts = self.world.wire().counts();
         let has_traffic = Kind::ALL.into_iter().any(|kind| is_non_periodic(kind) && counts[kind as usize] > 0);
         if has_traffic && self.messages_in_flight().next().is_some() {

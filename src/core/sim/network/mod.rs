@@ -174,6 +174,8 @@ pub struct Wire {
     /// The sorted indices into `flights` of the messages that have an arrival time. This avoids scanning the thousands
     /// of messages that can be waiting on a cut link.
     scheduled_slots: Vec<u32>,
+    /// The same without pings, which pile up by the thousand if a round trip takes over a second.
+    scheduled_non_ping_slots: Vec<u32>,
     flight_counts_by_kind: [u32; Kind::COUNT],
     next_token: u32,
     /// The default latency range.
@@ -258,6 +260,11 @@ impl Wire {
     /// Returns only the scheduled messages: those that have an arrival time, and so are not held on a link.
     pub fn scheduled_flights(&self) -> impl Iterator<Item = &Flight> {
         self.scheduled_slots.iter().filter_map(|slot| self.flights[*slot as usize].as_ref())
+    }
+
+    /// Returns the scheduled messages other than pings.
+    pub(crate) fn scheduled_non_pings(&self) -> impl Iterator<Item = &Flight> {
+        self.scheduled_non_ping_slots.iter().filter_map(|slot| self.flights[*slot as usize].as_ref())
     }
 
     /// Returns the messages held on a link, oldest first.
@@ -399,15 +406,18 @@ impl Wire {
         flight.due = Some(arrives_at);
         flight.arrival_token = token;
 
-        if let Err(index) = self.scheduled_slots.binary_search(&slot) {
-            self.scheduled_slots.insert(index, slot);
+        insert_sorted(&mut self.scheduled_slots, slot);
+        if flight.message.body.kind() != Kind::Ping {
+            insert_sorted(&mut self.scheduled_non_ping_slots, slot);
         }
         queue.push(arrives_at, Task::Arrival { slot, token });
     }
 
     fn cancel_arrival(&mut self, slot: u32) {
-        if let Ok(index) = self.scheduled_slots.binary_search(&slot) {
-            self.scheduled_slots.remove(index);
+        for slots in [&mut self.scheduled_slots, &mut self.scheduled_non_ping_slots] {
+            if let Ok(index) = slots.binary_search(&slot) {
+                slots.remove(index);
+            }
         }
     }
 
@@ -463,5 +473,11 @@ impl Wire {
 
         matches.sort_by_cached_key(|(sent_by, _)| u64::from(sent_by.get()));
         matches.into_iter().map(|(_, slot)| slot).collect()
+    }
+}
+
+fn insert_sorted(slots: &mut Vec<u32>, slot: u32) {
+    if let Err(index) = slots.binary_search(&slot) {
+        slots.insert(index, slot);
     }
 }

@@ -3,6 +3,7 @@
 use super::rows::Sequence;
 use crate::mon::{Span, Time};
 use crate::player::Player;
+use crate::player::episodes::Episodes;
 use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::Scenario;
 use crate::sim::Action;
@@ -132,8 +133,21 @@ impl Sequence {
             if is_complete || player.now() >= search_end || player.is_full() {
                 return Self::new(&player, &phases, &rounds);
             }
+            if to.is_none() && rounds.phases.is_empty() && has_settled_for_good(&player, &mut phases.episodes) {
+                return Self::new(&player, &phases, &rounds);
+            }
             player.advance_to(player.now() + SEARCH_STEP);
             phases.update(&player);
         }
     }
+}
+
+/// Returns whether the cluster has a lasting quorum, which no later action or random fault can disturb.
+fn has_settled_for_good(player: &Player, episodes: &mut Episodes) -> bool {
+    if player.applied_action_count() < player.script().len() {
+        return false;
+    }
+    episodes.complete(player, 0);
+    let conclusion = episodes.current(player).and_then(|episode| episode.conclusion);
+    conclusion.is_some_and(|conclusion| conclusion.quorum().is_some() && !conclusion.is_provisional)
 }
