@@ -14,7 +14,7 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
 use monscope_core::view::animation::slides::SlideDeck;
-use monscope_core::view::animation::{AnimationOptions, busiest, record_animation, whole_story};
+use monscope_core::view::animation::{AnimationOptions, advance_to_next_frame, busiest, record_animation, whole_story};
 use monscope_core::view::draw::animation::{AnimatedElement, Animation, ColorSource, Track, svg};
 
 use super::image::theme;
@@ -236,4 +236,33 @@ fn an_animation_includes_repeated_actions_for_three_minutes() {
 fn an_animation_includes_a_late_boot() {
     let scenario = read("monitors 3\nat 0s boot b c\nat 50s boot a").expect("a scenario");
     assert_eq!(elected_leaders(&scenario), [1, 0]);
+}
+
+fn record(text: &str) -> Animation {
+    let scenario = read(text).expect("a valid scenario");
+    record_animation(&scenario, &options(&scenario))
+}
+
+#[test]
+fn pings_that_are_too_brief_to_see_get_no_frames() {
+    let frame_count = |edition: &str| {
+        let mut player = Player::new(read(&format!("monitors 15\nedition {edition}\nat 10s kill a")).expect("valid"));
+        let end = Time::from_ms(40_000);
+        let mut count = 0;
+        while player.now() < end {
+            advance_to_next_frame(&mut player, end);
+            count += 1;
+        }
+        count
+    };
+    assert!(frame_count("modern") < 2 * frame_count("luminous"));
+}
+
+#[test]
+fn slow_pings_are_still_animated() {
+    let moving_count = |edition: &str| {
+        let animation = record(&format!("monitors 3\nedition {edition}\nlatency 450ms\nat 10s kill a"));
+        animation.elements.iter().filter(|element| matches!(element, AnimatedElement::Moving(..))).count()
+    };
+    assert!(moving_count("modern") > moving_count("luminous"));
 }

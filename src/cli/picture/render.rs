@@ -216,15 +216,12 @@ impl<'a> Renderer<'a> {
     fn check_keyframe_limit(&mut self, clip: &AnimationOptions) -> Result<()> {
         let mut player = Player::new(self.scenario.clone());
         let mut keyframe_count = 0;
-        while let Some(next_time) = player.next_at()
-            && next_time <= clip.to
-        {
-            player.advance_to(next_time);
-            if next_time >= clip.from {
-                keyframe_count += self.scenario.monitors.len() + player.world().wire().in_flight();
-            }
+        player.advance_to(clip.from);
+        while player.now() < clip.to {
+            animation::advance_to_next_frame(&mut player, clip.to);
+            keyframe_count += self.scenario.monitors.len() + player.world().wire().in_flight();
             if keyframe_count > MAX_KEYFRAMES {
-                return Err(keyframe_limit_error(next_time));
+                return Err(keyframe_limit_error(player.now()));
             }
         }
 

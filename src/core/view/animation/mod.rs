@@ -3,6 +3,7 @@
 mod layers;
 mod moment;
 mod pace;
+mod pings;
 mod playback;
 mod recorder;
 pub mod slides;
@@ -16,7 +17,8 @@ use crate::scenario::Scenario;
 use crate::sim::Action;
 use crate::text::Lang;
 pub use moment::busiest;
-use pace::PlaybackTiming;
+use pace::{Pace, PlaybackTiming};
+pub use pings::advance_to_next_frame;
 use recorder::Recorder;
 
 /// The time range and options of an animation.
@@ -99,13 +101,13 @@ pub fn record_animation(scenario: &Scenario, options: &AnimationOptions) -> Anim
 
     while player.now() < options.to {
         let next_note_at = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
-        let next_at = [player.next_at(), next_note_at].into_iter().flatten().min();
-        let next_at = next_at.unwrap_or(options.to).min(options.to);
+        let step_start = player.now();
+        let pace = Pace::new(&player, recorder.phases());
+        advance_to_next_frame(&mut player, next_note_at.unwrap_or(options.to).min(options.to));
 
-        timing.add_step(next_at.since(player.now()), &player, recorder.phases());
-        player.advance_to(next_at);
+        timing.add_step(player.now().since(step_start), pace);
         recorder.record(&player);
-        if options.notes && next_note_at == Some(next_at) {
+        if options.notes && next_note_at == Some(player.now()) {
             recorder.record(&player);
             timing.add_pause(player.note_in(options.lang).map_or(0, reading_ms));
         }

@@ -26,13 +26,12 @@ pub fn busiest(scenario: &Scenario) -> Time {
     {
         let now = player.now();
         if next_at > now {
-            let scene = gather(&player);
-            let has_election_ended = max_in_flight > 0 && scene.leader.is_some();
+            let has_election_ended = max_in_flight > 0 && player.world().serving().is_some();
             if has_election_ended {
                 break;
             }
 
-            let in_flight_count = scene.flights.iter().filter(|flight| is_election_message(flight.kind)).count();
+            let in_flight_count = count_election_messages(&player);
             if in_flight_count > max_in_flight {
                 max_in_flight = in_flight_count;
                 busiest_at = now.midpoint(next_at);
@@ -43,6 +42,14 @@ pub fn busiest(scenario: &Scenario) -> Time {
     busiest_at
 }
 
-const fn is_election_message(kind: Kind) -> bool {
-    matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak)
+/// Counts the election messages that an image shows.
+fn count_election_messages(player: &Player) -> usize {
+    const KINDS: [Kind; 4] = [Kind::Propose, Kind::Ack, Kind::Victory, Kind::Nak];
+
+    // Most steps have none, and need no scene.
+    let counts = player.world().wire().counts();
+    if KINDS.iter().all(|kind| counts[*kind as usize] == 0) {
+        return 0;
+    }
+    gather(player).flights.iter().filter(|flight| KINDS.contains(&flight.kind)).count()
 }

@@ -29,31 +29,46 @@ struct Interval {
     kind: IntervalKind,
 }
 
+/// The speed at which a run plays at one position.
+#[derive(Clone, Copy)]
+pub(super) struct Pace {
+    kind: IntervalKind,
+    /// The simulated duration of the phase and its screen time in microseconds, unless it plays in real time.
+    phase_durations: Option<(Span, u64)>,
+}
+
+impl Pace {
+    pub(super) fn new(player: &Player, phases: &Phases) -> Self {
+        let phase = phases.all()[phases.current_index(player)];
+        let phase_durations = phase.end.map(|end| end.since(phase.start)).zip(phases.screen_time_us(player));
+
+        let bar = PhaseBar::new(player, phases);
+        let kind = match bar.segments[bar.current_index].kind {
+            SegmentKind::Rounds(2..) | SegmentKind::Rest(Outcome::RepeatedElections) => IntervalKind::Storm,
+            _ if phase_durations.is_some() => IntervalKind::Election,
+            _ => IntervalKind::Steady,
+        };
+        Self { kind, phase_durations }
+    }
+
+    fn screen_time_us(self, sim_duration: Span) -> u64 {
+        let Some((phase_duration, screen_us)) = self.phase_durations else { return sim_duration.as_micros() };
+
+        // A step gets the same share of the phase's screen time as it has of the phase's simulated time.
+        let phase_us = phase_duration.as_micros().max(1);
+        let scaled_us = u128::from(sim_duration.as_micros()) * u128::from(screen_us) / u128::from(phase_us);
+        (scaled_us as u64).min(screen_us)
+    }
+}
+
 /// The playback duration of each recorded step.
 #[derive(Default)]
 pub(super) struct PlaybackTiming(Vec<Interval>);
 
 impl PlaybackTiming {
-    /// Appends a step that covers `sim_duration` of simulated time from the player's current time.
-    pub(crate) fn add_step(&mut self, sim_duration: Span, player: &Player, phases: &Phases) {
-        let phase = phases.all()[phases.current_index(player)];
-        let bar = PhaseBar::new(player, phases);
-        let is_storm = matches!(
-            bar.segments[bar.current_index].kind,
-            SegmentKind::Rounds(2..) | SegmentKind::Rest(Outcome::RepeatedElections)
-        );
-
-        let interval = if let (Some(end), Some(screen_us)) = (phase.end, phases.screen_time_us(player)) {
-            // The step gets the same share of the phase's screen time as it has of the phase's simulated time.
-            let phase_us = end.since(phase.start).as_micros().max(1);
-            let scaled_us = u128::from(sim_duration.as_micros()) * u128::from(screen_us) / u128::from(phase_us);
-            let kind = if is_storm { IntervalKind::Storm } else { IntervalKind::Election };
-            Interval { duration_us: (scaled_us as u64).min(screen_us), kind }
-        } else {
-            let kind = if is_storm { IntervalKind::Storm } else { IntervalKind::Steady };
-            Interval { duration_us: sim_duration.as_micros(), kind }
-        };
-        self.0.push(interval);
+    /// Appends a step that covers `sim_duration` of simulated time.
+    pub(crate) fn add_step(&mut self, sim_duration: Span, pace: Pace) {
+        self.0.push(Interval { duration_us: pace.screen_time_us(sim_duration), kind: pace.kind });
     }
 
     pub(crate) fn add_pause(&mut self, duration_ms: u32) {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::AnimationOptions;
 use super::layers::Layers;
+use super::pings::is_brief_ping;
 use super::playback::{Playback, StepRanges, StepSamples, consecutive_runs};
 use crate::mon::{Kind, Time};
 use crate::player::Player;
@@ -12,7 +13,7 @@ use crate::view::caption::title;
 use crate::view::draw::animation::{AnimatedElement, Animation, Track};
 use crate::view::draw::text_width::wrapped;
 use crate::view::draw::{Pen, Point, Shape, TextStyle, glyph};
-use crate::view::image::{HEADLINE_STYLE, rules_notice, text_bounds};
+use crate::view::image::{HEADLINE_STYLE, Picture, rules_notice, text_bounds};
 use crate::view::note;
 use crate::view::real_comparison::simulated_caption_prefix;
 use crate::view::stage::display::StagePicture;
@@ -105,6 +106,7 @@ pub(super) struct Recorder<'a> {
     timer_arcs: BTreeMap<(u32, u32, &'static str), (f32, StepSamples<f32>)>,
     /// The text that is currently shown below the cluster.
     caption: Line,
+    /// The static image, from the first step that reaches [`AnimationOptions::static_time`].
     fallback_image: Option<Vec<Shape>>,
 }
 
@@ -161,9 +163,12 @@ impl<'a> Recorder<'a> {
             self.record_motion(step);
         }
 
-        self.phases.update(player);
-        self.phases.episodes.complete(player, 0);
-        let scene = Scene { focus: self.phases.focus(player), ..gather(player) };
+        let mut scene = self.scene(player);
+        if self.fallback_image.is_none() && now >= self.options.static_time {
+            self.fallback_image = Some(self.draw_still(player, scene.clone()));
+        }
+
+        scene.flights.retain(|flight| !is_brief_ping(flight));
         let static_scene = without_motion(&scene);
         let (frame, is_new_frame) = match self.last_frame.take() {
             Some(frame) if frame.static_scene == static_scene => (Frame { scene, ..frame }, false),
@@ -181,6 +186,34 @@ impl<'a> Recorder<'a> {
         self.last_frame = Some(frame);
     }
 
+    /// Returns a static image of the player's current time, without recording it.
+    pub(crate) fn picture(&mut self, player: &Player) -> Picture {
+        let scene = self.scene(player);
+        Picture::new((self.options.width, self.height), self.title.clone(), self.draw_still(player, scene))
+    }
+
+    fn scene(&mut self, player: &Player) -> Scene {
+        self.phases.update(player);
+        self.phases.episodes.complete(player, 0);
+        Scene { focus: self.phases.focus(player), ..gather(player) }
+    }
+
+    fn draw_still(&self, player: &Player, scene: Scene) -> Vec<Shape> {
+        let static_scene = without_motion(&scene);
+        let frame = self.draw_frame(scene, static_scene);
+        let reduced_motion = false;
+        let mut moving_parts = MovingParts::default();
+        moving_parts.update(&frame.scene, &frame.layout, player.now(), reduced_motion);
+
+        let mut shapes = frame.background;
+        shapes.extend(frame.leader_arrows);
+        shapes.extend(queue_label(&frame.scene, &frame.layout, self.options.lang));
+        shapes.extend(moving_parts.shapes());
+        shapes.extend(frame.foreground);
+        shapes.extend(self.caption_shapes(&self.caption(player)));
+        shapes
+    }
+
     fn record_lease_pulses(&mut self, step: usize, frame: &Frame, now: Time) {
         // The page's preview omits the pulses, because it has a size budget.
         if self.options.uses_page_speed {
@@ -194,27 +227,18 @@ impl<'a> Recorder<'a> {
         self.lease_pulses.show(step, &shapes);
     }
 
-    /// Records the cluster view and the caption if they have changed. Also captures the static image, at the first step
-    /// that reaches [`AnimationOptions::static_time`].
+    /// Records the cluster view and the caption if they have changed.
     fn record_stationary_shapes(&mut self, step: usize, frame: &Frame, is_new_frame: bool, player: &Player) {
         let partition_label = queue_label(&frame.scene, &frame.layout, self.options.lang);
         self.queue_labels.show_in_any_order(step, partition_label.as_slice());
 
         let caption = self.caption(player);
-        let needs_fallback = self.fallback_image.is_none() && player.now() >= self.options.static_time;
-        let has_changed = is_new_frame || caption != self.caption;
-        if !has_changed && !needs_fallback {
+        if !is_new_frame && caption == self.caption {
             return;
         }
 
+        let foreground = [&frame.foreground[..], &self.caption_shapes(&caption)].concat();
         self.caption = caption;
-        let foreground = [&frame.foreground[..], &self.caption_shapes()].concat();
-        if needs_fallback {
-            let moving_shapes = self.moving_parts.shapes();
-            let layers =
-                [&frame.background[..], &frame.leader_arrows, partition_label.as_slice(), &moving_shapes, &foreground];
-            self.fallback_image = Some(layers.concat());
-        }
         self.background.show(step, &frame.background);
         self.leader_arrows.show_in_any_order(step, &frame.leader_arrows);
         self.foreground.show(step, &foreground);
@@ -253,11 +277,11 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    fn caption_shapes(&self) -> Vec<Shape> {
-        if self.caption.is_empty() {
+    fn caption_shapes(&self, caption: &Line) -> Vec<Shape> {
+        if caption.is_empty() {
             return Vec::new();
         }
-        let lines = wrap_caption(&self.caption, self.options).into_iter().zip(1_u8..);
+        let lines = wrap_caption(caption, self.options).into_iter().zip(1_u8..);
         let (_, stage_height) = self.stage_size;
         let baseline_y = |row: u8| stage_height + f32::from(row) * NOTE_LINE_HEIGHT;
         lines.map(|(line, row)| Shape::text(line, (MARGIN, baseline_y(row)), NOTE_FONT)).collect()

@@ -83,13 +83,13 @@ fn mark_times(player: &mut Player, options: &AnimationOptions) -> (Vec<Time>, Op
 
 fn render_slides(mut player: Player, slide_times: Vec<Time>, options: &AnimationOptions) -> Vec<Picture> {
     let (width, height) = SLIDE_SIZE;
-    let render_slide = |at| {
+    let options = AnimationOptions { notes: true, width, height: Some(height), ..*options };
+    let mut recorder = Recorder::new(&player, &options);
+
+    let mut slides = Vec::new();
+    for at in slide_times {
         player.advance_to(at);
-        let slide_options = AnimationOptions { static_time: at, notes: true, width, height: Some(height), ..*options };
-        let mut recorder = Recorder::new(&player, &slide_options);
-        recorder.record(&player);
-        let animation = recorder.finish(&[0]);
-        Picture::new(animation.size, animation.title, animation.static_shapes)
-    };
-    slide_times.into_iter().map(render_slide).collect()
+        slides.push(recorder.picture(&player));
+    }
+    slides
 }
