@@ -45,6 +45,16 @@ fn all_errors_are_reported_and_their_lines_are_skipped() {
     assert!(parse(text).is_err());
 }
 
+/// Such a text may be parsed only a few times, so it shows that one pass finds all the errors of a list.
+#[test]
+fn all_invalid_values_of_a_long_text_are_reported() {
+    let padding = "# a comment that makes the text long\n".repeat(4_000);
+    let mistakes = "at 5s kill f\nat 6s disallow a\nexpect at 7s leader f\nat 8s kill b\n".repeat(30);
+    let draft = draft(&format!("monitors 3\n{padding}{mistakes}"));
+    assert_eq!(underlined_words(&draft), ["f", "disallow", "f"].repeat(30));
+    assert_eq!(draft.run().script.len(), 30);
+}
+
 #[test]
 fn lines_below_a_skipped_line_do_not_attach_to_an_earlier_one() {
     let valid_text = "monitors 3\nask 5s \"Who?\" a* b\n";

@@ -53,3 +53,5 @@ pub(crate) const fn option_scale_and_range(unit: Unit) -> (u32, (u64, u64)) {
 pub(crate) const fn describe_time_limit(limit_us: u64) -> Phrase {
     if limit_us == LATENCY_MAX { Phrase::DocHour } else { Phrase::DocDays }
 }
+/// The number of errors to collect before parsing stops.
+pub(crate) const ERRORS_MAX: usize = 100;

@@ -2,15 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use super::limits::ERRORS_MAX;
 use super::syntax::characters::split_lines;
 use super::syntax::{DocError, Position, Value};
 use super::{Scenario, detect_text_format, format};
 use crate::text::Phrase;
 
-/// The maximum number of errors to collect before parsing stops.
-const MAX_ERRORS: usize = 100;
-
-/// The limit on the total bytes parsed across all passes. Each invalid value requires another pass over the text.
+/// The limit on the total bytes parsed across all passes. A pass finds the invalid values of one list.
 const MAX_REPARSED_BYTES: usize = 2 << 20;
 
 /// The valid part of a scenario document, and the errors in the rest.
@@ -35,7 +33,7 @@ pub(crate) fn parse_with_recovery(document: &str) -> PartialParse {
     };
 
     partial_parse.errors.sort_by_cached_key(|error| u64::from(error.line));
-    partial_parse.errors.truncate(MAX_ERRORS);
+    partial_parse.errors.truncate(ERRORS_MAX);
     if let Err(error) = parse_result {
         partial_parse.errors.push(error);
     }
@@ -52,15 +50,15 @@ impl PartialParse {
     /// Parses `text`, skipping invalid lines and adding their errors to `errors`. Returns `Err` only for an error that
     /// belongs to no single line.
     fn parse_valid_lines(&mut self, text: &str) -> Result<(), DocError> {
-        let max_passes = (MAX_REPARSED_BYTES / text.len()).clamp(2, MAX_ERRORS);
+        let max_passes = (MAX_REPARSED_BYTES / text.len()).clamp(2, ERRORS_MAX);
         for _ in 0..max_passes {
-            let (tree, errors) = format::text::parse_skipping_errors(text, &mut self.skipped_lines, MAX_ERRORS);
+            let (tree, errors) = format::text::parse_skipping_errors(text, &mut self.skipped_lines, ERRORS_MAX);
             self.errors.extend(errors);
-            if self.errors.len() > MAX_ERRORS {
+            if self.errors.len() > ERRORS_MAX {
                 break;
             }
 
-            let error = match format::read::read_scenario(&tree) {
+            let mut error = match format::read::read_scenario(&tree) {
                 Ok(scenario) => {
                     self.scenario = Some(scenario);
                     self.tree = Some(tree);
@@ -86,8 +84,24 @@ impl PartialParse {
             if error.path == "script" || !self.skipped_lines.insert(error.line) {
                 return Err(DocError::new(Position::NOWHERE, error.message.clone()));
             }
+            let later_errors = error.take_later_errors();
             self.errors.push(error.without_path());
+            self.skip_lines_of(later_errors);
+            if self.errors.len() > ERRORS_MAX {
+                break;
+            }
         }
         Err(DocError::new(Position::NOWHERE, Phrase::DocTooManyErrors))
+    }
+
+    /// Adds the first error of each line, and skips that line from now on.
+    fn skip_lines_of(&mut self, errors: Vec<DocError>) {
+        for mut error in errors {
+            let later_errors = error.take_later_errors();
+            if error.line > 0 && self.skipped_lines.insert(error.line) {
+                self.errors.push(error.without_path());
+            }
+            self.skip_lines_of(later_errors);
+        }
     }
 }

@@ -32,6 +32,8 @@ pub struct Mistake {
     pub path: String,
     #[doc(hidden)]
     pub message: LocalizedText,
+    /// The errors in later items of the same list. They spare the editor a pass over the text for each.
+    later_errors: Vec<DocError>,
 }
 
 impl Deref for DocError {
@@ -50,7 +52,21 @@ impl DocError {
             column: position.column,
             path: String::new(),
             message: message.into(),
+            later_errors: Vec::new(),
         }))
+    }
+
+    /// Fails with the first of `errors`, if any. It carries the others.
+    pub(crate) fn combine(errors: Vec<Self>) -> Result<(), Self> {
+        let mut errors = errors.into_iter();
+        let Some(mut first) = errors.next() else { return Ok(()) };
+        first.0.later_errors.extend(errors);
+        Err(first)
+    }
+
+    /// Removes and returns the errors that [`Self::combine`] has added.
+    pub(crate) fn take_later_errors(&mut self) -> Vec<Self> {
+        std::mem::take(&mut self.0.later_errors)
     }
 
     pub(crate) fn expected(

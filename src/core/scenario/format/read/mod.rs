@@ -1,6 +1,7 @@
 //! Validates a [`Value`] tree and converts it to a [`Scenario`]. The text and JSON formats share this reader.
 
 mod lesson;
+mod lists;
 mod mons;
 
 pub(crate) use mons::{MonResolver, check_location, check_name, extend_monitors};
@@ -17,6 +18,7 @@ use crate::scenario::{
 };
 use crate::sim::{Action, Network, Session, Share, Starts};
 use crate::text::Phrase;
+use lists::{for_each_action, read_list};
 
 pub(crate) type Reader = fn(&Value) -> Result<Scenario, DocError>;
 
@@ -274,30 +276,6 @@ pub(crate) fn require_modern(node: &Node<'_>, edition: Edition) -> Result<(), Do
     if edition == Edition::Modern { Ok(()) } else { Err(node.error(Phrase::DocNeedsModern)) }
 }
 
-/// Visits every action in the document: in the script, in `every` lines and in questions.
-fn for_each_action(doc: &Node<'_>, visit: &mut dyn FnMut(&Node<'_>) -> Result<(), DocError>) -> Result<(), DocError> {
-    for list_name in ["script", "every"] {
-        for entry in doc.get(list_name).iter().flat_map(Node::items_or_self) {
-            visit(&entry)?;
-            for follow_up in entry.get("then").iter().flat_map(Node::items_or_self) {
-                visit(&follow_up)?;
-            }
-        }
-    }
-
-    for question in doc.get("ask").iter().flat_map(Node::items_or_self) {
-        for answer in question.get("answers").iter().flat_map(Node::items_or_self) {
-            for entry in answer.get("script").iter().flat_map(Node::items_or_self) {
-                visit(&entry)?;
-            }
-        }
-        for action in question.get("require").iter().flat_map(Node::items_or_self) {
-            visit(&action)?;
-        }
-    }
-    Ok(())
-}
-
 /// Checks that the scenario's edition and session type support the action.
 pub(super) fn check_action(action: &Node<'_>, scenario: &Scenario) -> Result<(), DocError> {
     let Some(name_node) = action.get("do") else {
@@ -523,25 +501,6 @@ fn read_origin(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Origin, DocErr
         Some(leader) => ReportedLeader::Mon(mons.resolve(&leader)?),
     };
     Ok(Origin::Ceph { command, down: out_of_quorum, leader: reported_leader })
-}
-
-fn read_list<T>(
-    doc: &Node<'_>,
-    name: &str,
-    mut read_item: impl FnMut(&Node<'_>) -> Result<T, DocError>,
-) -> Result<Vec<T>, DocError> {
-    let Some(list) = doc.get(name) else { return Ok(Vec::new()) };
-
-    let mut items = Vec::new();
-    for item in list.items()? {
-        // Exempt the script here, because its length is checked later, together with the actions that `every` lines
-        // add.
-        if items.len() == limits::LINES_MAX && name != "script" {
-            return Err(item.error(Phrase::DocLongList.with("name", name).with("most", limits::LINES_MAX as u64)));
-        }
-        items.push(read_item(&item)?);
-    }
-    Ok(items)
 }
 
 pub(crate) fn read_time(node: &Node<'_>, name: &str) -> Result<Time, DocError> {
