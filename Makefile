@@ -27,7 +27,7 @@ wasm := --package monscope-page --target wasm32-unknown-unknown --features web
 quick_wasm := --profile wasm-quick --target wasm32-unknown-unknown --features web,fetch-catalogs
 # The default features only embed the page, which no native test uses.
 cargo_test := cargo test --locked --no-default-features
-native_benches := --bench core --bench calls --bench logs --bench sweep
+native_benches := --bench core --bench calls --bench logs --bench scaling --bench sweep
 # Unlike the profile test-fast, this reuses the dependencies that `cargo test` has built.
 optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-page monscope-test-support \
 	monscope-mon-test-support)

@@ -5,6 +5,8 @@ const WORKLOADS = [
   ["leader-dies", "scenario=leader-dies&t=24390", ""],
   ["two-sites", "scenario=two-sites&t=60000", ""],
   ["9,000 lines, text only", "mode=sandbox", `monitors 5\n${"at 50s heal\n".repeat(9_000)}`],
+  ["200 actions, text only", "mode=sandbox", `monitors 5\n${"at 50s kill e\n".repeat(200)}`],
+  ["200 errors, text only", "mode=sandbox", `monitors 2\n${"at 50s kill e\n".repeat(200)}`],
   ["31 monitors, text only", "mode=sandbox&t=600000", "monitors 31\nat 5s cut a - b\nexpect at 9000s leader a\n"],
 ];
 
