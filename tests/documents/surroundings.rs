@@ -149,6 +149,20 @@ fn prose_is_refused_with_advice_unless_it_is_outside_the_fences() {
 }
 
 #[test]
+fn a_statement_outside_the_fences_is_refused() {
+    let lines = "expect at 40s leader c|expect at 40s leadr c|  at 30s kill a|AT 30S KILL a|seed 4|monitors 3";
+    for line in lines.split('|') {
+        for (text, number) in [(format!("{line}\n```\n{BODY}\n```"), 1), (format!("```\n{BODY}\n```\n{line}"), 5)] {
+            let error = open(&text).expect_err(&text);
+            assert!(error.starts_with(&format!("line {number},")) && error.contains("into a fence"), "{error}");
+        }
+    }
+    for line in ["monitors are down", "at 12s the leader dies", "expect a delay", "# at 30s kill a"] {
+        assert!(open(&format!("```\n{BODY}\n```\n{line}")).is_ok(), "{line}");
+    }
+}
+
+#[test]
 fn no_line_of_a_scenario_is_skipped() {
     let lines = "release squid|majority off|packet loss 10%|weather rain|kill the leader|expect b to win|\
         Expect recovery|at 12s the leader dies|at 12s 杀死 a|never two_leaders|mon election timeout = 10|\

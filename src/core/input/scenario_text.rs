@@ -9,7 +9,8 @@ use super::own_report::ReportFilter;
 use super::prompt::strip_prompt;
 use super::status::Outputs;
 use crate::scenario::format::text::{
-    has_valid_syntax, is_continuation, is_statement, statement_keyword, top_level_field_names,
+    has_valid_syntax, is_continuation, is_statement, is_unmistakable_statement, statement_keyword,
+    top_level_field_names,
 };
 use crate::scenario::limits::DOCUMENT_MAX;
 use crate::scenario::syntax::characters::split_lines;
@@ -37,6 +38,8 @@ pub(super) struct ScenarioText {
     first_skipped_statement: Option<usize>,
     /// The numbers of the lines outside the scenario, except fences, comments and blank lines.
     skipped_lines: Vec<usize>,
+    /// The number of the first line outside all code blocks that cannot be prose or a quotation.
+    first_unfenced_statement: Option<u32>,
     /// The error for the first line beside a JSON scenario that is not a shell prompt.
     stray_line_error: Option<DocError>,
 }
@@ -58,6 +61,10 @@ impl ScenarioText {
         }
 
         let mut scenario = scenario::parse(&self.text).map_err(|error| self.with_advice(error))?;
+        if let Some(line) = self.first_unfenced_statement {
+            return Err(DocError::new(Position { line, column: 1 }, Phrase::DocUnfencedStatement));
+        }
+
         scenario.import_remarks.extend(skipped_lines_remark(&self.skipped_lines));
         Ok(scenario)
     }
@@ -79,6 +86,7 @@ impl ScenarioText {
 
         let mut kept_lines = vec![""; lines.len()];
         let mut other_lines = lines.to_vec();
+        let mut unfenced_lines = lines.to_vec();
         for block in &blocks {
             let has_statements = block.has_statements();
             let is_kept = has_statements || !block.is_other_text();
@@ -88,12 +96,15 @@ impl ScenarioText {
             for (index, line) in (block.start..).zip(&block.lines) {
                 kept_lines[index] = if is_kept { line } else { "" };
                 other_lines[index] = if is_kept { "" } else { line };
+                unfenced_lines[index] = "";
             }
         }
         self.is_fenced = true;
         self.text = kept_lines.join("\n");
         self.skipped_lines = (1..=lines.len()).filter(|number| has_code(other_lines[number - 1])).collect();
         self.first_skipped_statement = other_lines.into_iter().position(is_marked_statement).map(|index| index + 1);
+        self.first_unfenced_statement =
+            unfenced_lines.into_iter().position(is_unmistakable_statement).map(|index| index as u32 + 1);
     }
 
     /// Keeps only the JSON scenario, if there is one.

@@ -297,6 +297,7 @@ phrases! {
         such as `console`)",
     DocOutsideFence = "{what} in the code fences, and this statement is outside them; move it into a fence, or delete \
         the fences",
+    DocUnfencedStatement = "this statement is outside the code fences; move it into a fence, or start it with `#`",
     DocNotJson = "this line is not part of the JSON scenario; copy only the scenario, or put it in a code fence",
     DocBesideStatus = "a statement cannot be added to Ceph's output (line {line}); delete either this line or the \
         output. To use both, open the output alone in the web UI, choose Simulate, and add the statement in the editor",

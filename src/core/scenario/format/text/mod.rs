@@ -16,7 +16,7 @@ pub(crate) use line::Line;
 pub(crate) use parts::format_answer_list;
 pub(super) use parts::{OPTION, RULE};
 pub(crate) use print::{format_statement, print};
-pub(crate) use recognize::{ends_with_statement, is_mistaken_statement, is_statement};
+pub(crate) use recognize::{ends_with_statement, is_mistaken_statement, is_statement, is_unmistakable_statement};
 pub(crate) use suggest::intended_keyword;
 pub(crate) use token::{TokenKind, quote, quote_if_punctuated};
 

@@ -51,6 +51,19 @@ pub(crate) fn is_statement(line: &str) -> bool {
     }
 }
 
+/// Whether a line is a statement that cannot also be a sentence or a quotation.
+pub(crate) fn is_unmistakable_statement(line: &str) -> bool {
+    let line = line.trim();
+    // A claim counts even if it is misspelled, because it would otherwise never be tested.
+    if line.starts_with("expect ") && statement_time(line).is_some() {
+        return true;
+    }
+
+    // Any words are valid as the names of monitors, as in `monitors are down`.
+    let may_be_sentence = statement_keyword(line) == Some("monitors") && has_long_argument(line);
+    !may_be_sentence && is_statement(line) && has_valid_syntax(line)
+}
+
 /// Whether a line that is not a statement is plainly meant as one for `scenario`: an action whose time is missing or
 /// misplaced, or a misspelled keyword with a number.
 pub(crate) fn is_mistaken_statement(line: &str, scenario: &Scenario) -> bool {
