@@ -6,7 +6,7 @@ use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
 use monscope_core::input::observation::Evidence;
-use monscope_core::input::source_errors::{answer_key_errors, source_errors, source_warnings};
+use monscope_core::input::source_errors::{line_errors, source_errors, source_warnings};
 use monscope_core::input::{Document, FILE_MAX, logs};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, Entry, GALLERY};
@@ -63,8 +63,8 @@ pub(crate) fn load_scenario(path: &Path, lang: Lang) -> Result<Scenario> {
 /// scenario loses details.
 pub(crate) fn load_with_evidence(path: &Path, lang: Lang) -> Result<(Scenario, Evidence)> {
     let (document, bytes) = read_document(path, lang)?;
-    // Authors check a lesson by running it.
-    let errors = answer_key_errors(&bytes, &document);
+    // Authors check a scenario by running it.
+    let errors = line_errors(&bytes, &document);
     if !errors.is_empty() {
         return Err(Error::from_source_errors(&label(path), &errors, lang));
     }

@@ -2,19 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use super::answer_fixes;
+use super::line_fixes;
 use super::problems::{self, EditorProblem};
 use crate::input::mask_secret_keys;
 use crate::mon::Time;
 use crate::player::Player;
-use crate::scenario::mistakes::{all_warnings, check_answer_keys};
+use crate::scenario::mistakes::{all_warnings, line_mistakes};
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{Origin, Scenario};
 use crate::text::LocalizedText;
 
-/// The maximum number of questions with a reported mistake. Preparing each fix takes a pass over the text.
-const MAX_ANSWER_KEY_MISTAKES: usize = 50;
+/// The maximum number of valid lines with a reported mistake. Preparing each fix takes a pass over the text.
+const MAX_LINE_MISTAKES: usize = 50;
 
 /// The result of parsing the editor's text: the runnable scenario, and any errors and warnings.
 #[derive(Default)]
@@ -55,9 +55,9 @@ impl Analysis {
             analysis.expectation_lines = expectations.into_iter().map(|(_, line_index)| line_index).collect();
             analysis.lines_by_time = collect_lines_by_time(&scenario, &tree);
             analysis.warnings = [scenario.remarks(), all_warnings(&scenario, &tree)].concat();
-            for mistake in check_answer_keys(&scenario, &tree).into_iter().take(MAX_ANSWER_KEY_MISTAKES) {
+            for mistake in line_mistakes(&scenario, &tree).into_iter().take(MAX_LINE_MISTAKES) {
                 let list = if mistake.is_error { &mut analysis.problems } else { &mut analysis.line_warnings };
-                list.extend(answer_fixes::to_problem(mistake, text));
+                list.extend(line_fixes::to_problem(mistake, text));
             }
             analysis.is_sensitive |= scenario.origin != Origin::Written;
             analysis.scenario = Some(scenario);

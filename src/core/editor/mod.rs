@@ -2,10 +2,10 @@
 //! run is then rebuilt from the text.
 
 pub(crate) mod analysis;
-mod answer_fixes;
 pub mod assist;
 pub mod expectations;
 pub mod history;
+mod line_fixes;
 mod lines;
 pub mod problems;
 pub mod store;

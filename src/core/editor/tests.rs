@@ -138,6 +138,24 @@ fn a_doubtful_answer_key_has_a_fix() {
 }
 
 #[test]
+fn a_semicolon_after_never_is_an_error_with_a_fix() {
+    for conditions in ["quorum a b; two_leaders", "quorum a b ；two_leaders;"] {
+        let ambiguous = draft(&format!("monitors 3\nexpect by 1m never {conditions} # why\n"));
+        let Analysis { problems, scenario, .. } = &ambiguous.analysis;
+        let fixed_text = problems[0].fix.as_ref().expect("a fix").apply(&ambiguous.text);
+        assert_eq!(fixed_text, "monitors 3\nexpect by 1m never quorum a b\nexpect by 1m never two_leaders # why\n");
+
+        let scenario = scenario.as_ref().expect("the draft still opens");
+        assert_eq!(scenario.expects[0].conditions.len(), 2);
+        assert!(draft(&scenario.to_text()).analysis.problems.is_empty());
+    }
+
+    for conditions in ["leader a; serving", "never leader a serving", "never quorum a; b", "never serving; # a; b"] {
+        assert!(draft(&format!("monitors 3\nexpect at 9s {conditions}")).analysis.problems.is_empty(), "{conditions}");
+    }
+}
+
+#[test]
 fn an_explanation_finds_its_monitor_with_or_without_the_prefix() {
     let explain =
         |answer: &str| draft(&format!("monitors 3\nask 5s \"Who?\" mon.b* c \"no one\"\nbecause {answer} \"So.\""));

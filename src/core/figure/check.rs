@@ -14,7 +14,7 @@ use crate::player::phases::Phases;
 use crate::player::{ExpectationStatus, Player};
 use crate::scenario::format::read::{MonResolver, read_expectation};
 use crate::scenario::mistakes::{
-    ambiguous_numbers, check_answer_keys, has_expectation, has_joined_lines, probable_mistakes,
+    ambiguous_numbers, has_expectation, has_joined_lines, line_mistakes, probable_mistakes,
 };
 use crate::scenario::syntax::{DocError, Node, Position, Value};
 use crate::scenario::{Expect, Scenario, When};
@@ -243,7 +243,7 @@ pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
         for (place, message) in ambiguous_numbers(tree) {
             findings.push(Finding::warning(place, message));
         }
-        for mistake in check_answer_keys(scenario, tree) {
+        for mistake in line_mistakes(scenario, tree) {
             let kind = if mistake.is_error { FindingKind::Invalid } else { FindingKind::Warning };
             findings.push(Finding::about_figure(kind, DocError::new(mistake.at, mistake.message)));
         }

@@ -5,7 +5,7 @@ use super::decode::encoding;
 use super::document::{Document, mask_secret_keys};
 use super::scenario_text::ScenarioText;
 use crate::scenario;
-use crate::scenario::mistakes::{all_warnings, check_answer_keys};
+use crate::scenario::mistakes::{all_warnings, line_mistakes};
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::{DocError, Value, json};
@@ -41,14 +41,14 @@ pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
     quote_lines(errors, &text)
 }
 
-/// Lists the errors in the answer key of a lesson, which do not keep it from opening.
-pub fn answer_key_errors(bytes: &[u8], document: &Document) -> Vec<SourceError> {
-    if document.scenario.questions.is_empty() {
+/// Lists the errors that do not keep a scenario from opening, such as those in the answer key of a lesson.
+pub fn line_errors(bytes: &[u8], document: &Document) -> Vec<SourceError> {
+    if document.scenario.questions.is_empty() && document.scenario.expects.is_empty() {
         return Vec::new();
     }
     let Some(tree) = syntax_tree(bytes) else { return Vec::new() };
 
-    let mistakes = check_answer_keys(&document.scenario, &tree).into_iter().filter(|mistake| mistake.is_error);
+    let mistakes = line_mistakes(&document.scenario, &tree).into_iter().filter(|mistake| mistake.is_error);
     let errors = mistakes.map(|mistake| DocError::new(mistake.at, mistake.message)).collect();
     let text = encoding::decode(bytes).map(|file| file.text).unwrap_or_default();
     quote_lines(errors, &mask_secret_keys(&text).unwrap_or(text))
@@ -82,7 +82,7 @@ pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<LocalizedText> 
 
     if let Some(tree) = syntax_tree(bytes) {
         warnings.extend(all_warnings(&document.scenario, &tree));
-        warnings.extend(check_answer_keys(&document.scenario, &tree).into_iter().map(|mistake| mistake.message));
+        warnings.extend(line_mistakes(&document.scenario, &tree).into_iter().map(|mistake| mistake.message));
     }
     warnings
 }

@@ -161,6 +161,8 @@ phrases! {
         `{answers}`.",
     MistakeCountAsRank = "An answer that is only a number is read as a rank, and shown as a monitor. For a count, add \
         its unit: `{answers}`.",
+    MistakeNeverSemicolon = "`;` after `never` is ambiguous; to rule out each condition, give it its own line, as in \
+        `{line}`; to rule out only their combination, write `never {conditions}`",
     MistakeNewName = "The word `{word}` is read as the name of a new monitor. List each monitor by name, or use `boot` \
         alone to start all of them.",
     MistakeSimilarName = "`{word}` is a new monitor, not mon.{name}. Check its spelling and letter case.",

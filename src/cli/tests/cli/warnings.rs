@@ -54,14 +54,15 @@ fn a_run_that_ends_at_the_deadline_gets_the_warning() {
 }
 
 #[test]
-fn a_doubtful_answer_key_is_reported_with_its_correction() {
+fn a_mistake_in_a_valid_line_is_reported_with_its_correction() {
     let folder = tempfile::tempdir().expect("a temporary folder");
-    for (answers, correction, status) in [
-        ("a *b c", "`a b* c`", 2),
-        (r#""Yes*" "No""#, "`Yes* No`", 0),
-        ("1 2* 3", r#"`"1 monitor" "2 monitors"* "3 monitors"`"#, 0),
+    for (line, correction, status) in [
+        (r#"ask 5s "Which?" a *b c"#, "`a b* c`", 2),
+        (r#"ask 5s "Which?" "Yes*" "No""#, "`Yes* No`", 0),
+        (r#"ask 5s "Which?" 1 2* 3"#, r#"`"1 monitor" "2 monitors"* "3 monitors"`"#, 0),
+        ("expect by 60s never leader a; two_leaders", "`expect by 60s never two_leaders`", 2),
     ] {
-        let lesson = format!("monitors 3\nask 5s \"Which?\" {answers}\n");
+        let lesson = format!("monitors 3\n{line}\n");
         fs::write(folder.path().join("lesson.txt"), &lesson).expect("writable");
         fs::write(folder.path().join("page.html"), format!("<mon-scope><pre>{lesson}</pre></mon-scope>"))
             .expect("writable");

@@ -1,37 +1,27 @@
-//! Answers that would give a wrong score. The page still opens such a lesson, because it may have been handed out.
+//! Answers that would give a wrong score.
 
+use super::LineMistake;
 use crate::scenario::Scenario;
 use crate::scenario::format::find_field;
 use crate::scenario::format::text::format_answer_list;
-use crate::scenario::syntax::{Data, Position, Value};
-use crate::text::{LocalizedText, Phrase};
+use crate::scenario::syntax::{Data, Value};
+use crate::text::Phrase;
 
 const ASTERISKS: [char; 2] = ['*', '＊'];
 /// Words that ask for a count, in each language of the page.
 const COUNT_QUESTIONS: [&str; 3] = ["how many", "多少", "几个"];
 
-pub(crate) struct AnswerKeyMistake {
-    /// The start of the question's answers.
-    pub(crate) at: Position,
-    pub(crate) message: LocalizedText,
-    pub(crate) is_error: bool,
-    /// The answers as they should be written.
-    pub(crate) correction: String,
-    /// The old and new text of each answer that the correction changes.
-    pub(crate) renamed_answers: Vec<(String, String)>,
-}
-
 /// An answer's text, and whether it has an asterisk.
 type MarkedAnswer = (String, bool);
 
 /// Returns at most one mistake for each question of `scenario`, which was read from `tree`.
-pub(crate) fn check_answer_keys(scenario: &Scenario, tree: &Value) -> Vec<AnswerKeyMistake> {
+pub(super) fn check_answer_keys(scenario: &Scenario, tree: &Value) -> Vec<LineMistake> {
     let questions = find_field(tree.fields(), "ask").map_or(&[][..], Value::items);
     let rank_count = scenario.by_rank().len();
     questions.iter().filter_map(|question| check_question(question, rank_count)).collect()
 }
 
-fn check_question(question: &Value, rank_count: usize) -> Option<AnswerKeyMistake> {
+fn check_question(question: &Value, rank_count: usize) -> Option<LineMistake> {
     let list = find_field(question.fields(), "answers")?;
     let answers: Vec<MarkedAnswer> = list.items().iter().map(read_answer).collect();
     let has_misplaced_asterisk = list.items().iter().any(has_doubtful_mark);
@@ -47,7 +37,7 @@ fn check_question(question: &Value, rank_count: usize) -> Option<AnswerKeyMistak
 
     let correction = format_answer_list(&corrected_answers);
     let texts = answers.into_iter().zip(corrected_answers).map(|((old, _), (new, _))| (old, new));
-    Some(AnswerKeyMistake {
+    Some(LineMistake {
         at: list.at,
         message: phrase.with("answers", &correction),
         is_error: has_misplaced_asterisk,

@@ -5,18 +5,38 @@ mod answer_keys;
 mod claims;
 mod joined_lines;
 mod names;
+mod negations;
 mod numbers;
 
-use super::syntax::Value;
+use super::syntax::{Position, Value};
 use super::{Condition, Origin, Scenario};
 use crate::text::{LocalizedText, Phrase};
-pub(crate) use answer_keys::{AnswerKeyMistake, check_answer_keys};
 pub use claims::{has_expectation, looks_like_claim};
 pub use joined_lines::has_joined_lines;
 pub(crate) use names::check_references;
 pub(crate) use numbers::ambiguous_numbers;
 
-/// Returns the warnings about `scenario`, which was read from `tree`, except those of [`check_answer_keys`].
+/// A mistake in a valid line. Even if it is an error, the page opens the scenario, because it may have been shared.
+pub(crate) struct LineMistake {
+    /// The start of the mistake, which extends to the end of the statement.
+    pub(crate) at: Position,
+    pub(crate) message: LocalizedText,
+    pub(crate) is_error: bool,
+    /// The text that should replace the mistake.
+    pub(crate) correction: String,
+    /// The old and new text of each answer that the correction changes.
+    pub(crate) renamed_answers: Vec<(String, String)>,
+}
+
+/// Returns at most one mistake for each line of `scenario`, which was read from `tree`, in the order of the lines.
+pub(crate) fn line_mistakes(scenario: &Scenario, tree: &Value) -> Vec<LineMistake> {
+    let mut mistakes = answer_keys::check_answer_keys(scenario, tree);
+    mistakes.extend(negations::check_negations(tree));
+    mistakes.sort_by_cached_key(|mistake| u64::from(mistake.at.line));
+    mistakes
+}
+
+/// Returns the warnings about `scenario`, which was read from `tree`, except those of [`line_mistakes`].
 pub(crate) fn all_warnings(scenario: &Scenario, tree: &Value) -> Vec<LocalizedText> {
     let mut warnings = probable_mistakes(scenario, tree);
     warnings.extend(ambiguous_numbers(tree).into_iter().map(|(_, warning)| warning));

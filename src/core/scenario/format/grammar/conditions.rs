@@ -163,15 +163,32 @@ pub(crate) fn parse_expect(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> 
     let mut fields = vec![Field::new(time_field, line.parse_time(Phrase::DocTime)?)];
 
     let position = line.position();
-    if line.eat("never") {
-        fields.push(Field::new("never", Value::new(position, Data::Bool(true))));
-    }
-
-    parse_condition(line, &mut fields)?;
-    while !line.at_end() {
-        parse_condition(line, &mut fields)?;
+    let is_negated = line.eat("never");
+    let claims = parse_conditions(line, &mut fields)?;
+    if is_negated {
+        // Keep the claims, one on each line, so that `mistakes::negations` can report a `;` between them.
+        let never = Value::new(position, Data::Bool(true)).with_source_text(&claims.join("\n"));
+        fields.insert(1, Field::new("never", never));
     }
     Ok(fields)
+}
+
+/// Parses the rest of the line. Returns its text, split at each `;` between two conditions.
+fn parse_conditions<'a>(line: &mut Line<'a>, fields: &mut Vec<Field>) -> Result<Vec<&'a str>, DocError> {
+    let mut claims = Vec::new();
+    let mut claim_start = line.rest();
+    loop {
+        parse_condition(line, fields)?;
+
+        let (claim, has_semicolon) = line.text_since(claim_start);
+        if has_semicolon || line.at_end() {
+            claims.push(claim);
+            claim_start = line.rest();
+        }
+        if line.at_end() {
+            return Ok(claims);
+        }
+    }
 }
 
 fn parse_condition(line: &mut Line<'_>, fields: &mut Vec<Field>) -> Result<(), DocError> {

@@ -138,6 +138,20 @@ impl<'a> Line<'a> {
         Position { column: self.cursor.position.column + comment_len, ..self.cursor.position }
     }
 
+    /// Returns the text from the next token to the end of the line.
+    pub(crate) const fn rest(&self) -> &'a str {
+        self.cursor.rest
+    }
+
+    /// Returns the text that was consumed since [`Self::rest`] returned `start`, without its final separators, and
+    /// whether these include a `;`.
+    pub(crate) fn text_since(&self, start: &'a str) -> (&'a str, bool) {
+        let consumed = &start[..start.len() - self.cursor.rest.len()];
+        let text = consumed.trim_end_matches(is_separator);
+        let has_semicolon = consumed[text.len()..].chars().any(|c| to_plain(c) == ';');
+        (text, has_semicolon)
+    }
+
     pub(crate) const fn peek(&self) -> Option<&Token<'a>> {
         self.next.as_ref()
     }

@@ -1,4 +1,4 @@
-//! Turns a mistake in a question's answers into a problem with a fix.
+//! Turns a mistake in a valid line into a problem with a fix.
 
 use std::ops::Range;
 
@@ -7,19 +7,19 @@ use super::lines::{code_range, with_offsets};
 use super::problems::EditorProblem;
 use crate::scenario::format::text::outline::highlight_tokens;
 use crate::scenario::format::text::{quote, statement_keyword};
-use crate::scenario::mistakes::AnswerKeyMistake;
+use crate::scenario::mistakes::LineMistake;
 
 /// The statements whose first argument is an answer to the question above them.
 const ANSWER_STATEMENTS: [&str; 3] = ["because", "label", "on"];
 
-pub(super) fn to_problem(mistake: AnswerKeyMistake, text: &str) -> Option<EditorProblem> {
+pub(super) fn to_problem(mistake: LineMistake, text: &str) -> Option<EditorProblem> {
     let line_index = (mistake.at.line as usize).checked_sub(1)?;
     let mut lines = with_offsets(text).skip(line_index);
     let (line_offset, line) = lines.next()?;
-    let (answers_start, _) = line.char_indices().nth((mistake.at.column as usize).checked_sub(1)?)?;
-    let answers_range = line_offset + answers_start..line_offset + code_range(line).end;
+    let (mistake_start, _) = line.char_indices().nth((mistake.at.column as usize).checked_sub(1)?)?;
+    let mistake_range = line_offset + mistake_start..line_offset + code_range(line).end;
 
-    let mut edits = vec![TextEdit::new(answers_range.clone(), mistake.correction)];
+    let mut edits = vec![TextEdit::new(mistake_range.clone(), mistake.correction)];
     for (offset, line) in lines.take_while(|(_, line)| statement_keyword(line) != Some("ask")) {
         let Some(range) = answer_reference(line) else { continue };
         let old_text = line[range.clone()].trim_matches(['"', '“', '”']);
@@ -31,9 +31,9 @@ pub(super) fn to_problem(mistake: AnswerKeyMistake, text: &str) -> Option<Editor
     // Go backward, so that the offsets of the remaining edits stay valid.
     let fixed_text = edits.iter().rev().fold(text.to_owned(), |text, edit| edit.apply(&text));
     let fixed_end = fixed_text.len() - (text.len() - edits.last()?.range.end);
-    let replaced_range = answers_range.start..edits.last()?.range.end;
-    let fix = TextEdit::new(replaced_range, fixed_text[answers_range.start..fixed_end].to_owned());
-    Some(EditorProblem { line: Some(line_index), range: answers_range, message: mistake.message, fix: Some(fix) })
+    let replaced_range = mistake_range.start..edits.last()?.range.end;
+    let fix = TextEdit::new(replaced_range, fixed_text[mistake_range.start..fixed_end].to_owned());
+    Some(EditorProblem { line: Some(line_index), range: mistake_range, message: mistake.message, fix: Some(fix) })
 }
 
 /// Returns the byte range of the answer that a line refers to.
