@@ -110,11 +110,13 @@ fn a_doubtful_answer_key_has_a_fix() {
     for (question, is_error, fixed_question) in [
         ("\"Who?\" a *b c # why", true, "\"Who?\" a b* c # why"),
         ("\"谁？\" a, *b, c*", true, "\"谁？\" a b* c*"),
-        ("\"So?\" \"Yes*\" \"No\"\nbecause \"Yes*\" \"It is.\"", false, "\"So?\" Yes* No\nbecause \"Yes\" \"It is.\""),
-        ("\"Quorum?\" 1 2* 3", false, "\"Quorum?\" \"1 monitor\" \"2 monitors\"* \"3 monitors\""),
+        ("\"So?\" \"Yes*\" \"No\"\nbecause \"Yes*\" \"It is.\"", true, "\"So?\" Yes* No\nbecause \"Yes\" \"It is.\""),
+        ("\"So?\" \"up*\" \"down*\"", false, "\"So?\" up* down*"),
+        ("\"Who votes?\" 2* 3", false, "\"Who votes?\" \"2 monitors\"* \"3 monitors\""),
+        ("\"Quorum?\" 1 2* 3", true, "\"Quorum?\" \"1 monitor\" \"2 monitors\"* \"3 monitors\""),
         (
             "\"How many votes?\" 1 2*\nbecause 1 \"No.\"\nask 6s \"Who?\" 1* 2\nbecause 1 \"Yes.\"",
-            false,
+            true,
             "\"How many votes?\" \"1 vote\" \"2 votes\"*\nbecause \"1 vote\" \"No.\"\n\
             ask 6s \"Who?\" 1* 2\nbecause 1 \"Yes.\"",
         ),
@@ -123,7 +125,8 @@ fn a_doubtful_answer_key_has_a_fix() {
         let Analysis { problems, line_warnings, scenario, .. } = &doubtful.analysis;
         assert_eq!((problems.len(), line_warnings.len()), (usize::from(is_error), usize::from(!is_error)));
         assert_eq!(scenario.as_ref(), parse(&doubtful.text).ok().as_ref(), "the lesson still opens");
-        assert!(!is_error || scenario.as_ref().is_some_and(|scenario| !scenario.questions[0].is_scored()));
+        let has_wrong_asterisk = question.contains(" *") || question.contains("*\"");
+        assert!(!has_wrong_asterisk || scenario.as_ref().is_some_and(|scenario| !scenario.questions[0].is_scored()));
 
         let fix = problems.iter().chain(line_warnings).find_map(|problem| problem.fix.as_ref()).expect(question);
         let fixed = draft(&fix.apply(&doubtful.text));

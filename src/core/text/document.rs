@@ -157,10 +157,10 @@ phrases! {
     MistakeDecimalPoint = "The period in `{word}` is read as a decimal point. If it separates thousands, remove it.",
     MistakeAsteriskBefore = "an asterisk must directly follow the correct answer, as in `{answers}`; until it does, \
         this question is not scored",
-    MistakeAsteriskQuoted = "An asterisk inside quotes is part of the answer, so this question is not scored. Write \
-        `{answers}`.",
-    MistakeCountAsRank = "An answer that is only a number is read as a rank, and shown as a monitor. For a count, add \
-        its unit: `{answers}`.",
+    MistakeAsteriskQuoted = "an asterisk inside quotes is part of the answer, so this question is not scored; write \
+        `{answers}`",
+    MistakeCountAsRank = "an answer that is only a number is read as a rank, and shown as a monitor; for a count, add \
+        its unit, as in `{answers}`; for a monitor, write its name",
     MistakeNeverSemicolon = "`;` after `never` is ambiguous; to rule out each condition, give it its own line, as in \
         `{line}`; to rule out only their combination, write `never {conditions}`",
     MistakeNewName = "The word `{word}` is read as the name of a new monitor. List each monitor by name, or use `boot` \

@@ -58,8 +58,9 @@ fn a_mistake_in_a_valid_line_is_reported_with_its_correction() {
     let folder = tempfile::tempdir().expect("a temporary folder");
     for (line, correction, status) in [
         (r#"ask 5s "Which?" a *b c"#, "`a b* c`", 2),
-        (r#"ask 5s "Which?" "Yes*" "No""#, "`Yes* No`", 0),
-        (r#"ask 5s "Which?" 1 2* 3"#, r#"`"1 monitor" "2 monitors"* "3 monitors"`"#, 0),
+        (r#"ask 5s "Which?" "Yes*" "No""#, "`Yes* No`", 2),
+        (r#"ask 5s "Which monitor?" 1 2* 3"#, r#"`"1 monitor" "2 monitors"* "3 monitors"`"#, 0),
+        (r#"ask 5s "How many monitors?" 1 2* 3"#, r#"`"1 monitor" "2 monitors"* "3 monitors"`"#, 2),
         ("expect by 60s never leader a; two_leaders", "`expect by 60s never two_leaders`", 2),
     ] {
         let lesson = format!("monitors 3\n{line}\n");

@@ -10,6 +10,8 @@ use crate::text::Phrase;
 const ASTERISKS: [char; 2] = ['*', '＊'];
 /// Words that ask for a count, in each language of the page.
 const COUNT_QUESTIONS: [&str; 3] = ["how many", "多少", "几个"];
+/// Words that ask for a monitor or its rank.
+const MONITOR_QUESTIONS: [&str; 6] = ["who ", "which ", "谁", "哪", "第几", "rank 是"];
 
 /// An answer's text, and whether it has an asterisk.
 type MarkedAnswer = (String, bool);
@@ -26,13 +28,17 @@ fn check_question(question: &Value, rank_count: usize) -> Option<LineMistake> {
     let answers: Vec<MarkedAnswer> = list.items().iter().map(read_answer).collect();
     let has_misplaced_asterisk = list.items().iter().any(has_doubtful_mark);
 
-    let (phrase, corrected_answers) = if has_misplaced_asterisk {
-        (Phrase::MistakeAsteriskBefore, answers.clone())
+    let (phrase, corrected_answers, is_error) = if has_misplaced_asterisk {
+        (Phrase::MistakeAsteriskBefore, answers.clone(), true)
     } else if let Some(corrected_answers) = move_asterisks_out_of_quotes(&answers) {
-        (Phrase::MistakeAsteriskQuoted, corrected_answers)
+        // An asterisk in every answer may be a wildcard, as in a poll between `"mon.*"` and `"osd.*"`.
+        let may_be_wildcard = answers.len() > 1 && corrected_answers.iter().all(|(_, has_asterisk)| *has_asterisk);
+        (Phrase::MistakeAsteriskQuoted, corrected_answers, !may_be_wildcard)
     } else {
         let prompt = text_of(question, "question").to_lowercase();
-        (Phrase::MistakeCountAsRank, add_unit_to_counts(&answers, &prompt, rank_count)?)
+        let corrected_answers = add_unit_to_counts(&answers, &prompt, rank_count)?;
+        let may_mean_ranks = MONITOR_QUESTIONS.iter().any(|words| prompt.contains(words));
+        (Phrase::MistakeCountAsRank, corrected_answers, !may_mean_ranks)
     };
 
     let correction = format_answer_list(&corrected_answers);
@@ -40,7 +46,7 @@ fn check_question(question: &Value, rank_count: usize) -> Option<LineMistake> {
     Some(LineMistake {
         at: list.at,
         message: phrase.with("answers", &correction),
-        is_error: has_misplaced_asterisk,
+        is_error,
         correction,
         renamed_answers: texts.filter(|(old, new)| old != new).collect(),
     })
