@@ -11,6 +11,26 @@ fn remarks(document: &str) -> Vec<String> {
 }
 
 #[test]
+fn booting_a_monitor_that_is_down_does_not_cancel_the_startup() {
+    let running_count = |lines: &str| {
+        let mut player = Player::new(super::text::read(&format!("monitors 3\n{lines}")));
+        player.advance_to(Time::from_ms(5_000));
+        player.world().monitors().iter().filter(|mon| mon.state != State::Down).count()
+    };
+    for (lines, count) in [
+        ("at 10s kill a\nat 30s boot a", 3),
+        ("at 10s kill a\nat 10s boot", 3),
+        ("every 9s from 10s to 20s kill a\nat 30s boot a", 3),
+        ("mon c starts down\nat 30s boot c", 2),
+        ("at 1s boot a\nat 10s kill a\nat 30s boot a", 1),
+        ("at 10s kill a\nat 30s boot b", 0),
+        ("engine 1\nat 10s kill a\nat 30s boot a", 0),
+    ] {
+        assert_eq!(running_count(lines), count, "{lines}");
+    }
+}
+
+#[test]
 fn monitors_that_are_never_started_get_a_warning_and_stay_down() {
     let single_boot = "monitors 5\nat 30s boot 4";
     assert_eq!(

@@ -1,5 +1,7 @@
 //! The scenario data model, independent of the file format.
 
+use std::collections::BTreeSet;
+
 use super::lesson::{QuestionKind, TaskRules, Translations};
 use super::{Change, Overlays};
 use crate::mon::monmap::Rules;
@@ -7,7 +9,7 @@ use crate::mon::{
     Branch, Edition, Kind, LeaseState, MonId, Name, Options, RankSet, Release, RulesOff, Span, State, Strategy, Time,
     named,
 };
-use crate::sim::{Action, BadAction, Cluster, MonSpec, Network};
+use crate::sim::{Action, BadAction, Cluster, MonSpec, Network, Starts};
 use crate::text::{Lang, LocalizedText, Phrase};
 
 /// The version of the simulation's behavior, recorded in saved runs. Increment it when correct runs deliberately play
@@ -383,27 +385,68 @@ impl Scenario {
     /// Returns all actions sorted by time. At equal times, those in `script` come first. The result also includes:
     ///
     /// * the expanded `every` lines;
-    /// * a boot of all members at 0 s, unless the script boots an initial member itself;
+    /// * a boot of all members at 0 s, unless the script has its own startup;
     /// * the actions of each question's first correct answer.
     pub fn timeline(&self) -> Vec<Scripted> {
         let mut actions = self.script.clone();
-        if !actions.iter().any(|scripted| self.boots_member(&scripted.action)) {
+        if self.startup_index().is_none() {
             actions.insert(0, Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author });
         }
-        for every in &self.every {
-            every.expand_into(&mut actions);
-        }
-        actions.extend(self.correct_answer_actions().cloned());
+        actions.extend(self.unscripted_actions());
 
         actions.sort_by_cached_key(|scripted| scripted.at.as_micros());
         actions
     }
 
-    /// Whether `action` boots a member of the initial monmap. A `boot` without a list boots all of them.
-    fn boots_member(&self, action: &Action) -> bool {
-        let Action::Boot(mons) = action else { return false };
-        let is_member = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.is_member);
-        mons.is_empty() || mons.iter().any(is_member)
+    /// Returns the actions of the `every` lines and the correct answers, unsorted.
+    fn unscripted_actions(&self) -> Vec<Scripted> {
+        let mut actions = Vec::new();
+        for every in &self.every {
+            every.expand_into(&mut actions);
+        }
+        actions.extend(self.correct_answer_actions().cloned());
+        actions
+    }
+
+    /// Returns the index of the first action in `script` that replaces the implicit boot: a `boot` of an initial member
+    /// that the implicit boot would have left running.
+    pub(super) fn startup_index(&self) -> Option<usize> {
+        if !self.script.iter().any(|scripted| matches!(scripted.action, Action::Boot(_))) {
+            return None;
+        }
+
+        let mut unscripted_actions = self.unscripted_actions();
+        unscripted_actions.sort_by_cached_key(|scripted| scripted.at.as_micros());
+        let mut unscripted_actions = unscripted_actions.iter().peekable();
+        let mut stopped = BTreeSet::new();
+        for (index, scripted) in self.script.iter().enumerate() {
+            while let Some(earlier) = unscripted_actions.next_if(|other| other.at < scripted.at) {
+                stopped.extend(stopped_mons(&earlier.action));
+            }
+            stopped.extend(stopped_mons(&scripted.action));
+
+            if let Action::Boot(mons) = &scripted.action
+                && self.is_startup(mons, &stopped)
+            {
+                return Some(index);
+            }
+        }
+        None
+    }
+
+    /// Whether a `boot` of `mons` starts the cluster, rather than monitors that are new, stopped or configured as down.
+    fn is_startup(&self, mons: &[MonId], stopped: &BTreeSet<MonId>) -> bool {
+        // A saved run lists its initial boot, so it must not get another.
+        let is_saved_run = self.engine.is_some();
+        if mons.is_empty() {
+            return is_saved_run || stopped.is_empty();
+        }
+
+        mons.iter().any(|id| {
+            let Some(mon) = self.monitors.get(id.index()) else { return false };
+            let would_be_running = mon.starts == Starts::Up && !stopped.contains(id);
+            mon.is_member && (is_saved_run || would_be_running)
+        })
     }
 
     /// The first action that can disturb the cluster.
@@ -414,5 +457,12 @@ impl Scenario {
     pub(crate) fn faults(&self) -> impl Iterator<Item = Scripted> {
         let is_harmless = |action: &Action| matches!(action, Action::Boot(_) | Action::Commit { .. } | Action::Heal(_));
         self.timeline().into_iter().filter(move |entry| !is_harmless(&entry.action))
+    }
+}
+
+fn stopped_mons(action: &Action) -> &[MonId] {
+    match action {
+        Action::Kill(mons) | Action::KillHost(mons) | Action::Terminate(mons) => mons,
+        _ => &[],
     }
 }

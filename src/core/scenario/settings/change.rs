@@ -174,15 +174,11 @@ fn adapt_script(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: 
     scenario.every = repeated_actions;
 }
 
-/// Adds the new monitors to the script's first `boot` action if that action lists monitors by name, because they would
+/// Adds the new monitors to the script's startup if that action lists monitors by name, because they would
 /// otherwise never start.
 fn boot_added_monitors(scenario: &mut Scenario, remapping: &MonitorRemapping) {
-    let is_member = |mon: &MonId| scenario.monitors[mon.index()].is_member;
-    let first_boot_mons = scenario.script.iter_mut().find_map(|scripted| match &mut scripted.action {
-        Action::Boot(mons) if mons.is_empty() || mons.iter().any(is_member) => Some(mons),
-        _ => None,
-    });
-    if let Some(mons) = first_boot_mons
+    if let Some(index) = scenario.startup_index()
+        && let Action::Boot(mons) = &mut scenario.script[index].action
         && !mons.is_empty()
     {
         mons.extend(remapping.added_mons());
