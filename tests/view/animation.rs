@@ -223,6 +223,12 @@ fn an_animation_waits_for_a_slow_failover() {
 }
 
 #[test]
+fn an_animation_of_a_long_quiet_run_starts_at_the_first_fault() {
+    let scenario = read("monitors 3\nat 10s kill a\nat 1000s restart a").expect("a scenario");
+    assert_eq!(elected_leaders(&scenario), [1, 0]);
+}
+
+#[test]
 fn an_animation_includes_repeated_actions_for_three_minutes() {
     for (end, failover_count) in [("140s", 3), ("3600s", 4)] {
         let text = format!("monitors 3\nevery 60s from 20s to {end} kill a then restart a after 30s");

@@ -173,6 +173,7 @@ impl<'a> Renderer<'a> {
         if let Some(lead_in) = lead_in {
             clip.from = clip.from.min(lead_in.start);
         }
+        self.warn_about_omitted_start(&clip);
         if self.args.at.is_some_and(|at| at != clip.static_time) {
             self.warnings.push(format!("`--at` is outside the animation; using {} s", clip.static_time));
         }
@@ -186,6 +187,20 @@ impl<'a> Renderer<'a> {
         // preview at that time.
         let start_ms = lead_in.start.as_micros() / 1_000;
         Ok(svg.replacen('>', &format!(" data-lead-in=\"{start_ms}\">"), 1))
+    }
+
+    fn warn_about_omitted_start(&mut self, clip: &AnimationOptions) {
+        let has_chosen_start = self.args.from.is_some() || !self.scenario.notes.is_empty();
+        if !has_chosen_start
+            && let Some(fault) = self.scenario.first_fault()
+            && fault.at < clip.from
+        {
+            self.warnings.push(format!(
+                "the run is too long to draw whole, so the animation starts at {} s and omits the first fault, \
+                at {} s; choose a period with `--from` and `--to`",
+                clip.from, fault.at
+            ));
+        }
     }
 
     fn animation_to_svg(&self, animation: &draw::animation::Animation) -> String {

@@ -168,3 +168,14 @@ fn every_kind_of_image_says_that_a_rule_is_off() -> io::Result<()> {
     }
     Ok(())
 }
+
+#[test]
+fn an_animation_that_omits_the_first_fault_says_so() {
+    let many_actions = "at 20s commit 1\n".repeat(100);
+    for (lines, is_omitted) in [("", false), ("at 2d kill a", true), (&many_actions, true)] {
+        let scenario = format!("monitors 3\nat 10s kill a\nat 1000s restart a\n{lines}");
+        let output = run_with_stdin("picture - --moving", &scenario);
+        assert_eq!(output.status, 0, "{}", output.stderr);
+        assert_eq!(output.stderr.contains("omits the first fault, at 10 s"), is_omitted, "{}", output.stderr);
+    }
+}

@@ -43,23 +43,54 @@ pub struct AnimationOptions {
 
 /// The simulated time shown before the first action, if the run has no notes.
 const LEAD_IN_DURATION: Span = Span::from_secs(1);
-/// The maximum simulated duration of the animation, if the run has no notes.
+/// The maximum simulated duration of the animation, if the run has no notes and is too busy to show whole.
 const MAX_DURATION: Span = Span::from_secs(300);
+/// The number of actions up to which a long run is shown whole. Each takes several seconds to watch.
+const MAX_WHOLE_RUN_ACTIONS: usize = 100;
+/// The number of keyframes up to which a long run is shown whole. It takes a few seconds to draw that many.
+const MAX_WHOLE_RUN_KEYFRAMES: usize = 500_000;
 /// How long an `every` line is followed. The rest of `MAX_DURATION` is left for the cluster to settle.
 const MAX_REPETITION_DURATION: Span = Span::from_secs(180);
 
 /// Returns the default time range: from the first note, or just before the first action, until the cluster settles
-/// after the last note or action.
+/// after the last note or action. Of a long and busy run without notes, it has only the end.
 pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
     let (first_action_at, last_action_at) = action_period(scenario);
     let last_note_or_action_at = scenario.notes.iter().map(|note| note.at).fold(last_action_at, Time::max);
     let to = end_after(scenario, last_note_or_action_at);
 
-    let from = match scenario.notes.first() {
-        Some(note) => note.at,
-        None => (first_action_at - LEAD_IN_DURATION).max(to - MAX_DURATION),
-    };
+    if let Some(note) = scenario.notes.first() {
+        return (note.at, to);
+    }
+
+    let from = first_action_at - LEAD_IN_DURATION;
+    if to.since(from) > MAX_DURATION && is_too_busy(scenario, from, to) {
+        return (to - MAX_DURATION, to);
+    }
     (from, to)
+}
+
+/// Whether the period has too many actions or keyframes. Each step has a keyframe per monitor and message.
+fn is_too_busy(scenario: &Scenario, from: Time, to: Time) -> bool {
+    let action_count = scenario.timeline().iter().filter(|entry| (from..=to).contains(&entry.at)).count();
+    if action_count > MAX_WHOLE_RUN_ACTIONS {
+        return true;
+    }
+
+    let mut player = Player::new(scenario.clone());
+    player.advance_to(from);
+
+    let mut keyframe_count = 0;
+    while let Some(at) = player.next_at()
+        && at <= to
+    {
+        player.advance_to(at);
+        keyframe_count += scenario.monitors.len() + player.world().wire().in_flight();
+        if keyframe_count > MAX_WHOLE_RUN_KEYFRAMES {
+            return true;
+        }
+    }
+    false
 }
 
 /// Returns the times of the first action other than a boot (or zero), and of the last action to show.
