@@ -16,7 +16,7 @@ Examples:
   monscope lab scenario.txt --ceph ceph/build/bin --out logs
   monscope find cold-start --goal two_leaders --faults cut | monscope lab - --open
 
-Exit status: 0 if the real run finished and is within the simulated range, 1 if not, 2 on an error.";
+Exit status: 0 if the real run finished within the simulated range and no expectation failed, 1 if not, 2 on an error.";
 
 #[derive(clap::Args)]
 #[command(after_help = AFTER_HELP)]

@@ -56,6 +56,26 @@ pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> CheckResult 
     CheckResult { status, scheduled_at, held_period }
 }
 
+/// Whether the real run contradicts `expect` in more than its timing, which varies from run to run.
+pub(super) fn is_refuted(expect: &Expect, plan: &Plan, trial: &Trial) -> bool {
+    let CheckResult { status, scheduled_at, .. } = check(expect, plan, trial);
+    if status != Status::NotMet {
+        return false;
+    }
+    if expect.never {
+        return true;
+    }
+
+    let (started_steps, later_steps) =
+        trial.steps.split_at(trial.steps.partition_point(|step| step.started_at <= scheduled_at));
+    let after_actions = started_steps.last().map_or(Time::ZERO, |step| step.finished_at);
+    let step_end = later_steps.first().map_or(trial.real_run.end, |step| step.started_at);
+
+    let held_periods = ConditionEvaluator { plan, trial }.held_periods(&expect.conditions, scheduled_at);
+    let held_in_step = held_periods.iter().any(|(from, to)| *from < step_end && *to > after_actions);
+    !held_in_step
+}
+
 fn status_of(
     expect: &Expect,
     trial: &Trial,

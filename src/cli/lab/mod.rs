@@ -72,7 +72,7 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     if let Some(server) = server {
         return server.show_scenario(REPLAY_FILE, replay_text, lang);
     }
-    Ok(if report.agrees() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(if report.passes() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 fn run_and_compare(ceph: &Ceph, plan: Plan, out_dir: Option<&Path>, workers: &WorkerPool) -> Result<LabReport> {

@@ -34,6 +34,14 @@ impl LabReport {
         self.trial.failure.is_none() && self.comparisons.iter().all(StepComparison::agrees)
     }
 
+    pub(crate) fn passes(&self) -> bool {
+        self.agrees() && self.refuted_expectations().next().is_none()
+    }
+
+    fn refuted_expectations(&self) -> impl Iterator<Item = &Expect> {
+        self.plan.expectations.iter().filter(|expect| expect::is_refuted(expect, &self.plan, &self.trial))
+    }
+
     pub(crate) fn to_text(&self) -> Report {
         let mut report = Report::default();
         if let Some(goal) = self.reproduced_goal() {
@@ -48,6 +56,9 @@ impl LabReport {
             self.write_expectations(report.newline());
         }
         report.newline().line(if self.agrees() { SUCCESS } else { FAILURE }, self.conclusion());
+        for expect in self.refuted_expectations() {
+            report.line(FAILURE, format!("`{}` failed in the real run.", self.plan.scenario.expect_line(expect)));
+        }
         report
     }
 
@@ -80,7 +91,7 @@ impl LabReport {
     }
 
     fn write_expectations(&self, report: &mut Report) {
-        report.line(BOLD, "Expectations in the real run (they do not affect the exit status)");
+        report.line(BOLD, "Expectations in the real run");
         for expect in &self.plan.expectations {
             let result = expect::check(expect, &self.plan, &self.trial);
             let mut line = self.plan.scenario.expect_line(expect);

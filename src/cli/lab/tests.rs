@@ -272,6 +272,28 @@ fn the_report_begins_with_the_goal_only_if_it_was_reproduced() {
 }
 
 #[test]
+fn an_expectation_fails_the_run_unless_only_its_timing_is_wrong() {
+    let events = "12000 0 stop; 23000 1 probing 6; 25000 1 victory 8 1 2; 25000 1 leader 8 1; 25001 2 peon 8 1";
+    for (line, passes) in [
+        ("at 30s leader 1", true),
+        ("at 24s leader 1", true),
+        ("by 24s leader 1", true),
+        ("at 24s state 1 peon", true),
+        ("at 30s epoch 99", true),
+        ("at 90s leader 2", true),
+        ("at 30s leader 2", false),
+        ("at 30s leader 0", false),
+        ("at 5s leader 1", false),
+        ("by 30s never leader 1", false),
+    ] {
+        let report = report_after_boot(&format!("at 12s kill a\nexpect {line}"), events, 40_000);
+        let text = report.to_text().unstyled();
+        assert!(report.agrees(), "{text}");
+        assert_eq!((report.passes(), text.contains("failed in the real run")), (passes, !passes), "{text}");
+    }
+}
+
+#[test]
 fn recorded_election_storm_matches_the_simulation_and_can_be_replayed() {
     let (plan, trial) = cut_link_trial("expect by 50s leader 4");
     let mut report = LabReport::new(plan, trial);
