@@ -7,7 +7,7 @@ use monscope_core::input::logs::{Instant, TimeDefaults, Window};
 use monscope_core::input::{Reader, Reading};
 
 use crate::error::Error;
-use crate::input::{self, Unread};
+use crate::input::{self, Paths, Unread};
 use crate::pipe_copies::PipeCopies;
 use crate::progress::Progress;
 
@@ -21,9 +21,9 @@ pub(crate) struct LoadedEvidence {
     pub(crate) files_read: usize,
 }
 
-pub(crate) fn load(inputs: &[PathBuf], zone: Option<i64>, window: Window) -> LoadedEvidence {
+pub(crate) fn load(inputs: &[PathBuf], zone: Option<i64>, window: Window, paths_in_messages: Paths) -> LoadedEvidence {
     let mut paths = Vec::new();
-    let mut unread = Unread::default();
+    let mut unread = Unread::new(paths_in_messages);
     for path in inputs {
         paths.extend(input::expand_folder(path, &mut unread));
     }
@@ -31,14 +31,19 @@ pub(crate) fn load(inputs: &[PathBuf], zone: Option<i64>, window: Window) -> Loa
     let time_defaults = TimeDefaults { now: now(), zone };
     let has_window = window != Window::default();
     let mut pipes = PipeCopies::new(has_window);
-    let mut loaded = read_files(Reader::new(time_defaults, window), &paths, &unread.paths, &mut pipes);
+    let mut loaded =
+        read_files(Reader::new(time_defaults, window), &paths, &unread.paths, &mut pipes, paths_in_messages);
     if has_window && loaded.input.run.has_corrected_times() {
         loaded = read_files(
             Reader::for_second_pass(time_defaults, window, loaded.input.run),
             &paths,
             &unread.paths,
             &mut pipes,
+            paths_in_messages,
         );
+    }
+    if paths_in_messages == Paths::Hidden {
+        loaded.input.anonymize_problems();
     }
     unread.errors.append(&mut loaded.errors);
     LoadedEvidence { errors: unread.errors, ..loaded }
@@ -49,11 +54,12 @@ fn read_files(
     paths: &[PathBuf],
     skipped_paths: &[PathBuf],
     pipes: &mut PipeCopies,
+    paths_in_messages: Paths,
 ) -> LoadedEvidence {
     let progress = if pipes.is_empty() { prompt_or_show_progress(paths) } else { Progress::hidden() };
     let base_folder = common_folder(paths);
     let name_of = |path: &Path| input::label(path.strip_prefix(&base_folder).unwrap_or(path)).into_owned();
-    let mut unread = Unread::default();
+    let mut unread = Unread::new(paths_in_messages);
     let mut files_read = 0;
     for path in paths {
         match pipes.open(path).and_then(|file| feed_file(&mut reader, file, &name_of(path), &progress)) {

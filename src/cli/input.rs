@@ -5,6 +5,7 @@ use std::fs::{self, File};
 use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
+use monscope_core::input::anonymize::HIDDEN_VALUE;
 use monscope_core::input::observation::Evidence;
 use monscope_core::input::source_errors::{line_errors, source_errors, source_warnings};
 use monscope_core::input::{Document, FILE_MAX, logs};
@@ -145,17 +146,37 @@ pub(crate) fn is_log(path: &Path) -> Result<bool> {
     Ok(!bytes.is_empty() && logs::is_log(&bytes))
 }
 
+/// Whether messages about the input show its paths, which often contain the names of hosts and monitors.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Paths {
+    #[default]
+    Shown,
+    Hidden,
+}
+
 /// The input that could not be read.
 #[derive(Default)]
 pub(crate) struct Unread {
     pub(crate) paths: Vec<PathBuf>,
     pub(crate) errors: Vec<Error>,
+    paths_in_messages: Paths,
 }
 
 impl Unread {
+    pub(crate) fn new(paths_in_messages: Paths) -> Self {
+        Self { paths_in_messages, ..Self::default() }
+    }
+
+    fn shown_path<'a>(&self, path: &'a Path) -> &'a Path {
+        match self.paths_in_messages {
+            Paths::Shown => path,
+            Paths::Hidden => Path::new(HIDDEN_VALUE),
+        }
+    }
+
     pub(crate) fn add(&mut self, path: &Path, cause: io::Error) {
         self.paths.push(path.to_owned());
-        self.errors.push(Error::cannot_read(path, cause));
+        self.errors.push(Error::cannot_read(self.shown_path(path), cause));
     }
 }
 
@@ -170,7 +191,7 @@ pub(crate) fn expand_folder(path: &Path, unread: &mut Unread) -> Vec<PathBuf> {
     let mut files = Vec::new();
     collect_files(path, &mut files, unread);
     if files.is_empty() && unread.errors.len() == initial_error_count {
-        unread.errors.push(Error::new(format!("the folder `{}` contains no files", path.display())));
+        unread.errors.push(Error::new(format!("the folder `{}` contains no files", unread.shown_path(path).display())));
     }
     files
 }
@@ -185,7 +206,7 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, unread: &mut Unread) {
     };
     // The manual and the previews quote Ceph's errors. Recognize the folder by its contents, because it can be renamed.
     if folder.join("monscope-figure-app_bg.wasm").is_file() {
-        output::note(format!("skipping monscope's own files in `{}`", folder.display()));
+        output::note(format!("skipping monscope's own files in `{}`", unread.shown_path(folder).display()));
         return;
     }
 
@@ -197,7 +218,7 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, unread: &mut Unread) {
         } else if entry.is_dir() && !entry.is_symlink() {
             collect_files(&entry, files, unread);
         } else {
-            output::warn(format!("skipping `{}`: not a regular file", entry.display()));
+            output::warn(format!("skipping `{}`: not a regular file", unread.shown_path(&entry).display()));
             // A link may lead to evidence, unlike a socket or a device.
             if entry.is_symlink() {
                 unread.paths.push(entry);
@@ -217,7 +238,8 @@ fn skip_ambiguous_cluster_folders(entries: &mut Vec<PathBuf>, unread: &mut Unrea
         return;
     }
 
-    let names: Vec<String> = cluster_folders.iter().map(|cluster| format!("`{}`", cluster.display())).collect();
+    let names: Vec<String> =
+        cluster_folders.iter().map(|cluster| format!("`{}`", unread.shown_path(cluster).display())).collect();
     let error = Error::new(format!("skipping the folders of several clusters: {}", names.join(", ")));
     unread.errors.push(error.help("specify the folder of a single cluster"));
     entries.retain(|entry| !cluster_folders.contains(entry));

@@ -129,7 +129,7 @@ mod tests {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
         let folders = ["cases", "faults-20.2.4"].map(|name| root.join(name).read_dir().expect("a folder"));
         for path in folders.into_iter().flatten().flatten().map(|entry| entry.path()) {
-            let input = crate::evidence::load(&[path], None, Window::default()).input;
+            let input = crate::evidence::load(&[path], None, Window::default(), crate::input::Paths::Shown).input;
             for lang in [Lang::En, Lang::Zh] {
                 let options = diagnosis::Options::new(&input.evidence, lang);
                 let [report] = full_reports(&input, &options, [options.install.method]);

@@ -14,6 +14,7 @@ use monscope_core::text::{Lang, Phrase};
 
 use crate::error::{Error, Result};
 use crate::evidence::{self, LoadedEvidence};
+use crate::input::Paths;
 use crate::{output, report, values};
 
 const AFTER_HELP: &str = "\
@@ -100,7 +101,10 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 
     let standard_input = [PathBuf::from("-")];
     let paths: &[PathBuf] = if args.inputs.is_empty() { &standard_input } else { &args.inputs };
-    let LoadedEvidence { mut input, errors, files_read } = evidence::load(paths, args.zone, window);
+    // Show the real names only in a terminal, because redirected output may be published with the report.
+    let hides_names = args.anonymize && !io::stderr().is_terminal();
+    let paths_in_messages = if hides_names { Paths::Hidden } else { Paths::Shown };
+    let LoadedEvidence { mut input, errors, files_read } = evidence::load(paths, args.zone, window, paths_in_messages);
     for error in &errors {
         error.report();
     }
@@ -124,8 +128,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     for warning in file_warnings(&input.problems, lang) {
         output::warn(warning);
     }
-    // Show the real names only in a terminal, because redirected output may be published with the report.
-    if !replaced_names.is_empty() && io::stderr().is_terminal() {
+    if !replaced_names.is_empty() && !hides_names {
         output::note(Phrase::RealNames.with("names", format_name_mapping(&replaced_names)).text(lang));
     }
 

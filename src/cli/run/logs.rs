@@ -11,10 +11,12 @@ use monscope_core::text::Lang;
 use super::{Args, Format};
 use crate::error::{Error, Result};
 use crate::evidence::{self, LoadedEvidence};
+use crate::input::Paths;
 use crate::{output, report};
 
 pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    let LoadedEvidence { input, errors, files_read } = evidence::load(&args.inputs, args.zone, Window::default());
+    let LoadedEvidence { input, errors, files_read } =
+        evidence::load(&args.inputs, args.zone, Window::default(), Paths::Shown);
     let mut exit_code = ExitCode::SUCCESS;
     for error in &errors {
         exit_code = error.report();

@@ -3,13 +3,21 @@
 //! Free text cannot be cleaned reliably, so each quoted line is replaced by the text of the known message pattern that
 //! it matched.
 
+use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
 
 use super::observation::{Evidence, Fact, Message, Observation, is_ceph_placeholder, parse_rank_placeholder};
+use super::reader::Reading;
 use crate::scenario::placeholder_name;
+use crate::scenario::syntax::{DocError, Position};
 
 /// The networks that RFC 5737 reserves for documentation.
 const EXAMPLE_NETWORKS: [[u8; 3]; 3] = [[192, 0, 2], [198, 51, 100], [203, 0, 113]];
+
+/// Replaces a value that has no numbered placeholder.
+pub const HIDDEN_VALUE: &str = "REDACTED";
+/// The placeholders in a file's problem whose values are numbers or monscope's own words.
+const PUBLIC_VALUES: [&str; 5] = ["command", "count", "format", "line", "most"];
 
 /// Assigns consecutive numbers to distinct values.
 #[derive(Default)]
@@ -113,6 +121,32 @@ impl Anonymizer {
     }
 }
 
+fn file_placeholder(index: usize) -> String {
+    format!("file{}", index + 1)
+}
+
+impl Reading {
+    /// Replaces the file names in `problems`, and any input that they quote. Call it before [`Evidence::anonymize`],
+    /// which discards the names.
+    pub fn anonymize_problems(&mut self) {
+        let file_indexes: BTreeMap<&str, usize> = self.evidence.files.iter().map(String::as_str).zip(0..).collect();
+        let hide = |text: &str| match file_indexes.get(text) {
+            Some(index) => file_placeholder(*index),
+            None => HIDDEN_VALUE.to_owned(),
+        };
+        let hide_value =
+            |name: &str, value: &str| if PUBLIC_VALUES.contains(&name) { value.to_owned() } else { hide(value) };
+
+        for (file, problem) in &mut self.problems {
+            *file = hide(file);
+            let mut message = problem.message.clone();
+            message.replace_values(&hide_value);
+            // Omit the JSON path, because a field can be named after a monitor or a host.
+            *problem = DocError::new(Position { line: problem.line, column: problem.column }, message);
+        }
+    }
+}
+
 impl Evidence {
     /// Replaces monitor names, addresses, fsids, file names and the namespace, and drops the text of quoted lines.
     /// Returns the original names, in the order of their placeholders: `MON_1`, `MON_2` and so on.
@@ -129,7 +163,7 @@ impl Evidence {
 
         self.remove_excerpts();
         for (index, name) in self.files.iter_mut().enumerate() {
-            *name = format!("file{}", index + 1);
+            *name = file_placeholder(index);
         }
         if let Some(namespace) = &mut self.install.namespace {
             *namespace = "NAMESPACE".to_owned();

@@ -71,6 +71,16 @@ impl LocalizedText {
         self.arguments.iter().find(|(key, _)| *key == name).map(|(_, value)| value)
     }
 
+    /// Replaces each text value, also in nested messages, with the result of `replace(placeholder, value)`.
+    pub(crate) fn replace_values(&mut self, replace: &dyn Fn(&str, &str) -> String) {
+        for (name, value) in &mut self.arguments {
+            match value {
+                Arg::Text(text) => *text = replace(name, text),
+                Arg::Nested(nested) => nested.replace_values(replace),
+            }
+        }
+    }
+
     /// Whether this message, or a message among its values, uses `phrase`.
     pub(crate) fn contains(&self, phrase: Phrase) -> bool {
         self.phrase == phrase

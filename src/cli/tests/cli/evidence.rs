@@ -124,6 +124,31 @@ fn an_anonymized_report_keeps_its_notes_and_redirected_output_has_no_real_names(
 }
 
 #[test]
+fn redirected_warnings_and_errors_are_anonymized() {
+    let folder = tempdir().expect("a folder");
+    let status = |fsid_digit: u8| {
+        format!("cluster:\n  id: {fsid_digit}f1c6f0e-0b5d-4e0a-9c1b-2f6d1a7e8b90\nservices:\n  {HEALTHY_STATUS}")
+    };
+    write_file(folder.path(), "oak-status.txt", &status(1));
+    write_file(folder.path(), "oak-other.txt", &status(2));
+    write_file(folder.path(), "oak-notes.txt", "Hello\n");
+    write_file(folder.path(), "oak-scenario.txt", "monitors 3\nat 1s kill oak\n");
+    write_file(folder.path(), "oak-site/monscope-figure-app_bg.wasm", "");
+
+    for (inputs, expected) in [
+        ("oak-status.txt oak-notes.txt", "warning: file2: "),
+        ("oak-status.txt oak-other.txt", "file2: this file and file1 are from different clusters"),
+        ("oak-status.txt oak-missing.txt", "cannot read `REDACTED`"),
+        ("oak-scenario.txt", "error: file1: line 2"),
+        ("oak-site", "contains no files"),
+    ] {
+        assert!(run_why(inputs, folder.path()).stderr.contains("oak"), "{inputs}");
+        let Output { stdout, stderr, .. } = run_why(&format!("{inputs} --anonymize"), folder.path());
+        assert!(stderr.contains(expected) && !stderr.contains("oak") && !stdout.contains("oak"), "{stdout}{stderr}");
+    }
+}
+
+#[test]
 fn the_report_says_when_its_commands_assume_packages() {
     let has_note =
         |args| crate::stdout_of(&format!("why ../../../../tests/diagnosis/cases/{args}")).contains("assume packages");
