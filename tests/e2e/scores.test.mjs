@@ -107,11 +107,15 @@ for (const [state, prepare] of Object.entries(STORAGE_STATES)) {
       writeFileSync(path.join(folder, "hand-ins/first student.txt"), solved.text);
       writeFileSync(path.join(folder, "hand-ins/second.txt"), failed.text);
       writeFileSync(path.join(folder, "hand-ins/third.txt"), "I had no time.");
+      writeFileSync(path.join(folder, "hand-ins/with-no-goal.txt"), "monitors 3");
+      writeFileSync(path.join(folder, "hand-ins/with-the-lesson.txt"), `${HOMEWORK}engine 1\n`);
       const env = { PATH: `${path.join(ROOT, "target/bin")}:${process.env.PATH}` };
       assert.deepEqual(execFileSync("sh", ["-c", CHECK_LOOP], { cwd: folder, env, encoding: "utf8" }).split("\n"), [
         "solved      hand-ins/first student.txt  Replace the leader.",
         "not solved  hand-ins/second.txt  Replace it without killing.",
-        "unreadable  hand-ins/third.txt  ",
+        "no hand-in  hand-ins/third.txt  ",
+        "no hand-in  hand-ins/with-no-goal.txt  ",
+        "no hand-in  hand-ins/with-the-lesson.txt  Homework",
         "",
       ]);
 
