@@ -117,10 +117,15 @@ class Steps(FigureDocumentation):
         expected = subprocess.check_output(command, input=b"monitors 3\nseed 7")
         self.assertEqual([path.read_bytes() for path in out.glob("_images/*")], [expected])
 
-    def test_a_built_in_scenario_with_a_seed_still_needs_no_converter(self) -> None:
+    def test_the_packaged_picture_does_not_replace_one_of_another_run(self) -> None:
         self.write("index", f"Title\n=====\n{BUILT_IN}   :seed: 7\n\n.. monscope:: leader-dies\n   :seed: 7\n")
         self.assertEqual(re.findall(r'<img src="_images/[\w-]+(\.[\w.]+)"', self.html()), [".monscope.svg"] * 2)
-        self.assertEqual(self.latex().count("{{leader-dies}.pdf}"), 2)
+        self.assertNotIn("includegraphics", self.latex("index.rst:4: WARNING: monscope: LaTeX cannot include"))
+
+    def test_the_packaged_picture_does_not_replace_the_start_of_a_figure_with_steps(self) -> None:
+        self.write("index", f"Title\n=====\n{BUILT_IN}   :steps:\n{BUILT_IN}")
+        tex = self.latex("index.rst:4: WARNING: monscope: LaTeX cannot include")
+        self.assertEqual(tex.count("{{leader-dies}.pdf}"), 1)
 
     def test_every_builder_writes_the_caption(self) -> None:
         self.write("index", f"Title\n=====\n\n:numref:`label` :mon:`label: a`\n\n.. _label:\n{BUILT_IN}   :name: own\n"

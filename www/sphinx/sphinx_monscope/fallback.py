@@ -45,8 +45,9 @@ def add_fallback(env: BuildEnvironment, figure: Figure) -> None:
     node["has_poster"] = bool(picture)
     # The packaged picture may also exist as PDF. It is the second choice, unless the author asked for another view.
     has_own_view = node["image"] or (is_figure and picture and view_options(env.config, node["attributes"]))
+    packaged = "" if has_own_view or differs_from_packaged_run(figure) else node["still"]
     title = title_of(node["text"]) or "A cluster of Ceph monitors"
-    node.extend(nodes.image(uri=uri, alt=title) for uri in (picture, "" if has_own_view else node["still"]) if uri)
+    node.extend(nodes.image(uri=uri, alt=title) for uri in (picture, packaged) if uri)
     if node["text"] and not node["is_lesson"]:
         node += nodes.literal_block(node["text"], node["text"], language="text")
     if node["is_lesson"] and node["scenario"]:
@@ -55,6 +56,13 @@ def add_fallback(env: BuildEnvironment, figure: Figure) -> None:
         node += nodes.paragraph("", "", nodes.reference("", f"Open the simulation: {title}", refuri=url))
     for child in node.children:
         child.source, child.line = node.source, node.line
+
+
+def differs_from_packaged_run(figure: Figure) -> bool:
+    """Whether the packaged picture would show another run, or another moment of it."""
+    attributes = figure.node["attributes"]
+    has_own_start = isinstance(figure.node, mon_figure) and (figure.has_steps or "from" in attributes)
+    return has_own_start or bool(seed_options(figure))
 
 
 def lesson_notice(config: Config, title: str) -> nodes.paragraph:
