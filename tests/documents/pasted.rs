@@ -184,6 +184,7 @@ fn guessed_or_ignored_input_is_reported() {
                 guessed_ranks,
                 "The input does not show which monitors are in the quorum, so the simulated quorum may differ from \
                  the real one.",
+                assumed_release,
             ],
         ),
         (a.clone(), vec![]),
