@@ -14,7 +14,7 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
 use monscope_core::view::animation::slides::SlideDeck;
-use monscope_core::view::animation::{AnimationOptions, advance_to_next_frame, busiest, record_animation, whole_story};
+use monscope_core::view::animation::{AnimationOptions, busiest, exceeds_keyframes, record_animation, whole_story};
 use monscope_core::view::draw::animation::{AnimatedElement, Animation, ColorSource, Track, svg};
 
 use super::image::theme;
@@ -251,17 +251,11 @@ fn record(text: &str) -> Animation {
 
 #[test]
 fn pings_that_are_too_brief_to_see_get_no_frames() {
-    let frame_count = |edition: &str| {
+    for edition in ["luminous", "modern"] {
         let mut player = Player::new(read(&format!("monitors 15\nedition {edition}\nat 10s kill a")).expect("valid"));
-        let end = Time::from_ms(40_000);
-        let mut count = 0;
-        while player.now() < end {
-            advance_to_next_frame(&mut player, end);
-            count += 1;
-        }
-        count
-    };
-    assert!(frame_count("modern") < 2 * frame_count("luminous"));
+        player.advance_to(Time::from_ms(9_000));
+        assert!(!exceeds_keyframes(&mut player, Time::from_ms(40_000), 200_000), "{edition}");
+    }
 }
 
 #[test]

@@ -230,14 +230,9 @@ impl<'a> Renderer<'a> {
     /// which is much faster than building the animation.
     fn check_keyframe_limit(&mut self, clip: &AnimationOptions) -> Result<()> {
         let mut player = Player::new(self.scenario.clone());
-        let mut keyframe_count = 0;
         player.advance_to(clip.from);
-        while player.now() < clip.to {
-            animation::advance_to_next_frame(&mut player, clip.to);
-            keyframe_count += self.scenario.monitors.len() + player.world().wire().in_flight();
-            if keyframe_count > MAX_KEYFRAMES {
-                return Err(keyframe_limit_error(player.now()));
-            }
+        if animation::exceeds_keyframes(&mut player, clip.to, MAX_KEYFRAMES) {
+            return Err(keyframe_limit_error(player.now()));
         }
 
         self.warnings.extend(limit_warning(&player, self.lang));

@@ -18,7 +18,7 @@ use crate::sim::Action;
 use crate::text::Lang;
 pub use moment::busiest;
 use pace::{Pace, PlaybackTiming};
-pub use pings::advance_to_next_frame;
+use pings::advance_to_next_frame;
 use recorder::Recorder;
 
 /// The time range and options of an animation.
@@ -70,7 +70,7 @@ pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
     (from, to)
 }
 
-/// Whether the period has too many actions or keyframes. Each step has a keyframe per monitor and message.
+/// Whether the period has too many actions or keyframes.
 fn is_too_busy(scenario: &Scenario, from: Time, to: Time) -> bool {
     let action_count = scenario.timeline().iter().filter(|entry| (from..=to).contains(&entry.at)).count();
     if action_count > MAX_WHOLE_RUN_ACTIONS {
@@ -79,14 +79,17 @@ fn is_too_busy(scenario: &Scenario, from: Time, to: Time) -> bool {
 
     let mut player = Player::new(scenario.clone());
     player.advance_to(from);
+    exceeds_keyframes(&mut player, to, MAX_WHOLE_RUN_KEYFRAMES)
+}
 
-    let mut keyframe_count = 0;
-    while let Some(at) = player.next_at()
-        && at <= to
-    {
-        player.advance_to(at);
-        keyframe_count += scenario.monitors.len() + player.world().wire().in_flight();
-        if keyframe_count > MAX_WHOLE_RUN_KEYFRAMES {
+/// Plays to `to` without drawing, and returns whether an animation would need more than `max_count` keyframes. If so,
+/// stops at that point. Each frame has a keyframe per monitor and message.
+pub fn exceeds_keyframes(player: &mut Player, to: Time, max_count: usize) -> bool {
+    let mut count = 0;
+    while player.now() < to {
+        advance_to_next_frame(player, to);
+        count += player.world().monitors().len() + player.world().wire().in_flight();
+        if count > max_count {
             return true;
         }
     }

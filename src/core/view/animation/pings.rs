@@ -14,7 +14,7 @@ const MIN_PING_FLIGHT: Span = Span::from_ms(300);
 
 /// Plays to the next time at which an animation needs a frame, or to `limit`. Consecutive steps that handle only pings
 /// share one frame.
-pub fn advance_to_next_frame(player: &mut Player, limit: Time) {
+pub(super) fn advance_to_next_frame(player: &mut Player, limit: Time) {
     let mut deadline = limit;
     while let Some(at) = player.next_at()
         && at <= deadline
