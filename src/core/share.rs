@@ -7,7 +7,7 @@ use crate::mon::Time;
 use crate::page_url::PageUrl;
 use crate::player::Player;
 use crate::scenario::gallery::Entry;
-use crate::scenario::{ENGINE, Origin, Scenario, parse};
+use crate::scenario::{Origin, Scenario, parse};
 use crate::shell::is_uuid;
 use crate::sim::default_name;
 use crate::text::{LocalizedText, Phrase};
@@ -183,7 +183,7 @@ impl Shared {
     }
 
     fn from_unchanged_run(player: &Player) -> Self {
-        let scenario = Scenario { engine: Some(ENGINE), ..player.rerun_scenario(false) };
+        let scenario = player.rerun_scenario(false).into_saved_run();
         // A link that names a built-in scenario can change its seed, but not its overlays.
         let built_in = player.built_in().filter(|entry| entry.scenario().overlays == scenario.overlays);
         Self { built_in, ..Self::from_run(player, scenario) }

@@ -22,6 +22,7 @@ fn booting_a_monitor_that_is_down_does_not_cancel_the_startup() {
         ("at 10s kill a\nat 10s boot", 3),
         ("every 9s from 10s to 20s kill a\nat 30s boot a", 3),
         ("mon c starts down\nat 30s boot c", 2),
+        ("at 10s remove c\nat 30s add c\nat 31s boot c", 3),
         ("at 1s boot a\nat 10s kill a\nat 30s boot a", 1),
         ("at 10s kill a\nat 30s boot b", 0),
         ("engine 1\nat 10s kill a\nat 30s boot a", 0),
@@ -31,12 +32,21 @@ fn booting_a_monitor_that_is_down_does_not_cancel_the_startup() {
 }
 
 #[test]
+fn saving_a_scenario_as_a_run_keeps_its_startup() {
+    for lines in ["", "at 10s kill a\nat 30s boot a", "mon c starts down\nat 30s boot c", "at 1s boot a"] {
+        let scenario = super::text::read(&format!("monitors 3\n{lines}"));
+        let saved_run = super::text::read(&scenario.clone().into_saved_run().to_text());
+        assert_eq!((saved_run.engine, saved_run.timeline()), (Some(1), scenario.timeline()), "{lines}");
+    }
+}
+
+#[test]
 fn monitors_that_are_never_started_get_a_warning_and_stay_down() {
     let single_boot = "monitors 5\nat 30s boot 4";
     assert_eq!(
         remarks(single_boot),
-        ["The script never starts mon.a, mon.b, mon.c, mon.d. If a script boots any monitor by name, only the \
-             named monitors are started. To start all monitors, use `at 0s boot`."]
+        ["The script never starts mon.a, mon.b, mon.c, mon.d. A `boot` of an initial monitor replaces the \
+             automatic startup. To start all monitors, use `at 0s boot`."]
     );
     let mut player = Player::new(super::text::read(single_boot));
     player.advance_to(Time::from_ms(100_000));

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use monscope_core::experiment::real_run::{RealRun, RealState};
 use monscope_core::experiment::simulation::Simulation;
 use monscope_core::mon::{MonId, Span, State, Time};
-use monscope_core::scenario::{By, Change, Condition, ENGINE, Expect, Note, Scenario, Scripted, limits};
+use monscope_core::scenario::{By, Change, Condition, Expect, Note, Scenario, Scripted, limits};
 use serde_json::{Value, json};
 
 use super::compare::{self, DelayRange, Outcome, RUNS, StepComparison, StepSummary, TOLERANCE, Verdict};
@@ -289,7 +289,7 @@ impl LabReport {
         let script = steps.iter().flat_map(|step| {
             step.actions.iter().map(|action| Scripted { at: step.scheduled_at, action: action.clone(), by: By::Author })
         });
-        let mut scenario = Scenario { script: script.collect(), engine: Some(ENGINE), ..self.plan.scenario.clone() };
+        let mut scenario = Scenario { script: script.collect(), ..self.plan.scenario.clone() }.into_saved_run();
 
         let recording = RealRun { scenario_hash: RealRun::fingerprint(&scenario), ..real.clone() };
         scenario.compare = vec![Change::Real(recording.to_string())];

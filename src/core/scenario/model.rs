@@ -390,7 +390,7 @@ impl Scenario {
     pub fn timeline(&self) -> Vec<Scripted> {
         let mut actions = self.script.clone();
         if self.startup_index().is_none() {
-            actions.insert(0, Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author });
+            actions.insert(0, implicit_boot());
         }
         actions.extend(self.unscripted_actions());
 
@@ -449,6 +449,16 @@ impl Scenario {
         })
     }
 
+    /// Returns this scenario with an `engine` line, as a saved run has. It plays the same.
+    pub fn into_saved_run(mut self) -> Self {
+        let has_implicit_boot = self.startup_index().is_none();
+        self.engine = Some(ENGINE);
+        if has_implicit_boot && self.startup_index().is_some() {
+            self.script.insert(0, implicit_boot());
+        }
+        self
+    }
+
     /// The first action that can disturb the cluster.
     pub fn first_fault(&self) -> Option<Scripted> {
         self.faults().next()
@@ -460,9 +470,15 @@ impl Scenario {
     }
 }
 
+const fn implicit_boot() -> Scripted {
+    Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author }
+}
+
 fn stopped_mons(action: &Action) -> &[MonId] {
     match action {
         Action::Kill(mons) | Action::KillHost(mons) | Action::Terminate(mons) => mons,
+        // A monitor exits when it learns that it has been removed.
+        Action::Remove(mon) => std::slice::from_ref(mon),
         _ => &[],
     }
 }

@@ -141,8 +141,8 @@ phrases! {
     DocNoSuchAnswer = "this value is not one of the answers to the preceding question: `{answers}`",
 
     // Warnings about valid scenarios that may not do what the author intends.
-    RemarkDown = "The script never starts {mons}. If a script boots any monitor by name, only the named monitors are \
-        started. To start all monitors, use `at 0s boot`.",
+    RemarkDown = "The script never starts {mons}. A `boot` of an initial monitor replaces the automatic \
+        startup. To start all monitors, use `at 0s boot`.",
     RemarkUnheeded = "The `classic` strategy ignores the list of disallowed leaders, so {mons} can still be elected.",
     RemarkNoSites = "mon.{mon} is the tiebreaker, but the other monitors are not split across two other sites. Assign \
         monitors to sites with lines such as `mon 0 location dc1`.",

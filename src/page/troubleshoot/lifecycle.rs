@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use monscope_core::mon::Time;
-use monscope_core::scenario::{ENGINE, Origin, Scenario, parse};
+use monscope_core::scenario::{Origin, Scenario, parse};
 use monscope_core::text::Phrase;
 use monscope_core::view::case::cluster_key;
 use yew::prelude::*;
@@ -111,8 +111,7 @@ pub(crate) fn opens_report(scenario: &Scenario) -> bool {
 pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
     // Setting `engine` marks the text as a saved run, so that its epochs, which were adjusted for the simulation, are
     // not treated as observed.
-    let saved_run_text =
-        || page.run.with_player(|player| Scenario { engine: Some(ENGINE), ..player.scenario().clone() }.to_text());
+    let saved_run_text = || page.run.with_player(|player| player.scenario().clone().into_saved_run().to_text());
     let text = text.unwrap_or_else(|| saved_run_text().into());
 
     let files = text_file(page.lang.text(Phrase::CaseDocument), &text).into_iter().collect();
