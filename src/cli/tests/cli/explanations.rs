@@ -45,8 +45,9 @@ fn a_monitor_that_catches_up_or_fails_is_not_said_to_keep_synchronizing() {
         "every 1s from 5s to 50s commit 12",
         "every 1s from 5s to 200s commit 12\nat 40s kill d",
         "every 1s from 5s to 200s commit 12\nat 40s partition a b c | d",
+        "every 1s from 5s to 200s commit 12\nat 40s kill a b c",
     ] {
-        let (_, summary) = explain(&format!("{cluster}\n{lines}"), "150s");
+        let (_, summary) = explain(&format!("{cluster}\n{lines}"), "70s");
         assert!(!summary.contains("synchronizing"), "{lines}\n{summary}");
     }
 }

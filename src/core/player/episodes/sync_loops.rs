@@ -27,7 +27,19 @@ pub(super) fn has_undecided_sync(world: &World) -> bool {
 
 fn loop_event(world: &World, mon: MonId) -> Option<EventId> {
     let event = world.process(mon).syncs.loop_event?;
-    is_synchronizing(world, mon).then_some(event)
+    (is_synchronizing(world, mon) && can_loop_continue(world, mon)).then_some(event)
+}
+
+/// Returns false if a later fault has removed the reason for the loop, although the last sync has yet to time out.
+fn can_loop_continue(world: &World, mon: MonId) -> bool {
+    let is_reachable = |peer: MonId| peer != mon && world.is_running(peer) && !world.has_cut_between(mon, peer);
+    match world.process(mon).syncs.setback {
+        SyncSetback::Timeout => world.by_addr().any(is_reachable),
+        // These need a quorum that commits updates.
+        SyncSetback::Drift | SyncSetback::Trimmed | SyncSetback::Interrupted => {
+            world.serving().is_some_and(is_reachable)
+        }
+    }
 }
 
 /// Returns whether a monitor is in a sync, or is probing between two.
