@@ -106,7 +106,8 @@ pub(crate) fn limit_warning(player: &Player, lang: Lang) -> Option<String> {
         Limit::EventsPerSecond => Phrase::CliEventRateLimit,
         Limit::Events => Phrase::CliEventLimit,
     };
-    Some(phrase.with("at", player.now().to_string()).with("limit", limit.value()).text(lang))
+    let stopped_at = player.limit_reached_at().unwrap_or(player.now());
+    Some(phrase.with("at", stopped_at.to_string()).with("limit", limit.value()).text(lang))
 }
 
 impl Outcome {
