@@ -102,7 +102,7 @@ fn an_unsupported_field_value_gets_a_warning() {
         (r#""reef""#, format_warning("min_mon_release")),
         ("11", "`min_mon_release` was ignored, because 11 is not a known release number.".into()),
     ] {
-        let assumption = "The output does not show the Ceph release, so Tentacle is assumed.";
+        let assumption = "The cluster's `min_mon_release` is unknown, so Tentacle is assumed.";
         assert_eq!(remarks(&MONMAP.replacen("18", release, 1)), [&expected, assumption]);
     }
 }

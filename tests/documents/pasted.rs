@@ -166,7 +166,7 @@ fn guessed_or_ignored_input_is_reported() {
     let status = "mon: 2 daemons, quorum a (age 5m), out of quorum: b";
     let guessed_ranks = "The input does not show all ranks, so monscope guessed the missing ones. The simulation may \
                          elect a different leader than your cluster.";
-    let assumed_release = "The output does not show the Ceph release, so Tentacle is assumed.";
+    let assumed_release = "The cluster's `min_mon_release` is unknown, so Tentacle is assumed.";
     let (a, b) = (mon_status("a", 3, "f"), mon_status("b", 2, "f"));
     for (text, remarks) in [
         (

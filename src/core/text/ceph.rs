@@ -33,7 +33,7 @@ phrases! {
         they were running {known}.",
     PrintedNoRelease = "`min_mon_release` was ignored, because {number} is not a known release number.",
     PrintedGuessed = "`{command}` does not show the election strategy, so `classic` is assumed.",
-    PrintedReleaseAssumed = "The output does not show the Ceph release, so {release} is assumed.",
+    PrintedReleaseAssumed = "The cluster's `min_mon_release` is unknown, so {release} is assumed.",
     PrintedNoAddresses = "`{command}` does not show addresses, so the simulation uses placeholder addresses.",
     PrintedRanksGuessed = "The simulation assumes that ranks are in address order and that all monitors are running.",
     PrintedNewest = "The input contains {count} monmaps; only the latest (epoch {epoch}) is used.",

@@ -90,16 +90,18 @@ impl Import<'_> {
 
     fn monmap(&self) -> Monmap {
         let scenario = self.scenario;
-        // Trust the strategy, the release and an epoch of 1 only if the command prints the monmap. Otherwise they may
-        // be defaults that the import filled in.
+        // Trust the strategy and an epoch of 1 only if the command prints the monmap. Otherwise they may be
+        // defaults that the import filled in.
         let prints_monmap = MONMAP_COMMANDS.contains(&self.command);
         let is_epoch_known = prints_monmap || scenario.monmap_epoch != 1;
+        // The import can have assumed the minimum release, unless it knew the releases of the monitors.
+        let is_release_known = scenario.monitors.iter().any(|mon| mon.release.is_some());
         Monmap {
             epoch: is_epoch_known.then_some(scenario.monmap_epoch.into()),
             fsid: scenario.fsid.clone(),
             members: self.members.iter().map(|id| self.monmap_entry(*id)).collect(),
             is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
-            min_release: if prints_monmap { scenario.min_release.map(|release| release.0) } else { None },
+            min_release: if is_release_known { scenario.min_release.map(|release| release.0) } else { None },
             ineligible_leaders: ineligible_leaders(scenario, self.command),
         }
     }
