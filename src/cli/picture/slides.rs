@@ -24,10 +24,11 @@ const EARLIER_ATTRIBUTES: &str = "cx cy d fill font-size font-weight height opac
 pub(super) fn write(folder: &Path, slides: &[(String, String)]) -> Result<()> {
     fs::create_dir_all(folder).map_err(|error| Error::cannot_write(folder, error))?;
     let mut other_names = numbered_files(folder)?;
+    let old_count = other_names.len();
     for (name, _) in slides {
         other_names.remove(name);
         let path = folder.join(name);
-        if path.symlink_metadata().is_ok() && !is_unchanged_slide(folder, name) {
+        if path.symlink_metadata().is_ok() && !is_unchanged_slide(folder, name, old_count) {
             return Err(Error::cannot_write(&path, "the file has been edited, or is not a slide from monscope")
                 .help("no slides were written; move the file, or use another folder"));
         }
@@ -38,7 +39,7 @@ pub(super) fn write(folder: &Path, slides: &[(String, String)]) -> Result<()> {
     }
     for name in other_names {
         let path = folder.join(&name);
-        if is_unchanged_slide(folder, &name) {
+        if is_unchanged_slide(folder, &name, old_count) {
             fs::remove_file(&path).map_err(|error| Error::cannot_write(&path, error))?;
         } else {
             output::note(format!("kept your file `{}`, which is not one of the new slides", path.display()));
@@ -66,14 +67,19 @@ fn add_checksum(name: &str, svg: &str) -> String {
     svg.replacen('>', &format!(" {CHECKSUM_ATTRIBUTE}=\"v1:{checksum}\">"), 1)
 }
 
-fn is_unchanged_slide(folder: &Path, name: &str) -> bool {
+/// `file_count` is the number of files in the folder that are named like slides.
+fn is_unchanged_slide(folder: &Path, name: &str, file_count: usize) -> bool {
     let Ok(Existing::File(contents)) = Existing::at(&folder.join(name)) else { return false };
     let Ok(svg) = String::from_utf8(contents) else { return false };
     let Some((root, body)) = svg.split_once('>') else { return false };
 
     match root.split_once(&format!(" {CHECKSUM_ATTRIBUTE}=")) {
         Some((plain_root, _)) => add_checksum(name, &format!("{plain_root}>{body}")) == svg,
-        None => [false, true].into_iter().any(|is_dark| is_earlier_slide(root, body, is_dark)),
+        None => {
+            // A number beyond the end of the deck means that the user has renamed or copied the slide.
+            let is_in_deck = name.trim_end_matches(".svg").parse().is_ok_and(|number: usize| number <= file_count);
+            is_in_deck && [false, true].into_iter().any(|is_dark| is_earlier_slide(root, body, is_dark))
+        }
     }
 }
 

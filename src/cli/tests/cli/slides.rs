@@ -79,6 +79,17 @@ fn an_edited_or_renamed_slide_and_any_other_file_are_kept() -> io::Result<()> {
 }
 
 #[test]
+fn a_copy_of_an_earlier_slide_beyond_the_deck_is_kept() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    for name in ["01.svg", "02.svg", "2024.svg"] {
+        fs::write(folder.path().join(name), &stored_slides("slide-0")?[0])?;
+    }
+    assert!(draw(folder.path(), 1)?.stderr.contains("2024.svg"));
+    assert_eq!(Vec::from_iter(read_all(folder.path())?.keys()), ["01.svg", "2024.svg"]);
+    Ok(())
+}
+
+#[test]
 fn an_earlier_slide_with_other_markup_is_kept() -> io::Result<()> {
     let svg = &stored_slides("slide-0")?[0];
     for (from, to) in [
