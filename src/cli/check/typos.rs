@@ -78,11 +78,11 @@ pub(super) fn is_misspelled_claim(name: &str, value: &str) -> bool {
 
     let word = name.strip_prefix("data-").unwrap_or(name);
     let edit_count = strsim::osa_distance(word, "expect").min(strsim::osa_distance(name, "data-expect"));
-    if edit_count <= 1 || word.contains("expect") {
+    if edit_count <= 1 || word == "expected" {
         return true;
     }
-    // Other scripts use names such as `data-effect` and `data-test`, so the value decides.
-    (edit_count == 2 || EXPECT_SYNONYMS.contains(&word)) && looks_like_claim(value)
+    // Other scripts use names such as `data-effect` and `data-expected-duration`, so the value decides.
+    (edit_count == 2 || word.contains("expect") || EXPECT_SYNONYMS.contains(&word)) && looks_like_claim(value)
 }
 
 /// `hides_claim` says whether the lack of the intended attribute leaves a claim untested.

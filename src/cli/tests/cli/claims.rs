@@ -27,6 +27,13 @@ fn a_misspelled_claim_is_an_error() {
 }
 
 #[test]
+fn an_attribute_of_another_script_is_no_claim() {
+    let project = Project::new();
+    project.write_page(page_with_link("data-do='kill a' data-expected-duration=5"));
+    project.check("site", 0, &[]);
+}
+
+#[test]
 fn a_claim_that_is_never_tested_is_an_error() {
     let block = |class: &str| format!("<pre><code class='language-{class}'>{FALSE_SCENARIO}</code></pre>");
     let claim = "data-expect='leader b'";
