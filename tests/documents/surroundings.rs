@@ -157,7 +157,14 @@ fn a_statement_outside_the_fences_is_refused() {
             assert!(error.starts_with(&format!("line {number},")) && error.contains("into a fence"), "{error}");
         }
     }
-    for line in ["monitors are down", "at 12s the leader dies", "expect a delay", "# at 30s kill a"] {
+    for line in [
+        "monitors are down",
+        "disallowed leaders are ignored",
+        "title of the book",
+        "at 12s the leader dies",
+        "expect a delay",
+        "# at 30s kill a",
+    ] {
         assert!(open(&format!("```\n{BODY}\n```\n{line}")).is_ok(), "{line}");
     }
 }

@@ -59,8 +59,12 @@ pub(crate) fn is_unmistakable_statement(line: &str) -> bool {
         return true;
     }
 
-    // Any words are valid as the names of monitors, as in `monitors are down`.
-    let may_be_sentence = statement_keyword(line) == Some("monitors") && has_long_argument(line);
+    let may_be_sentence = match statement_keyword(line) {
+        // Any words are valid as the names of monitors, as in `monitors are down`.
+        Some("monitors" | "disallowed" | "marked_down") => has_long_argument(line),
+        Some("title") => !line.contains('"'),
+        _ => false,
+    };
     !may_be_sentence && is_statement(line) && has_valid_syntax(line)
 }
 
