@@ -53,6 +53,13 @@ fn animation<const MONITORS: usize>(bencher: Bencher<'_, '_>, edition: &str) {
     bench_command(bencher, "picture --moving", &scenario);
 }
 
+#[divan::bench(args = [30, 300], sample_count = 5)]
+fn animation_by_actions(bencher: Bencher<'_, '_>, action_count: usize) {
+    let action_count = action_count / SIZE_DIVISOR;
+    let scenario = format!("monitors 5\n{}", kills_and_restarts(action_count));
+    bench_command(bencher, &format!("picture --moving --from 0s --to {}s", 40 * action_count), &scenario);
+}
+
 #[divan::bench(args = [400, 1_600], sample_count = 5)]
 fn text_by_actions(bencher: Bencher<'_, '_>, action_count: usize) {
     let scenario = format!("monitors 5\n{}", kills_and_restarts(action_count / SIZE_DIVISOR));

@@ -14,9 +14,8 @@ pub struct Track(pub Vec<(u32, [f32; 2])>);
 
 impl Track {
     /// Creates a track, dropping the keyframes that interpolation reproduces to within `tolerance`.
-    pub(crate) fn new(mut keyframes: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
-        remove_hidden_keyframes(&mut keyframes);
-        Self(simplify(&keyframes, tolerance))
+    pub(crate) fn new(keyframes: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
+        Self(simplify(&without_hidden_keyframes(&keyframes), tolerance))
     }
 }
 
@@ -24,17 +23,15 @@ impl Track {
 type Keyframe = (u32, [f32; 2]);
 
 /// Of several keyframes at the same time, keeps only the first and the last, because the rest are never visible.
-fn remove_hidden_keyframes(keyframes: &mut Vec<Keyframe>) {
-    let mut index = 1;
-    while index + 1 < keyframes.len() {
-        let (previous_ms, _) = keyframes[index - 1];
-        let (next_ms, _) = keyframes[index + 1];
-        if previous_ms == next_ms {
-            keyframes.remove(index);
-        } else {
-            index += 1;
+fn without_hidden_keyframes(keyframes: &[Keyframe]) -> Vec<Keyframe> {
+    let mut visible = Vec::new();
+    for simultaneous in keyframes.chunk_by(|(a_ms, _), (b_ms, _)| a_ms == b_ms) {
+        match *simultaneous {
+            [first, .., last] => visible.extend([first, last]),
+            _ => visible.extend(simultaneous),
         }
     }
+    visible
 }
 
 /// Skips keyframes while one straight line from the last kept keyframe stays within `tolerance` of all of them.
