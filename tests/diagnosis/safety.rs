@@ -132,6 +132,7 @@ fn monscopes_own_files_are_skipped_with_one_warning() {
     let files = [
         ("status.txt", status.to_owned()),
         (concat!("site/monscope-", env!("CARGO_PKG_VERSION"), "/manual/diagnosis.html"), error.to_owned()),
+        (concat!("monscope-", env!("CARGO_PKG_VERSION"), "/monscope-backup-1/manual/logs.html"), error.to_owned()),
         (
             "run.svg",
             "<svg xmlns=\"http://www.w3.org/2000/svg\">MON_CLOCK_SKEW: clock skew detected on mon.c </svg>".into(),
@@ -146,7 +147,7 @@ fn monscopes_own_files_are_skipped_with_one_warning() {
     assert!(diagnose_files(&files).restart_plan.is_some());
     let warnings = file_warnings(&feed_reader(&files, Window::default()).into_reading().problems, Lang::En);
     assert!(matches!(&warnings[..], [warning] if warning.contains("run.svg, run.html: skipped")), "{warnings:?}");
-    assert_eq!(faults_in(&diagnose_files(&files[3..])), faults_in(&diagnose_files(&pasted(&degraded))));
+    assert_eq!(faults_in(&diagnose_files(&files[4..])), faults_in(&diagnose_files(&pasted(&degraded))));
     for path in ["monscope-10.0.0.1/log", "monscope-2027.01.03/log"] {
         assert!(!faults_in(&diagnose_files(&[(path.to_owned(), error.into())])).is_empty(), "{path}");
     }

@@ -183,6 +183,6 @@ fn an_animation_that_omits_the_first_fault_says_so() {
 #[test]
 fn the_warning_about_a_limit_has_the_time_at_which_the_run_stopped() {
     let scenario = "monitors 3\nlatency 0ms\nat 0s filter a - c victory\nat 400s heal";
-    let output = crate::run_with_stdin("picture - --moving --from 399s --to 401s", scenario);
+    let output = run_with_stdin("picture - --moving --from 399s --to 401s", scenario);
     assert!(output.stderr.contains("stopped at 0.2"), "{}", output.stderr);
 }
