@@ -32,7 +32,6 @@ phrases! {
     SweepRunTooLarge = "a run has too many events or messages in flight; use an earlier end time, or longer timers",
     SweepPresetTitle = "A peon stalls, and then the leader dies",
     FindBadGoal = "invalid goal: {reason}",
-    FindOutageTooLong = "the goal's outage does not fit into a run of {time} s; use a later end time",
     FindPeriodTooLate = "the goal counts events after the end of the run; use a later end time",
     FindMaxFaults = "the maximum number of faults must be between 1 and {most}",
     FindNoFaults = "none of the selected faults can affect this cluster",

@@ -221,11 +221,6 @@ fn a_goal_can_be_a_lower_bound() {
         let error = search(goal, false).expect_err(goal).text(Lang::En);
         assert!(error.contains("cannot be combined"), "{goal}: {error}");
     }
-    for (goal, violate) in [("unwritable >= 1h", false), ("outage <= 1h", true)] {
-        let error = search(goal, violate).expect_err(goal).text(Lang::En);
-        assert!(error.contains("use a later end time"), "{goal}: {error}");
-    }
-    assert!(search("unwritable <= 1h", false).is_ok());
 }
 
 #[test]

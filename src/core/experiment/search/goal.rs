@@ -32,15 +32,6 @@ impl Goal {
             return Err(Phrase::FindPeriodTooLate.into());
         }
 
-        let run_duration = spec.until.since(Time::ZERO);
-        let always_holds = |condition: &Condition| match condition {
-            Condition::Outage(limit) | Condition::Unwritable(limit) => *limit >= run_duration,
-            _ => false,
-        };
-        if is_negated && conditions.iter().all(always_holds) {
-            return Err(Phrase::FindOutageTooLong.with("time", spec.until.to_string()));
-        }
-
         // A bound such as `unwritable <= 60s` holds early in every run, so check such a goal only at the end.
         let check_from = if !is_negated && needs_full_period(&conditions) { spec.until } else { period_end };
         let depends_on_time = conditions.iter().any(|condition| {
