@@ -371,11 +371,11 @@ phrases! {
         each one that it receives and probes again, so it keeps switching between them.",
     EndSyncLoopOne = "{mons} keeps synchronizing, and has not joined the quorum. {reason}",
     EndSyncLoop = "{mons} keep synchronizing, and have not joined the quorum. {reason}",
-    EndSyncDrift = "Updates outpace the syncs: after each one, the quorum is again more than `paxos_max_join_drift` \
+    EndSyncDrift = "Updates outpace the syncs: after each one, the quorum is again more than paxos_max_join_drift \
         versions ahead.",
     EndSyncTrimmed = "Updates outpace the syncs: after each one, the next versions have already been trimmed \
-        (`paxos_min`).",
-    EndSyncTimeout = "Each sync fails, because the provider's reply does not arrive within `mon_sync_timeout`.",
+        (paxos_min).",
+    EndSyncTimeout = "Each sync fails, because the provider's reply does not arrive within mon_sync_timeout.",
     EndSyncInterrupted = "The provider ends each sync early, as it does if it has trimmed the next versions \
         (`paxos_min`).",
     EndUntested = "The simulation has not established the cause.",

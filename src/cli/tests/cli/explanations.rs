@@ -16,17 +16,17 @@ fn explain(scenario: &str, until: &str) -> (String, String) {
 fn a_monitor_that_keeps_synchronizing_is_named_with_the_reason() {
     let updates = "every 1s from 5s to 400s commit 12";
     for (lines, reason) in [
-        (format!("monitors 3\n{updates}\n{SLOW_LINKS}\nat 10s boot d"), "`paxos_max_join_drift`"),
-        (format!("monitors 4\n{updates}\nat 2s kill d\n{SLOW_LINKS}\nat 40s restart d"), "`paxos_max_join_drift`"),
+        (format!("monitors 3\n{updates}\n{SLOW_LINKS}\nat 10s boot d"), "paxos_max_join_drift"),
+        (format!("monitors 4\n{updates}\nat 2s kill d\n{SLOW_LINKS}\nat 40s restart d"), "paxos_max_join_drift"),
         (
             format!("monitors 3\noption paxos_min 2\noption paxos_trim_min 2\n{updates}\n{SLOW_LINKS}\nat 10s boot d"),
-            "`paxos_min`",
+            "paxos_min",
         ),
         (
             "monitors 3\nat 2s kill c\nat 20s commit 20\nat 25s filter a - c sync\nat 25s filter b - c sync\n\
              at 30s restart c"
                 .to_owned(),
-            "`mon_sync_timeout`",
+            "mon_sync_timeout",
         ),
     ] {
         let (timeline, summary) = explain(&lines, "200s");
