@@ -3,11 +3,10 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, ShadowRoot, window};
+use web_sys::{Element, window};
 use yew::prelude::*;
 
-use crate::page::widgets::focus;
+use crate::page::browser::host::{focus, shadow_root};
 
 /// Pairs of selectors: a container, and the element to focus when a focused control in that container disappears.
 const FOCUS_FALLBACKS: [(&str, &str); 6] = [
@@ -84,10 +83,8 @@ pub fn use_focus_retention<T: PartialEq + 'static>(root: &NodeRef, layout: T) ->
         let focused_control = focused_control.clone();
         use_effect_with(layout, move |_| {
             let element = focused_control.borrow().clone().map(|last_focused| last_focused.element);
-            if element.as_ref().is_some_and(is_hidden)
-                && let Some(root) = root.cast::<HtmlElement>()
-            {
-                let _ = root.focus();
+            if element.as_ref().is_some_and(is_hidden) {
+                focus(root.cast());
             }
         });
     }
@@ -136,11 +133,11 @@ fn is_hidden(element: &Element) -> bool {
 
 /// Focuses the fallback control or the root, unless another usable element already has the focus.
 fn restore_focus(root: &NodeRef, fallback_selector: Option<&str>) {
-    let Some(root) = root.cast::<HtmlElement>() else { return };
-    let active_element = root.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|shadow| shadow.active_element());
+    let Some(root) = root.cast::<Element>() else { return };
+    let active_element = shadow_root(&root).and_then(|shadow| shadow.active_element());
     if active_element.as_ref().is_none_or(is_removed_or_disabled) {
         let fallback = fallback_selector.and_then(|selector| root.query_selector(selector).ok()?);
-        let target = fallback.filter(is_usable).unwrap_or(root.into());
+        let target = fallback.filter(is_usable).unwrap_or(root);
         focus(Some(target));
     }
 }

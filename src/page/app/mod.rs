@@ -12,10 +12,11 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::page_url::{Mode, PageUrl};
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::Phrase;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
-use super::browser::{SizeObserver, VisibilityObserver, icon, prefers_reduced_motion, scroll_into_view, use_element};
+use super::browser::host::{self, scroll_into_view};
+use super::browser::{SizeObserver, VisibilityObserver, icon, prefers_reduced_motion, use_element};
 use super::controls::bar::TopBar;
 use super::controls::presenter::PresenterHelp;
 use super::controls::toolbar::{Toolbar, has_toolbar};
@@ -165,7 +166,7 @@ pub(super) fn App(props: &AppProps) -> Html {
             }
             // Keep this permanent element after the panels. Yew panics if it inserts them before an empty component
             // while it removes what follows that component, such as a menu.
-            <LiveRegion waits_for_focus={initial.autoplay && !standalone} />
+            <LiveRegion waits_for_focus={initial.autoplay && !page.storage.owns_tab()} />
             if page.parts.has_top_bar() {
                 <SettingsView />
             }
@@ -382,8 +383,7 @@ fn use_scroll_to_opened_areas(page: &PageHandle, layout: Layout, root: &NodeRef,
     use_scroll_on_open(root, ".tools", page.shows_all_tools);
     use_scroll_on_open(root, ".time-menu", page.shows_time_controls);
     use_scroll_on_open(root, ".stops", page.shows_breakpoints);
-    // Scroll only on the standalone page. An embedded element that starts with one of these panels open would otherwise
-    // scroll its host page.
+    // An element that starts with one of these panels open must still show its cluster.
     use_scroll_on_open(root, ".body", standalone && (panels::shows_tall_panel(page) || layout.shows_editor));
 }
 
@@ -420,9 +420,9 @@ fn use_playback(initial: &InitialState, root: &NodeRef) {
     let takes_focus = initial.standalone && initial.ui.view != View::Lessons;
 
     use_effect_with((), move |()| {
-        if takes_focus && let Some(root) = root.cast::<HtmlElement>() {
-            // Make keyboard shortcuts work without an initial click.
-            let _result = root.focus();
+        if takes_focus {
+            // Make keyboard shortcuts work without an initial click. In a frame, they need one.
+            host::focus(root.cast());
         }
         if autoplay && !prefers_reduced_motion() {
             run.set_playing(true);

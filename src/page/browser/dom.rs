@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
     Element, Event, HtmlElement, IntersectionObserver, IntersectionObserverEntry, MediaQueryList, MouseEvent, Node,
-    ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window, window,
+    ResizeObserver, Window, window,
 };
 use yew::prelude::*;
 
@@ -158,13 +158,6 @@ fn match_media(query: &str) -> Option<MediaQueryList> {
 thread_local! {
     static REDUCED_MOTION_QUERY: Option<MediaQueryList> = match_media("(prefers-reduced-motion: reduce)");
     static COARSE_POINTER_QUERY: Option<MediaQueryList> = match_media("(pointer: coarse)");
-}
-
-/// Scrolls by the shortest distance that makes `element` visible.
-pub(crate) fn scroll_into_view(element: &Element) {
-    let options = ScrollIntoViewOptions::new();
-    options.set_block(ScrollLogicalPosition::Nearest);
-    element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
 /// Copies `text` to the clipboard. Returns `false` if the Clipboard API is unavailable or the browser refuses.

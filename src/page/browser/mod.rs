@@ -4,6 +4,7 @@
 pub(super) mod address;
 mod dom;
 mod fetch;
+pub(super) mod host;
 pub(super) mod icon;
 mod js_value;
 pub(super) mod print;
@@ -13,7 +14,7 @@ mod storage;
 
 pub(super) use dom::{
     SizeObserver, VisibilityObserver, confirm, has_coarse_pointer, listen, local_position, now_ms,
-    prefers_reduced_motion, rendered_scale, scroll_into_view, set_position, use_element, write_to_clipboard,
+    prefers_reduced_motion, rendered_scale, set_position, use_element, write_to_clipboard,
 };
 pub(super) use fetch::{fetch_text, fetch_text_with_cache};
 pub(super) use icon::Icon;

@@ -9,11 +9,11 @@ use yew::prelude::*;
 
 use super::toolbar::{HEAL_KEY, MESSAGE_LIST_KEY, TOOLS, UNDO_KEY, offers_tool};
 use super::transport::{SPEEDS_MILLI, toggle_playback};
+use crate::page::browser::host::focus;
 use crate::page::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
 use crate::page::navigation::open_mode;
 use crate::page::stage::monitor_at;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, View};
-use crate::page::widgets::focus;
 use crate::page::{panels, story};
 
 /// Runs the shortcut for a key press. `is_keyboard_focus` says whether the user moved the focus with the keyboard.

@@ -11,6 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::checks::CheckResults;
+use crate::page::browser::host::scroll_within;
 
 /// Highlighting is turned off for text with more lines than this.
 const MAX_HIGHLIGHTED_LINES: usize = 500;
@@ -116,21 +117,12 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
 }
 
 pub(super) fn reveal_line(text_area: &Element, line_index: usize) {
-    scroll_into_view(text_area, &format!(".code-lines > :nth-child({})", line_index + 1));
+    reveal_in_editor(text_area, &format!(".code-lines > :nth-child({})", line_index + 1));
 }
 
 /// Scrolls the editor, but not the page, just enough to show the element that matches `selector`.
-pub(super) fn scroll_into_view(text_area: &Element, selector: &str) {
+pub(super) fn reveal_in_editor(text_area: &Element, selector: &str) {
     let Ok(Some(scroller)) = text_area.closest(".code") else { return };
     let Ok(Some(target)) = scroller.query_selector(selector) else { return };
-    let target_rect = target.get_bounding_client_rect();
-    let viewport = scroller.get_bounding_client_rect();
-
-    // The scroll distances that would align the top edges, and the bottom edges. Take the shorter one if they have the
-    // same sign. Otherwise the target is inside the viewport or covers it.
-    let top_delta = target_rect.top() - viewport.top();
-    let bottom_delta = target_rect.bottom() - viewport.bottom();
-    let downward = top_delta.min(bottom_delta).max(0.0);
-    let upward = top_delta.max(bottom_delta).min(0.0);
-    scroller.scroll_by_with_x_and_y(0.0, downward + upward);
+    scroll_within(&scroller, &target);
 }

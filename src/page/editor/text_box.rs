@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::field::EditorField;
-use super::layer::{CodeLine, LineProps, reveal_line, scroll_into_view};
+use super::layer::{CodeLine, LineProps, reveal_in_editor, reveal_line};
 use crate::page::browser::{has_coarse_pointer, listen, use_element};
 use crate::page::state::PageHandle;
 
@@ -258,7 +258,7 @@ fn use_auto_scroll(props: &TextBoxProps, popup: Option<Suggestions>) {
     // fit, the later ones stay visible.
     use_element(&field.node, popup, |text_area: Element| {
         for selector in ["[role=listbox]", ".completing", "[aria-selected=true]"] {
-            scroll_into_view(&text_area, selector);
+            reveal_in_editor(&text_area, selector);
         }
     });
 }

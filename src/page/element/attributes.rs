@@ -7,10 +7,8 @@ use monscope_core::scenario::syntax::DocError;
 use monscope_core::text::{Lang, Phrase};
 use web_sys::HtmlElement;
 
+use crate::page::browser::host::STANDALONE_ATTRIBUTE;
 use crate::page::browser::{address, scripts};
-
-/// The attribute that marks the standalone page's element, which reads its options from the URL.
-const STANDALONE_ATTRIBUTE: &str = "from-address";
 
 /// An element's configuration, and the errors found in it.
 #[derive(Clone, Default)]

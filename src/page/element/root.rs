@@ -11,6 +11,7 @@ use yew::prelude::*;
 use yew::{AppHandle, Renderer};
 
 use super::input::contain_input;
+use crate::page::browser::host::UsageTracker;
 
 thread_local! {
     static POOL: RefCell<Vec<Root>> = const { RefCell::new(Vec::new()) };
@@ -21,6 +22,7 @@ thread_local! {
 pub(super) struct Root {
     element: HtmlElement,
     app: AppHandle<Tree>,
+    usage: UsageTracker,
     _listeners: [EventListener; 5],
 }
 
@@ -61,6 +63,8 @@ impl Root {
         // See `widgets::translatable`.
         element.set_attribute("translate", "no").ok()?;
         Some(Self {
+            // Its listeners must run before yew's, which may move the focus.
+            usage: UsageTracker::new(&element)?,
             app: Renderer::<Tree>::with_root_and_props(element.clone(), props).render(),
             _listeners: contain_input(&element),
             element: element.unchecked_into(),
@@ -69,6 +73,7 @@ impl Root {
 
     pub(super) fn release(mut self) {
         self.element.remove();
+        self.usage.reset();
         // Defer the cleanup, so that any pending yew render runs before the content is removed.
         spawn_local(async move {
             self.app.update(RootContentProps::default());

@@ -11,7 +11,8 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::job::{JobHandle, JobResults, JobStatus, StartedJob};
-use crate::page::browser::{scroll_into_view, use_element};
+use crate::page::browser::host::{scroll_into_view, set_scroll_top};
+use crate::page::browser::use_element;
 use crate::page::widgets::with_code;
 
 /// The space that stays visible above the form's buttons when the results appear.
@@ -192,6 +193,5 @@ fn scroll_to_buttons(results: Element) {
     let Some(panel) = results.parent_element() else { return };
     let Ok(Some(button_row)) = panel.query_selector(".actions") else { return };
 
-    // Set the scroll position directly, because `scrollIntoView` would also scroll the host page.
-    panel.set_scroll_top(button_row.unchecked_into::<HtmlElement>().offset_top() - BUTTON_MARGIN_PX);
+    set_scroll_top(&panel, button_row.unchecked_into::<HtmlElement>().offset_top() - BUTTON_MARGIN_PX);
 }

@@ -12,9 +12,9 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{AbortController, Element};
 use yew::prelude::*;
 
+use crate::page::browser::host::focus;
 use crate::page::browser::scripts::run_job;
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::focus;
 
 /// The results that a job has produced so far.
 pub(super) trait JobResults: 'static {

@@ -15,7 +15,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::is_beside_cluster;
-use crate::page::browser::{icon, now_ms, scroll_into_view, use_element};
+use crate::page::browser::host::scroll_into_view;
+use crate::page::browser::{icon, now_ms, use_element};
 use crate::page::panels::inspected_run_selector;
 use crate::page::stage::svg;
 use crate::page::state::{Change, Experiment, PageHandle, RunHandle, use_page, use_run};

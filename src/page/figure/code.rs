@@ -10,6 +10,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Controller, use_controller};
+use crate::page::browser::host::set_scroll_top;
 use crate::page::browser::{rendered_scale, use_element};
 use crate::page::code::{DecisionButtons, DecisionView, about_monitor};
 use crate::page::state::{RunHandle, UpdateRate, use_run_at};
@@ -66,15 +67,14 @@ pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html
     }
 }
 
-/// Scrolls only the pane. `scrollIntoView` would also scroll the host page.
 fn reveal_deciding_line(pane: &Element) -> Option<()> {
-    pane.set_scroll_top(0);
+    set_scroll_top(pane, 0);
     let listing = [".pseudocode", ".listing"].into_iter().find_map(|selector| pane.query_selector(selector).ok()?)?;
     let lines = listing.query_selector_all("[aria-current] > :first-child").ok()?;
     let last_index = lines.length().checked_sub(1)?;
     let line: Element = lines.item(last_index)?.unchecked_into();
 
     let overflow = line.get_bounding_client_rect().bottom() - pane.get_bounding_client_rect().bottom();
-    pane.set_scroll_top((overflow as f32 / rendered_scale(pane)) as i32);
+    set_scroll_top(pane, (overflow as f32 / rendered_scale(pane)) as i32);
     Some(())
 }

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::PanelEntry;
 use super::event_details::{breakpoint_button, select_event};
+use crate::page::browser::host::set_scroll_top;
 use crate::page::browser::{SizeObserver, has_coarse_pointer, use_element};
 use crate::page::stage::svg;
 use crate::page::state::{PageHandle, RunHandle, use_page, use_run};
@@ -161,7 +162,7 @@ fn use_scroll_position(
     use_element(list, (past_row_count, row_count, is_following, *height), move |list: Element| {
         if is_following {
             let bottom = (past_row_count * row_height()) as i32 + LIST_PADDING_PX;
-            list.set_scroll_top((bottom - list.client_height()).max(0));
+            set_scroll_top(&list, (bottom - list.client_height()).max(0));
         }
         update_viewport(&list, &viewport);
     });
@@ -336,9 +337,9 @@ fn reveal_row(list: &NodeRef, index: usize) {
     let list_height = list.client_height();
 
     if top < list.scroll_top() {
-        list.set_scroll_top(top);
+        set_scroll_top(&list, top);
     } else if bottom > list.scroll_top() + list_height {
-        list.set_scroll_top(bottom - list_height);
+        set_scroll_top(&list, bottom - list_height);
     }
 }
 

@@ -6,6 +6,7 @@ use monscope_core::view::{EventRow, QuotedLine};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use crate::page::browser::host::{focus, scroll_within};
 use crate::page::stage::svg::provenance_mark;
 use crate::page::state::{Change, PageHandle, UpdateRate, use_page, use_run_at};
 
@@ -35,9 +36,7 @@ pub(crate) fn RecordedLog() -> Html {
         let list = list.clone();
         page.callback(move |page, _: MouseEvent| {
             // Move the focus to the list, because the clicked button is about to be removed.
-            if let Some(list) = list.cast::<HtmlElement>() {
-                let _ = list.focus();
-            }
+            focus(list.cast());
             page.dispatch(Change::Select(None));
         })
     };
@@ -66,14 +65,7 @@ pub(crate) fn RecordedLog() -> Html {
 fn reveal_current_row(list: &NodeRef) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     let Some(row) = list.query_selector("[aria-current]").ok().flatten() else { return };
-    let list_bounds = list.get_bounding_client_rect();
-    let row_bounds = row.get_bounding_client_rect();
-
-    let overflow_below = (row_bounds.bottom() - list_bounds.bottom()).max(0.0);
-    // This is negative if the row starts above the visible part of the list, which then scrolls up.
-    let space_above = row_bounds.top() - list_bounds.top();
-    let offset = overflow_below.min(space_above);
-    list.set_scroll_top(list.scroll_top() + offset as i32);
+    scroll_within(&list, &row);
 }
 
 fn event_rows(page: &PageHandle, events: &[EventRow], current_index: Option<usize>) -> impl Iterator<Item = Html> {

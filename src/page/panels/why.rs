@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::PanelEntry;
 use super::event_details::{EventDetails, select_event};
 use super::votes::vote_buttons;
+use crate::page::browser::host::set_scroll_top;
 use crate::page::browser::{SizeObserver, use_element};
 use crate::page::stage::{prose, svg};
 use crate::page::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
@@ -43,7 +44,7 @@ fn use_scroll_to_end(page: &PageHandle, root: &NodeRef, current: Option<&Episode
     let progress = current.map(|episode| (episode.start, episode.steps.len(), episode.conclusion.is_some()));
     use_element(root, (progress, repair_label(page), shows_details), |root: Element| {
         // Observe the parent, because opening an earlier episode can add a scrollbar, which resizes the panel.
-        SizeObserver::new(&root.parent_element()?, move || root.set_scroll_top(root.scroll_height()))
+        SizeObserver::new(&root.parent_element()?, move || set_scroll_top(&root, root.scroll_height()))
     });
 }
 

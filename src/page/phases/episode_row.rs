@@ -6,6 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use crate::page::browser::host::set_scroll_left;
 use crate::page::browser::{SizeObserver, use_element};
 use crate::page::state::{EDITOR_TAB, UpdateRate, use_page, use_run_at};
 
@@ -43,5 +44,5 @@ pub(crate) fn EpisodeRow() -> Html {
 /// Scrolls `row` so that `chip` is in the middle, or at the left edge if it is too wide.
 fn center_chip(row: &Element, chip: &HtmlElement) {
     let spare_width = (row.client_width() - chip.offset_width()).max(0);
-    row.set_scroll_left(chip.offset_left() - spare_width / 2);
+    set_scroll_left(row, chip.offset_left() - spare_width / 2);
 }

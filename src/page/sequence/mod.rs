@@ -14,6 +14,7 @@ use monscope_core::view::sequence::{Sequence, SequenceArea, SequenceLayout, Sequ
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::browser::host::scroll_down_by;
 use super::browser::{SizeObserver, has_coarse_pointer, rendered_scale, use_element};
 use super::stage::canvas::{measure_text_scale, read_palette};
 use super::state::{RunHandle, use_run};
@@ -229,7 +230,7 @@ fn use_measurements(node: &NodeRef) -> (f32, f32) {
     *measurements
 }
 
-/// Scrolls the current row into view. Avoids `scrollIntoView`, which would also scroll the host page.
+/// Scrolls the current row to the middle, unless it is visible.
 fn reveal_current_row(scroller: &Element) -> Option<()> {
     let row = scroller.query_selector("[aria-current]").ok()??.get_bounding_client_rect();
     let header = scroller.first_element_child()?.get_bounding_client_rect();
@@ -240,7 +241,7 @@ fn reveal_current_row(scroller: &Element) -> Option<()> {
     let bottom = viewport.bottom();
     if row.top() < top || row.bottom() > bottom {
         let offset_from_center = (row.top() + row.bottom() - top - bottom) / 2.0;
-        scroller.scroll_by_with_x_and_y(0.0, offset_from_center / f64::from(rendered_scale(scroller)));
+        scroll_down_by(scroller, offset_from_center / f64::from(rendered_scale(scroller)));
     }
     Some(())
 }

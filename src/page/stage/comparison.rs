@@ -4,13 +4,13 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::text::{LocalizedText, Phrase};
 use monscope_core::view::comparison::{ComparisonSummary, RunResult};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, ShadowRoot};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::ring::Ring;
 use super::svg::line;
 use super::verdict;
+use crate::page::browser::host::shadow_root;
 use crate::page::browser::use_element;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
@@ -33,7 +33,7 @@ pub fn use_second_ring(second_page: Option<&PageHandle>, first_ring: &Ring) -> O
 pub fn use_comparison_height(root: &NodeRef, page: &PageHandle) {
     let is_comparison = page.run.with_player(|player| !player.scenario().compare.is_empty());
     use_element(root, is_comparison, move |root: Element| {
-        let host = root.get_root_node().dyn_into::<ShadowRoot>().ok()?.host();
+        let host = shadow_root(&root)?.host();
         host.toggle_attribute_with_force("data-compares", is_comparison).ok()
     });
 }

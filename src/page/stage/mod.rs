@@ -16,14 +16,15 @@ use monscope_core::text::Lang;
 use monscope_core::view::Direction;
 use monscope_core::view::inspect::flight;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
+use super::browser::host::{focus, focus_without_scrolling};
 use super::browser::{has_coarse_pointer, local_position};
 use super::state::{
     CODE_TAB, Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, View, use_page, use_run,
 };
-use super::widgets::{Tooltip, focus_without_scrolling, is_repeated_click, position_popup};
+use super::widgets::{Tooltip, is_repeated_click, position_popup};
 use partition::PartitionButtons;
 use pointer::{PointerHandler, use_pointer_handler};
 use ring::{Highlights, Ring};
@@ -143,7 +144,7 @@ fn on_mouse_down(page: &PageHandle, event: MouseEvent) {
         && let Ok(Some(root)) = target.closest(".monscope")
     {
         event.prevent_default();
-        focus_without_scrolling(root.unchecked_ref());
+        focus_without_scrolling(&root);
         page.dispatch(Change::Select(Some(mon)));
     }
 }
@@ -272,11 +273,7 @@ fn focus_neighbor(event: &KeyboardEvent, direction: Direction) {
         Direction::Forward => current_monitor.next_element_sibling().or_else(|| ring?.first_element_child()),
         Direction::Back => current_monitor.previous_element_sibling().or_else(|| ring?.last_element_child()),
     };
-    let next_button = next_monitor.and_then(|mon| mon.first_element_child());
-    if let Some(next_button) = next_button {
-        // SVG elements have the same `focus` method as HTML elements.
-        let _ = next_button.unchecked_into::<HtmlElement>().focus();
-    }
+    focus(next_monitor.and_then(|mon| mon.first_element_child()));
 }
 
 fn move_tooltip(ring: &Ring, message_id: u32) {

@@ -8,6 +8,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::ring::Ring;
+use crate::page::browser::host::focus;
 use crate::page::browser::set_position;
 use crate::page::state::{PageHandle, use_page};
 
@@ -61,9 +62,7 @@ pub(super) fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
 fn heal(page: &PageHandle, event: MouseEvent) {
     // The button is about to be removed, and keyboard shortcuts need the focus to stay in the page.
     let focusable_ancestor = event.target_dyn_into::<Element>().and_then(|button| button.closest("[tabindex]").ok()?);
-    if let Some(focusable_ancestor) = focusable_ancestor {
-        let _ = focusable_ancestor.unchecked_into::<HtmlElement>().focus();
-    }
+    focus(focusable_ancestor);
     page.apply(Action::Heal(None));
 }
 

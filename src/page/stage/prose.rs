@@ -12,7 +12,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::svg::state_class;
-use crate::page::browser::{scroll_into_view, use_element};
+use crate::page::browser::host::scroll_into_view;
+use crate::page::browser::use_element;
 use crate::page::state::{PageHandle, RunHandle, use_page};
 use crate::page::widgets::translatable;
 

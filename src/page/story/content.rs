@@ -8,7 +8,7 @@ use monscope_core::view::narration::task_summary;
 use yew::prelude::*;
 
 use super::{StoryPosition, built_in_src, command_callback, final_score};
-use crate::page::browser::scroll_into_view;
+use crate::page::browser::host::scroll_into_view;
 use crate::page::phases::{PhaseSentence, current_caption};
 use crate::page::stage::prose;
 use crate::page::state::PageHandle;

@@ -4,14 +4,13 @@ use gloo_timers::callback::Timeout;
 use monscope_core::lesson::{AnswerReport, Command, Lesson};
 use monscope_core::player::phases::PhaseKind;
 use monscope_core::view::note::reading_ms;
-use wasm_bindgen::JsCast;
-use web_sys::{CustomEvent, CustomEventInit, Element, ShadowRoot};
+use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::prelude::*;
 
 use super::{StoryPosition, content};
-use crate::page::browser::{SizeObserver, prefers_reduced_motion, scroll_into_view, to_js, use_element};
+use crate::page::browser::host::{focus, scroll_into_view, set_scroll_top, shadow_root};
+use crate::page::browser::{SizeObserver, prefers_reduced_motion, to_js, use_element};
 use crate::page::state::{PageHandle, RunHandle, use_run};
-use crate::page::widgets::focus;
 
 /// Maximum time to play toward the next step before skipping to it, because the wait could take minutes.
 const MAX_STEP_PLAYBACK_MS: u32 = 12_000;
@@ -119,10 +118,6 @@ fn use_task_conclusion(run: &RunHandle, position: &StoryPosition) {
     });
 }
 
-pub(super) fn shadow_root(element: &Element) -> Option<ShadowRoot> {
-    element.get_root_node().dyn_into().ok()
-}
-
 /// Dispatches `monscope-answer` on the element for each answer and solved task.
 #[hook]
 pub(super) fn use_answer_events(page: &PageHandle, section: &NodeRef) {
@@ -213,7 +208,7 @@ pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &St
 #[hook]
 pub(super) fn use_scrolling<K: PartialEq + 'static>(text: &NodeRef, step_key: K) {
     use_element(text, step_key, |text_element: Element| {
-        text_element.set_scroll_top(0);
+        set_scroll_top(&text_element, 0);
         let observed_element = text_element.clone();
         SizeObserver::new(&observed_element, move || {
             scroll_to_choices(&text_element);
@@ -229,7 +224,7 @@ fn scroll_to_choices(text_element: &Element) {
     {
         let bottom = |element: &Element| element.get_bounding_client_rect().bottom();
         let hidden_height = bottom(&choices) - bottom(text_element);
-        text_element.set_scroll_top(hidden_height.ceil() as i32);
+        set_scroll_top(text_element, hidden_height.ceil() as i32);
     }
 }
 

@@ -13,7 +13,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{click_guard, content, effects};
-use crate::page::browser::{scroll_into_view, site, use_element};
+use crate::page::browser::host::scroll_into_view;
+use crate::page::browser::{site, use_element};
 use crate::page::code::{DecisionView, Listing, variable_table};
 use crate::page::stage::svg;
 use crate::page::state::{Change, Dialog, Effort, PageHandle, use_page, use_run};

@@ -17,10 +17,11 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::browser::host::focus;
 use super::browser::{icon, use_element};
 use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, View, use_page};
-use super::widgets::{focus, icon_button, with_code};
+use super::widgets::{icon_button, with_code};
 pub(super) use banner::{SimulationBanner, is_real_cluster, is_simulating, run_belongs_to_case};
 pub(super) use intake::{open_transfer, prepare_document};
 pub(super) use lifecycle::{opens_report, use_case};

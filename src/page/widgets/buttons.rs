@@ -5,7 +5,8 @@ use monscope_core::text::{Lang, Phrase};
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::page::browser::{Icon, icon, scroll_into_view};
+use crate::page::browser::host::scroll_into_view;
+use crate::page::browser::{Icon, icon};
 use crate::page::state::PageHandle;
 
 /// Whether the event belongs to the second or a later click of a double click.

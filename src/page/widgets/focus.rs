@@ -4,26 +4,14 @@ use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, FocusOptions, HtmlElement, Node, ShadowRoot};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-pub(crate) fn focus(element: Option<Element>) {
-    if let Some(element) = element {
-        // SVG elements have the same `focus` method as HTML elements.
-        let _ = element.unchecked_into::<HtmlElement>().focus();
-    }
-}
+use crate::page::browser::host::{focus, shadow_root};
 
-pub(crate) fn focus_without_scrolling(element: &HtmlElement) {
-    let options = FocusOptions::new();
-    options.set_prevent_scroll(true);
-    let _ = element.focus_with_options(&options);
-}
-
-/// Returns the focused element in the shadow root that contains `node`.
-fn active_element(node: &Node) -> Option<Element> {
-    let root = node.get_root_node().dyn_into::<ShadowRoot>().ok()?;
-    root.active_element()
+/// Returns the focused element in the shadow root that contains `element`.
+fn active_element(element: &Element) -> Option<Element> {
+    shadow_root(element)?.active_element()
 }
 
 /// Returns the enabled buttons of the list that contains `button`, and its index among them.

@@ -15,9 +15,7 @@ pub(super) use buttons::{
     with_stage_in_view,
 };
 pub(super) use copy::{CopyButton, copyable_command, use_copy};
-pub(super) use focus::{
-    arrow_key_target, focus, focus_without_scrolling, keep_focus, on_tab_list_key, sibling_buttons, use_popup_focus,
-};
+pub(super) use focus::{arrow_key_target, keep_focus, on_tab_list_key, sibling_buttons, use_popup_focus};
 pub(super) use loaded::use_loaded;
 pub(super) use modal::Modal;
 pub(super) use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};

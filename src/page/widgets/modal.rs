@@ -5,6 +5,7 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::buttons::icon_button;
+use crate::page::browser::host::{close_dialog, open_dialog};
 use crate::page::browser::icon;
 use crate::page::state::{Change, use_page};
 
@@ -63,14 +64,12 @@ fn use_open_dialog(node: &NodeRef) {
     use_effect_with((), move |()| {
         let dialog = node.cast::<HtmlDialogElement>();
         if let Some(dialog) = &dialog {
-            // Fails only if the dialog is already open or is not in the document.
-            let _ = dialog.show_modal();
+            open_dialog(dialog);
         }
 
         move || {
-            // Closing the dialog restores the previous focus.
             if let Some(dialog) = &dialog {
-                dialog.close();
+                close_dialog(dialog);
             }
         }
     });

@@ -4,7 +4,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-use super::focus::{arrow_key_target, focus, keep_focus, use_popup_focus};
+use super::focus::{arrow_key_target, keep_focus, use_popup_focus};
+use crate::page::browser::host::focus;
 use crate::page::browser::{Icon, set_position, use_element};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
 

@@ -12,8 +12,7 @@ use monscope_core::scenario::Origin;
 use monscope_core::share::{Opening, Sender, Shared};
 use monscope_core::text::{LocalizedText, Phrase};
 use monscope_core::view::wording::thousandths;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 pub(crate) use self::link::{
@@ -21,6 +20,7 @@ pub(crate) use self::link::{
 };
 use self::link::{base_url, use_link};
 use super::export;
+use crate::page::browser::host::{SelectionDirection, select_text, set_scroll_left};
 use crate::page::browser::{address, icon, site, use_element};
 use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
 use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
@@ -184,13 +184,8 @@ fn use_copy_button(page: &PageHandle, text: &str, copies_on_open: bool) -> Html 
 
 /// Selects all the text in an `input` or `textarea`. Selects backward, so that the start stays visible.
 fn select_all(field: &Element) {
-    // Ignore errors, which occur only for input types that do not support selection.
-    if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
-        let _ = input.set_selection_range_with_direction(0, u32::MAX, "backward");
-    } else if let Some(text_area) = field.dyn_ref::<HtmlTextAreaElement>() {
-        let _ = text_area.set_selection_range_with_direction(0, u32::MAX, "backward");
-    }
-    field.set_scroll_left(0);
+    select_text(field, 0..u32::MAX, SelectionDirection::Backward);
+    set_scroll_left(field, 0);
 }
 
 fn select_on_focus(event: FocusEvent) {

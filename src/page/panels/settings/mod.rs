@@ -12,10 +12,10 @@ use monscope_core::scenario::settings::{DroppedParts, Setting, Settings};
 use monscope_core::text::Phrase;
 use monscope_core::view::action_text::{ActionForm, describe_action};
 use monscope_core::view::wording::Line;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, HtmlInputElement};
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::page::browser::host::focus;
 use crate::page::state::{Change, Notice, PageHandle, use_page, use_run};
 use crate::page::widgets::use_popup_focus;
 use view::SettingsForm;
@@ -173,12 +173,11 @@ impl FormController {
 /// Focuses the first invalid field, and expands its group if necessary.
 fn focus_invalid_field(sheet: &Element) {
     let Ok(Some(field)) = sheet.query_selector("[aria-invalid=true]") else { return };
-    let Ok(field) = field.dyn_into::<HtmlElement>() else { return };
 
     if let Ok(Some(closed_group)) = field.closest("details:not([open])") {
         let _ = closed_group.set_attribute("open", "");
     }
-    let _ = field.focus();
+    focus(Some(field));
 }
 
 /// Restarts the run with these settings, and reports what had to be left out. Returns false if they are invalid.

@@ -14,10 +14,10 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use super::effects::{focus_story, shadow_root};
+use super::effects::focus_story;
+use crate::page::browser::host::{SelectionDirection, focus, select_text, shadow_root};
 use crate::page::browser::{confirm, has_coarse_pointer};
 use crate::page::state::{Change, PageHandle, RunHandle, View, use_page};
-use crate::page::widgets::focus;
 use item::{ItemContext, Level};
 
 #[derive(PartialEq, Properties)]
@@ -203,7 +203,7 @@ fn use_list_focus(page: &PageHandle, heading: &NodeRef, search_field: &NodeRef) 
         if let Some(search_field) = search_field
             && !has_coarse_pointer()
         {
-            search_field.select();
+            select_text(&search_field, 0..u32::MAX, SelectionDirection::Forward);
             focus(Some(search_field.into()));
         } else {
             focus(heading.cast());

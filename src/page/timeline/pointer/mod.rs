@@ -17,13 +17,14 @@ use monscope_core::view::timeline::{Hit, TimelineView};
 use monscope_core::view::why::subject;
 use monscope_core::view::wording::thousandths;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HtmlCanvasElement, HtmlElement, KeyboardEvent, PointerEvent, ShadowRoot, WheelEvent};
+use web_sys::{Element, Event, HtmlCanvasElement, HtmlElement, KeyboardEvent, PointerEvent, WheelEvent};
 use yew::prelude::*;
 
 use super::canvas::{DrawMode, TimelineElements, TimelineRenderer};
 use super::has_phase_axis;
 use super::marker::Marker;
 use super::pinch::PinchTracker;
+use crate::page::browser::host::{focus_with_pointer, is_embedded};
 use crate::page::browser::{SizeObserver, listen, local_position, set_position};
 use crate::page::stage::canvas::Canvas;
 use crate::page::state::{Axis, PageHandle, RunHandle, Subscription, Theme, UiHandle, UpdateRate, View};
@@ -442,8 +443,8 @@ impl TimelineController {
         let Some(wheel) = event.dyn_ref::<WheelEvent>() else {
             return;
         };
-        // On a scrollable page, leave the wheel to the page until the timeline is focused or Ctrl is held.
-        let scrolls_page = !self.has_focus() && !mouse_event.ctrl_key() && is_page_scrollable(&self.lanes);
+        // Leave the wheel to the host page until the timeline is focused or Ctrl is held.
+        let scrolls_page = !self.has_focus() && !mouse_event.ctrl_key() && is_embedded(&self.lanes);
         if scrolls_page || self.renderer.borrow().has_fixed_axis() {
             return;
         }
@@ -479,17 +480,5 @@ fn capture_and_focus(element: &HtmlElement, event: &Event) {
         // Fails only if the pointer is no longer active.
         let _ = element.set_pointer_capture(pointer.pointer_id());
     }
-
-    // Blur first, or the timeline would inherit the previous element's focus ring, which a pointer user does not need.
-    let root = element.get_root_node().dyn_into::<ShadowRoot>().ok();
-    if let Some(focused) = root.and_then(|root| root.active_element()) {
-        // SVG elements have the same `blur` method as HTML elements.
-        let _ = focused.unchecked_into::<HtmlElement>().blur();
-    }
-    let _ = element.focus();
-}
-
-fn is_page_scrollable(element: &Element) -> bool {
-    let root = element.owner_document().and_then(|document| document.document_element());
-    root.is_some_and(|root| root.scroll_height() > root.client_height())
+    focus_with_pointer(element);
 }
