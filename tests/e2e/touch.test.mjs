@@ -1,6 +1,7 @@
 // Everything is in reach of a thumb on a telephone.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { fingers } from "./fingers.mjs";
 import { harness } from "./harness.mjs";
 import { ELECTING, STATES, bringInto } from "./states.mjs";
 import { sample } from "./variants.mjs";
@@ -56,17 +57,6 @@ test("a thumb reaches whatever is open, and nothing scrolls sideways", (t) =>
     page.assertNoComplaints();
   }),
 );
-
-/** Fingers on the screen: `at` lists where each is, in pixels. */
-async function fingers(page) {
-  const cdp = await page.page.context().newCDPSession(page.page);
-  const send = async (type, at) => {
-    await cdp.send("Input.dispatchTouchEvent", { type, touchPoints: at.map(([x, y], id) => ({ x, y, id })) });
-    // Chromium delivers touch moves at the start of the next frame.
-    await page.frames(1);
-  };
-  return { down: (at) => send("touchStart", at), move: (at) => send("touchMove", at), up: () => send("touchEnd", []) };
-}
 
 test("a thumb kills the leader, takes that back, and travels on the strip", () =>
   withPage(PHONE, async (page) => {

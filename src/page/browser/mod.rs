@@ -11,6 +11,7 @@ pub(super) mod print;
 pub(super) mod scripts;
 pub(super) mod site;
 mod storage;
+mod swipe;
 
 pub(super) use dom::{
     SizeObserver, VisibilityObserver, confirm, has_coarse_pointer, listen, local_position, now_ms,
@@ -20,3 +21,4 @@ pub(super) use fetch::{fetch_text, fetch_text_with_cache};
 pub(super) use icon::Icon;
 pub(super) use js_value::{from_js, to_js};
 pub(super) use storage::{BrowserBackend, StorageHandle};
+pub(super) use swipe::SwipeFilter;

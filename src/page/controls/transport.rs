@@ -11,7 +11,7 @@ use super::timeline_options;
 use crate::page::browser::{Icon, icon, prefers_reduced_motion};
 use crate::page::stage::svg::provenance_mark;
 use crate::page::state::{Change, PageHandle, RunHandle, UpdateRate, use_page, use_run};
-use crate::page::widgets::with_shortcut;
+use crate::page::widgets::{Slider, with_shortcut};
 
 /// The slider's speeds, in thousandths of real time, spaced roughly logarithmically.
 pub(crate) const SPEEDS_MILLI: [u32; 13] =
@@ -294,10 +294,8 @@ fn speed_slider(page: &PageHandle) -> Html {
     let value_phrase = if is_real_time { Phrase::TimeSpeedIs } else { Phrase::PhasesSpeedIs };
     let value_text = value_phrase.with("n", &speed_label).text(lang);
 
-    let oninput = page.callback(|page, event: InputEvent| {
-        let input = event.target_dyn_into::<HtmlInputElement>();
-        let index = input.and_then(|input| input.value().parse::<usize>().ok());
-        if let Some(speed) = index.and_then(|index| SPEEDS_MILLI.get(index)) {
+    let on_change = page.callback(|page, index: usize| {
+        if let Some(speed) = SPEEDS_MILLI.get(index) {
             page.run.set_clock(|clock| clock.set_speed_milli(*speed));
         }
     });
@@ -306,8 +304,8 @@ fn speed_slider(page: &PageHandle) -> Html {
         <label class="speed">
             <span>{ lang.text(Phrase::TimeSpeedLabel) }<b>{ speed_label }</b></span>
             <span class="slider">
-                <input type="range" min="0" max="12" step="1" value={speed_index.to_string()}
-                    aria-label={lang.text(Phrase::TimeSpeed)} aria-valuetext={value_text} {oninput} />
+                <Slider max={SPEEDS_MILLI.len() - 1} value={speed_index} label={lang.text(Phrase::TimeSpeed)}
+                    {value_text} {on_change} />
                 <svg width="144" height="18" viewBox="0 0 144 18" aria-hidden="true">
                     <path d="M8 0V4M40 0V4M72 0V4M104 0V4M136 0V4" />
                     { for ["0.01", "0.1", "1", "10", "100"].iter().zip([8, 40, 72, 104, 136]).map(|(label, x)| html! {

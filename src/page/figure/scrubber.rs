@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::{Controller, ControllerProps, callback, use_controller};
 use crate::page::browser::use_element;
 use crate::page::state::{RunHandle, UpdateRate};
+use crate::page::widgets::Slider;
 
 /// The number of positions on the slider.
 const SLIDER_STEPS: u32 = 1_000;
@@ -51,9 +52,8 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
     html! {
         <div {class} ref={root}>
             <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(render_item) }</ol>
-            <input type="range" max={SLIDER_STEPS.to_string()} ref={slider} aria-label={lang.text(Phrase::PhasesLabel)}
-                aria-valuetext={value_text} oninput={callback(controller, on_input)}
-                onkeydown={callback(controller, on_key)} />
+            <Slider max={SLIDER_STEPS as usize} input={slider} label={lang.text(Phrase::PhasesLabel)} {value_text}
+                on_change={callback(controller, on_change)} onkeydown={callback(controller, on_key)} />
         </div>
     }
 }
@@ -84,10 +84,8 @@ fn move_thumb(root: &HtmlElement, slider: &NodeRef, played_fraction: f64) {
     }
 }
 
-fn on_input(controller: &Controller, event: InputEvent) {
-    if let Some(slider) = event.target_dyn_into::<HtmlInputElement>() {
-        controller.pause_at(controller.clip().time_at(slider.value_as_number() / f64::from(SLIDER_STEPS)));
-    }
+fn on_change(controller: &Controller, position: usize) {
+    controller.pause_at(controller.clip().time_at(position as f64 / f64::from(SLIDER_STEPS)));
 }
 
 /// Seeks to the previous or next phase when an arrow key is pressed.

@@ -16,11 +16,12 @@ use monscope_core::mon::MonId;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::Direction;
 use monscope_core::view::caption::title;
-use web_sys::{Element, HtmlInputElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::panels;
 use crate::page::state::{Change, PageHandle, Tool, View, use_page, use_run};
+use crate::page::widgets::Slider;
 use course::{CoursePosition, use_placement};
 pub(super) use course::{built_in_src, open_lesson, translated_src};
 pub(super) use list::Course;
@@ -166,21 +167,16 @@ fn render_steps_bar(page: &PageHandle, position: &StoryPosition) -> Html {
         html! { <li {class}></li> }
     };
 
-    let oninput = page.callback(|page, event: InputEvent| {
-        if let Some(slider) = event.target_dyn_into::<HtmlInputElement>() {
-            // The slider counts from 1.
-            let step_index = (slider.value_as_number() as usize).saturating_sub(1);
-            send_command(page, Command::GoTo(step_index));
-        }
-    });
+    // The slider counts from 1.
+    let on_change = page.callback(|page, step: usize| send_command(page, Command::GoTo(step.saturating_sub(1))));
 
     html! {
         <div class="steps-bar">
             <div class="dots">
                 <ol aria-hidden="true">{ for (0..position.step_count).map(render_step_dot) }</ol>
-                <input type="range" min="1" max={position.step_count.to_string()} {oninput}
-                    value={(current_step + 1).to_string()} aria-label={lang.text(Phrase::StorySteps)}
-                    aria-valuetext={format_counter(Phrase::StoryStep, current_step, position.step_count, lang)} />
+                <Slider min={1} max={position.step_count} value={current_step + 1} {on_change}
+                    label={lang.text(Phrase::StorySteps)}
+                    value_text={format_counter(Phrase::StoryStep, current_step, position.step_count, lang)} />
             </div>
             <span>{ format_counter(step_phrase, current_step, position.step_count, lang) }</span>
         </div>

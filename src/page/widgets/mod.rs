@@ -6,6 +6,7 @@ mod focus;
 mod loaded;
 mod modal;
 mod popup;
+mod slider;
 mod step_buttons;
 mod text;
 mod translation;
@@ -19,6 +20,7 @@ pub(super) use focus::{arrow_key_target, keep_focus, on_tab_list_key, sibling_bu
 pub(super) use loaded::use_loaded;
 pub(super) use modal::Modal;
 pub(super) use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};
+pub(super) use slider::Slider;
 pub(super) use step_buttons::step_buttons;
 pub(super) use text::{code_spans, load_chapter, render_blocks, with_code};
 pub(super) use translation::translatable;

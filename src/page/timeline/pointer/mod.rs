@@ -25,7 +25,7 @@ use super::has_phase_axis;
 use super::marker::Marker;
 use super::pinch::PinchTracker;
 use crate::page::browser::host::{focus_with_pointer, is_embedded};
-use crate::page::browser::{SizeObserver, listen, local_position, set_position};
+use crate::page::browser::{SizeObserver, SwipeFilter, listen, local_position, set_position};
 use crate::page::stage::canvas::Canvas;
 use crate::page::state::{Axis, PageHandle, RunHandle, Subscription, Theme, UiHandle, UpdateRate, View};
 
@@ -64,6 +64,7 @@ pub(super) struct TimelineController {
     hovered_event: Cell<Option<Hit>>,
     gesture: Cell<Option<Gesture>>,
     pinch_tracker: Cell<PinchTracker>,
+    swipe_filter: SwipeFilter,
     /// The theme and color revision of the last paint. They cannot be read from the previous `UiHandle`, because a
     /// handle always returns the latest state.
     painted_theme: Cell<(Theme, u32)>,
@@ -84,7 +85,7 @@ pub(super) struct Observers {
 
 const LANE_EVENTS: &[&str] =
     &["pointerdown", "pointermove", "pointerup", "pointercancel", "pointerleave", "wheel", "keydown"];
-const MINIMAP_EVENTS: &[&str] = &["pointerdown", "pointermove"];
+const MINIMAP_EVENTS: &[&str] = &["pointerdown", "pointermove", "pointerup", "pointercancel"];
 
 impl Drop for TimelineController {
     fn drop(&mut self) {
@@ -122,6 +123,7 @@ impl TimelineController {
             hovered_event: Cell::new(None),
             gesture: Cell::new(None),
             pinch_tracker: Cell::default(),
+            swipe_filter: SwipeFilter::default(),
             painted_theme: Cell::default(),
             aria_version: Cell::new(0),
 
@@ -241,6 +243,7 @@ impl TimelineController {
 
         let (x, y) = local_position(&self.lanes, mouse_event);
         if let Some(pointer_event) = event.dyn_ref::<PointerEvent>() {
+            self.swipe_filter.follow(pointer_event);
             let is_pinch = self.on_touch(pointer_event, x);
             if is_pinch {
                 return;
@@ -248,7 +251,9 @@ impl TimelineController {
         }
 
         match event.type_().as_str() {
+            "pointerdown" if self.swipe_filter.is_undecided() => self.gesture.set(Some(Gesture::Pressed(x))),
             "pointerdown" => self.on_pointer_down(event, mouse_event, (x, y)),
+            "pointermove" if self.swipe_filter.is_undecided() => {}
             "pointermove" => self.on_pointer_move(x, y),
             "pointerup" => {
                 if let Some(Gesture::Pressed(_)) = self.gesture.get() {
@@ -420,16 +425,21 @@ impl TimelineController {
 
     /// Scrolls the timeline to the time that is pressed or dragged over on the minimap.
     fn on_minimap_event(&self, event: &Event) {
-        let Some(mouse_event) = event.dyn_ref::<MouseEvent>() else {
+        let Some(pointer_event) = event.dyn_ref::<PointerEvent>() else {
             return;
         };
-        if event.type_() == "pointerdown" {
-            capture_and_focus(&self.minimap, event);
-        } else if mouse_event.buttons() == 0 {
+        let was_undecided = self.swipe_filter.is_undecided();
+        self.swipe_filter.follow(pointer_event);
+        let is_tap = was_undecided && event.type_() == "pointerup";
+        let is_pressed = pointer_event.buttons() != 0 && !self.swipe_filter.is_undecided();
+        if !is_tap && !is_pressed {
             return;
         }
+        if event.type_() == "pointerdown" {
+            capture_and_focus(&self.minimap, event);
+        }
 
-        let (x, _) = local_position(&self.minimap, mouse_event);
+        let (x, _) = local_position(&self.minimap, pointer_event);
         let Some(at) = self.renderer.borrow().minimap_time(x) else { return };
         if self.renderer.borrow().has_fixed_axis() {
             // The phase bar always shows the current election round and cannot scroll, so seek instead.
