@@ -53,6 +53,8 @@ export const HOST_STYLE = `
   :host { display: flow-root; position: relative; overflow: clip; }
   :host::before { content: ""; display: grid; grid-template-columns: minmax(min(200px, 40vw), 720px); }
   :host([hidden]) { display: none; }
+  /* The browser would scroll the host page to follow content that moves inside the element. */
+  :host(:not([from-address])) > * { overflow-anchor: none; }
 `;
 
 /**
