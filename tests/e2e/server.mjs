@@ -80,11 +80,15 @@ async function answer(request, response) {
   createReadStream(file).pipe(response);
 }
 
-/** Starts the server on a free port: `{ origin, close() }`. */
-export async function serve() {
+/**
+ * Starts the server on a free port: `{ origin, close() }`.
+ * @param {Map<string, string>} pages Further HTML pages by path, which have no security policy.
+ */
+export async function serve(pages = new Map()) {
   if (!(await find("/docs/monscope/"))) throw new Error("dist/index.html is missing: run `make build-quick` first");
   const server = createServer((request, response) => {
-    answer(request, response).catch((error) => response.writeHead(500).end(String(error)));
+    if (pages.has(request.url)) response.writeHead(200, { "content-type": TYPES[".html"] }).end(pages.get(request.url));
+    else answer(request, response).catch((error) => response.writeHead(500).end(String(error)));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());

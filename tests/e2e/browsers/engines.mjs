@@ -37,7 +37,7 @@ class Visitor {
     return this.page.mouse.click(Math.round(x), Math.round(y));
   }
 
-  /** @param {"PageDown" | "PageUp"} key */
+  /** @param {"PageDown" | "PageUp" | "k"} key */
   press(key) {
     return this.page.keyboard.press(key);
   }
@@ -130,9 +130,9 @@ class WebKitVisitor {
     return this.driver.actions().move(at).press(Button.LEFT).release(Button.LEFT).perform();
   }
 
-  /** @param {"PageDown" | "PageUp"} key */
+  /** @param {"PageDown" | "PageUp" | "k"} key */
   press(key) {
-    return this.driver.actions().sendKeys({ PageDown: Key.PAGE_DOWN, PageUp: Key.PAGE_UP }[key]).perform();
+    return this.driver.actions().sendKeys({ PageDown: Key.PAGE_DOWN, PageUp: Key.PAGE_UP }[key] ?? key).perform();
   }
 
   wheel(x, y, by) {

@@ -1,7 +1,8 @@
-// One walk: its random choices, the controls that it uses, and the checks after each step.
+// One walk: the controls that it uses, and the checks after each step.
 import assert from "node:assert/strict";
 import { asksBeforeLeaving } from "../storage.mjs";
 import { phrase } from "./phrases.mjs";
+import { Random } from "./random.mjs";
 
 /** Runs in the page. */
 function readRun() {
@@ -19,7 +20,7 @@ function describe({ do: verb, mon, groups, from, to, both }) {
   return [verb, target].join(" ").trim();
 }
 
-export class Walk {
+export class Walk extends Random {
   /** The steps so far, for the report of a failure. */
   steps = [];
   lang = "en";
@@ -35,46 +36,18 @@ export class Walk {
   /** How often the browser has asked before leaving the page. The walk always stays. */
   questionCount = 0;
   #authorActions;
-  #randomState;
-  #decks = new Map();
 
   /** @param {import("../monscope-page.mjs").MonscopePage} app */
   constructor(app, seed, isPhone, canStore) {
+    super(seed);
     this.app = app;
     this.page = app.page;
     this.isPhone = isPhone;
     this.canStore = canStore;
-    this.#randomState = seed;
     this.page.on("dialog", (dialog) => {
       this.questionCount++;
       return dialog.dismiss();
     });
-  }
-
-  // -- random choices
-
-  /** A number in [0, 1), from a hashed counter. */
-  random() {
-    this.#randomState = (this.#randomState + 0x9e3779b9) | 0;
-    let bits = this.#randomState;
-    for (const factor of [0x21f0aaad, 0x735a2d97]) bits = Math.imul(bits ^ (bits >>> 15), factor);
-    return ((bits ^ (bits >>> 15)) >>> 0) / 2 ** 32;
-  }
-
-  chance(probability) {
-    return this.random() < probability;
-  }
-
-  choose(items) {
-    return items[Math.floor(this.random() * items.length)];
-  }
-
-  /** Chooses an entry of `table`. None is repeated until all were chosen, so that each walk covers them all. */
-  draw(table) {
-    if (!this.#decks.get(table)?.length) this.#decks.set(table, Object.entries(table));
-    const deck = this.#decks.get(table);
-    const [[name, perform]] = deck.splice(Math.floor(this.random() * deck.length), 1);
-    return /** @type {const} */ ([name, perform]);
   }
 
   // -- controls
