@@ -43,7 +43,7 @@ for (const width of [1366, 360]) {
       assert.match(await host.locator(".mon.selected [aria-label]").getAttribute("aria-label"), /^mon\.b/);
       for (const colorScheme of ["dark", "light"]) {
         await page.page.emulateMedia({ colorScheme });
-        await host.locator(`[data-theme=${colorScheme}]`).waitFor();
+        await page.page.locator(`mon-figure[data-scheme=${colorScheme}]`).waitFor();
         await page.settle();
         assert.deepEqual(await host.evaluate(async (it) => (await axe.run(it)).violations), []);
       }

@@ -55,7 +55,36 @@ export const HOST_STYLE = `
   :host([hidden]) { display: none; }
   /* The browser would scroll the host page to follow content that moves inside the element. */
   :host(:not([from-address])) > * { overflow-anchor: none; }
+  :host([data-scheme=light]) { color-scheme: light; }
+  :host([data-scheme=dark]) { color-scheme: dark; }
+  .page { transition: color 1ms; }
 `;
+
+/** The lightness, from 0 to 1, above which the text color implies a dark background. */
+const LIGHT_TEXT_THRESHOLD = 0.58;
+
+/**
+ * The lightness of a computed color, from 0 to 1, or `undefined` for an unknown notation.
+ * @param {string} color
+ */
+function lightnessOf(color) {
+  const [notation, components = ""] = color.split("(");
+  const [first, second, third] = components.split(/[, ]/).map(parseFloat).filter(Number.isFinite);
+  const mean = (first + second + third) / 3;
+  const [rgb, lab] = [mean / 255, first / 100];
+  return { rgb, rgba: rgb, color: mean, lab, lch: lab, oklab: first, oklch: first }[notation];
+}
+
+/**
+ * Makes an embedded element dark if the text around it is light, because many documentation themes do not set
+ * `color-scheme`.
+ * @param {HTMLElement} host
+ */
+function updateScheme(host) {
+  if (host.hasAttribute("from-address")) return;
+  const lightness = lightnessOf(getComputedStyle(host).color);
+  if (lightness !== undefined) host.dataset.scheme = lightness > LIGHT_TEXT_THRESHOLD ? "dark" : "light";
+}
 
 /**
  * Returns a function that fetches a style sheet once, and resolves to a function that applies it to an element.
@@ -71,6 +100,7 @@ export function styleLoader(url, room) {
     return (/** @type {HTMLElement} */ element, earlierSheets = room) => {
       const sheets = [...earlierSheets, sheet];
       element.shadowRoot.adoptedStyleSheets = sheets;
+      updateScheme(element);
       older?.follow(element);
       return sheets;
     };
@@ -128,6 +158,8 @@ export class Lifecycle {
   #viewport = new IntersectionObserver((entries) => entries.at(-1).isIntersecting && this.start(), {
     rootMargin: "100%",
   });
+  /** An element in a hidden tab or a closed `<details>` has no transitions, so it misses changes of the text color. */
+  #visibility = new IntersectionObserver(() => updateScheme(this.#host));
 
   /**
    * @param {HTMLElement} host
@@ -137,6 +169,10 @@ export class Lifecycle {
     this.#host = host;
     this.#hooks = hooks;
     host.attachShadow({ mode: "open" }).adoptedStyleSheets = hooks.room;
+    // No other event reports that the inherited text color has changed.
+    host.shadowRoot.addEventListener("transitionend", ({ target }) => {
+      if (target instanceof Element && target.matches(".page")) updateScheme(host);
+    });
     new MutationObserver(() => {
       if (this.session?.hasFailed) this.restart();
       else if (this.session) hooks.update(this.session);
@@ -163,6 +199,7 @@ export class Lifecycle {
     this.#viewport.disconnect();
     if (this.session) return;
     this.#protectText();
+    this.#visibility.observe(this.#host);
     const session = (this.session = { isOver: false });
     try {
       if (!CSS.supports("container-type", "size")) throw new Error("container queries are not supported");
@@ -229,6 +266,7 @@ export class Lifecycle {
 
   #stop() {
     this.#viewport.disconnect();
+    this.#visibility.disconnect();
     const { session } = this;
     if (!session) return;
     this.session = undefined;

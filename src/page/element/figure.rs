@@ -9,7 +9,7 @@ use monscope_core::player::api::calls::Problem;
 use monscope_core::scenario::syntax::DocError;
 use monscope_core::view::code::Listings;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 use yew::{Callback, html};
 
 use super::attributes::{resolve_language, warn_about_joined_lines};
@@ -78,8 +78,7 @@ impl MountedFigure {
         links.set_elements(link_elements);
         let column = ColumnHighlight::default();
         let content = html! {
-            <Figure controller={&controller} links={&links} ring={ring.clone()} column={column.clone()} {page_url}
-                container={Element::from(container.clone())} />
+            <Figure controller={&controller} links={&links} ring={ring.clone()} column={column.clone()} {page_url} />
         };
         let root = Root::acquire(container, content).ok_or_else(make_error)?;
         controller.show_errors(links.errors());

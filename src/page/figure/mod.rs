@@ -13,7 +13,7 @@ use monscope_core::figure::actions::action_label;
 use monscope_core::share::Shared;
 use monscope_core::sim::Action;
 use monscope_core::text::Phrase;
-use web_sys::{Element, window};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::{VisibilityObserver, icon, use_element};
@@ -30,9 +30,6 @@ pub(super) use links::ProseLinks;
 use print::{Part, Printed};
 use scrubber::Scrubber;
 
-/// The lightness, from 0 to 1, above which the text color implies a dark background.
-const LIGHT_TEXT_THRESHOLD: f64 = 0.58;
-
 #[derive(PartialEq, Properties)]
 pub(super) struct FigureProps {
     pub controller: Rc<Controller>,
@@ -40,8 +37,6 @@ pub(super) struct FigureProps {
     /// The cluster view, or `None` if the figure shows the sequence diagram.
     pub ring: Option<Ring>,
     pub column: ColumnHighlight,
-    /// The figure's parent element. Its inherited text color determines whether the light or dark theme is used.
-    pub container: Element,
     /// The URL of the full page, if there is one.
     pub page_url: Option<String>,
 }
@@ -52,7 +47,7 @@ struct ControllerProps {
 }
 
 #[component]
-pub(super) fn Figure(FigureProps { controller, links, ring, column, container, page_url }: &FigureProps) -> Html {
+pub(super) fn Figure(FigureProps { controller, links, ring, column, page_url }: &FigureProps) -> Html {
     let root = use_node_ref();
     let rerender = use_force_update();
     use_visibility(&root, controller, &rerender);
@@ -72,15 +67,14 @@ pub(super) fn Figure(FigureProps { controller, links, ring, column, container, p
     // Render again when the host page's theme changes. There is no DOM event for a color change, so the style sheet
     // adds a color transition, which fires `transitionend`.
     let ontransitionend = move |event: TransitionEvent| {
-        if event.target_dyn_into::<Element>().is_some_and(|target| target.matches(".scheme, figure") == Ok(true)) {
+        if event.target_dyn_into::<Element>().is_some_and(|target| target.matches("figure") == Ok(true)) {
             rerender.force_update();
         }
     };
 
     html! {
         <div class="scheme" {ontransitionend}>
-            <figure class="monscope" ref={root} lang={lang.tag()} data-theme={color_scheme(container)}
-                aria-label={label.to_owned()}>
+            <figure class="monscope" ref={root} lang={lang.tag()} aria-label={label.to_owned()}>
                 <div class="stage" part="stage">
                     <Printed {controller} part={Part::Clock} />
                     <Clock {controller} />
@@ -138,22 +132,6 @@ fn use_host_style(root: &NodeRef, ring: Option<&Ring>, links: &Rc<ProseLinks>) {
             links.set_palette(palette);
         }
     });
-}
-
-/// Infers the color scheme from the text color, because many documentation themes do not set `color-scheme`.
-fn color_scheme(container: &Element) -> Option<&'static str> {
-    let color = window()?.get_computed_style(container).ok()??.get_property_value("color").ok()?;
-    let (color_space, components) = color.split_once('(')?;
-    let mut components = components.split([',', ' ', ')']).map(js_sys::parse_float).filter(|value| value.is_finite());
-
-    let lightness = match color_space {
-        "rgb" | "rgba" => components.take(3).sum::<f64>() / (3.0 * 255.0),
-        "color" => components.take(3).sum::<f64>() / 3.0,
-        "lab" | "lch" => components.next()? / 100.0,
-        "oklab" | "oklch" => components.next()?,
-        _ => return None,
-    };
-    Some(if lightness > LIGHT_TEXT_THRESHOLD { "dark" } else { "light" })
 }
 
 /// Returns `select(controller)`, and renders the component again when a change to the run alters that value.
