@@ -252,3 +252,29 @@ test("every element prints one light image, even if it is distant and the page p
     assert.equal(await page.getByRole("button").count(), 0);
     host.assertNoComplaints();
   }));
+
+test("a figure keeps the title and the aria-current that the author gave a link", () =>
+  withPage({ reducedMotion: "reduce" }, async (host) => {
+    const page = await open(
+      host,
+      `<a id="own" href="#f" data-mon="b" title="The second host">mon.b</a> <a id="plain" href="#f" data-mon="b">b</a>
+      <a id="kill" href="#f" data-do="kill a" aria-current="page">Kill</a>
+      <a id="boot" href="#f" data-do="restart a" aria-current="page">Restart</a>
+      <mon-figure id="f" steps from="10s"><pre>monitors 3</pre></mon-figure>`,
+    );
+    const read = (name, ...ids) => Promise.all(ids.map((id) => page.locator(`#${id}`).getAttribute(name)));
+    await page.locator("#own[data-state=peon]").waitFor();
+    assert.deepEqual(await read("title", "own", "plain"), ["The second host", "peon"]);
+
+    // A restarted figure still knows which title is its own.
+    await page.locator("mon-figure").evaluate((figure) => figure.setAttribute("from", "0s"));
+    await page.locator("#own[data-state=probing]").waitFor();
+    assert.deepEqual(await read("title", "own", "plain"), ["The second host", "probing"]);
+
+    await page.locator("#kill").click();
+    await page.locator("#kill[aria-current=step]").waitFor();
+    assert.deepEqual(await read("aria-current", "boot"), ["page"]);
+    await page.locator("#boot").click();
+    await page.locator("#boot[aria-current=step]").waitFor();
+    assert.deepEqual(await read("aria-current", "kill"), ["page"]);
+  }));

@@ -15,6 +15,9 @@ use web_sys::HtmlElement;
 use super::Controller;
 use crate::page::state::{Subscription, UpdateRate};
 
+/// The attribute that repeats a badge's `title` if a figure has set it, to distinguish it from the author's.
+const DEFAULT_TITLE_ATTRIBUTE: &str = "data-default-title";
+
 /// The links in the host page's text that control a figure or show a monitor's state as a badge.
 pub(crate) struct ProseLinks {
     controller: Rc<Controller>,
@@ -24,6 +27,8 @@ pub(crate) struct ProseLinks {
     /// The state and rank that each monitor's badges currently show.
     badge_states: RefCell<Vec<(Option<State>, Option<Rank>)>>,
     mark: Cell<Option<Mark>>,
+    /// The link that has `aria-current="step"`, and the value that the host page had given that attribute.
+    current_step: Cell<Option<(HtmlElement, Option<String>)>>,
     _subscription: Subscription,
 }
 
@@ -63,6 +68,7 @@ impl ProseLinks {
             palette_colors: RefCell::default(),
             badge_states: RefCell::default(),
             mark: Cell::new(None),
+            current_step: Cell::new(None),
         })
     }
 
@@ -119,14 +125,25 @@ impl ProseLinks {
         for link in self.elements.borrow().iter() {
             let is_marked = marked_link.as_ref() == Some(link);
             let _ = link.toggle_attribute_with_force("data-active", is_marked && is_playing);
-            if self.controller.spec.has_steps {
-                let _ = if is_marked {
-                    link.set_attribute("aria-current", "step")
-                } else {
-                    link.remove_attribute("aria-current")
-                };
-            }
         }
+        if self.controller.spec.has_steps {
+            self.set_current_step(marked_link);
+        }
+    }
+
+    fn set_current_step(&self, link: Option<HtmlElement>) {
+        if let Some((previous_link, host_value)) = self.current_step.take() {
+            let _ = match host_value {
+                Some(value) => previous_link.set_attribute("aria-current", &value),
+                None => previous_link.remove_attribute("aria-current"),
+            };
+        }
+
+        let Some(link) = link else { return };
+        // The host page may have copied the link while it was marked.
+        let host_value = link.get_attribute("aria-current").filter(|value| value != "step");
+        let _ = link.set_attribute("aria-current", "step");
+        self.current_step.set(Some((link, host_value)));
     }
 
     fn update(&self) {
@@ -153,15 +170,23 @@ impl ProseLinks {
     fn update_badge(&self, link: &HtmlElement, monitor: &MonScene) {
         let Some(state) = monitor.state else { return };
         let rank = monitor.rank.map(|rank| rank.0.to_string()).unwrap_or_default();
-        let title = self.controller.lang.state(state);
-        for (name, value) in [("data-state", state.name()), ("data-rank", &rank), ("title", title)] {
-            let _ = link.set_attribute(name, value);
-        }
+        let _ = link.set_attribute("data-state", state.name());
+        let _ = link.set_attribute("data-rank", &rank);
+        set_default_title(link, self.controller.lang.state(state));
 
         let palette_colors = self.palette_colors.borrow();
         for (property, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_colors(monitor)) {
             let color = HUES.iter().position(|name| *name == hue).and_then(|index| palette_colors.get(index));
             let _ = link.style().set_property(property, color.map_or("", String::as_str));
         }
+    }
+}
+
+/// Sets the link's `title`, unless its author has set one.
+fn set_default_title(link: &HtmlElement, title: &str) {
+    let current_title = link.get_attribute("title");
+    if current_title.is_none() || current_title == link.get_attribute(DEFAULT_TITLE_ATTRIBUTE) {
+        let _ = link.set_attribute("title", title);
+        let _ = link.set_attribute(DEFAULT_TITLE_ATTRIBUTE, title);
     }
 }
