@@ -155,6 +155,26 @@ test("it starts when it comes near, and time stands still while nobody can see i
     await page.until(async () => (await page.now()) > before, "time goes on");
   }));
 
+for (const { tag, start } of [{ tag: "mon-scope", start: "t" }, { tag: "mon-figure", start: "from" }]) {
+  test(`<${tag}> dispatches no events from before its start time`, () =>
+    withBody(`<${tag} ${start}="10s">monitors 3\nat 12s kill a</${tag}>`, async (page) => {
+      await page.page.addScriptTag({ type: "module", url: "/docs/monscope/monscope-figure.js" });
+      const element = page.page.locator(tag);
+      const names = () => page.page.evaluate(() => window.told.map(({ name }) => name).filter((it) => it !== "ready"));
+      await page.ready();
+      await page.frames();
+      assert.deepEqual(await names(), []);
+
+      await element.evaluate((host) => (host.textContent = "monitors 5\nat 12s kill a"));
+      await page.until(() => element.evaluate((host) => host["cluster"]?.snapshot().monitors.length === 5), "reloaded");
+      await page.frames();
+      assert.deepEqual(await names(), []);
+
+      await element.evaluate((host) => void host["cluster"].runUntil(40_000));
+      assert.deepEqual((await told(page, "victory")).map(({ leader }) => leader), [1]);
+    }));
+}
+
 test("it tells what happens, after the call that caused it; who listens may steer", () =>
   withBody('<mon-scope id="told" scenario="leader-dies"></mon-scope>', async (page) => {
     assert.deepEqual(await told(page, "ready"), [{}]);

@@ -4,6 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_render::{AnimationFrame, request_animation_frame};
+use monscope_core::mon::Time;
 use monscope_core::player::api::Notification;
 use monscope_core::player::api::calls::{EventIdRange, Problem};
 use monscope_core::scenario::syntax::DocError;
@@ -55,11 +56,14 @@ struct EventQueue {
 
 impl ElementEvents {
     pub(crate) fn new(host: HtmlElement, run: &RunHandle, lang: Lang) -> Self {
+        // A run that opens later than 0 s got there by a seek.
+        let last_skipped_id =
+            run.with_player(|player| if player.now() > Time::ZERO { player.world().last_event() } else { 0 });
         let queue = Rc::new(EventQueue {
             host,
             run: run.clone(),
             lang,
-            last_event_id: Cell::new(0),
+            last_event_id: Cell::new(last_skipped_id),
             seek_count: Cell::new(run.revision().seeks),
             history_version: Cell::default(),
             pending_ranges: RefCell::default(),
