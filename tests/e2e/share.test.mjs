@@ -234,3 +234,25 @@ test("where only parts are shown, a link leads to the whole page at that moment"
     await whole.getByRole("tab", { name: "Log" }).waitFor();
     page.assertNoComplaints();
   }));
+
+for (const [content, search] of Object.entries({
+  "a run": "#s=monitors%203&t=9s&autoplay=0",
+  "a run with a panel": "#s=monitors%203&t=9s&autoplay=0&show=stage,log",
+  "a story": "?scenario=leader-dies&notes=wait",
+  "a lesson": "?src=course/03-the-leader-dies/lesson.en.txt",
+  "a comparison": "?scenario=classic-vs-connectivity&notes=wait",
+})) {
+  test(`the iframe snippet of ${content} has the height that its page needs on a phone`, () =>
+    withPage({}, async (page) => {
+      await page.open(search);
+      await page.share("Embed");
+      await page.button("iframe").click();
+      const snippet = await page.region.getByRole("textbox", { name: "Code to paste" }).inputValue();
+      await page.page.setViewportSize({ width: 360, height: 740 });
+      await paste(page, snippet.replace(/monscope-[\d.]+\//, "/docs/monscope/"));
+      const frame = page.page.frameLocator("iframe");
+      await frame.getByRole("button", { name: /^mon\.a,/ }).first().waitFor();
+      const height = Number(await page.page.locator("iframe").getAttribute("height"));
+      assert.equal(height, await frame.locator(".room").evaluate((room) => room.clientHeight));
+    }));
+}

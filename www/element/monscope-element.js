@@ -63,7 +63,7 @@ const loadApp = once(async () => {
  * @param {Map<string, string> | URLSearchParams} params
  */
 function applyParams(host, params) {
-  for (const name of ["show", "src"]) {
+  for (const name of ["notes", "show", "src"]) {
     if (params.has(name)) host.setAttribute(name, params.get(name));
     else host.removeAttribute(name);
   }

@@ -3,6 +3,7 @@
 use super::PageUrl;
 use super::snippets::{MON_SCOPE, Snippet};
 use crate::scenario::links::hosting::Host;
+use crate::scenario::links::page_options::Panel;
 use crate::text::escape_markup;
 
 /// Returns the embed code for `host`. `assets_url` is the URL of monscope's files, with a trailing `/`. `page_url` is
@@ -10,11 +11,39 @@ use crate::text::escape_markup;
 pub fn snippet(host: Host, assets_url: &str, page_url: &str, options: &PageUrl) -> String {
     if host == Host::Frame {
         let page_url = escape_markup(page_url);
-        return format!("<iframe src=\"{page_url}\" title=\"monscope\" width=\"100%\" height=\"440\"></iframe>\n");
+        let height = frame_height_px(options);
+        return format!("<iframe src=\"{page_url}\" title=\"monscope\" width=\"100%\" height=\"{height}\"></iframe>\n");
     }
 
     let has_previews = true;
     Snippet { element: &MON_SCOPE, attributes: options.to_pairs(), options }.render(host, assets_url, has_previews)
+}
+
+/// An iframe cannot adapt its height to its width, so it gets the height that `www/element/room.js` gives the same
+/// content on a phone.
+fn frame_height_px(options: &PageUrl) -> u32 {
+    let scenario = options.load_scenario().ok();
+    let is_comparison = scenario.as_ref().is_some_and(|scenario| !scenario.compare.is_empty());
+    let is_lesson = scenario.as_ref().is_some_and(|scenario| !scenario.questions.is_empty());
+    let is_story = options.waits_at_notes == Some(true);
+    let is_tab = |panel: &Panel| !matches!(panel, Panel::Stage | Panel::Transport | Panel::Timeline);
+    let has_tabs = options.show.iter().flatten().any(is_tab);
+
+    if is_comparison && has_tabs {
+        1080
+    } else if is_comparison && is_story {
+        860
+    } else if is_comparison {
+        760
+    } else if is_lesson {
+        720
+    } else if has_tabs {
+        640
+    } else if is_story {
+        560
+    } else {
+        440
+    }
 }
 
 #[cfg(test)]
