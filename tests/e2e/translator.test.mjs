@@ -4,7 +4,9 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { LESSON, ROOT, download, openFile, writeDraft } from "./disk.mjs";
 import { harness } from "./harness.mjs";
-import { startTranslator } from "./translator.mjs";
+import { STATES, bringInto } from "./states.mjs";
+import { RULES, auditTranslation, startTranslator } from "./translator.mjs";
+import { sample } from "./variants.mjs";
 
 const withPage = harness();
 const CALM = /** @type {const} */ ({ reducedMotion: "reduce" });
@@ -14,11 +16,23 @@ const README_FIGURE = /```html\n([^`]*)```/.exec(readFileSync(`${ROOT}README.md`
 const expectText = (page, pattern, scope = page.region) =>
   page.expectVisible(scope.getByText(pattern).filter({ visible: true }).first());
 
-test("the README's figure plays its links, and its caption is translated", () =>
+/** Defines a test for each translator's rule. */
+function testEachRule(name, run) {
+  for (const rule of RULES) test(`${name} (${rule})`, (t) => run(rule, t));
+}
+
+/** Checks that exactly the translatable texts are translated, and returns their number. */
+async function expectExactTranslation(page) {
+  const { translated, ...mistakes } = await auditTranslation(page.page);
+  assert.deepEqual(mistakes, { missed: [], unprotected: [] });
+  return translated.length;
+}
+
+testEachRule("the README's figure plays its links, and its caption is translated", (rule) =>
   withPage({ clock: "manual" }, async (page) => {
     const body = `<!doctype html>${README_FIGURE}`;
     await page.page.route("**/readme.html", (route) => route.fulfill({ body, contentType: "text/html" }));
-    await startTranslator(page.page);
+    await startTranslator(page.page, rule);
     await page.page.goto(`${page.origin}/examples/readme.html`);
     await page.ready();
     const caption = page.page.locator("mon-figure").getByRole("note");
@@ -27,6 +41,7 @@ test("the README's figure plays its links, and its caption is translated", () =>
     await expectText(page, /MON\.B IS LEADING/, caption);
     await page.page.getByRole("link", { name: "BRING MON.A BACK" }).click();
     await expectText(page, /MON\.A IS LEADING/, caption);
+    await expectExactTranslation(page);
     page.assertNoComplaints();
   }));
 
@@ -37,7 +52,7 @@ test("a scenario inside an element is not translated", () =>
       document.body.insertAdjacentHTML("afterbegin", "<mon-scope id='own'>monitors oak pine</mon-scope>");
     });
     await page.ready();
-    await startTranslator(page.page);
+    await startTranslator(page.page, "Chrome");
     const element = page.page.locator("#own");
     assert.equal(await element.textContent(), "monitors oak pine");
     await element.evaluate((host) => (host.textContent = "monitors oak pine yew"));
@@ -45,10 +60,24 @@ test("a scenario inside an element is not translated", () =>
     page.assertNoComplaints();
   }));
 
-test("the first experiment has translated, current steps in Why", () =>
+testEachRule("a scenario in a <pre> is not translated", (rule) =>
+  withPage({}, async (page) => {
+    await page.openFixture("host.html");
+    await page.page.evaluate(() => (document.body.innerHTML = "<mon-scope><pre>monitors oak pine</pre></mon-scope>"));
+    await page.ready();
+    await startTranslator(page.page, rule);
+    const element = page.page.locator("mon-scope");
+    assert.equal(await element.textContent(), "monitors oak pine");
+    await element.evaluate((host) => (host.innerHTML = "<pre>monitors oak pine yew</pre>"));
+    await element.getByRole("button", { name: /^mon\.yew/ }).waitFor();
+    assert.equal(await element.textContent(), "monitors oak pine yew");
+    page.assertNoComplaints();
+  }));
+
+testEachRule("the first experiment has translated, current steps in Why", (rule) =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open();
-    await startTranslator(page.page);
+    await startTranslator(page.page, rule);
     await expectText(page, /CEPH IS A STORAGE SYSTEM/);
     await (await page.tool("Kill")).click();
     await page.monitor("a").click();
@@ -56,15 +85,16 @@ test("the first experiment has translated, current steps in Why", () =>
     await expectText(page, /RECEIVED NO LEASE/, why.getByRole("list"));
     await expectText(page, /MON\.B LEADS/, why);
     await page.expectVerdict("mon.b leads");
+    await expectExactTranslation(page);
     page.assertNoComplaints();
   }));
 
-test("an exported lesson has translated notes, questions, answers and feedback to its end", () =>
+testEachRule("an exported lesson has translated notes, questions, answers and feedback to its end", (rule) =>
   withPage(CALM, async (page) => {
     await page.open("?autoplay=0");
     await writeDraft(page, LESSON);
     const { url } = await download(page);
-    await startTranslator(page.page);
+    await startTranslator(page.page, rule);
     await openFile(page, url);
     await expectText(page, /ITS HOST IS OVERLOADED/);
     await page.button("Continue").click();
@@ -78,13 +108,14 @@ test("an exported lesson has translated notes, questions, answers and feedback t
     await page.button("Continue").click();
     await expectText(page, /COUNTS AS A FAILED ONE/);
     await expectText(page, /CORRECT ON THE FIRST TRY/);
+    await expectExactTranslation(page);
     page.assertNoComplaints();
   }));
 
-test("a translated term still has its definition, and Practice goes on", () =>
+testEachRule("a translated term still has its definition, and Practice goes on", (rule) =>
   withPage(CALM, async (page) => {
     await page.open("#scenario=leader-dies&notes=wait");
-    await startTranslator(page.page);
+    await startTranslator(page.page, rule);
     await page.button(/^(LEADER|QUORUM|PEONS?)$/).first().hover();
     await expectText(page, /[A-Z]{4} [A-Z]/, page.region.getByRole("tooltip"));
     await page.button("Continue").click();
@@ -96,5 +127,34 @@ test("a translated term still has its definition, and Practice goes on", () =>
       await page.region.getByRole("listitem").getByRole("button", { name: /^[^a-z]+$/ }).first().click();
       await page.button("Continue").click();
     }
+    await expectExactTranslation(page);
     page.assertNoComplaints();
+  }));
+
+testEachRule("every view has exactly its translatable texts translated, also as its run goes on", (rule, t) =>
+  withPage(CALM, async (page) => {
+    await startTranslator(page.page, rule, { keepsText: true });
+    let translatedCount = 0;
+    // Firefox's rule is the one that a change to the markup can break.
+    for (const state of rule === "Firefox" ? STATES : sample(STATES, 6)) {
+      await t.test(state.name, async () => {
+        await bringInto(page, state);
+        translatedCount += await expectExactTranslation(page);
+        await page.seek((await page.now()) + 6000);
+        await page.frames(2);
+        await expectExactTranslation(page);
+        page.assertNoComplaints();
+      });
+    }
+    assert.ok(translatedCount > 20, `only ${translatedCount} texts were translated`);
+  }));
+
+test("a new element is protected from Firefox, and so is an ancestor of a note that gets text of its own", () =>
+  withPage(CALM, async (page) => {
+    await page.open("#scenario=leader-dies&notes=wait");
+    await startTranslator(page.page, "Firefox");
+    const note = page.page.locator(".story .translate").first();
+    await note.evaluate((span) => span.insertAdjacentHTML("beforebegin", "<b>new element</b>"));
+    await note.evaluate((span) => span.before("new text"));
+    assert.deepEqual((await auditTranslation(page.page)).unprotected, []);
   }));

@@ -3,6 +3,7 @@
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { STORAGE_STATES } from "./storage.mjs";
+import { RULES } from "./translator.mjs";
 import { sample } from "./variants.mjs";
 import { MOVES, act, actAndUndo, rewindAndUndo } from "./walk/actions.mjs";
 import { LOOKS, translate } from "./walk/looks.mjs";
@@ -25,10 +26,10 @@ const ROUNDS = 6;
 /** Five states, so that they combine with all starts and screens, also in the sample. */
 const STORAGES = ["working", "full", "working", "blocked", "working"];
 
-async function walkThrough(walk, start, translatedRound) {
+async function walkThrough(walk, start, translatedRound, rule) {
   await walk.step(`start ${start.name}`, start.open);
   for (let round = 0; round < ROUNDS; round++) {
-    if (round === translatedRound) await walk.look("the browser's translator, which stays on", translate);
+    if (round === translatedRound) await walk.look(`${rule}'s translator, which stays on`, translate(rule));
     await walk.look(...walk.draw(LOOKS));
     await (walk.chance(round === 0 ? 0.1 : 0.4) ? actAndUndo : act)(walk);
     if (round === ROUNDS - 2) await rewindAndUndo(walk);
@@ -44,11 +45,13 @@ for (const seed of sample(SEEDS, SAMPLE_STEP)) {
   const start = seed >= FIRST_RULES_OFF_SEED ? RULES_OFF_START : STARTS[seed % STARTS.length];
   const screen = SCREENS[Math.floor(seed / STARTS.length) % SCREENS.length];
   const storage = STORAGES[seed % STORAGES.length];
+  // Each rule meets each of the rounds.
+  const rule = RULES[Math.floor(seed / ROUNDS) % RULES.length];
   test(`walk ${seed} ${start.name}, on a ${screen.name}, with ${storage} storage`, () =>
     withPage({ clock: "manual", ...screen.options }, async (page) => {
       await STORAGE_STATES[storage](page);
       const walk = new Walk(page, seed, screen.name === "phone", storage === "working");
-      await walkThrough(walk, start, seed % ROUNDS).catch((error) => {
+      await walkThrough(walk, start, seed % ROUNDS, rule).catch((error) => {
         const steps = walk.steps.map((step, index) => `${index + 1}. ${step}`).join("\n");
         throw new Error(`seed ${seed} failed at its last step:\n${steps}\n\n${error.message}`, { cause: error });
       });

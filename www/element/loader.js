@@ -131,6 +131,34 @@ const refreshFailureScript = once(async () => {
   await (await fetch(url, { cache: "reload" })).arrayBuffer();
 });
 
+/** @param {Element} element */
+const hasOwnText = (element) => [...element.childNodes].some((node) => node instanceof Text && node.data.trim());
+
+/**
+ * Firefox skips everything below `translate="no"`, even `translate="yes"`. This moves the attribute from the ancestors
+ * of the translatable texts to their other children; see src/page/widgets/translation.rs.
+ * @param {ShadowRoot} shadowRoot
+ */
+function exposeTranslatableTexts(shadowRoot) {
+  const root = shadowRoot.querySelector(".root");
+  if (!root) return;
+  const ancestors = new Set();
+  for (const text of root.querySelectorAll(".translate")) {
+    for (let element = text; element !== root; ) ancestors.add((element = element.parentElement));
+  }
+
+  /** @param {Element} element */
+  const mark = (element) => {
+    if (ancestors.has(element) && !hasOwnText(element)) {
+      element.removeAttribute("translate");
+      for (const child of element.children) mark(child);
+    } else if (!element.hasAttribute("translate")) {
+      element.setAttribute("translate", "no");
+    }
+  };
+  mark(root);
+}
+
 /**
  * One run of an element, from its start until it is removed.
  * @typedef {{ isOver: boolean, hasFailed?: boolean, app?: any, cluster?: import("./cluster.js").Cluster }} Session
@@ -174,9 +202,12 @@ export class Lifecycle {
       if (target instanceof Element && target.matches(".page")) updateScheme(host);
     });
     new MutationObserver(() => {
+      this.#protectText();
       if (this.session?.hasFailed) this.restart();
       else if (this.session) hooks.update(this.session);
     }).observe(host, { attributeFilter: hooks.attributes, characterData: true, childList: true, subtree: true });
+    const contentObserver = new MutationObserver(() => exposeTranslatableTexts(host.shadowRoot));
+    contentObserver.observe(host.shadowRoot, { characterData: true, childList: true, subtree: true });
   }
 
   connect() {
@@ -262,6 +293,8 @@ export class Lifecycle {
   /** A browser's translator must not change the scenario inside the element. */
   #protectText() {
     this.#host.translate = false;
+    // Firefox ignores the attribute on an element that has a shadow root.
+    for (const child of this.#host.children) child.setAttribute("translate", "no");
   }
 
   #stop() {

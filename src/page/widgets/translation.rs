@@ -2,18 +2,26 @@
 //!
 //! A translator replaces text nodes. yew would then update a node that is no longer shown, or panic when it inserts
 //! before one. So an element's root has `translate="no"`, and only [`translatable`] may make an exception.
+//! `exposeTranslatableTexts` in `www/element/loader.js` moves the root's attribute off the ancestors of these texts.
 
 use yew::prelude::*;
 
 /// Renders `content` in an element that is replaced, not updated, whenever the text or the structure changes.
 ///
-/// A component in `content` needs a key that identifies its text, and must not update that text itself.
+/// A component in `content` needs a key that identifies its text, and must not update that text itself. Firefox does
+/// not translate `content` if an ancestor has text of its own, so put such text in an element.
 pub(crate) fn translatable(content: impl Into<Html>) -> Html {
     let content = content.into();
     let mut key = String::new();
     push_outline(&mut key, &content);
-    // Google's translator also knows the class.
-    html! { <span {key} class="translate" translate="yes">{ content }</span> }
+    html! {
+        <>
+            // Google's translator also knows the class.
+            <span {key} class="translate" translate="yes">{ content }</span>
+            // Without an excluded child, Firefox would translate the parent as a whole, and could replace the span.
+            <template translate="no" />
+        </>
+    }
 }
 
 /// Appends everything about `node` except its attributes and listeners, which yew can update safely.

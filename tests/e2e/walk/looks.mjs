@@ -52,7 +52,7 @@ async function useSecondTab(walk) {
 }
 
 /** Unlike the other looks, this one lasts, so that the later steps meet translated text. */
-export const translate = (walk) => startTranslator(walk.page);
+export const translate = (rule) => (walk) => startTranslator(walk.page, rule);
 
 export const LOOKS = {
   async "a monitor's menu"(walk) {
