@@ -14,7 +14,7 @@ export default function App() {
         show="stage,transport"
         onmonscope-victory={({ detail }) => setNews(`Rank ${detail.leader} leads.`)}
       >
-        {scenario(count)}
+        <pre>{scenario(count)}</pre>
       </mon-scope>
     </>
   );

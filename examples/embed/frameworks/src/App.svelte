@@ -13,5 +13,5 @@
   show="stage,transport"
   onmonscope-victory={({ detail }) => (news = `Rank ${detail.leader} leads.`)}
 >
-  {scenario(count)}
+  <pre>{scenario(count)}</pre>
 </mon-scope>

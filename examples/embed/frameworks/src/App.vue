@@ -11,6 +11,6 @@ const news = ref("Nobody leads.");
   <button @click="count += 2">Two more monitors</button>
   <p role="status">{{ news }}</p>
   <mon-scope autoplay show="stage,transport" @monscope-victory="news = `Rank ${$event.detail.leader} leads.`">
-    {{ scenario(count) }}
+    <pre>{{ scenario(count) }}</pre>
   </mon-scope>
 </template>
