@@ -138,6 +138,27 @@ test("the log is read by keyboard: up, Enter, and Why says it", () =>
     page.assertNoComplaints();
   }));
 
+test("a breakpoint from the log is for the line that was chosen last", () =>
+  withPage({}, async (page) => {
+    await page.open(`${LEADER_DIES}&panel=log`);
+    const log = panel(page, "Log");
+    const list = log.getByRole("listbox", { name: "Log" });
+    const stop = page.button("Stop here next time");
+    const monitors = log.getByRole("combobox", { name: "Monitors" });
+    await list.press("ArrowUp");
+    await lines(page).filter({ hasText: /^[\d.]+\s*c.*victory/ }).last().click();
+    assert.match(await stop.getAttribute("title"), /mon\.c/);
+    await stop.click();
+    await page.region.getByText("branch HVIC-5 mon 2", { exact: true }).waitFor();
+
+    await monitors.selectOption("mon.d");
+    assert.ok(await stop.isDisabled(), "the selected line is hidden");
+    await list.press("End");
+    await monitors.selectOption("all monitors");
+    assert.match(await stop.getAttribute("title"), /mon\.d/, "a filter does not move the keyboard to another line");
+    page.assertNoComplaints();
+  }));
+
 test("PageUp and PageDown move by one line in a log that shows only one", () =>
   withPage({}, async (page) => {
     await page.open(`${LEADER_DIES}&panel=log`);

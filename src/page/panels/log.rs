@@ -77,13 +77,13 @@ fn LogView() -> Html {
     let (last_logged, _) = use_run(&page.run, |run| (run.revision().last_logged_event, run.revision().history));
     let follow_state = use_state(|| true);
     let filter = use_state(Filter::default);
-    let keyboard_cursor = use_state(|| None::<usize>);
     let viewport = use_state(|| Viewport { first_row: 0, row_count: 40 });
     let list = use_node_ref();
     let cache = use_mut_ref(LogCache::default);
 
     let mut cache = cache.borrow_mut();
     cache.update(&page.run, &filter);
+    let keyboard_event = use_keyboard_event(page.selected_event, cache.version);
     let rows = cache.log.rows();
     let row_count = rows.len();
     let past_row_count = cache.log.rows_upto(last_logged);
@@ -91,10 +91,10 @@ fn LogView() -> Html {
 
     let lang = page.lang;
     let follow_options = [(true, lang.text(Phrase::LogFollow)), (false, lang.text(Phrase::LogHold))];
-    let cursor = keyboard_cursor.unwrap_or_else(|| default_cursor(rows, page.selected_event, past_row_count));
-    let has_chosen_row = page.selected_event.is_some() || keyboard_cursor.is_some();
-    let cursor_event = match rows.get(cursor) {
-        Some(row @ LogRow::Event(_)) if has_chosen_row => row.event(),
+    let chosen_row = keyboard_event.or(page.selected_event).and_then(|event| cache.log.index_of(event));
+    let cursor = chosen_row.unwrap_or(past_row_count.saturating_sub(1));
+    let chosen_event = match chosen_row.map(|index| rows[index]) {
+        Some(row @ LogRow::Event(_)) => row.event(),
         _ => None,
     };
     let rendered = viewport.rendered_rows(row_count);
@@ -105,8 +105,10 @@ fn LogView() -> Html {
     let on_user_scroll = stop_following_on_scroll(&list, follow_state.setter());
     let on_select = {
         let follow_state = follow_state.setter();
+        let keyboard_event = keyboard_event.setter();
         page.callback(move |page, event: EventId| {
             follow_state.set(false);
+            keyboard_event.set(None);
             select_event(page, event);
         })
     };
@@ -119,12 +121,12 @@ fn LogView() -> Html {
         <div class="log">
             <div class="logtools">
                 { toggle_group(&follow_options, *follow_state, &set_follow) }
-                { breakpoint_button(page, cursor_event, "chip") }
+                { breakpoint_button(page, chosen_event, "chip") }
                 <span class="dim">{ count_text(&cache.log, lang) }</span>
                 { filter_controls(page, &filter) }
             </div>
             <div class="loglist" ref={list.clone()} {onscroll}
-                onclick={on_click(&on_select)} onkeydown={on_key(rows, cursor, &keyboard_cursor, &list, &on_select)}
+                onclick={on_click(&on_select)} onkeydown={on_key(rows, cursor, &keyboard_event, &list, &on_select)}
                 onwheel={on_user_scroll.reform(|event: WheelEvent| event.delta_y() < 0.0)}
                 ontouchmove={on_user_scroll.reform(|_: TouchEvent| true)}
                 tabindex="0" role="listbox" aria-label={lang.text(Phrase::LogTitle)}
@@ -168,12 +170,13 @@ fn use_scroll_position(
     });
 }
 
-/// Returns the cursor's row until a key moves it: that of the selected event, or else the latest past row.
-fn default_cursor(rows: &[LogRow], selected_event: Option<EventId>, past_row_count: usize) -> usize {
-    // Event ids start at 1, but a row holds a zero-based index.
-    let selected_row = selected_event.map(|event| LogRow::Event(event.get() - 1));
-    let selected_index = selected_row.and_then(|selected_row| rows.iter().position(|row| *row == selected_row));
-    selected_index.unwrap_or(past_row_count.saturating_sub(1))
+/// Holds the event of the line that the navigation keys have moved to, until the selection or the run changes.
+#[hook]
+fn use_keyboard_event(selected_event: Option<EventId>, run_version: (u32, u32)) -> UseStateHandle<Option<EventId>> {
+    let keyboard_event = use_state_eq(|| None);
+    let setter = keyboard_event.setter();
+    use_effect_with((selected_event, run_version), move |_| setter.set(None));
+    keyboard_event
 }
 
 /// The state that determines how a row looks.
@@ -284,7 +287,7 @@ fn on_click(on_select: &Callback<EventId>) -> Callback<MouseEvent> {
 fn on_key(
     rows: &[LogRow],
     cursor: usize,
-    keyboard_cursor: &UseStateHandle<Option<usize>>,
+    keyboard_event: &UseStateHandle<Option<EventId>>,
     list: &NodeRef,
     on_select: &Callback<EventId>,
 ) -> Callback<KeyboardEvent> {
@@ -293,7 +296,7 @@ fn on_key(
         Some(list) => (list.client_height() as isize / row_height() as isize - 1).max(1),
         None => 10,
     };
-    let target_by_key = [
+    let target_row_by_key = [
         ("ArrowUp", move_cursor(rows, cursor, -1)),
         ("ArrowDown", move_cursor(rows, cursor, 1)),
         ("PageUp", move_cursor(rows, cursor, -rows_per_page)),
@@ -301,15 +304,17 @@ fn on_key(
         ("Home", move_cursor(rows, 0, 0)),
         ("End", move_cursor(rows, rows.len(), 0)),
     ];
-    let cursor_event = rows.get(cursor).and_then(LogRow::event);
+    let event_at = |index: usize| rows.get(index).and_then(LogRow::event);
+    let target_by_key = target_row_by_key.map(|(name, index)| (name, index, event_at(index)));
+    let cursor_event = event_at(cursor);
 
-    let keyboard_cursor = keyboard_cursor.clone();
+    let keyboard_event = keyboard_event.clone();
     let list = list.clone();
     let on_select = on_select.clone();
     Callback::from(move |key_event: KeyboardEvent| {
         let key_name = key_event.key();
-        if let Some(&(_, target_row)) = target_by_key.iter().find(|(name, _)| *name == key_name) {
-            keyboard_cursor.set(Some(target_row));
+        if let Some(&(_, target_row, target_event)) = target_by_key.iter().find(|(name, ..)| *name == key_name) {
+            keyboard_event.set(target_event);
             reveal_row(&list, target_row);
             key_event.prevent_default();
         } else if let ("Enter" | " ", Some(event)) = (key_name.as_str(), cursor_event) {

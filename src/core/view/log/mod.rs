@@ -68,6 +68,11 @@ impl Log {
         &self.rows
     }
 
+    /// Returns the index of an event's row, or `None` if the log does not list the event.
+    pub fn index_of(&self, event: EventId) -> Option<usize> {
+        self.rows.iter().position(|row| row.event() == Some(event))
+    }
+
     /// Returns the number of lines that match the filter.
     pub const fn lines(&self) -> u32 {
         self.line_count
