@@ -123,6 +123,18 @@ test("the log is filtered by kind, monitor and branch", () =>
     page.assertNoComplaints();
   }));
 
+test("the log's filter forgets a monitor that a restart removes", () =>
+  withPage({}, async (page) => {
+    await page.open("?mode=sandbox&autoplay=0&panel=log");
+    await panel(page, "Log").getByRole("combobox", { name: "Monitors" }).selectOption("mon.e");
+    await page.pressInBar(/^Settings of this run/);
+    await page.region.getByRole("textbox", { name: "Monitors", exact: true }).fill("3");
+    await page.button("Restart with these settings").click();
+    await page.seek(9_000);
+    await lines(page).filter({ hasText: "victory" }).first().waitFor();
+    page.assertNoComplaints();
+  }));
+
 test("the log is read by keyboard: up, Enter, and Why says it", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);

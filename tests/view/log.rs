@@ -137,3 +137,10 @@ fn votes_are_counted_against_the_monmap_of_their_election() {
         }
     }
 }
+
+#[test]
+fn a_filter_forgets_only_a_monitor_that_the_cluster_lacks() {
+    let filter = log::Filter { kinds: log::Kinds::Timers, mon: Some(MonId(3)), branch: "PROPOSE".to_owned() };
+    assert_eq!(filter.for_cluster(4), filter);
+    assert_eq!(filter.for_cluster(3), log::Filter { mon: None, ..filter });
+}

@@ -76,7 +76,7 @@ fn LogView() -> Html {
     let page = &use_page();
     let (last_logged, _) = use_run(&page.run, |run| (run.revision().last_logged_event, run.revision().history));
     let follow_state = use_state(|| true);
-    let filter = use_state(Filter::default);
+    let filter = use_filter(page);
     let viewport = use_state(|| Viewport { first_row: 0, row_count: 40 });
     let list = use_node_ref();
     let cache = use_mut_ref(LogCache::default);
@@ -168,6 +168,16 @@ fn use_scroll_position(
         }
         update_viewport(&list, &viewport);
     });
+}
+
+/// Holds the filter, which forgets its monitor if a new run does not have it.
+#[hook]
+fn use_filter(page: &PageHandle) -> UseStateHandle<Filter> {
+    let filter = use_state_eq(Filter::default);
+    let monitor_count = page.run.scene().monitors.len();
+    let handle = filter.clone();
+    use_effect_with(monitor_count, move |count| handle.set(handle.for_cluster(*count)));
+    filter
 }
 
 /// Holds the event of the line that the navigation keys have moved to, until the selection or the run changes.

@@ -97,6 +97,11 @@ pub struct Filter {
 }
 
 impl Filter {
+    /// Returns the filter for a cluster of `monitor_count` monitors. It shows all of them if its own is not among them.
+    pub fn for_cluster(&self, monitor_count: usize) -> Self {
+        Self { mon: self.mon.filter(|mon| mon.index() < monitor_count), ..self.clone() }
+    }
+
     /// Whether an event matches the filter.
     pub(crate) fn matches(&self, event: &Event) -> bool {
         // Actions are shown regardless of the selected monitor.
