@@ -126,6 +126,22 @@ test("a hover highlights related events; a click selects a mark, and moves the t
     page.assertNoComplaints();
   }));
 
+test("selecting an event during playback pauses the run, and explains the event", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const { strip, box, mouse } = await at(page, 25_000);
+    const y = box.y + 13;
+    let x = box.x + box.width;
+    while (x > box.x && !(await page.region.locator(".strip .tip:visible").count())) await mouse.move((x -= 8), y);
+    for (const select of [() => mouse.click(x, y), () => strip.press("Enter")]) {
+      await page.button("Play").click();
+      await page.button("Pause the run").waitFor();
+      await select();
+      await page.button("Play").waitFor();
+      await page.button("Back to the steps").waitFor();
+    }
+    page.assertNoComplaints();
+  }));
+
 test("a click seeks to the phase above it, and the lanes follow the phases after a drag", () =>
   withPage({}, async (page) => {
     const { box, mouse } = await at(page, 5_000, "", "Phases");

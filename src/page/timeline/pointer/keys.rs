@@ -53,6 +53,8 @@ impl TimelineController {
 
     fn select_last_event(&self) {
         let run = &self.run;
+        // Playback would clear the selection.
+        run.set_playing(false);
         let last_event = run.with_player(|player| player.events().last().map(|event| event.id));
         self.ui.borrow().dispatch(Change::InspectSecond(run.is_second()));
         PageHandle::new(run, &self.ui.borrow()).select_event(last_event);

@@ -357,7 +357,8 @@ impl TimelineController {
             None => self.scrub_to(x),
             // A long run discards old events, so seek to a discarded event to simulate it again.
             Some(event) if !self.is_retained(event) => self.run.go_to_event(event),
-            Some(_) => {}
+            // Playback would clear the selection.
+            Some(_) => self.run.set_playing(false),
         }
         PageHandle::new(&self.run, &self.ui.borrow()).select_event(event);
     }
