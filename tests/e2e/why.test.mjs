@@ -220,6 +220,18 @@ test("Inspect shows what a monitor believes, and prints it as Ceph does", () =>
     page.assertNoComplaints();
   }));
 
+test("Inspect shows each monitor's total score as a number, in a large cluster too", () =>
+  withPage({ viewport: { width: 360, height: 640 } }, async (page) => {
+    for (const count of [5, 7, 31]) {
+      const text = `monitors ${count}\nedition modern\nstrategy connectivity`;
+      await page.open(`?t=2000&autoplay=0&panel=inspect&s=${encodeURIComponent(text)}`);
+      const totals = panel(page, "Inspect").getByRole("cell").filter({ hasText: new RegExp(`^${count - 1}\\.0000$`) });
+      await totals.nth(count - 1).waitFor();
+      assert.equal(await page.overhang(), 0);
+    }
+    page.assertNoComplaints();
+  }));
+
 test("timers count while time passes", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=15000&autoplay=0");

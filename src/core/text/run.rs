@@ -311,6 +311,7 @@ phrases! {
     InspectScoresNote = "each row shows one monitor's scores for its peers",
     InspectScore = "rank {from} reports {score} for rank {to}",
     InspectScoreDead = "rank {from} considers rank {to} dead and reports a score of {score}",
+    InspectScoreRank = "rank",
     InspectTotal = "current total",
     InspectFrozen = "this round",
     InspectDown = "{mon} is not running. Its on-disk state is preserved, but its in-memory state is lost.",

@@ -1,5 +1,6 @@
 //! The connection scores in the Inspect panel.
 
+use monscope_core::mon::Rank;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::inspect::{Cell, Scores};
 use yew::prelude::*;
@@ -24,14 +25,27 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
             <thead><tr><td></td>{ for column_headings }</tr></thead>
             <tbody>
                 { for scores.cells.iter().enumerate().map(render_row) }
-                { total_row(lang.text(Phrase::InspectTotal), &scores.live, has_labels) }
-                if !scores.frozen.is_empty() {
-                    { total_row(lang.text(Phrase::InspectFrozen), &scores.frozen, has_labels) }
+                if has_labels {
+                    { for totals(scores, lang).into_iter().map(total_row) }
                 }
             </tbody>
         </table>
     };
-    section(lang, Phrase::InspectScores, lang.text(Phrase::InspectScoresNote), table)
+    let content = if has_labels {
+        table
+    } else {
+        html! { <div class="score-tables">{ table }{ total_table(scores, lang) }</div> }
+    };
+    section(lang, Phrase::InspectScores, lang.text(Phrase::InspectScoresNote), content)
+}
+
+/// Returns the heading of each kind of total, and its value for each rank.
+fn totals(scores: &Scores, lang: Lang) -> Vec<(&'static str, &[u32])> {
+    let mut totals = vec![(lang.text(Phrase::InspectTotal), scores.live.as_slice())];
+    if !scores.frozen.is_empty() {
+        totals.push((lang.text(Phrase::InspectFrozen), scores.frozen.as_slice()));
+    }
+    totals
 }
 
 /// Renders the score that the monitor in row `from` reports for the peer in column `to`.
@@ -56,14 +70,27 @@ fn score_cell(from: usize, to: usize, cell: Option<Cell>, has_labels: bool, lang
     html! { <td {class} title={title.clone()} aria-label={title}>if has_labels { { score } }</td> }
 }
 
-fn total_row(heading: &'static str, totals: &[u32], has_labels: bool) -> Html {
-    let render_total = |total: &u32| {
-        let label = format_score(*total);
-        if has_labels {
-            html! { <td>{ label }</td> }
-        } else {
-            html! { <td title={label.clone()} aria-label={label}></td> }
-        }
+fn total_cell(total: u32) -> Html {
+    html! { <td>{ format_score(total) }</td> }
+}
+
+fn total_row((heading, totals): (&'static str, &[u32])) -> Html {
+    html! { <tr class="total"><th scope="row">{ heading }</th>{ for totals.iter().copied().map(total_cell) }</tr> }
+}
+
+/// Renders the totals with a row for each rank, for a heat map whose columns are too narrow for numbers.
+fn total_table(scores: &Scores, lang: Lang) -> Html {
+    let totals = totals(scores, lang);
+    let column_headings = totals.iter().map(|(heading, _)| html! { <th scope="col">{ *heading }</th> });
+    let render_row = |(index, rank): (usize, &Rank)| {
+        let cells = totals.iter().map(|(_, values)| total_cell(values[index]));
+        html! { <tr class="total"><th scope="row">{ rank.0 }</th>{ for cells }</tr> }
     };
-    html! { <tr class="total"><th scope="row">{ heading }</th>{ for totals.iter().map(render_total) }</tr> }
+
+    html! {
+        <table class="heat">
+            <thead><tr><th scope="col">{ lang.text(Phrase::InspectScoreRank) }</th>{ for column_headings }</tr></thead>
+            <tbody>{ for scores.ranks.iter().enumerate().map(render_row) }</tbody>
+        </table>
+    }
 }
