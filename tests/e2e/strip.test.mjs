@@ -79,6 +79,29 @@ test("a failover plays by phase, and the bar and the buttons move through it", (
     page.assertNoComplaints();
   }));
 
+test("a phase has its name where that fits, and always a tooltip and an icon of its own", () =>
+  withPage({}, async (page) => {
+    await at(page, 25_000, "", "Phases");
+    const bar = page.region.getByRole("group", { name: "Phases" });
+    const names = ["Detect", "Probe", "Propose", "Vote", "Wait", "Victory", "Recover"];
+    const buttons = names.map((name) => bar.getByRole("button", { name }).first());
+    const isLegible = (label) => getComputedStyle(label).clipPath === "none" && label.scrollWidth <= label.clientWidth;
+    for (const width of [1366, 1280, 1100]) {
+      await page.page.setViewportSize({ width, height: 657 });
+      await page.settle();
+      for (const name of names) {
+        assert.ok(await bar.getByText(name).first().evaluate(isLegible), `${name} at ${width} px`);
+      }
+    }
+
+    await page.page.setViewportSize({ width: 360, height: 640 });
+    await page.settle();
+    assert.deepEqual(await Promise.all(buttons.map((button) => button.getAttribute("title"))), names);
+    const icons = await Promise.all(buttons.map((button) => button.locator("svg:visible").innerHTML()));
+    assert.equal(new Set(icons).size, names.length);
+    page.assertNoComplaints();
+  }));
+
 test("dragging the axis travels, and so does a drag in the lanes", () =>
   withPage({}, async (page) => {
     const { clock, box, mouse } = await at(page, 25_000);

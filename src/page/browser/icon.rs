@@ -41,6 +41,8 @@ pub(crate) const OPEN: Icon = Icon("M6 3H3V11H11V8M8 2.5H11.5V6M11.5 2.5L6.5 7.5
 pub(crate) const MORE: Icon =
     Icon("", "M2 7A.5 .5 0 1 0 2 6.99ZM6.5 7A.5 .5 0 1 0 6.5 6.99ZM11 7A.5 .5 0 1 0 11 6.99Z");
 pub(crate) const LAYERS: Icon = Icon("M7 2L12.5 5L7 8L1.5 5ZM1.5 8.5L7 11.5L12.5 8.5", "");
+pub(crate) const MAGNIFIER: Icon = Icon("M10 6A4 4 0 1 1 2 6A4 4 0 1 1 10 6ZM9 9L12.2 12.2", "");
+pub(crate) const HOURGLASS: Icon = Icon("M3.5 2H10.5V3.5L3.5 10.5V12H10.5V10.5L3.5 3.5Z", "");
 pub(crate) const CHECK: Icon = Icon("M2 7.5L5.5 11L12 3.5", "");
 
 impl Icon {

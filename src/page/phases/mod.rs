@@ -76,14 +76,15 @@ fn phase_button(run: &RunHandle, bar: &PhaseBar, index: usize, segment: PhaseSeg
         Some(kind) if is_current => Some(["k-", glyph::of(kind).hue].concat()),
         _ => None,
     };
+    let label = segment.kind.label(lang);
     let duration_text = bar.duration(index).map(|span| lang.span_fine(span));
 
     let run = run.clone();
     html! {
-        <button key={index} type="button" {class}
+        <button key={index} type="button" {class} title={label.clone()}
             aria-current={is_current.then_some("step")}
             onclick={move |_| run.go_to_phase(segment)}>
-            { phase_icon(segment.kind) }<b class={color}>{ segment.kind.label(lang) }</b>
+            { phase_icon(segment.kind) }<b class={color}>{ label }</b>
             if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }
         </button>
     }
@@ -91,7 +92,8 @@ fn phase_button(run: &RunHandle, bar: &PhaseBar, index: usize, segment: PhaseSeg
 
 fn phase_icon(kind: SegmentKind) -> Html {
     match kind {
-        SegmentKind::Phase(PhaseKind::Detect | PhaseKind::Wait) => icon::NEXT.view(),
+        SegmentKind::Phase(PhaseKind::Detect) => icon::MAGNIFIER.view(),
+        SegmentKind::Phase(PhaseKind::Wait) => icon::HOURGLASS.view(),
         _ => main_message(kind).map(|message| svg::glyph(glyph::of(message), "14")).unwrap_or_default(),
     }
 }
