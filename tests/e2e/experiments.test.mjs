@@ -73,6 +73,21 @@ test("a sweep of a healthy cluster adds a fault, and its results replace the clu
     page.assertNoComplaints();
   }));
 
+test("the added fault waits for the startup of every variant", () =>
+  withPage({}, async (page) => {
+    await page.open(SANDBOX);
+    const sheet = await openExperiment(page, "Sweep");
+    await fill(sheet, { "Runs per variant": "100" });
+    for (const [setting, faultTime, total, end] of [["loss", 60, 300, 90], ["strategy", 20, 200, 50]]) {
+      await sheet.getByRole("combobox", { name: "Setting to vary" }).selectOption(setting);
+      await sheet.getByText(`adds a fault at ${faultTime}`).waitFor();
+      await button(sheet, "Run sweep").click();
+      await summary(sheet, `Total runs: ${total}, each ${end} s long`);
+      assert.equal(await sheet.getByText("Move the fault").count(), 0, String(setting));
+    }
+    page.assertNoComplaints();
+  }));
+
 test("the lease preset shows faster failover and needless elections", () =>
   withPage({}, async (page) => {
     await page.open(SANDBOX);

@@ -3,13 +3,17 @@
 
 use super::settle::{STARTUP_TIMEOUT, SettlingRun, running_monitors};
 use super::simulation::Simulation;
+use super::sweep::{Sweep, estimate_time_to_quorum};
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{By, Scenario, Scripted};
-use crate::sim::{Action, How};
+use crate::sim::{Action, How, Share};
 use crate::text::{LocalizedText, Phrase};
 
 /// An added fault occurs at a multiple of this interval.
 const FAULT_TIME_GRANULARITY: Span = Span::from_secs(10);
+
+/// How many times as long a startup can take if the network loses messages.
+const LOSSY_STARTUP_FACTOR: u64 = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultQuestionKind {
@@ -30,7 +34,7 @@ pub struct FaultQuestion {
 impl FaultQuestion {
     /// Returns the questions to offer: none if the scenario already has a fault, or does not reach a stable quorum.
     pub fn offered_for(scenario: &Scenario) -> Vec<Self> {
-        let last_action_at = scenario.timeline().last().map_or(Time::ZERO, |entry| entry.at);
+        let last_action_at = last_action_time(scenario);
         if scenario.first_fault().is_some() || last_action_at > Time::ZERO + STARTUP_TIMEOUT {
             return Vec::new();
         }
@@ -41,7 +45,7 @@ impl FaultQuestion {
         let Some(leader) = settled_run.stable_quorum().map(|quorum| quorum.leader) else { return Vec::new() };
 
         let world = &settled_run.simulation.world;
-        let at = world.now().round_up(FAULT_TIME_GRANULARITY);
+        let at = world.now().max(latest_startup_end(scenario)).round_up(FAULT_TIME_GRANULARITY);
         let members: Vec<MonId> = running_monitors(world).filter(|mon| world.monitor(*mon).state.in_quorum()).collect();
 
         let make_question = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
@@ -63,12 +67,61 @@ impl FaultQuestion {
         }
         questions
     }
+
+    /// Delays the fault until every variant of `sweep` has had time to start up. `sweep` must not have the fault yet.
+    pub fn postpone_for(&mut self, sweep: &Sweep) {
+        for variant in sweep.variants() {
+            let earliest_time = latest_startup_end(&variant.scenario).round_up(FAULT_TIME_GRANULARITY);
+            self.fault.at = self.fault.at.max(earliest_time);
+        }
+    }
+}
+
+fn last_action_time(scenario: &Scenario) -> Time {
+    scenario.timeline().last().map_or(Time::ZERO, |entry| entry.at)
+}
+
+/// Estimates when the slowest startup ends. With another seed or strategy, it can need more elections than in this run.
+fn latest_startup_end(scenario: &Scenario) -> Time {
+    let factor = if scenario.network.loss > Share::NONE { LOSSY_STARTUP_FACTOR } else { 1 };
+    last_action_time(scenario) + estimate_time_to_quorum(scenario) * factor
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::experiment::SweepSpec;
+    use crate::experiment::opening::sandbox_scenario;
     use crate::scenario::parse;
+
+    /// Returns the number of runs in which the fault comes before the end of the startup.
+    fn early_fault_count(question: &FaultQuestion, spec: &SweepSpec) -> u32 {
+        let mut scenario = sandbox_scenario();
+        scenario.script.push(question.fault.clone());
+        let sweep = Sweep::new(&scenario, spec).expect("a valid sweep");
+        sweep.measure(0, 0..spec.runs).expect("small runs").early_faults
+    }
+
+    fn spec_of(setting: &str, runs: u32) -> SweepSpec {
+        SweepSpec { vary: vec![setting.to_owned()], runs, until: None }
+    }
+
+    #[test]
+    fn the_fault_follows_the_startup_under_another_strategy() {
+        let question = FaultQuestion::offered_for(&sandbox_scenario()).remove(0);
+        assert_eq!(early_fault_count(&question, &spec_of("strategy=connectivity", 100)), 0);
+    }
+
+    #[test]
+    fn the_fault_is_postponed_only_for_settings_that_slow_the_startup() {
+        for (setting, expected_secs) in [("mon_lease=60s", 20), ("loss=10%", 60), ("latency=2s", 50)] {
+            let spec = spec_of(setting, 20);
+            let mut question = FaultQuestion::offered_for(&sandbox_scenario()).remove(0);
+            question.postpone_for(&Sweep::new(&sandbox_scenario(), &spec).expect("a valid sweep"));
+            assert_eq!(question.fault.at, Time::ZERO + Span::from_secs(expected_secs), "{setting}");
+            assert_eq!(early_fault_count(&question, &spec), 0, "{setting}");
+        }
+    }
 
     #[test]
     fn a_majority_is_counted_in_the_current_monmap() {

@@ -1,6 +1,7 @@
 //! The scenario that Compare and Sweep run, and the form field for adding a fault if the scenario has none.
 
 use monscope_core::experiment::question::{FaultQuestion, FaultQuestionKind};
+use monscope_core::experiment::{Sweep, SweepSpec};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Origin, Scenario, Scripted};
@@ -13,7 +14,7 @@ use super::form::choice_input;
 use crate::page::state::PageHandle;
 
 /// The scenario that an experiment examines, and the faults that the form offers to add to it.
-#[derive(PartialEq)]
+#[derive(Clone, PartialEq)]
 pub(super) struct Subject {
     scenario: Scenario,
     scripted_fault: Option<Scripted>,
@@ -34,6 +35,18 @@ impl Subject {
                 && page.case.derived_cluster_keys.contains(&cluster_key(&scenario)),
             lang: page.lang,
             scenario,
+        }
+    }
+
+    /// Delays the offered faults until every variant of a sweep has had time to start up.
+    pub(super) fn postpone_faults(&mut self, spec: &SweepSpec) {
+        if self.questions.is_empty() {
+            return;
+        }
+        // An invalid sweep is reported when the user starts it.
+        let Ok(sweep) = Sweep::new(&self.scenario, spec) else { return };
+        for question in &mut self.questions {
+            question.postpone_for(&sweep);
         }
     }
 

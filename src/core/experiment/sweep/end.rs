@@ -23,25 +23,27 @@ pub(super) fn lease_renew_interval(scenario: &Scenario) -> Span {
     scenario.options.mon_lease.times_milli(scenario.options.mon_lease_renew_interval_factor)
 }
 
-/// Estimates the worst-case time from a scripted fault to the next quorum, allowing for two elections.
+/// Estimates the worst-case time from a scripted fault to the next quorum.
 fn estimate_failover_time(scenario: &Scenario) -> Span {
+    let options = &scenario.options;
+    let timeout_factor = options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor);
+    let detection_time = options.mon_lease.times_milli(timeout_factor).max(options.mon_elector_ping_timeout);
+
+    lease_renew_interval(scenario) + detection_time + estimate_time_to_quorum(scenario)
+}
+
+/// Estimates the worst-case time from the start of probing to a quorum, allowing for two elections.
+pub(in crate::experiment) fn estimate_time_to_quorum(scenario: &Scenario) -> Span {
     /// The number of message delays in two elections, including probing and Paxos recovery.
     const MESSAGE_HOPS: u64 = 16;
 
     let options = &scenario.options;
-    let timeout_factor = options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor);
-    let detection_time = options.mon_lease.times_milli(timeout_factor).max(options.mon_elector_ping_timeout);
     // Add one second, because a monitor that has voted waits that much longer than the candidate before timing out.
     let election_time = options.mon_election_timeout + Span::from_secs(1);
     let network_time = max_latency(scenario) * MESSAGE_HOPS;
     let sync_time = if may_sync(scenario) { options.mon_sync_timeout } else { Span::ZERO };
 
-    lease_renew_interval(scenario)
-        + detection_time
-        + options.mon_probe_timeout
-        + sync_time
-        + election_time * 2
-        + network_time
+    options.mon_probe_timeout + sync_time + election_time * 2 + network_time
 }
 
 /// Returns the highest latency of the network, or of any `latency` action.

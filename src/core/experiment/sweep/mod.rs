@@ -9,6 +9,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
+pub(super) use end::estimate_time_to_quorum;
 pub use tally::{Bin, Distribution, Quantiles, Tally};
 
 use super::limits::{self, MAX_VARIANTS};

@@ -18,7 +18,7 @@ pub struct Tally {
     /// For each monitor id, the number of runs that end with that monitor as leader.
     leaders: BTreeMap<u8, u32>,
     /// The number of runs whose first fault occurred while the cluster was still starting.
-    pub(super) early_faults: u32,
+    pub(in crate::experiment) early_faults: u32,
     /// The number of runs that end with more than one working leader. `leaders` counts only the first of them.
     pub(super) several_leaders: u32,
 }

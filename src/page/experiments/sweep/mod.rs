@@ -76,6 +76,14 @@ impl SweepForm {
         if has_setting { &self.axes } else { &self.axes[..1] }
     }
 
+    /// Returns `subject` with the times of its faults suited to the varied settings.
+    fn adapt(&self, mut subject: Subject) -> Subject {
+        if let Ok(spec) = self.parse_spec() {
+            subject.postpone_faults(&spec);
+        }
+        subject
+    }
+
     fn parse_spec(&self) -> Result<SweepSpec, LocalizedText> {
         let used_axes = self.axes.iter().filter(|axis| !axis.name.is_empty());
         Ok(SweepSpec {
@@ -87,7 +95,8 @@ impl SweepForm {
 }
 
 fn swept_scenario(handle: &SweepHandle) -> Scenario {
-    Subject::from_page(&handle.page).scenario_with_fault(handle.state().form.fault_kind)
+    let form = &handle.state().form;
+    form.adapt(Subject::from_page(&handle.page)).scenario_with_fault(form.fault_kind)
 }
 
 fn start_sweep(handle: &SweepHandle) -> Result<(), LocalizedText> {
@@ -119,6 +128,7 @@ pub(super) fn view(handle: &SweepHandle, subject: &Subject) -> Html {
     let lang = handle.page.lang;
     let state = handle.state();
     let form = &state.form;
+    let subject = form.adapt(subject.clone());
 
     let fields = html! {
         <>
