@@ -125,6 +125,16 @@ test("a picture that moves is a file of its own, for light pages and dark ones",
     page.assertNoComplaints();
   }));
 
+test("offline, an animation or slides fail with advice to check the connection", () =>
+  withPage({}, async (page) => {
+    await page.open("?scenario=leader-dies&autoplay=0");
+    await page.page.context().setOffline(true);
+    for (const format of ["Animation of the run (SVG)", "One image per step (ZIP)"]) {
+      await page.export(format);
+      await page.region.getByRole("alert").filter({ hasText: /not saved.*Check your connection/ }).waitFor();
+    }
+  }));
+
 test("an export that reaches the limit of 100 slides says where to continue", () =>
   withPage({}, async (page) => {
     await page.open(address("title Mine\nmonitors 1\nat 10s heal\nevery 1s from 11s to 119s heal\n"));

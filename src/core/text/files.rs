@@ -50,6 +50,9 @@ phrases! {
     ExportCopied = "Copied.",
     ExportSlidesOmitted = "Only the first {most} slides were drawn. For the next ones, run \
         `monscope picture` with `--steps` and `--from {time}`.",
+    ExportNoWorker = "The file was not saved, because the code that draws it failed to load or crashed. Check your \
+        connection and try again, or reload the page.",
+    ExportNotDrawn = "The file was not saved, because it could not be drawn: {reason}",
     ExportStopped = "The trace was not saved.",
     ExportTooLong = "The trace is too long to copy. Save it as a file instead.",
     ExportFailed = "Your browser blocked this action.",

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use js_sys::{Array, Uint8Array};
 use monscope_core::share::Opening;
+use monscope_core::text::Phrase;
 use monscope_core::view::caption::scenario_name;
 use monscope_core::view::job::{Drawing, Job, Response};
 use monscope_core::view::wording::Line;
@@ -25,8 +26,8 @@ pub(super) enum Format {
     Slides,
 }
 
-/// Downloads the run. Returns `None` on failure. Otherwise clears the progress notice, or replaces it with a warning if
-/// the file is incomplete.
+/// Downloads the run. Clears the progress notice, or replaces it with a warning if the file is incomplete, or with the
+/// reason why there is no file. Returns `None` if the browser refuses a step.
 pub(super) async fn save(run: &RunHandle, ui: &UiHandle, format: Format, page_root: &Element) -> Option<()> {
     let shared = share::shared(&PageHandle::new(run, ui), Opening::Replay);
     let file_stem = scenario_name(&shared.scenario, ui.lang);
@@ -49,14 +50,26 @@ pub(super) async fn save(run: &RunHandle, ui: &UiHandle, format: Format, page_ro
     let reported_warning = warning.clone();
     let on_progress = move |progress| {
         if let Response::Failed(text) = progress {
-            reported_warning.set(Some(Notice { is_error: true, lines: vec![Line::plain(text)] }));
+            reported_warning.set(Some(error_notice(text)));
         }
     };
-    let response = scripts::run_job(job, Vec::new(), ui.lang, &AbortController::new().ok()?, on_progress).await?;
-    let Response::File(bytes) = response else { return None };
+    let response = scripts::run_job(job, Vec::new(), ui.lang, &AbortController::new().ok()?, on_progress).await;
+    let notice = match response {
+        Some(Response::File(bytes)) => {
+            file::save_blob(&to_blob(&bytes, media_type)?, &format!("{file_stem}.{extension}"))?;
+            warning.take()
+        }
+        Some(Response::Failed(reason)) => {
+            Some(error_notice(Phrase::ExportNotDrawn.with("reason", reason).text(ui.lang)))
+        }
+        _ => Some(error_notice(ui.lang.owned(Phrase::ExportNoWorker))),
+    };
+    ui.dispatch(Change::Notice(notice));
+    Some(())
+}
 
-    ui.dispatch(Change::Notice(warning.take()));
-    file::save_blob(&to_blob(&bytes, media_type)?, &format!("{file_stem}.{extension}"))
+fn error_notice(text: String) -> Notice {
+    Notice { is_error: true, lines: vec![Line::plain(text)] }
 }
 
 fn to_blob(bytes: &[u8], media_type: &str) -> Option<Blob> {
