@@ -52,7 +52,9 @@ pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u
     let response = match job {
         Job::Diagnose { known_files } => Response::Diagnosed(diagnose::files(&files, known_files, &host, lang).await),
         Job::Example(symptom) => Response::Diagnosed(diagnose::example(symptom, lang)),
-        Job::Animation { run, light, dark } => file_response(pictures::render_animation(&run, light, dark, lang)),
+        Job::Animation { run, light, dark } => {
+            file_response(pictures::render_animation(&run, light, dark, &host, lang))
+        }
         Job::Slides { run, colors, name } => {
             file_response(pictures::render_slide_archive(&run, &colors, &name, &host, lang).await)
         }

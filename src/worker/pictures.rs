@@ -5,9 +5,9 @@ use std::io::{Cursor, Write};
 use js_sys::{Float32Array, Uint8Array};
 use monscope_core::mon::Time;
 use monscope_core::scenario::{self, Scenario};
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::animation::slides::SlideDeck;
-use monscope_core::view::animation::{AnimationOptions, busiest, record_animation, whole_story};
+use monscope_core::view::animation::{AnimationOptions, busiest, omitted_fault_time, record_animation, whole_story};
 use monscope_core::view::draw::Palette;
 use monscope_core::view::draw::animation::{ColorSource, svg};
 use monscope_core::view::draw::canvas::Commands;
@@ -51,9 +51,18 @@ pub(crate) fn render_animation(
     drawing: &Drawing,
     light_colors: Vec<String>,
     dark_colors: Vec<String>,
+    host: &Host,
     lang: Lang,
 ) -> Result<Vec<u8>, String> {
     let (scenario, export_options) = prepare_export(drawing, whole_story, lang)?;
+    if let Some(fault_time) = omitted_fault_time(&scenario, export_options.from) {
+        let format_time = |time: Time| lang.span_left(time.since(Time::ZERO));
+        let warning = Phrase::ExportStartOmitted
+            .with("from", format_time(export_options.from))
+            .with("at", format_time(fault_time));
+        host.report_progress(&Response::Failed(warning.text(lang)));
+    }
+
     let light_palette = Palette { colors: light_colors, font: drawing.font.clone() };
     let dark_palette = Palette { colors: dark_colors, font: drawing.font.clone() };
     let animation = record_animation(&scenario, &export_options);

@@ -190,15 +190,13 @@ impl<'a> Renderer<'a> {
     }
 
     fn warn_about_omitted_start(&mut self, clip: &AnimationOptions) {
-        let has_chosen_start = self.args.from.is_some() || !self.scenario.notes.is_empty();
-        if !has_chosen_start
-            && let Some(fault) = self.scenario.first_fault()
-            && fault.at < clip.from
+        if self.args.from.is_none()
+            && let Some(fault_time) = animation::omitted_fault_time(self.scenario, clip.from)
         {
             self.warnings.push(format!(
                 "the run is too long to draw whole, so the animation starts at {} s and omits the first fault, \
                 at {} s; choose a period with `--from` and `--to`",
-                clip.from, fault.at
+                clip.from, fault_time
             ));
         }
     }

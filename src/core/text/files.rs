@@ -50,6 +50,8 @@ phrases! {
     ExportCopied = "Copied.",
     ExportSlidesOmitted = "Only the first {most} slides were drawn. For the next ones, run \
         `monscope picture` with `--steps` and `--from {time}`.",
+    ExportStartOmitted = "The run is too long to draw whole, so the animation starts at {from} and omits the first \
+        fault, at {at}. To choose a period, run `monscope picture` with `--moving`, `--from` and `--to`.",
     ExportNoWorker = "The file was not saved, because the code that draws it failed to load or crashed. Check your \
         connection and try again, or reload the page.",
     ExportNotDrawn = "The file was not saved, because it could not be drawn: {reason}",

@@ -70,6 +70,15 @@ pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
     (from, to)
 }
 
+/// Returns the time of the first fault, if [`whole_story`] has omitted it by starting at `from`. A story starts where
+/// its author put the first note, which is no omission.
+pub fn omitted_fault_time(scenario: &Scenario, from: Time) -> Option<Time> {
+    if !scenario.notes.is_empty() {
+        return None;
+    }
+    scenario.first_fault().map(|fault| fault.at).filter(|at| *at < from)
+}
+
 /// Whether the period has too many actions or keyframes.
 fn is_too_busy(scenario: &Scenario, from: Time, to: Time) -> bool {
     let action_count = scenario.timeline().iter().filter(|entry| (from..=to).contains(&entry.at)).count();
