@@ -56,6 +56,24 @@ test("a whole scenario stands before or behind the hash sign, as text or JSON, p
     page.assertNoComplaints();
   }));
 
+test("a link opens although it was copied with the punctuation after it", () =>
+  withPage({}, async (page) => {
+    await page.page.route("**/b.txt", (route) => route.fulfill({ body: "title File b\nmonitors 3" }));
+    for (const [search, title] of [
+      [`#s=${deflateSync("title Ours\nmonitors 3").toString("base64url")}).`, "Ours"],
+      ["?scenario=leader-dies>", "The leader dies"],
+      ["#src=b.txt）。", "File b"],
+      ["?src=b.txt”,", "File b"],
+    ]) {
+      await load(page, search);
+      assert.equal((await scenarioOf(page)).title, title, search);
+      assert.equal(await page.region.getByRole("alert").count(), 0, search);
+    }
+    await page.page.goto(`${page.origin}/docs/monscope/?mode=sandbox&lang=zh).`);
+    await page.page.getByRole("button", { name: "分享" }).waitFor();
+    page.assertNoComplaints();
+  }));
+
 test("the fragment overrides the query's `src`", () =>
   withPage({}, async (page) => {
     await page.page.route("**/b.txt", (route) => route.fulfill({ body: "title File b\nmonitors 3" }));

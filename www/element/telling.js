@@ -76,6 +76,9 @@ export async function fetchScenario(url, language) {
   throw new Error(`${url}: ${message.replace("{line}", String(text.split(/\r*\n|\r/).length))}`);
 }
 
+/** The punctuation that is copied with a link in a sentence, as in src/core/page_url/punctuation.rs. */
+const FINAL_MARKS = /([^=&])(?:[.,;:!?)\]'`]|%(?:3E|22|27|60|E2%80%[9A].|E3%80%[89].|EF%BC%(?:8.|9[A-F])))+(?=&|$)/gi;
+
 /**
  * The parameters of the standalone page, for what is fetched and shown before the wasm has loaded. Only the wasm can
  * tell which values are valid, so an exported web page starts with its own; see src/core/page_url.
@@ -84,8 +87,8 @@ export async function fetchScenario(url, language) {
 export function pageParams() {
   const start = globalThis.monscopeOffline?.startParams;
   if (start !== undefined) return new Map(new URLSearchParams(start));
-  const query = new URLSearchParams(location.search);
-  const fragment = new URLSearchParams(location.hash.slice(1));
+  const query = new URLSearchParams(location.search.replace(FINAL_MARKS, "$1"));
+  const fragment = new URLSearchParams(location.hash.slice(1).replace(FINAL_MARKS, "$1"));
   if (fragment.has("scenario") || fragment.has("s")) query.delete("src");
   return new Map([...query, ...fragment]);
 }

@@ -6,6 +6,7 @@ pub mod embed;
 mod mode;
 mod opening;
 mod print;
+mod punctuation;
 mod read;
 mod snippets;
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::PageUrl;
+use super::punctuation::protect_final_period;
 use crate::scenario::links::page_options::{MonRef, PANELS, Panel, Theme};
 use crate::scenario::links::share_link::encode_document;
 use crate::scenario::syntax::Number;
@@ -39,6 +40,10 @@ impl PageUrl {
         pairs.extend(self.to_pairs());
         if let Some(lang) = self.lang {
             pairs.push(("lang", lang.code().to_owned()));
+        }
+
+        for (_, value) in &mut pairs {
+            protect_final_period(value);
         }
 
         // The scenario comes last, so that a truncated link loses as little as possible.

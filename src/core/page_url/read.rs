@@ -201,7 +201,7 @@ fn parse_count(name: &str, value: &str) -> Result<u32, DocError> {
 
 /// Returns whether `value` is a compressed document, judging by whether it has only base64url characters. An
 /// uncompressed document always contains `%` or `+`, which encode its whitespace.
-fn is_compressed(value: &str) -> bool {
+pub(super) fn is_compressed(value: &str) -> bool {
     !value.is_empty() && value.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_' | b'='))
 }
 

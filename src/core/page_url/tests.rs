@@ -163,3 +163,40 @@ fn an_exported_page_opens_its_own_content_unless_the_url_selects_other_content()
         assert!(!bar.has_host_params(), "{text}");
     }
 }
+
+#[test]
+fn punctuation_after_a_link_is_ignored() {
+    let links = [
+        "#s=eNqrVlDKzc8rTs4vSFWyUjDUUVAqySzJAbGVEhW0FZKUdMAKMkvyi4qBgsYKtQB6eA6C",
+        "#t=9000&s=monitors%203%0A",
+        "?s=monitors+3",
+        "#s=monitors%203%0Anote%201s%20%22Hello.%22",
+        "?scenario=peon-dies",
+        "?scenario=peon-dies&t=12000.5",
+        "?mode=sandbox&lang=zh",
+        "#src=course/lesson.en.txt",
+        "?mon=b&present",
+    ];
+    let endings = ").  .  ,  !?  ];  >  %3E.  %22  '  ）。  %EF%BC%89%E3%80%82  %EF%BC%8C  %E2%80%9D  %E3%80%8B";
+    for link in links {
+        let (url, errors) = address_bar(link, None).read();
+        assert_eq!(errors, [], "{link}");
+        for text in endings.split_whitespace().map(|ending| format!("{link}{ending}")) {
+            let bar = address_bar(&text, None);
+            let (copied_url, errors) = bar.read();
+            assert_eq!(errors, [], "{text}");
+            assert_eq!(copied_url.load_scenario(), url.load_scenario(), "{text}");
+            assert_eq!(PageUrl { text: url.text.clone(), ..copied_url.clone() }, url, "{text}");
+
+            let moved_url = PageUrl { seed: Some(7), ..copied_url };
+            assert_eq!(PageUrl::parse(&bar.rewrite(&moved_url)), moved_url, "{text}");
+        }
+    }
+}
+
+#[test]
+fn punctuation_that_belongs_to_a_scenario_or_to_the_host_is_kept() {
+    let url = PageUrl::parse("#s=monitors%203%0Atitle%20Why%20(not)?");
+    assert_eq!(url.text.as_deref(), Some("monitors 3\ntitle Why (not)?"));
+    assert_eq!(address_bar("?sig=abc).", None).rewrite(&PageUrl::default()), "?sig=abc).");
+}

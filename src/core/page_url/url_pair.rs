@@ -1,10 +1,11 @@
 //! Splits a URL's query and fragment into parameters.
 
+use super::punctuation;
 use crate::scenario::links::page_options::{option_error, percent_decode};
 use crate::scenario::syntax::DocError;
 use crate::text::Phrase;
 
-/// One `name=value` of a URL.
+/// One `name=value` of a URL, without any punctuation that followed the URL in a sentence.
 #[derive(Clone, Copy)]
 pub(super) struct UrlPair<'a> {
     /// The whole pair, as the URL spells it.
@@ -25,7 +26,12 @@ impl<'a> UrlPair<'a> {
 
     fn split(url_part: &'a str, is_in_fragment: bool) -> impl Iterator<Item = Self> {
         url_part.split('&').filter(|text| !text.is_empty()).map(move |text| {
-            let (name, encoded_value) = text.split_once('=').unwrap_or((text, ""));
+            // Trim every pair, because the page may since have added others after the last one.
+            let (name, encoded_value) = match text.split_once('=') {
+                Some(("s", document)) => ("s", punctuation::trim_document(document, !is_in_fragment)),
+                Some((name, value)) => (name, punctuation::trim(value)),
+                None => (punctuation::trim(text), ""),
+            };
             Self { text, name, encoded_value, is_in_fragment }
         })
     }
