@@ -155,10 +155,16 @@ pub(super) fn find_articles(page: &PageHandle) -> Vec<(Article, String)> {
     Article::search(&page.query, page.lang).into_iter().filter_map(with_url).collect()
 }
 
-pub(super) fn article_link((article, href): (Article, String), lang: Lang) -> Html {
+/// Returns where an article opens. An element must not replace its host page, and an article in a frame would scroll it.
+pub(super) fn article_target(page: &PageHandle) -> &'static str {
+    if page.storage.owns_tab() { "_self" } else { "_blank" }
+}
+
+pub(super) fn article_link(page: &PageHandle, (article, href): (Article, String)) -> Html {
+    let lang = page.lang;
     html! {
         <li>
-            <a class="button line" {href}>
+            <a class="button line" {href} target={article_target(page)} rel="noopener">
                 <svg class="thumbnail" viewBox="0 0 48 48" aria-hidden="true" fill="none" stroke="var(--ink-3)">
                     <path d="M8 3h32v42H8zM13 9h22M13 13h16M13 36h22M13 40h16" />
                     <circle cx="24" cy="20" r="3" /><circle cx="18" cy="29" r="3" /><circle cx="30" cy="29" r="3" />

@@ -7,7 +7,7 @@ mod thumbnail;
 use monscope_core::lesson::outline::LearnEntry;
 use monscope_core::page_url::PageUrl;
 use monscope_core::storage::{Area, PROGRESS_KEY};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Phrase;
 use monscope_core::view::article::Article;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -52,7 +52,7 @@ pub(crate) fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
     let first_entry = topics.first().and_then(|(_, entries)| entries.first()).cloned();
     let first_article_url = if is_waiting { None } else { articles.first().map(|(_, url)| url.clone()) };
     let status = if topics.is_empty() { empty_list_status(&course, &articles) } else { None };
-    let article_list = render_articles(articles, lang);
+    let article_list = render_articles(page, articles);
     let current_id = super::course::entry_id(page);
     let context = ItemContext { page, page_url, on_home, progress: &progress, current_id };
 
@@ -156,16 +156,16 @@ fn open_first_result(
         } else if let Some(url) = &article_url
             && let Some(window) = web_sys::window()
         {
-            let _ = window.location().assign(url);
+            let _ = window.open_with_url_and_target_and_features(url, item::article_target(page), "noopener");
         }
     })
 }
 
-fn render_articles(articles: Vec<(Article, String)>, lang: Lang) -> Option<Html> {
+fn render_articles(page: &PageHandle, articles: Vec<(Article, String)>) -> Option<Html> {
     if articles.is_empty() {
         return None;
     }
-    let links = articles.into_iter().map(|article| item::article_link(article, lang));
+    let links = articles.into_iter().map(|article| item::article_link(page, article));
     Some(html! { <div class="articles"><ul>{ for links }</ul></div> })
 }
 
