@@ -51,6 +51,16 @@ for (const tag of ["mon-scope", "mon-figure"]) {
   }
 }
 
+test("an element follows a color of its own that depends on the system", () =>
+  withPage({ colorScheme: "light" }, async (page) => {
+    const style = "<style>:root { color-scheme: light dark } mon-scope { color: light-dark(#000, #fff) }</style>";
+    await openDarkPage(page, `${style}<mon-scope></mon-scope>`);
+    await page.ready();
+    await expectBackground(page, ".monscope", LIGHT);
+    await page.page.emulateMedia({ colorScheme: "dark" });
+    await expectBackground(page, ".monscope", DARK);
+  }));
+
 test("a preview and an error are dark too", () =>
   withPage({}, async (page) => {
     await openDarkPage(page, '<mon-scope load="click"></mon-scope><mon-figure>monitors many 0 !</mon-figure>');

@@ -57,8 +57,9 @@ export const HOST_STYLE = `
   :host([hidden]) { display: none; }
   /* The browser would scroll the host page to follow content that moves inside the element. */
   :host(:not([from-address])) > * { overflow-anchor: none; }
-  :host([data-scheme=light]) { color-scheme: light; }
-  :host([data-scheme=dark]) { color-scheme: dark; }
+  /* Not on the host itself, whose text color could depend on it. older.js reads the pseudo-element. */
+  :host([data-scheme=light]) > *, :host([data-scheme=light])::after { color-scheme: light; }
+  :host([data-scheme=dark]) > *, :host([data-scheme=dark])::after { color-scheme: dark; }
   .page { transition: color 1ms; }
 `;
 
