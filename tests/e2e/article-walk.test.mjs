@@ -35,7 +35,7 @@ function findControls() {
   const root = (frame?.contentDocument ?? document).querySelector("mon-scope, mon-figure")?.shadowRoot;
   const top = frame?.getBoundingClientRect().top ?? 0;
   // These leave the article, or open a window of the browser.
-  const leavesPage = 'a[target], a[href*="manual/"], a[href*="primer"], select, .exports *';
+  const leavesPage = "a[target], select, .exports *";
   const controls = [];
   for (const control of root?.querySelectorAll("button:enabled, a, summary, input, [role=button], .lanes") ?? []) {
     const { x, y, width, height } = control.getBoundingClientRect();

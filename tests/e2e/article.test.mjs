@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { VIEWS, frameOf, haveFramesStarted, openArticle, readArticle } from "./article.mjs";
-import { download } from "./disk.mjs";
+import { ROOT, download } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { swipe } from "./fingers.mjs";
 import { urlOf } from "./states/experiments.mjs";
@@ -23,6 +23,7 @@ note 25s "The election is over."
 `;
 const FIGURE = '<mon-figure from="9s"><pre>monitors 3\nat 10s kill a</pre></mon-figure>';
 const EMBEDDED_LESSON = `<mon-scope><pre>${LESSON}</pre></mon-scope>`;
+const STATUS_FILE = `${ROOT}tests/diagnosis/faults/leader-killed/ceph-s.txt.gz`;
 /** More frames at once would only use more memory. */
 const FRAMES_PER_ARTICLE = 6;
 
@@ -141,6 +142,64 @@ test("an element scrolls its own panel to the control that gets the focus", () =
     const element = await app.page.locator("mon-scope").boundingBox();
     assert.ok(focused.y + focused.height <= element.y + element.height + 1, "the entry is below the element");
     assert.equal(await app.page.evaluate(() => window.scrollY), scrollY);
+  }));
+
+test("a menu keeps its keys after a press on the host that leaves the focus in it", () =>
+  withPage(SCREENS.laptop, async (app) => {
+    const toolbar = '<p onmousedown="return false">Toolbar</p>';
+    await openArticle(app, `${toolbar}<mon-scope scenario="leader-dies"></mon-scope>`);
+    await scrollTo(app, app.page.getByText("Toolbar"), 50);
+    await app.button("Share").click();
+    await app.page.getByText("Toolbar").click();
+    await app.page.keyboard.press("ArrowDown");
+    await app.page.getByRole("menuitem", { name: "Embed" }).and(app.page.locator(":focus")).waitFor();
+  }));
+
+test("an element in a shadow tree lets its host move the focus away", () =>
+  withPage(SCREENS.laptop, async (app) => {
+    const html = '<input aria-label="Search"><mon-scope scenario="leader-dies"></mon-scope>';
+    await openArticle(app, `<div><template shadowrootmode="open">${html}</template></div>`);
+    const search = app.page.getByRole("textbox", { name: "Search" });
+    await scrollTo(app, search, 50);
+    await app.button("Share").click();
+    await search.focus();
+    await app.page.getByRole("menu").waitFor({ state: "hidden" });
+    await app.frames();
+    await app.page.keyboard.type("k");
+    assert.equal(await search.inputValue(), "k");
+  }));
+
+test("a file that is dropped on a frame does not take the focus back when its report is ready", () =>
+  withPage(SCREENS.laptop, async (app) => {
+    const { page } = app;
+    let startWorker;
+    const mayStart = new Promise((resolve) => (startWorker = resolve));
+    await page.context().route("**/monscope-files*", (route) => mayStart.then(() => route.continue()));
+    await openArticle(app, frameOf("/docs/monscope/?mode=troubleshoot"));
+    const frame = page.frameLocator("iframe");
+    await scrollTo(app, frame.getByRole("region", { name: "Monitor cluster" }), 330);
+
+    const cdp = await page.context().newCDPSession(page);
+    const data = { items: [], files: [STATUS_FILE], dragOperationsMask: 1 };
+    for (const type of /** @type {const} */ (["dragEnter", "dragOver", "drop"])) {
+      await cdp.send("Input.dispatchDragEvent", { type, x: 600, y: 330, data });
+    }
+    await page.getByRole("textbox", { name: "Comment" }).click();
+    startWorker();
+    await typeUntil(app, () => frame.locator(".case-head").isVisible(), "the report is shown");
+  }));
+
+test("an article from the search opens in a new tab", () =>
+  withPage(SCREENS.laptop, async (app) => {
+    await openArticle(app, '<mon-scope scenario="leader-dies"></mon-scope>');
+    await scrollTo(app, app.page.locator("mon-scope"), 330);
+    const gallery = await app.gallery();
+    await app.page.keyboard.type("handle_propose");
+    for (const open of [() => gallery.locator(".articles a").first().click(), () => app.page.keyboard.press("Enter")]) {
+      const [tab] = await Promise.all([app.page.context().waitForEvent("page"), open()]);
+      await tab.close();
+    }
+    assert.equal(await app.page.title(), "An article");
   }));
 
 test("the wheel over the timeline of a frame scrolls the article", () =>
