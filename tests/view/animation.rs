@@ -15,6 +15,7 @@ use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::text::Lang;
 use monscope_core::view::animation::slides::SlideDeck;
 use monscope_core::view::animation::{AnimationOptions, busiest, exceeds_keyframes, record_animation, whole_story};
+use monscope_core::view::draw::Form;
 use monscope_core::view::draw::animation::{AnimatedElement, Animation, ColorSource, Track, svg};
 
 use super::image::theme;
@@ -265,4 +266,32 @@ fn slow_pings_are_still_animated() {
         animation.elements.iter().filter(|element| matches!(element, AnimatedElement::Moving(..))).count()
     };
     assert!(moving_count("modern") > moving_count("luminous"));
+}
+
+#[test]
+fn nothing_covers_the_name_of_a_site() {
+    let entry = GALLERY.iter().find(|entry| entry.slug == "two-sites").expect("a built-in scenario");
+    let animation = record(entry.text);
+    let stationary = animation.elements.iter().filter_map(|element| match element {
+        AnimatedElement::Static(shape, ranges) => Some((shape, ranges)),
+        _ => None,
+    });
+    let stationary: Vec<_> = stationary.collect();
+
+    let mut name_count = 0;
+    for (index, (name, name_ranges)) in stationary.iter().enumerate() {
+        if !matches!(&name.form, Form::Text(line, ..) if name.pen.fill == "panel" && line.text().contains("dc")) {
+            continue;
+        }
+        name_count += 1;
+
+        let [x, y, ..] = name.at[0];
+        for (shape, ranges) in &stationary[index + 1..] {
+            let [left, top, width, height] = shape.at[0];
+            let is_over_name = (left..left + width).contains(&x) && (top..top + height).contains(&y);
+            let is_simultaneous = name_ranges.iter().any(|a| ranges.iter().any(|b| a.start < b.end && b.start < a.end));
+            assert!(!(matches!(shape.form, Form::Boxes(_)) && is_over_name && is_simultaneous), "{name:?}");
+        }
+    }
+    assert!(name_count >= 2);
 }

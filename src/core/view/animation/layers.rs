@@ -30,14 +30,6 @@ impl Layers {
         }
     }
 
-    /// Like [`Self::show`], but ignores the stacking order. This avoids storing a shape again when the order changes.
-    pub(crate) fn show_in_any_order(&mut self, step: usize, shapes: &[Shape]) {
-        self.end_frame(step);
-        for shape in shapes {
-            self.show_shape(step, 0, shape);
-        }
-    }
-
     fn end_frame(&mut self, step: usize) {
         for (_, ranges) in &mut self.recent {
             if let Some(last_range) = ranges.last_mut()

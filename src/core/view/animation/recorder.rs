@@ -230,7 +230,7 @@ impl<'a> Recorder<'a> {
     /// Records the cluster view and the caption if they have changed.
     fn record_stationary_shapes(&mut self, step: usize, frame: &Frame, is_new_frame: bool, player: &Player) {
         let partition_label = queue_label(&frame.scene, &frame.layout, self.options.lang);
-        self.queue_labels.show_in_any_order(step, partition_label.as_slice());
+        self.queue_labels.show(step, partition_label.as_slice());
 
         let caption = self.caption(player);
         if !is_new_frame && caption == self.caption {
@@ -240,7 +240,7 @@ impl<'a> Recorder<'a> {
         let foreground = [&frame.foreground[..], &self.caption_shapes(&caption)].concat();
         self.caption = caption;
         self.background.show(step, &frame.background);
-        self.leader_arrows.show_in_any_order(step, &frame.leader_arrows);
+        self.leader_arrows.show(step, &frame.leader_arrows);
         self.foreground.show(step, &foreground);
     }
 
