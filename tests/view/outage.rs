@@ -3,11 +3,15 @@
 use monscope_test_support::cluster;
 
 use cluster::scenario;
+use monscope_core::experiment::{Outcome, Sweep, SweepSpec, shorter_lease};
 use monscope_core::input::read;
 use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::player::episodes::Episodes;
 use monscope_core::player::{Clock, ExpectationStatus, Player};
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::sim::{Action, How};
+use monscope_core::text::Lang;
+use monscope_test_support::cases::scaled;
 
 const A: MonId = MonId(0);
 const B: MonId = MonId(1);
@@ -143,4 +147,40 @@ fn outage_conditions_stop_the_run_as_soon_as_they_hold() {
     }
     let expected = [("never serving", 12_000), ("unwritable >= 2.5s", 14_500)];
     assert_eq!(stopped, expected.map(|(stop, ms)| (stop.to_owned(), ms)));
+}
+
+/// A sweep's bar shows the longest outage of a run, so a conclusion in that run must state the same duration.
+#[test]
+fn a_conclusion_states_the_outage_that_a_sweep_measures() {
+    let (example, example_spec) = shorter_lease(Lang::En);
+    let mut sweeps = vec![(Sweep::new(&example, &example_spec).expect("a valid sweep"), scaled(400))];
+    for entry in GALLERY.iter().filter(|entry| ["leader-dies", "peon-dies", "paused-leader"].contains(&entry.slug)) {
+        let spec = SweepSpec { vary: Vec::new(), runs: 1_000, until: None };
+        sweeps.push((Sweep::new(&entry.scenario(), &spec).expect("a valid sweep"), scaled(200)));
+    }
+
+    let mut split_count = 0;
+    for (sweep, run_count) in sweeps {
+        for variant in 0..sweep.variants().len() {
+            for run in 0..run_count {
+                let mut player = Player::new(sweep.scenario(variant, run));
+                player.advance_to(sweep.until());
+                let longest = Lang::En.span(Outcome::of(player.world()).longest_blocked);
+
+                let text = conclusions(&player);
+                let is_split = text.contains(&format!("the longest outage lasted {longest}"));
+                let is_whole = text.contains(&format!("blocked for {longest}"));
+                assert!(is_split || is_whole, "{longest} in\n{}\n{text}", player.document().to_text());
+                split_count += usize::from(is_split);
+            }
+        }
+    }
+    assert!(split_count > 0, "no run had an episode with two outages");
+}
+
+fn conclusions(player: &Player) -> String {
+    let mut episodes = Episodes::default();
+    episodes.complete(player, usize::MAX);
+    let conclusions = episodes.started(player).filter_map(|episode| episode.text(player, Lang::En).conclusion);
+    conclusions.map(|conclusion| conclusion.text()).collect::<Vec<_>>().join("\n")
 }

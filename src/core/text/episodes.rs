@@ -345,6 +345,7 @@ phrases! {
     EndBlocked = "Map updates were blocked for {span}.",
     EndRecurring = "The scenario keeps repeating its actions.",
     EndBlockedEarlier = "Map updates were blocked for {span}, counting from {at}.",
+    EndLongestOutage = "That is the total: the longest outage lasted {span}.",
     EndDisallowed = "{mons} may not lead.",
     EndTooOld = "{mons} cannot join without a required feature.",
     EndUnreachable = "{mons} cannot join without a link to the leader.",

@@ -73,6 +73,8 @@ pub(super) struct AnalysisJob {
     run: Player,
     observer: Observer,
     totals_before: Totals,
+    /// The longest of the outages that overlap the episode, as far as `run` has played.
+    longest_outage: Span,
     forecast: Option<Forecast>,
     outcome: Option<Outcome>,
     evident_since: Option<Time>,
@@ -95,6 +97,7 @@ impl AnalysisJob {
             actions: opening_actions(entry),
             observer: Observer::new(&run.world, entry.first_event),
             totals_before: Totals::new(&run.world),
+            longest_outage: Span::ZERO,
             forecast: None,
             outcome: None,
             evident_since: None,
@@ -137,7 +140,7 @@ impl AnalysisJob {
                 self.evident_since = Some(self.run.now());
             }
             if !self.can_conclude(forecast, outcome) {
-                self.observer.step(&mut self.run);
+                self.step_run();
             } else if needs_blame_search(forecast, outcome, self.rule_blame()) {
                 self.blame_search = Some(BlameSearch::new(&self.run, is_provisional(forecast, outcome)));
             } else {
@@ -157,11 +160,23 @@ impl AnalysisJob {
         let can_advance = self.run.next_at().is_some();
         if can_advance && self.run.world.last_event() < self.first_event {
             self.totals_before = Totals::new(&self.run.world);
-            self.observer.step(&mut self.run);
+            self.step_run();
         } else if can_advance && self.run.applied_action_count() < self.actions.end {
-            self.observer.step(&mut self.run);
+            self.step_run();
         } else {
             self.forecast = Some(Forecast::new(self.run.clone()));
+        }
+    }
+
+    /// Advances `run` by one simulation step.
+    fn step_run(&mut self) {
+        let blocked_since = self.run.world.unwritable_since();
+        self.observer.step(&mut self.run);
+
+        if let Some(start) = blocked_since
+            && self.run.world.last_event() >= self.first_event
+        {
+            self.longest_outage = self.longest_outage.max(self.run.world.now().since(start));
         }
     }
 
@@ -255,6 +270,7 @@ impl AnalysisJob {
             lost_site: after.lost_site,
             recovered_site,
             blocked: world.unwritable() - before.blocked,
+            longest_blocked: self.longest_outage,
             blocked_since: before.blocked_since,
             prior_victories: before.victories,
             had_election: after.victories > before.victories || !before.has_leader,

@@ -349,7 +349,15 @@ impl Names<'_> {
             }
             _ => Phrase::EndBlocked.into(),
         };
-        message.with("span", lang.span(conclusion.blocked)).text(lang)
+        let total = lang.span(conclusion.blocked);
+        let mut sentences = vec![message.with("span", &total).text(lang)];
+
+        // A sweep shows the longest outage, so give that too.
+        let longest = lang.span(conclusion.longest_blocked);
+        if longest != total {
+            sentences.push(Phrase::EndLongestOutage.with("span", longest).text(lang));
+        }
+        join_sentences(&sentences)
     }
 
     pub(super) fn explain_penalty(&self, penalty: Penalty, mons: MonSet) -> LocalizedText {
