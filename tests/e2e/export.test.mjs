@@ -142,6 +142,38 @@ test("an animation that omits the first fault says so", () =>
     await page.region.getByRole("alert").filter({ hasText: /omits the first fault, at 10/ }).waitFor();
   }));
 
+/** Runs in a page that shows an SVG: returns the stationary texts that cross an edge of the image. */
+function findClippedTexts() {
+  const svg = document.querySelector("svg");
+  const image = svg.getBoundingClientRect();
+  // The texts of messages are positioned relative to a moving group.
+  const texts = [...svg.querySelectorAll("text")].filter((text) => !text.closest("g[transform], defs"));
+  // A text in a hidden group has no size.
+  svg.append(...texts);
+  const isClipped = (text) => {
+    const { left, right, top, bottom } = text.getBoundingClientRect();
+    return left < image.left || right > image.right || top < image.top || bottom > image.bottom;
+  };
+  return texts.filter((text) => text.textContent && isClipped(text)).map((text) => text.textContent);
+}
+
+for (const story of ["leader-dies", "why-majority"]) {
+  test(`no Chinese text leaves the exported animation of ${story}`, () =>
+    withPage({}, async (page) => {
+      await page.open(`?scenario=${story}&autoplay=0&lang=zh`);
+      await page.page.getByRole("button", { name: "分享", exact: true }).click();
+      await page.page.getByRole("menuitem", { name: "导出", exact: true }).click();
+      const download = page.page.waitForEvent("download");
+      await page.page.getByRole("button", { name: "运行过程的动画（SVG）" }).click();
+      const svg = await readFile(await (await download).path(), "utf8");
+      assert.match(svg, /\p{Script=Han}{4}/u);
+
+      const viewer = await page.page.context().newPage();
+      await viewer.setContent(svg);
+      assert.deepEqual(await viewer.evaluate(findClippedTexts), []);
+    }));
+}
+
 test("an export that reaches the limit of 100 slides says where to continue", () =>
   withPage({}, async (page) => {
     await page.open(address("title Mine\nmonitors 1\nat 10s heal\nevery 1s from 11s to 119s heal\n"));

@@ -20,7 +20,7 @@ use monscope_core::view::draw::animation::{AnimatedElement, Animation, ColorSour
 
 use super::image::theme;
 
-fn options(scenario: &Scenario) -> AnimationOptions {
+pub(super) fn options(scenario: &Scenario) -> AnimationOptions {
     let (from, to) = whole_story(scenario);
     AnimationOptions {
         from,

@@ -22,6 +22,7 @@ mod sentences;
 mod sites;
 mod source;
 mod stage;
+mod text_fit;
 mod timeline;
 mod timeline_scale;
 mod unknown;

@@ -1,6 +1,6 @@
 //! Renders one instant as an image for export: the cluster view, verdict, legend and timeline, without controls.
 
-use super::draw::text_width::{text_width, wrapped};
+use super::draw::text_width::{fitted_text, text_width, truncated, wrapped};
 use super::draw::{Anchor, Form, Pen, Shape, TextStyle, glyph, svg, unit_vector};
 use super::phase_bar::PhaseBar;
 use super::stage::display::{MonitorStyle, StagePicture};
@@ -185,7 +185,7 @@ fn stage_with_overlays(
     let mut shapes = stage_shapes(scene, provenance, reserved_areas, options);
 
     let verdict_width = f32::min(344.0, options.width * 0.42);
-    shapes.extend(verdict_shapes(verdict, verdict_width, options.text_scale).chain(notice));
+    shapes.extend(verdict_shapes(verdict, verdict_width, options).chain(notice));
     shapes.extend(if provenance.is_empty() { message_legend(scene, options) } else { provenance_legend(options) });
     shapes
 }
@@ -214,12 +214,12 @@ impl CaptionRow<'_> {
         if !caption.is_empty() {
             // Move the name down, to make room for the caption.
             baseline += 8.0;
-            let caption = Line::plain(truncate_to_width(caption, right - name_x, options.text_scale));
+            let caption = truncated(&Line::plain(caption), right - name_x, CAPTION_STYLE, options.text_scale);
             shapes.push(Shape::text(caption, (name_x, baseline - 18.0), CAPTION_STYLE));
         }
 
         let max_name_width = right - text_width(&details, SMALL_STYLE.size, false, options.text_scale) - 20.0 - name_x;
-        let name = Line::plain(truncate_to_width(name, max_name_width, options.text_scale));
+        let name = truncated(&Line::plain(name), max_name_width, CAPTION_STYLE, options.text_scale);
         shapes.push(Shape::text(name, (name_x, baseline), CAPTION_STYLE));
         shapes.push(Shape::text(Line::plain(details), (right, baseline), SMALL_STYLE.anchor(Anchor::End)));
     }
@@ -229,7 +229,7 @@ impl CaptionRow<'_> {
 pub fn ring(scene: &Scene, options: &ImageOptions) -> Picture {
     let verdict = stage_verdict(scene, scene.now, options.lang);
     let notice = rules_notice(scene.annotations.rules_off, options.width, options.text_scale, options.lang);
-    let labels: Vec<Shape> = verdict_shapes(&verdict, f32::MAX, options.text_scale).chain(notice).collect();
+    let labels: Vec<Shape> = verdict_shapes(&verdict, options.width - 40.0, options).chain(notice).collect();
     let reserved_areas = labels.iter().map(|label| text_bounds(label, options.text_scale));
     let mut shapes = stage_shapes(scene, &[], reserved_areas.collect(), options);
     shapes.extend(labels);
@@ -282,13 +282,14 @@ fn thumbnail_link_pen(a: &MonScene, b: &MonScene, scene: &Scene) -> Option<Pen> 
 }
 
 /// Lays out the verdict as text shapes, wrapping the lines below the headline at `max_width`.
-fn verdict_shapes(verdict: &Verdict, max_width: f32, text_scale: f32) -> impl Iterator<Item = Shape> {
+fn verdict_shapes(verdict: &Verdict, max_width: f32, options: &ImageOptions) -> impl Iterator<Item = Shape> + use<> {
+    let text_scale = options.text_scale;
     let mut headline = verdict.headline.clone();
     headline.append(&verdict.count);
-    let headline = Shape::text(headline, (20.0, 34.0), HEADLINE_STYLE);
+    let headline = fitted_text(&headline, (20.0, 34.0), options.width - 40.0, HEADLINE_STYLE, text_scale);
 
     let wrap = |line| wrapped(line, max_width, BODY_STYLE.size, text_scale);
-    let rows = [&verdict.line, &verdict.since].into_iter().flat_map(wrap).zip(0_u8..);
+    let rows = [&verdict.line, &verdict.since].into_iter().flat_map(wrap).zip(0_u16..);
     let details: Vec<_> =
         rows.map(|(line, row)| Shape::text(line, (20.0, 56.0 + 20.0 * f32::from(row)), BODY_STYLE)).collect();
     std::iter::once(headline).chain(details)
@@ -312,18 +313,6 @@ pub(crate) fn text_bounds(shape: &Shape, text_scale: f32) -> Rect {
         _ => 0.0,
     };
     Rect { left, top: baseline - size, right: left + width, bottom: baseline + 4.0 }
-}
-
-/// Truncates `text` to `width` pixels, appending an ellipsis if it was too long.
-fn truncate_to_width(text: &str, width: f32, text_scale: f32) -> String {
-    let mut used_width = 0.0;
-    for (offset, c) in text.char_indices() {
-        used_width += text_width(&text[offset..offset + c.len_utf8()], CAPTION_STYLE.size, false, text_scale);
-        if used_width > width {
-            return [&text[..offset], "…"].concat();
-        }
-    }
-    text.to_owned()
 }
 
 fn stage_shapes(

@@ -11,7 +11,7 @@ use crate::player::Player;
 use crate::player::phases::{Focus, Phases};
 use crate::view::caption::title;
 use crate::view::draw::animation::{AnimatedElement, Animation, Track};
-use crate::view::draw::text_width::wrapped;
+use crate::view::draw::text_width::{fitted_text, truncated, wrapped};
 use crate::view::draw::{Pen, Point, Shape, TextStyle, glyph};
 use crate::view::image::{HEADLINE_STYLE, Picture, rules_notice, text_bounds};
 use crate::view::note;
@@ -249,7 +249,7 @@ impl<'a> Recorder<'a> {
         let (width, height) = self.stage_size;
         let mut headline = self.headline_prefix.clone();
         headline.append(&stage_verdict(&scene, scene.now, lang).headline);
-        let headline = Shape::text(headline, (MARGIN, 34.0), HEADLINE_STYLE);
+        let headline = fitted_text(&headline, (MARGIN, 34.0), width - 2.0 * MARGIN, HEADLINE_STYLE, text_scale);
 
         // Reserve the whole row, so that the ring does not move when the headline gets longer.
         let headline_row = Rect { right: width, ..text_bounds(&headline, text_scale) };
@@ -281,9 +281,21 @@ impl<'a> Recorder<'a> {
         if caption.is_empty() {
             return Vec::new();
         }
-        let lines = wrap_caption(caption, self.options).into_iter().zip(1_u8..);
-        let (_, stage_height) = self.stage_size;
-        let baseline_y = |row: u8| stage_height + f32::from(row) * NOTE_LINE_HEIGHT;
+        let (width, stage_height) = self.stage_size;
+        let mut lines = wrap_caption(caption, self.options);
+
+        // The height fits every note, but generated captions are not known in advance.
+        let max_line_count = ((self.height - stage_height) / NOTE_LINE_HEIGHT) as usize;
+        if lines.len() > max_line_count {
+            let mut last_line = Line::default();
+            for line in lines.split_off(max_line_count - 1) {
+                last_line.append(&line);
+            }
+            lines.push(truncated(&last_line, width - 2.0 * MARGIN, NOTE_FONT, self.options.text_scale));
+        }
+
+        let lines = lines.into_iter().zip(1_u16..);
+        let baseline_y = |row: u16| stage_height + f32::from(row) * NOTE_LINE_HEIGHT;
         lines.map(|(line, row)| Shape::text(line, (MARGIN, baseline_y(row)), NOTE_FONT)).collect()
     }
 

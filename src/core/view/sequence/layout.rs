@@ -9,10 +9,10 @@ use super::rows::{DeliveryOutcome, MessageFamily, MonitorSet, Row, RowContent, S
 use crate::mon::{Kind, MonId, State, Time};
 use crate::sim::Action;
 use crate::text::{Lang, Phrase, escape_xml};
-use crate::view::draw::text_width::{text_width, wrapped};
+use crate::view::draw::text_width::{text_width, truncate_start, wrapped};
 use crate::view::draw::{Anchor, Form, Palette, Pen, Shape, TextStyle, glyph, svg};
 use crate::view::image::Picture;
-use crate::view::wording::{Line, Tone};
+use crate::view::wording::{Line, Role, Tone};
 
 const MIN_WIDTH: f32 = 300.0;
 /// The minimum diagram width at which times and phase names are shown.
@@ -197,15 +197,17 @@ impl DiagramBuilder<'_> {
             (_, LaneRole::Down) => self.labels.count_text(Phrase::SequenceDown, lane.members.len()),
             _ => self.labels.count_text(Phrase::SequenceOthers, lane.members.len()),
         };
-        let max_width = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
-        if self.measure_text(&full_name, true) <= max_width {
+        let distance_to_edge = lane.x.min(self.width - lane.x);
+        let max_width = (self.lanes.spacing - 4.0).min(2.0 * distance_to_edge);
+        let fits = |text: &str| self.measure_text(text, true) <= max_width;
+        if fits(&full_name) {
             return full_name;
         }
 
         // Fall back to the name without `mon.`, or to the member count for a shared lifeline.
         match lane.sole_member() {
-            Some(monitor) => self.truncate_start(self.labels.short_name(monitor), max_width),
-            None => self.truncate_start(&lane.members.len().to_string(), max_width),
+            Some(monitor) => truncate_start(self.labels.short_name(monitor), fits),
+            None => truncate_start(&lane.members.len().to_string(), fits),
         }
     }
 
@@ -215,14 +217,6 @@ impl DiagramBuilder<'_> {
             Some(rank) => Line::plain(rank.to_string()),
             None => self.labels.lang.plain(Phrase::PageNone),
         }
-    }
-
-    /// Shortens `name` to fit `max_width` by removing leading characters, because host names tend to differ at the end.
-    fn truncate_start(&self, name: &str, max_width: f32) -> String {
-        let mut truncations = name
-            .char_indices()
-            .map(|(offset, _)| if offset == 0 { name.to_owned() } else { format!("…{}", &name[offset..]) });
-        truncations.find(|truncated_name| self.measure_text(truncated_name, true) <= max_width).unwrap_or_default()
     }
 
     /// Draws the rows, and returns their background: the epoch bands and the lifelines.
@@ -416,8 +410,9 @@ impl DiagramBuilder<'_> {
             self.lanes.x_range(monitors.iter().copied())
         };
         let (left, width) = self.fit_box(x_range, self.measure_text(text, true) + PILL_PADDING);
-        // Reduce the available width, because `wrap_text` measures regular text and bold text is about 10% wider.
-        let lines = self.wrap_text(&Line::plain(text), (width - 16.0) / 1.1);
+        let mut bold_text = Line::default();
+        bold_text.push(Role::Strong, text);
+        let lines = self.wrap_text(&bold_text, width - 16.0);
         let top = self.y + 5.0;
         let height = 10.0 + LINE_HEIGHT * lines.len() as f32;
 

@@ -5,6 +5,7 @@ use crate::mon::{Kind, MonId, State};
 use crate::text::Phrase;
 use crate::view::draw::glyph::CROWN;
 use crate::view::draw::svg::tenths;
+use crate::view::draw::text_width::{text_width, truncate_start};
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
 use crate::view::wording::Line;
 
@@ -292,8 +293,7 @@ impl TimelineView<'_> {
                 let mon = MonId(id);
                 let exists = !self.facts.mons_created_later.contains(&mon) || !self.facts.lane(mon).is_empty();
                 if exists {
-                    let name = Phrase::Mon.with("mon", name).line(self.lang);
-                    shapes.push(Shape::text(name, (-8.0, heights.lane(mon) + 4.0), font));
+                    shapes.push(Shape::text(self.lane_name(name, font), (-8.0, heights.lane(mon) + 4.0), font));
                 }
             }
         }
@@ -302,5 +302,12 @@ impl TimelineView<'_> {
             shape.move_by(GUTTER, 0.0);
         }
         shapes
+    }
+
+    /// Returns a monitor's name as it fits in the name column: without `mon.` and truncated, if necessary.
+    fn lane_name(&self, name: &str, font: TextStyle) -> Line {
+        let fits = |text: &str| text_width(text, font.size, false, self.viewport.text_scale) <= GUTTER - 10.0;
+        let full_name = Phrase::Mon.with("mon", name).text(self.lang);
+        Line::plain(if fits(&full_name) { full_name } else { truncate_start(name, fits) })
     }
 }
