@@ -6,6 +6,7 @@ mod announcements;
 mod answers;
 mod articles;
 mod code;
+mod compared_exports;
 mod contrast;
 mod image;
 mod inspect;

@@ -232,6 +232,9 @@ impl<'a> Renderer<'a> {
         if animation::exceeds_keyframes(&mut player, clip.to, MAX_KEYFRAMES) {
             return Err(keyframe_limit_error(player.now()));
         }
+        if let Some(at) = animation::second_run_exceeds_keyframes_at(self.scenario, clip.from, clip.to, MAX_KEYFRAMES) {
+            return Err(keyframe_limit_error(at));
+        }
 
         self.warnings.extend(limit_warning(&player, self.lang));
         Ok(())

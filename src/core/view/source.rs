@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::real_comparison::simulated_caption_prefix;
+use super::comparison::labels;
 use super::release_caveat::release_caveat;
 use super::stage::headline::stage_verdict;
 use super::stage::scene::Scene;
@@ -243,9 +243,15 @@ impl Source for Player {
     }
 
     fn caption(&self, lang: Lang) -> (String, String) {
-        let prefix = simulated_caption_prefix(self.scenario(), lang).unwrap_or_default();
-        let details = prefix + &caption::facts(self.scenario(), lang).join(" · ");
-        (caption::title(self.scenario(), lang).to_owned(), details)
+        let mut details = caption::facts(self.scenario(), lang).to_vec();
+        // The image shows only the first run of a comparison, so say which one that is.
+        if !self.scenario().compare.is_empty() {
+            let [label, _] = labels(self.scenario(), lang);
+            if !details.contains(&label) {
+                details.insert(0, label);
+            }
+        }
+        (caption::title(self.scenario(), lang).to_owned(), details.join(" · "))
     }
 
     fn file_name(&self, extension: &str, lang: Lang) -> String {

@@ -1,4 +1,5 @@
 //! Records part of a run as an animation of the cluster view, with a pause at each of the scenario's notes.
+//! A comparison shows both runs side by side.
 
 mod layers;
 mod moment;
@@ -6,7 +7,9 @@ mod pace;
 mod pings;
 mod playback;
 mod recorder;
+mod runs;
 pub mod slides;
+mod stage_recorder;
 
 use super::draw::animation::Animation;
 use super::note::reading_ms;
@@ -17,9 +20,10 @@ use crate::scenario::Scenario;
 use crate::sim::Action;
 use crate::text::Lang;
 pub use moment::busiest;
-use pace::{Pace, PlaybackTiming};
+use pace::PlaybackTiming;
 use pings::advance_to_next_frame;
 use recorder::Recorder;
+use runs::{Runs, SimulatedSecondRun, simulated_second_run};
 
 /// The time range and options of an animation.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -29,7 +33,7 @@ pub struct AnimationOptions {
     /// Whether to show notes or captions below the cluster view, and pause at each note.
     pub notes: bool,
     /// Whether to play at the interactive page's speed, so that the live simulation can replace the animation
-    /// seamlessly. If false, long waits are shortened.
+    /// seamlessly. Such a preview shows only the first run of a comparison. If false, long waits are shortened.
     pub uses_page_speed: bool,
     pub width: f32,
     /// The total height, or `None` to fit the cluster view and the notes.
@@ -55,15 +59,22 @@ const MAX_REPETITION_DURATION: Span = Span::from_secs(180);
 /// Returns the default time range: from the first note, or just before the first action, until the cluster settles
 /// after the last note or action. Of a long and busy run without notes, it has only the end.
 pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
-    let (first_action_at, last_action_at) = action_period(scenario);
-    let last_note_or_action_at = scenario.notes.iter().map(|note| note.at).fold(last_action_at, Time::max);
-    let to = end_after(scenario, last_note_or_action_at);
-
     if let Some(note) = scenario.notes.first() {
-        return (note.at, to);
+        let (_, last_action_at) = action_period(scenario);
+        let last_note_or_action_at = scenario.notes.iter().map(|note| note.at).fold(last_action_at, Time::max);
+        return (note.at, end_after(scenario, last_note_or_action_at));
     }
 
-    let from = first_action_at - LEAD_IN_DURATION;
+    let (mut from, mut to) = period_of_actions(scenario);
+    if let Some(SimulatedSecondRun { scenario: second, until }) = simulated_second_run(scenario) {
+        let (second_from, second_to) = period_of_actions(&second);
+        // A run without faults starts at zero, which is not a reason to show the startup of both.
+        if second.first_fault().is_some() {
+            from = from.min(second_from);
+        }
+        to = to.max(until.map_or(second_to, |until| until.min(second_to)));
+    }
+
     if to.since(from) > MAX_DURATION && is_too_busy(scenario, from, to) {
         return (to - MAX_DURATION, to);
     }
@@ -79,6 +90,12 @@ pub fn omitted_fault_time(scenario: &Scenario, from: Time) -> Option<Time> {
     scenario.first_fault().map(|fault| fault.at).filter(|at| *at < from)
 }
 
+/// Returns the period from just before the first action until the cluster settles after the last.
+fn period_of_actions(scenario: &Scenario) -> (Time, Time) {
+    let (first_action_at, last_action_at) = action_period(scenario);
+    (first_action_at - LEAD_IN_DURATION, end_after(scenario, last_action_at))
+}
+
 /// Whether the period has too many actions or keyframes.
 fn is_too_busy(scenario: &Scenario, from: Time, to: Time) -> bool {
     let action_count = scenario.timeline().iter().filter(|entry| (from..=to).contains(&entry.at)).count();
@@ -89,6 +106,15 @@ fn is_too_busy(scenario: &Scenario, from: Time, to: Time) -> bool {
     let mut player = Player::new(scenario.clone());
     player.advance_to(from);
     exceeds_keyframes(&mut player, to, MAX_WHOLE_RUN_KEYFRAMES)
+        || second_run_exceeds_keyframes_at(scenario, from, to, MAX_WHOLE_RUN_KEYFRAMES).is_some()
+}
+
+/// Returns the time at which the second run of a comparison would need more than `max_count` keyframes, if it does.
+pub fn second_run_exceeds_keyframes_at(scenario: &Scenario, from: Time, to: Time, max_count: usize) -> Option<Time> {
+    let SimulatedSecondRun { scenario, until } = simulated_second_run(scenario)?;
+    let mut player = Player::new(scenario);
+    player.advance_to(from);
+    exceeds_keyframes(&mut player, until.map_or(to, |until| until.min(to)), max_count).then(|| player.now())
 }
 
 /// Plays to `to` without drawing, and returns whether an animation would need more than `max_count` keyframes. If so,
@@ -96,7 +122,7 @@ fn is_too_busy(scenario: &Scenario, from: Time, to: Time) -> bool {
 pub fn exceeds_keyframes(player: &mut Player, to: Time, max_count: usize) -> bool {
     let mut count = 0;
     while player.now() < to {
-        advance_to_next_frame(player, to);
+        advance_to_next_frame(&mut [&mut *player], to);
         count += player.world().monitors().len() + player.world().wire().in_flight();
         if count > max_count {
             return true;
@@ -128,31 +154,34 @@ fn end_after(scenario: &Scenario, at: Time) -> Time {
 
 /// Plays the scenario and records it.
 pub fn record_animation(scenario: &Scenario, options: &AnimationOptions) -> Animation {
-    let mut player = Player::new(scenario.clone());
-    player.advance_to(options.from);
-    let mut recorder = Recorder::new(&player, options);
+    let mut runs = if options.uses_page_speed {
+        Runs::first_only(scenario, options.from)
+    } else {
+        Runs::new(scenario, options.from)
+    };
+    let mut recorder = Recorder::new(&runs, options);
     let mut timing = PlaybackTiming::default();
 
-    recorder.record(&player);
+    recorder.record(&mut runs);
     // A pause is the interval between two steps at the same simulated time, so it needs a second frame.
     if options.notes
-        && let Some(note) = player.note_in(options.lang)
+        && let Some(note) = runs.player().note_in(options.lang)
     {
-        recorder.record(&player);
         timing.add_pause(reading_ms(note));
+        recorder.record(&mut runs);
     }
 
-    while player.now() < options.to {
-        let next_note_at = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
-        let step_start = player.now();
-        let pace = Pace::new(&player, recorder.phases());
-        advance_to_next_frame(&mut player, next_note_at.unwrap_or(options.to).min(options.to));
+    while runs.player().now() < options.to {
+        let next_note_at = scenario.notes.iter().map(|note| note.at).find(|at| *at > runs.player().now());
+        let step_start = runs.player().now();
+        let pace = runs.pace();
+        runs.advance_to_next_frame(next_note_at.unwrap_or(options.to).min(options.to));
 
-        timing.add_step(player.now().since(step_start), pace);
-        recorder.record(&player);
-        if options.notes && next_note_at == Some(player.now()) {
-            recorder.record(&player);
-            timing.add_pause(player.note_in(options.lang).map_or(0, reading_ms));
+        timing.add_step(runs.player().now().since(step_start), pace);
+        recorder.record(&mut runs);
+        if options.notes && next_note_at == Some(runs.player().now()) {
+            recorder.record(&mut runs);
+            timing.add_pause(runs.player().note_in(options.lang).map_or(0, reading_ms));
         }
     }
 

@@ -51,6 +51,16 @@ impl Pace {
         Self { kind, phase_durations }
     }
 
+    /// Returns the pace at which both runs of a comparison can be followed.
+    pub(super) fn slower(self, other: Self) -> Self {
+        let slowness = |pace: Self| {
+            let is_election = pace.kind == IntervalKind::Election;
+            let is_storm = pace.kind == IntervalKind::Storm;
+            (is_election, is_storm, pace.screen_time_us(Span::from_ms(1)))
+        };
+        if slowness(other) > slowness(self) { other } else { self }
+    }
+
     fn screen_time_us(self, sim_duration: Span) -> u64 {
         let Some((phase_duration, screen_us)) = self.phase_durations else { return sim_duration.as_micros() };
 

@@ -12,24 +12,37 @@ const MAX_PING_DELAY: Span = Span::from_ms(200);
 /// The shortest flight of a ping that an animation shows.
 const MIN_PING_FLIGHT: Span = Span::from_ms(300);
 
-/// Plays to the next time at which an animation needs a frame, or to `limit`. Consecutive steps that handle only pings
-/// share one frame.
-pub(super) fn advance_to_next_frame(player: &mut Player, limit: Time) {
+/// Plays all players to the next time at which an animation needs a frame, or to `limit`. Consecutive steps that handle
+/// only pings share one frame.
+pub(super) fn advance_to_next_frame(players: &mut [&mut Player], limit: Time) {
     let mut deadline = limit;
-    while let Some(at) = player.next_at()
+    while let Some(at) = players.iter().filter_map(|player| player.next_at()).min()
         && at <= deadline
     {
-        let previous_event = player.world().last_event();
-        player.advance_to(at);
-
-        // A step without events opens a connection, which releases the messages that were waiting for it.
-        let events = player.known_between(previous_event, player.world().last_event());
-        if events.is_empty() || !events.iter().all(is_ping_event) {
+        let mut needs_frame = false;
+        for player in &mut *players {
+            needs_frame |= play_step(player, at);
+        }
+        if needs_frame {
             return;
         }
         deadline = deadline.min(at + MAX_PING_DELAY);
     }
-    player.advance_to(deadline);
+
+    for player in players {
+        player.advance_to(deadline);
+    }
+}
+
+/// Plays to `at`, and returns whether anything other than a ping happened then.
+fn play_step(player: &mut Player, at: Time) -> bool {
+    let has_step = player.next_at() == Some(at);
+    let previous_event = player.world().last_event();
+    player.advance_to(at);
+
+    // A step without events opens a connection, which releases the messages that were waiting for it.
+    let events = player.known_between(previous_event, player.world().last_event());
+    has_step && (events.is_empty() || !events.iter().all(is_ping_event))
 }
 
 fn is_ping_event(event: &Event) -> bool {

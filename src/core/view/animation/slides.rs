@@ -1,6 +1,7 @@
 //! Exports a run as a series of static slides.
 
 use super::recorder::Recorder;
+use super::runs::{Runs, SimulatedSecondRun, simulated_second_run};
 use super::{AnimationOptions, end_after, whole_story};
 use crate::mon::Time;
 use crate::player::{Player, is_mark};
@@ -26,12 +27,12 @@ impl SlideDeck {
     /// Renders a slide for each note between `options.from` and `options.to`. If the scenario has no notes, renders a
     /// slide for each action and each newly elected leader, up to 100.
     pub fn new(scenario: &Scenario, options: &AnimationOptions) -> Self {
-        let mut player = Player::new(scenario.clone());
-        let mut times: Vec<Time> = player.steps().collect();
+        let mut times: Vec<Time> = scenario.notes.iter().map(|note| note.at).collect();
         let mut first_omitted = None;
         if times.is_empty() {
-            (times, first_omitted) = mark_times(&mut player, options);
-            player.restart();
+            times = mark_times_of_all_runs(scenario, options);
+            first_omitted = times.get(MAX_SLIDES).copied();
+            times.truncate(MAX_SLIDES);
         }
         times.dedup();
         times.retain(|at| (options.from..=options.to).contains(at));
@@ -39,7 +40,7 @@ impl SlideDeck {
         let warning = first_omitted.map(|at| {
             Phrase::ExportSlidesOmitted.with("most", MAX_SLIDES as u64).with("time", format_duration(at.as_micros()))
         });
-        Self { slides: render_slides(player, times, options), warning }
+        Self { slides: render_slides(scenario, times, options), warning }
     }
 
     /// Returns a period with every step. [`whole_story`] omits late repetitions, boots and the start of a long run.
@@ -64,32 +65,44 @@ impl SlideDeck {
     }
 }
 
-/// Returns the distinct times of the timeline's marks in the period, and the first such time that exceeds the limit.
-fn mark_times(player: &mut Player, options: &AnimationOptions) -> (Vec<Time>, Option<Time>) {
+fn mark_times_of_all_runs(scenario: &Scenario, options: &AnimationOptions) -> Vec<Time> {
+    let mut times = mark_times(scenario.clone(), options.from, options.to);
+    if let Some(SimulatedSecondRun { scenario, until }) = simulated_second_run(scenario) {
+        times.extend(mark_times(scenario, options.from, until.map_or(options.to, |until| until.min(options.to))));
+        times.sort_by_cached_key(|at| at.as_micros());
+        times.dedup();
+    }
+    times
+}
+
+/// Returns the distinct times of the timeline's marks in the period, up to the first that exceeds the limit.
+fn mark_times(scenario: Scenario, from: Time, to: Time) -> Vec<Time> {
+    let mut player = Player::new(scenario);
     let mut times = Vec::new();
-    while let Some(at) = player.next_at().filter(|at| *at <= options.to) {
+    while times.len() <= MAX_SLIDES
+        && let Some(at) = player.next_at()
+        && at <= to
+    {
         let previous_event_id = player.world().last_event();
         player.process_next();
         let events = player.known_between(previous_event_id, player.world().last_event());
-        if at >= options.from && times.last() != Some(&at) && events.iter().any(is_mark) {
-            if times.len() == MAX_SLIDES {
-                return (times, Some(at));
-            }
+        if at >= from && times.last() != Some(&at) && events.iter().any(is_mark) {
             times.push(at);
         }
     }
-    (times, None)
+    times
 }
 
-fn render_slides(mut player: Player, slide_times: Vec<Time>, options: &AnimationOptions) -> Vec<Picture> {
+fn render_slides(scenario: &Scenario, slide_times: Vec<Time>, options: &AnimationOptions) -> Vec<Picture> {
     let (width, height) = SLIDE_SIZE;
     let options = AnimationOptions { notes: true, width, height: Some(height), ..*options };
-    let mut recorder = Recorder::new(&player, &options);
+    let mut runs = Runs::new(scenario, Time::ZERO);
+    let recorder = Recorder::new(&runs, &options);
 
     let mut slides = Vec::new();
     for at in slide_times {
-        player.advance_to(at);
-        slides.push(recorder.picture(&player));
+        runs.advance_to(at);
+        slides.push(recorder.picture(&mut runs));
     }
     slides
 }
