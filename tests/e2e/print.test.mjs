@@ -27,6 +27,18 @@ for (const landscape of [false, true]) {
     }));
 }
 
+test("a comparison is printed with both runs under their labels", () =>
+  withPage({}, async (page) => {
+    await page.open("?scenario=classic-vs-connectivity&t=65000&autoplay=0");
+    const labels = await page.region.locator(".run-heading h2").allTextContents();
+    await page.page.emulateMedia({ media: "print" });
+    await page.page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    const sheet = page.region.locator(".sheet");
+    assert.deepEqual(await sheet.getByRole("heading", { level: 2 }).allTextContents(), labels);
+    const images = await sheet.locator("svg:visible").allTextContents();
+    assert.equal(new Set(images).size, 2, "the runs have different images");
+  }));
+
 test("clusters that nobody has scrolled to are on the paper, too", () =>
   withPage({ colorScheme: "dark" }, async (page) => {
     await page.openFixture("host.html");

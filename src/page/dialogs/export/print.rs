@@ -43,7 +43,11 @@ fn sheet_markup(page: &PageHandle, element: &Element, standalone: bool) -> Strin
     let link = link.map(|link| link_markup(&link, page.lang));
     let paragraphs = prose::current_note(page).into_iter().chain(story::final_score(page));
     let note: String = paragraphs.map(|text| format!(r#"<p class="said">{}</p>"#, escape_xml(&text))).collect();
-    let images = images_markup(page, element);
+    // The note of a comparison describes both runs.
+    let images = match page.for_second_run() {
+        Some(second_page) => [page, &second_page].map(|page| labeled_images_markup(page, element)).concat(),
+        None => images_markup(page, element),
+    };
 
     format!("<h1>{}</h1>{note}{images}{}", escape_xml(&title), link.unwrap_or_default())
 }
@@ -51,6 +55,11 @@ fn sheet_markup(page: &PageHandle, element: &Element, standalone: bool) -> Strin
 fn link_markup(url: &str, lang: Lang) -> String {
     let warning = if share::is_local_url(url) { lang.text(Phrase::ShareLocal) } else { "" };
     format!(r#"<p><a href="{0}">{0}</a> <small>{1}</small></p>"#, escape_xml(url), escape_xml(warning))
+}
+
+fn labeled_images_markup(page: &PageHandle, element: &Element) -> String {
+    let label = page.run_label().unwrap_or_default();
+    format!("<section><h2>{}</h2>{}</section>", escape_xml(&label), images_markup(page, element))
 }
 
 /// Returns an image of the current instant for each of the [`LAYOUTS`].
