@@ -172,8 +172,8 @@ test("an element in a shadow tree lets its host move the focus away", () =>
 test("a file that is dropped on a frame does not take the focus back when its report is ready", () =>
   withPage(SCREENS.laptop, async (app) => {
     const { page } = app;
-    let startWorker;
-    const mayStart = new Promise((resolve) => (startWorker = resolve));
+    let startWorker = () => {};
+    const mayStart = new Promise((resolve) => (startWorker = () => resolve(undefined)));
     await page.context().route("**/monscope-files*", (route) => mayStart.then(() => route.continue()));
     await openArticle(app, frameOf("/docs/monscope/?mode=troubleshoot"));
     const frame = page.frameLocator("iframe");

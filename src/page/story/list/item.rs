@@ -155,7 +155,7 @@ pub(super) fn find_articles(page: &PageHandle) -> Vec<(Article, String)> {
     Article::search(&page.query, page.lang).into_iter().filter_map(with_url).collect()
 }
 
-/// Returns where an article opens. An element must not replace its host page, and an article in a frame would scroll it.
+/// Returns where an article opens. It would replace the host page of an element, and scroll that of a frame.
 pub(super) fn article_target(page: &PageHandle) -> &'static str {
     if page.storage.owns_tab() { "_self" } else { "_blank" }
 }
