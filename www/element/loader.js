@@ -1,8 +1,6 @@
 // Loading and lifecycle code that <mon-scope> and <mon-figure> share.
-import { updateScheme } from "./color-scheme.js";
 // A named import would fail before any code runs if the cached module lacks that name.
 import * as telling from "./telling.js";
-import { exposeTranslatableTexts } from "./translator.js";
 
 /**
  * Servers import the elements too, and have no DOM.
@@ -63,6 +61,32 @@ export const HOST_STYLE = `
   .page { transition: color 1ms; }
 `;
 
+/** The lightness, from 0 to 1, above which the text color implies a dark background. */
+const LIGHT_TEXT_THRESHOLD = 0.58;
+
+/**
+ * The lightness of a computed color, from 0 to 1, or `undefined` for an unknown notation.
+ * @param {string} color
+ */
+function lightnessOf(color) {
+  const [notation, components = ""] = color.split("(");
+  const [first, second, third] = components.split(/[, ]/).map(parseFloat).filter(Number.isFinite);
+  const mean = (first + second + third) / 3;
+  const [rgb, lab] = [mean / 255, first / 100];
+  return { rgb, rgba: rgb, color: mean, lab, lch: lab, oklab: first, oklch: first }[notation];
+}
+
+/**
+ * Makes an embedded element dark if the text around it is light, because many documentation themes do not set
+ * `color-scheme`.
+ * @param {HTMLElement} host
+ */
+function updateScheme(host) {
+  if (host.hasAttribute("from-address")) return;
+  const lightness = lightnessOf(getComputedStyle(host).color);
+  if (lightness !== undefined) host.dataset.scheme = lightness > LIGHT_TEXT_THRESHOLD ? "dark" : "light";
+}
+
 /**
  * Returns a function that fetches a style sheet once, and resolves to a function that applies it to an element.
  * That function returns the element's sheets, so that another one can be applied after them.
@@ -107,6 +131,34 @@ const refreshFailureScript = once(async () => {
   const url = new URL("failure.js", new URL("words.zh.txt", import.meta.url));
   await (await fetch(url, { cache: "reload" })).arrayBuffer();
 });
+
+/** @param {Element} element */
+const hasOwnText = (element) => [...element.childNodes].some((node) => node instanceof Text && node.data.trim());
+
+/**
+ * Firefox skips everything below `translate="no"`, even `translate="yes"`. This moves the attribute from the ancestors
+ * of the translatable texts to their other children; see src/page/widgets/translation.rs.
+ * @param {ShadowRoot} shadowRoot
+ */
+function exposeTranslatableTexts(shadowRoot) {
+  const root = shadowRoot.querySelector(".root");
+  if (!root) return;
+  const ancestors = new Set();
+  for (const text of root.querySelectorAll(".translate")) {
+    for (let element = text; element !== root; ) ancestors.add((element = element.parentElement));
+  }
+
+  /** @param {Element} element */
+  const mark = (element) => {
+    if (ancestors.has(element) && !hasOwnText(element)) {
+      element.removeAttribute("translate");
+      for (const child of element.children) mark(child);
+    } else if (!element.hasAttribute("translate")) {
+      element.setAttribute("translate", "no");
+    }
+  };
+  mark(root);
+}
 
 /**
  * One run of an element, from its start until it is removed.

@@ -12,10 +12,9 @@ type File = (&'static str, Cow<'static, [u8]>);
 
 /// The files that `<mon-figure>` needs, plus the notices, which include monscope's own license. `site.js` is not
 /// listed, because it is generated.
-const ELEMENT_FILES: [&str; 16] = [
+const ELEMENT_FILES: [&str; 14] = [
     "THIRD-PARTY-NOTICES.txt",
     "cluster.js",
-    "color-scheme.js",
     "failure.js",
     "figure.sheet.txt",
     "listings.txt",
@@ -27,7 +26,6 @@ const ELEMENT_FILES: [&str; 16] = [
     "older.js",
     "painter.js",
     "telling.js",
-    "translator.js",
     "words.zh.txt",
 ];
 

@@ -2,7 +2,7 @@
 //!
 //! A translator replaces text nodes. yew would then update a node that is no longer shown, or panic when it inserts
 //! before one. So an element's root has `translate="no"`, and only [`translatable`] may make an exception.
-//! `www/element/translator.js` moves the root's attribute off the ancestors of these texts.
+//! `exposeTranslatableTexts` in `www/element/loader.js` moves the root's attribute off the ancestors of these texts.
 
 use yew::prelude::*;
 
