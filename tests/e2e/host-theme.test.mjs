@@ -61,6 +61,14 @@ test("an element follows a color of its own that depends on the system", () =>
     await expectBackground(page, ".monscope", DARK);
   }));
 
+test("a fenced block follows the page's text, and not that of its highlighter", () =>
+  withPage({}, async (page) => {
+    const block = '<div class="language-monscope"><pre><code>monitors 3</code></pre></div>';
+    await openDarkPage(page, `<style>.language-monscope { color: #000 }</style>${block}`);
+    await page.ready();
+    await expectBackground(page, ".monscope", DARK);
+  }));
+
 test("a preview and an error are dark too", () =>
   withPage({}, async (page) => {
     await openDarkPage(page, '<mon-scope load="click"></mon-scope><mon-figure>monitors many 0 !</mon-figure>');

@@ -66,6 +66,8 @@ function convert({ language, tag, options, url, fill = (element, text) => elemen
     if (frame instanceof HTMLElement) {
       // The frame stays, unstyled: React and Vue remove it themselves when they leave the page.
       frame.style.display = "contents";
+      // The theme follows the text color, and a highlighter may use light text on a light page.
+      frame.style.color = "inherit";
       frame.replaceChildren(cluster);
     } else code.parentElement.replaceWith(cluster);
   }
