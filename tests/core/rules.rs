@@ -459,7 +459,8 @@ fn a_voter_shows_its_time_left_in_every_size_of_label() {
     let voter = &scene.monitors[2];
     let time_left = Lang::En.span_left(voter.timer.and_then(|timer| timer.at).expect("a timer").since(scene.now));
     for detail in [Detail::Full, Detail::Short, Detail::Tiny, Detail::Name] {
-        let context = LabelContext { scene: &scene, usual_epoch: voter.epoch.expect("an epoch"), lang: Lang::En };
+        let context =
+            LabelContext { usual_epoch: voter.epoch.expect("an epoch"), ..LabelContext::new(&scene, Lang::En) };
         let lines = label(voter, detail, context).lines;
         assert!(lines.iter().any(|it| it.line.text().contains(&time_left)), "{detail:?}: {lines:?}");
     }

@@ -382,7 +382,7 @@ fn labels_with_a_site_or_role_stay_beside_their_monitors_in_a_narrow_figure() {
 fn a_monitor_that_has_not_joined_does_not_shrink_the_room_for_a_label() {
     let [usual, with_newcomer] = ["monitors 3", "monitors 3\nat 60s boot d"].map(|text| {
         let scene = gather(&player(text, 10_000));
-        extent(MonId(0), Detail::Full, LabelContext { scene: &scene, usual_epoch: 4, lang: Lang::Zh }, 0.9)
+        extent(MonId(0), Detail::Full, LabelContext { usual_epoch: 4, ..LabelContext::new(&scene, Lang::Zh) }, 0.9)
     });
     assert_eq!(usual, with_newcomer);
 }

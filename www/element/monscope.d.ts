@@ -414,6 +414,8 @@ export interface Scenario {
   ask?: Question[];
   /** Extra detail that the stage shows. */
   overlays?: ("monmap" | "paxos" | "leases" | "scores")[];
+  /** Details that a story or figure leaves out, for the whole run or until a time. */
+  hide?: { details: ("epochs" | "roles" | "quorum" | "votes" | "timers" | "leases")[]; until_ms?: number }[];
   /** Sections that the page repeats. */
   loop?: { from_ms: number; to_ms: number }[];
   /** Where it came from, if Ceph printed it: who led (`null`: nobody), and who was outside the quorum. */

@@ -256,7 +256,8 @@ fn write_comparison_summary(report: &mut Report, summary: &ComparisonSummary, la
 }
 
 fn describe_state(player: &Player, phases: &Phases, lang: Lang) -> String {
-    let verdict = stage_verdict(&Scene { focus: phases.focus(player), ..gather(player) }, player.now(), lang);
+    let scene = Scene { focus: phases.focus(player), ..gather(player) };
+    let verdict = stage_verdict(&scene.with_all_details(), player.now(), lang);
     let state =
         Phrase::CliState.with("headline", verdict.headline.text().trim_end()).with("detail", verdict.line.text());
     state.text(lang).trim_end().to_owned()

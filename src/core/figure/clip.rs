@@ -6,7 +6,7 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::time_lapse::TimeLapse;
 use crate::player::phases::{Phase, PhaseKind, Phases};
-use crate::scenario::By;
+use crate::scenario::{By, ConceptSet};
 use crate::sim::{Event, EventKind};
 use crate::text::{Lang, Phrase};
 use crate::view::note;
@@ -238,11 +238,16 @@ impl Clip {
 
     /// Returns the author's current note, or else the caption of the current episode.
     pub fn caption(&self, player: &Player, phases: &Phases, lang: Lang) -> Line {
+        self.caption_without(player.hidden(), player, phases, lang)
+    }
+
+    /// Like [`Self::caption`], but avoids the concepts in `hidden` instead of those that the scenario hides.
+    pub fn caption_without(&self, hidden: ConceptSet, player: &Player, phases: &Phases, lang: Lang) -> Line {
         if let Some(text) = self.note(player, lang) {
             return note::line(text);
         }
 
-        let mut caption = phases.caption(player, lang);
+        let mut caption = phases.caption_without(hidden, player, lang);
         // A figure has no Why panel, which would explain that the reader's command has had no effect.
         let conclusion = phases.episodes.current(player).and_then(|episode| episode.conclusion);
         if conclusion.is_some_and(|conclusion| conclusion.has_uncommitted_request) {

@@ -43,8 +43,8 @@ impl Document {
 /// Whether a text that does not parse has a statement or a field of a scenario. Invalid bytes may follow any keyword.
 pub(super) fn resembles_scenario(text: &str) -> bool {
     let mut keywords = statement_keywords();
-    // `fsid` and `cluster` also start lines in Ceph's output, and `rule` starts sentences.
-    keywords.retain(|keyword| !["fsid", "cluster", "rule"].contains(keyword));
+    // `fsid` and `cluster` also start lines in Ceph's output, and `rule` and `hide` start sentences.
+    keywords.retain(|keyword| !["fsid", "cluster", "rule", "hide"].contains(keyword));
     let is_keyword = |word: &str| keywords.iter().any(|keyword| keyword.eq_ignore_ascii_case(word));
     let starts_with_keyword = |line: &str| {
         let mut words = line.split(|c: char| !c.is_ascii_alphabetic());

@@ -34,7 +34,7 @@ mod takeover;
 use std::sync::Arc;
 
 use crate::mon::{MonId, Rank, Span, Time};
-use crate::scenario::{By, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
+use crate::scenario::{By, ConceptSet, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
 use crate::sim::{Action, BadAction, Event, EventDetail, EventId, EventKind, Trace, World};
 
 pub use breakpoints::Breakpoint;
@@ -72,6 +72,8 @@ pub struct Player {
     version: u64,
     /// The number of times that the run has forked, discarding the events after the fork point.
     fork_count: u32,
+    /// Whether the views ignore the scenario's `hide` lines.
+    shows_all_details: bool,
 }
 
 impl Player {
@@ -191,6 +193,16 @@ impl Player {
 
     pub const fn set_overlays(&mut self, overlays: Overlays) {
         self.scenario.overlays = overlays;
+    }
+
+    /// Returns the concepts that the views leave out now.
+    pub fn hidden(&self) -> ConceptSet {
+        if self.shows_all_details { ConceptSet::EMPTY } else { self.scenario.hidden_at(self.now()) }
+    }
+
+    /// Makes the views ignore or follow the scenario's `hide` lines.
+    pub const fn set_shows_all_details(&mut self, shows_all_details: bool) {
+        self.shows_all_details = shows_all_details;
     }
 
     /// Returns the scenario's note for the current time, if any.
@@ -494,6 +506,7 @@ impl Player {
             expectations: Expectations::default(),
             version: 0,
             fork_count: 0,
+            shows_all_details: false,
         }
     }
 

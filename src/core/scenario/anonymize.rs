@@ -50,6 +50,7 @@ impl Scenario {
             fsid: self.placeholder_fsid(),
             notes: Vec::new(),
             questions: Vec::new(),
+            hide: Vec::new(),
             import_remarks: Vec::new(),
             monitors: anonymize_monitors(self, sites),
             script: script

@@ -12,6 +12,7 @@ mod anonymize;
 mod ceph_limits;
 pub mod format;
 pub mod gallery;
+mod hide;
 pub(crate) mod lesson;
 pub mod limits;
 pub mod links;
@@ -27,6 +28,7 @@ pub mod syntax;
 mod variant;
 
 pub(crate) use anonymize::{PLACEHOLDER_FSID, is_placeholder_name, placeholder_name};
+pub use hide::{Concept, ConceptSet, Hide};
 pub use model::*;
 pub use overlays::{Overlay, Overlays};
 pub(crate) use rank_order::{addr_key, rank_order};

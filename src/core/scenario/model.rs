@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::lesson::{QuestionKind, TaskRules, Translations};
-use super::{Change, Overlays};
+use super::{Change, Hide, Overlays};
 use crate::mon::monmap::Rules;
 use crate::mon::{
     Branch, Edition, Kind, LeaseState, MonId, Name, Options, RankSet, Release, RulesOff, Span, State, Strategy, Time,
@@ -76,6 +76,9 @@ pub struct Scenario {
     /// The optional layers of detail that the cluster view shows.
     #[doc(hidden)]
     pub overlays: Overlays,
+    /// The details that the cluster view leaves out. Like the notes, these lines belong to the story.
+    #[doc(hidden)]
+    pub hide: Vec<Hide>,
     /// The changes that define a second run to compare with this one. Empty if there is no comparison.
     #[doc(hidden)]
     pub compare: Vec<Change>,

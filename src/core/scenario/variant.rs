@@ -140,6 +140,7 @@ impl Scenario {
         }
         second_run.apply_default_strategy(self, &setting_changes);
         second_run.check_rules()?;
+        second_run.hide.clone_from(&self.hide);
         Ok(second_run)
     }
 

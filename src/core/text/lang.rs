@@ -10,7 +10,7 @@ macro_rules! catalogs {
     ($tag:literal) => {
         catalogs!($tag: branches ceph cli clock comparison diagnosis document editor experiment experiment_forms figure
             files findings gallery glossary lesson logs outcomes overlays page paste phases recorded run sequence
-            settings steps troubleshoot errors history peers episodes code practice legend rules)
+            settings steps troubleshoot errors history peers episodes code practice legend rules hide)
     };
     ($tag:literal: $($file:ident)+) => {
         &[$(include_str!(concat!("locales/", $tag, "/", stringify!($file), ".txt"))),+]

@@ -45,6 +45,7 @@ mod files;
 mod findings;
 pub mod glossary;
 mod hash;
+mod hide;
 mod history;
 mod lang;
 mod legend;
@@ -92,6 +93,7 @@ pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
     ("figure", figure::ALL),
     ("files", files::ALL),
     ("findings", findings::ALL),
+    ("hide", hide::ALL),
     ("history", history::ALL),
     ("legend", legend::ALL),
     ("lesson", lesson::ALL),

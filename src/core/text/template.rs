@@ -26,6 +26,11 @@ impl LocalizedText {
         self
     }
 
+    /// Replaces the phrase, and keeps the values.
+    pub(crate) fn map_phrase(self, replace: impl FnOnce(Phrase) -> Phrase) -> Self {
+        Self { phrase: replace(self.phrase), ..self }
+    }
+
     /// Joins messages as in "a, b and c", with `conjunction` before the last.
     pub(crate) fn list(mut items: impl ExactSizeIterator<Item = Self>, conjunction: Phrase) -> Self {
         let Some(mut list) = items.next() else {

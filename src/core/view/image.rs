@@ -148,7 +148,9 @@ pub(super) fn render_scene(
     let verdict = source.verdict(scene, options.lang);
     let (name, details) = source.caption(options.lang);
     let clock_text = source.clock_text(options.lang);
-    let headline = [verdict.headline.text(), verdict.count.text()].concat();
+    // The title is for screen readers, so it hides nothing.
+    let full_verdict = source.verdict(&scene.with_all_details(), options.lang);
+    let headline = [full_verdict.headline.text(), full_verdict.count.text()].concat();
     let title = [name.as_str(), if clock_text.is_empty() { "" } else { ", " }, &clock_text, ": ", &headline].concat();
 
     let mut shapes = stage_with_overlays(scene, &provenance, &verdict, options);

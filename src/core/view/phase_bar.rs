@@ -9,6 +9,7 @@ use crate::player::episodes::Outlook;
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::lead_in::SETTLE_TIME;
 use crate::player::phases::{Phase, PhaseKind, Phases};
+use crate::scenario::ConceptSet;
 use crate::text::{Lang, Phrase};
 
 /// The duration first assumed for a segment whose end is unknown. The duration doubles whenever the segment outlasts
@@ -29,15 +30,16 @@ pub enum SegmentKind {
 }
 
 impl SegmentKind {
-    pub fn label(self, lang: Lang) -> String {
+    pub fn label(self, hidden: ConceptSet, lang: Lang) -> String {
+        let text = |phrase| lang.owned(hidden.reword(phrase));
         match self {
-            Self::Phase(kind) => lang.owned(kind.label()),
-            Self::Rounds(1) => lang.owned(Phrase::EpisodeOneRound),
+            Self::Phase(kind) => text(kind.label()),
+            Self::Rounds(1) => text(Phrase::EpisodeOneRound),
             Self::Rounds(count) => Phrase::EpisodeRounds.with("n", count as u64).text(lang),
-            Self::Rest(Outcome::Quorum) => lang.owned(Phrase::PhaseQuorum),
-            Self::Rest(Outcome::SeveralLeaders) => lang.owned(Phrase::PhaseSeveralLeaders),
-            Self::Rest(Outcome::NoQuorum) => capitalize(lang.owned(Phrase::EpisodeNoQuorum), lang),
-            Self::Rest(Outcome::RepeatedElections) => capitalize(lang.owned(Phrase::EpisodeRepeated), lang),
+            Self::Rest(Outcome::Quorum) => text(Phrase::PhaseQuorum),
+            Self::Rest(Outcome::SeveralLeaders) => text(Phrase::PhaseSeveralLeaders),
+            Self::Rest(Outcome::NoQuorum) => capitalize(text(Phrase::EpisodeNoQuorum), lang),
+            Self::Rest(Outcome::RepeatedElections) => capitalize(text(Phrase::EpisodeRepeated), lang),
             Self::Rest(Outcome::Undecided) => String::new(),
         }
     }
@@ -75,6 +77,8 @@ pub struct PhaseBar {
     pub current_index: usize,
     /// The monitors on the side of the partition that the bar describes. Empty if there is no partition.
     pub(crate) side: Vec<MonId>,
+    /// The concepts that the labels leave out.
+    pub hidden: ConceptSet,
 }
 
 impl PhaseBar {
@@ -109,7 +113,7 @@ impl PhaseBar {
         for segment in &mut segments {
             segment.width_fraction = segment.kind.weight() / total_weight;
         }
-        Self { segments, current_index, side: phases.followed_side(player.world()).to_vec() }
+        Self { segments, current_index, side: phases.followed_side(player.world()).to_vec(), hidden: player.hidden() }
     }
 
     /// Returns the simulated duration to show in a segment, or `None` if it has not ended.

@@ -14,6 +14,7 @@ use super::wording::thousandths;
 use super::{caption, log};
 use crate::mon::{MonId, State, Time};
 use crate::player::{Clock, Player, Target, is_mark};
+use crate::scenario::ConceptSet;
 use crate::sim::Event;
 use crate::text::{Lang, Phrase};
 
@@ -125,6 +126,11 @@ pub trait Source: Notes {
 
     fn scene(&self) -> Scene;
 
+    /// Returns the concepts that the scene hides now. They can change between events.
+    fn hidden(&self) -> ConceptSet {
+        ConceptSet::EMPTY
+    }
+
     /// Returns how each monitor's state is known, indexed by monitor id. Empty for a simulation.
     fn provenance(&self) -> Vec<Provenance>;
 
@@ -204,6 +210,10 @@ impl Source for Player {
 
     fn scene(&self) -> Scene {
         gather(self)
+    }
+
+    fn hidden(&self) -> ConceptSet {
+        Self::hidden(self)
     }
 
     fn provenance(&self) -> Vec<Provenance> {

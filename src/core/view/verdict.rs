@@ -68,7 +68,7 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         None => Phrase::VerdictNoneYet,
     };
     Verdict {
-        headline: LocalizedText::from(phrase).line(lang),
+        headline: LocalizedText::from(scene.hidden.reword(phrase)).line(lang),
         count: outage_duration_line(outage_start, now, lang),
         line: builder.count_running(),
         since,
@@ -112,8 +112,8 @@ pub(super) fn outage_duration_line(since: Option<Time>, now: Time, lang: Lang) -
     duration_text.map(|duration_text| Phrase::VerdictFor.with("span", &duration_text).line(lang)).unwrap_or_default()
 }
 
-pub(super) fn leader_headline(leader: &MonScene, lang: Lang) -> Line {
-    leader_line(Phrase::VerdictLeader, leader, lang)
+pub(super) fn leader_headline(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
+    leader_line(scene.hidden.reword(Phrase::VerdictLeader), leader, lang)
 }
 
 fn leader_line(phrase: Phrase, mon: &MonScene, lang: Lang) -> Line {
@@ -130,7 +130,7 @@ pub(super) fn membership_line(scene: &Scene, leader: &MonScene, lang: Lang) -> L
 pub(super) fn quorum_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
     let builder = VerdictBuilder { scene, lang };
     let detail = match builder.absent_members(leader).find(|mon| builder.is_stale_leader(mon)) {
-        Some(stale_leader) => Some(leader_line(Phrase::VerdictLost, stale_leader, lang)),
+        Some(stale_leader) => Some(leader_line(scene.hidden.reword(Phrase::VerdictLost), stale_leader, lang)),
         None => builder.describe_absent_members(leader),
     };
     builder.describe_quorum(leader, detail)
@@ -152,6 +152,11 @@ fn format_or_unknown(n: Option<u32>) -> String {
 }
 
 impl VerdictBuilder<'_> {
+    /// Renders a message without the concepts that the scene hides.
+    fn line(&self, message: LocalizedText) -> Line {
+        self.scene.hidden.reword_message(message).line(self.lang)
+    }
+
     /// Returns the headline and detail line if any leader can update maps.
     fn describe_leaders(&self) -> Option<(Line, Line)> {
         if let Some(lines) = self.describe_several_leaders() {
@@ -161,7 +166,7 @@ impl VerdictBuilder<'_> {
         if let Some(lines) = self.describe_double_victory(leader) {
             return Some(lines);
         }
-        Some((leader_headline(leader, self.lang), quorum_line(self.scene, leader, self.lang)))
+        Some((leader_headline(self.scene, leader, self.lang), quorum_line(self.scene, leader, self.lang)))
     }
 
     /// Returns the headline and detail line if more than one leader can update maps.
@@ -174,7 +179,7 @@ impl VerdictBuilder<'_> {
         let leaders = ids.iter().filter_map(|id| self.scene.mon(*id));
         let quorums = leaders.map(|leader| self.scene.names_of(leader.quorum)).collect::<Vec<_>>().join(" | ");
         let headline = Phrase::VerdictSeveralLeaders.with("number", self.lang.number(ids.len()));
-        Some((headline.line(self.lang), Phrase::VerdictQuorums.with("quorums", quorums).line(self.lang)))
+        Some((headline.line(self.lang), self.line(Phrase::VerdictQuorums.with("quorums", quorums))))
     }
 
     /// Returns the headline and detail line if `leader` and one other monitor both won the same epoch.
@@ -189,7 +194,7 @@ impl VerdictBuilder<'_> {
         let headline = Phrase::VerdictBothWon.with("mons", self.format_names(&winners)).with("epoch", u64::from(epoch));
         let quorum = self.scene.names_of(leader.quorum);
         let line = Phrase::VerdictOnlyQuorum.with("mon", &leader.name).with("quorum", quorum);
-        Some((headline.line(self.lang), line.line(self.lang)))
+        Some((self.line(headline), self.line(line)))
     }
 
     /// Returns whether a monitor outside the working quorum is a leader from the past.
@@ -203,9 +208,11 @@ impl VerdictBuilder<'_> {
     fn describe_quorum(&self, leader: &MonScene, detail: Option<Line>) -> Line {
         let names = self.scene.names_of(leader.quorum);
         let phrase = if names.len() <= MAX_QUORUM_CHARS { Phrase::VerdictQuorum } else { Phrase::VerdictQuorumOf };
-        let mut line = phrase.with("quorum", names).with("n", leader.quorum.len() as u64).line(self.lang);
+        let mut line = self.line(phrase.with("quorum", names).with("n", leader.quorum.len() as u64));
         if let Some(detail) = detail {
-            line.push(Role::Plain, self.lang.text(Phrase::VerdictStop));
+            if !line.is_empty() {
+                line.push(Role::Plain, self.lang.text(Phrase::VerdictStop));
+            }
             line.append(&detail);
         }
         line
@@ -223,7 +230,7 @@ impl VerdictBuilder<'_> {
             1 => Phrase::VerdictOutsideOne,
             _ => Phrase::VerdictOutside,
         };
-        Some(phrase.with("mons", self.format_names(&absent)).line(self.lang))
+        Some(self.line(phrase.with("mons", self.format_names(&absent))))
     }
 
     fn format_names(&self, mons: &[&MonScene]) -> String {
@@ -237,11 +244,8 @@ impl VerdictBuilder<'_> {
         let running_count = members.clone().filter(|mon| mon.state != Some(State::Down) && !mon.paused).count();
         let member_count = members.count() as u64;
         let phrase = if running_count == 0 { Phrase::VerdictNothingRuns } else { Phrase::VerdictTooFew };
-        phrase
-            .with("need", self.scene.votes_needed() as u64)
-            .with("all", member_count)
-            .with("up", running_count as u64)
-            .line(self.lang)
+        let needed_count = self.scene.votes_needed() as u64;
+        self.line(phrase.with("need", needed_count).with("all", member_count).with("up", running_count as u64))
     }
 
     /// Returns Ceph's warning about monitors that cannot reach each other, if there is one.

@@ -36,7 +36,7 @@ use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, verdict};
 
 use super::phases::{EpisodeRow, PhaseButtons, PhaseSentence};
-use super::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
+use super::state::{Change, Dialog, HideScope, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
 use super::story::{self, Course, PracticeView, PresenterText, Story};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
@@ -367,8 +367,24 @@ fn use_page_effects(page: &PageHandle, initial: &InitialState, layout: Layout, r
     use_clock(&page.run, page.lang, clock, layout.has_transport);
     troubleshoot::use_case(page, initial.standalone);
     use_editor(page);
+    use_hide_scope(page);
     use_history(page, initial.standalone, initial.is_restored);
     transfer::use_paste(page, root, initial.standalone);
+}
+
+/// Tells the run when its scenario's `hide` lines apply. An element without the top bar has no Sandbox.
+#[hook]
+fn use_hide_scope(page: &PageHandle) {
+    let scope = if page.is_editing() || page.is_previewing_draft() {
+        HideScope::Always
+    } else if page.parts.has_top_bar() {
+        HideScope::Story
+    } else {
+        HideScope::UntilAction
+    };
+
+    let run = page.run.clone();
+    use_effect_with(scope, move |scope| run.set_hide_scope(*scope));
 }
 
 #[hook]

@@ -7,11 +7,12 @@ use yew::prelude::*;
 use crate::page::browser::site;
 use crate::page::widgets::with_code;
 
-const EXAMPLES: [(&str, Phrase); 10] = [
+const EXAMPLES: [(&str, Phrase); 11] = [
     ("monitors 3", Phrase::EditorHelpMonitors),
     ("at 10s partition a | b c", Phrase::EditorHelpPartition),
     ("at 40s heal", Phrase::EditorHelpAction),
     ("note 10s \"mon.a is cut off.\"", Phrase::EditorHelpNote),
+    ("hide epochs timers until 10s", Phrase::EditorHelpHide),
     ("expect at 30s leader b", Phrase::EditorHelpExpect),
     ("title A partition", Phrase::EditorHelpTitle),
     ("latency 20ms..60ms", Phrase::EditorHelpLatency),

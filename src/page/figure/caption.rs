@@ -1,6 +1,7 @@
 //! The caption of a figure: the scenario's current note, or the caption of the current episode.
 
 use monscope_core::figure::clip::Clip;
+use monscope_core::scenario::ConceptSet;
 use monscope_core::view::wording::Line;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -16,13 +17,22 @@ fn caption_line(controller: &Controller) -> Line {
     controller.run.phases(|phases, player| caption(&clip, player, phases, controller.lang))
 }
 
+/// Returns the caption for screen readers, which also names what the scenario hides.
+fn announcement(controller: &Controller) -> String {
+    let clip = controller.clip();
+    controller
+        .run
+        .phases(|phases, player| clip.caption_without(ConceptSet::EMPTY, player, phases, controller.lang).text())
+}
+
 #[component]
 pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html {
-    let (text, error, pause_ms, should_announce) = use_controller(controller, |controller| {
+    let (text, error, pause_ms, announcement) = use_controller(controller, |controller| {
         // Announce the caption to screen readers only after the user has acted and playback has stopped, not at every
         // step.
         let should_announce = controller.has_reader_acted() && !controller.run.is_playing();
-        (caption_line(controller), controller.error(), controller.auto_pause_ms(), should_announce)
+        let announcement = should_announce.then(|| announcement(controller));
+        (caption_line(controller), controller.error(), controller.auto_pause_ms(), announcement)
     });
     let progress_bar_ref = use_node_ref();
     use_element(&progress_bar_ref, pause_ms, move |progress_bar: HtmlElement| {
@@ -42,7 +52,7 @@ pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html 
             } else {
                 <p key="note" role="note">{ translatable(line(&text)) }</p>
             }
-            <p class="aloud" role="status">{ should_announce.then(|| text.text()) }</p>
+            <p class="aloud" role="status">{ announcement }</p>
             if pause_ms.is_some() {
                 <i class="rest" ref={progress_bar_ref}></i>
             }

@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use monscope_core::figure::clip::{Clip, ClipSegment};
 use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::scenario::ConceptSet;
 use monscope_core::text::Phrase;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -23,24 +25,29 @@ const MAX_SPACED_SEGMENTS: usize = 32;
 
 #[component]
 pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html {
-    let (clip, current_index, paused_time_text) = use_controller(controller, |controller| {
+    let (clip, current_index, paused_time_text, hidden) = use_controller(controller, |controller| {
         let format_time = || controller.lang.span(controller.run.now().since(Time::ZERO));
         // Include the time only while paused, because a screen reader would announce every change.
-        (controller.clip(), controller.current_segment_index(), (!controller.is_playing()).then(format_time))
+        let paused_time_text = (!controller.is_playing()).then(format_time);
+        let hidden = controller.run.with_player(Player::hidden);
+        (controller.clip(), controller.current_segment_index(), paused_time_text, hidden)
     });
     let root = use_node_ref();
     let slider = use_node_ref();
     use_track(&root, &slider, &controller.run, &clip);
 
     let lang = controller.lang;
-    let label_of = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.text(kind.label()));
-    let phase_label = label_of(&clip.segments()[current_index]);
+    let label_of = |segment: &ClipSegment, hidden: ConceptSet| {
+        segment.kind.map_or("…", |kind| lang.text(hidden.reword(kind.label())))
+    };
+    let phase_label = label_of(&clip.segments()[current_index], ConceptSet::EMPTY);
     let value_text = match paused_time_text {
         Some(time) => Phrase::FigurePosition.with("phase", phase_label).with("time", time).text(lang),
         None => phase_label.to_owned(),
     };
     let render_item = |(index, segment): (usize, &ClipSegment)| {
-        html! { <li class={(index == current_index).then_some("current")}><span>{ label_of(segment) }</span></li> }
+        let class = (index == current_index).then_some("current");
+        html! { <li {class}><span>{ label_of(segment, hidden) }</span></li> }
     };
     let segment_count = clip.segments().len();
     let class = classes!(

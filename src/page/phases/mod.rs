@@ -4,6 +4,7 @@ mod episode_row;
 
 use monscope_core::mon::Kind;
 use monscope_core::player::phases::{PhaseKind, Phases};
+use monscope_core::scenario::ConceptSet;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::glyph;
 use monscope_core::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
@@ -15,7 +16,7 @@ use yew::prelude::*;
 use super::browser::{icon, use_element};
 use super::stage::svg;
 use super::state::{RunHandle, UpdateRate, use_run_at};
-use super::widgets::translatable;
+use super::widgets::{translatable, with_full_text};
 pub(super) use episode_row::EpisodeRow;
 
 #[derive(PartialEq, Properties)]
@@ -63,8 +64,10 @@ pub(super) fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
 
 /// Renders the segment at `index` of the bar. A lone segment is only a label.
 fn phase_button(run: &RunHandle, bar: &PhaseBar, index: usize, segment: PhaseSegment, lang: Lang) -> Html {
+    let full_label = segment.kind.label(ConceptSet::EMPTY, lang);
+    let label = with_full_text(segment.kind.label(bar.hidden, lang), &full_label);
     if bar.segments.len() == 1 {
-        return html! { <p key={index}>{ segment.kind.label(lang) }</p> };
+        return html! { <p key={index}>{ label }</p> };
     }
 
     let is_past = index < bar.current_index;
@@ -76,12 +79,11 @@ fn phase_button(run: &RunHandle, bar: &PhaseBar, index: usize, segment: PhaseSeg
         Some(kind) if is_current => Some(["k-", glyph::of(kind).hue].concat()),
         _ => None,
     };
-    let label = segment.kind.label(lang);
     let duration_text = bar.duration(index).map(|span| lang.span_fine(span));
 
     let run = run.clone();
     html! {
-        <button key={index} type="button" {class} title={label.clone()}
+        <button key={index} type="button" {class} title={full_label}
             aria-current={is_current.then_some("step")}
             onclick={move |_| run.go_to_phase(segment)}>
             { phase_icon(segment.kind) }<b class={color}>{ label }</b>

@@ -1,16 +1,18 @@
 //! The headline above the stage: which monitor leads, or how long there has been no leader.
 
 use monscope_core::lesson::goal_verdict;
+use monscope_core::scenario::ConceptSet;
 use monscope_core::text::Lang;
 use monscope_core::text::glossary::Term;
 use monscope_core::view::note;
+use monscope_core::view::stage::scene::Scene;
 use monscope_core::view::verdict::Verdict;
 use monscope_core::view::wording::Role;
 use yew::prelude::*;
 
 use super::svg::line;
 use crate::page::state::{PageHandle, RunHandle, UpdateRate, View, use_page, use_run, use_run_at};
-use crate::page::widgets::{translatable, with_code};
+use crate::page::widgets::{translatable, with_code, with_full_text};
 
 /// Renders the headline, followed by the story's current note if `has_notes` is set.
 pub(crate) fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
@@ -59,7 +61,13 @@ pub(crate) fn rules_notice(run: &RunHandle, lang: Lang) -> Option<Html> {
 fn Headline() -> Html {
     let page = use_page();
     let lang = page.lang;
-    let verdict = use_run_at(UpdateRate::ClusterRedraw, &page.run.clone(), move |_| current(&page));
+    let (verdict, full_verdict) =
+        use_run_at(UpdateRate::ClusterRedraw, &page.run.clone(), move |_| shown_and_full(&page));
+
+    // Screen readers get what a `hide` line leaves out.
+    let full_headline = (verdict.headline != full_verdict.headline)
+        .then(|| [full_verdict.headline.text(), full_verdict.count.text()].concat());
+    let is_line_reduced = verdict.line != full_verdict.line;
 
     let headline = verdict.headline.text();
     let is_unstyled = verdict.headline.0.iter().all(|run| run.role == Role::Plain);
@@ -71,11 +79,17 @@ fn Headline() -> Html {
 
     html! {
         <>
-            <h1>
+            <h1 aria-label={full_headline}>
                 if is_unstyled { { for headline.split(' ').map(term_span) } } else { { line(&verdict.headline) } }
                 { line(&verdict.count) }
             </h1>
-            <p>{ line(&verdict.line) }</p>
+            <p>
+                if is_line_reduced {
+                    { with_full_text(verdict.line.text(), &full_verdict.line.text()) }
+                } else {
+                    { line(&verdict.line) }
+                }
+            </p>
             if !verdict.since.is_empty() {
                 <p class="since">{ line(&verdict.since) }</p>
             }
@@ -94,8 +108,18 @@ pub(super) fn render_note(page: &PageHandle) -> Html {
     html! { <p class="note" data-longest={longest_note}>{ translatable(current_note.unwrap_or_default()) }</p> }
 }
 
-/// Returns the headline and its details for the current instant.
+/// Returns the headline and its details for the current instant, including what the scenario hides.
 pub(crate) fn current(page: &PageHandle) -> Verdict {
+    let (_, full_verdict) = shown_and_full(page);
+    full_verdict
+}
+
+fn shown_and_full(page: &PageHandle) -> (Verdict, Verdict) {
+    let verdict_of = |scene: &Scene| page.run.with_source(|source| source.verdict(scene, page.lang));
     let scene = page.run.scene();
-    page.run.with_source(|source| source.verdict(&scene, page.lang))
+    let verdict = verdict_of(&scene);
+    if scene.hidden == ConceptSet::EMPTY {
+        return (verdict.clone(), verdict);
+    }
+    (verdict, verdict_of(&scene.with_all_details()))
 }

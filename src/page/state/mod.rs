@@ -22,7 +22,7 @@ pub(super) use experiments::Experiment;
 pub(super) use followed::{CODE_TAB, Followed};
 pub(super) use monscope_core::experiment::opening::{SANDBOX_START, sandbox_scenario};
 pub(super) use progress::Effort;
-pub(super) use run::{PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
+pub(super) use run::{HideScope, PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
 pub(super) use ui_state::{
     Axis, Change, Dialog, Jump, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts,
 };

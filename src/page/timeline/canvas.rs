@@ -2,6 +2,7 @@
 
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
+use monscope_core::scenario::ConceptSet;
 use monscope_core::sim::EventId;
 use monscope_core::text::Lang;
 use monscope_core::view::Source;
@@ -89,6 +90,7 @@ struct PaintKey {
     is_playing: bool,
     highlight: Option<EventId>,
     style: Style,
+    hidden: ConceptSet,
 }
 
 /// The run's counters when the [`Facts`] were built. If a counter changes, the facts must be rebuilt.
@@ -415,6 +417,7 @@ impl TimelineRenderer {
             is_playing,
             highlight: self.highlight.as_ref().map(|(id, _)| *id),
             style: self.style(),
+            hidden: self.data.hidden,
         };
         let repaint_from_x = self.outdated_from_x(&key, &layout);
         if repaint_from_x >= width {

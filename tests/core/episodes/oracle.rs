@@ -404,5 +404,6 @@ pub(super) fn screen_text(player: &Player, phases: &mut Phases) -> String {
     let bar = PhaseBar::new(player, phases);
     let segment = bar.segments[bar.current_index];
     assert!((segment.start..=segment.end).contains(&player.now()), "{bar:?} at {}", player.now());
-    (lines.map(|line| line.text()).join(" / ") + " / " + &segment.kind.label(Lang::En)).replace(char::is_numeric, "")
+    (lines.map(|line| line.text()).join(" / ") + " / " + &segment.kind.label(Default::default(), Lang::En))
+        .replace(char::is_numeric, "")
 }

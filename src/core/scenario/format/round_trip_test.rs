@@ -11,8 +11,8 @@ use crate::mon::{
 use crate::scenario::lesson::Translations;
 use crate::scenario::syntax::DocError;
 use crate::scenario::{
-    Answer, By, Condition, Every, Expect, Loop, Note, Origin, Overlay, Question, RankOrder, ReportedLeader, Scenario,
-    Scripted, Then, When, limits, parse, parse_value,
+    Answer, By, Concept, Condition, Every, Expect, Hide, Loop, Note, Origin, Overlay, Question, RankOrder,
+    ReportedLeader, Scenario, Scripted, Then, When, limits, parse, parse_value,
 };
 use crate::sim::{
     Action, HealLink, How, MessageOp, MessageRef, MonSpec, Network, Session, Share, Starts, default_addr, default_name,
@@ -397,8 +397,17 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
         );
         let engine = proptest::option::of(1..u32::MAX);
         let overlays = subsequence(Overlay::ALL.to_vec(), 0..=Overlay::ALL.len());
-        let run_settings =
-            (any::<u64>(), arb_network(), arb_options(mon_count), arb_origin(mon_count), engine, overlays);
+        let hide = (subsequence(Concept::ALL.to_vec(), 1..=Concept::ALL.len()), proptest::option::of(arb_time()))
+            .prop_map(|(concepts, until)| Hide { concepts: concepts.into_iter().collect(), until });
+        let run_settings = (
+            any::<u64>(),
+            arb_network(),
+            arb_options(mon_count),
+            arb_origin(mon_count),
+            engine,
+            overlays,
+            vec(hide, 0..3),
+        );
         let script = (vec(scripted, 0..6), vec(arb_repetition(mon_count), 0..3));
         let story = (vec(note, 0..4), vec(arb_expectation(mon_count), 0..4), vec(question, 0..3), vec(loops, 0..3));
         (Just(monitors), cluster, run_settings, script, story).prop_map(
@@ -427,6 +436,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
                     title_translations: Translations::new(),
                     loops: story.3,
                     overlays: run_settings.5.into_iter().collect(),
+                    hide: run_settings.6,
                     compare: Vec::new(),
                     origin: run_settings.3,
                     import_remarks: Vec::new(),

@@ -12,7 +12,7 @@ const CONNECTIVES: &str = "and und etc or to through with plus the are is at in 
     mon mons monitor monitors nodes hosts + .. ...";
 const GROUP_WORDS: &str = "all both everyone everything rest others leader cluster";
 /// Keywords that are also plausible names for a monitor.
-const NAME_LIKE_KEYWORDS: &str = "tiebreaker leader new";
+const NAME_LIKE_KEYWORDS: &str = "tiebreaker leader new hide";
 
 /// The JSON fields whose values refer to monitors.
 const MONITOR_FIELDS: &str =

@@ -331,9 +331,10 @@ fn try_remap_condition(condition: &mut Condition, remapping: &MonitorRemapping, 
 
 #[doc(hidden)]
 impl Scenario {
-    /// Removes the notes, questions and loops. Returns whether there were any notes or questions.
+    /// Removes the notes, questions, loops and `hide` lines. Returns whether there were any notes or questions.
     pub(crate) fn remove_story(&mut self) -> bool {
         let had_story = !self.notes.is_empty() || !self.questions.is_empty();
+        self.hide.clear();
         self.loops.clear();
         self.notes.clear();
         self.questions.clear();

@@ -88,6 +88,12 @@ impl<'a> Playback<'a> {
         ranges
     }
 
+    /// Returns the `length_ms` that begin at a step, or as many of them as the animation has left.
+    pub(crate) fn range_from(self, step: usize, length_ms: u32) -> Range<u32> {
+        let start_ms = self.rounded_step_ms(step);
+        start_ms..(start_ms + length_ms).min(self.duration_ms)
+    }
+
     /// Returns when a lease pulse is visible.
     pub(crate) fn pulse_ranges(self, step_ranges: StepRanges) -> Vec<Range<u32>> {
         let ranges = step_ranges.into_iter().map(|steps| {

@@ -117,6 +117,8 @@ impl Runs {
     /// Plays to the next time at which any run needs a frame, or to `limit`.
     pub(crate) fn advance_to_next_frame(&mut self, limit: Time) {
         let limit = self.next_real_event_at().map_or(limit, |at| at.min(limit));
+        let reveal_at = self.player().scenario().next_reveal_time(self.player().now());
+        let limit = reveal_at.map_or(limit, |at| at.min(limit));
         advance_to_next_frame(&mut self.players(), limit);
 
         let now = self.player().now();

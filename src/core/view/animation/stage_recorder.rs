@@ -9,6 +9,7 @@ use super::playback::{Playback, StepRanges, StepSamples, consecutive_runs};
 use super::runs::Snapshot;
 use crate::mon::{Kind, Time};
 use crate::player::phases::Focus;
+use crate::scenario::ConceptSet;
 use crate::view::Provenance;
 use crate::view::draw::animation::{AnimatedElement, Track};
 use crate::view::draw::text_width::fitted_text;
@@ -16,10 +17,12 @@ use crate::view::draw::{Pen, Point, Shape, TextStyle, glyph};
 use crate::view::image::{HEADLINE_STYLE, rules_notice, text_bounds};
 use crate::view::stage::display::StagePicture;
 use crate::view::stage::emphasis::Emphasis;
-use crate::view::stage::in_motion::{HALO_RADIUS, MessageLabel, MovingParts, QueueSize};
+use crate::view::stage::in_motion::{HALO_RADIUS, MovingParts, QueueSize};
 use crate::view::stage::layout::{Layout, Rect, StageViewport};
 use crate::view::stage::lease_pulse::{LeasePulse, lease_pulses};
+use crate::view::stage::message_label::MessageLabel;
 use crate::view::stage::partition::queue_label;
+use crate::view::stage::reveal::{HIGHLIGHT_MS, reveal_highlights};
 use crate::view::stage::scene::{Scene, TimerScene};
 use crate::view::wording::Line;
 
@@ -105,6 +108,8 @@ pub(super) struct StageRecorder<'a> {
     held_messages: BTreeMap<HeldIconKey, (Vec<Shape>, StepRanges)>,
     /// The timer arcs, keyed by their monitor's position and their color.
     timer_arcs: BTreeMap<(u32, u32, &'static str), (f32, StepSamples<f32>)>,
+    /// The highlights of the details that appear during the animation, each with its step.
+    highlights: Vec<(usize, Shape)>,
     /// The text that is currently shown below the cluster.
     caption: Vec<Shape>,
 }
@@ -130,6 +135,7 @@ impl<'a> StageRecorder<'a> {
             messages: BTreeMap::new(),
             held_messages: BTreeMap::new(),
             timer_arcs: BTreeMap::new(),
+            highlights: Vec::new(),
             caption: Vec::new(),
         }
     }
@@ -146,6 +152,7 @@ impl<'a> StageRecorder<'a> {
         }
 
         snapshot.scene.flights.retain(|flight| !is_brief_ping(flight));
+        let previously_hidden = self.last_frame.as_ref().map_or(snapshot.scene.hidden, |frame| frame.scene.hidden);
         let static_scene = without_motion(&snapshot.scene);
         let (frame, is_new_frame) = match self.last_frame.take() {
             Some(frame) if frame.static_scene == static_scene && frame.provenance == snapshot.provenance => {
@@ -159,6 +166,7 @@ impl<'a> StageRecorder<'a> {
 
         self.moving_parts.update(&frame.scene, &frame.layout, now, reduced_motion);
         self.record_lease_pulses(step, &frame, now);
+        self.record_highlights(step, &frame, previously_hidden);
         self.record_stationary_shapes(step, &frame, is_new_frame, caption);
         self.record_motion(step);
         self.record_held_messages(step);
@@ -208,6 +216,17 @@ impl<'a> StageRecorder<'a> {
         let pulses = lease_pulses(&frame.scene, &frame.layout, now, reduced_motion);
         let shapes: Vec<_> = pulses.flat_map(LeasePulse::shapes).collect();
         self.lease_pulses.show(step, &shapes);
+    }
+
+    fn record_highlights(&mut self, step: usize, frame: &Frame, previously_hidden: ConceptSet) {
+        // The page's preview omits these too.
+        if frame.scene.hidden == previously_hidden || self.options.uses_page_speed {
+            return;
+        }
+
+        let scene = Scene { now: frame.scene.now, ..frame.static_scene.clone() };
+        let shapes = reveal_highlights(&scene, previously_hidden, &frame.layout, self.options.lang);
+        self.highlights.extend(shapes.into_iter().map(|shape| (step, shape)));
     }
 
     /// Records the cluster view and the caption if they have changed.
@@ -314,6 +333,9 @@ impl<'a> StageRecorder<'a> {
         let layers = [self.background, self.leader_arrows, self.queue_labels];
         let mut elements: Vec<AnimatedElement> =
             layers.into_iter().flat_map(Layers::into_shapes).map(stationary_element).collect();
+        for (step, shape) in self.highlights {
+            elements.push(AnimatedElement::Static(shape, vec![playback.range_from(step, HIGHLIGHT_MS)]));
+        }
         for (shape, steps) in self.lease_pulses.into_shapes() {
             elements.push(AnimatedElement::Static(shape, playback.pulse_ranges(steps)));
         }

@@ -6,6 +6,7 @@ use crate::player::Player;
 use crate::player::episodes::Episode;
 use crate::player::episodes::step::Step;
 use crate::player::phases::{PhaseKind, Phases};
+use crate::scenario::ConceptSet;
 use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::inspect::names::Names;
 use crate::view::wording::Line;
@@ -16,14 +17,19 @@ const MAX_STEP_SPREAD: Span = Span::from_secs(1);
 impl Phases {
     /// Says in about ten words what the cluster view shows. It describes one step of each phase.
     pub fn caption(&self, player: &Player, lang: Lang) -> Line {
-        self.caption_of(self.latest_caption_step(player), Names::step_caption, player, lang)
+        self.caption_without(player.hidden(), player, lang)
+    }
+
+    /// Like [`Self::caption`], but avoids the concepts in `hidden` instead of those that the scenario hides.
+    pub(crate) fn caption_without(&self, hidden: ConceptSet, player: &Player, lang: Lang) -> Line {
+        self.caption_of(self.latest_caption_step(player), Names::step_caption, hidden, Names { player, lang })
     }
 
     /// Like [`Self::caption`], with the fewer and shorter captions that can be read during continuous playback.
     pub fn playback_caption(&self, player: &Player, lang: Lang) -> Line {
         let has_begun = |step: &&Step| step.playback_start.is_some_and(|start| start <= player.now());
         let step = self.episodes.current(player).and_then(|episode| episode.all_steps.iter().rfind(has_begun));
-        self.caption_of(step, Names::brief_step_caption, player, lang)
+        self.caption_of(step, Names::brief_step_caption, player.hidden(), Names { player, lang })
     }
 
     /// Like [`Self::caption`], but where several monitors take a step, it names the one that Why names.
@@ -33,7 +39,7 @@ impl Phases {
             (Some(step), Some(listed)) if listed.is_current(player.world()) && reads_as(step, listed) => Some(listed),
             (step, _) => step,
         };
-        self.caption_of(step, Names::step_caption, player, lang)
+        self.caption_of(step, Names::step_caption, player.hidden(), Names { player, lang })
     }
 
     /// Returns a caption to hold while the steps pass too quickly to read. A conclusion already has one.
@@ -65,17 +71,18 @@ impl Phases {
         &self,
         step: Option<&Step>,
         describe: fn(&Names<'a>, &Step) -> LocalizedText,
-        player: &'a Player,
-        lang: Lang,
+        hidden: ConceptSet,
+        names: Names<'a>,
     ) -> Line {
-        let names = Names { player, lang };
+        let Names { player, lang } = names;
+        let line = |message: LocalizedText| hidden.reword_message(message).line(lang);
         let world = player.world();
         let Some(episode) = self.episodes.current(player) else { return lang.plain(Phrase::AnswerNotStarted) };
         if let Some((count, needed)) = self.followed_minority(world) {
-            return Phrase::CaptionMinority.with("count", count as u64).with("needed", needed as u64).line(lang);
+            return line(Phrase::CaptionMinority.with("count", count as u64).with("needed", needed as u64));
         }
         if let Some(conclusion) = episode.conclusion {
-            return names.conclusion_caption(conclusion).line(lang);
+            return line(names.conclusion_caption(conclusion));
         }
         let Some(step) = step else { return names.title_caption(&episode) };
 
@@ -83,9 +90,9 @@ impl Phases {
         if is_settled && episode.is_periodic {
             names.title_caption(&episode)
         } else if !is_settled && step.is_current(world) {
-            describe(&names, step).line(lang)
+            line(describe(&names, step))
         } else {
-            names.state_caption().line(lang)
+            line(names.state_caption())
         }
     }
 }

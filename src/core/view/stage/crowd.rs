@@ -4,6 +4,7 @@ use super::label::{Detail, LabelContext, votes_if_leading};
 use super::layout::{Layout, Rect};
 use super::scene::MonScene;
 use crate::mon::{MonId, State};
+use crate::scenario::Concept;
 use crate::text::Phrase;
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Shape, TextStyle};
@@ -18,10 +19,14 @@ pub(super) fn inner_ring_shapes(mon: &MonScene, layout: &Layout, context: LabelC
     let Some(card_bounds) = vote_card_bounds(mon.id, layout) else { return Vec::new() };
 
     let mut shapes = Vec::new();
-    if let Some(badge) = epoch_badge(mon, layout, context) {
+    if !context.hidden.contains(Concept::Epochs)
+        && let Some(badge) = epoch_badge(mon, layout, context)
+    {
         shapes.extend(badge);
     }
-    if let Some(votes) = votes_if_leading(mon, context) {
+    if !context.hidden.contains(Concept::Votes)
+        && let Some(votes) = votes_if_leading(mon, context)
+    {
         shapes.extend(vote_bar(mon, votes.len(), card_bounds, context));
     }
     shapes

@@ -12,6 +12,7 @@ use super::partition::{QuorumStatus, partition_shapes};
 use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
+use crate::scenario::{Concept, ConceptSet};
 use crate::text::{Lang, Phrase};
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Pen, Point, Shape, TextStyle, glyph};
@@ -140,7 +141,7 @@ impl StagePicture {
 
     /// Removes the details that would give away the answer to an open question.
     pub fn conceal_for_question(&mut self, scene: &Scene, layout: &Layout, lang: Lang) {
-        let context = LabelContext { scene, usual_epoch: most_common_epoch(scene), lang };
+        let context = LabelContext::new(scene, lang);
         self.follows = StagePainter { scene, layout, lang }.shapes_above_links(QuorumStatus::Hidden);
         for monitor in &mut self.monitors {
             let Some(mon) = scene.mon(monitor.id) else { continue };
@@ -219,6 +220,7 @@ impl StagePainter<'_> {
     fn leader_arrow(&self, mon: &MonScene) -> Option<[Shape; 2]> {
         let (rank, is_ack) = match mon.state? {
             State::Peon => (mon.leader?, false),
+            State::Electing if self.scene.hides(Concept::Votes) => return None,
             State::Electing if !mon.electing_me && self.layout.spots.len() <= MAX_MONITORS_WITH_ALL_LINKS => {
                 (mon.leader_acked?, true)
             }
@@ -251,7 +253,7 @@ impl StagePainter<'_> {
     }
 
     fn draw_monitors(&self) -> Vec<DrawnMonitor> {
-        let context = LabelContext { scene: self.scene, usual_epoch: most_common_epoch(self.scene), lang: self.lang };
+        let context = LabelContext::new(self.scene, self.lang);
         self.layout.spots.iter().filter_map(|position| self.draw_monitor(position, context)).collect()
     }
 
@@ -319,7 +321,8 @@ impl StagePainter<'_> {
         let Self { scene, lang, .. } = *self;
         let site = scene.annotations.site(mon.id).map(|site| Phrase::MemberSite.with("site", site).line(lang));
         // Use `Detail::Short` to omit countdowns, which a screen reader would announce on every change.
-        let overlays = overlay_lines(mon, Detail::Short, LabelContext { scene, usual_epoch: 0, lang });
+        let context = LabelContext { scene, usual_epoch: 0, hidden: ConceptSet::EMPTY, lang };
+        let overlays = overlay_lines(mon, Detail::Short, context);
 
         let lines = site.into_iter().chain(overlays.into_iter().map(|(line, _)| line));
         lines.map(move |line| Phrase::OverlayInName.with("detail", line.text()).text(lang))
@@ -447,11 +450,4 @@ pub(super) fn angle_degrees(from: Point, to: Point) -> f32 {
 
 pub(super) fn arrowhead(color: &'static str, from: Point, to: Point) -> Shape {
     Shape::path(Pen::fill(color).opacity(0.9), "M0 0L-7-4.5V4.5Z", [to.0, to.1, angle_degrees(from, to), 1.0])
-}
-
-/// Returns the most common epoch among the monitors. A tie goes to the highest epoch.
-fn most_common_epoch(scene: &Scene) -> u32 {
-    let epochs = || scene.monitors.iter().filter_map(|mon| mon.epoch);
-    let count_in_epoch = |epoch: u32| epochs().filter(|other| *other == epoch).count();
-    epochs().max_by_key(|epoch| (count_in_epoch(*epoch), *epoch)).unwrap_or_default()
 }

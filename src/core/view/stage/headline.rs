@@ -52,7 +52,7 @@ fn episode_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     if scene.focus.outcome == Outcome::NoQuorum {
         // A filter can block updates without ending the quorum.
         let headline = if scene.filters.is_empty() {
-            LocalizedText::from(Phrase::VerdictNoQuorum).line(lang)
+            LocalizedText::from(scene.hidden.reword(Phrase::VerdictNoQuorum)).line(lang)
         } else {
             verdict.headline
         };
@@ -86,7 +86,7 @@ fn faults_line(scene: &Scene, lang: Lang) -> Line {
 fn verdict_with_leader(verdict: Verdict, faults: Line, leader: &MonScene, scene: &Scene, lang: Lang) -> Verdict {
     let membership = membership_line(scene, leader, lang);
     let (headline, line) = match scene.focus.outcome {
-        Outcome::Quorum => (leader_headline(leader, lang), membership.clone()),
+        Outcome::Quorum => (leader_headline(scene, leader, lang), membership.clone()),
         _ => (verdict.headline, verdict.line),
     };
 
@@ -122,5 +122,5 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     // The newest epoch decides, so that an outdated victory is not reported as the result.
     let (epoch, state) = participants.filter_map(|mon| mon.epoch.zip(mon.state)).max_by_key(|(epoch, _)| *epoch)?;
     let phrase = if state == State::Leader { Phrase::HeadlineDecided } else { Phrase::HeadlineElection };
-    Some(phrase.with("epoch", u64::from(epoch)).toned_line(Tone::of(state), lang))
+    Some(scene.hidden.reword(phrase).with("epoch", u64::from(epoch)).toned_line(Tone::of(state), lang))
 }

@@ -7,12 +7,13 @@ use super::emphasis::Emphasis;
 use super::label::Detail;
 use super::layout::{Layout, Rect};
 use super::lease_pulse::{LeasePulse, lease_pulses};
+use super::message_label::MessageLabel;
 use super::ring_layout::SMALL_NODE_RADIUS;
 use super::scene::{FlightScene, Scene};
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{Kind, MonId, Span, Time};
+use crate::scenario::Concept;
 use crate::view::draw::glyph::{self, shows_epoch};
-use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
 use crate::view::vector::vector_length;
 use crate::view::wording::{Line, Tone};
@@ -45,46 +46,6 @@ impl FlyingMessage {
     fn remaining_path(&self) -> [f32; 4] {
         let (end_x, end_y) = self.path_end;
         [self.x, self.y, end_x, end_y]
-    }
-}
-
-/// The text beside a message: `propose 5` if it is emphasized, or else only the epoch.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(in crate::view) struct MessageLabel {
-    /// The offset from the message to the center of the text.
-    offset: Point,
-    kind: Option<Kind>,
-    epoch: u32,
-    font_size: f32,
-}
-
-impl MessageLabel {
-    fn text(self) -> String {
-        self.kind.map_or_else(|| self.epoch.to_string(), |kind| [kind.name(), " ", &self.epoch.to_string()].concat())
-    }
-
-    fn half_width(self, layout: &Layout) -> f32 {
-        text_width(&self.text(), self.font_size, true, layout.text_scale) / 2.0
-    }
-
-    fn bounds(self, (x, y): Point, layout: &Layout) -> Rect {
-        let half_width = self.half_width(layout);
-        let half_height = self.font_size / 2.0;
-        Rect { left: x - half_width, top: y - half_height, right: x + half_width, bottom: y + half_height }
-            .translated(self.offset.0, self.offset.1)
-    }
-
-    /// Draws the label for a message located at `(x, y)`.
-    pub(in crate::view) fn shape(self, (x, y): Point) -> Shape {
-        let color = match self.kind {
-            Some(Kind::Propose) => "electing-ink",
-            Some(Kind::Ack) => "peon-ink",
-            Some(_) => "leader-ink",
-            None => "ink-2",
-        };
-        let text_placement = [x + self.offset.0, y + self.offset.1 + 4.0, self.font_size, 0.0];
-        let form = Form::Text(Line::plain(self.text()), 600, Anchor::Middle);
-        Shape::new(form, Pen::fill(color).outlined("bg", 3.0).round(), vec![text_placement])
     }
 }
 
@@ -172,7 +133,10 @@ fn visible_flights<'a>(scene: &'a Scene, layout: &'a Layout) -> impl Iterator<It
     scene
         .flights
         .iter()
-        .filter(|flight| flight.due.is_some() || !layout.are_separated(flight.from, flight.to))
+        .filter(|flight| match flight.due {
+            Some(_) => !scene.hides_message(flight.kind),
+            None => !layout.are_separated(flight.from, flight.to),
+        })
         .map(|flight| (flight, Emphasis::for_message(flight, &scene.focus)))
         .filter(move |(_, emphasis)| *emphasis != Emphasis::Dimmed || shows_dimmed)
 }
@@ -219,7 +183,7 @@ impl MovingParts {
         };
         self.scale = glyph_scale(layout.monitor_radius, message_count);
 
-        let show_epochs = message_count <= 20 && layout.detail <= Detail::Short;
+        let show_epochs = message_count <= 20 && layout.detail <= Detail::Short && !scene.hides(Concept::Epochs);
         let placer = MessagePlacer { scene, layout, scale: self.scale, show_epochs };
         self.marks.clear();
         for (flight, emphasis) in visible_flights(scene, layout) {
@@ -241,6 +205,10 @@ impl MovingParts {
     fn update_timer_arcs(&mut self, scene: &Scene, layout: &Layout, now: Time) {
         self.arc_radius = layout.arc();
         self.timer_arcs.clear();
+        if scene.hides(Concept::Timers) {
+            return;
+        }
+
         for mon in &scene.monitors {
             let Some(timer) = mon.timer else { continue };
             let Some(deadline) = timer.at else { continue };
@@ -550,7 +518,8 @@ impl MessagePlacer<'_> {
             Emphasis::Strong => Some(self.emphasized_label(flight, epoch, point)),
             Emphasis::Normal if self.show_epochs && shows_epoch(flight.kind) && is_between_monitors => {
                 let (normal_x, normal_y) = self.label_direction(flight.from, emphasis, point);
-                Some(MessageLabel { offset: (normal_x * 15.0, normal_y * 15.0), kind: None, epoch, font_size: 11.0 })
+                let offset = (normal_x * 15.0, normal_y * 15.0);
+                Some(MessageLabel { offset, kind: None, epoch: Some(epoch), font_size: 11.0 })
             }
             Emphasis::Normal | Emphasis::Dimmed => None,
         }
@@ -558,6 +527,7 @@ impl MessagePlacer<'_> {
 
     fn emphasized_label(&self, flight: &FlightScene, epoch: u32, point: PathPoint) -> MessageLabel {
         let font_size = if self.layout.detail == Detail::Full { 14.0 } else { 12.0 };
+        let epoch = if self.scene.hides(Concept::Epochs) { None } else { Some(epoch) };
         let label = MessageLabel { offset: (0.0, 0.0), kind: Some(flight.kind), epoch, font_size };
         let half_width = label.half_width(self.layout);
 

@@ -6,6 +6,7 @@ use super::label_status::{status_line, time_left};
 use super::overlay_drawing::{has_room_for_overlays, overlay_lines};
 use super::scene::{DownScene, MonScene, Scene, TimerScene};
 use crate::mon::{MonId, Rank, Span, State, Timer};
+use crate::scenario::{Concept, ConceptSet};
 use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::text_width;
 use crate::view::wording::{Line, Role, Tone};
@@ -42,6 +43,7 @@ pub struct LabelLine {
     pub(crate) baseline: u16,
     /// Whether the line is a heading: the monitor's name if it is the first line, and the epoch badge otherwise.
     pub name: bool,
+    /// The text. It is empty if the line only reserves room for a hidden detail.
     pub line: Line,
 }
 
@@ -118,11 +120,22 @@ pub struct Label {
 
 impl Label {
     pub(super) fn add_line(&mut self, is_heading: bool, line: Line) {
-        if line.is_empty() {
-            return;
+        if !line.is_empty() {
+            self.add_row(is_heading, line);
         }
+    }
+
+    /// Like [`Self::add_line`], but an empty line takes up room, so that nothing moves when its text appears.
+    fn add_row(&mut self, is_heading: bool, line: Line) {
         self.height += if is_heading { 18 } else { 16 };
         self.lines.push(LabelLine { baseline: self.height - 4, name: is_heading, line });
+    }
+
+    /// Adds the line that `build` returns. Reserves its room if it is empty only because of a hidden concept.
+    fn add_line_with(&mut self, context: LabelContext<'_>, build: impl Fn(LabelContext<'_>) -> Line) {
+        let line = build(context);
+        let is_hidden = line.is_empty() && !build(context.with_all_details()).is_empty();
+        if is_hidden { self.add_row(false, line) } else { self.add_line(false, line) }
     }
 
     /// Adds the epoch badge: beside the name if there is room, or else as the next line.
@@ -170,13 +183,23 @@ pub struct LabelContext<'a> {
     pub scene: &'a Scene,
     /// The most common epoch. One-line labels show only epochs that differ from it.
     pub usual_epoch: u32,
+    /// The concepts to leave out. Labels are measured with none, so that hiding one does not change the layout.
+    pub hidden: ConceptSet,
     pub lang: Lang,
 }
 
 impl<'a> LabelContext<'a> {
+    pub fn new(scene: &'a Scene, lang: Lang) -> Self {
+        Self { scene, usual_epoch: most_common_epoch(scene), hidden: scene.hidden, lang }
+    }
+
     /// Returns the context for [`extent`], in which the epoch of its samples is the usual one.
     pub(super) const fn for_measuring(scene: &'a Scene, lang: Lang) -> Self {
-        Self { scene, usual_epoch: SAMPLE_EPOCH, lang }
+        Self { scene, usual_epoch: SAMPLE_EPOCH, hidden: ConceptSet::EMPTY, lang }
+    }
+
+    pub(super) const fn with_all_details(self) -> Self {
+        Self { hidden: ConceptSet::EMPTY, ..self }
     }
 
     /// Returns the number of votes that win at the timeout.
@@ -194,6 +217,13 @@ impl<'a> LabelContext<'a> {
     }
 }
 
+/// Returns the most common epoch among the monitors. A tie goes to the highest epoch.
+fn most_common_epoch(scene: &Scene) -> u32 {
+    let epochs = || scene.monitors.iter().filter_map(|mon| mon.epoch);
+    let count_in_epoch = |epoch: u32| epochs().filter(|other| *other == epoch).count();
+    epochs().max_by_key(|epoch| (count_in_epoch(*epoch), *epoch)).unwrap_or_default()
+}
+
 pub fn label(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Label {
     with_overlays(base_label(mon, detail, context), mon, detail, context)
 }
@@ -208,7 +238,7 @@ pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: LabelC
     let full_label = base_label(mon, detail, context);
     let mut label = Label::default();
     for line in full_label.text_lines().take(2) {
-        label.add_line(line.name, line.line.clone());
+        label.add_row(line.name, line.line.clone());
     }
     if let Some(badge) = full_label.epoch_badge() {
         label.add_epoch_badge(badge.line.clone(), detail);
@@ -219,7 +249,7 @@ pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: LabelC
 fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Label {
     if detail <= Detail::Name {
         for (line, gauge) in overlay_lines(mon, detail, context) {
-            label.add_line(false, line);
+            label.add_row(false, line);
             label.height += gauge.map_or(0, Gauge::height);
         }
     }
@@ -249,13 +279,13 @@ fn name_line(mon: &MonScene, lang: Lang) -> Line {
 
 fn detailed_label(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Label {
     let mut label = label_with_heading(name_line(mon, context.lang));
-    label.add_line(false, label_state_line(mon, detail, context));
+    label.add_row(false, label_state_line(mon, detail, context));
     if shows_epoch(mon) {
-        label.add_epoch_badge(epoch_badge_text(mon, context.lang), detail);
+        label.add_epoch_badge(epoch_badge_text(mon, context), detail);
     }
     add_ballot(&mut label, mon, detail, context);
     if detail == Detail::Full || context.is_small_cluster() {
-        label.add_line(false, status_line(mon, detail, context));
+        label.add_line_with(context, |context| status_line(mon, detail, context));
     }
     label
 }
@@ -264,10 +294,10 @@ fn detailed_label(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> 
 fn tiny_label(mon: &MonScene, context: LabelContext<'_>) -> Label {
     let mut label = label_with_heading(name_line(mon, context.lang));
     if let Some(line) = tiny_state_line(mon, context) {
-        label.add_line(false, line);
+        label.add_row(false, line);
     }
     if shows_epoch(mon) {
-        label.add_epoch_badge(epoch_badge_text(mon, context.lang), Detail::Tiny);
+        label.add_epoch_badge(epoch_badge_text(mon, context), Detail::Tiny);
     }
     add_ballot(&mut label, mon, Detail::Tiny, context);
     label
@@ -299,11 +329,11 @@ fn crowded_tiny_label(mon: &MonScene, context: LabelContext<'_>) -> Label {
     let detail = Detail::Tiny;
     let mut label = label_with_heading(name_line(mon, context.lang));
     if candidate_votes(mon).is_some() {
-        label.add_line(false, status_line(mon, detail, context));
+        label.add_line_with(context, |context| status_line(mon, detail, context));
     } else if shows_epoch(mon) && mon.state != Some(State::Probing) {
-        label.add_epoch_badge(epoch_badge_text(mon, context.lang), detail);
+        label.add_epoch_badge(epoch_badge_text(mon, context), detail);
     } else {
-        label.add_line(false, label_state_line(mon, detail, context));
+        label.add_row(false, label_state_line(mon, detail, context));
     }
     label
 }
@@ -319,13 +349,15 @@ fn add_ballot(label: &mut Label, mon: &MonScene, detail: Detail, context: LabelC
         Detail::Short => (10, 4, 17),
         _ => (6, 3, 17),
     };
-    label.ballot = Some(Ballot {
-        top: label.height + top_margin,
-        cell: cell_size,
-        votes: votes.to_vec(),
-        monmap_size: context.monmap_size() as u8,
-        votes_needed: context.votes_needed() as u8,
-    });
+    if !context.hidden.contains(Concept::Votes) {
+        label.ballot = Some(Ballot {
+            top: label.height + top_margin,
+            cell: cell_size,
+            votes: votes.to_vec(),
+            monmap_size: context.monmap_size() as u8,
+            votes_needed: context.votes_needed() as u8,
+        });
+    }
     label.height += row_height;
 }
 
@@ -354,7 +386,15 @@ fn shows_epoch(mon: &MonScene) -> bool {
     !matches!(mon.state, None | Some(State::Down | State::Synchronizing)) && mon.epoch > Some(0)
 }
 
+fn hides_state(mon: &MonScene, context: LabelContext<'_>) -> bool {
+    context.hidden.contains(Concept::Roles) && !matches!(mon.state, Some(State::Leader | State::Down))
+}
+
 fn label_state_line(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Line {
+    if hides_state(mon, context) {
+        return Line::default();
+    }
+
     let annotations = &context.scene.annotations;
     let (full, tiny) = match mon.state {
         Some(State::Leader) if annotations.is_outdated(mon.id) => (Phrase::LabelOutdated, Phrase::TinyOutdated),
@@ -385,14 +425,18 @@ pub(super) fn state_tone(mon: &MonScene) -> Tone {
 }
 
 /// Returns the text of the epoch badge, which is violet during an election and gold in a quorum.
-fn epoch_badge_text(mon: &MonScene, lang: Lang) -> Line {
+fn epoch_badge_text(mon: &MonScene, context: LabelContext<'_>) -> Line {
+    if context.hidden.contains(Concept::Epochs) {
+        return Line::default();
+    }
+
     let role = match mon.state {
         Some(State::Electing) => Role::Tone(Tone::Electing),
         Some(State::Leader | State::Peon) => Role::Tone(Tone::Leader),
         _ => Role::Strong,
     };
     let mut line = Line::default();
-    line.push(role, &Phrase::TinyEpoch.with("epoch", u64::from(mon.epoch.unwrap_or_default())).text(lang));
+    line.push(role, &Phrase::TinyEpoch.with("epoch", u64::from(mon.epoch.unwrap_or_default())).text(context.lang));
     line
 }
 
@@ -412,7 +456,14 @@ fn compact_name_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
     let time_left = time_left(mon, context);
     let Some(phrase) = name_suffix_phrase(mon, time_left.is_some(), context) else { return line };
 
-    let suffix = phrase
+    let is_state = phrase == Phrase::NameState || phrase == Phrase::NameSync;
+    if is_state && hides_state(mon, context) {
+        return line;
+    }
+
+    let suffix = context
+        .hidden
+        .reword(phrase)
         .with("left", time_left.unwrap_or_default())
         .with("votes", mon.acked_me.len() as u64)
         .with("all", context.monmap_size() as u64)

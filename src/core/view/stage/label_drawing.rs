@@ -17,20 +17,25 @@ pub(super) fn label_shapes(label: &Label, position: LabelPosition, layout: &Layo
     if let (Some(badge), Some(name_line)) = (label.epoch_badge(), label.lines.first()) {
         let width = badge_width(&badge.line, layout.detail, layout.text_scale).round();
         let is_beside_name = badge.baseline == name_line.baseline;
-        let badge_offset = if is_beside_name {
+        let name_width = if is_beside_name {
             name_line.width(layout.detail, layout.text_scale).round() + EPOCH_BADGE_GAP
         } else {
             0.0
         };
-        let left = position.left_edge(badge_offset + width);
+        let row_left = position.left_edge(name_width + width);
+
+        // The name stays next to its monitor, so that it does not move when the badge appears.
+        let badge_left = if position.side == Anchor::End { row_left } else { row_left + name_width };
         // Align the name with the badge, so that an error in its estimated width does not change the gap between them.
-        if is_beside_name && position.side != Anchor::Start {
-            name_position = LabelPosition { x: left + badge_offset - EPOCH_BADGE_GAP, side: Anchor::End, ..position };
+        if is_beside_name && position.side == Anchor::Middle {
+            name_position = LabelPosition { x: badge_left - EPOCH_BADGE_GAP, side: Anchor::End, ..position };
         }
-        shapes.extend(badge_shapes(badge, left + badge_offset, width, position.y, is_beside_name));
+        if !badge.line.is_empty() {
+            shapes.extend(badge_shapes(badge, badge_left, width, position.y, is_beside_name));
+        }
     }
 
-    for line in label.text_lines() {
+    for line in label.text_lines().filter(|line| !line.line.is_empty()) {
         let line_position = if line.name { name_position } else { position };
         shapes.push(text_shape(line, line_position, layout.detail));
     }

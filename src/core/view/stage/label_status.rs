@@ -71,7 +71,9 @@ fn format_status(phrase: Phrase, mon: &MonScene, context: LabelContext<'_>) -> L
     let quorum_names =
         if mon.state == Some(State::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
     let acked_name = mon.leader_acked.map_or("", |rank| context.scene.name_of_rank(rank));
-    phrase
+    context
+        .hidden
+        .reword(phrase)
         .with("left", time_left.as_str())
         .with("votes", mon.acked_me.len() as u64)
         .with("need", context.votes_needed() as u64)
@@ -100,11 +102,13 @@ const fn voter_phrase(detail: Detail, has_timer: bool) -> Phrase {
 
 /// Says how many more monitors must answer a probe before this one can call an election.
 fn probing_line(mon: &MonScene, context: LabelContext<'_>) -> Line {
-    match context.votes_needed().saturating_sub(mon.outside_quorum) {
-        0 => Line::default(),
-        1 => context.lang.plain(Phrase::LabelNeedsPeer),
-        count => Phrase::LabelNeedsPeers.with("count", count as u64).line(context.lang),
-    }
+    let count = context.votes_needed().saturating_sub(mon.outside_quorum);
+    let phrase = match count {
+        0 => return Line::default(),
+        1 => Phrase::LabelNeedsPeer,
+        _ => Phrase::LabelNeedsPeers,
+    };
+    context.hidden.reword(phrase).with("count", count as u64).line(context.lang)
 }
 
 fn down_reason_line(mon: &MonScene, lang: Lang) -> Line {

@@ -5,6 +5,7 @@ use super::scene::Scene;
 use crate::mon::paxos::Phase;
 use crate::mon::{Branch, Kind, MonId, Span, Time};
 use crate::player::Player;
+use crate::scenario::Concept;
 use crate::sim::EventKind;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
 use crate::view::vector::vector_length;
@@ -68,7 +69,8 @@ pub(in crate::view) fn lease_pulses(
     now: Time,
     reduced_motion: bool,
 ) -> impl Iterator<Item = LeasePulse> {
-    let renewals = scene.annotations.renewals.iter().filter(move |renewal| now.since(renewal.at) < PULSE_DURATION);
+    let shown_renewals = if scene.hides(Concept::Leases) { &[] } else { &scene.annotations.renewals[..] };
+    let renewals = shown_renewals.iter().filter(move |renewal| now.since(renewal.at) < PULSE_DURATION);
     renewals.filter_map(move |renewal| {
         let (from, to) =
             layout.path_between(renewal.leader, renewal.peon, 0.0, layout.arc() - layout.monitor_radius + 4.0)?;

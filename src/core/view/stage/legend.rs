@@ -13,7 +13,7 @@ type Counts = [u32; ROWS.len()];
 /// Counts the messages in flight for each row of the legend.
 pub(crate) fn counts(scene: &Scene) -> Counts {
     let mut counts = Counts::default();
-    for flight in &scene.flights {
+    for flight in scene.flights.iter().filter(|flight| flight.due.is_none() || !scene.hides_message(flight.kind)) {
         counts[row_index(flight.kind)] += 1;
     }
     for kind in Kind::ALL {

@@ -6,6 +6,7 @@ use super::layout::{LabelPosition, Layout};
 use super::overlay::{LeaseStatus, MonitorOverlay, PaxosVersions};
 use super::scene::{MonScene, Scene};
 use crate::mon::{ClockOffset, RankSet, State};
+use crate::scenario::Concept;
 use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
@@ -24,6 +25,7 @@ pub(super) fn has_room_for_overlays(context: LabelContext<'_>) -> bool {
 }
 
 /// Returns the lines that the monmap and overlays add to a monitor's label, each with the gauge below it, if any.
+/// A hidden line is empty, and keeps its room.
 pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Vec<(Line, Option<Gauge>)> {
     let LabelContext { scene, lang, .. } = context;
     let overlay = mon.overlay;
@@ -44,7 +46,8 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: LabelContex
 
     if is_up && let Some(lease) = overlay.lease {
         let lease = lease.as_of(scene.now);
-        let line = lease_line(lease, detail, is_abbreviated, context);
+        let is_hidden = context.hidden.contains(Concept::Leases);
+        let line = if is_hidden { Line::default() } else { lease_line(lease, detail, is_abbreviated, context) };
         lines.push((line, has_gauges.then_some(Gauge::Lease(lease))));
     }
 
@@ -114,7 +117,9 @@ pub(super) fn gauge_shapes(
 ) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for ((_, gauge), line) in overlay_lines(mon, detail, context).iter().rev().zip(label.lines.iter().rev()) {
-        if let Some(gauge) = gauge {
+        if let Some(gauge) = gauge
+            && !line.line.is_empty()
+        {
             let gauge_position = LabelPosition {
                 x: label_position.x.round(),
                 y: label_position.y.round() + f32::from(line.baseline + 4),

@@ -6,6 +6,7 @@ use super::partition_layout::{PartitionSide, walls};
 use super::scene::Scene;
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{MonId, State};
+use crate::scenario::{Concept, ConceptSet};
 use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, TextStyle};
@@ -54,7 +55,7 @@ impl PartitionControls {
 fn side_control(side: &PartitionSide, scene: &Scene, lang: Lang) -> Option<SideControl> {
     let member = *side.members.first()?;
     let names: Vec<_> = side.members.iter().filter_map(|id| Some(scene.mon(*id)?.name.as_str())).collect();
-    let caption = caption_lines(side, scene, lang).map(|line| line.text()).concat();
+    let caption = caption_lines(side, scene, ConceptSet::EMPTY, lang).map(|line| line.text()).concat();
     Some(SideControl {
         member,
         name: Phrase::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang),
@@ -71,8 +72,8 @@ pub(super) const fn caption_font_size(viewport: &StageViewport) -> f32 {
     font_size(viewport.width)
 }
 
-fn running_count_line(running_count: usize, member_count: usize, lang: Lang) -> Line {
-    Phrase::SideCount.with("running", running_count as u64).with("all", member_count as u64).line(lang)
+fn running_count_line(running_count: usize, member_count: usize, hidden: ConceptSet, lang: Lang) -> Line {
+    hidden.reword(Phrase::SideCount).with("running", running_count as u64).with("all", member_count as u64).line(lang)
 }
 
 /// Returns the width and height to reserve for a caption. Captions wrap to two lines if they would together exceed 75%
@@ -82,7 +83,7 @@ pub(super) fn max_caption_size(viewport: &StageViewport, side_count: usize, moni
     let width_of = |text: &str| text_width(text, size, true, viewport.text_scale);
     let statuses = [Phrase::SideQuorum, Phrase::SideNoQuorum, Phrase::SideNoMajority];
     let status_width = statuses.map(|status| width_of(lang.text(status))).into_iter().fold(0.0, f32::max);
-    let count_width = width_of(&running_count_line(monitor_count, monitor_count, lang).text());
+    let count_width = width_of(&running_count_line(monitor_count, monitor_count, ConceptSet::EMPTY, lang).text());
 
     let line_height = size + 4.0;
     let one_line_width = count_width + status_width;
@@ -94,7 +95,7 @@ pub(super) fn max_caption_size(viewport: &StageViewport, side_count: usize, moni
 }
 
 /// Returns a side's caption: its number of running monmap members, and its quorum status.
-fn caption_lines(side: &PartitionSide, scene: &Scene, lang: Lang) -> [Line; 2] {
+fn caption_lines(side: &PartitionSide, scene: &Scene, hidden: ConceptSet, lang: Lang) -> [Line; 2] {
     let members = || scene.monitors.iter().filter(|mon| mon.rank.is_some());
     let running_count =
         members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down) && !mon.paused).count();
@@ -108,9 +109,9 @@ fn caption_lines(side: &PartitionSide, scene: &Scene, lang: Lang) -> [Line; 2] {
         (Phrase::SideNoMajority, Tone::Fault)
     };
     let mut status_line = Line::default();
-    status_line.push(Role::Tone(tone), lang.text(status));
+    status_line.push(Role::Tone(tone), lang.text(hidden.reword(status)));
 
-    [running_count_line(running_count, member_count, lang), status_line]
+    [running_count_line(running_count, member_count, hidden, lang), status_line]
 }
 
 /// Draws the walls, captions and queue count.
@@ -127,8 +128,9 @@ pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, quorum_status: Qu
         };
         let font = TextStyle::new("ink", size).weight(600).anchor(anchor);
 
-        let [mut count_text, status] = caption_lines(side, scene, lang);
-        let status = if quorum_status == QuorumStatus::Hidden { Line::plain("?") } else { status };
+        let [mut count_text, status] = caption_lines(side, scene, scene.hidden, lang);
+        let is_asked_about = quorum_status == QuorumStatus::Hidden && !scene.hides(Concept::Quorum);
+        let status = if is_asked_about { Line::plain("?") } else { status };
         let has_two_lines = bottom - top > 2.0 * size;
         if has_two_lines {
             shapes.push(Shape::text(status, (x, bottom - 4.0), font));

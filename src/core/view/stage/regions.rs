@@ -4,6 +4,7 @@ use super::layout::{Layout, Spot};
 use super::ring_layout::OUTLINE_PADDING;
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
+use crate::scenario::Concept;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Form, Pen, Point, Shape};
 use crate::view::vector::vector_length;
@@ -13,6 +14,10 @@ const GROUP_OUTLINE: Pen = Pen::line("fault", 1.25).dashed(2.0, 4.0);
 
 /// Returns a shaded region for each quorum whose members have all accepted its leader.
 pub(super) fn quorum_regions(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+    if scene.hides(Concept::Quorum) {
+        return Vec::new();
+    }
+
     let padding = layout.arc() + if layout.small() { 3.0 } else { 7.0 };
     let quorums: Vec<_> = scene.monitors.iter().filter_map(|leader| accepted_quorum(leader, scene, layout)).collect();
     let mut shapes: Vec<_> =

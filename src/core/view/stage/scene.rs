@@ -4,7 +4,7 @@ use super::annotations::Annotations;
 use super::overlay::{ClusterOverlay, MonitorOverlay};
 use crate::mon::{Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
 use crate::player::phases::Focus;
-use crate::scenario::By;
+use crate::scenario::{By, Concept, ConceptSet};
 use crate::sim::Action;
 
 /// A snapshot of the cluster and its network, from which the cluster view is drawn.
@@ -36,9 +36,30 @@ pub struct Scene {
     pub focus: Focus,
     /// Lease renewals, outdated leaders, sites and monmap roles. Empty for a recording.
     pub annotations: Annotations,
+    /// The concepts that are not drawn. The scene still has their data, for the layout and for screen readers.
+    pub hidden: ConceptSet,
 }
 
 impl Scene {
+    pub const fn hides(&self, concept: Concept) -> bool {
+        self.hidden.contains(concept)
+    }
+
+    /// Whether moving messages of this kind are hidden. A stuck message shows a fault, and is always drawn.
+    pub(in crate::view) const fn hides_message(&self, kind: Kind) -> bool {
+        match kind {
+            Kind::Ack => self.hides(Concept::Votes),
+            Kind::Lease | Kind::LeaseAck => self.hides(Concept::Leases),
+            _ => false,
+        }
+    }
+
+    /// Returns a copy that hides nothing.
+    #[must_use]
+    pub fn with_all_details(&self) -> Self {
+        Self { hidden: ConceptSet::EMPTY, ..self.clone() }
+    }
+
     pub fn mon(&self, id: MonId) -> Option<&MonScene> {
         self.monitors.iter().find(|monitor| monitor.id == id)
     }

@@ -40,6 +40,7 @@ pub fn gather(player: &Player) -> Scene {
         overlay: ClusterOverlay::from_player(player),
         focus: Focus::default(),
         annotations: Annotations::from_player(player),
+        hidden: player.hidden(),
     }
 }
 

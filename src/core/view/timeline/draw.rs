@@ -4,6 +4,7 @@ use super::facts::Step;
 use super::picture::{LabelStyle, Layer, Picture};
 use super::{FOOTER_HEIGHT, RelatedEvents, Style, TimelineView, XRange};
 use crate::mon::{MonId, Span, State, Time};
+use crate::scenario::Concept;
 use crate::text::Phrase;
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
@@ -309,7 +310,8 @@ impl TimelineView<'_> {
             (None, _) => (LabelStyle::Note, String::from("?")),
             _ => return,
         };
-        if !self.is_detailed() || self.heights.bar < MIN_LABELED_BAR_HEIGHT {
+        let has_room = self.is_detailed() && self.heights.bar >= MIN_LABELED_BAR_HEIGHT;
+        if !has_room || self.facts.hidden.contains(Concept::Epochs) {
             return;
         }
 

@@ -8,6 +8,7 @@ use super::Annotations;
 use super::scale::{ActivePeriod, Folding};
 use super::waits::Wait;
 use crate::mon::{Kind, MonId, State, Time};
+use crate::scenario::ConceptSet;
 use crate::sim::EventId;
 
 /// The number of consecutive messages in one block of the time index. A range query skips a whole block if all of its
@@ -84,6 +85,8 @@ pub struct Facts {
     pub now: Time,
     /// The latest time that has been simulated or recorded.
     pub until: Time,
+    /// The concepts that the labels leave out at the playback position.
+    pub hidden: ConceptSet,
     /// Whether leaders can overlap, so that an interval without an outage is not one leader's term.
     pub(super) allows_several_leaders: bool,
     /// The timeouts that delayed the election of a leader, in time order.

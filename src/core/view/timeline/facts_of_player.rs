@@ -57,6 +57,7 @@ impl Facts {
         self.settle_blocks();
 
         self.now = player.now();
+        self.hidden = player.hidden();
         self.until = player.known_until();
         if outages_changed || has_new_events {
             self.update_waits(player);
@@ -225,7 +226,9 @@ fn monitor_name(player: &Player, mon: MonId) -> &str {
 fn victory_label(player: &Player, event: &Event, lang: Lang) -> String {
     let names = quorum_names(player, event).filter(|names| names.len() <= MAX_QUORUM_CHARS);
     let phrase = if names.is_some() { Phrase::StripLeads } else { Phrase::StripLeadsMany };
-    phrase
+    player
+        .hidden()
+        .reword(phrase)
         .with("mon", event.mon.map_or("?", |mon| monitor_name(player, mon)))
         .with("quorum", names.unwrap_or_default())
         .with("n", event.quorum.len() as u64)

@@ -49,7 +49,7 @@ impl PhaseBar {
             };
             shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, 0.0, (width - 2.0).max(0.0), PHASE_BAR_HEIGHT]]));
 
-            let name = segment.kind.label(lang);
+            let name = segment.kind.label(self.hidden, lang);
             let name_with_duration = self.duration(index).map(|span| format!("{name} {}", lang.span_fine(span)));
             let fits = |label: &String| text_width(label, 12.0, false, viewport.text_scale) + 7.0 <= width;
             if let Some(label) = name_with_duration.into_iter().chain([name]).find(fits) {

@@ -7,6 +7,7 @@ use super::picture::{LabelStyle, Layer, Picture};
 use super::{FOOTER_HEIGHT, Facts, Style, TWO_LINE_FOOTER_HEIGHT, TimelineView, XRange};
 use crate::mon::{Kind, MonId, Monitor, Span, State, Time, Timer};
 use crate::player::Player;
+use crate::scenario::Concept;
 use crate::sim::{Event, EventKind, World};
 use crate::text::Phrase;
 use crate::view::draw::Anchor;
@@ -174,7 +175,7 @@ fn unresponsive_peers(player: &Player, Timeout { mon, timer, armed_at, fires_at 
 impl TimelineView<'_> {
     /// Returns the waits that overlap the range `from..to`.
     pub(super) fn waits_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Wait> {
-        let waits = self.facts.waits();
+        let waits = if self.facts.hidden.contains(Concept::Timers) { &[] } else { self.facts.waits() };
         let first_index = waits.partition_point(|wait| wait.to <= from);
         let until = self.facts.until;
         // Skip a wait that has only just begun, because it may end early.
@@ -246,6 +247,9 @@ impl TimelineView<'_> {
             _ => &[Phrase::WaitAnswer, Phrase::WaitAnswerShort],
         };
         let name_list = self.lang.list(&missing_names);
-        phrases.iter().map(|phrase| phrase.with("mons", &name_list).text(self.lang)).collect()
+        phrases
+            .iter()
+            .map(|phrase| self.facts.hidden.reword(*phrase).with("mons", &name_list).text(self.lang))
+            .collect()
     }
 }

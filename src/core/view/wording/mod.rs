@@ -4,6 +4,7 @@
 //! with their style marks (see `template`).
 
 pub(crate) mod branches;
+mod hidden;
 mod ids;
 mod settings;
 mod template;

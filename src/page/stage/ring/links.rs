@@ -1,5 +1,6 @@
 //! The SVG elements of the links between monitors.
 
+use monscope_core::view::draw::Shape;
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::stage::display::Link;
 use web_sys::Element;
@@ -13,6 +14,8 @@ pub(super) struct LinkLayer {
     link_group: Element,
     links: Vec<LinkElement>,
     pub(super) arrows: ShapeGroup,
+    /// The glow behind the details that have just appeared.
+    highlights: Option<Element>,
 }
 
 /// The visible shapes of a link, and a wider invisible line that receives clicks.
@@ -32,7 +35,20 @@ impl LinkLayer {
         let link_group = append_svg(&element, "g", "wires")?;
         let arrows = append_svg(&element, "g", "follows")?;
         set_attr(&arrows, "pointer-events", "none");
-        Some(Self { background, links: Vec::new(), link_group, arrows: ShapeGroup::new(&arrows)?, element })
+        let arrows = ShapeGroup::new(&arrows)?;
+        Some(Self { background, links: Vec::new(), link_group, arrows, highlights: None, element })
+    }
+
+    /// Replaces the highlights. They get a new element, which starts the animation that fades them.
+    pub(super) fn show_highlights(&mut self, shapes: Vec<Shape>) -> Option<()> {
+        if let Some(old_highlights) = self.highlights.take() {
+            old_highlights.remove();
+        }
+        if !shapes.is_empty() {
+            let highlights = self.highlights.insert(append_svg(&self.element, "g", "revealed")?);
+            ShapeGroup::new(highlights)?.update(shapes);
+        }
+        Some(())
     }
 
     pub(super) fn update(&mut self, links: Vec<Link>, aria_role: &'static str) {

@@ -11,6 +11,7 @@ use std::rc::{Rc, Weak};
 
 use monscope_core::figure::layout::figure_layout;
 use monscope_core::mon::{MonId, Rank, Time};
+use monscope_core::scenario::ConceptSet;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::image::{OVERLAYS_FROM, overlay_of_story, overlays};
@@ -20,6 +21,7 @@ use monscope_core::view::stage::in_motion::{FlyingMessage, MovingParts};
 use monscope_core::view::stage::layout::{Layout, Rect, StageViewport};
 use monscope_core::view::stage::overlay::MonitorOverlay;
 use monscope_core::view::stage::partition::PartitionControls;
+use monscope_core::view::stage::reveal::reveal_highlights;
 use monscope_core::view::stage::scene::Scene;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
@@ -95,6 +97,8 @@ struct DrawState {
     cached_layout: Option<(LayoutKey, Rc<Layout>)>,
     /// The source version, time and redraw count that the SVG layers were last drawn for.
     drawn_version: Option<(u64, Time, u32)>,
+    /// The concepts that were hidden when the SVG layers were last drawn, and the run's load count then.
+    drawn_hidden: (ConceptSet, u32),
     monitors: Vec<(MonId, MonitorElement)>,
     partition_controls: Option<PartitionControls>,
     on_partition_change: Callback<Option<PartitionControls>>,
@@ -137,6 +141,7 @@ impl Ring {
             highlights: Highlights::default(),
             cached_layout: None,
             drawn_version: None,
+            drawn_hidden: (ConceptSet::EMPTY, 0),
             monitors: Vec::new(),
             partition_controls: None,
             on_partition_change: Callback::noop(),
@@ -341,6 +346,23 @@ impl RingInner {
         let has_link_buttons = click_action == ClickAction::OpenMenu && !self.run.story().is_followed();
         link_layer.update(picture.links, if has_link_buttons { "button" } else { "img" });
         state.update_monitors(picture.monitors, scene, &self.monitor_layer, click_action);
+        self.highlight_new_details(state, &mut link_layer, scene, &layout);
+    }
+
+    /// Highlights what a `hide` line has stopped hiding since the last drawing.
+    fn highlight_new_details(&self, state: &mut DrawState, link_layer: &mut LinkLayer, scene: &Scene, layout: &Layout) {
+        let load_count = self.run.revision().loads;
+        let (previously_hidden, previous_load_count) = state.drawn_hidden;
+        state.drawn_hidden = (scene.hidden, load_count);
+        if scene.hidden == previously_hidden {
+            return;
+        }
+
+        // When the user leaves the story, everything appears at once, and a highlight would only distract.
+        let is_same_story = load_count == previous_load_count && self.run.follows_hide_lines();
+        let shapes =
+            if is_same_story { reveal_highlights(scene, previously_hidden, layout, state.lang) } else { Vec::new() };
+        link_layer.show_highlights(shapes);
     }
 
     fn click_action(&self) -> ClickAction {

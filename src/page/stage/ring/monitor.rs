@@ -163,7 +163,7 @@ impl MonitorElement {
 }
 
 fn has_epoch_badge(view: &DrawnMonitor) -> bool {
-    view.label.lines.iter().skip(1).any(|line| line.name)
+    view.label.lines.iter().skip(1).any(|line| line.name && !line.line.is_empty())
 }
 
 /// Returns the gap between a monitor and its halo, which lies outside the timer arc and inside the labels.

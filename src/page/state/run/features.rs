@@ -61,6 +61,7 @@ impl Features for AppFeatures {
             run.update_comparison();
         }
         run.align_second();
+        run.update_hiding();
     }
 
     fn on_playback(&self, run: &RunState, is_playing: bool) {

@@ -7,6 +7,7 @@ mod advance;
 mod comparison;
 mod episodes;
 mod features;
+mod hiding;
 mod phases;
 mod playback;
 mod practice;
@@ -37,6 +38,7 @@ use monscope_core::view::stage::scene::Scene;
 
 use comparison::ComparisonRole;
 use features::{AppFeatures, Features, FigureFeatures};
+pub(crate) use hiding::HideScope;
 use playback::{Playback, reschedule_frames};
 use refresh_rate::Redraw;
 pub(crate) use subscription::{Subscription, UpdateRate, use_run, use_run_at};
@@ -98,6 +100,7 @@ struct RunState {
     /// The URL that the scenario was fetched from.
     src: RefCell<Option<Rc<str>>>,
     story: story::StoryState,
+    hide_scope: Cell<HideScope>,
     practice: RefCell<Option<Box<Practice>>>,
     /// The time at which Practice interrupted a story.
     practice_return_time: Cell<Option<Time>>,
@@ -170,6 +173,7 @@ impl RunHandle {
             revision: Cell::default(),
             src: RefCell::new(None),
             story: story::StoryState::default(),
+            hide_scope: Cell::default(),
             practice: RefCell::new(None),
             practice_return_time: Cell::new(None),
             previous_runs: RefCell::default(),
@@ -192,6 +196,7 @@ impl RunHandle {
             let mut cache = self.0.cached_scene.borrow_mut();
             if let Some((version, scene)) = &*cache
                 && *version == source.version()
+                && scene.hidden == source.hidden()
             {
                 return scene.clone();
             }

@@ -6,7 +6,9 @@ use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{FORMAT_VERSION, NO_FEATURES, command_shows_quorum, escape_mon_prefix};
 use crate::scenario::lesson::{QuestionKind, Translations};
 use crate::scenario::syntax::{Data, Field, Number, Value};
-use crate::scenario::{Answer, By, Every, Note, Origin, Overlay, Question, ReportedLeader, Scripted, When};
+use crate::scenario::{
+    Answer, By, Concept, Every, Hide, Note, Origin, Overlay, Question, ReportedLeader, Scripted, When,
+};
 use crate::sim::{MonSpec, Network, Share, Starts};
 
 #[derive(Default)]
@@ -86,7 +88,7 @@ fn push_cluster(names: &Names<'_>, doc: &mut ObjectBuilder) {
     doc.push_if_some("min_mon_release", scenario.min_release.map(Release::name));
 }
 
-/// Adds the seed, network, options, rules, overlays and comparison to `doc`.
+/// Adds the seed, network, options, rules, overlays, hidden details and comparison to `doc`.
 fn push_run_settings(names: &Names<'_>, doc: &mut ObjectBuilder) {
     let scenario = names.scenario;
     // Write large seeds as strings, because JavaScript numbers are exact only up to 2^53.
@@ -96,9 +98,17 @@ fn push_run_settings(names: &Names<'_>, doc: &mut ObjectBuilder) {
     doc.push_non_empty("options", names.changed_option_fields());
     doc.push_non_empty("rules_off", scenario.rules_off.iter().map(ElectionRule::name).collect::<Value>());
     doc.push_non_empty("overlays", scenario.overlays.iter().map(Overlay::name).collect::<Value>());
+    doc.push_non_empty("hide", scenario.hide.iter().map(encode_hide).collect::<Value>());
 
     let comparison: Value = scenario.compare.iter().map(|change| changes::to_fields(change, names)).collect();
     doc.push_non_empty("compare", comparison);
+}
+
+fn encode_hide(hide: &Hide) -> Value {
+    let mut fields = ObjectBuilder::default();
+    fields.push("details", hide.concepts.iter().map(Concept::name).collect::<Value>());
+    fields.push_if_some("until_ms", hide.until);
+    fields.into()
 }
 
 /// Adds the script, repeated actions, notes, expectations, questions and loops to `doc`.

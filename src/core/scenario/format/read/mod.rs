@@ -13,8 +13,8 @@ use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{Edition, ElectionRule, MonId, Options, Span, Strategy, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
 use crate::scenario::{
-    By, Change, Condition, Every, Expect, Loop, Origin, Overlay, RankOrder, ReportedLeader, Scenario, Scripted, Then,
-    When, limits,
+    By, Change, Concept, Condition, Every, Expect, Hide, Loop, Origin, Overlay, RankOrder, ReportedLeader, Scenario,
+    Scripted, Then, When, limits,
 };
 use crate::sim::{Action, Network, Session, Share, Starts};
 use crate::text::Phrase;
@@ -68,6 +68,7 @@ pub(crate) fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
         }
     }
     scenario.overlays = read_list(&doc, "overlays", read_overlay)?.into_iter().collect();
+    scenario.hide = read_list(&doc, "hide", read_hide)?;
 
     scenario.script = read_script(&doc, &mons)?;
     scenario.script.sort_by_cached_key(|scripted| scripted.at.as_micros());
@@ -270,6 +271,22 @@ fn read_rules_off(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocErr
 
 fn read_overlay(node: &Node<'_>) -> Result<Overlay, DocError> {
     Ok(Overlay::ALL[node.choice_index(Phrase::DocOverlay, &Overlay::NAMES)?])
+}
+
+fn read_hide(node: &Node<'_>) -> Result<Hide, DocError> {
+    node.check_fields(Phrase::DocHideField, &["details", "until_ms"])?;
+    let details = node.require_field("details")?;
+    let concepts = read_list(node, "details", read_concept)?;
+    if concepts.is_empty() {
+        return Err(details.mismatch_error(Phrase::DocConcept));
+    }
+
+    let until = node.get("until_ms").map(|_| read_time(node, "until_ms")).transpose()?;
+    Ok(Hide { concepts: concepts.into_iter().collect(), until })
+}
+
+fn read_concept(node: &Node<'_>) -> Result<Concept, DocError> {
+    Ok(Concept::ALL[node.choice_index(Phrase::DocConcept, &Concept::NAMES)?])
 }
 
 pub(crate) fn require_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError> {

@@ -101,6 +101,9 @@ const STATEMENTS: &[Statement] = &[
     line("option", Target::Object("options"), "{option}", &[("option", OPTION)]),
     Statement { keyword: "rule", target: Target::List("rules_off"), syntax: RULE },
     line("overlays", Target::Document, "{overlays}", &[("overlays", parts::OVERLAYS)]),
+    line("hide", Target::List("hide"), "{details} [until {until_ms}]", &[
+        ("details", parts::HIDDEN_DETAILS), ("until_ms", TIME),
+    ]),
     line("compare", Target::List("compare"), "{change}", &[("change", CHANGE)]),
     line("at", Target::List("script"), "{at_ms} {action} [by {by}]", &[
         ("at_ms", TIME), ("action", ACTION), ("by", Form::Word(Phrase::DocByWhom)),

@@ -14,7 +14,7 @@ use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{MON_FIELDS, spell_mon_name};
 use crate::scenario::lesson::QuestionKind;
-use crate::scenario::{Overlay, RankOrder, Scenario};
+use crate::scenario::{Concept, Overlay, RankOrder, Scenario};
 use crate::sim::{Session, Starts};
 use crate::text::Phrase;
 
@@ -148,6 +148,7 @@ fn value_candidates(expected: Phrase, previous_word: &str) -> &'static [&'static
         (Phrase::DocStateSuch, _) => &State::NAMES,
         (Phrase::DocKindSuch, _) => &MessageKind::NAMES,
         (Phrase::DocLeaseStateSuch, _) => &LeaseState::NAMES,
+        (Phrase::DocConcept, _) => &Concept::NAMES,
         (Phrase::DocOverlay, _) => &Overlay::NAMES,
         (Phrase::DocQuestionKind, _) => &QuestionKind::NAMES,
         (Phrase::DocStrategy, _) | (_, "strategy") => &Strategy::NAMES,

@@ -310,13 +310,33 @@ pub(crate) const OVERLAYS: Form = Form::Fields {
     format: |fields| Form::Words.format_field("overlays", fields),
 };
 
+/// The details of a `hide` line, up to `until`.
+pub(crate) const HIDDEN_DETAILS: Form = Form::Fields {
+    names: &["details"],
+    parse: parse_hidden_details,
+    format: |fields| Form::Words.format_field("details", fields),
+};
+
+fn parse_hidden_details(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
+    let position = line.position();
+    let details = line.parse_list(&["until"], |line| parse_keyword(line, Phrase::DocConcept))?;
+    if details.is_empty() {
+        return Err(line.expected_error(Phrase::DocConcept));
+    }
+    Ok(vec![Field::new("details", Value::new(position, Data::List(details)))])
+}
+
+fn parse_keyword(line: &mut Line<'_>, expected: Phrase) -> Result<Value, DocError> {
+    let token = line.next_word(expected)?;
+    Ok(token.positioned_value(Data::Text(token.keyword())))
+}
+
 /// Reads the rest of the line as one or more words.
 fn parse_word_list(line: &mut Line<'_>, field_name: &str, expected: Phrase) -> Result<Vec<Field>, DocError> {
     let position = line.position();
     let mut names = Vec::new();
     while names.is_empty() || !line.at_end() {
-        let token = line.next_word(expected)?;
-        names.push(token.positioned_value(Data::Text(token.keyword())));
+        names.push(parse_keyword(line, expected)?);
     }
     Ok(vec![Field::new(field_name, Value::new(position, Data::List(names)))])
 }
