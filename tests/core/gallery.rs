@@ -221,7 +221,7 @@ fn the_outage_verdict_is_consistent_at_every_second() {
         instants.sort();
         for at in instants {
             player.advance_to(at);
-            let scene = gather(&player);
+            let scene = gather(&player).with_all_details();
             let texts = verdict(&scene, at, Lang::En);
             let texts = [texts.headline, texts.count, texts.line, texts.since].map(|line| line.text());
             let context = format!("{} at {at}: {texts:?}", entry.slug);
