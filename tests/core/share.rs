@@ -278,3 +278,15 @@ fn a_figure_links_to_the_same_run_as_the_share_dialog() {
         assert_same_link(&sender);
     }
 }
+
+#[test]
+fn hide_lines_are_shared_with_the_notes_and_omitted_with_them() {
+    let story = read("monitors 3\nhide votes until 20s\nnote 5s \"One\"\nnote 20s \"Two\"").expect("a story");
+    let mut session = Session::new(&story).play(Time::from_ms(10_000), |_| 0);
+    let received = |session: &Session| Session::receive(&session.share(None, Opening::Replay)).player;
+    assert_eq!(received(&session).scenario().hide, story.hide);
+
+    session.player.take_over(Action::Kill(vec![MonId(0)])).expect("a valid action");
+    let player = received(&session);
+    assert_eq!((player.scenario().notes.len(), player.scenario().hide.len()), (0, 0));
+}

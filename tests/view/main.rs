@@ -8,6 +8,7 @@ mod articles;
 mod code;
 mod compared_exports;
 mod contrast;
+mod hidden;
 mod image;
 mod inspect;
 mod layout;

@@ -212,6 +212,8 @@ fn completion_follows_the_grammar() {
     assert_eq!(completions("at 5s partition a | "), "a,b,c");
     assert_eq!(completions("at 5s quorum "), "exit,enter");
     assert_eq!(completions("expect by 5s state a p"), "probing,peon");
+    assert_eq!(completions("hide "), "epochs,roles,quorum,votes,timers,leases");
+    assert_eq!(completions("hide epochs u"), "until");
     assert!(completions("option lease").split(',').any(|name| name == "mon_lease"));
     for text in ["at 5s kill", "# at 5s ", "note 5s \"ki", "title mon", "at "] {
         assert_eq!(completions(text), "", "{text}");

@@ -26,7 +26,7 @@ phrases! {
     PlainCaptionRecovering = "{=strong}{mon}{/} is bringing its voters up to date.",
     PlainCaptionCommitting = "{=strong}{mon}{/} is replicating an update.",
     PlainCaptionCommitted = "{=strong}{mon}{/} has committed an update.",
-    PlainCaptionLeading = "{=strong}{mon}{/} is leading {count} of the {total} monitors.",
+    PlainCaptionLeading = "{=strong}{mon}{/} is the leader.",
     PlainCaptionSeveralLeaders = "{mons} are each leading a group of monitors.",
     PlainCaptionBlocked = "There is no working leader, so map updates are blocked.",
     PlainCaptionMinority = "A leader needs {needed} monitors, but this side has only {count}.",

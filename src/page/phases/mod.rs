@@ -16,7 +16,7 @@ use yew::prelude::*;
 use super::browser::{icon, use_element};
 use super::stage::svg;
 use super::state::{RunHandle, UpdateRate, use_run_at};
-use super::widgets::{translatable, with_full_text};
+use super::widgets::translatable;
 pub(super) use episode_row::EpisodeRow;
 
 #[derive(PartialEq, Properties)]
@@ -65,9 +65,10 @@ pub(super) fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
 /// Renders the segment at `index` of the bar. A lone segment is only a label.
 fn phase_button(run: &RunHandle, bar: &PhaseBar, index: usize, segment: PhaseSegment, lang: Lang) -> Html {
     let full_label = segment.kind.label(ConceptSet::EMPTY, lang);
-    let label = with_full_text(segment.kind.label(bar.hidden, lang), &full_label);
+    let label = segment.kind.label(bar.hidden, lang);
     if bar.segments.len() == 1 {
-        return html! { <p key={index}>{ label }</p> };
+        let title = (label != full_label).then_some(full_label);
+        return html! { <p key={index} {title}>{ label }</p> };
     }
 
     let is_past = index < bar.current_index;

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::svg::line;
 use crate::page::state::{PageHandle, RunHandle, UpdateRate, View, use_page, use_run, use_run_at};
-use crate::page::widgets::{translatable, with_code, with_full_text};
+use crate::page::widgets::{translatable, with_code};
 
 /// Renders the headline, followed by the story's current note if `has_notes` is set.
 pub(crate) fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
@@ -83,13 +83,10 @@ fn Headline() -> Html {
                 if is_unstyled { { for headline.split(' ').map(term_span) } } else { { line(&verdict.headline) } }
                 { line(&verdict.count) }
             </h1>
-            <p>
-                if is_line_reduced {
-                    { with_full_text(verdict.line.text(), &full_verdict.line.text()) }
-                } else {
-                    { line(&verdict.line) }
-                }
-            </p>
+            <p aria-hidden={is_line_reduced.then_some("true")}>{ line(&verdict.line) }</p>
+            if is_line_reduced {
+                <p class="aloud">{ full_verdict.line.text() }</p>
+            }
             if !verdict.since.is_empty() {
                 <p class="since">{ line(&verdict.since) }</p>
             }

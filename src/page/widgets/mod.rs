@@ -22,5 +22,5 @@ pub(super) use modal::Modal;
 pub(super) use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};
 pub(super) use slider::Slider;
 pub(super) use step_buttons::step_buttons;
-pub(super) use text::{code_spans, load_chapter, render_blocks, with_code, with_full_text};
+pub(super) use text::{code_spans, load_chapter, render_blocks, with_code};
 pub(super) use translation::translatable;

@@ -46,11 +46,3 @@ pub(crate) async fn load_chapter((chapter, lang): (&'static str, Lang)) -> Optio
     let text = fetch_text(&url).await.ok()?;
     Section::parse_chapter(&text, chapter)
 }
-
-/// Renders a text from which a `hide` line may have removed something. Screen readers get `full_text` instead.
-pub(crate) fn with_full_text(text: String, full_text: &str) -> Html {
-    if text == full_text {
-        return text.into();
-    }
-    html! { <><span aria-hidden="true">{ text }</span><span class="aloud">{ full_text.to_owned() }</span></> }
-}
