@@ -149,6 +149,13 @@ fn prose_is_refused_with_advice_unless_it_is_outside_the_fences() {
 }
 
 #[test]
+fn a_sentence_that_begins_with_hide_is_not_a_statement() {
+    let fenced = |line| format!("{line}\n```\n{BODY}\n```\n");
+    assert!(open(&fenced("hide the noise first and run this")).is_ok());
+    assert!(open(&fenced("hide epochs until 5s")).is_err());
+}
+
+#[test]
 fn a_statement_outside_the_fences_is_refused() {
     let lines = "expect at 40s leader c|expect at 40s leadr c|  at 30s kill a|AT 30S KILL a|seed 4|monitors 3";
     for line in lines.split('|') {

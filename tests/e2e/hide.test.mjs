@@ -42,6 +42,7 @@ test("a story reveals a detail with its note, highlights it, and moves nothing",
     assert.deepEqual(await nameBoxes(), boxesBefore);
     const highlights = page.region.locator(".revealed");
     assert.deepEqual([...new Set(await highlights.locator("text").allTextContents())], ["epoch 4", "peon"]);
+    assert.doesNotMatch(await page.region.getByRole("group", { name: "Links" }).ariaSnapshot(), /epoch/);
     await page.until(() => highlights.evaluate((group) => getComputedStyle(group).opacity === "0"), "the fade");
 
     await page.button("Back").click();
@@ -57,7 +58,7 @@ test("everything shows once the reader acts, and is hidden again back in the sto
     await expectDetails(page.region, ["epoch", "peon", "timeout"]);
     assert.equal(await page.region.locator(".revealed").count(), 0);
 
-    await page.button("Back to the story").click();
+    await page.button("Return to the story").click();
     await expectDetails(page.region, []);
   }));
 

@@ -13,6 +13,7 @@ use monscope_core::view::draw::{Form, Shape};
 use monscope_core::view::image::{ImageOptions, Window};
 use monscope_core::view::stage::display::StagePicture;
 use monscope_core::view::stage::emphasis::picture_with_phases;
+use monscope_core::view::stage::headline::stage_verdict;
 use monscope_core::view::stage::in_motion::MovingParts;
 use monscope_core::view::stage::layout::{Layout, StageViewport};
 use monscope_core::view::stage::reveal::reveal_highlights;
@@ -213,4 +214,29 @@ fn mistakes_name_their_cause_and_no_name_is_reserved() {
     let text = "monitors hide epochs roles votes timers leases until\nhide votes\nat 5s kill hide until votes";
     let scenario = read(text).expect("a scenario");
     assert_eq!(read(&scenario.to_text()).as_ref(), Ok(&scenario));
+}
+
+#[test]
+fn a_fault_is_still_named_when_everything_is_hidden() {
+    for (fault, word) in [("quorum exit c", "exited"), ("pause c", "paused"), ("kill c", "down")] {
+        let text = format!("monitors 3\nhide epochs roles quorum votes timers leases\nat 10s {fault}");
+        let scene = Scene::with_focus(&player_at(read(&text).expect("a scenario"), Time::from_ms(60_000)));
+        assert!(stage_verdict(&scene, scene.now, Lang::En).since.text().contains(word), "{fault}");
+
+        let shapes = stage_shapes(&scene, &layout_of(&scene, SIZES[0]));
+        assert!(shapes.iter().filter_map(text_of).any(|text| text == word), "{fault}");
+    }
+}
+
+#[test]
+fn an_animation_highlights_the_timer_arcs() {
+    let count_static_circles = |text: &str| {
+        let scenario = read(text).expect("a scenario");
+        let (from, to) = (Time::from_ms(10_000), Time::from_ms(20_000));
+        let options = AnimationOptions { from, to, static_time: from, ..super::animation::options(&scenario) };
+        let is_circle =
+            |element: &&_| matches!(element, AnimatedElement::Static(shape, _) if shape.form == Form::Circles);
+        record_animation(&scenario, &options).elements.iter().filter(is_circle).count()
+    };
+    assert!(count_static_circles("monitors 3\nhide timers until 11s") > count_static_circles("monitors 3"));
 }

@@ -8,7 +8,7 @@ named! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Concept by name {
         Epochs => "epochs",
-        /// The word for a monitor's state, except "leader" and "down".
+        /// The word for a monitor's state, except "leader" and the faults "down" and "exited".
         Roles => "roles",
         /// The quorum's region and list.
         Quorum => "quorum",

@@ -197,6 +197,7 @@ impl Page {
         }
         if new.waits_at_notes != old.waits_at_notes {
             run.story().set_pauses_at_notes(config.url.story_start(config.standalone).map(|_| Time::ZERO));
+            run.refresh();
         }
     }
 

@@ -13,7 +13,7 @@ use crate::scenario::ConceptSet;
 use crate::view::Provenance;
 use crate::view::draw::animation::{AnimatedElement, Track};
 use crate::view::draw::text_width::fitted_text;
-use crate::view::draw::{Pen, Point, Shape, TextStyle, glyph};
+use crate::view::draw::{Form, Pen, Point, Shape, TextStyle, glyph};
 use crate::view::image::{HEADLINE_STYLE, rules_notice, text_bounds};
 use crate::view::stage::display::StagePicture;
 use crate::view::stage::emphasis::Emphasis;
@@ -224,9 +224,12 @@ impl<'a> StageRecorder<'a> {
             return;
         }
 
-        let scene = Scene { now: frame.scene.now, ..frame.static_scene.clone() };
-        let shapes = reveal_highlights(&scene, previously_hidden, &frame.layout, self.options.lang);
-        self.highlights.extend(shapes.into_iter().map(|shape| (step, shape)));
+        let highlights = |scene| reveal_highlights(scene, previously_hidden, &frame.layout, self.options.lang);
+        let is_text = |shape: &Shape| matches!(shape.form, Form::Text(..));
+        // The labels come from the static scene, which has no countdowns. It has no timer arcs either.
+        let labels = highlights(&frame.static_scene).into_iter().filter(is_text);
+        let drawings = highlights(&frame.scene).into_iter().filter(|shape| !is_text(shape));
+        self.highlights.extend(labels.chain(drawings).map(|shape| (step, shape)));
     }
 
     /// Records the cluster view and the caption if they have changed.

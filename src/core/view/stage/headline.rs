@@ -5,6 +5,7 @@ use crate::mon::{State, Time};
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::fault::Fault;
 use crate::player::phases::PhaseKind;
+use crate::scenario::Concept;
 use crate::sim::limits::Limit;
 use crate::text::{Lang, LocalizedText, Phrase};
 use crate::view::episodes::{describe_faults, join_sentences};
@@ -90,7 +91,8 @@ fn verdict_with_leader(verdict: Verdict, faults: Line, leader: &MonScene, scene:
         _ => (verdict.headline, verdict.line),
     };
 
-    let are_faults_redundant = line == membership && faults_only_name_absent_monitors(scene, leader);
+    let lists_members = line == membership && !scene.hides(Concept::Quorum);
+    let are_faults_redundant = lists_members && faults_only_name_absent_monitors(scene, leader);
     let since = if are_faults_redundant { Line::default() } else { faults };
     Verdict { headline, count: Line::default(), line, since }
 }

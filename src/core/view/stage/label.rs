@@ -387,7 +387,9 @@ fn shows_epoch(mon: &MonScene) -> bool {
 }
 
 fn hides_state(mon: &MonScene, context: LabelContext<'_>) -> bool {
-    context.hidden.contains(Concept::Roles) && !matches!(mon.state, Some(State::Leader | State::Down))
+    let has_exited = mon.state == Some(State::Electing) && !mon.participating;
+    let always_shows = has_exited || matches!(mon.state, Some(State::Leader | State::Down));
+    context.hidden.contains(Concept::Roles) && !always_shows
 }
 
 fn label_state_line(mon: &MonScene, detail: Detail, context: LabelContext<'_>) -> Line {

@@ -46,6 +46,7 @@ impl LinkLayer {
         }
         if !shapes.is_empty() {
             let highlights = self.highlights.insert(append_svg(&self.element, "g", "revealed")?);
+            set_attr(highlights, "aria-hidden", "true");
             ShapeGroup::new(highlights)?.update(shapes);
         }
         Some(())

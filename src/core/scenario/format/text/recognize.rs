@@ -39,7 +39,7 @@ pub(crate) fn is_statement(line: &str) -> bool {
         // The syntax of these two allows any words, as in `mon a is low on available space`.
         "mon" => !line.contains(" = ") && words.get(2).is_some_and(|word| closest_match(word, MON_FIELDS).is_some()),
         "option" => words.iter().any(|word| word.contains('_')),
-        "cluster" | "monscope" => is_valid_after("monitors 3", line),
+        "cluster" | "hide" | "monscope" => is_valid_after("monitors 3", line),
         _ if is_continuation(keyword) => line.contains('"'),
         _ if has_standard_start => true,
         // Any words are valid as the names of monitors.
