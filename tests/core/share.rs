@@ -290,3 +290,14 @@ fn hide_lines_are_shared_with_the_notes_and_omitted_with_them() {
     let player = received(&session);
     assert_eq!((player.scenario().notes.len(), player.scenario().hide.len()), (0, 0));
 }
+
+#[test]
+fn a_saved_story_with_reworded_notes_is_still_translated_and_recognized() {
+    let mut story = gallery::first();
+    story.notes[9].text = "mon.a has restarted. To rejoin the quorum, it has to call a new election.".to_owned();
+    assert_eq!(story.note_in(9, Lang::Zh), gallery::first().note_in(9, Lang::Zh));
+
+    let mut session = Session::new(&story).play(Time::from_ms(10_000), |_| 0);
+    session.player.take_over(Action::Kill(vec![MonId(2)])).expect("a valid action");
+    assert_ne!(session.share(None, Opening::Replay).scenario.title, story.title);
+}

@@ -5,7 +5,7 @@ use std::num::NonZeroU32;
 use super::Player;
 use crate::mon::Time;
 use crate::scenario::Scenario;
-use crate::scenario::gallery::{Entry, GALLERY};
+use crate::scenario::gallery::{Entry, GALLERY, text_identity};
 use crate::sim::EventId;
 
 #[doc(hidden)]
@@ -53,12 +53,11 @@ impl Player {
 
     /// Whether the run has the title and notes of a built-in story, whatever its settings and the user's actions.
     pub(crate) fn tells_built_in_story(&self) -> bool {
-        let has_same_notes =
-            |entry: &Entry| untranslated_notes(&entry.scenario()).eq(untranslated_notes(&self.scenario));
+        let has_same_notes = |entry: &Entry| note_identities(&entry.scenario()).eq(note_identities(&self.scenario));
         GALLERY.iter().any(|entry| entry.title() == self.scenario.title && has_same_notes(entry))
     }
 }
 
-fn untranslated_notes(scenario: &Scenario) -> impl Iterator<Item = (Time, &str)> {
-    scenario.notes.iter().map(|note| (note.at, note.text.as_str()))
+fn note_identities(scenario: &Scenario) -> impl Iterator<Item = (Time, &str)> {
+    scenario.notes.iter().map(|note| (note.at, text_identity(&note.text)))
 }

@@ -5,7 +5,7 @@ mod search;
 mod translation;
 
 pub(crate) use search::matches_query;
-pub(crate) use translation::display_title;
+pub(crate) use translation::{display_title, text_identity};
 
 use super::Scenario;
 use crate::mon::{ElectionRule, Time, named};

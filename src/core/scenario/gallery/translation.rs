@@ -12,8 +12,18 @@ use crate::text::{Lang, Phrase};
 static IDS_BY_ENGLISH_TEXT: LazyLock<BTreeMap<&str, String>> = LazyLock::new(|| {
     let titles = [Phrase::NavSandboxTitle, Phrase::PracticeExercise].map(|title| (title.id.to_owned(), title.english));
     let texts = GALLERY.iter().flat_map(Entry::translatable_texts).chain(titles);
-    texts.map(|(id, english)| (english, id)).collect()
+    let former_notes = FORMER_NOTES.lines().filter_map(|line| line.split_once(' '));
+    let former_notes = former_notes.map(|(id, english)| (id.to_owned(), english));
+    texts.chain(former_notes).map(|(id, english)| (english, id)).collect()
 });
+
+/// The notes that a release had before they were reworded, one per line after its id. Saved runs still contain them.
+const FORMER_NOTES: &str = include_str!("../former_notes.txt");
+
+/// Returns the catalog id of a built-in text, or the text itself if it has none.
+pub(crate) fn text_identity(text: &str) -> &str {
+    IDS_BY_ENGLISH_TEXT.get(text).map_or(text, String::as_str)
+}
 
 impl Entry {
     /// Returns the id and English wording of each translatable text. A note is identified by its time.
