@@ -75,6 +75,19 @@ impl PageUrl {
         }
     }
 
+    /// Whether the page opens on its first screen: the first story, without the parts that a newcomer does not need
+    /// yet. A URL that asks for a moment, a part or a way of showing the run gets every part.
+    pub fn opens_first_screen(&self, is_standalone: bool) -> bool {
+        let is_first_story = self.scenario.is_none_or(|slug| slug == gallery::FIRST)
+            && self.text.is_none()
+            && self.src.is_none()
+            && self.story_start(is_standalone).is_some();
+        let opens_other_view = self.requested_mode().is_some() || self.opens_practice;
+        let selects_moment = self.at.is_some() || self.autoplay.is_some() || self.event.is_some();
+        let selects_parts = self.panel.is_some() || self.show.is_some() || self.embed || self.is_presentation;
+        is_standalone && is_first_story && !opens_other_view && !selects_moment && !selects_parts
+    }
+
     /// Whether a built-in story may skip the cluster's startup instead of starting at 0 s.
     ///
     /// False for embedded pages. Also false with `autoplay=0`, because a link shared at 0 s has no `t` parameter and

@@ -200,3 +200,21 @@ fn punctuation_that_belongs_to_a_scenario_or_to_the_host_is_kept() {
     assert_eq!(url.text.as_deref(), Some("monitors 3\ntitle Why (not)?"));
     assert_eq!(address_bar("?sig=abc).", None).rewrite(&PageUrl::default()), "?sig=abc).");
 }
+
+#[test]
+fn only_the_first_story_of_the_standalone_page_opens_on_the_first_screen() {
+    let opens_first_screen = |text: &str| PageUrl::parse(text).opens_first_screen(true);
+
+    for story in ["?", "?lang=zh&theme=dark", "?utm_source=mail", "?scenario=leader-dies&notes=wait"] {
+        assert!(opens_first_screen(story), "{story}");
+        assert!(!PageUrl::parse(story).opens_first_screen(false), "{story}");
+
+        let options = "t=5000 autoplay=0 autoplay=1 panel=why show=stage event=3 embed present mode=learn practice=1";
+        for option in options.split(' ') {
+            assert!(!opens_first_screen(&format!("{story}#{option}")), "{story}#{option}");
+        }
+    }
+    for other_run in ["scenario=leader-dies", "scenario=sync&notes=wait", "s=monitors%203&notes=wait", "src=a.txt"] {
+        assert!(!opens_first_screen(&format!("#{other_run}")), "{other_run}");
+    }
+}

@@ -67,6 +67,8 @@ phrases! {
     StorySkip = "Skip ahead",
     StoryBack = "Back",
     StoryByItself = "autoplay",
+    StoryInvitation = "`Continue` to watch the leader fail, or `Kill` it yourself.",
+    StoryPrimer = "Introduction",
     StoryLeft = "The story is on hold.",
     StoryComparisonOnHold = "Its two runs have not diverged, so one is hidden.",
     StoryChanged = "This run differs from the story. Scripted actions still run.",

@@ -13,7 +13,7 @@ pub struct Article {
     stem: &'static str,
 }
 
-const PRIMER: Article = Article { title: Phrase::PrimerTitle, summary: Phrase::PrimerDetail, stem: "primer" };
+pub const PRIMER: Article = Article { title: Phrase::PrimerTitle, summary: Phrase::PrimerDetail, stem: "primer" };
 const ELECTION: Article =
     Article { title: Phrase::ManualTitle, summary: Phrase::ManualSummary, stem: "manual/election" };
 

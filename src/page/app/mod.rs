@@ -1,6 +1,7 @@
 //! The root component of `<mon-scope>`. It sets the data attributes from which `www/styles/layout.css` selects a
 //! layout.
 
+mod first_screen;
 mod focus;
 mod layout;
 mod transfer;
@@ -40,6 +41,7 @@ use super::state::{Change, Dialog, HideScope, Menu, PageHandle, RunHandle, Tool,
 use super::story::{self, Course, PracticeView, PresenterText, Story};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
+use first_screen::use_first_screen;
 use focus::{FocusTracker, use_focus_retention};
 use layout::{CaptionPlace, ColumnContent, Layout};
 
@@ -90,6 +92,7 @@ pub(super) fn App(props: &AppProps) -> Html {
     let layout = Layout::from_page(&page);
     let Layout { column, in_story, is_question_open, shows_panels, .. } = layout;
 
+    let first_screen = use_first_screen(&page);
     use_playback(initial, &root);
     let second_ring = comparison::use_second_ring(second_page.as_ref(), &initial.ring);
     use_page_effects(&page, initial, layout, &root, &clock);
@@ -130,6 +133,7 @@ pub(super) fn App(props: &AppProps) -> Html {
             data-conflict={bool_attr(has_conflict)}
             data-bar={bool_attr(page.parts.has_top_bar())}
             data-guided={bool_attr(layout.hides_controls)}
+            data-first-screen={first_screen}
             data-drawer={layout.drawer_state(&page)}
             data-panel={shows_panels.then_some(page.tab)}
             data-editor={bool_attr(layout.shows_editor)}

@@ -95,17 +95,34 @@ fn handle_key(page: &PageHandle, press: &KeyPress<'_>) -> bool {
     match press.key {
         // Space activates a control only if the user moved to it with the keyboard. After a click, it pauses or plays.
         " " if press.is_keyboard_focus && is_on_control() => return false,
-        " " => toggle_playback(&page.run),
-        "Home" if press.target.tag_name() != "INPUT" => page.run.restart(),
-        "." => page.run.skip(SkipUnit::Event, Direction::Forward),
-        "," => page.run.skip(SkipUnit::Event, Direction::Back),
         // If there is nothing to close, let Escape reach any dialog of the host page that contains this element.
         "Escape" if !page.handles_escape() => return false,
         "Escape" => page.dispatch(Change::Escape),
         "?" => page.dispatch(Change::Dialog(Dialog::Help)),
-        "+" | "=" => change_speed(&page.run, Direction::Forward),
-        "-" => change_speed(&page.run, Direction::Back),
-        _ => return handle_letter_key(page, press),
+        key => {
+            if handle_playback_key(&page.run, press) {
+                page.dispatch(Change::CompleteFirstScreen);
+                return true;
+            }
+            // The remaining shortcuts act on the simulation, so they apply only in the run view.
+            return page.view == View::Run && handle_run_letter(page, press, &key.to_ascii_uppercase());
+        }
+    }
+    true
+}
+
+/// Runs the shortcut of a playback control. Returns whether there is one.
+fn handle_playback_key(run: &RunHandle, press: &KeyPress<'_>) -> bool {
+    match press.key {
+        " " => toggle_playback(run),
+        "Home" if press.target.tag_name() != "INPUT" => run.restart(),
+        "." => run.skip(SkipUnit::Event, Direction::Forward),
+        "," => run.skip(SkipUnit::Event, Direction::Back),
+        "n" | "N" => run.skip_step(Direction::Forward),
+        "b" | "B" => run.skip_step(Direction::Back),
+        "+" | "=" => change_speed(run, Direction::Forward),
+        "-" => change_speed(run, Direction::Back),
+        _ => return false,
     }
     true
 }
@@ -135,18 +152,6 @@ fn step_direction(page: &PageHandle, target: &Element, key: &str) -> Option<Dire
 fn is_timeline_key(target: &Element, key: &str) -> bool {
     const TIMELINE_KEYS: [&str; 9] = ["PageUp", "PageDown", "Home", "End", "Enter", "+", "=", "-", "0"];
     target.matches(".lanes").unwrap_or_default() && (TIMELINE_KEYS.contains(&key) || key.starts_with("Arrow"))
-}
-
-/// Runs the shortcut for a letter in either case. Returns whether the key was handled.
-fn handle_letter_key(page: &PageHandle, press: &KeyPress<'_>) -> bool {
-    let letter = press.key.to_ascii_uppercase();
-    match letter.as_str() {
-        "N" => page.run.skip_step(Direction::Forward),
-        "B" => page.run.skip_step(Direction::Back),
-        // The remaining shortcuts act on the simulation, so they apply only in the run view.
-        letter => return page.view == View::Run && handle_run_letter(page, press, letter),
-    }
-    true
 }
 
 /// Runs the run view's shortcut for an uppercase `letter`. Returns whether there is one.

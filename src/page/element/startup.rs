@@ -27,7 +27,7 @@ use crate::page::dialogs::share;
 use crate::page::navigation::{EntryState, RunStore, SavedRun, example_change, open_url};
 use crate::page::stage::ring::Ring;
 use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, EditorHandle, Notice, RunHandle, UiState, View, VisibleParts};
+use crate::page::state::{Change, EditorHandle, FirstScreen, Notice, RunHandle, UiState, View, VisibleParts};
 use crate::page::troubleshoot::{opens_report, prepare_document};
 
 /// The application running in one `<mon-scope>` element.
@@ -63,6 +63,9 @@ impl Page {
         let mut ui = initial_ui(&config, lang, requested_view, &storage);
         ui.editor = EditorHandle::new(&storage, requested_config.url.text.clone());
         ui.auto_advance = !is_restored && advances_automatically(&requested_config);
+        if requested_config.url.opens_first_screen(standalone) {
+            ui.first_screen = FirstScreen::Reduced;
+        }
         let (mut scenario, text) = read_scenario(&mut config).map_err(|error| Problem::new(&error, lang))?;
         let (default_start, notice) = prepare_document(&mut scenario, lang);
         // After a reload, the notice has already been shown.

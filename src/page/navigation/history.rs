@@ -21,7 +21,7 @@ use super::entry_state::{EntryState, top_level_history};
 use super::run_store::RunStore;
 use super::{current_mode, requests_editor, restore_saved_run, shown_example, with_mode, with_step};
 use crate::page::browser::address;
-use crate::page::state::{EDITOR_TAB, PageHandle, View, sandbox_scenario};
+use crate::page::state::{EDITOR_TAB, FirstScreen, PageHandle, View, sandbox_scenario};
 
 thread_local! {
     /// The history entry that the standalone page is showing.
@@ -158,6 +158,10 @@ impl HistoryEntry {
         let mut url = address::current_url();
         // Keep an `open` URL unchanged: a file from the CLI always opens at its start, and only this URL can reopen it.
         if url.open_token.is_some() {
+            return;
+        }
+        // With a time in the URL, a reload would show every part. It restores the step from session storage instead.
+        if page.first_screen == FirstScreen::Reduced {
             return;
         }
         if !url.names_scenario() {

@@ -19,7 +19,7 @@ use monscope_core::view::case::Symptom;
 use monscope_core::view::practice::Practice;
 
 use super::browser::{address, prefers_reduced_motion, site};
-use super::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
+use super::state::{Change, FirstScreen, PageHandle, SANDBOX_START, View, sandbox_scenario};
 use super::{story, troubleshoot};
 pub(super) use entry_state::EntryState;
 pub(super) use history::use_history;
@@ -182,6 +182,8 @@ fn url_for_reload(page: &PageHandle, translated_src: Option<String>, mut link: P
         (Mode::Learn, View::Run, src) if has_actions && site::is_top_level() && !page.run.is_practicing() => {
             PageUrl { src: src.or(current.src), ..current }
         }
+        // A link to the current moment would show every part.
+        (Mode::Learn, View::Run, _) if page.first_screen == FirstScreen::Reduced => current,
         (Mode::Learn, View::Run, Some(src)) => {
             let seed = current.seed;
             let mut url = PageUrl { src: Some(src), ..current.presentation_only() };

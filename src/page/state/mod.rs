@@ -24,7 +24,7 @@ pub(super) use monscope_core::experiment::opening::{SANDBOX_START, sandbox_scena
 pub(super) use progress::Effort;
 pub(super) use run::{HideScope, PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
 pub(super) use ui_state::{
-    Axis, Change, Dialog, Jump, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts,
+    Axis, Change, Dialog, FirstScreen, Jump, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts,
 };
 
 /// The context that gives components access to the run and the UI state.

@@ -48,6 +48,18 @@ impl View {
     }
 }
 
+/// The state of the first screen, on which the standalone page opens its first story.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum FirstScreen {
+    /// The page was opened with another URL.
+    #[default]
+    Off,
+    /// The playback controls, the timeline and the tabs are still hidden.
+    Reduced,
+    /// Those parts have appeared. The story keeps its layout, so that *Continue* does not move.
+    Complete,
+}
+
 /// The scale of the timeline's horizontal axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Axis {
@@ -191,6 +203,7 @@ pub(crate) struct UiState {
     /// Counts changes of the computed colors, so that canvases know when to repaint.
     pub color_revision: u32,
     pub parts: VisibleParts,
+    pub first_screen: FirstScreen,
     /// The id of the open panel, or empty for the first one.
     pub tab: &'static str,
     /// The monitors that fail in the row selected in the What if tab.
@@ -247,6 +260,8 @@ pub(crate) enum Change {
     /// The system or the host page has changed the colors.
     ColorsChanged,
     SetVisibleParts(VisibleParts),
+    /// Shows the parts that the first screen hides.
+    CompleteFirstScreen,
     Tab(&'static str),
     /// Selects the What if case in which these monitors fail.
     SelectFailure(Vec<MonId>),
@@ -326,6 +341,11 @@ impl Reducible for UiState {
             Change::Theme(theme) => ui.theme = theme,
             Change::ColorsChanged => ui.color_revision += 1,
             Change::SetVisibleParts(parts) => ui.parts = parts,
+            Change::CompleteFirstScreen => {
+                if ui.first_screen == FirstScreen::Reduced {
+                    ui.first_screen = FirstScreen::Complete;
+                }
+            }
             Change::Tab(tab) => {
                 ui.tab = tab;
                 ui.has_presenter_panel = ui.is_presenting;
@@ -403,6 +423,7 @@ impl UiState {
             lang: self.lang,
             theme: self.theme,
             parts: self.parts,
+            first_screen: self.first_screen,
             // Close the editor, which would otherwise turn the new run into a draft.
             tab: if self.tab == EDITOR_TAB { "" } else { self.tab },
             editor: self.editor,

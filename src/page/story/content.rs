@@ -7,12 +7,12 @@ use monscope_core::text::Phrase;
 use monscope_core::view::narration::task_summary;
 use yew::prelude::*;
 
-use super::{StoryPosition, built_in_src, command_callback, final_score};
+use super::{StoryPosition, built_in_src, command_callback, final_score, is_welcome_step};
 use crate::page::browser::host::scroll_into_view;
 use crate::page::phases::{PhaseSentence, current_caption};
 use crate::page::stage::prose;
 use crate::page::state::PageHandle;
-use crate::page::widgets::{translatable, with_code};
+use crate::page::widgets::{code_spans, translatable, with_code};
 
 /// Maximum length of a short answer. If all of a question's answers are short, they are arranged in a grid.
 const MAX_SHORT_ANSWER_BYTES: usize = 16;
@@ -103,6 +103,9 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
             }
             { verdicts }
             <p class={classes!("note", is_past.then_some("past"))}>{ prose::view(page, &text) }</p>
+            if is_welcome_step(page, position) {
+                { render_invitation(page) }
+            }
             if !answered_questions.is_empty() {
                 <div class="follow-up">
                     <button type="button" class="text-button" onclick={command_callback(page, Command::Replay)}>
@@ -114,6 +117,20 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
             { final_step_links(page, position) }
         </>
     }
+}
+
+/// Names the buttons to start with. The note cannot, because it also appears in images and figures.
+fn render_invitation(page: &PageHandle) -> Html {
+    let render_part = |(text, is_button_name): (&str, bool)| {
+        // A browser's translator leaves the buttons as they are.
+        if is_button_name {
+            html! { <b translate="no">{ text }</b> }
+        } else {
+            text.into()
+        }
+    };
+    let parts: Html = code_spans(page.lang.text(Phrase::StoryInvitation)).map(render_part).collect();
+    html! { <p class="invitation">{ translatable(parts) }</p> }
 }
 
 /// Captions each run on the way to the next step, with the action that it is reacting to.

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::course::{self, CoursePosition};
 use super::recorder::ProgressRecorder;
-use super::{StoryPosition, command_callback, content, hides_controls, on_show_list};
+use super::{StoryPosition, command_callback, content, hides_controls, is_welcome_step, list, on_show_list};
 use crate::page::state::{Change, PageHandle, SANDBOX_START, sandbox_scenario};
 use crate::page::widgets::step_buttons;
 
@@ -94,6 +94,10 @@ fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
     }
     if let Phase::Question(question_index) = position.phase {
         return skip_question_control(page, question_index);
+    }
+
+    if is_welcome_step(page, position) {
+        return list::primer_link(page);
     }
 
     let story = page.run.story();

@@ -20,7 +20,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::panels;
-use crate::page::state::{Change, PageHandle, Tool, View, use_page, use_run};
+use crate::page::state::{Change, FirstScreen, PageHandle, Tool, View, use_page, use_run};
 use crate::page::widgets::Slider;
 use course::{CoursePosition, use_placement};
 pub(super) use course::{built_in_src, open_lesson, translated_src};
@@ -88,6 +88,11 @@ pub(super) fn hides_controls(page: &PageHandle) -> bool {
     let story = page.run.story();
     let needs_controls = page.is_exploring || page.tool != Tool::Select || panels::is_expanded(page);
     page.view == View::Run && page.parts.has_all() && story.has_questions() && story.is_followed() && !needs_controls
+}
+
+/// Whether this is the first step of the first screen, which tells a newcomer how to start.
+fn is_welcome_step(page: &PageHandle, position: &StoryPosition) -> bool {
+    page.first_screen == FirstScreen::Reduced && !position.is_after_first_step()
 }
 
 #[component]

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use monscope_core::lesson::Progress;
-use monscope_core::lesson::outline::LearnEntry;
+use monscope_core::lesson::outline::{LearnEntry, ListedLesson};
 use monscope_core::mon::Time;
 use monscope_core::page_url::PageUrl;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::article::Article;
+use monscope_core::view::article::{Article, PRIMER};
 use monscope_core::view::caption::title;
 use monscope_core::view::practice::Practice;
 use wasm_bindgen_futures::spawn_local;
@@ -86,6 +86,7 @@ fn entry_url(context: &ItemContext<'_>, entry: &LearnEntry) -> Option<String> {
 
 fn entry_title(entry: &LearnEntry, lang: Lang) -> String {
     match entry {
+        LearnEntry::Lesson(ListedLesson { label: Some(label), .. }) => label.clone(),
         LearnEntry::Lesson(lesson) => match lesson.scenario.as_deref() {
             Some(scenario) => course::lesson_title(&lesson.path, Some(scenario), lang),
             // The script has not been loaded.
@@ -158,6 +159,16 @@ pub(super) fn find_articles(page: &PageHandle) -> Vec<(Article, String)> {
 /// Returns where an article opens. It would replace the host page of an element, and scroll that of a frame.
 pub(super) fn article_target(page: &PageHandle) -> &'static str {
     if page.storage.owns_tab() { "_self" } else { "_blank" }
+}
+
+/// Renders a short link to the primer, if the site has it.
+pub(in crate::page::story) fn primer_link(page: &PageHandle) -> Html {
+    let lang = page.lang;
+    let Some(folder_url) = site::folder_url() else { return Html::default() };
+    html! {
+        <a class="button text-button" href={folder_url + &PRIMER.path(lang)} target={article_target(page)}
+            rel="noopener" title={lang.text(PRIMER.title)}>{ lang.text(Phrase::StoryPrimer) }</a>
+    }
 }
 
 pub(super) fn article_link(page: &PageHandle, (article, href): (Article, String)) -> Html {

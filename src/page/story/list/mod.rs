@@ -18,6 +18,7 @@ use super::effects::focus_story;
 use crate::page::browser::host::{SelectionDirection, focus, select_text, shadow_root};
 use crate::page::browser::{confirm, has_coarse_pointer};
 use crate::page::state::{Change, PageHandle, RunHandle, View, use_page};
+pub(super) use item::primer_link;
 use item::{ItemContext, Level};
 
 #[derive(PartialEq, Properties)]
