@@ -45,6 +45,8 @@ pub struct ListedLesson {
     pub path: LessonPath,
     /// `None` until the lesson is loaded.
     pub scenario: Option<Rc<Scenario>>,
+    /// The lesson's name in the list, if that differs from its title.
+    pub label: Option<String>,
     number: u64,
     topic: Phrase,
     summary: String,
@@ -53,7 +55,8 @@ pub struct ListedLesson {
 
 impl ListedLesson {
     /// Creates a numbered lesson for each path. `topics_text` is the content of the course's `topics.txt`, whose lines
-    /// are `NAME.topic = ID`, `NAME.stories = SLUG …` or `NAME.LANG = SUMMARY`. All are optional.
+    /// are `NAME.topic = ID`, `NAME.stories = SLUG …`, `NAME.LANG = SUMMARY` or `NAME.label.LANG = LABEL`. All are
+    /// optional.
     pub fn list(paths: Vec<LessonPath>, topics_text: &str, lang: Lang) -> Vec<Self> {
         (1..).zip(paths).map(|(number, path)| Self::new(number, path, topics_text, lang)).collect()
     }
@@ -68,7 +71,8 @@ impl ListedLesson {
         let (_, topic) = TOPICS.into_iter().find(|(id, _)| Some(*id) == topic_id).unwrap_or(TOPICS[0]);
         let summary = lookup_field(lang.tag()).or_else(|| lookup_field("en")).unwrap_or_default().to_owned();
         let stories = lookup_field("stories").unwrap_or_default().split_whitespace().filter_map(find).collect();
-        Self { path, scenario: None, number, topic, summary, stories }
+        let label = lookup_field(&format!("label.{}", lang.tag())).map(str::to_owned);
+        Self { path, scenario: None, label, number, topic, summary, stories }
     }
 }
 
@@ -206,6 +210,9 @@ impl LearnEntry {
             Self::Lesson(_) | Self::Exported { .. } => {
                 let kind = self.kind_label().text(lang);
                 let mut texts = vec![kind.as_str(), self.summary(lang)];
+                if let Self::Lesson(lesson) = self {
+                    texts.extend(lesson.label.as_deref());
+                }
                 if let Some(scenario) = self.loaded_scenario() {
                     texts.push(scenario.title_in(lang));
                     texts.extend((0..scenario.notes.len()).map(|note_index| scenario.note_in(note_index, lang)));
@@ -254,6 +261,13 @@ mod tests {
             let sections = LearnEntry::by_topic(&lessons(topics), "zebra", Lang::En);
             assert_eq!((sections.len(), sections[0].0, sections[0].1[0].summary(Lang::En)), (1, heading, summary));
         }
+    }
+
+    #[test]
+    fn a_lesson_is_found_by_its_label_in_the_current_language() {
+        let lesson = lessons("quiz.label.en = Okapi\nquiz.label.zh = 长颈鹿").remove(0);
+        assert_eq!(lesson.label.as_deref(), Some("长颈鹿"));
+        assert!(LearnEntry::Lesson(lesson).matches("长颈鹿", Lang::Zh));
     }
 
     #[test]
