@@ -33,7 +33,7 @@ const ELEMENT_STYLES: [&str; 15] = [
 ];
 
 /// The style sheets of `tools.css`, which loads with the wasm so that it does not delay the preview.
-const TOOL_STYLES: [&str; 3] = ["troubleshoot", "editor", "experiments"];
+const TOOL_STYLES: [&str; 4] = ["troubleshoot", "editor", "experiments", "first-screen"];
 
 /// The style sheets that are concatenated into `figure.css`, in cascade order.
 const FIGURE_STYLES: [&str; 6] = ["monscope", "controls", "sequence", "code", "prose", "figure"];

@@ -20,6 +20,8 @@ const LABELS = {
   zh: { modes: ["学习", "沙盒", "故障排查"], loading: "正在加载…", start: "开始" },
 };
 const OFF = /^(0|false|no|off)$/;
+/** Any of these turns the first screen off; see `opens_first_screen` in src/core/page_url/opening.rs. */
+const FULL_PAGE_PARAMS = "t autoplay panel show event embed present mode practice".split(" ");
 const PANELS = /why|code|sequence|inspect|log|what/;
 
 /**
@@ -39,15 +41,18 @@ export function wanted(host) {
   // Who comes back finds the run that they left.
   const [entry] = performance.getEntriesByType("navigation");
   const comesBack = standalone && entry && /** @type {PerformanceNavigationTiming} */ (entry).type !== "navigate";
+  const slug = get("scenario") ?? "leader-dies";
+  const tells = waits || isBare;
   return {
     // The bare address does without: there, the wasm is worth more.
-    slug: own || has("mode") || has("seed") || comesBack || isBare ? undefined : (get("scenario") ?? "leader-dies"),
+    slug: own || has("mode") || has("seed") || comesBack || isBare ? undefined : slug,
+    isFirstScreen: standalone && tells && !own && slug === "leader-dies" && !FULL_PAGE_PARAMS.some(has),
     count: Number(/^monitors +(\d+)/m.exec(own ? inlineText(host) : "")?.[1] ?? 5),
     // Only the wasm parses other units than s and ms, so their preview starts at the default time.
     at: Number.isNaN(at) ? undefined : at,
     plays: !OFF.test(plays) && !has("speed"),
     skipsStartup: standalone && !has("t") && OFF.test(get("embed") ?? "0") && !OFF.test(get("autoplay") ?? "1"),
-    tells: waits || isBare,
+    tells,
     hasBar: !has("embed") && !has("present") && (standalone || !has("show")),
     show: get("show"),
     theme: get("theme"),
@@ -107,6 +112,8 @@ export class Poster {
   #host;
   #wishes;
   #svg = "";
+  /** @type {typeof import("./first-screen.js") | undefined} */
+  #firstScreen;
   #view;
   #film;
   /** The milliseconds of the film, and those of the run that it shows then. */
@@ -128,7 +135,11 @@ export class Poster {
   async fetch() {
     // Previews are not packed, because there is no download to wait for.
     if (this.#host.hasAttribute("poster") || window.monscopeOffline) return;
-    const { slug } = this.#wishes;
+    const { slug, isFirstScreen } = this.#wishes;
+    if (isFirstScreen) {
+      this.#firstScreen = await import("./first-screen.js").catch(() => undefined);
+      return;
+    }
     if (!slug || !/^[\w-]+$/.test(slug)) return;
     // Written like this, tools that pack pages find the films.
     const response = await fetch(new URL(`./films/${slug}.svg`, import.meta.url)).catch(() => undefined);
@@ -176,6 +187,7 @@ export class Poster {
     }
     this.#host.shadowRoot.append(view);
     this.#view = view;
+    this.#firstScreen?.showFirstScreen(view);
     const film = ring.querySelector("svg");
     if (!film) return;
     this.#film = film;

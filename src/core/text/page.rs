@@ -67,7 +67,7 @@ phrases! {
     StorySkip = "Skip ahead",
     StoryBack = "Back",
     StoryByItself = "autoplay",
-    StoryInvitation = "`Continue` to watch the leader fail, or `Kill` it yourself.",
+    StoryInvitation = "`Continue` to watch the leader fail, or `Kill` it.",
     StoryPrimer = "Introduction",
     StoryLeft = "The story is on hold.",
     StoryComparisonOnHold = "Its two runs have not diverged, so one is hidden.",

@@ -27,8 +27,10 @@ pub(crate) fn open_url(
     let story_start = url.story_start(is_standalone);
     let default_start = if url.is_empty_sandbox() { SANDBOX_START } else { default_start };
     // If playback is not allowed, `skip_startup` seeks straight to the first note.
-    let may_play = is_shown && (story_start.is_none() || !prefers_reduced_motion());
-    let mut should_play = url.should_autoplay(is_standalone);
+    // The first screen hides everything that would move before that note.
+    let is_first_screen = url.opens_first_screen(is_standalone);
+    let may_play = is_shown && !is_first_screen && (story_start.is_none() || !prefers_reduced_motion());
+    let mut should_play = !is_first_screen && url.should_autoplay(is_standalone);
 
     run.set_src(url.src.as_deref().map(Into::into));
     if let Some(at) = url.at {

@@ -2,7 +2,7 @@
 
 use monscope_core::mon::{MonId, State, Time};
 use monscope_core::scenario::Scenario;
-use monscope_core::scenario::gallery::Entry;
+use monscope_core::scenario::gallery::{self, Entry};
 use monscope_core::sim::{Action, How};
 use monscope_core::text::{LocalizedText, Phrase};
 use monscope_core::view::caption::title;
@@ -11,7 +11,7 @@ use monscope_core::view::practice::Practice;
 use monscope_core::view::wording::Line;
 
 use super::PageHandle;
-use super::ui_state::{Change, Menu, Tool, View};
+use super::ui_state::{Change, FirstScreen, Menu, Tool, View};
 use crate::page::browser::prefers_reduced_motion;
 
 impl PageHandle {
@@ -163,7 +163,8 @@ impl PageHandle {
     /// Opens a built-in story, which plays up to its first note.
     pub(crate) fn open_built_in(&self, entry: &Entry) {
         let run = self.run.first();
-        let may_play = !run.is_autoplay_disabled() && !prefers_reduced_motion();
+        let is_first_screen = self.first_screen == FirstScreen::Reduced && entry.slug == gallery::FIRST;
+        let may_play = !is_first_screen && !run.is_autoplay_disabled() && !prefers_reduced_motion();
         self.load_paused(entry.scenario(), Time::ZERO);
 
         run.story().set_pauses_at_notes(Some(Time::ZERO));
