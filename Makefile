@@ -34,7 +34,7 @@ optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monsc
 
 # The end-to-end tests that catch the most bugs. `make test-page-long` runs the rest.
 quick_page := $(patsubst %,./%.test.mjs,address cluster code compare drafts editor episodes figure figure-steps \
-	keyboard layout lesson navigation page practice rules story troubleshoot why)
+	first-screen keyboard layout lesson navigation page practice rules story troubleshoot why)
 optimized_page := ./installed.test.mjs ./weight.test.mjs
 long_page = $(filter-out $(quick_page) $(optimized_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
 sampled_page = $(shell cd tests/e2e && grep -l variants.mjs ./*.test.mjs)

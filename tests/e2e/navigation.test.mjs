@@ -78,7 +78,7 @@ test("reload, Back and Forward return to the same step of a story", () =>
 test("a lesson has its own URL, and reloads at its open question", () =>
   withPage({}, async (page) => {
     await page.open("?speed=100#mode=learn");
-    await page.region.getByRole("link", { name: /^The leader dies.*Lesson 3/ }).click();
+    await page.region.getByRole("link", { name: /^Predict a failover.*Lesson 3/ }).click();
     await page.button("Continue").click();
     const question = page.region.getByRole("heading", { name: "When do the others detect the crash?" });
     await question.waitFor();

@@ -57,15 +57,15 @@ test("the last note offers two stories to go on with", () =>
     await storyOf(page).story.getByText("A peon dies", { exact: true }).waitFor();
   }));
 
-test("the front page opens on a settled cluster, and offers Continue within 3 s", () =>
+test("the front page opens on a settled cluster, and offers Continue at once", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open();
     const { note, goOn, back } = storyOf(page);
     assert.match(await page.verdict.innerText(), /^mon\.a leads/);
     assert.match(await note.innerText(), /^Ceph is a storage system/);
-    assert.ok(await page.button("Pause the run").isVisible());
-    await page.advance(2_500);
     assert.ok(await goOn.isVisible());
+    await page.advance(2_500);
+    assert.equal(await page.steps.inputValue(), "1");
     assert.match(await note.innerText(), /^Ceph is a storage system/);
     assert.doesNotMatch(page.page.url(), /[?#]/);
     const firstStep = await page.now();

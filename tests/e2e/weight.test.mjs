@@ -1,4 +1,4 @@
-// The only download budget: the animated preview starts within 40 kB. `make bench-page` reports the total size.
+// The only download budget: the preview starts within 40 kB. `make bench-page` reports the total size.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
@@ -11,12 +11,13 @@ const SIMULATOR = /\.wasm$|\/(monscope-page|cluster|apart)\.js$/;
 
 const withPage = harness();
 
-for (const [name, path] of [
-  ["the page", "/docs/monscope/"],
-  ["a link", "/docs/monscope/?scenario=leader-dies"],
-  ["an embed", "/fixtures/moving.html"],
+for (const { name, path, isAnimated } of [
+  // Nothing moves on the first screen.
+  { name: "the page", path: "/docs/monscope/", isAnimated: false },
+  { name: "a link", path: "/docs/monscope/?scenario=leader-dies", isAnimated: true },
+  { name: "an embed", path: "/fixtures/moving.html", isAnimated: true },
 ]) {
-  test(`the animated preview of ${name} starts within 40 kB (gzip)`, (context) =>
+  test(`the preview of ${name} starts within 40 kB (gzip)`, (context) =>
     withPage({}, async (page) => {
       const sizes = new Map();
       await page.page.route("**/*", async (route) => {
@@ -27,11 +28,14 @@ for (const [name, path] of [
         await route.fulfill({ response });
       });
       await page.page.goto(page.origin + path, { waitUntil: "domcontentloaded" });
-      const preview = page.page.locator(".until svg:has(animate, animateMotion, animateTransform)");
+      const preview = page.page.locator(".until svg:has([data-disc])");
       await preview.waitFor();
-      const time = () => preview.evaluate((svg) => svg.getCurrentTime());
-      const start = await time();
-      await page.until(async () => (await time()) > start, "the preview is playing");
+      if (isAnimated) {
+        const film = preview.filter({ has: page.page.locator("animate, animateMotion, animateTransform") });
+        const time = () => film.evaluate((svg) => svg.getCurrentTime());
+        const start = await time();
+        await page.until(async () => (await time()) > start, "the preview is playing");
+      }
 
       const total = [...sizes.values()].reduce((sum, bytes) => sum + bytes);
       context.diagnostic(`${total} bytes in ${sizes.size} files`);

@@ -16,7 +16,7 @@ use crate::page::state::{Change, FirstScreen, PageHandle, RunHandle, View, use_r
 pub(super) fn use_first_screen(page: &PageHandle) -> Option<&'static str> {
     let has_fault = use_run(&page.run, has_fault);
     let is_shown = page.first_screen != FirstScreen::Off && shows_first_story(page);
-    let needs_parts = has_fault || panels::is_expanded(page) || page.shows_breakpoints;
+    let needs_parts = has_fault || panels::is_expanded(page) || page.open_sheet_name().is_some();
     let is_reduced = is_shown && page.first_screen == FirstScreen::Reduced && !needs_parts;
 
     // The Learn list and Troubleshoot only cover the story.

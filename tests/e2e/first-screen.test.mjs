@@ -1,0 +1,259 @@
+// The first screen: what it shows, when the other parts appear, and that nothing moves then.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { harness } from "./harness.mjs";
+
+const withPage = harness();
+
+const LAPTOP = { viewport: { width: 1366, height: 657 } };
+const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true };
+const STEP_COUNT = 11;
+/** The step in which the story kills mon.a. */
+const FAULT_STEP = 3;
+const CONTROL_ROLES = ["button", "link", "tab", "slider", "checkbox"];
+
+/** Whether a screen reader or the keyboard can reach the playback controls, the timeline and the tabs. */
+async function partsOf({ page }) {
+  const parts = [
+    page.getByRole("button", { name: /^(Time controls|时间控制)$/ }),
+    page.locator(".lanes:visible"),
+    page.getByRole("tablist"),
+  ];
+  return Promise.all(parts.map(async (part) => (await part.count()) > 0));
+}
+
+async function expectParts(page, areShown, message = "") {
+  await page.settle();
+  assert.deepEqual(await partsOf(page), Array(3).fill(areShown), message);
+}
+
+/** Goes to a step without playing. A phone has no slider that a test could fill. */
+async function continueTo(page, step) {
+  const slider = page.page.locator(".story").getByRole("slider", { includeHidden: true });
+  await page.until(async () => {
+    if ((await slider.inputValue()) === `${step}`) return true;
+    await page.page.keyboard.press("PageDown");
+    return false;
+  }, `step ${step}`);
+  await page.settle();
+}
+
+/** Counts the visible words and numbers. It runs in the page. */
+function countWords(root) {
+  let count = 0;
+  const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    const { data, parentElement } = /** @type {Text} */ (texts.currentNode);
+    const isVisible = parentElement.checkVisibility({ visibilityProperty: true });
+    if (!isVisible || parentElement.getBoundingClientRect().width <= 1) continue;
+    count += data.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length;
+  }
+  return count;
+}
+
+for (const [name, screen, maxControls, maxWords] of /** @type {const} */ ([
+  ["a laptop", LAPTOP, 26, 70],
+  ["a phone", PHONE, 22, 65],
+])) {
+  test(`${name} shows at most ${maxControls} controls and ${maxWords} words`, (context) =>
+    withPage(screen, async (page) => {
+      await page.open();
+      await expectParts(page, false);
+
+      let controls = 0;
+      for (const role of CONTROL_ROLES) controls += await page.region.getByRole(role).count();
+      const words = await page.region.evaluate(countWords);
+      context.diagnostic(`${controls} controls, ${words} words`);
+      assert.ok(controls <= maxControls && words <= maxWords, `${controls} controls, ${words} words`);
+      page.assertNoComplaints();
+    }));
+
+  test(`Kill, Partition and Quorum exit work at once on ${name}, and bring the other parts`, () =>
+    withPage({ ...screen, clock: "manual" }, async (page) => {
+      const experiments = [["Kill", "a", "b"], ["Partition", "ab", "c"], ["Quorum exit", "a", "b"]];
+      for (const [tool, monitors, leader] of experiments) {
+        await page.open();
+        await page.button(tool).click();
+        for (const monitor of monitors) {
+          await expectParts(page, false, tool);
+          await page.monitor(monitor).click();
+        }
+        if (tool === "Partition") await page.button("Cut off").click();
+        await expectParts(page, true, tool);
+        // The outcome does not depend on the screen, and playing it takes long.
+        if (screen === LAPTOP) await page.expectVerdict(`mon.${leader} leads`);
+
+        await page.button("Return to the story").click();
+        await page.button("Continue").waitFor();
+        await expectParts(page, true, `after ${tool}`);
+      }
+      page.assertNoComplaints();
+    }));
+
+  for (const lang of ["en", "zh"]) {
+    test(`no control moves during the story on ${name} (${lang})`, () =>
+      withPage({ ...screen, clock: "manual" }, async (page) => {
+        await page.open(`?lang=${lang}`);
+        const controls = page.page.locator(".modes a, .tools .row button, .disc-button .grip, .story-foot .primary");
+        // The last step's button has a longer label, so only the corners are compared.
+        const corners = () =>
+          controls.evaluateAll((all) => all.map((one) => one.getBoundingClientRect()).map(({ x, y }) => [x, y]));
+        const hiddenTextHeight = () =>
+          page.page.locator(".story-text").evaluate((text) => text.scrollHeight - text.clientHeight);
+
+        await page.settle();
+        const first = await corners();
+        assert.equal(first.length, 3 + 6 + 5 + 1);
+        for (let step = 1; step <= STEP_COUNT; step++) {
+          await continueTo(page, step);
+          await expectParts(page, step >= FAULT_STEP, `step ${step}`);
+          assert.deepEqual(await corners(), first, `step ${step}`);
+          if (screen === LAPTOP || step === 1) assert.equal(await hiddenTextHeight(), 0, `step ${step}`);
+        }
+      }));
+  }
+}
+
+test("step 1 offers Continue directly below its text, then Kill, and links to the primer", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open();
+    const invitation = page.region.getByText(/^Continue to watch the leader fail, or Kill it/);
+    const text = await invitation.boundingBox();
+    const button = await page.button("Continue").boundingBox();
+    assert.ok(button.y - (text.y + text.height) < 60, `${button.y - text.y} px`);
+
+    await page.button("Continue").click();
+    await invitation.waitFor({ state: "detached" });
+    await page.button("Back").click();
+    await page.region.getByRole("link", { name: "Introduction" }).click();
+    await page.page.getByRole("heading", { name: "How Ceph monitors elect a leader" }).waitFor();
+    await page.page.goBack();
+    await expectParts(await page.ready(), false);
+
+    await page.open("?lang=zh");
+    assert.match(await page.page.getByRole("link", { name: "入门介绍" }).getAttribute("href"), /primer\.zh\.html$/);
+  }));
+
+test("the parts stay after Back", () =>
+  withPage({ ...LAPTOP, clock: "manual" }, async (page) => {
+    await page.open();
+    await continueTo(page, FAULT_STEP);
+    await page.button("Back").click();
+    await page.button("Back").click();
+    assert.equal(await page.steps.inputValue(), "1");
+    await expectParts(page, true);
+  }));
+
+test("a key that asks for a part shows the parts at once, and Continue stays in its place", () =>
+  withPage({ ...LAPTOP, clock: "manual" }, async (page) => {
+    const primary = page.page.locator(".story-foot .primary");
+    for (const key of [" ", ".", ",", "n", "b", "Home", "+", "-", "1", "3", "5", "6"]) {
+      await page.open();
+      const place = await primary.boundingBox();
+      await page.page.keyboard.press(key);
+      await expectParts(page, true, key);
+      assert.deepEqual(await primary.boundingBox(), place, key);
+    }
+
+    await page.open();
+    for (const key of ["k", "Escape", "ArrowRight", "ArrowLeft", "?", "Escape"]) await page.page.keyboard.press(key);
+    await expectParts(page, false);
+  }));
+
+test("a menu item that opens a panel shows the parts", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open();
+    await page.monitor("b").click();
+    await expectParts(page, false);
+    await page.region.getByRole("menuitem", { name: "What if it is lost?" }).click();
+    await page.region.getByRole("tab", { name: "What if" }).waitFor();
+    await page.page.keyboard.press("Escape");
+    await expectParts(page, true);
+  }));
+
+test("a URL that asks for a moment, a part or another story has no first screen", () =>
+  withPage({ ...LAPTOP, clock: "manual" }, async (page) => {
+    const story = "?scenario=leader-dies&notes=wait";
+    const options = ["t=5000", "autoplay=0", "autoplay=1", "panel=why", "event=3", "embed=1"];
+    const others = [`${story}&show=stage,transport,timeline,why`, "?scenario=leader-dies", "?scenario=sync&notes=wait"];
+    for (const search of [...options.flatMap((option) => [`?${option}`, `${story}&${option}`]), ...others]) {
+      await expectParts(await page.open(search), true, search);
+    }
+
+    await page.open("?present=1");
+    await page.page.locator(".lanes").waitFor();
+    await page.page.keyboard.press("Escape");
+    await expectParts(page, true, "present");
+
+    for (const search of [story, "?lang=zh", "?theme=dark"]) await expectParts(await page.open(search), false, search);
+  }));
+
+test("a reload, another language and a look at Learn keep the first screen; Sandbox ends it", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open();
+    await page.steps.fill("2");
+    await page.page.reload();
+    await expectParts(await page.ready(), false, "reload");
+    assert.equal(await page.steps.inputValue(), "2");
+
+    for (const [language, label] of [["中文", "继续"], ["English", "Continue"]]) {
+      await page.page.getByRole("button", { name: language }).click();
+      await page.page.getByRole("button", { name: label, exact: true }).waitFor();
+      await expectParts(await page.ready(), false, language);
+    }
+    assert.equal(await page.steps.inputValue(), "2");
+
+    for (const [mode, hasParts] of Object.entries({ Learn: false, Troubleshoot: false, Sandbox: true })) {
+      await page.mode(mode).click();
+      await page.steps.waitFor({ state: "detached" });
+      await page.page.goBack();
+      await page.steps.waitFor();
+      await expectParts(page, hasParts, mode);
+    }
+    page.assertNoComplaints();
+  }));
+
+test("a returning visitor gets the first screen, and every part with their last run", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open();
+    await page.button("Kill").click();
+    await page.monitor("d").click();
+    await page.page.reload();
+    await expectParts(await page.ready(), true, "reload");
+
+    await page.page.goto("about:blank");
+    await expectParts(await page.open(), false, "next visit");
+    await page.button(/^Your last run/).click();
+    await expectParts(page, true, "last run");
+  }));
+
+/** Returns the center and the radius of each circle. It runs in the page. */
+const measureCircles = (circles) =>
+  circles.map((circle) => {
+    const { x, y, width } = circle.getBoundingClientRect();
+    return { x: x + width / 2, y: y + width / 2, r: width / 2, fill: getComputedStyle(circle).fill };
+  });
+
+for (const [width, height] of [[1366, 657], [1280, 860], [1920, 970], [360, 640], [390, 844]]) {
+  test(`the preview has the monitors in their places, and no outline of the hidden parts (${width} px)`, () =>
+    withPage({ viewport: { width, height }, hasTouch: width < 600 }, async (page) => {
+      const wasmRequest = new Promise((resolve) => void page.page.route("**/monscope-page_bg.wasm", resolve));
+      await page.page.goto(`${page.origin}/docs/monscope/`, { waitUntil: "commit" });
+      const discs = page.page.locator(".until [data-disc]");
+      await discs.first().waitFor();
+      const previewed = await discs.evaluateAll(measureCircles);
+      assert.equal(await page.page.locator(".until :is(.time, aside):visible").count(), 0);
+
+      await (await wasmRequest).continue();
+      await page.ready();
+      await page.settle();
+      const drawn = await page.page.locator(".disc-button g circle").evaluateAll(measureCircles);
+      assert.equal(previewed.length, drawn.length);
+      for (const [rank, { x, y, r, fill }] of drawn.entries()) {
+        const preview = previewed[rank];
+        const distance = Math.hypot(x - preview.x, y - preview.y);
+        assert.ok(distance < 8 && Math.abs(r - preview.r) < 2, JSON.stringify([preview, drawn[rank]]));
+        assert.equal(preview.fill, fill);
+      }
+    }));
+}
