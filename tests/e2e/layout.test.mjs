@@ -75,7 +75,7 @@ test("an expanded panel gets 300 px, and moves neither the cluster nor Continue"
 for (const viewport of [LAPTOP, { width: 360, height: 740 }, { width: 740, height: 360 }]) {
   test(`at ${viewport.width} × ${viewport.height} the cluster and Continue stay in place from step to step`, () =>
     withPage({ viewport }, async (page) => {
-      await page.open("?scenario=leader-dies&notes=wait");
+      await page.open("?scenario=leader-dies&notes=wait&t=5000");
       await page.button("Continue").waitFor();
       const positions = async () => [await discs(page), await page.button("Continue").boundingBox()];
       const first = await positions();

@@ -157,7 +157,7 @@ test("the settings start a run with the next seed", () =>
     await withSettings(page);
     await page.region.getByRole("button", { name: "Run again with seed 43" }).click();
     await expectFacts(page, "5 monitors · Luminous · classic · seed 43");
-    await page.region.getByText("Ceph is a storage system.").first().waitFor();
+    await page.region.getByText("These five").first().waitFor();
     page.assertNoComplaints();
   }));
 

@@ -126,7 +126,11 @@ async function expectLink(page, address, { plays, at_ms, panel, hidden, error })
   assert.equal(await page.region.getByRole("alert").count(), error ? 1 : 0);
 }
 
-for (const [name, expected] of Object.entries(readJson("link-1/expected.json"))) {
+/** The empty address once played, with every part. It now opens the same story on the first screen. */
+const FIRST_SCREEN = { plays: false, at_ms: 5_000, hidden: ["time", "transport", "why", "inspect", "log"] };
+const LINKS = { ...readJson("link-1/expected.json"), "432a30c-front-page.txt": FIRST_SCREEN };
+
+for (const [name, expected] of Object.entries(LINKS)) {
   const use = (page, address) => expectLink(page, address, expected);
   testFixture(`link-1/${name}`, "shows the same parts of the page", use, { clock: "manual" });
 }

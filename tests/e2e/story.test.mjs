@@ -23,7 +23,7 @@ test("time stops at each note until its reader goes on", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
     const { note, goOn, back } = storyOf(page);
-    await note.getByText("elect a leader").waitFor();
+    await note.getByText("elect one leader").waitFor();
     await goOn.waitFor();
     const first = await page.now();
     await page.frames(20);
@@ -62,11 +62,11 @@ test("the front page opens on a settled cluster, and offers Continue at once", (
     await page.open();
     const { note, goOn, back } = storyOf(page);
     assert.match(await page.verdict.innerText(), /^mon\.a leads/);
-    assert.match(await note.innerText(), /^Ceph is a storage system/);
+    assert.match(await note.innerText(), /^These five/);
     assert.ok(await goOn.isVisible());
     await page.advance(2_500);
     assert.equal(await page.steps.inputValue(), "1");
-    assert.match(await note.innerText(), /^Ceph is a storage system/);
+    assert.match(await note.innerText(), /^These five/);
     assert.doesNotMatch(page.page.url(), /[?#]/);
     const firstStep = await page.now();
     await page.steps.fill("2");
@@ -225,7 +225,7 @@ test("a word explains itself, and shows what it means", () =>
     await term.focus();
     await story.getByRole("tooltip").getByText("starting from 0").waitFor();
     await term.press("Tab");
-    assert.equal(await story.locator(":focus").innerText(), "leader");
+    assert.equal(await story.locator(":focus").innerText(), "quorum");
   }));
 
 test("only the column announces a note, and a phone explains the user's own action below the cluster", () =>
@@ -233,7 +233,7 @@ test("only the column announces a note, and a phone explains the user's own acti
     await page.open();
     const { story } = storyOf(page);
     const announcement = page.region.getByRole("status").last();
-    for (const [time, note] of [[5_000, "Ceph is a storage system"], [6_000, "the lowest number"]]) {
+    for (const [time, note] of [[5_000, "These five"], [6_000, "the lowest number"]]) {
       await page.until(async () => (await page.now()) === time, "the story has paused");
       await page.expectVisible(story.getByText(note));
       assert.equal(await announcement.textContent(), "");

@@ -78,7 +78,7 @@ testEachRule("the first experiment has translated, current steps in Why", (rule)
   withPage({ clock: "manual" }, async (page) => {
     await page.open();
     await startTranslator(page.page, rule);
-    await expectText(page, /CEPH IS A STORAGE SYSTEM/);
+    await expectText(page, /THESE FIVE/);
     await (await page.tool("Kill")).click();
     await page.monitor("a").click();
     const why = page.region.getByRole("tabpanel", { name: "Why" });

@@ -100,6 +100,7 @@ export async function act(walk) {
 export async function setPresenting(walk, isPresenting) {
   const exit = walk.find("button", "PresentExit");
   if (isPresenting) {
+    await walk.showAllParts();
     await walk.find("button", "RecordedControls").click();
     await walk.find("button", "StoryPresent").click();
   } else {

@@ -95,6 +95,7 @@ export const LOOKS = {
     await walk.cancelTool();
   },
   async "a panel"(walk) {
+    await walk.showAllParts();
     const ids = ["WhyTitle", "CodeTitle", "SequenceTitle", "InspectTitle", "LogTitle"];
     const id = walk.choose((await walk.find("tab", "EditorTitle").count()) ? [...ids, "EditorTitle"] : ids);
     walk.note(id);
@@ -115,6 +116,7 @@ export const LOOKS = {
     await closeDialog(walk);
   },
   async "an overlay"(walk) {
+    await walk.showAllParts();
     await walk.find("button", walk.isPhone ? "NavMore" : "OverlayMenu").click();
     const item = walk.find("menuitemcheckbox", walk.choose(["OverlayMonmap", "OverlayPaxos", "OverlayLeases"]));
     for (let count = 0; count < 2; count++) await item.click();

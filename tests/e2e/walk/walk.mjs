@@ -89,6 +89,13 @@ export class Walk extends Random {
     if (await cancel.isVisible()) await (this.chance(0.5) ? cancel.click() : this.press("Escape"));
   }
 
+  /** Brings the parts that the first screen hides, by opening a panel with its key and closing it again. */
+  async showAllParts() {
+    if ((await this.page.locator("[data-first-screen=reduced]").count()) === 0) return;
+    await this.press("1");
+    await this.find("button", "PanelCollapse").click();
+  }
+
   async openMenu(mon) {
     await this.cancelTool();
     await this.monitor(mon).click();
