@@ -62,6 +62,15 @@ test("everything shows once the reader acts, and is hidden again back in the sto
     await expectDetails(page.region, []);
   }));
 
+test("both runs of a comparison hide the details, also in their headings", () =>
+  withPage({}, async (page) => {
+    await page.open(`?notes=wait&s=${encodeURIComponent(`${STORY}\ncompare monitors 5`)}`);
+    await page.region.getByText("mon.e", { exact: true }).first().waitFor({ state: "attached" });
+    await expectDetails(page.region, []);
+    const headings = await page.region.locator(".run-heading p:not(.aloud)").allInnerTexts();
+    assert.deepEqual(headings, ["mon.a leads", "mon.a leads"]);
+  }));
+
 test("Sandbox shows everything, but an embed has no Sandbox", () =>
   withPage({}, async (page) => {
     await page.open(link("t=10s&autoplay=0"));

@@ -306,8 +306,9 @@ fn render_second_timeline(page: &PageHandle) -> Html {
     html! { <Timeline headline={headline(page)} /> }
 }
 
+/// Returns the headline for screen readers.
 fn headline(page: &PageHandle) -> String {
-    let verdict = verdict::current(page);
+    let (_, verdict) = verdict::shown_and_full(page);
     [verdict.headline.text(), verdict.count.text()].concat()
 }
 

@@ -126,7 +126,8 @@ pub(crate) fn conflict(page: &PageHandle) -> Option<LocalizedText> {
 
 /// Renders a run's name and its current state.
 pub(crate) fn run_heading(page: &PageHandle) -> Html {
-    let verdict = verdict::current(page);
+    let (verdict, full_verdict) = verdict::shown_and_full(page);
+    let is_reduced = verdict.headline != full_verdict.headline;
     let is_inspected = page.for_inspected_run().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));
     let stop_time = stop_time(page).map(|at| page.lang.span_left(at.since(Time::ZERO)));
@@ -137,7 +138,12 @@ pub(crate) fn run_heading(page: &PageHandle) -> Html {
             if let Some(at) = stop_time {
                 <p>{ Phrase::CompareStoppedState.with("at", at).text(page.lang) }</p>
             } else {
-                <p>{ line(&verdict.headline) }{ " " }{ line(&verdict.count) }</p>
+                <p aria-hidden={is_reduced.then_some("true")}>
+                    { line(&verdict.headline) }{ " " }{ line(&verdict.count) }
+                </p>
+                if is_reduced {
+                    <p class="aloud">{ line(&full_verdict.headline) }{ " " }{ line(&full_verdict.count) }</p>
+                }
             }
             { verdict::rules_notice(&page.run, page.lang) }
             if let Some(conflict) = conflict(page) {

@@ -105,13 +105,8 @@ pub(super) fn render_note(page: &PageHandle) -> Html {
     html! { <p class="note" data-longest={longest_note}>{ translatable(current_note.unwrap_or_default()) }</p> }
 }
 
-/// Returns the headline and its details for the current instant, including what the scenario hides.
-pub(crate) fn current(page: &PageHandle) -> Verdict {
-    let (_, full_verdict) = shown_and_full(page);
-    full_verdict
-}
-
-fn shown_and_full(page: &PageHandle) -> (Verdict, Verdict) {
+/// Returns the verdict for the current instant: as it is shown, and with what the scenario hides.
+pub(crate) fn shown_and_full(page: &PageHandle) -> (Verdict, Verdict) {
     let verdict_of = |scene: &Scene| page.run.with_source(|source| source.verdict(scene, page.lang));
     let scene = page.run.scene();
     let verdict = verdict_of(&scene);
