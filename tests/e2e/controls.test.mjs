@@ -138,11 +138,11 @@ test("the way back to the previous run covers nothing, and a phone has the capti
     assert.ok(monitor.y < caption.y && caption.y + caption.height <= tool.y);
   }));
 
-test("the first screen says what Ceph is, and defines the leader", () =>
+test("the first screen says what Ceph is, and defines a monitor", () =>
   withPage({}, async (page) => {
     await page.open();
-    await page.region.getByRole("region", { name: "Story" }).getByText("storage cluster").waitFor();
-    assert.match(await page.button("leader").getAttribute("aria-description"), /^The monitor that won/);
+    await page.region.getByRole("region", { name: "Story" }).getByText("a storage system").waitFor();
+    assert.match(await page.button("Ceph monitors").getAttribute("aria-description"), /^A daemon/);
   }));
 
 test("playback resumes after a breakpoint", () =>

@@ -134,6 +134,18 @@ test("step 1 offers Continue directly below its text, then Kill, and links to th
     assert.match(await page.page.getByRole("link", { name: "入门介绍" }).getAttribute("href"), /primer\.zh\.html$/);
   }));
 
+test("the phase bar names a phase only once the story has reached it", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open();
+    await page.steps.fill(String(FAULT_STEP + 1));
+    const phases = page.region.getByRole("group", { name: "Phases" });
+    const opacityOf = (name) => phases.getByText(name, { exact: true }).evaluate((b) => getComputedStyle(b).opacity);
+    assert.deepEqual(await Promise.all(["Detect", "Probe", "Victory"].map(opacityOf)), ["1", "1", "0"]);
+
+    await phases.getByRole("button", { name: "Victory" }).hover();
+    assert.equal(await opacityOf("Victory"), "1");
+  }));
+
 test("the parts stay after Back", () =>
   withPage({ ...LAPTOP, clock: "manual" }, async (page) => {
     await page.open();

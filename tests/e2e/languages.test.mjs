@@ -81,7 +81,7 @@ test("the front page is Chinese, and so are the built-in stories; their document
   withPage({ locale: "zh-CN" }, async (page) => {
     await page.page.goto(`${page.origin}/docs/monscope/`);
     const region = chinese(page);
-    await region.getByText("存储集群").first().waitFor();
+    await region.getByText("存储系统").first().waitFor();
     await region.getByRole("link", { name: "学习", exact: true }).click();
     await region.getByRole("searchbox").fill("宕机 peon");
     await region.getByRole("link", { name: "peon 宕机" }).click();
