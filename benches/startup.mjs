@@ -48,6 +48,8 @@ function watch() {
     const root = document.querySelector("mon-scope")?.shadowRoot ?? document;
     const films = [...root.querySelectorAll("svg")].filter((svg) => svg.querySelector("animate, animateMotion"));
     if (films.some((film) => !film.animationsPaused() && film.getCurrentTime() > 0)) changes += 1;
+    // The first screen does not move, so its preview counts once it is there.
+    if (!films.length && root.querySelector(".until [data-disc]")) changes += 1;
     // A worker paints the cluster, which may start before its preview has moved.
     if (!window.seen.moves && document.querySelector("mon-scope")?.cluster?.snapshot().at_ms > 0) changes += 1;
     if (changes >= 3) window.seen.moves ??= now;
