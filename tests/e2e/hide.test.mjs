@@ -53,7 +53,7 @@ test("a story reveals a detail with its note, highlights it, and moves nothing",
 test("everything shows once the reader acts, and is hidden again back in the story", () =>
   withPage({}, async (page) => {
     await page.open(link("notes=wait"));
-    await page.tool("Kill");
+    await (await page.tool("Kill")).click();
     await page.monitor("c").click();
     await expectDetails(page.region, ["epoch", "peon", "timeout"]);
     assert.equal(await page.region.locator(".revealed").count(), 0);
@@ -88,9 +88,9 @@ test("the editor and its preview keep the author's choice after an action", () =
     await page.seek(10_000);
     await expectDetails(page.region, []);
 
-    await page.button("Preview").click();
+    await page.button("Try as a learner").click();
     await page.button("Continue").waitFor();
-    await page.tool("Kill");
+    await (await page.tool("Kill")).click();
     await page.monitor("c").click();
     await page.expectMonitor("c", "down");
     assert.equal(await label(page.region, "timeout").count(), 0);
