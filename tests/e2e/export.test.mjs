@@ -117,7 +117,8 @@ test("a picture that moves is a file of its own, for light pages and dark ones",
     assert.equal(svg.wrong, "");
     assert.ok(svg.tags.includes("animateTransform") && !svg.tags.includes("script"), svg.tags.join(" "));
     assert.ok(!text.includes("var("), "any viewer knows its colours");
-    for (const said of ["mon.a leads in epoch 4", "mon.b leads in epoch 6", "The leader dies"]) {
+    assert.ok(svg.texts.includes("mon.a leads"), "the story hides the epochs at first");
+    for (const said of ["mon.b leads in epoch 6", "The leader dies"]) {
       assert.ok(svg.texts.some((text) => text.includes(said)), said);
     }
     assert.ok(text.includes("rgb(251, 250, 247)") && text.includes("rgb(16, 20, 27)"), "both papers");
