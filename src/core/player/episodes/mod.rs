@@ -28,6 +28,7 @@ mod voters;
 pub mod votes;
 
 use std::ops::Range;
+use std::sync::Arc;
 
 use super::phases::Phase;
 use super::{Player, earliest};
@@ -56,7 +57,8 @@ struct Entry {
     actions: Range<usize>,
     /// Whether the episode folds the repetitions of a periodic action. Its analysis includes those still to come.
     is_periodic: bool,
-    analysis: Option<Analysis>,
+    /// Copies of the episodes share it.
+    analysis: Option<Arc<Analysis>>,
 }
 
 /// The episodes of one run.
@@ -143,7 +145,7 @@ impl Episodes {
                 Some(job) if job.is_for(entry) => job,
                 _ => AnalysisJob::new(player, entry),
             };
-            entry.analysis = job.advance(&mut budget, &mut self.rule_checkpoints);
+            entry.analysis = job.advance(&mut budget, &mut self.rule_checkpoints).map(Arc::new);
             if entry.analysis.is_none() {
                 self.job = Some(job);
                 return false;

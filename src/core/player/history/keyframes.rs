@@ -1,6 +1,8 @@
 //! Keyframes: snapshots of the world from which a seek replays. They are dense near the current position, and evenly
 //! spaced elsewhere.
 
+use std::sync::Arc;
+
 use crate::player::expectations::Expectations;
 use crate::sim::World;
 
@@ -40,18 +42,16 @@ impl Keyframe {
 /// The keyframes of a run, in order. The first holds the initial state and is never evicted.
 #[derive(Clone, Debug, Default)]
 pub(in crate::player) struct History {
-    keyframes: Vec<Keyframe>,
+    /// Copies of the run share them.
+    keyframes: Vec<Arc<Keyframe>>,
     total_bytes: usize,
     is_enabled: bool,
 }
 
 impl History {
     pub(in crate::player) fn new(world: &World, expectations: &Expectations) -> Self {
-        Self {
-            keyframes: vec![Keyframe { world: world.clone(), applied_count: 0, expectations: expectations.clone() }],
-            total_bytes: world.total_weight(),
-            is_enabled: true,
-        }
+        let first = Keyframe { world: world.clone(), applied_count: 0, expectations: expectations.clone() };
+        Self { keyframes: vec![Arc::new(first)], total_bytes: world.total_weight(), is_enabled: true }
     }
 
     pub(in crate::player) const fn is_enabled(&self) -> bool {
@@ -83,7 +83,7 @@ impl History {
             _ => self.keyframes.len(),
         };
 
-        let previous_event = self.keyframes[..insert_index].last().map_or(0, Keyframe::last_event);
+        let previous_event = self.keyframes[..insert_index].last().map_or(0, |keyframe| keyframe.last_event());
         if current_event_id < previous_event.saturating_add(MIN_EVENTS_BETWEEN_KEYFRAMES) {
             return;
         }
@@ -94,8 +94,8 @@ impl History {
         }
 
         self.total_bytes += world_bytes;
-        self.keyframes
-            .insert(insert_index, Keyframe { world: world.clone(), applied_count, expectations: expectations.clone() });
+        let keyframe = Keyframe { world: world.clone(), applied_count, expectations: expectations.clone() };
+        self.keyframes.insert(insert_index, Arc::new(keyframe));
         while self.keyframes.len() > MAX_KEYFRAMES || self.total_bytes > MAX_TOTAL_BYTES {
             let Some(index) = self.choose_eviction(current_event_id) else { return };
             let evicted = self.keyframes.remove(index);
@@ -153,7 +153,7 @@ mod tests {
     }
 
     fn keyframe_event_ids(history: &History) -> Vec<u32> {
-        history.keyframes.iter().map(Keyframe::last_event).collect()
+        history.keyframes.iter().map(|keyframe| keyframe.last_event()).collect()
     }
 
     #[test]
